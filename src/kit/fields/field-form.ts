@@ -1,6 +1,6 @@
 // A form declared by its fields: they ask the questions, show the stored values, and give the action typed values.
 import type { Lang } from '../base/i18n.ts';
-import { type Result, refuse } from '../base/result.ts';
+import { ok, type Result, refuse } from '../base/result.ts';
 import { civilDay } from '../dates/instant.ts';
 import type { IncomingFile } from '../files/incoming-file.ts';
 import { type Act, type ActPage, type ActScreens, actScreens } from '../forms/act-screens.tsx';
@@ -128,27 +128,41 @@ function handlingOf<F extends FieldOrFields, Thing, Code extends string, Done>({
         .filter(({ kind, name }) => kind === 'files' && name !== 'files')
         .map(({ name }) => name),
     act: async (visit, thing, sent) => {
-      const { lang, ctx } = visit;
       const field = fieldFor(fields, visit, thing);
-      const keys = keysOf(sent);
-      const files = (name: string): readonly IncomingFile[] =>
-        name === 'files' ? sent.files : (sent.otherFiles?.get(name) ?? []);
-      const read = await readValues(field, { form: sent.form, files, lang, today: civilDay(ctx.now()) });
-      // A form sent twice may be refused for its own effect, such as a choice that is no longer offered.
-      if (!read.ok && (await visit.site.wasSubmitted(ctx, keys))) return refuse('ALREADY_DONE' as const);
+      const read = await readSubmitted(field, visit, sent);
       if (!read.ok) return refuse(...(read.refusals as readonly FormRefusal<Code>[]));
-      const done = await act(visit, thing, { ...keys, values: read.value as ValueOf<F> });
-      if (done.ok) return done;
-      const placed = done.refusals.map((refusal) => {
-        if (typeof refusal === 'string') return refusal;
-        const name = postedName(field.parts, refusal.field ?? null);
-        return 'message' in refusal
-          ? { code: refusal.code, field: name, sentence: refusal.message[lang] }
-          : { ...refusal, field: name };
-      });
-      return refuse(...placed);
+      const done = await act(visit, thing, read.value);
+      return done.ok ? done : refuse(...done.refusals.map((one) => withPostedName(field, one, visit.lang)));
     },
   };
+}
+
+/** What the action gets from a posted form, or the faults of its fields. */
+export async function readSubmitted<Values>(
+  field: FormField<Values>,
+  { ctx, lang, site }: Visit,
+  sent: Sent,
+): Promise<Result<Submitted<Values>, FormRefusal<string>>> {
+  const keys = keysOf(sent);
+  const files = (name: string): readonly IncomingFile[] =>
+    name === 'files' ? sent.files : (sent.otherFiles?.get(name) ?? []);
+  const read = await readValues(field, { form: sent.form, files, lang, today: civilDay(ctx.now()) });
+  if (read.ok) return ok({ ...keys, values: read.value });
+  // A form sent twice may be refused for its own effect, such as a choice that is no longer offered.
+  return (await site.wasSubmitted(ctx, keys)) ? refuse('ALREADY_DONE') : read;
+}
+
+/** An action's refusal, with the posted name of the field that it names by its key. */
+export function withPostedName<Values, Code extends string>(
+  { parts }: FormField<Values>,
+  refusal: FormRefusal<Code> | FaultAt,
+  lang: Lang,
+): FormRefusal<Code> {
+  if (typeof refusal === 'string') return refusal;
+  const field = postedName(parts, refusal.field ?? null);
+  return 'message' in refusal
+    ? { code: refusal.code, field, sentence: refusal.message[lang] }
+    : { ...refusal, field };
 }
 
 function keysOf(sent: Sent): Omit<Submitted<never>, 'values'> {

@@ -2,6 +2,9 @@ import type { VNode } from 'preact';
 import { inLang, type Said } from '../base/i18n.ts';
 import { sha256 } from '../base/ids.ts';
 import { type Result, refuse } from '../base/result.ts';
+import { formContent, readSubmitted, type WithValues, withPostedName } from '../fields/field-form.ts';
+import type { FormField } from '../fields/form-field.ts';
+import type { Submitted } from '../fields/submitted.ts';
 import { type ActPage, type ActScreens, actScreens, type Sent } from '../forms/act-screens.tsx';
 import { codeOf, type FormRefusal, faultsOf, type WordedRefusal } from '../forms/faults.ts';
 import type { Visit } from '../http/visit.ts';
@@ -10,6 +13,14 @@ import type { List } from './list.ts';
 import { listWords } from './messages.ts';
 import { queryParameters, readQuery, withParameters } from './query.ts';
 import { selectedRows, withSelection } from './rows.ts';
+
+interface RowRefusal<Row> {
+  readonly row: Row;
+  readonly refusal: FormRefusal<string>;
+}
+
+/** How many rows changed. A refusal without a row is about the whole form. */
+type BulkResult<Row> = Promise<Result<number, RowRefusal<Row> | FormRefusal<string>>>;
 
 interface Bulk<Row> {
   readonly list: List<Row>;
@@ -20,16 +31,20 @@ interface Bulk<Row> {
   /** What the form showed of the row. If it has changed when the form is sent, nothing is done. */
   versionOf?(row: Row): string;
   readonly page: Omit<ActPage, 'crumbs' | 'closed' | 'hidden' | 'before'>;
-  /** An action built on `runForEach`. Answers how many rows changed. */
-  act(
-    visit: Visit,
-    rows: readonly Row[],
-    sent: Sent,
-  ): Promise<Result<number, { readonly row: Row; readonly refusal: FormRefusal<string> }>>;
+  /** An action built on `runForEach`. */
+  act(visit: Visit, rows: readonly Row[], sent: Sent): BulkResult<Row>;
 }
 
-interface Options<Row> {
-  load(visit: Visit): Promise<Bulk<Row>>;
+interface FieldBulk<Row, Values> extends Pick<Bulk<Row>, 'list' | 'applies' | 'versionOf'> {
+  /** Read once for all the rows. */
+  readonly fields: FormField<Values>;
+  readonly page: WithValues<Bulk<Row>['page'], Values>;
+  /** An action built on `runForEach`. It runs only if every field was read. */
+  act(visit: Visit, rows: readonly Row[], sent: Submitted<Values>): BulkResult<Row>;
+}
+
+interface Options<Loaded> {
+  load(visit: Visit): Promise<Loaded>;
   readonly refusals: Readonly<Record<string, Said>>;
   /** The field beside which each refusal is shown, for an action that names none. */
   readonly faultFields?: Readonly<Record<string, string>>;
@@ -51,8 +66,39 @@ function FoldedNames({ summary, names }: { summary: string; names: readonly stri
   );
 }
 
+function isOfRow<Row>(refusal: RowRefusal<Row> | FormRefusal<string>): refusal is RowRefusal<Row> {
+  return typeof refusal === 'object' && 'row' in refusal;
+}
+
 /** The form of a list's action that does to each selected row what can be done to one. */
-export function bulkForm<Row>({ load, refusals, faultFields }: Options<Row>): ActScreens {
+export function bulkFieldForm<Row, Values>(options: Options<FieldBulk<Row, Values>>): ActScreens {
+  return bulkForm<Row>({
+    ...options,
+    load: async (visit) => {
+      const { fields, page, act, ...bulk } = await options.load(visit);
+      const named = (refusal: FormRefusal<string>): FormRefusal<string> =>
+        withPostedName(fields, refusal, visit.lang);
+      return {
+        ...bulk,
+        page: { ...page, ...formContent(fields, page, visit.lang) },
+        act: async (posted, rows, sent) => {
+          const read = await readSubmitted(fields, posted, sent);
+          if (!read.ok) return read;
+          const done = await act(posted, rows, read.value);
+          if (done.ok) return done;
+          return refuse(
+            ...done.refusals.map((one) =>
+              isOfRow(one) ? { ...one, refusal: named(one.refusal) } : named(one),
+            ),
+          );
+        },
+      };
+    },
+  });
+}
+
+/** For older forms, which give their questions and read the answers by hand. */
+export function bulkForm<Row>({ load, refusals, faultFields }: Options<Bulk<Row>>): ActScreens {
   return actScreens({
     load: async (request: Visit) => {
       const visit = await withSelection(request);
@@ -98,11 +144,7 @@ export function bulkForm<Row>({ load, refusals, faultFields }: Options<Row>): Ac
         ),
       };
     },
-    act: async (
-      visit,
-      { bulk, rows, seen },
-      sent,
-    ): Promise<Result<number, FormRefusal<'ALREADY_DONE' | 'SELECTION_CHANGED'>>> => {
+    act: async (visit, { bulk, rows, seen }, sent): Promise<Result<number, FormRefusal<string>>> => {
       const { lang } = visit;
       if (rows.length === 0) return refuse('ALREADY_DONE');
       if (sent.form.text('seen') !== seen)
@@ -115,7 +157,7 @@ export function bulkForm<Row>({ load, refusals, faultFields }: Options<Row>): Ac
         sent,
       );
       if (done.ok) return done;
-      const byCode = Map.groupBy(done.refusals, (one) => codeOf(one.refusal));
+      const byCode = Map.groupBy(done.refusals.filter(isOfRow), (one) => codeOf(one.refusal));
       const worded = [...byCode].map(([code, refused]): WordedRefusal => {
         const first = refused[0]?.refusal ?? code;
         const said = faultsOf([first], refusals, { lang, fields: [], values: {} })[0]?.code ?? code;
@@ -123,9 +165,9 @@ export function bulkForm<Row>({ load, refusals, faultFields }: Options<Row>): Ac
           refused.length < rows.length ? ` (${refused.map((one) => name(one.row)).join(' ; ')})` : '';
         return { code, field: typeof first === 'string' ? null : first.field, sentence: said + names };
       });
-      return refuse(...worded);
+      return refuse(...done.refusals.flatMap((one) => (isOfRow(one) ? [] : [one])), ...worded);
     },
-    refusals: { ...refusals, SELECTION_CHANGED: listWords.selectionChanged },
+    refusals: { ...refusals, SELECTION_CHANGED: listWords.selectionChanged } as Record<string, Said>,
     faultFields,
     next: (count, _visit, { bulk, filters }) =>
       withParameters(bulk.list.path, [...filters, ['modifiees', String(count)]]),
