@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { ok, refuse } from '../base/result.ts';
 import { asTexts } from '../forms/form-spec.ts';
 import { fieldsOf } from '../forms/questions.tsx';
 import { formOf } from '../http/form.ts';
@@ -85,4 +86,22 @@ test('a hidden question is not read, and a later field may be absent but not bla
     value: { seats: null, rate: 5000 },
   });
   assert.deepEqual(await faultsOf({ rate: '' }), ['rate REQUIRED']);
+});
+
+test('a look-up gives its value or its own fault, and a field that is not shown is still read', async () => {
+  const town = ask
+    .text('Ville')
+    .resolve(async (text) => (text === 'Sète' ? ok(34301) : refuse({ code: 'TOWN_UNKNOWN', text })));
+  const asked = ask.group({ town, size: ask.choice('Taille', sizes).askedAs(ask.hidden()) });
+  const answer = (answers: Record<string, string>) =>
+    readValues(asked, { form: formOf(new URLSearchParams(answers)), lang: 'fr', today: '2026-06-01' });
+  assert.deepEqual(
+    formContent(asked, {}, 'fr').questions.map((one) => one.name),
+    ['town'],
+  );
+  assert.deepEqual(await answer({ town: 'Sète', size: 'small' }), ok({ town: 34301, size: 'small' }));
+  assert.deepEqual(
+    await answer({ town: 'Cette', size: 'huge' }),
+    refuse({ field: 'town', code: 'TOWN_UNKNOWN', text: 'Cette' }, { field: 'size', code: 'NOT_OFFERED' }),
+  );
 });

@@ -93,9 +93,10 @@ export function fieldForm<Thing, Code extends string, Done, F extends FieldOrFie
   });
 }
 
-/** In `load`, the hidden field that says which row a posted form is about. */
-export async function hiddenField(visit: Visit, name: string): Promise<string> {
-  return visit.request.method === 'POST' ? (await visit.form()).text(name) : '';
+/** In `load`, the hidden field that says which row a posted form is about. Before it is posted, the address's `parameter` says so. */
+export async function hiddenField(visit: Visit, name: string, parameter?: string): Promise<string> {
+  if (visit.request.method === 'POST') return (await visit.form()).text(name);
+  return (parameter && visit.url.searchParams.get(parameter)) ?? '';
 }
 
 export function fieldFor<F extends FieldOrFields, Thing>(

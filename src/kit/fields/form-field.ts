@@ -1,5 +1,6 @@
 // One part of a form: what it asks, how it reads the answer, and how it shows a stored value. `ask` makes them.
 import type { Lang, Said } from '../base/i18n.ts';
+import type { Result } from '../base/result.ts';
 import type { IncomingFile } from '../files/incoming-file.ts';
 import type { FormValues } from '../forms/form-spec.ts';
 import { fieldsOf, type Question } from '../forms/questions.tsx';
@@ -188,6 +189,21 @@ export class FormField<Value> {
         (await to(await parts.read(name, reading))) ?? refuseField(reading, faultFieldOf(parts, name), code),
       texts: (name, value, lang) => parts.texts(name, back(value, lang), lang),
     });
+  }
+
+  /** As `map`, where `to` gives the value or the faults of a rule: for a name that is looked up. It cannot show a stored value. */
+  resolve<Other>(to: (value: Value) => Promise<Result<Other, RuleFault>>): FormField<Other> {
+    return this.map(to)
+      .check((result) => !result.ok && result.refusals)
+      .map((result) => {
+        if (result.ok) return result.value;
+        throw invalid;
+      });
+  }
+
+  /** Shows the questions of `other`, and still reads its own answers. */
+  askedAs(other: { readonly parts: Pick<FieldParts<never>, 'questions'> }): FormField<Value> {
+    return new FormField({ ...this.parts, questions: other.parts.questions });
   }
 
   /** Replaces the usual codes of its faults, where others were released: `{ REQUIRED: 'REASON_REQUIRED' }`. */
