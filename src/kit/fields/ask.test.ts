@@ -105,3 +105,38 @@ test('a look-up gives its value or its own fault, and a field that is not shown 
     refuse({ field: 'town', code: 'TOWN_UNKNOWN', text: 'Cette' }, { field: 'size', code: 'NOT_OFFERED' }),
   );
 });
+
+const order = ask.group({
+  name: ask.said('Nom', { rule: (text) => text.includes('<') && 'HAS_TAG' }).ifBlank(null),
+  ...ask.section('Ancien', { note: ask.text('Note').or('').askedIf(false) }),
+  gifts: ask.ticked(['pen', 'cap'], (gift) => ask.tick(gift).named(`gift-${gift}`)),
+  since: ask.date('Depuis').onlyIf((answers) => answers('gift-cap') !== ''),
+  width: ask.group({ number: ask.integer('Largeur').named('width'), unit: ask.text('Unité') }).resolve(
+    ({ number, unit }) => (unit === 'cm' ? ok(number * 10) : refuse({ field: 'number', code: 'WRONG_UNIT' })),
+    (millimetres) => ({ number: millimetres / 10, unit: 'cm' }),
+  ),
+});
+
+function readOrder(answers: Record<string, string>) {
+  return readValues(order, { form: formOf(new URLSearchParams(answers)), lang: 'fr', today: '2026-06-01' });
+}
+
+test('a post may hold what the page does not ask, and is read back', async () => {
+  const value = { name: null, note: 'Vite', gifts: ['cap'], since: '2026-04', width: 120 };
+  const { questions, saved } = formContent(order, { saved: value }, 'en');
+  assert.deepEqual(await readOrder(asTexts(saved)), { ok: true, value });
+  assert.equal(saved.since, '2026-04');
+  assert.deepEqual(
+    questions.map((one) => one.name),
+    ['name', 'gift-pen', 'gift-cap', 'since', 'width', 'unit'],
+  );
+  assert.equal(questions[0].optional, undefined);
+});
+
+test('the fault of one language, or of a value read from several answers, is beside its own field', async () => {
+  const answers = { nameFr: 'Nom', nameEn: '<b>', since: 'x', width: '3', unit: 'pouces' };
+  assert.deepEqual((await readOrder(answers)).refusals, [
+    { field: 'nameEn', code: 'HAS_TAG' },
+    { field: 'width', code: 'WRONG_UNIT' },
+  ]);
+});

@@ -75,6 +75,11 @@ function several<Item>(
   });
 }
 
+/** A stored code may no longer have a label. */
+function describeCode<Code extends string>(names: Readonly<Record<Code, Label>>): Describe<Code> {
+  return (value, lang) => ({ value, label: labelIn(names[value] ?? value, lang) });
+}
+
 /** One code, from the labels by code. */
 function choice<Known extends string, const Code extends Known = Known>(
   label: Label,
@@ -82,7 +87,7 @@ function choice<Known extends string, const Code extends Known = Known>(
   options: OneOptions & Among<Code> = {},
 ): FormField<Code> {
   const codes = options.among ?? (Object.keys(names) as Code[]);
-  return one(label, codes, (value, lang) => ({ value, label: labelIn(names[value], lang) }), options);
+  return one(label, codes, describeCode<Code>(names), options);
 }
 
 /** The ticked codes. */
@@ -92,7 +97,7 @@ function choices<Known extends string, const Code extends Known = Known>(
   options: Look & Among<Code> = {},
 ): FormField<readonly Code[]> {
   const codes = options.among ?? (Object.keys(names) as Code[]);
-  return several(label, codes, (value, lang) => ({ value, label: labelIn(names[value], lang) }), options);
+  return several(label, codes, describeCode<Code>(names), options);
 }
 
 export const choiceFields = { choice, choices, one, several } as const;

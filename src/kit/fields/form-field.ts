@@ -55,6 +55,13 @@ export type RuleFault = string | ({ readonly code: string; readonly field?: stri
 
 type Verdict = RuleFault | readonly RuleFault[] | false | 0 | null | undefined;
 
+type RuleContext = Pick<Reading, 'today' | 'lang'>;
+
+export type Rule<Value> = (value: Value, context: RuleContext) => Verdict | Promise<Verdict>;
+
+/** The text posted under a name; `''` when there is none. */
+export type Answers = (name: string) => string;
+
 /** `name` is the field's key in its group, unless `named` gave another. */
 export interface FieldParts<Value> {
   questions(name: string, lang: Lang): readonly Question[];
@@ -102,10 +109,18 @@ export class FormField<Value> {
 
   /** It may be left blank, which gives `fallback`. */
   or<const Blank>(fallback: Blank): FormField<Value | Blank> {
-    const { parts } = this;
+    const { parts } = this.ifBlank(fallback);
     return new FormField<Value | Blank>({
       ...parts,
       questions: (name, lang) => parts.questions(name, lang).map((one) => ({ ...one, optional: true })),
+    });
+  }
+
+  /** As `or`, without being marked optional: for a field that a rule of its group usually requires. */
+  ifBlank<const Blank>(fallback: Blank): FormField<Value | Blank> {
+    const { parts } = this;
+    return new FormField<Value | Blank>({
+      ...parts,
       read: (name, reading) => (isBlank(parts, name, reading) ? fallback : parts.read(name, reading)),
       texts: (name, value, lang) => textsOf(parts, name, value, lang),
     });
@@ -145,19 +160,24 @@ export class FormField<Value> {
     });
   }
 
+  /** Always shown, and read only if the other answers pass `test`. Otherwise null. */
+  onlyIf(test: (answers: Answers) => boolean): FormField<Value | null> {
+    const { parts } = this;
+    return new FormField<Value | null>({
+      ...parts,
+      read: (name, reading) => (test(reading.form.text) ? parts.read(name, reading) : null),
+      texts: (name, value, lang) => textsOf(parts, name, value, lang),
+    });
+  }
+
   /** Adds a rule. On a group, a rule is skipped as soon as it reads an answer that was refused, so all faults are shown at once. */
-  check(
-    rule: (value: Value, reading: Pick<Reading, 'today' | 'lang'>) => Verdict | Promise<Verdict>,
-  ): FormField<Value> {
+  check(rule: Rule<Value>): FormField<Value> {
     const { parts } = this;
     const read = async (name: string, reading: Reading): Promise<Value> => {
       const value = await parts.read(name, reading);
       const verdict = (await unlessInvalid(() => rule(value, reading)))?.value || [];
-      const faults = [verdict].flat().map((one) => (typeof one === 'string' ? { code: one } : one));
-      const own = faultFieldOf(parts, name);
-      for (const { code, field, ...particulars } of faults)
-        reading.fault(field === undefined ? own : postedName(parts, field), code, particulars);
-      if (own !== null && faults.some((one) => one.field === undefined)) throw invalid;
+      const hasOwnFault = reportFaults(parts, name, reading, [verdict].flat());
+      if (hasOwnFault) throw invalid;
       return value;
     };
     return new FormField({ ...parts, read });
@@ -191,19 +211,32 @@ export class FormField<Value> {
     });
   }
 
-  /** As `map`, where `to` gives the value or the faults of a rule: for a name that is looked up. It cannot show a stored value. */
-  resolve<Other>(to: (value: Value) => Promise<Result<Other, RuleFault>>): FormField<Other> {
-    return this.map(to)
-      .check((result) => !result.ok && result.refusals)
-      .map((result) => {
-        if (result.ok) return result.value;
+  /** As `map`, where `to` gives the value or the faults of a rule: for a name that is looked up, or a value read from several answers. */
+  resolve<Other>(
+    to: (value: Value, context: RuleContext) => Result<Other, RuleFault> | Promise<Result<Other, RuleFault>>,
+    back: (value: NoInfer<Other>, lang: Lang) => Value = cannotShow,
+  ): FormField<Other> {
+    const { parts } = this;
+    return new FormField<Other>({
+      ...parts,
+      read: async (name, reading) => {
+        const resolved = await to(await parts.read(name, reading), reading);
+        if (resolved.ok) return resolved.value;
+        reportFaults(parts, name, reading, resolved.refusals);
         throw invalid;
-      });
+      },
+      texts: (name, value, lang) => parts.texts(name, back(value, lang), lang),
+    });
   }
 
   /** Shows the questions of `other`, and still reads its own answers. */
   askedAs(other: { readonly parts: Pick<FieldParts<never>, 'questions'> }): FormField<Value> {
     return new FormField({ ...this.parts, questions: other.parts.questions });
+  }
+
+  /** The page has its questions only if `isAsked`. A post is read either way, so it comes after `optional`, `or` or `ifBlank`. */
+  askedIf(isAsked: boolean): FormField<Value> {
+    return isAsked ? this : this.askedAs({ parts: { questions: () => [] } });
   }
 
   /** Replaces the usual codes of its faults, where others were released: `{ REQUIRED: 'REASON_REQUIRED' }`. */
@@ -218,8 +251,22 @@ export class FormField<Value> {
   }
 }
 
+/** Answers whether one of them is about this field itself. */
+function reportFaults<Value>(
+  parts: FieldParts<Value>,
+  name: string,
+  reading: Reading,
+  given: readonly RuleFault[],
+): boolean {
+  const faults = given.map((one) => (typeof one === 'string' ? { code: one } : one));
+  const own = faultFieldOf(parts, name);
+  for (const { code, field, ...particulars } of faults)
+    reading.fault(field === undefined ? own : postedName(parts, field), code, particulars);
+  return own !== null && faults.some((one) => one.field === undefined);
+}
+
 function cannotShow(): never {
-  throw new Error('To show a stored value, `map` and `parse` need their argument `back`.');
+  throw new Error('To show a stored value, `map`, `parse` and `resolve` need their argument `back`.');
 }
 
 export function faultFieldOf(parts: Pick<FieldParts<never>, 'faultField'>, name: string): string | null {

@@ -71,7 +71,7 @@ function throwInvalid(): never {
   throw invalid;
 }
 
-/** Neighbours that have the same frame at this depth are asked inside it. */
+/** Neighbours that have the same frame at this depth are asked inside it. A frame without questions is left out. */
 function framed(members: readonly Member[], depth: number, lang: Lang): Question[] {
   const runs: { frame: Frame | undefined; members: [Member, ...Member[]] }[] = [];
   for (const member of members) {
@@ -79,10 +79,32 @@ function framed(members: readonly Member[], depth: number, lang: Lang): Question
     if (last && last.frame === frame) last.members.push(member);
     else runs.push({ frame, members: [member] });
   }
-  return runs.flatMap(({ frame, members: inside }) =>
-    frame
-      ? frame(`${inside[0][0]}-part`, framed(inside, depth + 1, lang), lang)
-      : inside.flatMap(([key, parts]) => parts.questions(key, lang)),
+  return runs.flatMap(({ frame, members: inside }) => {
+    if (!frame) return inside.flatMap(([key, parts]) => parts.questions(key, lang));
+    const questions = framed(inside, depth + 1, lang);
+    return questions.length > 0 ? frame(`${inside[0][0]}-part`, questions, lang) : [];
+  });
+}
+
+/** A field for each item, which needs its own posted name. Gives their values in the same order. */
+function each<Item, Value>(
+  items: readonly Item[],
+  fieldOf: (item: Item, index: number) => FormField<Value>,
+): FormField<readonly Value[]> {
+  return group<Record<string, Value>>(Object.fromEntries(items.map(fieldOf).entries())).map<readonly Value[]>(
+    (values) => Object.values(values),
+    (values) => Object.fromEntries(values.entries()),
+  );
+}
+
+/** The items whose box is ticked, where each box has its own posted name. */
+function ticked<Item>(
+  items: readonly Item[],
+  boxOf: (item: Item) => FormField<boolean>,
+): FormField<readonly Item[]> {
+  return each(items, boxOf).map<readonly Item[]>(
+    (ticks) => items.filter((_, index) => ticks[index]),
+    (chosen) => items.map((item) => chosen.includes(item)),
   );
 }
 
@@ -192,4 +214,4 @@ function rank(): FormField<number> {
   return new FormField({ questions: () => [], read: (_, reading) => reading.rank, texts: () => ({}) });
 }
 
-export const groupedFields = { group, section, rows, rank } as const;
+export const groupedFields = { group, each, ticked, section, rows, rank } as const;

@@ -7,7 +7,7 @@ import type { Question } from '../forms/questions.tsx';
 import { describeField, lengthMax } from './describe.ts';
 import type { Field, FieldType } from './field.ts';
 import { fieldQuestion, formValue } from './form.ts';
-import { FormField, type Label, labelIn, refuseField } from './form-field.ts';
+import { FormField, type Label, labelIn, type Rule, refuseField } from './form-field.ts';
 
 /** How a question looks. */
 export interface Look extends Pick<Question, 'width' | 'autocomplete' | 'lines' | 'data'> {
@@ -51,7 +51,10 @@ function typed(type: FieldType, label: Label, options: Look & Bounds = {}): Form
       const code = read.refusals[0]?.code ?? 'REQUIRED';
       return refuseField(reading, name, code, { text: limitOf(field, code, reading.lang) });
     },
-    texts: (name, value, lang) => ({ [name]: value === '' ? '' : formValue(field, value, lang) }),
+    // A posted date is compared with the shown one in its standard form, which also reads the same in both languages.
+    texts: (name, value, lang) => ({
+      [name]: value === '' || type === 'date' ? value : formValue(field, value, lang),
+    }),
   });
 }
 
@@ -97,10 +100,16 @@ function share(label: Label, look: Look = {}): FormField<number> {
   );
 }
 
+export interface SaidOptions extends TextOptions {
+  readonly markdown?: boolean;
+  /** Checked on the text of each language. */
+  readonly rule?: Rule<string>;
+}
+
 /** A text in both languages, posted as `<name>Fr` and `<name>En`. English left blank falls back to French. */
-function said(label: Label, options: TextOptions & { readonly markdown?: boolean } = {}): FormField<Said> {
-  const { parts } = typed('text', label, options);
-  const { markdown, max: maxlength } = options;
+function said(label: Label, options: SaidOptions = {}): FormField<Said> {
+  const { markdown, max: maxlength, rule = () => null } = options;
+  const { parts } = typed('text', label, options).check(rule);
   return new FormField<Said>({
     questions: (name, lang) =>
       withLook({ kind: 'said', name, label: labelIn(label, lang), markdown, maxlength }, options, lang),
