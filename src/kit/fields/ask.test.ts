@@ -140,3 +140,46 @@ test('the fault of one language, or of a value read from several answers, is bes
     { field: 'width', code: 'WRONG_UNIT' },
   ]);
 });
+
+function readIn(lang, asked, query: string) {
+  return readValues(asked, { form: formOf(new URLSearchParams(query)), lang, today: '2026-06-01' });
+}
+
+test('a date that can be read two ways is refused in English, and a stored one is read back', async () => {
+  const asked = ask.group({ due: ask.date('Échéance') });
+  assert.deepEqual(await readIn('fr', asked, 'due=03/04/2026'), ok({ due: '2026-04-03' }));
+  assert.equal((await readIn('en', asked, 'due=03/04/2026')).ok, false);
+  const { saved } = formContent(asked, { saved: { due: '2026-04-03' } }, 'en');
+  assert.deepEqual(await readIn('en', asked, `due=${saved.due}`), ok({ due: '2026-04-03' }));
+});
+
+test('a released form keeps what it accepts, whatever its page asks', async () => {
+  const asked = ask.group({
+    size: ask.choice('Taille', sizes).asText(),
+    extras: ask.choices('Options', sizes).asText().askedIf(false),
+    comment: ask.long('Avis', { max: Infinity }).ifBlank('').shownWhen('size', ['large']),
+    seats: ask.integer('Places').codes({ default: 'SEATS_INVALID' }).optional().mustBeSent(),
+    version: ask.version(),
+  });
+  const { questions, saved, values } = formContent(
+    asked,
+    { saved: { seats: null, comment: 'Bien' }, values: { seats: 3, size: 'small' } },
+    'fr',
+  );
+  assert.deepEqual([saved, values], [{ comment: 'Bien' }, { size: 'small' }]);
+  assert.deepEqual(
+    questions.map(({ name, optional, maxlength }) => [name, Boolean(optional), maxlength]),
+    [
+      ['size', false, undefined],
+      ['comment', false, undefined],
+      ['seats', true, undefined],
+    ],
+  );
+  assert.deepEqual(
+    await readIn('fr', asked, 'size=huge&extras=a&extras=b&comment=Bien&seats=&version=2'),
+    ok({ size: 'huge', extras: 'a\nb', comment: 'Bien', seats: null, version: 2 }),
+  );
+  const codes = async (query: string) => (await readIn('fr', asked, query)).refusals.map((one) => one.code);
+  assert.deepEqual(await codes(''), ['REQUIRED', 'REQUIRED']);
+  assert.deepEqual(await codes('seats=x&version=-1'), ['SEATS_INVALID', 'REQUIRED']);
+});

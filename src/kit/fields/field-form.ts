@@ -38,7 +38,7 @@ export type Shown<Values> =
 interface Held<Values> {
   /** The stored values that the form edits. If they change before it is sent, the person is told and nothing is lost. */
   readonly saved?: Shown<Values> | null | undefined;
-  /** Suggestions, such as today's date. Not used where there is `saved`. */
+  /** Suggestions, such as today's date. With `saved`, only those of the keys that it lacks are used. */
   readonly values?: Shown<Values> | null | undefined;
 }
 
@@ -112,10 +112,15 @@ export function formContent<Values>(
   { saved, values }: Held<NoInfer<Values>>,
   lang: Lang,
 ): { questions: readonly Question[]; saved: FormValues | undefined; values: FormValues | undefined } {
+  const suggested =
+    values && saved
+      ? Object.fromEntries(Object.entries(values).filter(([key]) => !(key in (saved as object))))
+      : values;
+  const hasSuggestions = suggested && !(saved && Object.keys(suggested).length === 0);
   return {
     questions: parts.questions('', lang),
     saved: saved ? parts.texts('', saved as Values, lang) : undefined,
-    values: values && !saved ? parts.texts('', values as Values, lang) : undefined,
+    values: hasSuggestions ? parts.texts('', suggested as Values, lang) : undefined,
   };
 }
 

@@ -23,8 +23,11 @@ export interface Reading {
   readonly rank: number;
   files(name: string): readonly IncomingFile[];
   /** A field keeps its first fault. Null is the whole form. */
-  fault(name: string | null, code: string, particulars?: Particulars): void;
+  fault(name: string | null, code: string, particulars?: FaultDetails): void;
 }
+
+/** With `sentence`, the fault is shown in these words and not in those of its code. */
+type FaultDetails = Particulars & { readonly sentence?: string };
 
 /** Thrown in place of a value that was refused, so that no rule and no action works on it. */
 export const invalid: Error = new Error('A refused answer was read.');
@@ -51,7 +54,7 @@ export async function unlessInvalid<T>(work: () => T | Promise<T>): Promise<{ va
 }
 
 /** A code of the form's `refusals`. Without `field`, it is about the field that has the rule, or about the whole form for a group. */
-export type RuleFault = string | ({ readonly code: string; readonly field?: string | null } & Particulars);
+export type RuleFault = string | ({ readonly code: string; readonly field?: string | null } & FaultDetails);
 
 type Verdict = RuleFault | readonly RuleFault[] | false | 0 | null | undefined;
 
@@ -129,18 +132,31 @@ export class FormField<Value> {
   /** For a field added after a release: a post that lacks it gives `fallback`, although the page asks for it. */
   ifAbsent<const Absent>(fallback: Absent): FormField<Value | Absent> {
     const { parts } = this;
-    const isSent = (name: string, { form, lang }: Reading): boolean =>
-      postedNames(parts, name, lang).some((one) => one in form.values);
     return new FormField<Value | Absent>({
       ...parts,
-      read: (name, reading) => (isSent(name, reading) ? parts.read(name, reading) : fallback),
+      read: (name, reading) => (isSent(parts, name, reading) ? parts.read(name, reading) : fallback),
       texts: (name, value, lang) => textsOf(parts, name, value, lang),
     });
   }
 
+  /** A post that lacks it is refused, even if it may be blank: for a field whose blank erases something. */
+  mustBeSent(): FormField<Value> {
+    const { parts } = this;
+    const read = (name: string, reading: Reading): Value | Promise<Value> =>
+      isSent(parts, name, reading)
+        ? parts.read(name, reading)
+        : refuseField(reading, faultFieldOf(parts, name), 'REQUIRED');
+    return new FormField({ ...parts, read });
+  }
+
   /** Shown and read only while the choice or tick box posted as `other` has one of these values. Otherwise null. */
   when(other: string, values: readonly string[]): FormField<Value | null> {
-    const { parts } = this.onlyWith(other, values);
+    return this.onlyWith(other, values).shownWhen(other, values);
+  }
+
+  /** Shown only while `other` has one of these values, and always read. */
+  shownWhen(other: string, values: readonly string[]): FormField<Value> {
+    const { parts } = this;
     const when = { name: other, is: values };
     return new FormField({
       ...parts,
@@ -239,13 +255,27 @@ export class FormField<Value> {
     return isAsked ? this : this.askedAs({ parts: { questions: () => [] } });
   }
 
-  /** Replaces the usual codes of its faults, where others were released: `{ REQUIRED: 'REASON_REQUIRED' }`. */
+  /** Keeps its question, and gives the answer unchecked: `''` when absent, a line for each ticked box. A rule or the action checks it. */
+  asText(): FormField<string> {
+    const { questions } = this.parts;
+    return new FormField<string>({
+      questions,
+      read: (name, { form, lang }) =>
+        questions(name, lang).some(({ kind }) => kind === 'ticks')
+          ? form.all(name).join('\n').trim()
+          : form.text(name),
+      texts: (name, text) => ({ [name]: text }),
+    });
+  }
+
+  /** Replaces the usual codes of its faults, where others were released: `{ REQUIRED: 'REASON_REQUIRED' }`. `default` replaces the rest. */
   codes(codes: Readonly<Record<string, string>>): FormField<Value> {
     const { parts } = this;
     const read = (name: string, reading: Reading): Value | Promise<Value> =>
       parts.read(name, {
         ...reading,
-        fault: (field, code, particulars) => reading.fault(field, codes[code] ?? code, particulars),
+        fault: (field, code, particulars) =>
+          reading.fault(field, codes[code] ?? codes['default'] ?? code, particulars),
       });
     return new FormField({ ...parts, read });
   }
@@ -291,6 +321,10 @@ export function textsOf<Value>(
 function postedNames<Value>(parts: FieldParts<Value>, name: string, lang: Lang): string[] {
   const names = fieldsOf(parts.questions(name, lang), lang).map((one) => one.name);
   return names.length > 0 ? names : [name];
+}
+
+function isSent<Value>(parts: FieldParts<Value>, name: string, { form, lang }: Reading): boolean {
+  return postedNames(parts, name, lang).some((one) => one in form.values);
 }
 
 function isBlank<Value>(parts: FieldParts<Value>, name: string, { form, files, lang }: Reading): boolean {

@@ -1,4 +1,5 @@
 // The fields of a form in which one types, ticks or attaches something.
+import type { ComponentChildren } from 'preact';
 import type { Lang, Said } from '../base/i18n.ts';
 import type { Cents } from '../base/money.ts';
 import { earliestDay, type PartialDate } from '../dates/partial-date.ts';
@@ -18,7 +19,7 @@ export interface Look extends Pick<Question, 'width' | 'autocomplete' | 'lines' 
 
 interface Bounds {
   readonly min?: number;
-  /** For a text, its length. */
+  /** For a text, its length; `Infinity` for none. */
   readonly max?: number;
 }
 
@@ -43,13 +44,19 @@ function typed(type: FieldType, label: Label, options: Look & Bounds = {}): Form
   const { min, max } = options;
   const said = typeof label === 'string' ? { fr: label, en: label } : label;
   const field = describeField({ key: '', type, label: said, min, max, required: true });
+  const asked = max === Infinity ? { ...field, max: undefined } : field;
   return new FormField({
-    questions: (name, lang) => withLook({ ...fieldQuestion(field, lang), name }, options, lang),
+    questions: (name, lang) => withLook({ ...fieldQuestion(asked, lang), name }, options, lang),
     read: (name, reading) => {
-      const read = field.parseAnswer(reading.form.text(name), reading.lang);
+      const { form, lang } = reading;
+      // On an English page, 03/04/2026 may mean either day.
+      const read = field.parseAnswer(form.text(name), {
+        lang,
+        dateOrder: lang === 'fr' ? 'day-first' : 'mixed',
+      });
       if (read.ok) return String(read.value);
       const code = read.refusals[0]?.code ?? 'REQUIRED';
-      return refuseField(reading, name, code, { text: limitOf(field, code, reading.lang) });
+      return refuseField(reading, name, code, { text: limitOf(field, code, lang) });
     },
     // A posted date is compared with the shown one in its standard form, which also reads the same in both languages.
     texts: (name, value, lang) => ({
@@ -159,6 +166,22 @@ function hidden(): FormField<string> {
   return new FormField({ questions: () => [], read: (name, { form }) => form.text(name), texts: () => ({}) });
 }
 
+/** The number of the version that the page showed, sent in a hidden field. A blank is 0. */
+function version(): FormField<number> {
+  return hidden()
+    .mustBeSent()
+    .parse((text) => (/^\d{0,9}$/.test(text) ? Number(text) : null), 'REQUIRED', String);
+}
+
+/** Asks nothing: a paragraph among the questions, or `content` in its place. */
+function note(label: Label, content?: ComponentChildren): FormField<null> {
+  return new FormField({
+    questions: (name, lang) => [{ kind: 'note', name, label: labelIn(label, lang), content }],
+    read: () => null,
+    texts: () => ({}),
+  });
+}
+
 /** Asks nothing, and always gives this value: for a form that settles what another asks. */
 function fixed<const Value>(value: Value): FormField<Value> {
   return new FormField<Value>({ questions: () => [], read: () => value, texts: () => ({}) });
@@ -186,5 +209,7 @@ export const typedFields = {
   file,
   files,
   hidden,
+  version,
+  note,
   fixed,
 } as const;
