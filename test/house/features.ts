@@ -25,6 +25,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
 
   people: [
     'core',
+    'links',
     'letterhead',
     'outbox',
     'mandates',
