@@ -36,6 +36,9 @@ export {
   savedLetterhead,
 } from './letterhead/queries.ts';
 export { letterheadPath } from './letterhead/rules.ts';
+export { linkKinds } from './links/kinds.rules.ts';
+export { hasSecret, isClosedLink, readLink } from './links/queries.ts';
+export { isLinkSecret, lifetimeMs, linkState } from './links/rules.ts';
 export type { HandoverFile } from './mandates/handover.rules.ts';
 export {
   addressesByOrganisation,
@@ -56,7 +59,6 @@ export type { SentMailing } from './outbox/mailing.rules.ts';
 export { type MessageState, messageStates } from './outbox/queries.ts';
 export { unsubscribedAmong } from './outbox/unsubscribe.queries.ts';
 export { takenAddresses, withCorrectableAddress } from './privacy/correction.queries.ts';
-export { isClosedLink, isNotClosedLink } from './privacy/links.queries.ts';
 export { findRetention } from './privacy/retention.queries.ts';
 export { contactRetentionYears, undoDays } from './privacy/retention.rules.ts';
 export { findViewers, mandatesInForce } from './sign-in/queries.ts';

@@ -1,7 +1,7 @@
 import { sql } from 'kysely';
 import { authorOf } from '#journal/record.ts';
 import type { Lang } from '#kit/base/i18n.ts';
-import { newId, newSecret, sha256 } from '#kit/base/ids.ts';
+import { newId } from '#kit/base/ids.ts';
 import { type TranslatedMail, withGreeting } from '#kit/base/mail-text.ts';
 import { present } from '#kit/base/result.ts';
 import type { Role } from '#kit/context/viewer.ts';
@@ -9,9 +9,13 @@ import { prepared } from '#kit/db/connection.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { rowsAsJson } from '#kit/db/parameters.ts';
 import type { PeopleTables } from './core/tables.ts';
+import { newLink } from './links/rules.ts';
+import { storeLinks } from './links/writes.ts';
 import type { MailAttachment } from './outbox/attachment.rules.ts';
 import { type BulkOrigin, mailboxHash, withUnsubscribeUrl } from './outbox/bulk.rules.ts';
 
+export { newLink } from './links/rules.ts';
+export { revokeLinksOf, revokeLinksWhere, storeLinks, useLink } from './links/writes.ts';
 export { postponeHolders, replaceHolders } from './mandates/holders.writes.ts';
 export { changeOrganisationKind } from './mandates/kind.writes.ts';
 export {
@@ -105,7 +109,7 @@ export async function addBulkMessages<Bulk extends Omit<Message, 'versions'>>(
   const all = messages.map((message) => ({
     message,
     mailbox: mailboxHash(message.recipient),
-    token: newSecret(),
+    link: newLink('unsubscribe', origin.at),
   }));
   const { rows } = await sql<{ mailbox: string }>`select mailbox_hash as mailbox from people.unsubscription
     where mailbox_hash = any(${all.map((one) => one.mailbox)}::text[])`.execute(tx);
@@ -113,17 +117,17 @@ export async function addBulkMessages<Bulk extends Omit<Message, 'versions'>>(
   const sent = all.filter((one) => !refusing.has(one.mailbox));
   const ids = await addMessages(
     tx,
-    sent.map(({ message, token }) => ({
+    sent.map(({ message, link }) => ({
       ...message,
       lang: message.lang ?? origin.lang,
-      body: withUnsubscribeUrl(message.body, token, { ...origin, lang: message.lang ?? origin.lang }),
+      body: withUnsubscribeUrl(message.body, link.secret, { ...origin, lang: message.lang ?? origin.lang }),
       at: origin.at,
       bulk: true,
     })),
   );
-  await sql`insert into people.unsubscribe_link (token_hash, mailbox_hash, message_id)
-    select * from unnest(${sent.map((one) => sha256(one.token))}::text[], ${sent.map((one) => one.mailbox)}::text[], ${ids}::uuid[])`.execute(
+  await storeLinks(
     tx,
+    sent.map(({ link, mailbox }, index) => ({ link, mailbox_hash: mailbox, message_id: ids[index] })),
   );
   return new Map(sent.map(({ message }, index) => [message, present(ids[index], 'a message has an id')]));
 }

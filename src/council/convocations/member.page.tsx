@@ -7,7 +7,7 @@ import type { Question } from '#kit/forms/questions.tsx';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
-import { hiddenFromDemo } from '#people/public.ts';
+import { hiddenFromDemo, isLinkSecret } from '#people/public.ts';
 import { isKeptFrom } from '../assemblies/closed-doors.rules.ts';
 import { readMembers } from '../assemblies/queries.ts';
 import { acceptRepeat } from '../core/form.rules.ts';
@@ -185,7 +185,7 @@ export const postReply: Screen = replyForm.postOn(draw);
 function keyOf(visit: Visit): SendingKey {
   const { token, slug } = visit.params;
   if (token !== undefined) {
-    if (!/^[\w-]{43}$/.test(token)) throw new Stop('NOT_FOUND');
+    if (!isLinkSecret(token)) throw new Stop('NOT_FOUND');
     return { by: 'link', secret: token };
   }
   return { by: 'account', slug: slug ?? '', personId: visit.viewer.personId ?? '' };

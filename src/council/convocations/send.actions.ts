@@ -1,6 +1,6 @@
 import { runAction } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
-import { newId, newSecret, sha256 } from '#kit/base/ids.ts';
+import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
@@ -8,7 +8,7 @@ import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { those } from '#kit/http/route-line.ts';
 import { addressesOf } from '#people/public.ts';
-import { addMessage } from '#people/writes.ts';
+import { addMessage, newLink } from '#people/writes.ts';
 import { lockOwnDraft } from '../agenda/sitting.actions.ts';
 import {
   type ConvenedMember,
@@ -180,11 +180,10 @@ export async function sendToMembers(
       sendings.push({ ...common, channel: 'by_hand' as const, message_id: null, link_hash: null });
       continue;
     }
-    const secret = newSecret();
-    const said = convocationMessage(given.draft, { link: given.linkTo(secret), page, live });
+    const link = newLink('convocation', at);
+    const said = convocationMessage(given.draft, { link: given.linkTo(link.secret), page, live });
     const message = await addMessage(tx, { recipient: member.email, ...said }, at);
-    const link = sha256(secret);
-    sendings.push({ ...common, channel: 'email' as const, message_id: message, link_hash: link });
+    sendings.push({ ...common, channel: 'email' as const, message_id: message, link_hash: link.hash });
   }
   await tx
     .withTables<ConvocationTables>()

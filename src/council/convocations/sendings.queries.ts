@@ -1,7 +1,6 @@
-import { sha256 } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { ReadDb } from '#kit/db/database.ts';
-import { isNotClosedLink, type MessageState, messageStates, personName } from '#people/public.ts';
+import { hasSecret, type MessageState, messageStates, personName } from '#people/public.ts';
 import type { Answer, ConvocationTables, Through } from '../model/convocation.tables.ts';
 import type { SubstituteTables } from '../model/sitting.tables.ts';
 import { isLatestSending, isStillMember } from '../sittings/unconvened.queries.ts';
@@ -51,10 +50,7 @@ export async function readOwnSending(db: ReadDb, key: SendingKey): Promise<OwnSe
     .where(isStillMember);
   const row =
     key.by === 'link'
-      ? await base
-          .where('sending.link_hash', '=', sha256(key.secret))
-          .where(isNotClosedLink('sending.link_hash'))
-          .executeTakeFirst()
+      ? await base.where(hasSecret('convocation', key.secret, 'sending')).executeTakeFirst()
       : await base
           .where('sitting.slug', '=', key.slug)
           .where('sending.person_id', '=', key.personId)

@@ -1,18 +1,17 @@
 import type { Repeated } from '#journal/action.ts';
 import { runAction } from '#journal/action.ts';
-import { newId, newSecret, sha256 } from '#kit/base/ids.ts';
+import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
-import { addMessage } from '#people/writes.ts';
+import { addMessage, newLink, storeLinks } from '#people/writes.ts';
 import { holdCandidature, holdInvitation } from '../candidatures/locks.queries.ts';
 import { candidatureFor, signature, supportPermissions } from '../core/permissions.ts';
 import { mayStillChange } from '../model/support-window.rules.ts';
 import type { SupportTables } from '../model/tables.ts';
-import { letterLinkEnd } from './letter.rules.ts';
 import type { InvitationDraft } from './letter-form.rules.ts';
 import { letterMessage } from './messages.ts';
 
@@ -36,7 +35,8 @@ export async function inviteLetter(
   const candidature = await candidatureFor(ctx, viewer, 'letter.manage', input.slug);
   const at = ctx.now();
   const invitationId = newId(at);
-  const secret = newSecret();
+  const link = newLink('letter', at);
+  const { secret, expiresAt } = link;
   const event = {
     event: 'letter.invited',
     subject: `label/draft/${candidature.id}`,
@@ -62,11 +62,7 @@ export async function inviteLetter(
           ...signature(viewer, at),
         })
         .execute();
-      const expiresAt = letterLinkEnd(at);
-      await db
-        .insertInto('label.letter_link')
-        .values({ token_hash: sha256(secret), invitation_id: invitationId, at, expires_at: expiresAt })
-        .execute();
+      await storeLinks(tx, [{ link, invitation_id: invitationId, at }]);
       const mail = letterMessage(input.lang, 'first', {
         carrier: held.carrier,
         candidature: input.lang === 'fr' ? held.title_fr : held.title_en,
@@ -99,7 +95,8 @@ export async function remindLetter(
   const candidature = await candidatureFor(ctx, viewer, 'letter.manage', input.slug);
   const at = ctx.now();
   const { invitationId } = input;
-  const secret = newSecret();
+  const link = newLink('letter', at);
+  const { secret, expiresAt } = link;
   const event = {
     event: 'letter.reminded',
     subject: `label/draft/${candidature.id}`,
@@ -123,12 +120,7 @@ export async function remindLetter(
       const to = invitation.recipient_email;
       if (to === null) return refuse(...refusals, 'NO_ADDRESS');
       if (refusals.length > 0) return refuse(...refusals);
-      const expiresAt = letterLinkEnd(at);
-      await tx
-        .withTables<SupportTables>()
-        .insertInto('label.letter_link')
-        .values({ token_hash: sha256(secret), invitation_id: invitationId, at, expires_at: expiresAt })
-        .execute();
+      await storeLinks(tx, [{ link, invitation_id: invitationId, at }]);
       const { lang } = invitation;
       const mail = letterMessage(lang, 'reminder', {
         carrier: held.carrier,

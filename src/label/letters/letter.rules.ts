@@ -2,9 +2,6 @@ import { sha256 } from '#kit/base/ids.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { PromiseKind, TextPublication } from '../model/deposit-content.rules.ts';
 
-/** How long a personal link opens, in days. A reminder gives a new one; the earlier ones run to their own end. */
-const letterLinkDays = 30;
-
 /** What the team sees of an invitation. One word per invitation, from records only. */
 const letterStates = ['invited', 'opened', 'signed', 'expired', 'revoked'] as const;
 export type LetterState = (typeof letterStates)[number];
@@ -26,19 +23,6 @@ export function letterState(records: LetterRecords, now: Date): LetterState {
   if (records.signedAt !== null) return 'signed';
   if (records.linksEndAt.getTime() <= now.getTime()) return 'expired';
   return records.openedAt === null ? 'invited' : 'opened';
-}
-
-/** What a personal link opens onto. The last two are told apart from a link that never was, and say nothing of others. */
-export type LetterDoor = 'open' | 'expired' | 'revoked';
-
-export function letterDoor(link: { expiresAt: Date; revokedAt: Date | null }, now: Date): LetterDoor {
-  if (link.revokedAt !== null) return 'revoked';
-  return link.expiresAt.getTime() <= now.getTime() ? 'expired' : 'open';
-}
-
-/** The moment from which a link made at `at` no longer opens. */
-export function letterLinkEnd(at: Date): Date {
-  return new Date(at.getTime() + letterLinkDays * 86_400_000);
 }
 
 /** What a signatory promises, in their own words. The amount and the date may be unknown: null, never 0. */

@@ -1,4 +1,5 @@
 import type { Visit } from '#kit/http/visit.ts';
+import { isLinkSecret } from '#people/public.ts';
 
 const name = 'totem_lettre';
 
@@ -14,7 +15,7 @@ export function takeLetterLink(
   path: string,
 ): { secret: string; headers: Record<string, string> } | null {
   const secret = visit.site.demo ? visit.cookie(name) : null;
-  if (secret === null || !/^[\w-]{43}$/.test(secret)) return null;
+  if (secret === null || !isLinkSecret(secret)) return null;
   return {
     secret,
     headers: { 'set-cookie': `${name}=; Path=${visit.href(path)}; Max-Age=0; HttpOnly; SameSite=Lax` },

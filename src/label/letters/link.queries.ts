@@ -1,12 +1,10 @@
 import { sql } from 'kysely';
-import { sha256 } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { isNotClosedLink } from '#people/public.ts';
+import { hasSecret, linkState } from '#people/public.ts';
 import { filedLetters } from '../candidatures/locks.queries.ts';
 import { isNotDeleted } from '../candidatures/queries.ts';
 import { type LetterWindow, letterWindow } from '../model/support-window.rules.ts';
 import type { LabelTables, SupportTables } from '../model/tables.ts';
-import { letterDoor } from './letter.rules.ts';
 import { letterVersions, type SignedLetter } from './queries.ts';
 
 /** What an open link shows: who asks, for what, and what may be done. */
@@ -48,12 +46,11 @@ export async function findLetterLink(ctx: Pick<Ctx, 'db' | 'now'>, secret: strin
     .select(['candidature.title_fr', 'candidature.title_en', 'candidature.carrier', 'candidature.state'])
     .select(sql<boolean>`candidature.known_from = 'never'`.as('isExternal'))
     .select(['edition.name_fr', 'edition.name_en', 'edition.content'])
-    .where('link.token_hash', '=', sha256(secret))
-    .where(isNotClosedLink('link.token_hash'))
+    .where(hasSecret('letter', secret))
     .where(isNotDeleted)
     .executeTakeFirst();
   if (!row) return { door: 'unknown' };
-  const door = letterDoor({ expiresAt: row.expires_at, revokedAt: row.revokedAt }, ctx.now());
+  const door = linkState(row.expires_at, ctx.now(), row.revokedAt && 'revoked');
   if (door !== 'open') return { door };
   const letters = await letterVersions(ctx, row.id);
   const filed = await filedLetters(ctx.db, row.candidature_id);

@@ -1,17 +1,17 @@
 import { sql } from 'kysely';
 import type { Repeated } from '#journal/action.ts';
 import { runAction } from '#journal/action.ts';
-import { newId, sha256 } from '#kit/base/ids.ts';
+import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { structureKey } from '#kit/base/structure-key.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { everybody } from '#kit/http/route-line.ts';
-import { isNotClosedLink } from '#people/public.ts';
+import { hasSecret, linkState } from '#people/public.ts';
 import { filedLetters, holdCandidature, holdInvitation } from '../candidatures/locks.queries.ts';
 import { letterWindow } from '../model/support-window.rules.ts';
 import type { SupportTables } from '../model/tables.ts';
-import { type LetterContent, letterDoor, letterHash } from './letter.rules.ts';
+import { type LetterContent, letterHash } from './letter.rules.ts';
 import type { LetterDraft } from './letter-form.rules.ts';
 
 /**
@@ -62,8 +62,8 @@ export async function signLetter(
   input: { draft: LetterDraft; basedOn: number; once: string; lang: 'fr' | 'en' },
 ): Promise<Result<LetterSigned, SignLetterRefusal | Repeated>> {
   const link = await linkOf(ctx, secret);
-  if (!link || link.expiresAt <= ctx.now()) return refuse('LINK_GONE');
   const at = ctx.now();
+  if (!link || linkState(link.expiresAt, at, null) !== 'open') return refuse('LINK_GONE');
   const signed: Ctx = { ...ctx, author: { kind: 'link', id: link.invitationId, mandateId: null } };
   return runAction<LetterSigned, SignLetterRefusal>(signed, {
     allowed: everybody(),
@@ -76,9 +76,7 @@ export async function signLetter(
     work: async (tx) => {
       const held = await holdCandidature(tx, link.candidatureId);
       const invitation = await holdInvitation(tx, link.candidatureId, link.invitationId);
-      if (!invitation || letterDoor({ ...link, revokedAt: invitation.revokedAt }, at) !== 'open') {
-        return refuse('LINK_GONE');
-      }
+      if (!invitation || invitation.revokedAt !== null) return refuse('LINK_GONE');
       const filed = await filedLetters(tx, held.id);
       const window = letterWindow({
         state: held.state,
@@ -118,8 +116,7 @@ async function linkOf(ctx: Ctx, secret: string) {
       'invitation.id as invitationId',
       'invitation.candidature_id as candidatureId',
     ])
-    .where('link.token_hash', '=', sha256(secret))
-    .where(isNotClosedLink('link.token_hash'))
+    .where(hasSecret('letter', secret))
     .executeTakeFirst();
 }
 

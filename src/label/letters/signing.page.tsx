@@ -265,8 +265,6 @@ export const postLetterLink: Screen = async (visit) => {
   return door === 'open' ? letter.postOn(letterFormPage)(visit) : letterNoticePage(visit, door);
 };
 
-async function linkOf(visit: Visit): Promise<LetterLink> {
-  const token = visit.params['token'] ?? '';
-  // What has not the shape of a secret never reaches the database.
-  return /^[\w-]{43}$/.test(token) ? findLetterLink(visit.ctx, token) : { door: 'unknown' };
+function linkOf(visit: Visit): Promise<LetterLink> {
+  return findLetterLink(visit.ctx, visit.params['token'] ?? '');
 }

@@ -1,6 +1,6 @@
 import { type Repeated, runAction } from '#journal/action.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
-import { isId, newId, newSecret, sha256 } from '#kit/base/ids.ts';
+import { isId, newId } from '#kit/base/ids.ts';
 import { translatedMail } from '#kit/base/mail-text.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -9,7 +9,7 @@ import { formatDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { everybody, those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
-import { addMessage } from '#people/writes.ts';
+import { addMessage, newLink, storeLinks } from '#people/writes.ts';
 import { findCandidature } from '../candidatures/queries.ts';
 import { labelPermissions, ownCandidature, signature } from '../core/permissions.ts';
 import type { CandidatureTables } from '../model/tables.ts';
@@ -34,24 +34,14 @@ export async function lendDraft(
   const { title } = present(await findCandidature(ctx, slug), 'an owned candidature exists');
   const at = ctx.now();
   const id = newId(at);
-  const secret = newSecret();
-  const expiresAt = new Date(at.getTime() + days * 86_400_000);
+  const link = newLink('reading', at, { days });
+  const { secret, expiresAt } = link;
   return runAction<string>(ctx, {
     allowed: those(labelPermissions, 'candidature.lend'),
     once,
     events: { event: 'draft.lent', subject: `label/draft/${candidatureId}`, data: { link: id, days } },
     work: async (tx) => {
-      await tx
-        .withTables<CandidatureTables>()
-        .insertInto('label.reading_link')
-        .values({
-          id,
-          candidature_id: candidatureId,
-          token_hash: sha256(secret),
-          expires_at: expiresAt,
-          ...signature(viewer, at),
-        })
-        .execute();
+      await storeLinks(tx, [{ link, id, candidature_id: candidatureId, ...signature(viewer, at) }]);
       const mail = translatedMail((each) => {
         const w = inLang(teamWords, each);
         const body = w.readerBody(title[each], formatDay(expiresAt, each), linkTo(secret));

@@ -1,9 +1,8 @@
-import { sha256 } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { isClosedLink } from '#people/public.ts';
+import { hasSecret, isClosedLink, linkState } from '#people/public.ts';
 import { isNotDeleted } from '../candidatures/queries.ts';
 import type { CandidatureTables } from '../model/tables.ts';
-import { type ReadingState, readingState } from './rules.ts';
+import type { ReadingState } from './rules.ts';
 
 /** A guest's link as the team sees it: never its secret. */
 export interface ReadingLink {
@@ -25,7 +24,7 @@ export async function readingLinks(
     .orderBy('link.at', 'desc')
     .orderBy('link.id', 'desc')
     .execute();
-  return rows.map((row) => ({ ...row, state: row.isErased ? 'closed' : readingState(row, ctx.now()) }));
+  return rows.map((row) => ({ ...row, state: readingState(row, ctx.now()) }));
 }
 
 /** The link of a secret, with the address of its candidature, if it still opens. */
@@ -36,12 +35,21 @@ export async function openReadingLink(
   const row = await links(ctx)
     .innerJoin('label.candidature as candidature', 'candidature.id', 'link.candidature_id')
     .select('candidature.slug')
-    .where('link.token_hash', '=', sha256(secret))
+    .where(hasSecret('reading', secret))
     .where(isNotDeleted)
     .executeTakeFirst();
-  if (!row || row.isErased) return null;
+  if (!row) return null;
   const state = readingState(row, ctx.now());
   return state === 'waiting' || state === 'opened' ? { ...row, state } : null;
+}
+
+function readingState(
+  row: { expiresAt: Date; openedAt: Date | null; endedAt: Date | null; isClosed: boolean },
+  now: Date,
+): ReadingState {
+  const state = linkState(row.expiresAt, now, row.isClosed || row.endedAt ? 'closed' : null);
+  if (state !== 'open') return state;
+  return row.openedAt === null ? 'waiting' : 'opened';
 }
 
 function links(ctx: Pick<Ctx, 'db'>) {
@@ -52,7 +60,7 @@ function links(ctx: Pick<Ctx, 'db'>) {
     .leftJoin('label.reading_end as end', 'end.link_id', 'link.id')
     .leftJoin('label.reading_recipient as recipient', 'recipient.link_id', 'link.id')
     .select(({ fn }) => fn.coalesce('recipient.reader', 'link.reader').as('reader'))
-    .select(isClosedLink('link.token_hash').as('isErased'))
+    .select(isClosedLink('reading').as('isClosed'))
     .select(['link.id', 'link.candidature_id as candidatureId', 'link.expires_at as expiresAt'])
     .select(['opening.at as openedAt', 'end.at as endedAt']);
 }

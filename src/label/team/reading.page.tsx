@@ -28,7 +28,7 @@ export const showReading: Screen = async (visit) => {
   const { ctx, lang } = visit;
   const w = inLang(teamWords, lang);
   const secret = visit.params['token'] ?? '';
-  const link = /^[\w-]{43}$/.test(secret) ? await openReadingLink(ctx, secret) : null;
+  const link = await openReadingLink(ctx, secret);
   if (link === null) {
     const body = (
       <div class="empty">

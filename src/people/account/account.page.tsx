@@ -18,7 +18,7 @@ import { tokenWords } from '../tokens/messages.ts';
 import { tokensPath } from '../tokens/rules.ts';
 import { changeAccount, confirmEmail } from './actions.ts';
 import { accountRefusals, accountWords } from './messages.ts';
-import { findAccount, findEmailChange } from './queries.ts';
+import { findAccount, findEmailChange, findEmailChangeLink } from './queries.ts';
 import { sessionWords } from './sessions.messages.ts';
 
 const refusals = {
@@ -112,10 +112,10 @@ export const accountForm: ActScreens = actScreens({
 export const confirmEmailForm: ActScreens = actScreens({
   refusals,
   load: async ({ ctx, viewer, params }) =>
-    found(await findEmailChange(ctx, found(viewer.personId), params['token'] ?? '')),
-  page: (visit, change) => {
+    found(await findEmailChangeLink(ctx, found(viewer.personId), params['token'] ?? '')),
+  page: (visit, { row: change, state }) => {
     const w = inLang(accountWords, visit.lang);
-    const open = change.expires_at > visit.ctx.now();
+    const open = state === 'open';
     return {
       title: w.confirm,
       lead: open ? w.confirmLead(change.email) : change.email,
@@ -124,7 +124,7 @@ export const confirmEmailForm: ActScreens = actScreens({
       questions: [],
     };
   },
-  act: async (visit, change) => {
+  act: async (visit, { row: change }) => {
     const done = await confirmEmail(visit.ctx, {
       personId: change.person_id,
       token: visit.params['token'] ?? '',

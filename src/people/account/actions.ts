@@ -1,15 +1,19 @@
+import { sql } from 'kysely';
 import { type Repeated, runAction } from '#journal/action.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
-import { newSecret, sha256 } from '#kit/base/ids.ts';
+import { sha256 } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { signedIn } from '#kit/http/route-line.ts';
-import { hourBefore, linksPerHourMax, longLinkEnd, longLinkHours } from '../core/session.rules.ts';
+import { hourBefore, linksPerHourMax, longLinkHours } from '../core/session.rules.ts';
 import type { PeopleTables } from '../core/tables.ts';
+import { newLink } from '../links/rules.ts';
+import { revokeLinksOf, storeLinks } from '../links/writes.ts';
 import { addMessage } from '../writes.ts';
 import { renamePerson } from './former-names.writes.ts';
 import { accountWords } from './messages.ts';
+import { findEmailChangeLink } from './queries.ts';
 
 interface AccountChange {
   readonly personId: string;
@@ -54,7 +58,7 @@ export function changeAccount(ctx: Ctx, change: AccountChange): Promise<Result<s
       if (email === before.email) return ok(events);
       const recent = await db
         .selectFrom('people.email_change')
-        .select('token_hash')
+        .select('created_at')
         .where('person_id', '=', personId)
         .where('created_at', '>', hourBefore(at))
         .execute();
@@ -86,18 +90,12 @@ export function confirmEmail(ctx: Ctx, given: Confirmation): Promise<Result<null
     work: async (tx) => {
       const db = tx.withTables<PeopleTables>();
       const before = await lockPerson(tx, personId);
-      const request = (await closeRequests(tx, personId, at)).find(
-        (one) => one.token_hash === sha256(given.token),
-      );
-      if (!request) return refuse('LINK_CLOSED');
-      const { email } = request;
+      const link = await findEmailChangeLink({ db: tx, now: () => at }, personId, given.token);
+      if (link?.state !== 'open') return refuse('LINK_CLOSED');
+      await closeRequests(tx, personId, at);
+      const { email } = link.row;
       await db.updateTable('people.person').set({ email }).where('id', '=', personId).execute();
-      await db
-        .updateTable('people.sign_in_link')
-        .set({ expires_at: at })
-        .where('person_id', '=', personId)
-        .where('expires_at', '>', at)
-        .execute();
+      await revokeLinksOf(tx, { personId }, at, ['signIn']);
       await db
         .deleteFrom('people.session')
         .where('person_id', '=', personId)
@@ -123,50 +121,28 @@ function lockPerson(tx: Tx, id: string): Promise<{ name: string | null; email: s
 
 async function addRequest(tx: Tx, change: AccountChange, at: Date): Promise<void> {
   const w = inLang(accountWords, change.lang);
-  const token = newSecret();
+  const link = newLink('emailChange', at);
   const message = {
     recipient: change.email,
     from: 'site' as const,
     subject: w.confirm,
-    body: w.confirmBody(change.linkHref(token), longLinkHours),
-    usefulUntil: longLinkEnd(at),
+    body: w.confirmBody(change.linkHref(link.secret), longLinkHours),
+    usefulUntil: link.expiresAt,
     confidential: !change.demo,
   };
-  await tx
-    .withTables<PeopleTables>()
-    .insertInto('people.email_change')
-    .values({
-      token_hash: sha256(token),
-      person_id: change.personId,
-      email: change.email,
-      message_id: await addMessage(tx, message, at),
-      created_at: at,
-      expires_at: message.usefulUntil,
-    })
-    .execute();
+  const messageId = await addMessage(tx, message, at);
+  await storeLinks(tx, [
+    { link, person_id: change.personId, email: change.email, message_id: messageId, created_at: at },
+  ]);
 }
 
-/** Ends this person's open requests and their undelivered messages. Answers the requests. */
-async function closeRequests(
-  tx: Tx,
-  personId: string,
-  at: Date,
-): Promise<PeopleTables['people.email_change'][]> {
-  const db = tx.withTables<PeopleTables>();
-  const closed = await db
-    .updateTable('people.email_change')
-    .set({ expires_at: at })
-    .where('person_id', '=', personId)
-    .where('expires_at', '>', at)
-    .returningAll()
-    .execute();
-  for (const { message_id } of closed)
-    await db
-      .updateTable('people.outbox_message')
-      .set({ useful_until: at })
-      .where('id', '=', message_id)
-      .execute();
-  return closed;
+/** Ends this person's open requests and their undelivered messages. */
+async function closeRequests(tx: Tx, personId: string, at: Date): Promise<void> {
+  await sql`update people.outbox_message set useful_until = ${at} where id in (
+    select message_id from people.email_change where person_id = ${personId} and expires_at > ${at})`.execute(
+    tx,
+  );
+  await revokeLinksOf(tx, { personId }, at, ['emailChange']);
 }
 
 /** Undelivered messages follow the account, so that the old address's next holder gets none; that address is warned. */

@@ -1,6 +1,6 @@
-import { sha256 } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { PeopleTables } from '../core/tables.ts';
+import { readLink, type StoredLink } from '../links/queries.ts';
 
 export type Account = PeopleTables['people.person'];
 export type EmailChange = PeopleTables['people.email_change'];
@@ -14,19 +14,26 @@ export function findAccount(ctx: Pick<Ctx, 'db'>, personId: string): Promise<Acc
     .executeTakeFirstOrThrow();
 }
 
-/** This person's request with this token, open or not; without a token, their open request. */
+/** This person's open request. */
 export function findEmailChange(
   ctx: Pick<Ctx, 'db' | 'now'>,
   personId: string,
-  token?: string,
 ): Promise<EmailChange | undefined> {
   return ctx.db
     .withTables<PeopleTables>()
     .selectFrom('people.email_change')
     .selectAll()
     .where('person_id', '=', personId)
-    .where((where) =>
-      token === undefined ? where('expires_at', '>', ctx.now()) : where('token_hash', '=', sha256(token)),
-    )
+    .where('expires_at', '>', ctx.now())
     .executeTakeFirst();
+}
+
+/** This person's request with this token, open or not. */
+export async function findEmailChangeLink(
+  ctx: Pick<Ctx, 'db' | 'now'>,
+  personId: string,
+  token: string,
+): Promise<StoredLink<EmailChange> | null> {
+  const link = await readLink<EmailChange>(ctx, 'emailChange', token);
+  return link?.row.person_id === personId ? link : null;
 }

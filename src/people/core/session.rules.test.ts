@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { nextAttempt } from '../outbox/delivery.rules.ts';
-import { closingCookie, linkEnd, linkState, openingCookie, sessionEnd } from './session.rules.ts';
+import { closingCookie, openingCookie, sessionEnd } from './session.rules.ts';
 
 const at = new Date('2026-11-23T09:00:00Z');
 
@@ -16,15 +16,6 @@ test('the session cookie is out of reach of scripts and of other sites, and last
 test('it travels only over TLS where the public address is https', () => {
   assert.match(openingCookie('secret', 'https://totem.example'), /; Secure$/);
   assert.match(closingCookie('https://totem.example'), /Max-Age=0; .*; Secure$/);
-});
-
-test('a link opens for a quarter of an hour, to the second', () => {
-  const expiresAt = linkEnd(at);
-  const oneSecond = 1000;
-  assert.equal(linkState({ expiresAt, usedAt: null }, new Date(expiresAt.getTime() - oneSecond)), 'open');
-  assert.equal(linkState({ expiresAt, usedAt: null }, expiresAt), 'expired');
-  assert.equal(linkState({ expiresAt, usedAt: at }, at), 'used');
-  assert.equal(linkState(null, at), 'unknown');
 });
 
 test('a message that fails waits longer each time, then is given up', () => {

@@ -50,23 +50,9 @@ export function linkEnd(at: Date, minutes: number = linkMinutes): Date {
 /** How long a link lasts when the server's operator may have to pass it on. */
 export const longLinkHours = 24;
 
-export function longLinkEnd(at: Date): Date {
-  return new Date(at.getTime() + longLinkHours * 3_600_000);
-}
-
 /** The moment from which links count towards the hour's ceiling. */
 export function hourBefore(at: Date): Date {
   return new Date(at.getTime() - 3_600_000);
-}
-
-/** Where a link stands. `unknown` also covers a mistyped one. */
-export type LinkState = 'open' | 'used' | 'expired' | 'unknown';
-
-/** Where a link stands at `at`; used is said before expired, because it is what its reader remembers. */
-export function linkState(link: { expiresAt: Date; usedAt: Date | null } | null, at: Date): LinkState {
-  if (link === null) return 'unknown';
-  if (link.usedAt !== null) return 'used';
-  return link.expiresAt > at ? 'open' : 'expired';
 }
 
 const base = 'http://local.invalid';

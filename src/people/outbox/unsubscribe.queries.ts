@@ -1,6 +1,6 @@
 import { sql } from 'kysely';
-import { sha256 } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { hasSecret } from '../links/queries.ts';
 import { mailboxHash } from './bulk.rules.ts';
 
 /** Those of these addresses that refuse bulk mail. */
@@ -27,7 +27,7 @@ export async function findUnsubscribeLink(
 ): Promise<UnsubscribeLink | null> {
   const { rows } = await sql<UnsubscribeLink>`
     select mailbox_hash as "mailboxHash", message_id as "messageId", at is not null as "isUnsubscribed"
-    from people.unsubscribe_link left join people.unsubscription using (mailbox_hash)
-    where token_hash = ${sha256(token)}`.execute(ctx.db);
+    from people.unsubscribe_link as link left join people.unsubscription using (mailbox_hash)
+    where ${hasSecret('unsubscribe', token)}`.execute(ctx.db);
   return rows[0] ?? null;
 }

@@ -7,23 +7,18 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
+import { refersTo } from '#kit/db/refers-to.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
+import { revokeLinksOf } from '../links/writes.ts';
 import { isLastAdministrator } from '../mandates/mandates.queries.ts';
 import { eraseMessages } from '../outbox/writes.ts';
 import { type PersonalData, readPersonalData } from './export.queries.ts';
 import { references } from './inventory.rules.ts';
-import { closeLinks, eraseReaderNames } from './links.actions.ts';
+import { eraseReaderNames } from './links.actions.ts';
 import { eraseMailAbout } from './mail.actions.ts';
 import { privacyPermissions } from './permissions.ts';
-import {
-  findSubject,
-  groundsForName,
-  isInOffice,
-  keysOf,
-  refersTo,
-  type Subject,
-} from './subject.queries.ts';
+import { findSubject, groundsForName, isInOffice, keysOf, type Subject } from './subject.queries.ts';
 import { discardUploadsWith, removeDiscardedUploads } from './uploads.writes.ts';
 
 /** The journal is public: an address gets a new id each time, which leads to no record. */
@@ -69,7 +64,7 @@ export async function erasePerson(
       if (refusals.length > 0) return refuse(...refusals);
       const nameKeptFor = subject.name === null ? [] : await groundsForName(reader, subject.personId);
       const keys = await keysOf(reader, subject);
-      await closeLinks(tx, keys);
+      await revokeLinksOf(tx, subject, at);
       await eraseMailAbout(tx, subject, at);
       await eraseReferences(tx, keys, at);
       await eraseEarlierValues(tx, subject);

@@ -4,7 +4,7 @@ import type { Tx } from '#kit/db/database.ts';
 import type { Fault } from '#kit/http/form.ts';
 import { renamePerson } from '../account/former-names.writes.ts';
 import type { PeopleTables } from '../core/tables.ts';
-import { personalLinks } from './inventory.rules.ts';
+import { revokeLinksOf } from '../links/writes.ts';
 
 /**
  * Corrects an account for the organisation that entered it, and answers the fields that changed. Whoever sets the address can
@@ -38,18 +38,7 @@ export async function correctPerson(
   if (email !== before.email) {
     if (await hasSignedIn(tx, id)) return refuse({ field: 'email', code: 'ACCOUNT_USED' });
     // What was sent to the wrong address must stop working.
-    for (const link of personalLinks.filter((one) => one.column === 'person_id'))
-      await sql`
-        insert into people.closed_link (token_hash)
-        select ${sql.ref(link.hash)} from ${sql.table(link.table)}
-        where person_id = ${id} and ${sql.ref(link.hash)} is not null
-        on conflict do nothing`.execute(tx);
-    await db
-      .updateTable('people.sign_in_link')
-      .set({ expires_at: at })
-      .where('person_id', '=', id)
-      .where('expires_at', '>', at)
-      .execute();
+    await revokeLinksOf(tx, { personId: id }, at);
   }
   await renamePerson(tx, id, name, at);
   await db.updateTable('people.person').set({ email }).where('id', '=', id).execute();

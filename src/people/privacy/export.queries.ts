@@ -1,8 +1,9 @@
 import { sql } from 'kysely';
 import { isClosedDebate, withholdsAuthor } from '#journal/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { refersTo } from '#kit/db/refers-to.ts';
 import { type Reference, references, secretColumn } from './inventory.rules.ts';
-import { keysOf, refersTo, type Subject } from './subject.queries.ts';
+import { keysOf, type Subject } from './subject.queries.ts';
 
 type Row = Readonly<Record<string, unknown>>;
 

@@ -1,5 +1,6 @@
 // Every column that refers to a person, in every module. Export, erasure and their pages all read this list, and
 // `inventory.story.test.ts` compares it with the schema.
+import { readingMessages } from '../links/kinds.rules.ts';
 
 /** What an erasure removes. */
 export const erasedKinds = ['account', 'sign_in', 'mail', 'public_role', 'outside', 'contact'] as const;
@@ -82,34 +83,6 @@ const signedLetters = `(select letter.id, invitation.recipient_email from label.
 /** A member's address also leads to their other years under the same name. */
 const membershipAddresses = `(select own.id, other.email from register.membership as own
   join register.membership as other on other.holder = own.holder and (other.id = own.id or other.name = own.name))`;
-
-const readingMessages = `(select recipient.link_id, message.recipient from label.reading_recipient as recipient
-  join people.outbox_message as message on message.id = recipient.message_id)`;
-
-/** Links sent to a person whose rows outlive an erasure. `hash` is the column that holds the hash of the link's secret. */
-export const personalLinks: readonly (Pick<Reference, 'table' | 'column' | 'through'> & {
-  readonly hash: string;
-})[] = [
-  {
-    table: 'label.reading_link',
-    hash: 'token_hash',
-    column: 'id',
-    through: [readingMessages, 'link_id', 'recipient'],
-  },
-  {
-    table: 'label.letter_link',
-    hash: 'token_hash',
-    column: 'invitation_id',
-    through: ['label.letter_invitation', 'id', 'recipient_email'],
-  },
-  {
-    table: 'register.claim',
-    hash: 'token_hash',
-    column: 'id',
-    through: ['register.claim_contact', 'claim_id', 'email'],
-  },
-  { table: 'council.convocation_sending', hash: 'link_hash', column: 'person_id' },
-];
 
 /** In the order of erasure: a row goes before the one that it points to. */
 const erasedReferences: readonly Reference[] = [

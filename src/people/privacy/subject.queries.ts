@@ -5,7 +5,7 @@ import { civilDay } from '#kit/dates/instant.ts';
 import { demoAccount } from '../core/demo.queries.ts';
 import { isDemoAddress } from '../core/demo.rules.ts';
 import { mailboxOf } from '../outbox/mailbox.rules.ts';
-import { type NameGround, nameGrounds, type Reference } from './inventory.rules.ts';
+import { type NameGround, nameGrounds } from './inventory.rules.ts';
 
 type Reader = Pick<Ctx, 'db'>;
 
@@ -88,19 +88,6 @@ export async function keysOf(ctx: Reader, { personId, email }: Subject): Promise
     ...(email === null ? [] : [email, sha256(mailboxOf(email))]),
     ...rows.map((row) => row.id),
   ];
-}
-
-/** SQL condition on the reference's table: the row refers to one of these keys. */
-export function refersTo(
-  { column, through }: Pick<Reference, 'column' | 'through'>,
-  keys: readonly string[],
-): RawBuilder<boolean> {
-  const holds = (name: string): RawBuilder<boolean> =>
-    sql<boolean>`lower(${sql.ref(name)}::text) in (select jsonb_array_elements_text(${JSON.stringify(keys)}::jsonb))`;
-  if (!through) return holds(column);
-  const [table, key, person] = through;
-  return sql<boolean>`${sql.ref(column)} in (
-    select ${sql.ref(`parent.${key}`)} from ${sql.raw(table)} as parent where ${holds(`parent.${person}`)})`;
 }
 
 /**

@@ -1,13 +1,15 @@
 import { sql } from 'kysely';
 import { type JournalEvent, record } from '#journal/record.ts';
-import { newId, newSecret, sha256 } from '#kit/base/ids.ts';
+import { newId } from '#kit/base/ids.ts';
 import { assert, ok, present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { realMandates } from '../core/demo.queries.ts';
-import { linkEnd, longLinkEnd } from '../core/session.rules.ts';
+import { longLinkHours } from '../core/session.rules.ts';
 import type { PeopleTables } from '../core/tables.ts';
+import { newLink } from '../links/rules.ts';
+import { revokeLinksWhere, storeLinks } from '../links/writes.ts';
 
 /** What the one who runs the machine gives: an address in lower case and a name. */
 export interface Administrator {
@@ -22,7 +24,7 @@ export interface Administrator {
  */
 export async function appointAdministrator(ctx: Ctx, { email, name }: Administrator): Promise<string> {
   const at = ctx.now();
-  const token = newSecret();
+  const link = newLink('signIn', at);
   const done = await record<string, never>(
     ctx,
     (personId) => ({ event: 'administrator.appointed', subject: `people/person/${personId}` }),
@@ -40,23 +42,20 @@ export async function appointAdministrator(ctx: Ctx, { email, name }: Administra
         .execute();
       const personId = await idOf(tx, email);
       await grantOnce(tx, personId, at);
-      await db
-        .insertInto('people.sign_in_link')
-        .values({
-          token_hash: sha256(token),
+      await storeLinks(tx, [
+        {
+          link,
           person_id: personId,
           return_path: '/mandats',
           administrator: true,
-          demo: false,
           printed: true,
           created_at: at,
-          expires_at: linkEnd(at),
-        })
-        .execute();
+        },
+      ]);
       return ok(personId);
     },
   );
-  return present(done.ok ? token : null, 'appointing an administrator cannot be refused');
+  return present(done.ok ? link.secret : null, 'appointing an administrator cannot be refused');
 }
 
 async function idOf(tx: Tx, email: string): Promise<string> {
@@ -122,21 +121,12 @@ export async function issuePersonalLinks(ctx: Ctx, email: string, publicUrl: str
         .where('email', '=', email)
         .executeTakeFirst();
       if (!person) return ok({ link: null, undelivered });
-      const token = newSecret();
-      await db
-        .insertInto('people.sign_in_link')
-        .values({
-          token_hash: sha256(token),
-          person_id: person.id,
-          return_path: '/mon-espace',
-          demo: false,
-          printed: true,
-          created_at: at,
-          expires_at: longLinkEnd(at),
-        })
-        .execute();
+      const link = newLink('signIn', at, { hours: longLinkHours });
+      await storeLinks(tx, [
+        { link, person_id: person.id, return_path: '/mon-espace', printed: true, created_at: at },
+      ]);
       events.push({ event: 'sign_in_link.printed', subject: `people/person/${person.id}` });
-      return ok({ link: `${publicUrl}/connexion/${token}`, undelivered });
+      return ok({ link: `${publicUrl}/connexion/${link.secret}`, undelivered });
     },
   );
   assert(done.ok, 'issuing links cannot be refused');
@@ -177,15 +167,9 @@ export async function endDemo(ctx: Ctx): Promise<string[]> {
         .where('demo', '=', true)
         .returning('person_id')
         .execute();
-      const links = await db
-        .updateTable('people.sign_in_link')
-        .set({ expires_at: at })
-        .where('demo', '=', true)
-        .where('expires_at', '>', at)
-        .returning('person_id')
-        .execute();
+      const links = await revokeLinksWhere(tx, 'signIn', sql`demo`, at);
       const tokens = await sql`delete from people.api_token where demo returning id`.execute(tx);
-      return ok(sessions.length + links.length + tokens.rows.length);
+      return ok(sessions.length + links + tokens.rows.length);
     },
   );
   const left = (await realMandates(ctx)).filter(

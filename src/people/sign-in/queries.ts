@@ -8,6 +8,8 @@ import { isDemoAccount } from '../core/demo.queries.ts';
 import { inForceOn } from '../core/in-force.queries.ts';
 import type { SignInMethod } from '../core/session.rules.ts';
 import type { PeopleTables } from '../core/tables.ts';
+import { hasSecret, type StoredLink } from '../links/queries.ts';
+import { linkState } from '../links/rules.ts';
 
 /** Orders `mandate` rows by the millisecond in their id, then by role: those given by one form would come at random. */
 export const creationOrder: RawBuilder<unknown> = sql`left(mandate.id::text, 13),
@@ -119,8 +121,8 @@ export async function mustUseProvider(
 interface SignInLink {
   readonly personId: string;
   readonly returnPath: string;
-  readonly expiresAt: Date;
-  readonly usedAt: Date | null;
+  readonly hash: string;
+  readonly state: StoredLink<unknown>['state'];
   readonly demo: boolean;
   readonly administrator: boolean;
 }
@@ -130,7 +132,7 @@ interface SignInLink {
  * account must use the identity provider.
  */
 export async function findLink(
-  ctx: Pick<Ctx, 'db' | 'requiredIssuer'>,
+  ctx: Pick<Ctx, 'db' | 'now' | 'requiredIssuer'>,
   token: string,
   demoMode: boolean,
 ): Promise<SignInLink | null> {
@@ -139,6 +141,7 @@ export async function findLink(
     .selectFrom('people.sign_in_link as link')
     .leftJoin('people.sign_in_link_use as use', 'use.token_hash', 'link.token_hash')
     .select([
+      'link.token_hash as hash',
       'link.person_id as personId',
       'link.return_path as returnPath',
       'link.expires_at as expiresAt',
@@ -147,11 +150,11 @@ export async function findLink(
       'link.administrator',
       'link.printed',
     ])
-    .where('link.token_hash', '=', sha256(token))
+    .where(hasSecret('signIn', token))
     .executeTakeFirst();
   if (link?.demo && !(demoMode && (await isDemoAccount(ctx, link.personId)))) return null;
   if (link && !link.printed && (await mustUseProvider(ctx, link.personId))) return null;
-  return link ?? null;
+  return link ? { ...link, state: linkState(link.expiresAt, ctx.now(), link.usedAt && 'used') } : null;
 }
 
 export interface OpenSession {

@@ -1,7 +1,7 @@
 import { runAction } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
-import { newId, newSecret, sha256 } from '#kit/base/ids.ts';
+import { newId, sha256 } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
@@ -10,8 +10,10 @@ import { readOnly, type Tx } from '#kit/db/database.ts';
 import { everybody, signedIn } from '#kit/http/route-line.ts';
 import { demoAccount } from '../core/demo.queries.ts';
 import { mailWords } from '../core/messages.ts';
-import { linkEnd, linkMinutes, linkState } from '../core/session.rules.ts';
+import { linkMinutes } from '../core/session.rules.ts';
 import type { PeopleTables } from '../core/tables.ts';
+import { newLink } from '../links/rules.ts';
+import { storeLinks } from '../links/writes.ts';
 import { addMessage, openSession } from '../writes.ts';
 import { dayBefore, nextLinkMinutes, type UnusedLink } from './link-limit.rules.ts';
 import { creationOrder, findLink, mustUseProvider } from './queries.ts';
@@ -34,7 +36,6 @@ export interface LinkRequest {
  */
 export async function requestSignInLink(ctx: Ctx, request: LinkRequest): Promise<void> {
   const at = ctx.now();
-  const token = newSecret();
   const w = inLang(mailWords, request.lang);
   await runAction<null, 'NO_LINK'>(ctx, {
     allowed: everybody(),
@@ -45,7 +46,7 @@ export async function requestSignInLink(ctx: Ctx, request: LinkRequest): Promise
       const person = await lockPerson(tx, request.email);
       const minutes = nextLinkMinutes(await unusedLinks(tx, person?.id ?? newId(at), dayBefore(at)), at);
       const isOff = await mustUseProvider({ ...ctx, db: readOnly(tx) }, person?.id ?? newId(at));
-      const expiresAt = linkEnd(at, minutes ?? linkMinutes);
+      const link = newLink('signIn', at, { minutes: minutes ?? linkMinutes });
       const demo = request.demo === true && person?.demo === true;
       await addMessage(
         tx,
@@ -53,26 +54,17 @@ export async function requestSignInLink(ctx: Ctx, request: LinkRequest): Promise
           recipient: request.email,
           from: 'site',
           subject: w.linkSubject,
-          body: w.linkBody(request.linkHref(token), minutes ?? linkMinutes),
-          usefulUntil: expiresAt,
+          body: w.linkBody(request.linkHref(link.secret), minutes ?? linkMinutes),
+          usefulUntil: link.expiresAt,
           confidential: !demo,
         },
         at,
       );
       // Undone here: the message written above goes with the refusal.
       if (!person || minutes === null || isOff) return refuse('NO_LINK');
-      await tx
-        .withTables<PeopleTables>()
-        .insertInto('people.sign_in_link')
-        .values({
-          token_hash: sha256(token),
-          person_id: person.id,
-          return_path: request.returnPath,
-          demo,
-          created_at: at,
-          expires_at: expiresAt,
-        })
-        .execute();
+      await storeLinks(tx, [
+        { link, person_id: person.id, return_path: request.returnPath, demo, created_at: at },
+      ]);
       return ok(null);
     },
   });
@@ -103,7 +95,7 @@ function unusedLinks(tx: Tx, personId: string, since: Date): Promise<UnusedLink[
 
 export type LinkRefusal = 'LINK_UNKNOWN' | 'LINK_EXPIRED' | 'LINK_USED';
 
-const refusalOf = { used: 'LINK_USED', expired: 'LINK_EXPIRED', unknown: 'LINK_UNKNOWN' } as const;
+const refusalOf = { used: 'LINK_USED', expired: 'LINK_EXPIRED' } as const;
 
 /**
  * Opens a session with a sign-in link, once. That it is once is the primary key of the use, never a look before: of two
@@ -116,12 +108,10 @@ export async function useSignInLink(
   device: string | null = null,
   lang?: Lang,
 ): Promise<Result<{ sessionToken: string; returnPath: string }, LinkRefusal>> {
-  const hash = sha256(linkToken);
   const link = await findLink(ctx, linkToken, demoMode);
   if (!link) return refuse('LINK_UNKNOWN');
-  const state = linkState(link, ctx.now());
-  if (state !== 'open') return refuse(refusalOf[state]);
-  const { personId, demo, returnPath } = link;
+  if (link.state !== 'open') return refuse(refusalOf[link.state]);
+  const { hash, personId, demo, returnPath } = link;
   const opened = await signIn<LinkRefusal>(
     ctx,
     { personId, demo, device, lang, method: link.administrator ? 'administrator_link' : 'link' },

@@ -14,7 +14,6 @@ import { signInWords } from '../core/messages.ts';
 import {
   closingCookie,
   linkMinutes,
-  linkState,
   localPath,
   openingCookie,
   sessionCookieName,
@@ -153,13 +152,10 @@ const headers = { 'cache-control': 'no-store' };
 
 /** GET /connexion/:token: a button, and nothing consumed, because mail scanners open every link. */
 export const showUseLink: Screen = async (visit) => {
-  const state = linkState(
-    await findLink(visit.ctx, visit.params['token'] ?? '', visit.site.demo),
-    visit.ctx.now(),
-  );
-  if (state === 'used') return drawRefused(visit, 'LINK_USED');
-  if (state === 'expired') return drawRefused(visit, 'LINK_EXPIRED');
-  if (state === 'unknown') return drawRefused(visit, 'LINK_UNKNOWN');
+  const link = await findLink(visit.ctx, visit.params['token'] ?? '', visit.site.demo);
+  if (!link) return drawRefused(visit, 'LINK_UNKNOWN');
+  if (link.state === 'used') return drawRefused(visit, 'LINK_USED');
+  if (link.state === 'expired') return drawRefused(visit, 'LINK_EXPIRED');
   const w = inLang(signInWords, visit.lang);
   return page(visit, {
     title: w.useTitle,

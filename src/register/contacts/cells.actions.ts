@@ -1,7 +1,9 @@
 // Writes the main contact from the table's cells, in the table's transaction.
+
 import { sql } from 'kysely';
 import { newId } from '#kit/base/ids.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { revokeLinksWhere } from '#people/writes.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import type { ChangedCell } from '../fields/change.rules.ts';
 import type { FieldEdit } from '../fields/queries.ts';
@@ -67,7 +69,7 @@ export async function writeContactCells(
       await sql`update register.contact set deletion_id = ${newId(at)}, deleted_at = ${at} where id = ${before.id}`.execute(
         tx,
       );
-      await sql`delete from register.survey_link where contact_id = ${before.id}`.execute(tx);
+      await revokeLinksWhere(tx, 'survey', sql`contact_id = ${before.id}`, at);
     } else if (!isEmpty && (before || !(await restoreDeleted(tx, actorId, after))))
       await writeContact(tx, { ...after, id: before?.id ?? newId(at), actorId }, before === undefined);
     const about = [before?.email, after.email].filter(Boolean).join(' ');

@@ -1,8 +1,10 @@
 // The lines that contacts and notes add to the history of changes, and their undo.
+
 import { sql } from 'kysely';
 import { newId } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { revokeLinksWhere } from '#people/writes.ts';
 import type { ChangedCell } from '../fields/change.rules.ts';
 import { storeOwnChange } from '../fields/history.actions.ts';
 
@@ -59,7 +61,7 @@ export async function moveToBin(
     where id = any(${ids}::uuid[]) and deleted_at is null returning id as "recordId", actor_id as "actorId"`.execute(
     tx,
   );
-  await sql`delete from register.survey_link where contact_id = any(${ids}::uuid[])`.execute(tx);
+  await revokeLinksWhere(tx, 'survey', sql`contact_id = any(${ids}::uuid[])`, at);
   return rows.map((row) => ({ ...row, key: `${kind}Deleted`, before: null, value: deletionId }));
 }
 

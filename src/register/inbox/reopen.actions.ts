@@ -1,10 +1,12 @@
 // Makes a claimant's request wait again. Their answers are append-only, so a correction or a logo waits as a copy.
+
 import { sql } from 'kysely';
 import { runAction } from '#journal/action.ts';
-import { newId, sha256 } from '#kit/base/ids.ts';
+import { newId } from '#kit/base/ids.ts';
 import { ok, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { newLink } from '#people/writes.ts';
 import { insertLogo } from '../logos/actions.ts';
 import { actorLogos, type LogoProposal } from '../logos/queries.ts';
 import type { StoredLogo } from '../logos/rules.ts';
@@ -15,7 +17,7 @@ import type { CorrectionFound } from '../updates/corrections.queries.ts';
 async function copyClaim(tx: Tx, claimId: string, at: Date): Promise<string> {
   const id = newId(at);
   await sql`insert into register.claim (id, actor_id, proof, lang, at, token_hash, expires_at, reopens)
-    select ${id}, actor_id, proof, lang, at, ${sha256(crypto.randomUUID())}, at, id from register.claim where id = ${claimId}`.execute(
+    select ${id}, actor_id, proof, lang, at, ${newLink('claim', at).hash}, at, id from register.claim where id = ${claimId}`.execute(
     tx,
   );
   return id;

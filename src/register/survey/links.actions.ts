@@ -1,18 +1,20 @@
 // Inviting, reminding, revoking and reissuing. Each batch of contacts is one transaction of a few statements.
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import { sql } from 'kysely';
 import { type Repeated, runAction } from '#journal/action.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
-import { newId, newSecret, sha256 } from '#kit/base/ids.ts';
+import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { among } from '#kit/db/parameters.ts';
 import { codeOf } from '#kit/forms/faults.ts';
 import { found } from '#kit/http/stop.ts';
 import { unsubscribedAmong } from '#people/public.ts';
-import { addBulkMessages } from '#people/writes.ts';
+import { addBulkMessages, newLink, revokeLinksWhere, storeLinks } from '#people/writes.ts';
 import { upsertContacts } from '../contacts/actions.ts';
 import { readContacts } from '../contacts/queries.ts';
 import { recordSentMail } from '../contacts/sent-mail.actions.ts';
@@ -71,10 +73,15 @@ function issueLinks(
         { db: tx },
         chosen.value.flatMap((one) => one.email ?? []),
       );
-      const links = chosen.value
+      const issued = chosen.value
         .filter(({ isListed, email }) => isListed && (email === null ? !byMail : !refusing.has(email)))
-        .map((one) => ({ ...one, url: linkBase + newSecret() }));
-      if (links.length === 0 && !sending.isContinued) return refuse('NOBODY');
+        .map((one) => ({ one, link: newLink('survey', at) }));
+      if (issued.length === 0 && !sending.isContinued) return refuse('NOBODY');
+      await storeLinks(
+        tx,
+        issued.map(({ one, link }) => ({ link, invitation_id: one.id, contact_id: one.contactId })),
+      );
+      const links = issued.map(({ one, link }) => ({ ...one, url: linkBase + link.secret }));
       const subject =
         event === 'survey.reminded' ? mailWords.reminder[sending.lang](campaign.title) : campaign.title;
       const messages = links.map((link) => ({
@@ -88,20 +95,11 @@ function issueLinks(
         address: '/territoire/enquetes',
         messages: [...(queued ?? [])].map(([{ link }, messageId]) => ({ actorId: link.actorId, messageId })),
       });
-      const rows = messages.map((message) => ({
-        id: message.link.id,
-        contact: message.link.contactId,
-        hash: sha256(message.link.url.slice(linkBase.length)),
-        message: queued?.get(message),
-      }));
-      await sql`with given as (
-          select * from jsonb_to_recordset(${JSON.stringify(rows)}::jsonb) as one (id uuid, contact uuid, hash text, message uuid)
-        ), links as (
-          insert into register.survey_link (token_hash, invitation_id, contact_id) select hash, id, contact from given
-        )
-        update register.survey_invitation as i set sent_at = ${at}, message_id = given.message, revoked_at = null,
+      const rows = messages.map((message) => ({ id: message.link.id, message: queued?.get(message) }));
+      await sql`update register.survey_invitation as i set sent_at = ${at}, message_id = given.message, revoked_at = null,
           mailed = mailed or ${byMail}
-        from given where i.id = given.id`.execute(tx);
+        from jsonb_to_recordset(${JSON.stringify(rows)}::jsonb) as given (id uuid, message uuid)
+        where i.id = given.id`.execute(tx);
       return ok(links);
     },
   });
@@ -223,7 +221,7 @@ export function reissue(ctx: Ctx, sending: Sending, id: string, email: string | 
         tx,
       );
     }
-    await sql`delete from register.survey_link where invitation_id = ${id}`.execute(tx);
+    await revokeLinksWhere(tx, 'survey', sql`invitation_id = ${id}`, ctx.now());
     await sql`update register.survey_invitation set mailed = false where id = ${id}`.execute(tx);
     return ok([await read()]);
   });
@@ -245,11 +243,12 @@ export function revokeLinks(
     },
     work: async (tx) => {
       await lockCampaign(tx, ctx, campaignId);
-      await sql`with revoked as (
-          update register.survey_invitation set revoked_at = ${ctx.now()}
-          where campaign_id = ${campaignId} and id = any(${ids}::uuid[]) returning id
-        )
-        delete from register.survey_link where invitation_id in (table revoked)`.execute(tx);
+      const { rows } = await sql<{
+        id: string;
+      }>`update register.survey_invitation set revoked_at = ${ctx.now()}
+        where campaign_id = ${campaignId} and id = any(${ids}::uuid[]) returning id`.execute(tx);
+      const revoked = rows.map((row) => row.id);
+      await revokeLinksWhere(tx, 'survey', among('invitation_id', revoked), ctx.now());
       return ok(null);
     },
   });

@@ -1,7 +1,7 @@
 import { sql } from 'kysely';
 import { type Repeated, runAction } from '#journal/action.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
-import { newId, newSecret, sha256 } from '#kit/base/ids.ts';
+import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { formatDay } from '#kit/dates/instant.ts';
@@ -9,7 +9,7 @@ import type { ReadDb, Tx } from '#kit/db/database.ts';
 import { cleanCell } from '#kit/fields/cells.ts';
 import { everybody, those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
-import { addMessage, countMailboxRequest, forgetRecipients } from '#people/writes.ts';
+import { addMessage, countMailboxRequest, forgetRecipients, newLink, storeLinks } from '#people/writes.ts';
 import { legalStandings } from '#sirene/public.ts';
 import { type ShownActor, shownActor } from '../actors/values.queries.ts';
 import { livingPermissions } from '../core/permissions.ts';
@@ -20,7 +20,6 @@ import { claimMailWords } from './claims.messages.ts';
 import {
   type AddressFaultCode,
   addressFaults,
-  claimLinkEnd,
   dayBefore,
   linksPerActorMax,
   ownDomain,
@@ -141,19 +140,16 @@ async function sendLink(
   at: Date,
 ): Promise<void> {
   const db = tx.withTables<LivingTables>();
-  const [id, token, expiresAt] = [newId(at), newSecret(), claimLinkEnd(at)];
-  await db
-    .insertInto('register.claim')
-    .values({ id, actor_id: actor.id, proof, lang, at, token_hash: sha256(token), expires_at: expiresAt })
-    .execute();
+  const [id, link] = [newId(at), newLink('claim', at)];
+  await storeLinks(tx, [{ link, id, actor_id: actor.id, proof, lang, at }]);
   await db.insertInto('register.claim_contact').values({ claim_id: id, email, at }).execute();
   const w = inLang(claimMailWords, lang);
   const message = {
     recipient: email,
     from: 'site' as const,
     subject: w.linkSubject(actor.name),
-    body: w.linkBody(actor.name, linkHref(token), formatDay(expiresAt, lang)),
-    usefulUntil: expiresAt,
+    body: w.linkBody(actor.name, linkHref(link.secret), formatDay(link.expiresAt, lang)),
+    usefulUntil: link.expiresAt,
   };
   const messageId = await addMessage(tx, message, at);
   await db.insertInto('register.claim_message').values({ message_id: messageId, claim_id: id }).execute();

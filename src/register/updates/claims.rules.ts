@@ -34,15 +34,8 @@ function asciiHost(host: string): string | null {
   return URL.canParse(`http://${host}`) ? new URL(`http://${host}`).hostname : null;
 }
 
-/** How long a personal link to correct a profile opens, in days. */
-export const claimLinkDays = 7;
-
 /** Links sent for one profile in a day. The outbox limits each mailbox. */
 export const linksPerActorMax = 10;
-
-export function claimLinkEnd(at: Date): Date {
-  return new Date(at.getTime() + claimLinkDays * 86_400_000);
-}
 
 /** The moment from which links count towards the day's ceiling. */
 export function dayBefore(at: Date): Date {
@@ -50,13 +43,3 @@ export function dayBefore(at: Date): Date {
 }
 
 export type ClaimDoor = 'open' | 'used' | 'expired' | 'gone';
-
-/** What a link opens onto; used is said before expired, because it is what its reader remembers. */
-export function claimDoor(
-  claim: { readonly expiresAt: Date; readonly sentAt: Date | null; readonly listed: 'listed' | 'gone' },
-  now: Date,
-): ClaimDoor {
-  if (claim.sentAt !== null) return 'used';
-  if (claim.expiresAt.getTime() <= now.getTime()) return 'expired';
-  return claim.listed === 'listed' ? 'open' : 'gone';
-}

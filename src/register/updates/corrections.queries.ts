@@ -1,11 +1,11 @@
 import { type RawBuilder, sql } from 'kysely';
 import type { Lang } from '#kit/base/i18n.ts';
-import { isId, sha256 } from '#kit/base/ids.ts';
+import { isId } from '#kit/base/ids.ts';
 import type { ReadDb } from '#kit/db/database.ts';
-import { isNotClosedLink } from '#people/public.ts';
+import { hasSecret, linkState } from '#people/public.ts';
 import { owned, ownedActor, type Reader } from '../core/territory.queries.ts';
 import type { CorrectionKind } from '../model/updates.rules.ts';
-import { type ClaimDoor, claimDoor } from './claims.rules.ts';
+import type { ClaimDoor } from './claims.rules.ts';
 import type { AskedChange } from './corrections.rules.ts';
 
 export interface ClaimFound {
@@ -25,8 +25,6 @@ export async function findClaim(
   token: string,
   now: Date,
 ): Promise<ClaimFound | null> {
-  // What has not the shape of a secret never reaches the database.
-  if (!/^[\w-]{43}$/.test(token)) return null;
   const { rows } = await sql<{
     id: string;
     actor_id: string;
@@ -38,12 +36,11 @@ export async function findClaim(
       k.at as sent_at
     from register.claim as c join register.actor as a on a.id = register.survivor(c.actor_id)
     left join register.correction as k on k.claim_id = c.id
-    where c.token_hash = ${sha256(token)} and a.slug = ${slug} and ${isNotClosedLink('c.token_hash')}`.execute(
-    db,
-  );
+    where ${hasSecret('claim', token, 'c')} and a.slug = ${slug}`.execute(db);
   const [row] = rows;
   if (row === undefined) return null;
-  const door = claimDoor({ expiresAt: row.expires_at, sentAt: row.sent_at, listed: row.listed }, now);
+  const state = linkState(row.expires_at, now, row.sent_at && 'used');
+  const door = state === 'open' && row.listed === 'gone' ? 'gone' : state;
   return { id: row.id, actorId: row.actor_id, slug: row.slug, door, sentAt: row.sent_at };
 }
 
