@@ -15,7 +15,7 @@ import { found } from '#kit/http/stop.ts';
 import { forgetChoices } from '#kit/imports/memory.ts';
 import type { ImportResult, ImportWrite } from '#kit/imports/spec.ts';
 import { contactRetentionYears, undoDays } from '#people/public.ts';
-import { countMailboxRequest } from '#people/writes.ts';
+import { countMailboxRequest, revokeLinksWhere } from '#people/writes.ts';
 import { eventPermissions } from '../core/permissions.ts';
 import { lockEvent } from '../core/queries.ts';
 import { givesSeats, type TerritoryEvent } from '../core/rules.ts';
@@ -89,7 +89,9 @@ export function register(
       const id = same ? same.id : newId(ctx.now());
       if (!same) await store(locked, [{ ...person, id, state: 'waiting', attended: false }]);
       await confirm(locked, id);
-      return ok(site.mail === 'smtp' ? null : present((await addLinks(tx, [id]))[0], 'a link was added'));
+      return ok(
+        site.mail === 'smtp' ? null : present((await addLinks(tx, [id], ctx.now()))[0], 'a link was added'),
+      );
     },
   );
 }
@@ -128,7 +130,7 @@ export function saveRegistration(
       const row = { ...changed.value, id, attended, lang: before?.lang ?? lang };
       // The links went to a wrong address.
       if (before?.email && before.email !== email)
-        await sql`delete from events.link where registration_id = ${id}`.execute(locked.tx);
+        await revokeLinksWhere(locked.tx, 'registration', sql`registration_id = ${id}`, locked.ctx.now());
       await sql`update events.registration set name = ${name}, email = ${email}, organisation = ${organisation} where id = ${id}`.execute(
         locked.tx,
       );

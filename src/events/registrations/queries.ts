@@ -1,5 +1,5 @@
 import { sql } from 'kysely';
-import { sha256 } from '#kit/base/ids.ts';
+import { hasSecret } from '#people/public.ts';
 import type { Reader } from '../core/queries.ts';
 import type { Registration } from './rules.ts';
 
@@ -25,6 +25,6 @@ export async function findByLink(
 ): Promise<(Registration & { readonly eventId: string }) | null> {
   const { rows } = await sql<Registration & { eventId: string }>`
     select ${columns}, event_id as "eventId" from events.link join events.registration on id = registration_id
-    where token_hash = ${sha256(token)} and name is not null and state <> 'removed'`.execute(db);
+    where ${hasSecret('registration', token)} and name is not null and state <> 'removed'`.execute(db);
   return rows[0] ?? null;
 }

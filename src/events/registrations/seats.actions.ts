@@ -1,13 +1,12 @@
 // The steps that actions on an event share. They run in the caller's transaction, under the event's lock.
 import { sql } from 'kysely';
 import { addressIn } from '#kit/base/i18n.ts';
-import { newSecret, sha256 } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { scopedPath } from '#kit/context/scope.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { rowsAsJson } from '#kit/db/parameters.ts';
 import type { SiteFrame } from '#kit/http/visit.ts';
-import { addMessages } from '#people/writes.ts';
+import { addMessages, newLink, storeLinks } from '#people/writes.ts';
 import { givesSeats, isOver, publicPlace, type TerritoryEvent } from '../core/rules.ts';
 import { whenAndZone } from '../core/schedule.rules.ts';
 import { linkSentence, mailWords } from './messages.ts';
@@ -45,11 +44,10 @@ export async function store(
 }
 
 /** A new personal link for each registration: the paths, in the same order. */
-export async function addLinks(tx: Tx, ids: readonly string[]): Promise<string[]> {
-  const tokens = ids.map(() => newSecret());
-  await sql`insert into events.link (token_hash, registration_id)
-    select * from unnest(${tokens.map((token) => sha256(token))}::text[], ${ids}::uuid[])`.execute(tx);
-  return tokens.map((token) => `/agenda/inscription/${token}`);
+export async function addLinks(tx: Tx, ids: readonly string[], at: Date): Promise<string[]> {
+  const rows = ids.map((id) => ({ link: newLink('registration', at), registration_id: id }));
+  await storeLinks(tx, rows);
+  return rows.map(({ link }) => `/agenda/inscription/${link.secret}`);
 }
 
 /** Mails these people about an event that is public and not over. A mail repeats nothing that a stranger typed. */
@@ -65,6 +63,7 @@ export async function tell(
   const links = await addLinks(
     tx,
     reached.map((row) => row.id),
+    ctx.now(),
   );
   const messages = reached.map(({ email, lang, state }, index) => {
     const [subject, sentence] = mailWords[kind][lang];

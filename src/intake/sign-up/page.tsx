@@ -1,5 +1,4 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
-import { sha256 } from '#kit/base/ids.ts';
 import { ok } from '#kit/base/result.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { isOffered } from '#kit/context/areas.ts';
@@ -10,12 +9,12 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import { type Crumb, page } from '#kit/ui/page.tsx';
 import { MailNotice } from '#people/parts.tsx';
-import { openingCookie } from '#people/public.ts';
+import { openingCookie, readLink } from '#people/public.ts';
 import { formatSiret } from '#sirene/public.ts';
 import { askForAccount, confirmSignUp } from './actions.ts';
 import { Contact } from './contact.component.tsx';
 import { signUpRefusals as refusals, signUpWords } from './messages.ts';
-import { contactOf, pendingSignUps } from './queries.ts';
+import { contactOf } from './queries.ts';
 import type { CallContact, SignUp, SignUpCall, SignUpKind } from './rules.ts';
 
 function crumbsOf({ list, path, title }: SignUpCall, lang: Lang): Crumb[] {
@@ -103,8 +102,9 @@ interface Link {
 }
 
 async function findLink(visit: Visit, kinds: readonly SignUpKind[]): Promise<Link | null> {
-  const [signUp] = await pendingSignUps(visit.ctx, 'token_hash', sha256(visit.params['token'] ?? ''));
-  if (!signUp) return null;
+  const link = await readLink<SignUp>(visit.ctx, 'signUp', visit.params['token'] ?? '');
+  if (link?.state !== 'open') return null;
+  const signUp = link.row;
   for (const kind of kinds.filter(({ area }) => isOffered(visit.ctx, { area }))) {
     const call = await kind.withKey(visit, signUp.call);
     if (call) return { signUp, call };

@@ -7,7 +7,7 @@ import type { SignUpTables } from './tables.ts';
 /** The sign-ups and invitations with this value that wait for their confirmation, oldest first. */
 export function pendingSignUps(
   ctx: Pick<Ctx, 'db' | 'now'>,
-  column: 'token_hash' | 'organisation_id' | 'needs_approval' | 'call',
+  column: 'organisation_id' | 'needs_approval' | 'call',
   value: string | boolean,
 ): Promise<SignUp[]> {
   return ctx.db

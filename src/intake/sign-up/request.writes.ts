@@ -1,7 +1,7 @@
 import { sql } from 'kysely';
 import { runAction } from '#journal/action.ts';
 import { addressIn, type Said } from '#kit/base/i18n.ts';
-import { newId, newSecret, sha256 } from '#kit/base/ids.ts';
+import { newId } from '#kit/base/ids.ts';
 import { translatedMail } from '#kit/base/mail-text.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
@@ -11,13 +11,12 @@ import { FormReader } from '#kit/forms/form-reader.ts';
 import { readSiret } from '#kit/forms/read-siret.ts';
 import { type Objection, worded } from '#kit/http/objection.ts';
 import { everybody } from '#kit/http/route-line.ts';
-import { isDemoAddress } from '#people/public.ts';
-import { addMessage, countMailboxRequest } from '#people/writes.ts';
+import { isDemoAddress, lifetimeMs, linkKinds } from '#people/public.ts';
+import { addMessage, countMailboxRequest, newLink, storeLinks } from '#people/writes.ts';
 import { callMailSubject } from '../core/subjects.rules.ts';
 import { type MailSite, readPerson, type SignUpCall, signUpLinksPath, signUpSubject } from './rules.ts';
-import type { SignUpTables } from './tables.ts';
 
-const validityMs = 7 * 86_400_000;
+const validityMs = lifetimeMs(linkKinds.signUp.lifetime);
 /** Unconfirmed ones, for one call. */
 const dailySignUpsMax = 2000;
 const invitationsMax = 10;
@@ -52,10 +51,9 @@ export async function requestSignUp(
   const checked = read.result(null);
   if (!checked.ok) return checked;
   const at = hand.ctx.now();
-  const token = newSecret();
   const row = {
     id: newId(at),
-    token_hash: sha256(token),
+    link: newLink('signUp', at),
     call: call.key,
     email,
     name,
@@ -63,9 +61,8 @@ export async function requestSignUp(
     siret,
     organisation_id: team?.organisationId ?? null,
     needs_approval: site.mail !== 'smtp' && !isPlayed,
-    expires_at: new Date(at.getTime() + validityMs),
   };
-  const link = `${call.linksPath ?? signUpLinksPath}/${token}`;
+  const link = `${call.linksPath ?? signUpLinksPath}/${row.link.secret}`;
   return runAction<boolean, Objection>(hand.ctx, {
     allowed: everybody(),
     once: sent.once,
@@ -77,7 +74,7 @@ export async function requestSignUp(
       if (limit) return refuse(limit);
       const retryAt = await countMailboxRequest(tx, email, at, { form: 'sign_up', max: 3 });
       if (retryAt) return refuse({ field: 'email', code: 'MAILBOX_LIMIT', retryAt });
-      await tx.withTables<SignUpTables>().insertInto('intake.sign_up').values(row).execute();
+      await storeLinks(tx, [row]);
       if (row.needs_approval) return ok(true);
       const texts = translatedMail((lang) => ({
         subject: callMailSubject(team ? 'joinTeam' : 'signUp', call.title)[lang],
@@ -89,7 +86,7 @@ export async function requestSignUp(
           recipient: email,
           ...texts,
           ...(!team && { from: 'site' }),
-          usefulUntil: row.expires_at,
+          usefulUntil: row.link.expiresAt,
           confidential: !isPlayed,
         },
         at,

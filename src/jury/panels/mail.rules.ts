@@ -2,9 +2,10 @@ import { counted } from '#kit/base/grammar.ts';
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import type { MailText } from '#kit/base/mail-text.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { linkKinds } from '#people/public.ts';
 
 /** How long a juror's link works. */
-export const linkDays = 60;
+export const linkDays: number = linkKinds.juror.lifetime.days;
 
 export interface IssuedLink {
   /** The juror's. */
@@ -12,6 +13,7 @@ export interface IssuedLink {
   readonly name: string | null;
   readonly email: string;
   readonly token: string;
+  readonly expiresAt: Date;
 }
 
 const openings = {

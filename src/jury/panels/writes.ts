@@ -1,10 +1,9 @@
-import { sql } from 'kysely';
 import { addressIn } from '#kit/base/i18n.ts';
-import { newId, newSecret, sha256 } from '#kit/base/ids.ts';
+import { newId } from '#kit/base/ids.ts';
 import { translatedMail } from '#kit/base/mail-text.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
-import { addMessages } from '#people/writes.ts';
+import { addMessages, newLink, storeLinks } from '#people/writes.ts';
 import { jurorPath } from '../model/call.rules.ts';
 import {
   activeJurors,
@@ -17,7 +16,7 @@ import {
   tasksByJuror,
 } from '../model/jury.rules.ts';
 import { addAssignments, closeAssignments } from '../reviews/pairs.writes.ts';
-import { type IssuedLink, jurorMail, linkDays, type MailKind } from './mail.rules.ts';
+import { type IssuedLink, jurorMail, type MailKind } from './mail.rules.ts';
 import { type PlanMode, planOf } from './plan.rules.ts';
 
 export interface Moment {
@@ -28,19 +27,16 @@ export interface Moment {
   readonly sender?: Viewer;
 }
 
-const expiryOf = (at: Date): Date => new Date(at.getTime() + linkDays * 86_400_000);
-
 /** A new link for each of these jurors who has an address. */
 export async function issueLinks(tx: Tx, at: Date, jurors: readonly Juror[]): Promise<IssuedLink[]> {
   const links = jurors.flatMap(({ id, name, email }) =>
-    email === null ? [] : [{ id, name, email, token: newSecret() }],
+    email === null ? [] : [{ id, name, email, link: newLink('juror', at) }],
   );
-  await sql`insert into jury.link (token_hash, juror_id, expires_at)
-    select *, ${expiryOf(at)}::timestamptz
-    from unnest(${links.map((one) => sha256(one.token))}::text[], ${links.map((one) => one.id)}::uuid[])`.execute(
+  await storeLinks(
     tx,
+    links.map(({ id, link }) => ({ link, juror_id: id })),
   );
-  return links;
+  return links.map(({ link, ...juror }) => ({ ...juror, token: link.secret, expiresAt: link.expiresAt }));
 }
 
 /** Mails each of these jurors a new link. Their earlier links keep working until they expire. */
@@ -52,18 +48,18 @@ export async function mailJurors(
   jurors: readonly Juror[],
 ): Promise<void> {
   if (publicUrl === null || jurors.length === 0) return;
-  const [sent, usefulUntil] = [await issueLinks(tx, at, jurors), expiryOf(at)];
+  const sent = await issueLinks(tx, at, jurors);
   const tasksOf = tasksByJuror(jury);
   const { call, panel } = jury;
   const from = sender?.acting ? { mandateId: sender.acting.id } : call.office;
   const signature = [sender?.name, sender?.acting?.organisationName].filter(Boolean).join('\n');
-  const messages = sent.map(({ id, email, token }) => {
+  const messages = sent.map(({ id, email, token, expiresAt }) => {
     const pending = panel.closedAt ? 0 : tasksOf(id).filter(isPending).length;
     const facts = { title: call.title, signature, pending, dueOn: panel.closedAt ? null : panel.dueOn };
     const mail = translatedMail((lang) =>
       jurorMail(kind, { ...facts, url: publicUrl + addressIn(lang, jurorPath(token)) }, lang),
     );
-    return { ...mail, recipient: email, from, usefulUntil, at };
+    return { ...mail, recipient: email, from, usefulUntil: expiresAt, at };
   });
   await addMessages(tx, messages);
 }

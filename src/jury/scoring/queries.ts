@@ -1,5 +1,5 @@
 import { sql } from 'kysely';
-import { sha256 } from '#kit/base/ids.ts';
+import { readLink } from '#people/public.ts';
 import type { CallKind, JuryCall, Reader } from '../model/call.rules.ts';
 
 /** A juror's place on one jury. */
@@ -35,10 +35,9 @@ export async function seatOfLink(
   kinds: readonly CallKind[],
   token: string,
 ): Promise<Seat | null> {
-  const { rows } = await sql<SeatRow>`${seated} and juror.id =
-    (select juror_id from jury.link where token_hash = ${sha256(token)} and expires_at > ${ctx.now()})`.execute(
-    ctx.db,
-  );
+  const link = await readLink<{ juror_id: string }>(ctx, 'juror', token);
+  if (link?.state !== 'open') return null;
+  const { rows } = await sql<SeatRow>`${seated} and juror.id = ${link.row.juror_id}`.execute(ctx.db);
   return (await withCalls(ctx, kinds, rows))[0] ?? null;
 }
 

@@ -10,6 +10,7 @@ import { FormReader } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { signedIn } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
+import { revokeLinksWhere } from '#people/writes.ts';
 import type { JuryCall } from '../model/call.rules.ts';
 import {
   activeJurors,
@@ -134,7 +135,7 @@ export function removeJuror(asked: Submission, replacement: PastedAddresses | nu
     const juror = jurorOf(asked, jury);
     if (!juror) return jurorGone;
     await sql`update jury.juror set removed_at = ${asked.ctx.now()} where id = ${juror.id}`.execute(tx);
-    await sql`delete from jury.link where juror_id = ${juror.id}`.execute(tx);
+    await revokeLinksWhere(tx, 'juror', sql`juror_id = ${juror.id}`, asked.ctx.now());
     if (replacement) return seat(tx, asked, jury.panel.id, replacement, jury);
     await settle(tx, asked, 'complete', jury);
     return ok(null);

@@ -1,14 +1,13 @@
 import { runAction } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
-import { newSecret, sha256 } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { setTimeZone } from '#kit/dates/instant.ts';
-import { readOnly, type Tx } from '#kit/db/database.ts';
+import { readOnly } from '#kit/db/database.ts';
 import type { Fault } from '#kit/http/form.ts';
 import { everybody, those } from '#kit/http/route-line.ts';
 import { hasAdministrator, mainOrganisation } from '#people/public.ts';
-import { enterOrganisation, enterPerson, openSession } from '#people/writes.ts';
+import { enterOrganisation, enterPerson, newLink, openSession, useLink } from '#people/writes.ts';
 import type { NamedTerritory } from '#register/public.ts';
 import { storePerimeter } from '#register/writes.ts';
 import type { Identity } from '../core/identity.rules.ts';
@@ -20,8 +19,8 @@ import { grant, type SettingsChange, storeIdentity, storeSettings } from './sett
 /** The path of a new set-up link, which replaces the previous one; null once the instance has an administrator. */
 export async function issueSetUpLink(ctx: Ctx): Promise<string | null> {
   if (await hasAdministrator(ctx)) return null;
-  const token = newSecret();
-  const link = { token_hash: sha256(token), created_at: ctx.now() };
+  const { secret, hash } = newLink('setUp', ctx.now());
+  const link = { token_hash: hash, created_at: ctx.now() };
   await runAction(ctx, {
     allowed: those(sitePermissions, 'settings.edit'),
     once: null,
@@ -36,7 +35,7 @@ export async function issueSetUpLink(ctx: Ctx): Promise<string | null> {
       return ok(null);
     },
   });
-  return `/installation/${token}`;
+  return `/installation/${secret}`;
 }
 
 export interface SetUp extends SettingsChange {
@@ -61,7 +60,7 @@ export async function setUp(
     once: null,
     events: ({ events }) => events,
     work: async (tx) => {
-      if (!(await consumeLink(tx, token, at))) return refuse(tooLate);
+      if (!(await useLink(tx, 'setUp', token, at))) return refuse(tooLate);
       const personId = await enterPerson(tx, { ...given.person, standing: 'user' }, at);
       const organisationId = await enterOrganisation(
         tx,
@@ -92,17 +91,4 @@ export async function setUp(
   });
   if (done.ok) setTimeZone(given.timeZone);
   return done;
-}
-
-/** Of two people who send the form together, the second waits for this row and then finds it used. */
-async function consumeLink(tx: Tx, token: string, at: Date): Promise<boolean> {
-  const used = await tx
-    .withTables<SiteTables>()
-    .updateTable('site.set_up_link')
-    .set({ used_at: at })
-    .where('token_hash', '=', sha256(token))
-    .where('used_at', 'is', null)
-    .returning('single')
-    .executeTakeFirst();
-  return used !== undefined;
 }
