@@ -9,6 +9,7 @@ import { correct } from '../../test/harness/corrections.ts';
 import { fills, says } from '../../test/harness/funding-steps.ts';
 import { sqlOn } from '../../test/harness/other-file.ts';
 import { ownProgramme } from '../../test/harness/own-programme.ts';
+import { lastEntry } from '../../test/harness/stored.ts';
 import type { SeenPage } from '../../test/harness/visitor.ts';
 import { onEmpty, story } from '../../test/harness/world.ts';
 import { loadOutreachExample } from './example/example.ts';
@@ -133,6 +134,12 @@ story(
     assert.match((await change({ 'Dernier jour': '2026-10-05' })).text, /au 5 octobre/);
     assert.equal(faults(await office.post(`${path}/resultats`, { asOf: '2026-01-01' })), 3);
     await office.post(`${path}/resultats`, { ...told, contacts: '10', investment: '1 000,50' });
+    assert.partialDeepStrictEqual((await lastEntry(world)).data, {
+      as_of: told.asOf,
+      source: '{"name":"Bilan","url":null}',
+      contacts: '10',
+      investment: '100050',
+    });
     assert.match(
       (await office.post(`${path}/resultats`, { ...told, contacts: '12' })).text,
       /fois. 12.*non connu.*1 000,50 €/,
@@ -154,7 +161,8 @@ story(
     from register.actor as b where a.slug = 'upmf' and b.slug = 'ujf'`,
     );
     assert.deepEqual(await members(), ['ujf']);
-    await office.post(`${path}/retrait`, { actor: 'ujf' });
+    const leave = () => office.post(`${path}/retrait`, { actor: 'ujf', once: 'sent-twice' });
+    assert.deepEqual([(await leave()).status, (await leave()).status], [200, 200]);
     assert.equal(await members(), null);
     await add('/acteurs/upmf');
     assert.deepEqual(await members(), ['ujf']);

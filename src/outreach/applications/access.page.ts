@@ -25,6 +25,11 @@ export async function readApplication(visit: Visit, id = visit.params['id'] ?? '
   return found(application.callId === call.id && (reading.isAuthor || reading.isTeam) ? reading : null);
 }
 
+export async function authoredApplication(visit: Visit): Promise<Reading> {
+  const reading = await readApplication(visit);
+  return found(reading.isAuthor ? reading : null);
+}
+
 export async function examinedApplication(visit: Visit): Promise<Reading> {
   const reading = await readApplication(visit);
   return found(reading.isTeam ? reading : null);

@@ -5,10 +5,9 @@ import {
   callMailSubject,
   missingText,
   type RequestDraft,
-  saidMax,
 } from '#intake/public.ts';
 import { mailTeams, recordCompleteness, requestWrites } from '#intake/writes.ts';
-import { keyWithContent, runAction } from '#journal/action.ts';
+import { runAction } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
 import { lockJury } from '#jury/public.ts';
 import { updateAssignments } from '#jury/writes.ts';
@@ -16,8 +15,7 @@ import { ok, refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import { updateRow } from '#kit/fields/sql.ts';
-import type { Sent } from '#kit/forms/act-screens.tsx';
-import { FormReader } from '#kit/forms/form-reader.ts';
+import type { Submitted } from '#kit/fields/submitted.ts';
 import { type Objection, worded } from '#kit/http/objection.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
@@ -34,7 +32,6 @@ import { findApplication, lockCall } from '../calls/queries.ts';
 import { outreachPermissions } from '../core/access.rules.ts';
 import { type AddActor, withAddedActors } from '../winners/actions.ts';
 import type { Candidate } from '../winners/links.rules.ts';
-import { readMatcher } from '../winners/queries.ts';
 import { updateSeats } from '../winners/seats.actions.ts';
 import { applicationMails } from './messages.ts';
 import { juryCallOf, requestsOf } from './queries.ts';
@@ -53,12 +50,12 @@ export function applicationEvent({ id }: Pick<Application, 'id'>, what: string):
   return { event: `place_application.${what}`, subject: applicationSubject(id) };
 }
 
-/** Runs a change on the application as it is under its call's lock. `work` answers the events to record. */
+/** Runs a change on the application as it is under its call's lock, once for this idempotency key. `work` answers the events to record. */
 export function changeApplication(
   { ctx, viewer }: ActionContext,
   by: 'author' | 'team' | 'either',
   seen: Held,
-  sent: Sent,
+  key: string,
   work: (tx: Tx, held: Held) => Done<Events>,
 ): Done {
   const asAuthor = by !== 'team' && isAuthor(viewer, seen.call, seen.application);
@@ -67,7 +64,7 @@ export function changeApplication(
   if (!asAuthor && !asTeam) throw new Stop('NOT_FOUND');
   return runAction<Events, Objection, CallWithQuestions>(ctx, {
     allowed: those(outreachPermissions, 'call.file'),
-    once: keyWithContent(sent),
+    once: key,
     lock: async (tx) => found(await lockCall(tx, seen.call.id)),
     work: async (tx, call) =>
       work(tx, {
@@ -90,12 +87,15 @@ export async function assignToJury(
 }
 
 /** Withdraws it before a decision, or gives up its place. The team may record either for a company that told it so. */
-export function leaveCall(hand: ActionContext, seen: Held, sent: Sent): Done {
-  return changeApplication(hand, 'either', seen, sent, async (tx, { call, application }) => {
+export function leaveCall(
+  hand: ActionContext,
+  seen: Held,
+  { values, key }: Submitted<{ readonly becomes: string }>,
+): Done {
+  return changeApplication(hand, 'either', seen, key, async (tx, { call, application }) => {
     const [state, at] = [stateOnLeaving(application), hand.ctx.now()];
     // The person confirmed one of the two, which are not the same promise.
-    if (state === null || state !== sent.form.text('becomes'))
-      return refuse({ field: null, code: 'CHANGED_MEANWHILE' });
+    if (state === null || state !== values.becomes) return refuse({ field: null, code: 'CHANGED_MEANWHILE' });
     await updateRow(tx, 'outreach.application', application.id, { state, changed_at: at });
     const [mail, named] = [applicationMails[state], { text: application.name }];
     await mailApplicants(tx, hand, call, [application], (_, lang) => wordedAbout(mail, named, lang));
@@ -113,8 +113,8 @@ export function leaveCall(hand: ActionContext, seen: Held, sent: Sent): Done {
 }
 
 /** Undoes a decision or a withdrawal, so that it can be decided again. */
-export function reopenApplication(hand: ActionContext, seen: Held, sent: Sent): Done {
-  return changeApplication(hand, 'team', seen, sent, async (tx, { call, application }) => {
+export function reopenApplication(hand: ActionContext, seen: Held, key: string): Done {
+  return changeApplication(hand, 'team', seen, key, async (tx, { call, application }) => {
     if (call.state !== 'published') return refuse({ field: null, code: 'CALL_CANCELLED' });
     if (isUndecided(application)) return refuse({ field: null, code: 'CHANGED_MEANWHILE' });
     await updateRow(tx, 'outreach.application', application.id, {
@@ -130,38 +130,25 @@ export function reopenApplication(hand: ActionContext, seen: Held, sent: Sent): 
   });
 }
 
-/** The one organisation that the field `actor` names, by its name or its link. Null after a fault. */
-export async function readActor(
-  { ctx }: ActionContext,
-  call: PlaceCall,
-  read: FormReader<string>,
-): Promise<Candidate | null> {
-  const text = read.text('actor');
-  if (!read.sound('actor')) return null;
-  const { candidates } = (await readMatcher(ctx, call))({ name: text, siren: null });
-  if (candidates.length === 1) return candidates[0] ?? null;
-  read.object('actor', candidates.length > 1 ? 'NAMESAKES' : 'ACTOR_UNKNOWN', { text });
-  return null;
+export interface NewLink {
+  /** An organisation's id, `other` or `none`. */
+  readonly link: string;
+  /** With `other`, the organisation that was named. */
+  readonly actor: Candidate | null;
+  /** With `none`, as what to add the applicant to the register. */
+  readonly kind: string | null;
 }
 
-/** `link` is the id of one of `offered`, `other` with a name in `actor`, or `none`, with a `kind` to add it to the register. */
-export async function linkApplication(
+export function linkApplication(
   outer: ActionContext,
   seen: Held,
-  { offered, addActor }: { readonly offered: readonly Candidate[]; readonly addActor: AddActor },
-  sent: Sent,
+  addActor: AddActor,
+  { values: { link, actor, kind }, key }: Submitted<NewLink>,
 ): Done {
   if (!examines(outer.viewer, seen.call, seen.application)) throw new Stop('NOT_FOUND');
-  const read = new FormReader<string>(sent.form);
-  const choice = read.choice('link', ['none', 'other', ...offered.map((one) => one.id)]);
-  const actor =
-    choice === 'other' ? await readActor(outer, seen.call, read) : offered.find(({ id }) => id === choice);
-  const checked = read.result(null);
-  if (!checked.ok) return checked;
-  const applications = actor || seen.call.owner.kind !== 'territory' ? [] : [seen.application];
-  return withAddedActors(outer, { addActor, applications }, sent, (hand, added) =>
-    changeApplication(hand, 'team', seen, sent, async (tx, { call, application }) => {
-      const actorId = actor?.id ?? added.get(application.id) ?? null;
+  return withAddedActors(outer, { addActor, applications: [seen.application] }, kind, (hand, added) =>
+    changeApplication(hand, 'team', seen, key, async (tx, { call, application }) => {
+      const actorId = link === 'none' ? (added.get(application.id) ?? null) : (actor?.id ?? link);
       await updateRow(tx, 'outreach.application', application.id, {
         actor_id: actorId,
         is_outside: actorId === null,
@@ -191,8 +178,8 @@ async function storeRequest(
   return applicationEvent(application, 'asked');
 }
 
-export function askApplicant(hand: ActionContext, seen: Held, draft: RequestDraft, sent: Sent): Done {
-  return changeApplication(hand, 'team', seen, sent, async (tx, held) =>
+export function askApplicant(hand: ActionContext, seen: Held, draft: RequestDraft, key: string): Done {
+  return changeApplication(hand, 'team', seen, key, async (tx, held) =>
     takesRequests(held.call, held.application)
       ? ok([await storeRequest(tx, hand, held, draft)])
       : refuse({ field: null, code: 'NOT_NOW' }),
@@ -200,8 +187,8 @@ export function askApplicant(hand: ActionContext, seen: Held, draft: RequestDraf
 }
 
 /** An incomplete application gets one request for all that it lacks. */
-export function checkApplication(hand: ActionContext, seen: Held, check: Check, sent: Sent): Done {
-  return changeApplication(hand, 'team', seen, sent, async (tx, held) => {
+export function checkApplication(hand: ActionContext, seen: Held, check: Check, key: string): Done {
+  return changeApplication(hand, 'team', seen, key, async (tx, held) => {
     if (!takesRequests(held.call, held.application)) return refuse({ field: null, code: 'NOT_NOW' });
     const checked = await recordCompleteness(
       tx,
@@ -229,31 +216,34 @@ export async function noteCorrection(
   }
 }
 
-async function openRequest(tx: Tx, { application }: Held, sent: Sent): Promise<AskedRequest | undefined> {
+async function openRequest(
+  tx: Tx,
+  { application }: Held,
+  requestId: string,
+): Promise<AskedRequest | undefined> {
   const all = await requestsOf({ db: readOnly(tx) }, application.id);
-  return all.find(({ id, state }) => id === sent.form.text('request') && state !== 'resolved');
+  return all.find(({ id, state }) => id === requestId && state !== 'resolved');
 }
 
-export function answerRequest(hand: ActionContext, seen: Held, sent: Sent): Done {
-  return changeApplication(hand, 'author', seen, sent, async (tx, held) => {
-    const request = await openRequest(tx, held, sent);
+export function answerRequest(
+  hand: ActionContext,
+  seen: Held,
+  requestId: string,
+  { values: { said }, key }: Submitted<{ readonly said: string }>,
+): Done {
+  return changeApplication(hand, 'author', seen, key, async (tx, held) => {
+    const request = await openRequest(tx, held, requestId);
     if (!request) return refuse({ field: null, code: 'REQUEST_RESOLVED' });
-    const read = new FormReader(sent.form);
-    const said = read.result(read.text('said', saidMax));
-    if (!said.ok) return said;
-    await requests.addTurn(tx, hand.ctx.now(), hand.viewer, request.id, {
-      kind: 'explained',
-      said: said.value,
-    });
+    await requests.addTurn(tx, hand.ctx.now(), hand.viewer, request.id, { kind: 'explained', said });
     await requests.turnRequest(tx, request.id, 'answered');
     return ok([applicationEvent(held.application, 'answered')]);
   });
 }
 
 /** How it ends follows from what the applicant last did. */
-export function closeRequest(hand: ActionContext, seen: Held, sent: Sent): Done {
-  return changeApplication(hand, 'team', seen, sent, async (tx, held) => {
-    const request = await openRequest(tx, held, sent);
+export function closeRequest(hand: ActionContext, seen: Held, requestId: string, key: string): Done {
+  return changeApplication(hand, 'team', seen, key, async (tx, held) => {
+    const request = await openRequest(tx, held, requestId);
     if (!request) return refuse({ field: null, code: 'REQUEST_RESOLVED' });
     const answered = request.turns.some((one) => one.kind === 'corrected') ? 'modification' : 'explanation';
     const how = {

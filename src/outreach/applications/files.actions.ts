@@ -1,6 +1,7 @@
 import { sql } from 'kysely';
 import { uploadFault } from '#intake/public.ts';
 import { attachDocuments, storeFiles, withdrawDocuments } from '#intake/writes.ts';
+import { keyWithContent } from '#journal/action.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
@@ -33,7 +34,7 @@ export async function attachFiles(hand: ActionContext, seen: Held, sent: Sent): 
   await storeFiles(hand.ctx, sent.files);
   // The key covers the form's texts alone, and the same form may be sent again with another file.
   const once = `${sent.once}/${sent.files[0]?.sha256.slice(0, 16)}`;
-  return changeApplication(hand, 'author', seen, { ...sent, once }, async (tx, held) => {
+  return changeApplication(hand, 'author', seen, keyWithContent({ ...sent, once }), async (tx, held) => {
     const code = await whyFrozen(tx, hand, held);
     if (code) return refuse({ field: null, code });
     await attachDocuments(tx, hand, applicationSubject(held.application.id), sent);
@@ -43,18 +44,18 @@ export async function attachFiles(hand: ActionContext, seen: Held, sent: Sent): 
 }
 
 /** A filed application keeps a file for each required question: its replacement is attached first. */
-export function removeFile(hand: ActionContext, seen: Held, sent: Sent): Done {
-  return changeApplication(hand, 'author', seen, sent, async (tx, held) => {
+export function removeFile(hand: ActionContext, seen: Held, id: string, key: string): Done {
+  return changeApplication(hand, 'author', seen, key, async (tx, held) => {
     const { call, application } = held;
     const code = application.state === 'draft' ? null : await whyFrozen(tx, hand, held);
     if (code) return refuse({ field: null, code });
-    const [id, files] = [sent.form.text('piece'), await filesOf({ db: readOnly(tx) }, application)];
+    const files = await filesOf({ db: readOnly(tx) }, application);
     const required = questionsOf(call, application.version).items.filter(
       (one) => isFile(one) && one.required,
     );
     const filed = filedFiles(filedOf(call, application), ownFields, files);
     const isLast = required
-      .map(({ key }) => filesIn(filed, slotOf(key)))
+      .map((one) => filesIn(filed, slotOf(one.key)))
       .some((own) => own.length === 1 && own[0]?.id === id);
     if (isLast && isInPlay(application)) return refuse({ field: null, code: 'LAST_FILE' });
     const count = await withdrawDocuments(tx, hand, applicationSubject(application.id), id);
@@ -64,8 +65,8 @@ export function removeFile(hand: ActionContext, seen: Held, sent: Sent): Done {
   });
 }
 
-export function deleteDraft(hand: ActionContext, seen: Held, sent: Sent): Done {
-  return changeApplication(hand, 'author', seen, sent, async (tx, { application }) => {
+export function deleteDraft(hand: ActionContext, seen: Held, key: string): Done {
+  return changeApplication(hand, 'author', seen, key, async (tx, { application }) => {
     if (application.state !== 'draft') return refuse({ field: null, code: 'ALREADY_FILED' });
     await withdrawDocuments(tx, hand, applicationSubject(application.id), null);
     await sql`delete from outreach.application where id = ${application.id}`.execute(tx);

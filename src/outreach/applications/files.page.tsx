@@ -1,13 +1,14 @@
 // The page on which an application's author attaches and removes its files.
 import { type Documents, documentForms, documentWords } from '#intake/parts.tsx';
 import { actionContextOf } from '#kit/context/action-context.ts';
-import { found } from '#kit/http/stop.ts';
+import { hiddenField } from '#kit/fields/field-form.ts';
+import { keyWithContent } from '#kit/forms/submission-keys.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { openFilling } from '#kit/questionnaire/filling.ts';
 import { page } from '#kit/ui/page.tsx';
 import { callCrumbs } from '../calls/access.page.ts';
 import { applicationPath, applyPath, questionsOf } from '../calls/call.rules.ts';
-import { type Reading, readApplication } from './access.page.ts';
+import { authoredApplication, type Reading } from './access.page.ts';
 import { filePath } from './answers.component.tsx';
 import { fillingSetup } from './apply.page.tsx';
 import { attachFiles, removeFile } from './files.actions.ts';
@@ -16,8 +17,8 @@ import { filesOf } from './queries.ts';
 import { filesPath, versionToFill } from './rules.ts';
 
 async function load(visit: Visit): Promise<Reading & Documents> {
-  const reading = await readApplication(visit);
-  const { call, application } = found(reading.isAuthor ? reading : null);
+  const reading = await authoredApplication(visit);
+  const { call, application } = reading;
   const path = applicationPath(call, application.id);
   return {
     ...reading,
@@ -36,7 +37,8 @@ const documents = documentForms({
   load,
   refusals: applicationRefusals,
   attach: (visit, held, sent) => attachFiles(actionContextOf(visit), held, sent),
-  remove: (visit, held, sent) => removeFile(actionContextOf(visit), held, sent),
+  remove: async (visit, held, sent) =>
+    removeFile(actionContextOf(visit), held, await hiddenField(visit, 'piece'), keyWithContent(sent)),
 });
 
 /** GET /places/:slug/dossiers/:id?vue=pieces */

@@ -26,9 +26,10 @@ import { type CallWithQuestions, manages, phaseOf } from '../calls/call.rules.ts
 import { mailApplicants, wordedAbout } from '../calls/mail.actions.ts';
 import { applicationsOfActors, findApplication, lockCall } from '../calls/queries.ts';
 import { outreachPermissions } from '../core/access.rules.ts';
-import { readMatcher } from '../winners/queries.ts';
+import type { Candidate } from '../winners/links.rules.ts';
+import { namedCandidate, readMatcher } from '../winners/queries.ts';
 import { updateSeats } from '../winners/seats.actions.ts';
-import { applicationEvent, assignToJury, noteCorrection, readActor } from './actions.ts';
+import { applicationEvent, assignToJury, noteCorrection } from './actions.ts';
 import { applicationMails } from './messages.ts';
 import { earlierLink, requestsOf } from './queries.ts';
 import { whyNotFiled } from './rules.ts';
@@ -103,6 +104,20 @@ function readSiret(read: FormReader<string>): string | null {
   const siret = parseSiret(read.text('siret'));
   if (siret === null) read.object('siret', 'SIRET_INVALID');
   return siret;
+}
+
+/** Null after a fault. */
+async function readActor(
+  { ctx }: ActionContext,
+  call: CallWithQuestions,
+  read: FormReader<string>,
+): Promise<Candidate | null> {
+  const text = read.text('actor');
+  if (!read.sound('actor')) return null;
+  const named = await namedCandidate(ctx, call, text);
+  if (named.ok) return named.value;
+  for (const { code } of named.refusals) read.object('actor', code, { text });
+  return null;
 }
 
 /** The company is one of the register's, chosen once. */

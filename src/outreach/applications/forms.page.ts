@@ -3,33 +3,43 @@
 import { threadWords } from '#intake/parts.tsx';
 import type { AskedRequest } from '#intake/public.ts';
 import { saidMax } from '#intake/public.ts';
-import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { inLang, type Said } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
-import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
-import { choicesOf, type Question } from '#kit/forms/questions.tsx';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldForm, hiddenField } from '#kit/fields/field-form.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
+import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { actorSuggestions } from '#register/parts.tsx';
 import { kinds } from '#register/public.ts';
 import { sirenOf } from '../calls/application.rules.ts';
-import { applicationPath, callPath } from '../calls/call.rules.ts';
+import { applicationPath, callPath, type PlaceCall } from '../calls/call.rules.ts';
 import type { AddActor } from '../winners/actions.ts';
 import type { Candidate } from '../winners/links.rules.ts';
-import { readMatcher } from '../winners/queries.ts';
-import { examinedApplication, type Reading, readApplication } from './access.page.ts';
-import { answerRequest, closeRequest, leaveCall, linkApplication, reopenApplication } from './actions.ts';
+import { namedCandidate, readMatcher } from '../winners/queries.ts';
+import { authoredApplication, examinedApplication, type Reading, readApplication } from './access.page.ts';
+import {
+  answerRequest,
+  closeRequest,
+  leaveCall,
+  linkApplication,
+  type NewLink,
+  reopenApplication,
+} from './actions.ts';
 import { deleteDraft } from './files.actions.ts';
 import { applicationRefusals, applicationWords } from './messages.ts';
 import { stateOnLeaving } from './rules.ts';
 
 const pathOf = ({ call, application }: Reading): string => applicationPath(call, application.id);
 const shared = {
-  refusals: applicationRefusals,
+  refusals: applicationRefusals as Readonly<Record<string, Said>>,
   back: (_: Visit, reading: Reading): string => pathOf(reading),
 };
 
-export const leaveForm: DeclaredForm<Reading> = declareForm<Reading, string, unknown>({
+export const leaveForm: DeclaredForm<Reading> = fieldForm({
   ...shared,
   load: (visit) => readApplication(visit),
+  fields: { becomes: ask.hidden() },
   form: ({ lang }, reading) => {
     const w = inLang(applicationWords, lang);
     const becomes = stateOnLeaving(reading.application) ?? 'withdrawn';
@@ -46,7 +56,7 @@ export const leaveForm: DeclaredForm<Reading> = declareForm<Reading, string, unk
   act: (visit, reading, sent) => leaveCall(actionContextOf(visit), reading, sent),
 });
 
-export const reopenForm: DeclaredForm<Reading> = declareForm<Reading, string, unknown>({
+export const reopenForm: DeclaredForm<Reading> = fieldForm({
   ...shared,
   load: examinedApplication,
   form: ({ lang }, reading) => ({
@@ -56,51 +66,51 @@ export const reopenForm: DeclaredForm<Reading> = declareForm<Reading, string, un
     intro: applicationWords.reopenLead[lang],
     button: { label: applicationWords.reopen[lang], kind: 'secondary' },
   }),
-  act: (visit, reading, sent) => reopenApplication(actionContextOf(visit), reading, sent),
+  act: (visit, reading, { key }) => reopenApplication(actionContextOf(visit), reading, key),
 });
 
-export const deleteForm: DeclaredForm<Reading> = declareForm<Reading, string, unknown>({
+export const deleteForm: DeclaredForm<Reading> = fieldForm({
   ...shared,
-  load: (visit) => readApplication(visit),
+  load: authoredApplication,
   form: ({ lang }, reading) => ({
     path: pathOf(reading),
     hidden: { act: 'delete' },
     folded: applicationWords.deleteDraft[lang],
     button: { label: applicationWords.deleteDraft[lang], kind: 'danger' },
   }),
-  act: (visit, reading, sent) => deleteDraft(actionContextOf(visit), reading, sent),
+  act: (visit, reading, { key }) => deleteDraft(actionContextOf(visit), reading, key),
   back: (_, { call }) => callPath(call),
 });
 
 type OnRequest = Reading & { readonly request: Pick<AskedRequest, 'id'> };
 
-async function withRequest(visit: Visit): Promise<OnRequest> {
-  return { ...(await readApplication(visit)), request: { id: (await visit.form()).text('request') } };
+async function withRequest(visit: Visit, reading: Reading): Promise<OnRequest> {
+  return { ...reading, request: { id: await hiddenField(visit, 'request') } };
 }
 
-export const answerForm: DeclaredForm<OnRequest> = declareForm<OnRequest, string, unknown>({
-  ...shared,
-  load: withRequest,
+const onRequest = { ...shared, back: (_: Visit, loaded: OnRequest): string => pathOf(loaded) };
+
+export const answerForm: DeclaredForm<OnRequest> = fieldForm({
+  ...onRequest,
+  load: async (visit) => withRequest(visit, await authoredApplication(visit)),
+  fields: { said: ask.long(threadWords.yourAnswer, { lines: 3, max: saidMax }) },
   form: ({ lang }, thing) => ({
     path: pathOf(thing),
     hidden: { act: 'answer', request: thing.request.id },
-    questions: [
-      { kind: 'long', name: 'said', label: threadWords.yourAnswer[lang], lines: 3, maxlength: saidMax },
-    ],
     button: { label: threadWords.answer[lang], kind: 'secondary' },
   }),
-  act: (visit, thing, sent) => answerRequest(actionContextOf(visit), thing, sent),
+  act: (visit, thing, sent) => answerRequest(actionContextOf(visit), thing, thing.request.id, sent),
 });
 
-export const closeForm: DeclaredForm<OnRequest> = declareForm<OnRequest, string, unknown>({
-  ...shared,
-  load: withRequest,
+export const closeForm: DeclaredForm<OnRequest> = fieldForm({
+  ...onRequest,
+  load: async (visit) => withRequest(visit, await examinedApplication(visit)),
   form: ({ lang }, thing) => ({
     path: pathOf(thing),
     hidden: { act: 'close', request: thing.request.id },
     button: { label: threadWords.close[lang], kind: 'secondary' },
   }),
-  act: (visit, thing, sent) => closeRequest(actionContextOf(visit), thing, sent),
+  act: (visit, thing, { key }) => closeRequest(actionContextOf(visit), thing, thing.request.id, key),
 });
 
 export type Linking = Reading & { readonly offered: readonly Candidate[] };
@@ -119,56 +129,45 @@ export async function withCandidates({ ctx }: Visit, reading: Reading): Promise<
   };
 }
 
-/** Asks as what to add applicants to the register. Left blank, it adds nobody. */
-export function kindQuestion(lang: Lang, label: string, prompt: string): Question {
-  return {
-    kind: 'choice',
-    name: 'kind',
-    label,
-    prompt,
-    optional: true,
-    choices: choicesOf(inLang(kinds, lang)),
-  };
+/** Asks a territory as what to add applicants to its register. Left blank, it adds nobody. */
+export function kindField(
+  { owner }: PlaceCall,
+  label: Said,
+  look: { prompt: Said; hint?: Said },
+): FormField<string | null> {
+  return owner.kind === 'territory' ? ask.choice(label, kinds, look).optional() : ask.fixed(null);
+}
+
+function linkFields(visit: Visit, { call, offered }: Linking): FormField<NewLink> {
+  const w = applicationWords;
+  const names = Object.fromEntries(offered.map(({ id, name, slug }) => [id, `${name} (/acteurs/${slug})`]));
+  return ask.group<NewLink>({
+    link: ask.choice(w.whichOne, { ...names, other: w.another, none: w.outside }, { kind: 'radio' }),
+    actor: ask
+      .text(w.actor, { hint: w.actorHint, data: actorSuggestions(visit) })
+      .resolve((text) => namedCandidate(visit.ctx, call, text))
+      .when('link', ['other']),
+    kind: kindField(call, w.addAs, { prompt: w.doNotAdd }).when('link', ['none']),
+  });
 }
 
 export function linkForm(addActor: AddActor): DeclaredForm<Linking> {
-  return declareForm<Linking, string, unknown>({
+  return fieldForm({
     ...shared,
     load: async (visit) => withCandidates(visit, await examinedApplication(visit)),
-    form: (visit, linking) => {
-      const { call, application, offered } = linking;
-      const w = inLang(applicationWords, visit.lang);
+    fields: linkFields,
+    form: ({ lang }, linking) => {
+      const { application, offered } = linking;
+      const w = inLang(applicationWords, lang);
       const isInDoubt = !application.actor && !application.isOutside && offered.length > 0;
-      const choices = [
-        ...offered.map(({ id, name, slug }) => ({ value: id, label: `${name} (/acteurs/${slug})` })),
-        { value: 'other', label: w.another },
-        { value: 'none', label: w.outside },
-      ];
-      const adding = {
-        ...kindQuestion(visit.lang, w.addAs, w.doNotAdd),
-        when: { name: 'link', is: ['none'] },
-      };
       return {
         path: pathOf(linking),
         hidden: { act: 'link' },
         folded: isInDoubt ? undefined : application.actor ? w.changeLink : w.link,
         saved: { link: application.actor?.id ?? (isInDoubt ? null : 'none') },
-        questions: [
-          { kind: 'radio', name: 'link', label: w.whichOne, choices },
-          {
-            kind: 'text',
-            name: 'actor',
-            label: w.actor,
-            hint: w.actorHint,
-            data: actorSuggestions(visit),
-            when: { name: 'link', is: ['other'] },
-          },
-          ...(call.owner.kind === 'territory' ? [adding] : []),
-        ],
         button: { label: w.saveLink, kind: 'secondary' },
       };
     },
-    act: (visit, linking, sent) =>
-      linkApplication(actionContextOf(visit), linking, { ...linking, addActor }, sent),
+    act: (visit, linking, sent) => linkApplication(actionContextOf(visit), linking, addActor, sent),
   });
 }

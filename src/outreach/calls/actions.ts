@@ -1,6 +1,6 @@
 import { sql } from 'kysely';
 import { versionMail } from '#intake/public.ts';
-import { keyWithContent, runAction } from '#journal/action.ts';
+import { runAction } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
 import type { Lang } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
@@ -9,8 +9,7 @@ import { slugOf } from '#kit/base/slug-of.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import { insertRow, updateRow } from '#kit/fields/sql.ts';
-import type { Sent } from '#kit/forms/act-screens.tsx';
-import { FormReader } from '#kit/forms/form-reader.ts';
+import type { Submitted } from '#kit/fields/submitted.ts';
 import { type Objection, worded } from '#kit/http/objection.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
@@ -27,7 +26,6 @@ import {
   manages,
   newCallSlug,
   type PlaceCall,
-  placesMax,
   questionsOf,
 } from './call.rules.ts';
 import { mailApplicants } from './mail.actions.ts';
@@ -42,40 +40,30 @@ export const callEvent = (call: Pick<PlaceCall, 'id'>, what: string): JournalEve
   subject: callSubject(call),
 });
 
-/** Runs the manager's change on the call as it is under its lock. `work` answers the events to record. */
+/** Runs the manager's change on the call as it is under its lock, once for this idempotency key. `work` answers the events to record. */
 export function changeCall(
   { ctx, viewer }: ActionContext,
   call: PlaceCall,
-  sent: Sent,
+  key: string,
   work: (tx: Tx, call: CallWithQuestions) => Done<Events>,
 ): Done {
   if (!manages(viewer, call)) throw new Stop('NOT_FOUND');
   return runAction<Events, Objection, CallWithQuestions>(ctx, {
     allowed: those(outreachPermissions, 'call.manage'),
-    once: keyWithContent(sent),
+    once: key,
     lock: async (tx) => found(await lockCall(tx, call.id)),
     work,
     events: (events) => events,
   });
 }
 
-/** The value of the form's `prize`: `list`, `cohort`, or `mission:` and a slug. */
-export function prizeKey({ prize, mission }: Pick<CallDetails, 'prize' | 'mission'>): string {
-  return mission ? `mission:${mission}` : prize;
-}
+export type Reward = Pick<CallDetails, 'prize' | 'mission'>;
+export type NewCall = Omit<CallDetails, keyof Reward> & { readonly reward: Reward };
 
-function readDetails(read: FormReader<string>, offered: readonly string[]): CallDetails {
-  const [title, text] = [read.said('title', 120), read.said('text', 20_000)];
-  const [opensOn, closesOn] = [read.day('opensOn'), read.day('closesOn')];
-  if (read.sound('opensOn') && closesOn < opensOn) read.object('closesOn', 'TOO_EARLY', { day: opensOn });
-  const places = read.count('places', 1, placesMax);
-  const [prize, mission = null] = read.choice('prize', offered).split(':');
-  return { title, text, opensOn, closesOn, places, prize: prize as CallDetails['prize'], mission };
-}
-
-function columnsOf({ title, text, opensOn, closesOn, ...others }: CallDetails): Record<string, unknown> {
+function columnsOf({ title, text, opensOn, closesOn, places, reward }: NewCall): Record<string, unknown> {
   return {
-    ...others,
+    ...reward,
+    places,
     title: JSON.stringify(title),
     text: JSON.stringify(text),
     opens_on: opensOn,
@@ -83,34 +71,25 @@ function columnsOf({ title, text, opensOn, closesOn, ...others }: CallDetails): 
   };
 }
 
-/** Creates a draft, and answers its slug. `offered` are the prizes that this owner can give. */
+/** Creates a draft, and answers its slug. */
 export function createCall(
   { ctx, viewer }: ActionContext,
   {
     owner,
-    offered,
     id = newId(ctx.now()),
     questionnaire = emptyQuestionnaire,
-  }: Pick<PlaceCall, 'owner'> & { offered: readonly string[]; id?: string; questionnaire?: Questionnaire },
-  sent: Sent,
+  }: Pick<PlaceCall, 'owner'> & { id?: string; questionnaire?: Questionnaire },
+  { values: details, key }: Submitted<NewCall>,
 ): Done<string> {
   if (!manages(viewer, { owner })) throw new Stop('NOT_FOUND');
-  const read = new FormReader<string>(sent.form);
-  const details = readDetails(read, offered);
   return runAction<string, Objection>(ctx, {
     allowed: those(outreachPermissions, 'call.manage'),
-    once: keyWithContent(sent),
+    once: key,
     work: async (tx) => {
-      const slug = read.result(await freeSlug(tx, details.title.fr));
-      if (!slug.ok) return slug;
-      const own = {
-        id,
-        slug: slug.value,
-        owner_id: owner.id,
-        working_copy: JSON.stringify(questionnaire),
-      };
+      const slug = await freeSlug(tx, details.title.fr);
+      const own = { id, slug, owner_id: owner.id, working_copy: JSON.stringify(questionnaire) };
       await insertRow(tx, 'outreach.call', { ...columnsOf(details), ...own, state: 'draft' });
-      return slug;
+      return ok(slug);
     },
     events: callEvent({ id }, 'drafted'),
     constraints: { call_slug: { field: null, code: 'CHANGED_MEANWHILE' } },
@@ -133,31 +112,30 @@ async function freeSlug(tx: Tx, title: string): Promise<string> {
 export function editCall(
   hand: ActionContext,
   loaded: PlaceCall,
-  offered: readonly string[],
-  sent: Sent,
+  { values: details, key }: Submitted<NewCall>,
 ): Done {
-  return changeCall(hand, loaded, sent, async (tx, call) => {
-    const read = new FormReader<string>(sent.form);
-    const details = readDetails(read, offered);
+  return changeCall(hand, loaded, key, async (tx, call) => {
     const applications = await concernedApplications({ db: readOnly(tx) }, call);
     const chosen = inState(applications, 'chosen').length;
-    if (details.places < chosen) read.object('places', 'FEWER_THAN_CHOSEN', { text: String(chosen) });
-    if (call.resultsAt && prizeKey(details) !== prizeKey(call)) read.object('prize', 'RESULTS_ARE_PUBLIC');
-    const checked = read.result([callEvent(call, 'edited')]);
-    if (!checked.ok) return checked;
+    const faults: Objection[] = [];
+    if (details.places < chosen)
+      faults.push({ field: 'places', code: 'FEWER_THAN_CHOSEN', text: String(chosen) });
+    if (call.resultsAt && (details.reward.prize !== call.prize || details.reward.mission !== call.mission))
+      faults.push({ field: 'prize', code: 'RESULTS_ARE_PUBLIC' });
+    if (faults.length > 0) return refuse(...faults);
     await updateRow(tx, 'outreach.call', call.id, columnsOf(details));
     const undecided = applications.filter(({ state }) => state === 'draft' || state === 'filed');
     if (details.closesOn !== call.closesOn && call.state === 'published' && !call.resultsAt)
       await mailApplicants(tx, hand, call, undecided, (_, lang) =>
         worded(callMails.newDate, { day: details.closesOn }, lang),
       );
-    return checked;
+    return ok([callEvent(call, 'edited')]);
   });
 }
 
 /** Changes the working copy, which applicants do not see. */
-export function editQuestions(hand: ActionContext, loaded: PlaceCall, sent: Sent, edit: Edit): Done {
-  return changeCall(hand, loaded, sent, async (tx, call) => {
+export function editQuestions(hand: ActionContext, loaded: PlaceCall, key: string, edit: Edit): Done {
+  return changeCall(hand, loaded, key, async (tx, call) => {
     const edited = edit(call.workingCopy);
     if (!edited.ok) return edited;
     await updateRow(tx, 'outreach.call', call.id, { working_copy: JSON.stringify(edited.value) });
@@ -178,8 +156,8 @@ async function addVersion(
 }
 
 /** Makes the working copy of a published call its next version. Drafts follow it, and their authors are told. */
-export function publishQuestions(hand: ActionContext, loaded: PlaceCall, sent: Sent, finish: Edit): Done {
-  return changeCall(hand, loaded, sent, async (tx, call) => {
+export function publishQuestions(hand: ActionContext, loaded: PlaceCall, key: string, finish: Edit): Done {
+  return changeCall(hand, loaded, key, async (tx, call) => {
     const finished = finish(call.workingCopy);
     if (!finished.ok) return finished;
     if (fingerprintOf(finished.value) === fingerprintOf(questionsOf(call)))
@@ -192,8 +170,8 @@ export function publishQuestions(hand: ActionContext, loaded: PlaceCall, sent: S
   });
 }
 
-export function publishCall(hand: ActionContext, loaded: PlaceCall, sent: Sent, lang: Lang): Done {
-  return changeCall(hand, loaded, sent, async (tx, call) => {
+export function publishCall(hand: ActionContext, loaded: PlaceCall, key: string, lang: Lang): Done {
+  return changeCall(hand, loaded, key, async (tx, call) => {
     if (call.state !== 'draft') return refuse({ field: null, code: 'ALREADY_DONE' });
     if (call.closesOn < hand.today)
       return refuse({ field: null, code: 'CLOSED_ALREADY', day: call.closesOn });
@@ -205,8 +183,8 @@ export function publishCall(hand: ActionContext, loaded: PlaceCall, sent: Sent, 
   });
 }
 
-export function deleteDraftCall(hand: ActionContext, loaded: PlaceCall, sent: Sent): Done {
-  return changeCall(hand, loaded, sent, async (tx, call) => {
+export function deleteDraftCall(hand: ActionContext, loaded: PlaceCall, key: string): Done {
+  return changeCall(hand, loaded, key, async (tx, call) => {
     if (call.state !== 'draft') return refuse({ field: null, code: 'CHANGED_MEANWHILE' });
     await sql`delete from outreach.call where id = ${call.id}`.execute(tx);
     return ok([callEvent(call, 'deleted')]);

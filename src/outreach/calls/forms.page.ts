@@ -1,14 +1,15 @@
 // The form of a call, and the editor of its questionnaire.
 
-import { saidFields } from '#evidence/public.ts';
-import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { inLang, type Said } from '#kit/base/i18n.ts';
 import { present } from '#kit/base/result.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { hasArea } from '#kit/context/areas.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
-import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
-import type { Choice } from '#kit/forms/fields.tsx';
-import type { Question } from '#kit/forms/questions.tsx';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldScreens, hiddenField } from '#kit/fields/field-form.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
+import type { ActScreens } from '#kit/forms/act-screens.tsx';
+import { keyWithContent } from '#kit/forms/submission-keys.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import type { Editing, EditorOwner } from '#kit/questionnaire/editor/owner.ts';
@@ -17,14 +18,36 @@ import { unitFacts } from '#sirene/public.ts';
 import { outreachPermissions } from '../core/access.rules.ts';
 import { listMissions } from '../missions/queries.ts';
 import { callCrumbs, callsCrumb, managedCall } from './access.page.ts';
-import { createCall, editCall, editQuestions, prizeKey, publishQuestions } from './actions.ts';
-import { type CallWithQuestions, callPath, type PlaceCall, questionsOf } from './call.rules.ts';
+import {
+  createCall,
+  editCall,
+  editQuestions,
+  type NewCall,
+  publishQuestions,
+  type Reward,
+} from './actions.ts';
+import { callPath, type PlaceCall, placesMax, questionsOf } from './call.rules.ts';
 import { earlierCalls } from './earlier.component.tsx';
 import { callRefusals, callWords, ownFields } from './messages.ts';
 import { copySources, findCall, listCalls } from './queries.ts';
 
+const refusals: Readonly<Record<string, Said>> = callRefusals;
+
+/** Their names, by `prizeKey`. */
+type Prizes = Readonly<Record<string, string>>;
+
+/** The value of the form's `prize`: `list`, `cohort`, or `mission:` and a slug. */
+function prizeKey({ prize, mission }: Reward): string {
+  return mission ? `mission:${mission}` : prize;
+}
+
+function rewardOf(key: string): Reward {
+  const [prize, mission = null] = key.split(':');
+  return { prize: prize as Reward['prize'], mission };
+}
+
 /** The owner's own missions that are not over, and whatever the call gives already. */
-async function prizeChoices(visit: Visit, owner: PlaceCall['owner'], call?: PlaceCall): Promise<Choice[]> {
+async function offeredPrizes(visit: Visit, owner: PlaceCall['owner'], call?: PlaceCall): Promise<Prizes> {
   const { ctx, lang } = visit;
   const w = inLang(callWords, lang);
   const { today } = actionContextOf(visit);
@@ -33,32 +56,32 @@ async function prizeChoices(visit: Visit, owner: PlaceCall['owner'], call?: Plac
       one.slug === call?.mission ||
       (one.endsOn >= today && (owner.kind === 'territory' ? one.owner?.id === owner.id : !one.owner)),
   );
-  const choices = [
-    ...missions.map(({ slug, name }) => ({ value: `mission:${slug}`, label: w.seatIn(name[lang]) })),
-    ...(hasArea(ctx, 'champions') || call?.prize === 'cohort' ? [{ value: 'cohort', label: w.cohort }] : []),
-    { value: 'list', label: w.list },
-  ];
-  const isLost = call && !choices.some(({ value }) => value === prizeKey(call));
-  return isLost ? [{ value: prizeKey(call), label: w.mission }, ...choices] : choices;
+  const prizes = {
+    ...Object.fromEntries(missions.map(({ slug, name }) => [`mission:${slug}`, w.seatIn(name[lang])])),
+    ...((hasArea(ctx, 'champions') || call?.prize === 'cohort') && { cohort: w.cohort }),
+    list: w.list,
+  };
+  return call && !(prizeKey(call) in prizes) ? { [prizeKey(call)]: w.mission, ...prizes } : prizes;
 }
 
-function callQuestions(lang: Lang, choices: readonly Choice[]): Question[] {
-  const w = inLang(callWords, lang);
-  return [
-    { kind: 'said', name: 'title', label: w.title, maxlength: 120 },
-    { kind: 'radio', name: 'prize', label: w.prize, hint: w.prizeHint, choices },
-    { kind: 'number', name: 'places', label: w.places },
-    { kind: 'day', name: 'opensOn', label: w.opensOn },
-    { kind: 'day', name: 'closesOn', label: w.closesOn, hint: w.closesHint },
-    { kind: 'said', name: 'text', label: w.text, hint: w.textHint, lines: 8, markdown: true },
-  ];
+function callFields(prizes: Prizes): FormField<NewCall> {
+  const w = callWords;
+  return ask
+    .group<NewCall>({
+      title: ask.said(w.title, { max: 120 }),
+      reward: ask
+        .choice(w.prize, prizes, { kind: 'radio', hint: w.prizeHint })
+        .map(rewardOf, prizeKey)
+        .named('prize'),
+      places: ask.integer(w.places, { min: 1, max: placesMax }),
+      opensOn: ask.day(w.opensOn),
+      closesOn: ask.day(w.closesOn, { hint: w.closesHint }),
+      text: ask.said(w.text, { hint: w.textHint, lines: 8, markdown: true, max: 20_000 }),
+    })
+    .check(
+      ({ opensOn, closesOn }) => closesOn < opensOn && { field: 'closesOn', code: 'TOO_EARLY', day: opensOn },
+    );
 }
-
-interface Offering {
-  readonly choices: readonly Choice[];
-}
-
-const valuesOf = (choices: readonly Choice[]): string[] => choices.map((one) => one.value);
 
 function ownerOf({ ctx }: Visit, viewer: Viewer): PlaceCall['owner'] {
   const acting = present(viewer.acting, 'the gate asks for a mandate');
@@ -72,85 +95,63 @@ function ownerOf({ ctx }: Visit, viewer: Viewer): PlaceCall['owner'] {
   };
 }
 
-interface Creating extends Offering, Pick<PlaceCall, 'owner'> {
-  readonly earlier: readonly PlaceCall[];
-  /** The one of them that the new call starts from. */
-  readonly model: CallWithQuestions | null;
-}
-
 /** Everything but the dates, and a mission that is no longer offered. */
-function copiedValues(model: PlaceCall, choices: readonly Choice[]): Record<string, string> {
-  return {
-    ...saidFields('title', model.title),
-    ...saidFields('text', model.text),
-    places: String(model.places),
-    ...(valuesOf(choices).includes(prizeKey(model)) && { prize: prizeKey(model) }),
-  };
+function copiedValues(model: PlaceCall, prizes: Prizes): Partial<NewCall> {
+  const { title, text, places } = model;
+  return { title, text, places, ...(prizeKey(model) in prizes && { reward: model }) };
 }
 
 /** /places/nouveau/edition. `?pour=<organisation>` chooses among a person's mandates, and `copie=<slug>` a call to start from. */
-export const newCallForm: ActScreens = actScreens<Creating, string, string>({
+export const newCallForm: ActScreens = fieldScreens({
   load: async (visit) => {
     const owner = ownerOf(visit, visit.viewer);
-    const isPost = visit.request.method === 'POST';
-    const asked = isPost ? (await visit.form()).text('owner') : visit.url.searchParams.get('pour');
+    const asked = await hiddenField(visit, 'owner', 'pour');
     // "Not found" makes the request run again under this person's next mandate.
     found(!asked || asked === owner.id ? owner : null);
-    const copied = isPost ? (await visit.form()).text('copy') : visit.url.searchParams.get('copie');
+    const copied = await hiddenField(visit, 'copy', 'copie');
     const earlier = (await listCalls(visit.ctx)).filter((one) => one.owner.id === owner.id);
     const model = copied
       ? await findCall(visit.ctx, found(earlier.find((one) => one.slug === copied)).slug)
       : null;
-    return { owner, earlier, model, choices: await prizeChoices(visit, owner) };
+    return { owner, earlier, model, prizes: await offeredPrizes(visit, owner) };
   },
-  page: (visit, { owner, choices, earlier, model }) => ({
+  fields: (_, { prizes }) => callFields(prizes),
+  page: (visit, { owner, prizes, earlier, model }) => ({
     kicker: owner.name,
     title: callWords.create[visit.lang],
     lead: model ? callWords.copyLead[visit.lang](model.title[visit.lang]) : callWords.createLead[visit.lang],
     before: !model && earlierCalls(visit, earlier),
     crumbs: [callsCrumb(visit.lang, { owner })],
     hidden: { act: 'create', owner: owner.id, ...(model && { copy: model.slug }) },
-    values: { opensOn: actionContextOf(visit).today, ...(model && copiedValues(model, choices)) },
-    questions: callQuestions(visit.lang, choices),
+    values: { opensOn: actionContextOf(visit).today, ...(model && copiedValues(model, prizes)) },
     button: callWords.saveDraft[visit.lang],
   }),
-  act: (visit, { owner, choices, model }, sent) =>
+  act: (visit, { owner, model }, sent) =>
     createCall(
       actionContextOf(visit),
-      {
-        owner,
-        offered: valuesOf(choices),
-        ...(model && { questionnaire: model.versions.at(-1) ?? model.workingCopy }),
-      },
+      { owner, questionnaire: model?.versions.at(-1) ?? model?.workingCopy },
       sent,
     ),
-  refusals: callRefusals,
+  refusals,
   next: (slug, _, { owner }) => callPath({ owner, slug }),
 });
 
 /** /places/:slug/edition */
-export const editCallForm: ActScreens = actScreens<Offering & { readonly call: PlaceCall }, string, unknown>({
+export const editCallForm: ActScreens = fieldScreens({
   load: async (visit) => {
     const call = await managedCall(visit);
-    return { call, choices: await prizeChoices(visit, call.owner, call) };
+    return { call, prizes: await offeredPrizes(visit, call.owner, call) };
   },
-  page: ({ lang }, { call, choices }) => ({
+  fields: (_, { prizes }) => callFields(prizes),
+  page: ({ lang }, { call }) => ({
     title: callWords.edit[lang],
     ...(call.state === 'published' && { lead: callWords.editLead[lang] }),
     crumbs: callCrumbs(lang, call),
-    questions: callQuestions(lang, choices),
-    saved: {
-      ...saidFields('title', call.title),
-      ...saidFields('text', call.text),
-      prize: prizeKey(call),
-      places: String(call.places),
-      opensOn: call.opensOn,
-      closesOn: call.closesOn,
-    },
+    saved: { ...call, reward: call },
     button: callWords.save[lang],
   }),
-  act: (visit, { call, choices }, sent) => editCall(actionContextOf(visit), call, valuesOf(choices), sent),
-  refusals: callRefusals,
+  act: (visit, { call }, sent) => editCall(actionContextOf(visit), call, sent),
+  refusals,
 });
 
 const editing: EditorOwner<Editing & { readonly call: PlaceCall }> = {
@@ -169,7 +170,8 @@ const editing: EditorOwner<Editing & { readonly call: PlaceCall }> = {
       hasJury: true,
     };
   },
-  save: (visit, { call }, sent, edit) => editQuestions(actionContextOf(visit), call, sent, edit),
+  save: (visit, { call }, sent, edit) =>
+    editQuestions(actionContextOf(visit), call, keyWithContent(sent), edit),
   sources: async ({ ctx, lang }, { call }) =>
     (await copySources(ctx, call)).map(({ call: { id, title, owner }, questionnaire }) => ({
       id,
@@ -184,7 +186,8 @@ const liveEditor = questionnaireEditor({
   ...editing,
   publication: {
     form: ({ lang }) => ({ intro: callWords.versionLead[lang] }),
-    act: (visit, { call }, sent, finish) => publishQuestions(actionContextOf(visit), call, sent, finish),
+    act: (visit, { call }, sent, finish) =>
+      publishQuestions(actionContextOf(visit), call, keyWithContent(sent), finish),
     next: ({ call }) => callPath(call),
   },
 });

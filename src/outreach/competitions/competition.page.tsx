@@ -1,23 +1,32 @@
-import { CorrectionLink, Corrections, untypedCorrectionScreens } from '#evidence/parts.tsx';
-import { correctionsOn, saidFields } from '#evidence/public.ts';
+import { CorrectionLink, Corrections, correctionScreens } from '#evidence/parts.tsx';
+import { correctionsOn } from '#evidence/public.ts';
 import { rehearsalNotice } from '#funding/parts.tsx';
 import { callPath, measuresOf } from '#funding/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { actScreens } from '#kit/forms/act-screens.tsx';
-import { choicesOf } from '#kit/forms/questions.tsx';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldScreens } from '#kit/fields/field-form.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
+import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { worded } from '#kit/http/objection.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { competitionPath, mayWrite, writes } from '../core/access.rules.ts';
 import { AwardTable, CostTable, cited, crumbsOf } from '../core/display.component.tsx';
-import { handForTie, sourceQuestions, tieQuestion } from '../core/forms.page.ts';
+import { ctxForTie, partialDateField, tieField } from '../core/forms.page.ts';
 import { refusals, words } from '../core/messages.ts';
-import { type Competition, type Count, correctable, ratesOf, stages } from '../core/model.rules.ts';
-import { correctCompetition, countStage, openCompetition, withdrawCount } from './actions.ts';
+import { type Competition, type Count, correctable, ratesOf, stages, type Tie } from '../core/model.rules.ts';
+import {
+  correctCompetition,
+  countStage,
+  type NewCompetition,
+  type NewCount,
+  openCompetition,
+  withdrawCount,
+} from './actions.ts';
 import { competitionWords, singleUnitNames, stageMeanings, stageNames, unitNames } from './messages.ts';
 import { competitionTies, findCompetition } from './queries.ts';
 
@@ -141,90 +150,104 @@ export const showCompetition: Screen = async (visit) => {
 
 const all = { ...words, ...competitionWords };
 
-export const competitionForm = actScreens({
+function competitionFields(ties: readonly Tie[]): FormField<NewCompetition> {
+  return ask.group({ name: ask.said(all.name), tie: tieField(ties) });
+}
+
+export const competitionForm: ActScreens = fieldScreens({
   load: (visit) => competitionTies(actionContextOf(visit)),
+  fields: (_, ties) => competitionFields(ties),
   page: ({ lang }, ties) => ({
     title: all.create[lang],
     lead: all.createLead[lang],
     crumbs: crumbsOf(lang),
     closed: ties.length === 0 ? all.nothingToTie[lang] : null,
-    questions: [{ kind: 'said', name: 'name', label: all.name[lang] }, tieQuestion(ties, lang)],
   }),
-  act: (visit, ties, sent) => openCompetition(handForTie(visit, ties, sent), ties, sent),
+  act: (visit, _, sent) => openCompetition(ctxForTie(visit, sent.values.tie), sent),
   refusals,
   next: competitionPath,
 });
 
-export const countForm = actScreens({
-  load: async (visit) => {
-    const competition = await findCompetition(actionContextOf(visit), visit.params['slug']);
-    return found(writes(actionContextOf(visit), competition?.call) ? competition : null);
-  },
-  page: ({ lang }, competition) => {
-    const w = inLang(all, lang);
-    const choices = correctable(competition).map((one) => ({
-      value: one.id,
-      label: `${stageNames[one.stage][lang]}, ${countSaid(one, lang)}`,
-    }));
-    return {
-      title: w.count,
-      lead: w.countLead,
-      crumbs: crumbsOf(lang, { path: competitionPath(competition), label: competition.name[lang] }),
-      before: (
-        <details>
-          <summary>{w.soFar}</summary>
-          <Funnel lang={lang} counts={competition.counts} />
-        </details>
-      ),
-      questions: [
-        { kind: 'choice', name: 'stage', label: w.stage, choices: choicesOf(inLang(stageNames, lang)) },
-        { kind: 'number', name: 'value', label: w.number },
-        { kind: 'choice', name: 'unit', label: w.unit, choices: choicesOf(inLang(unitNames, lang)) },
-        { kind: 'date', name: 'asOf', label: w.date, hint: refusals.DATE_INVALID[lang] },
-        ...sourceQuestions(lang),
-        { kind: 'choice', name: 'replaces', label: w.replaces, optional: true, choices },
-      ],
-    };
-  },
-  act: (visit, competition, sent) => countStage(actionContextOf(visit), competition, sent),
+function countTitle(count: Count, lang: Lang): string {
+  return `${stageNames[count.stage][lang]}, ${countSaid(count, lang)}`;
+}
+
+/** The ledger's laureates are not a stored count, so the database cannot compare them. */
+function countFields(competition: Competition): FormField<NewCount> {
+  return ask
+    .group<NewCount>({
+      stage: ask.choice(all.stage, stageNames),
+      value: ask.integer(all.number),
+      unit: ask.choice(all.unit, unitNames),
+      asOf: partialDateField(all.date, { past: true }),
+      source: ask.source(),
+      replaces: ask
+        .one(all.replaces, correctable(competition), (one, lang) => ({
+          value: one.id,
+          label: countTitle(one, lang),
+        }))
+        .optional(),
+    })
+    .check((count) => {
+      const ledger = competition.counts.find((one) => one.source === 'ledger' && one.unit === count.unit);
+      if (!ledger) return null;
+      if (count.stage === ledger.stage) return { field: 'stage', code: 'LEDGER_COUNTS' };
+      const widens = count.stage === 'mid_term' ? count.value > ledger.value : count.value < ledger.value;
+      return widens && { field: 'value', code: 'FUNNEL_WIDENS' };
+    });
+}
+
+export const countForm: ActScreens = fieldScreens({
+  load: (visit) => writable(visit),
+  fields: (_, competition) => countFields(competition),
+  page: ({ lang }, competition) => ({
+    title: all.count[lang],
+    lead: all.countLead[lang],
+    crumbs: crumbsOf(lang, { path: competitionPath(competition), label: competition.name[lang] }),
+    before: (
+      <details>
+        <summary>{all.soFar[lang]}</summary>
+        <Funnel lang={lang} counts={competition.counts} />
+      </details>
+    ),
+  }),
+  act: ({ ctx }, competition, sent) => countStage(ctx, competition, sent),
   refusals,
 });
 
-async function writable(visit: Visit): Promise<Competition> {
-  const competition = await findCompetition(actionContextOf(visit), visit.params['slug'], {
-    withdrawn: true,
-  });
+async function writable(visit: Visit, options?: { withdrawn: true }): Promise<Competition> {
+  const competition = await findCompetition(actionContextOf(visit), visit.params['slug'], options);
   return found(writes(actionContextOf(visit), competition?.call) ? competition : null);
 }
 
-export const competitionCorrection = untypedCorrectionScreens({
+export const competitionCorrection: ActScreens = correctionScreens({
   load: async (visit) => ({
-    competition: await writable(visit),
+    competition: await writable(visit, { withdrawn: true }),
     ties: await competitionTies(actionContextOf(visit)),
   }),
-  page: ({ lang }, { competition, ties }) => {
+  fields: (_, { ties }) => competitionFields(ties),
+  page: ({ lang }, { competition }) => {
     const { slug, name, call, standing } = competition;
     const path = competitionPath(competition);
     return {
       record: { kind: 'outreach/competition', id: slug, title: name, listedOn: path },
       crumbs: crumbsOf(lang, { path, label: name[lang] }),
       ownsPage: true,
-      questions: [{ kind: 'said', name: 'name', label: all.name[lang] }, tieQuestion(ties, lang)],
-      saved: { ...saidFields('name', name), tie: call?.id ?? standing },
+      saved: { name, tie: { id: call?.id ?? null, title: null, standing } },
     };
   },
-  act: (visit, thing, request) =>
+  act: (visit, { competition }, request) =>
     correctCompetition(
-      request.form.text('tie') ? handForTie(visit, thing.ties, request) : actionContextOf(visit),
-      thing,
+      request.values ? ctxForTie(visit, request.values.tie) : visit.ctx,
+      competition,
       request,
     ),
   refusals,
 });
 
-export const countWithdrawal = untypedCorrectionScreens({
+export const countWithdrawal: ActScreens = correctionScreens({
   load: async (visit) => {
-    const competition = await writable(visit);
+    const competition = await writable(visit, { withdrawn: true });
     return {
       competition,
       count: found(correctable(competition).find((one) => one.id === visit.params['id'])),
@@ -232,18 +255,17 @@ export const countWithdrawal = untypedCorrectionScreens({
   },
   page: ({ lang }, { competition, count }) => {
     const path = competitionPath(competition);
-    const title = (one: Lang): string => `${stageNames[count.stage][one]}, ${countSaid(count, one)}`;
     return {
       record: {
         kind: 'outreach/stage_count',
         id: count.id,
-        title: { fr: title('fr'), en: title('en') },
+        title: { fr: countTitle(count, 'fr'), en: countTitle(count, 'en') },
         listedOn: path,
       },
       crumbs: crumbsOf(lang, { path, label: competition.name[lang] }),
       lead: all.withdrawLead[lang],
     };
   },
-  act: (visit, { competition }, request) => withdrawCount(actionContextOf(visit), competition, request),
+  act: ({ ctx }, { competition }, request) => withdrawCount(ctx, competition, request),
   refusals,
 });

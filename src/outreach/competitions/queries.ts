@@ -3,8 +3,7 @@ import { readAwards, readCalls, standings } from '#funding/public.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { mayWrite } from '../core/access.rules.ts';
-import type { Tie } from '../core/fields.rules.ts';
-import { type Competition, ledgerCount } from '../core/model.rules.ts';
+import { type Competition, ledgerCount, type Tie } from '../core/model.rules.ts';
 import type { OutreachTables } from '../core/tables.ts';
 
 export async function listCompetitions(ctx: Ctx, options?: { withdrawn: true }) {

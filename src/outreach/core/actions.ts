@@ -1,10 +1,9 @@
-import { keyWithContent, runAction } from '#journal/action.ts';
+import { runAction } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
-import type { Result } from '#kit/base/result.ts';
-import type { ActionContext } from '#kit/context/action-context.ts';
+import { ok, type Result } from '#kit/base/result.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
 import type { Tx } from '#kit/db/database.ts';
-import type { Sent } from '#kit/forms/act-screens.tsx';
-import type { FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
+import type { FieldRefusal } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { those } from '#kit/http/route-line.ts';
 import { outreachPermissions } from './access.rules.ts';
@@ -26,22 +25,23 @@ export const constraints: Readonly<Record<string, Refused>> = {
 /** The journal event, with the slug of its competition or mission. */
 type OutreachEvent = Omit<JournalEvent, 'subject'> & { readonly slug: string };
 
-/** Saves a form about a competition or a mission, if it has no fault. */
+/** The slug of the competition or the mission. */
+export type Written = Promise<Result<{ slug: string }, Refused>>;
+
+/** Writes to a competition or a mission, once for this idempotency key. */
 export function writeAct(
-  { ctx }: ActionContext,
-  sent: Sent,
-  read: FormReader<Refusal>,
+  ctx: Ctx,
+  key: string,
   { slug, ...event }: OutreachEvent,
   write: (tx: Tx<OutreachTables>) => Promise<unknown>,
-): Promise<Result<{ slug: string }, Refused>> {
+): Written {
   const [kind] = event.event.split('.');
   return runAction<{ slug: string }, Refused>(ctx, {
     allowed: those(outreachPermissions, kind === 'mission' ? 'mission.write' : 'outreach.write'),
-    once: keyWithContent(sent),
+    once: key,
     work: async (tx) => {
-      const result = read.result({ slug });
-      if (result.ok) await write(tx.withTables<OutreachTables>());
-      return result;
+      await write(tx.withTables<OutreachTables>());
+      return ok({ slug });
     },
     events: { ...event, subject: `outreach/${kind}/${slug}` },
     constraints,

@@ -21,11 +21,6 @@ export const words = {
   actions: { fr: 'Actions', en: 'Actions' },
   number: { fr: 'Nombre', en: 'Number' },
   source: { fr: 'Source', en: 'Source' },
-  sourceHint: {
-    fr: 'Citez la décision, le bilan ou l’article. Ce texte est public.',
-    en: 'Cite the decision, report or article. This text is public.',
-  },
-  url: { fr: 'Lien vers la source', en: 'Link to the source' },
   ledger: { fr: 'Grand livre, hors aides annulées', en: 'Ledger, excluding cancelled awards' },
   tie: { fr: 'Financement', en: 'Funding' },
   untied: { fr: 'Aucun financement rattaché', en: 'No linked funding' },
@@ -79,10 +74,6 @@ export const refusals = {
   PLACE_INVALID: {
     fr: 'Saisissez la ville, une virgule, puis un pays autre que la France.',
     en: 'Enter the city, a comma, then a country other than France.',
-  },
-  URL_INVALID: {
-    fr: 'Saisissez une adresse qui commence par https://.',
-    en: 'Enter a link that starts with https://.',
   },
   DATE_INVALID: {
     fr: 'Saisissez une année, un mois ou un jour : 2025, 01/2025 ou 16/01/2025.',

@@ -3,9 +3,9 @@ import type { Said } from '#kit/base/i18n.ts';
 import type { Scope } from '#kit/context/scope.ts';
 import { lastDay } from '#kit/dates/calendar.ts';
 import { earliestDay, type PartialDate } from '#kit/dates/partial-date.ts';
+import type { Source } from '#kit/fields/source-field.ts';
 import { isSameCity, type LabelRow, type PlaceAbroad } from '#label/public.ts';
 import type { Actor } from '#register/public.ts';
-import type { Source } from './fields.rules.ts';
 
 /** `reported`: a label of the past that a source tells. A new label is given by the label's own decision. */
 export interface HubAct extends PlaceAbroad {
@@ -58,10 +58,20 @@ function firstOfEachCity<T extends PlaceAbroad>(all: readonly T[]): T[] {
   return all.filter((one) => all.find((other) => isSameCity(one, other)) === one);
 }
 
+/** What may fund a competition or a mission: a call or an award, or nothing of these books (`id` null). */
+export interface Tie {
+  readonly id: string | null;
+  readonly title: Said | null;
+  readonly standing: Standing;
+  /** The call behind it, which decides who may write. */
+  readonly call?: Call;
+  /** The territory that runs a mission on its own. */
+  readonly owner?: { readonly id: string; readonly name: string };
+}
+
 export const stages = ['expressions', 'candidates', 'laureates', 'mid_term'] as const;
 export type FunnelStage = (typeof stages)[number];
-export const units = ['expression', 'person', 'project', 'startup'] as const;
-export type Unit = (typeof units)[number];
+export type Unit = 'expression' | 'person' | 'project' | 'startup';
 
 export interface Count {
   readonly id: string;
@@ -156,6 +166,13 @@ export function delegatesOf(mission: Mission): Delegate[] {
       .filter(({ turn }) => turn % 2 === 1)
       .map(({ siren, name }) => ({ key: `siren:${siren}`, name, siren, actor: null })),
   ].sort((a, b) => a.name.localeCompare(b.name, 'fr'));
+}
+
+/** Two profiles may share a SIREN, as the sites of one company do. */
+export function isDelegate(mission: Mission, { actor, siren }: Pick<Delegate, 'actor' | 'siren'>): boolean {
+  return delegatesOf(mission).some((one) =>
+    actor && one.actor ? one.key === actor.slug : siren !== null && one.siren === siren,
+  );
 }
 
 /** The members that have a profile. Two profiles merged since are one member. */

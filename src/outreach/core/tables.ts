@@ -2,8 +2,8 @@ import type { Standing } from '#funding/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { Defaulted } from '#kit/db/defaulted.ts';
 import type { Jsonb } from '#kit/db/parameters.ts';
+import type { Source } from '#kit/fields/source-field.ts';
 import type { PlaceAbroad } from '#label/public.ts';
-import type { Source } from './fields.rules.ts';
 import type { FunnelStage, HubAct, MissionMeasure, Unit } from './model.rules.ts';
 
 type Ordered = { seq: Defaulted<bigint> };

@@ -5,21 +5,22 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { type Mandate, nobody } from '#kit/context/viewer.ts';
 import { addDays } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import type { Sent } from '#kit/forms/act-screens.tsx';
-import { formOf } from '#kit/http/form.ts';
+import { submitted } from '#kit/fields/submitted.ts';
 import { withPasted } from '#kit/questionnaire/editor/paste.ts';
 import { findOrganisation } from '#people/public.ts';
 import { createCall, editQuestions, publishCall } from '../calls/actions.ts';
 import { callById } from '../calls/queries.ts';
 
+const once = 'place-call-example';
 const details = {
-  titleFr: 'Prix de l’export (fictif)',
-  titleEn: 'Export prize (fictitious)',
-  textFr: 'Cet appel est fictif. Il distingue trois entreprises du territoire qui vendent à l’étranger.',
-  textEn: 'This call is fictitious. It honours three of the territory’s companies that sell abroad.',
-  prize: 'list',
-  places: '3',
-};
+  title: { fr: 'Prix de l’export (fictif)', en: 'Export prize (fictitious)' },
+  text: {
+    fr: 'Cet appel est fictif. Il distingue trois entreprises du territoire qui vendent à l’étranger.',
+    en: 'This call is fictitious. It honours three of the territory’s companies that sell abroad.',
+  },
+  reward: { prize: 'list', mission: null },
+  places: 3,
+} as const;
 const questions = 'Dans quels pays vendez-vous ?\tWhich countries do you sell in?';
 
 /** One open call of the example's territory, without applications. Answers 0 when it was loaded before. */
@@ -46,16 +47,14 @@ export async function loadCallExample(ctx: Ctx): Promise<number> {
   if (!loaded)
     await createCall(
       hand,
-      { owner, offered: ['list'], id },
-      sent({ ...details, opensOn: today, closesOn: addDays(today, 365) }),
+      { owner, id },
+      submitted({ ...details, opensOn: today, closesOn: addDays(today, 365) }, once),
     );
   const call = present(await callById(ctx, id), 'the call of the example is valid');
-  await editQuestions(hand, call, sent({ questions }), (copy) => withPasted(copy, questions, 'long', true));
-  assert((await publishCall(hand, call, sent({}), 'fr')).ok, 'the call of the example is published');
+  await editQuestions(hand, call, `${once}/questions`, (copy) => withPasted(copy, questions, 'long', true));
+  assert(
+    (await publishCall(hand, call, `${once}/publication`, 'fr')).ok,
+    'the call of the example is published',
+  );
   return 1;
-}
-
-/** Actions add a hash of the fields to this idempotency key. */
-function sent(fields: Record<string, string>): Sent {
-  return { form: formOf(new URLSearchParams(fields)), files: [], once: 'place-call-example' };
 }

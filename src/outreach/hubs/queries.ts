@@ -3,7 +3,7 @@ import type { Said } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
-import type { Source } from '../core/fields.rules.ts';
+import type { Source } from '#kit/fields/source-field.ts';
 import type { HubAct } from '../core/model.rules.ts';
 import type { OutreachTables } from '../core/tables.ts';
 

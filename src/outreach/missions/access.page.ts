@@ -9,8 +9,8 @@ import type { Mission } from '../core/model.rules.ts';
 import { findMission } from './queries.ts';
 
 /** The mission in the address, for whoever runs it. */
-export async function ownMission(visit: Visit): Promise<Mission> {
-  const mission = await findMission(visit.ctx, visit.params['slug']);
+export async function ownMission(visit: Visit, options?: { withdrawn: true }): Promise<Mission> {
+  const mission = await findMission(visit.ctx, visit.params['slug'], options);
   return found(mission && runsMission(actionContextOf(visit), mission) ? mission : null);
 }
 

@@ -1,24 +1,19 @@
-import { untypedCorrectionScreens } from '#evidence/parts.tsx';
-import { actionContextOf } from '#kit/context/action-context.ts';
+import { correctionScreens } from '#evidence/parts.tsx';
+import { ask } from '#kit/fields/ask.ts';
+import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { found } from '#kit/http/stop.ts';
-import type { Visit } from '#kit/http/visit.ts';
-import { missionPath, runsMission } from '../core/access.rules.ts';
-import { missionCrumbs } from '../core/display.component.tsx';
-import { sourceFields, sourceQuestions } from '../core/forms.page.ts';
-import { refusals, words } from '../core/messages.ts';
-import type { Mission } from '../core/model.rules.ts';
-import { missionMeasures, resultSaid } from '../core/outcome.rules.ts';
-import { correctResult, withdrawMission } from './actions.ts';
+import { missionPath } from '../core/access.rules.ts';
+import { refusals } from '../core/messages.ts';
+import { budgetLines } from '../core/model.rules.ts';
+import { missionMeasures } from '../core/outcome.rules.ts';
+import { crumbsTo, ownMission } from './access.page.ts';
+import { correctMission } from './actions.ts';
 import { missionWords } from './messages.ts';
-import { findMission, readResults } from './queries.ts';
+import { readResults } from './queries.ts';
+import { measureField, resultDayField } from './results.page.tsx';
 
-async function writable(visit: Visit): Promise<Mission> {
-  const mission = await findMission(visit.ctx, visit.params['slug'], { withdrawn: true });
-  return found(mission && runsMission(actionContextOf(visit), mission) ? mission : null);
-}
-
-export const missionWithdrawal = untypedCorrectionScreens({
-  load: writable,
+export const missionWithdrawal: ActScreens = correctionScreens({
+  load: (visit) => ownMission(visit, { withdrawn: true }),
   page: ({ lang }, mission) => ({
     record: {
       kind: 'outreach/mission',
@@ -26,38 +21,36 @@ export const missionWithdrawal = untypedCorrectionScreens({
       title: mission.name,
       listedOn: missionPath(mission),
     },
-    crumbs: missionCrumbs(lang, mission, { path: missionPath(mission), label: mission.name[lang] }),
+    crumbs: crumbsTo(mission, lang),
     ownsPage: true,
     lead: missionWords.withdrawLead[lang],
   }),
-  act: (visit, mission, request) => withdrawMission(actionContextOf(visit), mission, request),
+  act: ({ ctx }, mission, request) => correctMission(ctx, mission, request),
   refusals,
 });
 
-export const resultCorrection = untypedCorrectionScreens({
+export const resultCorrection: ActScreens = correctionScreens({
   load: async (visit) => {
-    const mission = await writable(visit);
+    const mission = await ownMission(visit, { withdrawn: true });
     const results = await readResults(visit.ctx, mission.slug, { withdrawn: true });
-    return { mission, result: found(results.find((one) => one.id === visit.params['id'])) };
+    const result = found(results.find((one) => one.id === visit.params['id']));
+    return { mission, result, isBudget: budgetLines.some((line) => line === result.measure) };
   },
-  page: ({ lang }, { mission, result: { id, measure, value, asOf, source } }) => {
-    const { name, definition } = missionMeasures[measure];
-    return {
-      record: { kind: 'outreach/mission_result', id, title: name, listedOn: missionPath(mission) },
-      crumbs: missionCrumbs(lang, mission, { path: missionPath(mission), label: mission.name[lang] }),
-      questions: [
-        { kind: 'number', name: measure, label: name[lang], hint: definition[lang] },
-        { kind: 'day', name: 'asOf', label: words.date[lang] },
-        ...sourceQuestions(lang),
-      ],
-      saved: {
-        [measure]: missionMeasures[measure].unit ? `${value}` : resultSaid(measure, value, lang),
-        asOf,
-        ...sourceFields(source),
-      },
-    };
-  },
-  act: (visit, { mission, result }, request) =>
-    correctResult(actionContextOf(visit), mission, result.measure, request),
+  fields: (_, { mission, result, isBudget }) => ({
+    value: measureField(result.measure),
+    asOf: resultDayField(mission, isBudget),
+    source: ask.source(),
+  }),
+  page: ({ lang }, { mission, result }) => ({
+    record: {
+      kind: 'outreach/mission_result',
+      id: result.id,
+      title: missionMeasures[result.measure].name,
+      listedOn: missionPath(mission),
+    },
+    crumbs: crumbsTo(mission, lang),
+    saved: result,
+  }),
+  act: ({ ctx }, { mission }, request) => correctMission(ctx, mission, request),
   refusals,
 });

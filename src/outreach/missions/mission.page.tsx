@@ -1,33 +1,34 @@
-import { findCohort, listCohorts } from '#champions/public.ts';
+import { type CohortWithMembers, findCohort, listCohorts } from '#champions/public.ts';
 import { Corrections } from '#evidence/parts.tsx';
 import { correctionsOn } from '#evidence/public.ts';
 import { rehearsalNotice } from '#funding/parts.tsx';
 import { measuresOf, withAnyMandate } from '#funding/public.ts';
-import { addressIn, inLang, type Lang } from '#kit/base/i18n.ts';
+import { addressIn, inLang } from '#kit/base/i18n.ts';
 import { formatSiren } from '#kit/base/siren.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { type ActPage, actScreens } from '#kit/forms/act-screens.tsx';
-import type { Question } from '#kit/forms/questions.tsx';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldScreens } from '#kit/fields/field-form.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
+import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { paged } from '#kit/ui/paged.tsx';
-import { placeSaid } from '#label/public.ts';
 import { actorSuggestions } from '#register/parts.tsx';
 import { kindOf } from '#register/public.ts';
 import { missionPath, runsMission } from '../core/access.rules.ts';
 import { cohortsByActor } from '../core/cohorts.queries.ts';
 import { AwardTable, cohortLinks, missionCrumbs, noted, whereAndWhen } from '../core/display.component.tsx';
-import { handForTie, placeQuestion, tieQuestion } from '../core/forms.page.ts';
+import { ctxForTie, placeField, tieField } from '../core/forms.page.ts';
 import { refusals, words } from '../core/messages.ts';
-import { delegatesOf, delegationOf, type Mission } from '../core/model.rules.ts';
-import { crumbsTo, ownMission as load } from './access.page.ts';
-import { joinFromCohort, joinMission, leaveMission, planMission } from './actions.ts';
+import { delegatesOf, delegationOf, isDelegate } from '../core/model.rules.ts';
+import { crumbsTo, ownMission } from './access.page.ts';
+import { joinFromCohort, joinMission, leaveMission, type NewPlan, planMission } from './actions.ts';
 import { callsOfMission } from './calls.queries.ts';
 import { missionWords, pressWords } from './messages.ts';
-import { findMission, listTerritories, missionTies } from './queries.ts';
+import { findDelegate, findMission, listTerritories, missionTies } from './queries.ts';
 import { Results } from './results.page.tsx';
 
 const all = { ...words, ...missionWords };
@@ -110,9 +111,9 @@ export const showMission: Screen = async (visit) => {
   });
 };
 
-export const missionForm = actScreens({
+export const missionForm: ActScreens = fieldScreens({
   load: async (visit) => {
-    const mission = 'slug' in visit.params ? await load(visit) : null;
+    const mission = 'slug' in visit.params ? await ownMission(visit) : null;
     const ties = await missionTies(actionContextOf(visit), mission);
     const asked = ties.filter((one) => one.owner && one.owner.id === visit.url.searchParams.get('pour'));
     const offered = asked.length > 0 ? asked : ties;
@@ -120,46 +121,49 @@ export const missionForm = actScreens({
     const owner = only && (await listTerritories(visit.ctx)).find((one) => one.id === only.id);
     return { mission, ties: offered, owner: owner ?? null };
   },
+  fields: (_, { ties, owner }) =>
+    ask
+      .group<NewPlan>({
+        name: ask.said(all.name),
+        place: placeField,
+        startsOn: ask.day(all.startsOn),
+        endsOn: ask.day(all.endsOn),
+        tie: tieField(ties).askedIf(!owner),
+      })
+      .check(
+        ({ startsOn, endsOn }) => endsOn < startsOn && { field: 'endsOn', code: 'TOO_EARLY', day: startsOn },
+      ),
   page: ({ lang }, { mission, ties, owner }) => {
     const w = inLang(all, lang);
-    const questions: Question[] = [
-      { kind: 'said', name: 'name', label: w.name },
-      placeQuestion(lang),
-      { kind: 'day', name: 'startsOn', label: w.startsOn },
-      { kind: 'day', name: 'endsOn', label: w.endsOn },
-      ...(owner ? [] : [tieQuestion(ties, lang)]),
-    ];
-    const form = { questions, ...(owner ? { hidden: { tie: owner.id } } : { lead: w.planLead }) };
+    const form = owner ? { hidden: { tie: owner.id } } : { lead: w.planLead };
     const closed = ties.length === 0 ? w.nothingToTie : null;
     if (!mission) return { ...form, title: w.create, crumbs: missionCrumbs(lang, { owner }), closed };
-    const { name, startsOn, endsOn, award, standing } = mission;
-    const place = placeSaid(mission, lang);
-    const values = {
-      nameFr: name.fr,
-      nameEn: name.en === name.fr ? '' : name.en,
-      place,
-      startsOn,
-      endsOn,
-      ...(!owner && { tie: award?.id ?? standing }),
+    const tie = owner ? null : { id: mission.award?.id ?? null, title: null, standing: mission.standing };
+    return {
+      ...form,
+      title: w.change,
+      crumbs: crumbsTo(mission, lang),
+      saved: { ...mission, place: mission, tie },
     };
-    return { ...form, title: w.change, crumbs: crumbsTo(mission, lang), saved: values };
   },
-  act: (visit, thing, sent) => planMission(handForTie(visit, thing.ties, sent), thing, sent),
+  act: (visit, { mission }, sent) => planMission(ctxForTie(visit, sent.values.tie), mission, sent),
   refusals,
   next: missionPath,
 });
 
-function formOn(action: typeof joinMission, page: (lang: Lang, mission: Mission) => Omit<ActPage, 'crumbs'>) {
-  return actScreens({
-    load,
-    page: ({ lang }, mission) => ({ ...page(lang, mission), crumbs: crumbsTo(mission, lang) }),
-    act: (visit, mission, sent) => action(actionContextOf(visit), mission, sent),
-    refusals,
-  });
-}
-
-export const joinForm = actScreens({
-  load: async (visit) => ({ mission: await load(visit), cohorts: await listCohorts({ db: visit.ctx.db }) }),
+export const joinForm: ActScreens = fieldScreens({
+  load: async (visit) => ({
+    mission: await ownMission(visit),
+    cohorts: await listCohorts({ db: visit.ctx.db }),
+  }),
+  fields: (visit, { mission }) =>
+    ask
+      .group({
+        name: ask.text(all.actor, { hint: all.actorHint, data: actorSuggestions(visit) }).named('actor'),
+        siren: ask.siren('SIREN', { hint: all.sirenHint, width: 'medium' }).optional(),
+      })
+      .resolve((typed) => findDelegate(visit.ctx, typed))
+      .check((one) => isDelegate(mission, one) && { field: 'actor', code: 'GOES_ALREADY' }),
   page: ({ lang, href }, { mission, cohorts }) => ({
     title: all.join[lang],
     lead: all.delegationLead[lang],
@@ -176,63 +180,65 @@ export const joinForm = actScreens({
         </ul>
       </section>
     ),
-    questions: [
-      {
-        kind: 'text',
-        name: 'actor',
-        label: all.actor[lang],
-        hint: all.actorHint[lang],
-        data: actorSuggestions({ lang, href }),
-      },
-      {
-        kind: 'text',
-        name: 'siren',
-        label: 'SIREN',
-        hint: all.sirenHint[lang],
-        optional: true,
-        width: 'medium',
-      },
-    ],
   }),
-  act: (visit, { mission }, sent) => joinMission(actionContextOf(visit), mission, sent),
+  act: ({ ctx }, { mission }, sent) => joinMission(ctx, mission, sent),
   refusals,
 });
 
-export const cohortForm = actScreens({
-  load: async (visit) => ({
-    mission: await load(visit),
-    cohort: found(await findCohort(visit.ctx, visit.params['cohort'] ?? '')),
-  }),
-  page: (visit, { mission, cohort }) => {
-    const { lang } = visit;
-    const w = inLang(all, lang);
+function memberBoxes(members: CohortWithMembers['members']): FormField<CohortWithMembers['members']> {
+  return ask
+    .ticked(members, ({ slug, name }) => ask.tick(name).named(`actor-${slug}`))
+    .check((ticked) => ticked.length === 0 && 'NOBODY_TICKED');
+}
+
+export const cohortForm: ActScreens = fieldScreens({
+  load: async (visit) => {
+    const mission = await ownMission(visit);
+    const cohort = found(await findCohort(visit.ctx, visit.params['cohort'] ?? ''));
     const going = new Set(delegationOf(mission).map((one) => one.slug));
     const others = cohort.members.filter((one) => !going.has(one.slug));
-    const { rows, links } = paged(visit, others, { label: w.companies, size: 150 });
-    const ticks = rows.map(
-      ({ slug, name }): Question => ({ kind: 'tick', name: `actor-${slug}`, label: name }),
-    );
     return {
-      kicker: cohort.title[lang],
-      title: w.pick,
-      lead: w.delegationLead,
-      crumbs: crumbsTo(mission, lang),
-      before: links,
-      closed: others.length === 0 ? w.allGo : null,
-      questions: [{ kind: 'group', name: 'companies', label: w.companies, questions: ticks }],
-      button: w.join,
+      mission,
+      cohort,
+      others,
+      ...paged(visit, others, { label: all.companies[visit.lang], size: 150 }),
     };
   },
-  act: (visit, thing, sent) => joinFromCohort(actionContextOf(visit), thing, sent),
+  // A post does not say from which page of the list it comes.
+  fields: (_, { others, rows }) =>
+    ask.section(
+      all.companies,
+      { members: memberBoxes(others).askedAs(memberBoxes(rows)) },
+      { kind: 'group' },
+    ),
+  page: ({ lang }, { mission, cohort, others, links }) => ({
+    kicker: cohort.title[lang],
+    title: all.pick[lang],
+    lead: all.delegationLead[lang],
+    crumbs: crumbsTo(mission, lang),
+    before: links,
+    closed: others.length === 0 ? all.allGo[lang] : null,
+    button: all.join[lang],
+  }),
+  act: ({ ctx }, loaded, sent) => joinFromCohort(ctx, loaded, sent),
   refusals,
 });
 
-export const leaveForm = formOn(leaveMission, (lang, mission) => {
-  const choices = delegatesOf(mission).map((one) => ({ value: one.key, label: one.name }));
-  return {
+export const leaveForm: ActScreens = fieldScreens({
+  load: (visit) => ownMission(visit),
+  fields: (_, mission) => ({
+    member: ask
+      .one(all.actor, delegatesOf(mission), (one) => ({ value: one.key, label: one.name }), {
+        kind: 'picker',
+      })
+      .named('actor'),
+  }),
+  page: ({ lang }, mission) => ({
     title: all.leave[lang],
     lead: all.delegationLead[lang],
-    closed: choices.length === 0 ? all.nobody[lang] : null,
-    questions: [{ kind: 'picker', name: 'actor', label: all.actor[lang], choices }],
-  };
+    crumbs: crumbsTo(mission, lang),
+    closed: delegatesOf(mission).length === 0 ? all.nobody[lang] : null,
+  }),
+  act: ({ ctx }, mission, sent) => leaveMission(ctx, mission, sent),
+  refusals,
 });

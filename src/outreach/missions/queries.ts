@@ -2,11 +2,13 @@ import { sql } from 'kysely';
 import type { CohortWithMembers } from '#champions/public.ts';
 import { corrected, isWithdrawn } from '#evidence/public.ts';
 import { readAwards, standings } from '#funding/public.ts';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import { hasArea } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { eachMandate, may } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import type { Objection } from '#kit/http/objection.ts';
 import { listOrganisations, mainOrganisation } from '#people/public.ts';
 import {
   type Actor,
@@ -25,13 +27,14 @@ import {
 } from '#register/public.ts';
 import { mayWrite, missionArea, outreachPermissions } from '../core/access.rules.ts';
 import { cohortsByActor } from '../core/cohorts.queries.ts';
-import type { Tie } from '../core/fields.rules.ts';
 import {
   budgetLines,
+  type Delegate,
   delegationOf,
   type Mission,
   type MissionResult,
   type NamedTerritory,
+  type Tie,
 } from '../core/model.rules.ts';
 import { isAbroad } from '../core/outcome.rules.ts';
 import type { OutreachTables } from '../core/tables.ts';
@@ -52,7 +55,7 @@ export async function actorNow(ctx: Ctx, slug: string): Promise<Actor | null> {
 }
 
 /** By the address of a profile or by a whole name: a name that only comes close sends nobody abroad. */
-export async function actorsCalled(ctx: Ctx, q: string): Promise<Actor[]> {
+async function actorsCalled(ctx: Ctx, q: string): Promise<Actor[]> {
   const slug = slugInLink(q);
   if (slug) return [await actorNow(ctx, slug)].filter((one) => one !== null);
   return (await searchEveryRegister(ctx, q)).filter((one) =>
@@ -60,8 +63,20 @@ export async function actorsCalled(ctx: Ctx, q: string): Promise<Actor[]> {
   );
 }
 
-export async function actorsWithSiren(ctx: Ctx, siren: string): Promise<Actor[]> {
-  return (await searchEveryRegister(ctx, siren)).filter((one) => one.siren === siren);
+/** The one organisation with this name. With a SIREN that no register has, a company without a profile. */
+export async function findDelegate(
+  ctx: Ctx,
+  { name, siren }: Pick<Delegate, 'name' | 'siren'>,
+): Promise<Result<Omit<Delegate, 'key'>, Objection>> {
+  const named = await actorsCalled(ctx, name);
+  if (siren === null && named.length !== 1)
+    return refuse({ field: 'actor', code: named.length > 1 ? 'NAMESAKES' : 'ACTOR_UNKNOWN', text: name });
+  const actor = named.find((one) => siren === null || one.siren === siren);
+  if (actor) return ok({ name, siren: actor.siren, actor });
+  const other = siren && (await searchEveryRegister(ctx, siren)).find((one) => one.siren === siren);
+  return other
+    ? refuse({ field: 'siren', code: 'SIREN_DIFFERS', text: other.name })
+    : ok({ name, siren, actor: null });
 }
 
 async function searchEveryRegister(ctx: Ctx, q: string): Promise<Actor[]> {

@@ -4,19 +4,19 @@ import { CorrectionLink } from '#evidence/parts.tsx';
 import { type MeasureName, measuresOf } from '#funding/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
-import { actionContextOf } from '#kit/context/action-context.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
-import type { Question } from '#kit/forms/questions.tsx';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldScreens, hiddenField } from '#kit/fields/field-form.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
+import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { type Column, DataTable } from '#kit/ui/data-table.tsx';
 import { cited, defined, noted } from '../core/display.component.tsx';
-import { sourceQuestions } from '../core/forms.page.ts';
 import { refusals, words } from '../core/messages.ts';
-import { budgetLines, type MissionMeasure, type MissionResult } from '../core/model.rules.ts';
+import { budgetLines, type Mission, type MissionMeasure, type MissionResult } from '../core/model.rules.ts';
 import { costOf, missionMeasures, resultSaid } from '../core/outcome.rules.ts';
 import { crumbsTo, ownMission } from './access.page.ts';
-import { recordBudget, recordResults } from './actions.ts';
+import { type NewResults, recordResults } from './actions.ts';
 import { missionWords } from './messages.ts';
 
 const all = { ...words, ...missionWords };
@@ -95,31 +95,49 @@ export function Results({ visit, results, mayEdit, hasAward }: Props): VNode {
   );
 }
 
+/** A count, or an amount in cents. */
+export function measureField(measure: MissionMeasure): FormField<bigint> {
+  const { name, definition: hint, unit } = missionMeasures[measure];
+  const field = unit ? ask.integer(name, { hint }).map(BigInt, Number) : ask.amount(name, { hint, min: 0 });
+  return field.named(measure);
+}
+
+/** A budget is planned, and deposits are paid, before the mission starts. */
+export function resultDayField({ startsOn }: Mission, isBudget: boolean): FormField<string> {
+  return ask
+    .day(all.date, { past: true })
+    .check((day) => !isBudget && day < startsOn && { code: 'TOO_EARLY', day: startsOn });
+}
+
+function resultsFields(mission: Mission, isBudget: boolean): FormField<NewResults> {
+  const measures: readonly MissionMeasure[] = isBudget ? budgetLines : measuresOf.event_abroad;
+  return ask.group<NewResults>({
+    figures: ask
+      .each(measures, (measure) =>
+        measureField(measure)
+          .map((value) => ({ measure, value }))
+          .optional(),
+      )
+      .map((figures) => figures.filter((one) => one !== null))
+      .check((given) => given.length === 0 && (isBudget ? 'NO_AMOUNT' : 'NO_RESULT')),
+    asOf: resultDayField(mission, isBudget),
+    source: ask.source(),
+  });
+}
+
 /** /international/missions/:slug/resultats, and the budget with `?saisie=budget`. */
-export const resultsForm: ActScreens = actScreens({
-  load: async (visit) => {
-    const mission = await ownMission(visit);
-    const isPost = visit.request.method === 'POST';
-    const asked = isPost ? (await visit.form()).text('act') : visit.url.searchParams.get('saisie');
-    return { mission, isBudget: asked === 'budget' };
-  },
-  page: ({ lang }, { mission, isBudget }) => {
-    const w = inLang(all, lang);
-    const names: readonly MissionMeasure[] = isBudget ? budgetLines : measuresOf.event_abroad;
-    const figures = names.map((name): Question => {
-      const { name: label, definition } = missionMeasures[name];
-      const kind = isBudget ? 'amount' : 'number';
-      return { kind, name, label: label[lang], hint: definition[lang], optional: true };
-    });
-    return {
-      title: isBudget ? w.recordBudget : w.record,
-      lead: isBudget ? w.budgetLead : w.recordLead,
-      crumbs: crumbsTo(mission, lang),
-      ...(isBudget && { hidden: { act: 'budget' } }),
-      questions: [...figures, { kind: 'day', name: 'asOf', label: w.date }, ...sourceQuestions(lang)],
-    };
-  },
-  act: (visit, { mission, isBudget }, sent) =>
-    (isBudget ? recordBudget : recordResults)(actionContextOf(visit), mission, sent),
+export const resultsForm: ActScreens = fieldScreens({
+  load: async (visit) => ({
+    mission: await ownMission(visit),
+    isBudget: (await hiddenField(visit, 'act', 'saisie')) === 'budget',
+  }),
+  fields: (_, { mission, isBudget }) => resultsFields(mission, isBudget),
+  page: ({ lang }, { mission, isBudget }) => ({
+    title: (isBudget ? all.recordBudget : all.record)[lang],
+    lead: (isBudget ? all.budgetLead : all.recordLead)[lang],
+    crumbs: crumbsTo(mission, lang),
+    ...(isBudget && { hidden: { act: 'budget' } }),
+  }),
+  act: ({ ctx }, { mission }, sent) => recordResults(ctx, mission, sent),
   refusals,
 });

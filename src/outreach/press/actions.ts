@@ -3,6 +3,7 @@ import { type Repeated, runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import type { Submitted } from '#kit/fields/submitted.ts';
 import { those } from '#kit/http/route-line.ts';
 import { outreachPermissions } from '../core/access.rules.ts';
 import type { PressSettings } from './queries.ts';
@@ -11,9 +12,9 @@ import type { PressSettings } from './queries.ts';
 export function savePressSettings(
   ctx: Ctx,
   territoryId: string,
-  settings: PressSettings,
+  { values }: Submitted<PressSettings>,
 ): Promise<Result<null, Repeated>> {
-  const { introFr, introEn, name, email, phone } = settings;
+  const { introFr, introEn, name, email, phone } = values;
   return runAction<null, never>(ctx, {
     allowed: those(outreachPermissions, 'press.edit'),
     once: null,

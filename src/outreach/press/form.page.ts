@@ -1,82 +1,58 @@
-import { inLang } from '#kit/base/i18n.ts';
 import { may } from '#kit/context/viewer.ts';
-import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
-import { FormReader } from '#kit/forms/form-reader.ts';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldScreens } from '#kit/fields/field-form.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
+import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { found } from '#kit/http/stop.ts';
 import { addressFaults } from '#register/public.ts';
 import { outreachPermissions, pressPath } from '../core/access.rules.ts';
 import { savePressSettings } from './actions.ts';
-import { pressSettingsWords } from './messages.ts';
+import { pressSettingsWords as w } from './messages.ts';
 import { type PressSettings, readPressSettings } from './queries.ts';
 
 const introMax = 3000;
 
+/** Read as a text, because `ask.email` refuses an address with accents, and this form accepts one. */
+const emailField = ask
+  .text(w.email)
+  .map((email) => email.toLowerCase(), String)
+  .askedAs(ask.email(w.email, { autocomplete: 'off' }));
+
+const contactFields = {
+  name: ask.text(w.name, { autocomplete: 'off' }).or(''),
+  email: emailField.or(''),
+  phone: ask.text(w.phone, { autocomplete: 'off', width: 'medium', max: 40 }).or(''),
+};
+
+const fields: FormField<PressSettings> = ask
+  .group<PressSettings>({
+    introFr: ask.long(w.introFr, { max: introMax }).or(''),
+    introEn: ask.long(w.introEn, { hint: w.introEnHint, max: introMax }).or(''),
+    ...ask.section(w.contact, contactFields, { kind: 'group' }),
+  })
+  .check(
+    ({ name, email, phone }) =>
+      name + email + phone !== '' &&
+      addressFaults(email, null).length > 0 && { field: 'email', code: 'ADDRESS_INVALID' },
+  );
+
 /** /territoire/presse/modifier */
-export const pressSettingsForm: ActScreens = actScreens<
-  { id: string; saved: PressSettings },
-  'ADDRESS_INVALID',
-  null
->({
+export const pressSettingsForm: ActScreens = fieldScreens({
   load: async ({ ctx, viewer }) => {
     const { id } = found(ctx.territory);
     return found(
       may(viewer, outreachPermissions, 'press.edit', id) ? { id, saved: await readPressSettings(ctx) } : null,
     );
   },
-  page: ({ lang }, { saved }) => {
-    const w = inLang(pressSettingsWords, lang);
-    return {
-      title: w.edit,
-      lead: w.lead,
-      crumbs: [{ path: pressPath, label: w.title }],
-      questions: [
-        { kind: 'long', name: 'introFr', label: w.introFr, optional: true, maxlength: introMax },
-        {
-          kind: 'long',
-          name: 'introEn',
-          label: w.introEn,
-          hint: w.introEnHint,
-          optional: true,
-          maxlength: introMax,
-        },
-        {
-          kind: 'group',
-          name: 'contact',
-          label: w.contact,
-          questions: [
-            { kind: 'text', name: 'name', label: w.name, optional: true, autocomplete: 'off' },
-            { kind: 'email', name: 'email', label: w.email, optional: true, autocomplete: 'off' },
-            {
-              kind: 'text',
-              name: 'phone',
-              label: w.phone,
-              optional: true,
-              autocomplete: 'off',
-              width: 'medium',
-            },
-          ],
-        },
-      ],
-      saved,
-      button: w.save,
-    };
-  },
-  act: async ({ ctx }, { id }, { form }) => {
-    const read = new FormReader<'ADDRESS_INVALID'>(form);
-    const text = (field: string, lengthMax?: number): string =>
-      read.has(field) ? read.text(field, lengthMax) : '';
-    const [name, email, phone] = [text('name'), text('email').toLowerCase(), text('phone', 40)];
-    if (name + email + phone !== '' && (email === '' || addressFaults(email, null).length > 0))
-      read.object('email', 'ADDRESS_INVALID');
-    const settings = read.result({
-      introFr: text('introFr', introMax),
-      introEn: text('introEn', introMax),
-      name,
-      email,
-      phone,
-    });
-    return settings.ok ? savePressSettings(ctx, id, settings.value) : settings;
-  },
-  refusals: { ADDRESS_INVALID: pressSettingsWords.ADDRESS_INVALID },
+  fields,
+  page: ({ lang }, { saved }) => ({
+    title: w.edit[lang],
+    lead: w.lead[lang],
+    crumbs: [{ path: pressPath, label: w.title[lang] }],
+    saved,
+    button: w.save[lang],
+  }),
+  act: ({ ctx }, { id }, sent) => savePressSettings(ctx, id, sent),
+  refusals: { ADDRESS_INVALID: w.ADDRESS_INVALID },
   next: () => `${pressPath}?enregistre`,
 });

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
 import { PdfText, readPdf } from '../../../test/harness/read-pdf.ts';
+import { storedRow } from '../../../test/harness/stored.ts';
 import { territoryLead } from '../../../test/harness/territories.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { pressSettingsWords as w } from './messages.ts';
@@ -45,6 +46,8 @@ onPeople(
     const own = await visitor.get('/territoires/littoral/territoire/presse');
     assert.ok(own.text.includes('Au bord de la mer.') && !own.text.includes('Léa'));
     assert.ok(own.root.querySelector('main a[href="/en/territoires/littoral/territoire/presse.pdf"]'));
+    await saveForm(lead, form, { email: 'Presse@Société.example' });
+    await storedRow(world, 'outreach.press_contact', { email: 'presse@société.example' });
     assert.ok(!(await saveForm(lead, form, { name: '', email: '' })).text.includes(w.contact.fr));
   },
 );

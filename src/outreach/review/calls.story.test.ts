@@ -164,7 +164,15 @@ onEmpty('a territory’s call fills its mission, and follows a company that give
   (await team.get('/mon-espace')).shows(taskWords.takeNext);
   await decide(team, call, { [two.id]: 'chosen' });
   assert.deepEqual(await shown(), everywhere(3), 'a doubtful link is confirmed first');
-  await press(team, `${call}/dossiers/${two.id}`, w.saveLink, { link: namesake });
+  const link = (answers: object) => press(team, `${call}/dossiers/${two.id}`, w.saveLink, answers);
+  assert.deepEqual(refusalsOf(await link({ link: 'other', actor: 'Inconnue' })), { actor: 'ACTOR_UNKNOWN' });
+  await link({ link: 'other', actor: nameOf(2) });
+  assert.partialDeepStrictEqual(await storedRow(world, 'outreach.application', { id: two.id }), {
+    actor_id: namesake,
+  });
+  await link({ link: 'none' });
+  await storedRow(world, 'outreach.application', { id: two.id, is_outside: true });
+  await link({ link: namesake });
   (await team.get(`${site}/acteurs/societe-02-fictive`)).shows('Cap sur Lisbonne', stateNames.waiting);
   await decide(team, call, { [two.id]: 'chosen' });
   assert.deepEqual(await shown(), everywhere(2, 3));
@@ -271,6 +279,7 @@ onPeople(
     const check = await team.follow(await team.get(own), completenessWords.check);
     await team.send(check.form(completenessWords.save), { outcome: 'incomplete', others: 'Vos pays cibles' });
     await storedMail(world, { to: emailOf(1), body: 'Vos pays cibles' });
+    assert.equal((await team.post(own, { act: 'answer', said: '' })).status, 404, 'whatever its fields hold');
     await press(company, own, threadWords.answer, { said: 'Nous complétons.' });
     const other = new File([new Uint8Array([...smallPdf(), 10])], 'plaquette-2.pdf');
     await press(company, `${own}?vue=pieces`, documentWords.attach, { files: other, slot: 'document-q2' });

@@ -1,4 +1,5 @@
 // The team's working list of a call's applications, on the shared desk.
+
 import { deskList, deskPanel, reasonNames } from '#intake/parts.tsx';
 import { type DeskKind, type DeskList, type JuryResult, storedCompleteness } from '#intake/public.ts';
 import { ownApplicant, rankingOf } from '#jury/public.ts';
@@ -7,6 +8,7 @@ import { actionContextOf } from '#kit/context/action-context.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { ZipEntry } from '#kit/files/zip-stream.ts';
 import { choicesOf } from '#kit/forms/questions.tsx';
+import { keyWithContent } from '#kit/forms/submission-keys.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -190,9 +192,14 @@ export const placeDesk: DeskKind<Row> = {
   outcomes: ['complete', 'incomplete', 'unchecked'],
   reasons: ({ lang }) => choicesOf(inLang(reasonNames, lang), requestReasons),
   check: (visit, row, check, sent) =>
-    checkApplication(actionContextOf(visit), { call: row.call, application: row }, check, sent),
+    checkApplication(
+      actionContextOf(visit),
+      { call: row.call, application: row },
+      check,
+      keyWithContent(sent),
+    ),
   ask: (visit, row, request, sent) =>
-    askApplicant(actionContextOf(visit), { call: row.call, application: row }, request, sent),
+    askApplicant(actionContextOf(visit), { call: row.call, application: row }, request, keyWithContent(sent)),
   refusals: applicationRefusals,
 };
 

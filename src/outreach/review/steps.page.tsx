@@ -1,13 +1,15 @@
 // The buttons that move a call on. They are on its page, and are sent to the address of its form.
 import type { ComponentChildren, VNode } from 'preact';
 import { inLang, type Said } from '#kit/base/i18n.ts';
-import { type ActionContext, actionContextOf } from '#kit/context/action-context.ts';
-import { type DeclaredForm, declareForm, type Sent } from '#kit/forms/declare-form.tsx';
-import type { FormSpec } from '#kit/forms/form-spec.ts';
+import { actionContextOf } from '#kit/context/action-context.ts';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldForm } from '#kit/fields/field-form.ts';
+import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
+import type { FormLook, FormSpec } from '#kit/forms/form-spec.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { kindQuestion } from '../applications/forms.page.ts';
+import { kindField } from '../applications/forms.page.ts';
 import { managedCall } from '../calls/access.page.ts';
-import { type Done, deleteDraftCall, publishCall } from '../calls/actions.ts';
+import { deleteDraftCall, publishCall } from '../calls/actions.ts';
 import type { Application } from '../calls/application.rules.ts';
 import {
   applicationPath,
@@ -35,36 +37,24 @@ export async function steered({ ctx }: Visit, call: CallWithQuestions): Promise<
   return { call, chosen, incomplete, ...(await unlinkedAmong(ctx, call, chosen)) };
 }
 
-function step(
-  act: string,
-  spec: (visit: Visit, thing: Steered) => Omit<FormSpec, 'path'>,
-  run: (hand: ActionContext, thing: Steered, sent: Sent, visit: Visit) => Done,
-  back: (call: CallWithQuestions) => string = callPath,
-): DeclaredForm<Steered> {
-  return declareForm<Steered, string, unknown>({
-    refusals: winnerRefusals,
-    load: async (visit) => steered(visit, await managedCall(visit)),
-    form: (visit, thing) => ({ ...spec(visit, thing), path: editPath(thing.call), hidden: { act } }),
-    act: (visit, thing, sent) => run(actionContextOf(visit), thing, sent, visit),
-    back: (_, { call }) => back(call),
-  });
+const shared = {
+  refusals: winnerRefusals as Readonly<Record<string, Said>>,
+  load: async (visit: Visit): Promise<Steered> => steered(visit, await managedCall(visit)),
+  back: (_: Visit, { call }: Steered): string => callPath(call),
+};
+
+function step(act: string, { call }: Steered, look: FormLook): FormLook & Pick<FormSpec, 'path' | 'hidden'> {
+  return { ...look, path: editPath(call), hidden: { act } };
 }
 
-function folded({ lang }: Visit, label: Said, intro?: Said): Omit<FormSpec, 'path'> {
+function folded({ lang }: Visit, label: Said, intro?: Said): FormLook {
   return { folded: label[lang], intro: intro?.[lang], button: { label: label[lang], kind: 'danger' } };
 }
 
-function winnersSpec({ lang }: Visit, { call, chosen }: Steered): Omit<FormSpec, 'path'> {
+function winnersLook({ lang }: Visit, { call, chosen }: Steered): FormLook {
   const w = inLang(winnerWords, lang);
   const effect = { mission: w.joinsMission, cohort: w.joinsCohort, list: '' }[call.prize];
-  return {
-    intro: `${w.publishLead(chosen.length)} ${effect}`,
-    questions:
-      call.owner.kind === 'territory'
-        ? [{ ...kindQuestion(lang, w.addAs, w.doNotAdd), hint: w.addHint }]
-        : [],
-    button: w.publish,
-  };
+  return { intro: `${w.publishLead(chosen.length)} ${effect}`, button: w.publish };
 }
 
 export type Steps = Readonly<
@@ -75,46 +65,43 @@ export type Steps = Readonly<
 export function callSteps(addActor: AddActor): Steps {
   const w = winnerWords;
   return {
-    publish: step(
-      'publish',
-      ({ lang }) => ({ intro: w.publishCallLead[lang], button: w.publishCall[lang] }),
-      (hand, { call }, sent, { lang }) => publishCall(hand, call, sent, lang),
-    ),
-    delete: step(
-      'delete',
-      (visit) => folded(visit, w.deleteDraft),
-      (hand, { call }, sent) => deleteDraftCall(hand, call, sent),
-      ownerCallsPath,
-    ),
-    winners: step('winners', winnersSpec, (hand, { call, absent, doubtful }, sent) =>
-      publishWinners(hand, call, { addActor, applications: absent, doubtful }, sent),
-    ),
-    unpublish: step(
-      'unpublish',
-      (visit) => folded(visit, w.unpublish, w.unpublishLead),
-      (hand, { call }, sent) => unpublishWinners(hand, call, sent),
-    ),
-    cancel: step(
-      'cancel',
-      (visit) => ({
-        ...folded(visit, w.cancel),
-        questions: [
-          {
-            kind: 'long',
-            name: 'reason',
-            label: w.cancelReason[visit.lang],
-            hint: w.cancelHint[visit.lang],
-            maxlength: 1000,
-          },
-        ],
-      }),
-      (hand, { call }, sent) => setCancelled(hand, call, true, sent),
-    ),
-    restore: step(
-      'restore',
-      ({ lang }) => ({ button: { label: w.restore[lang], kind: 'secondary' } }),
-      (hand, { call }, sent) => setCancelled(hand, call, false, sent),
-    ),
+    publish: fieldForm({
+      ...shared,
+      form: ({ lang }, loaded) =>
+        step('publish', loaded, { intro: w.publishCallLead[lang], button: w.publishCall[lang] }),
+      act: (visit, { call }, { key }) => publishCall(actionContextOf(visit), call, key, visit.lang),
+    }),
+    delete: fieldForm({
+      ...shared,
+      form: (visit, loaded) => step('delete', loaded, folded(visit, w.deleteDraft)),
+      act: (visit, { call }, { key }) => deleteDraftCall(actionContextOf(visit), call, key),
+      back: (_, { call }) => ownerCallsPath(call),
+    }),
+    winners: fieldForm({
+      ...shared,
+      fields: (_, { call }) => ({ kind: kindField(call, w.addAs, { prompt: w.doNotAdd, hint: w.addHint }) }),
+      form: (visit, loaded) => step('winners', loaded, winnersLook(visit, loaded)),
+      act: (visit, { call, absent, doubtful }, sent) =>
+        publishWinners(actionContextOf(visit), call, { addActor, applications: absent, doubtful }, sent),
+    }),
+    unpublish: fieldForm({
+      ...shared,
+      form: (visit, loaded) => step('unpublish', loaded, folded(visit, w.unpublish, w.unpublishLead)),
+      act: (visit, { call }, { key }) => unpublishWinners(actionContextOf(visit), call, key),
+    }),
+    cancel: fieldForm({
+      ...shared,
+      fields: { reason: ask.long(w.cancelReason, { hint: w.cancelHint, max: 1000 }) },
+      form: (visit, loaded) => step('cancel', loaded, folded(visit, w.cancel)),
+      act: (visit, { call }, sent) => setCancelled(actionContextOf(visit), call, sent),
+    }),
+    restore: fieldForm({
+      ...shared,
+      fields: { reason: ask.fixed(null) },
+      form: ({ lang }, loaded) =>
+        step('restore', loaded, { button: { label: w.restore[lang], kind: 'secondary' } }),
+      act: (visit, { call }, sent) => setCancelled(actionContextOf(visit), call, sent),
+    }),
   };
 }
 

@@ -1,5 +1,5 @@
 import { sql } from 'kysely';
-import { keyWithContent, runAction, runForEach } from '#journal/action.ts';
+import { runAction, runForEach } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
 import type { Round } from '#jury/public.ts';
 import { ok, refuse } from '#kit/base/result.ts';
@@ -8,12 +8,10 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { readOnly } from '#kit/db/database.ts';
 import { updateRow } from '#kit/fields/sql.ts';
-import type { Sent } from '#kit/forms/act-screens.tsx';
-import { FormReader } from '#kit/forms/form-reader.ts';
+import type { Submitted } from '#kit/fields/submitted.ts';
 import { type Objection, worded } from '#kit/http/objection.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
-import { kinds } from '#register/public.ts';
 import { unitFacts } from '#sirene/public.ts';
 import { callEvent, changeCall, type Done } from '../calls/actions.ts';
 import { addressesOfApplicants } from '../calls/addresses.queries.ts';
@@ -149,19 +147,17 @@ async function addApplicants(
 }
 
 /**
- * Adds these applicants to the territory's register, as the form's `kind`, then runs `next` with the id of each, by application.
+ * Adds these applicants to the territory's register, as this `kind`, then runs `next` with the id of each, by application.
  * Without a kind, nobody is added. If anything is refused, nothing changes.
  */
 export async function withAddedActors(
   hand: ActionContext,
   additions: Additions,
-  sent: Sent,
+  kind: string | null,
   next: (hand: ActionContext, added: Added) => Done,
 ): Done {
-  const kind = sent.form.text('kind');
-  if (kind !== '' && !Object.hasOwn(kinds, kind)) return refuse({ field: 'kind', code: 'NOT_OFFERED' });
-  if (kind === '' || additions.applications.length === 0) return next(hand, new Map());
-  const done = await runForEach(hand.ctx, [keyWithContent(sent)], async (ctx): Done => {
+  if (kind === null || additions.applications.length === 0) return next(hand, new Map());
+  const done = await runForEach(hand.ctx, [kind], async (ctx): Done => {
     const added = await addApplicants({ ...hand, ctx }, additions, kind, 'kind');
     return added.ok ? next({ ...hand, ctx }, added.value) : added;
   });
@@ -173,10 +169,10 @@ export function publishWinners(
   outer: ActionContext,
   loaded: PlaceCall,
   additions: Additions & { readonly doubtful: readonly Application[] },
-  sent: Sent,
+  { values: { kind }, key }: Submitted<{ readonly kind: string | null }>,
 ): Done {
-  return withAddedActors(outer, additions, sent, (hand, added) =>
-    changeCall(hand, loaded, sent, async (tx, call) => {
+  return withAddedActors(outer, additions, kind, (hand, added) =>
+    changeCall(hand, loaded, key, async (tx, call) => {
       if (call.state !== 'published') return refuse({ field: null, code: 'CALL_CANCELLED' });
       if (call.resultsAt) return refuse({ field: null, code: 'ALREADY_DONE' });
       const all = await filedApplications({ db: readOnly(tx) }, call);
@@ -188,10 +184,7 @@ export function publishWinners(
       for (const [id, actorId] of added)
         await updateRow(tx, 'outreach.application', id, { actor_id: actorId });
       const resultsAt = hand.ctx.now();
-      await updateRow(tx, 'outreach.call', call.id, {
-        results_at: resultsAt,
-        added_kind: sent.form.text('kind') || null,
-      });
+      await updateRow(tx, 'outreach.call', call.id, { results_at: resultsAt, added_kind: kind });
       return ok([
         callEvent(call, 'winners_published'),
         ...(await updateSeats(hand.ctx, tx, { ...call, resultsAt })),
@@ -200,8 +193,8 @@ export function publishWinners(
   );
 }
 
-export function unpublishWinners(hand: ActionContext, loaded: PlaceCall, sent: Sent): Done {
-  return changeCall(hand, loaded, sent, async (tx, call) => {
+export function unpublishWinners(hand: ActionContext, loaded: PlaceCall, key: string): Done {
+  return changeCall(hand, loaded, key, async (tx, call) => {
     if (!call.resultsAt) return refuse({ field: null, code: 'ALREADY_DONE' });
     await updateRow(tx, 'outreach.call', call.id, { results_at: null });
     const seats = await updateSeats(hand.ctx, tx, { ...call, resultsAt: null });
@@ -209,21 +202,21 @@ export function unpublishWinners(hand: ActionContext, loaded: PlaceCall, sent: S
   });
 }
 
-/** Cancels a published call, or with `isCancelled` false restores it. Its applications and decisions are kept. */
-export function setCancelled(hand: ActionContext, loaded: PlaceCall, isCancelled: boolean, sent: Sent): Done {
-  return changeCall(hand, loaded, sent, async (tx, call) => {
+/** Cancels a published call for this reason, or restores it if the reason is null. Its applications and decisions are kept. */
+export function setCancelled(
+  hand: ActionContext,
+  loaded: PlaceCall,
+  { values: { reason }, key }: Submitted<{ readonly reason: string | null }>,
+): Done {
+  const isCancelled = reason !== null;
+  return changeCall(hand, loaded, key, async (tx, call) => {
     if (call.state !== (isCancelled ? 'published' : 'cancelled'))
       return refuse({ field: null, code: 'CHANGED_MEANWHILE' });
-    const read = new FormReader(sent.form);
-    const reason = read.result(isCancelled ? read.text('reason', 1000) : null);
-    if (!reason.ok) return reason;
     const state = isCancelled ? 'cancelled' : 'published';
-    await updateRow(tx, 'outreach.call', call.id, { state, cancel_reason: reason.value });
+    await updateRow(tx, 'outreach.call', call.id, { state, cancel_reason: reason });
     const mail = isCancelled ? winnerMails.cancelled : winnerMails.restored;
     const concerned = await concernedApplications({ db: readOnly(tx) }, call);
-    await mailApplicants(tx, hand, call, concerned, (_, lang) =>
-      worded(mail, { text: reason.value ?? '' }, lang),
-    );
+    await mailApplicants(tx, hand, call, concerned, (_, lang) => worded(mail, { text: reason ?? '' }, lang));
     const seats = await updateSeats(hand.ctx, tx, { ...call, state });
     return ok([callEvent(call, isCancelled ? 'cancelled' : 'restored'), ...seats]);
   });

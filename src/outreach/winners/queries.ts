@@ -1,5 +1,6 @@
 import type { Cohort } from '#champions/public.ts';
 import { listCohorts } from '#champions/public.ts';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { actorFinder, listedActors, publicActorFinder, summaryIn } from '#register/public.ts';
 import type { Application } from '../calls/application.rules.ts';
@@ -14,6 +15,16 @@ export async function readMatcher(ctx: Ctx, { owner }: PlaceCall): Promise<Match
   const finders = [];
   for (const territory of territories) finders.push(await finderOf({ ...ctx, territory }));
   return matcherOf(finders);
+}
+
+/** The one organisation that a text names, by its name or its link. */
+export async function namedCandidate(
+  ctx: Ctx,
+  call: PlaceCall,
+  text: string,
+): Promise<Result<Candidate, { readonly code: string; readonly text: string }>> {
+  const [first, second] = (await readMatcher(ctx, call))({ name: text, siren: null }).candidates;
+  return first && !second ? ok(first) : refuse({ code: first ? 'NAMESAKES' : 'ACTOR_UNKNOWN', text });
 }
 
 /** The cohort in force that a call's winners form. Its rule set has the call's id. */
