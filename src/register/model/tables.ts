@@ -1,4 +1,3 @@
-import type { Lang } from '#kit/base/i18n.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { Jsonb } from '#kit/db/parameters.ts';
 import type { SheetsSeen } from '#kit/tables/read-sheets.ts';
@@ -239,15 +238,6 @@ export type LivingTables = {
     mandate_id: string;
   };
   'register.actor_confirmation_undone': { confirmation_id: string; at: Date; mandate_id: string };
-  'register.claim': {
-    id: string;
-    actor_id: string;
-    proof: 'own_domain' | 'none';
-    lang: Lang;
-    at: Date;
-    token_hash: string;
-    expires_at: Date;
-  };
   'register.claim_contact': { claim_id: string; email: string; at: Date };
   'register.claim_message': { message_id: string; claim_id: string };
   'register.correction': {
