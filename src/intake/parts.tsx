@@ -1,16 +1,16 @@
-export { completenessRefusals, completenessWords, missingQuestions } from './completeness/form.component.ts';
+export { completenessRefusals, completenessWords, missingField } from './completeness/form.component.ts';
 export { deskList, deskWarnings, ownerColumns } from './desk/list.component.ts';
 export { deskPanel, Examination } from './desk/panel.component.tsx';
 export {
   type Documents,
   documentForms,
-  documentQuestions,
   documentWords,
   missingDocuments,
+  uploadField,
 } from './documents/forms.component.tsx';
 export { lateFilingScreens, lateFilingWords } from './late-filing/screens.component.tsx';
 export { notesSection } from './notes/notes.component.tsx';
-export { followUpForms } from './requests/forms.component.ts';
+export { dueField, followUpForms, messageField } from './requests/forms.component.ts';
 export {
   RequestSigns,
   RequestTurns,
@@ -20,4 +20,5 @@ export {
   threadWords,
 } from './requests/thread.component.tsx';
 export { signUpApproval, signUpRefusals, signUpWords } from './sign-up/approval.component.tsx';
+export { inviteeFields, organisationField } from './sign-up/fields.component.ts';
 export { DifferenceTable, formDifferences } from './versions/differences.component.tsx';

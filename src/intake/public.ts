@@ -3,17 +3,14 @@ export {
   type Check,
   type Completeness,
   type Missing,
-  type MissingRefusal,
-  missingRefusals,
   missingRequests,
   missingText,
-  readMissing,
 } from './completeness/rules.ts';
 export { callMailSubject } from './core/subjects.rules.ts';
 export type { AnsweredCall, Desk, DeskKind, DeskList, JuryResult, RequestDraft } from './desk/rules.ts';
-export { documentFiles, uploadFault } from './documents/rules.ts';
+export { documentFiles, type Upload } from './documents/rules.ts';
 export { latePermissions, lateUntil } from './late-filing/queries.ts';
-export type { LateFilingCall } from './late-filing/rules.ts';
+export type { LateFiling, LateFilingCall } from './late-filing/rules.ts';
 export type { NotedApplication, NoteStore } from './notes/rules.ts';
 export { listRequests } from './requests/queries.ts';
 export {
@@ -21,26 +18,26 @@ export {
   type AskedRequest,
   answerRefusals,
   correctionReasons,
-  dueField,
-  optionalText,
+  type RequestClosing,
+  type RequestMessage,
   type RequestReason,
   type RequestState,
   type RequestStore,
   type Resolution,
-  repeatRefusals,
-  requiredText,
   resolutionRefusal,
   resolutionsOf,
   saidMax,
+  type TeamAnswer,
   type TurnKind,
   waitsForTeam,
 } from './requests/rules.ts';
 export { contactOf, pendingSignUps, signedUpOrganisations } from './sign-up/queries.ts';
 export {
   type Applicant,
+  type Invitee,
   type MailSite,
   mandateConstraints,
-  readPerson,
+  type SignUpAnswer,
   type SignUpCall,
   type SignUpKind,
 } from './sign-up/rules.ts';

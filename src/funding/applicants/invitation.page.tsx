@@ -1,14 +1,14 @@
 // The manager's pages about who may apply.
 import type { VNode } from 'preact';
-import { lateFilingScreens, signUpApproval } from '#intake/parts.tsx';
-import { inLang } from '#kit/base/i18n.ts';
-import { refuse } from '#kit/base/result.ts';
+import { inviteeFields, lateFilingScreens, organisationField, signUpApproval } from '#intake/parts.tsx';
+import { ok, refuse } from '#kit/base/result.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
-import { actScreens } from '#kit/forms/act-screens.tsx';
-import type { Question } from '#kit/forms/questions.tsx';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldScreens } from '#kit/fields/field-form.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import { MailNotice } from '#people/parts.tsx';
-import { listOrganisations, mayInvite } from '#people/public.ts';
+import { listOrganisations } from '#people/public.ts';
 import { callCrumbs } from '../calls/call.component.tsx';
 import { callWords } from '../calls/messages.ts';
 import { managedCall } from '../calls/versions.page.ts';
@@ -18,7 +18,7 @@ import { fundingPermissions } from '../model/rights.rules.ts';
 import { applicantWords, applicantRefusals as refusals } from './messages.ts';
 import { type KnownApplicant, knownApplicants } from './queries.ts';
 import { decideSignUp, signUpCallOf } from './sign-up.actions.ts';
-import { decideLateFiling, inviteApplicant } from './team.actions.ts';
+import { decideLateFiling, type InvitedApplicant, inviteApplicant } from './team.actions.ts';
 
 const approval = signUpApproval({
   load: async (visit) => signUpCallOf(await managedCall(visit), actionContextOf(visit).today),
@@ -27,12 +27,42 @@ const approval = signUpApproval({
   back: ({ path }) => `${path}/invitation`,
 });
 
+/** A known organisation is chosen from the list. A typed name is a new one. */
+function organisationFields(known: readonly KnownApplicant[]): FormField<InvitedApplicant['organisation']> {
+  const w = applicantWords;
+  const labels = { ...Object.fromEntries(known.map((one) => [one.id, one.label])), new: w.namesake };
+  return ask
+    .group({
+      organisation: organisationField(callWords.organisation, { hint: w.newNameHint }).ifBlank(null),
+      existing: ask
+        .choice<string>(w.existing, labels, { kind: 'picker', hint: w.existingHint, prompt: w.noExisting })
+        .or('')
+        // A program written before this field existed does not send it, and gets a new organisation.
+        .ifAbsent('new')
+        .askedIf(known.length > 0),
+    })
+    .resolve<InvitedApplicant['organisation']>((typed) => {
+      const chosen = known.find((one) => one.id === typed.existing);
+      if (chosen) return ok(chosen);
+      const name = typed.organisation;
+      if (name === null) return refuse({ field: 'organisation', code: 'REQUIRED' });
+      const isNamesake = known.some(
+        (one) => one.name.localeCompare(name, 'fr', { sensitivity: 'base' }) === 0,
+      );
+      return isNamesake && typed.existing === ''
+        ? refuse({ field: 'existing', code: 'NAME_KNOWN' })
+        : ok({ name });
+    });
+}
+
+interface Inviting {
+  readonly call: Call;
+  readonly known: readonly KnownApplicant[];
+  readonly signUps: VNode | null;
+}
+
 /** /financements/appels/:slug/invitation */
-export const invitationForm = actScreens<
-  { call: Call; known: KnownApplicant[]; signUps: VNode | null },
-  string,
-  unknown
->({
+export const invitationForm = fieldScreens<Inviting, string, unknown, FormField<InvitedApplicant>>({
   refusals,
   load: async (visit) => {
     const call = await managedCall(visit);
@@ -44,39 +74,16 @@ export const invitationForm = actScreens<
       signUps: await approval.table(visit, signUpCallOf(call, actionContextOf(visit).today)),
     };
   },
-  page: (visit, { call, known, signUps }) => {
-    const { lang } = visit;
-    const [w, names] = [inLang(applicantWords, lang), inLang(callWords, lang)];
-    const existing: Question = {
-      kind: 'picker',
-      name: 'existing',
-      label: w.existing,
-      hint: w.existingHint,
-      optional: true,
-      prompt: w.noExisting,
-      choices: [
-        ...known.map((one) => ({ value: one.id, label: one.label })),
-        { value: 'new', label: w.namesake },
-      ],
-    };
-    return {
-      title: names.invite,
-      lead: names.inviteLead,
-      before: visit.site.mail === 'none' && <MailNotice visit={visit} />,
-      crumbs: callCrumbs(lang, call),
-      questions: [
-        { kind: 'text', name: 'organisation', label: names.organisation, hint: w.newNameHint },
-        ...(known.length > 0 ? [existing] : []),
-        { kind: 'text', name: 'name', label: names.person },
-        { kind: 'text', name: 'email', label: names.email },
-      ],
-      after: signUps,
-    };
-  },
-  act: async (visit, { call, known }, sent) =>
-    (await mayInvite(visit, sent.form.text('email').toLowerCase()))
-      ? inviteApplicant(actionContextOf(visit), call, known, sent)
-      : refuse({ field: 'email', code: 'DEMO_ADDRESS' }),
+  fields: (visit, { known }) =>
+    ask.group<InvitedApplicant>({ organisation: organisationFields(known), ...inviteeFields(visit) }),
+  page: (visit, { call, signUps }) => ({
+    title: callWords.invite[visit.lang],
+    lead: callWords.inviteLead[visit.lang],
+    before: visit.site.mail === 'none' && <MailNotice visit={visit} />,
+    crumbs: callCrumbs(visit.lang, call),
+    after: signUps,
+  }),
+  act: (visit, { call }, sent) => inviteApplicant(actionContextOf(visit), call, sent),
   next: (_, __, { call }) => `${callPath(call)}?invitation=envoyee`,
 });
 

@@ -1,11 +1,11 @@
 // What a grant call gives to the shared sign-up.
-import type { Applicant, MailSite, SignUpCall, SignUpKind } from '#intake/public.ts';
+import type { Applicant, Invitee, MailSite, SignUpAnswer, SignUpCall, SignUpKind } from '#intake/public.ts';
 import { answerSignUp, enterApplicant, requestSignUp } from '#intake/writes.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result } from '#kit/base/result.ts';
 import { type ActionContext, actionContextOf } from '#kit/context/action-context.ts';
 import type { Tx } from '#kit/db/database.ts';
-import type { Sent } from '#kit/forms/act-screens.tsx';
+import type { Submitted } from '#kit/fields/submitted.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { those } from '#kit/http/route-line.ts';
 import { storeDraft } from '../applications/drafts.actions.ts';
@@ -91,17 +91,18 @@ export function inviteColleague(
   hand: ActionContext,
   site: MailSite,
   call: Call,
-  sent: Sent,
+  sent: Submitted<Invitee>,
 ): Promise<Result<boolean, Objection>> {
   const team = present(hand.viewer.acting, 'an applicant has a mandate');
   const request = { call: signUpCallOf(call, hand.today), mail: applicantMails.invitation, team };
-  return requestSignUp(hand, site, request, sent);
+  const values = { ...sent.values, organisation: team.organisationName, siret: null };
+  return requestSignUp(hand, site, request, { ...sent, values });
 }
 
 export function decideSignUp(
   hand: ActionContext,
   asked: Parameters<typeof answerSignUp>[2],
-  sent: Sent,
+  sent: Submitted<SignUpAnswer>,
 ): Promise<Result<unknown, Objection>> {
   return answerSignUp(hand, those(fundingPermissions, 'envelope.manage'), asked, sent);
 }

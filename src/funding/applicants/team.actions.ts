@@ -1,10 +1,11 @@
 import { sql } from 'kysely';
 import {
   callMailSubject,
+  type Invitee,
+  type LateFiling,
   type LateFilingCall,
   mandateConstraints,
   pendingSignUps,
-  readPerson,
 } from '#intake/public.ts';
 import { mailTeams, recordLateFiling, takeSignUp } from '#intake/writes.ts';
 import { de } from '#kit/base/grammar.ts';
@@ -13,8 +14,8 @@ import { translatedMail } from '#kit/base/mail-text.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import { readOnly } from '#kit/db/database.ts';
+import type { Submitted } from '#kit/fields/submitted.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
-import { FormReader } from '#kit/forms/form-reader.ts';
 import { type Objection, worded } from '#kit/http/objection.ts';
 import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
@@ -26,46 +27,32 @@ import type { Call } from '../model/call.rules.ts';
 import { applicantSubject, applicationsPath, callPath, teamPath } from '../model/paths.rules.ts';
 import { fundingPermissions, manages } from '../model/rights.rules.ts';
 import { applicantMails } from './messages.ts';
-import type { KnownApplicant } from './queries.ts';
 import { openApplicant } from './sign-up.actions.ts';
 
 type Answer = Promise<Result<unknown, Objection>>;
 
 const roles = fundingPermissions['funding.apply'];
 
+export interface InvitedApplicant extends Invitee {
+  /** Without an id, it is created. */
+  readonly organisation: { readonly id?: string; readonly name: string };
+}
+
 /**
  * Gives somebody an account from which to apply: in a new organisation, or in the known one that the manager chose. A typed name
  * never chooses one, since anybody may sign up under any name.
  */
-export function inviteApplicant(
-  hand: ActionContext,
-  call: Call,
-  known: readonly KnownApplicant[],
-  sent: Sent,
-): Answer {
+export function inviteApplicant(hand: ActionContext, call: Call, sent: Submitted<InvitedApplicant>): Answer {
   if (!manages(hand, call.envelope)) throw new Stop('FORBIDDEN');
   const at = hand.ctx.now();
+  const { name, email } = sent.values;
+  const { id: knownId, name: organisation } = sent.values.organisation;
   return recordAct<string>(
     hand,
     'envelope.manage',
     sent,
     async (tx) => {
-      const read = new FormReader<string>(sent.form);
-      const chosen = read.has('existing')
-        ? read.choice('existing', ['new', ...known.map((one) => one.id)])
-        : '';
-      const joined = known.find((one) => one.id === chosen);
-      const organisation = joined?.name ?? read.text('organisation', 140);
-      const isNamesake = known.some(
-        (one) => one.name.localeCompare(organisation, 'fr', { sensitivity: 'base' }) === 0,
-      );
-      // A program written before this field existed does not send it, and gets a new organisation.
-      if (isNamesake && sent.form.values['existing'] === '') read.object('existing', 'NAME_KNOWN');
-      const { name, email } = readPerson(read);
-      const checked = read.result(null);
-      if (!checked.ok) return checked;
-      const organisationId =
-        joined?.id ?? (await openApplicant(tx, call.id, { beneficiary: organisation }, at));
+      const organisationId = knownId ?? (await openApplicant(tx, call.id, { beneficiary: organisation }, at));
       const team = {
         organisationIds: [organisationId],
         roles,
@@ -81,7 +68,7 @@ export function inviteApplicant(
         { personId, organisationId, role: 'beneficiary', startsOn: hand.today, grantedBy },
         at,
       );
-      const path = joined ? applicationsPath : `${callPath(call)}/demande`;
+      const path = knownId ? applicationsPath : `${callPath(call)}/demande`;
       const says = call.rules.imported ? mailWords.invitedToAward : mailWords.invited;
       const mail = translatedMail((lang) => ({
         subject: callMailSubject('invited', call.title)[lang],
@@ -122,7 +109,7 @@ export function removeColleague(hand: ActionContext, id: string, sent: Sent): An
 export function decideLateFiling(
   hand: ActionContext,
   call: LateFilingCall,
-  sent: Sent,
+  sent: Submitted<LateFiling>,
 ): Promise<Result<null, Objection>> {
   return recordLateFiling(hand, those(fundingPermissions, 'envelope.manage'), call, sent);
 }

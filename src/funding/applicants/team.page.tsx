@@ -1,14 +1,18 @@
-import { pendingSignUps } from '#intake/public.ts';
+import { inviteeFields } from '#intake/parts.tsx';
+import { type Invitee, pendingSignUps } from '#intake/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
-import { present, refuse } from '#kit/base/result.ts';
+import { present } from '#kit/base/result.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import type { Mandate } from '#kit/context/viewer.ts';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldForm } from '#kit/fields/field-form.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { hiddenFromDemo, invitedTeam, mayInvite } from '#people/public.ts';
+import { hiddenFromDemo, invitedTeam } from '#people/public.ts';
 import { draftWords } from '../applications/drafts.messages.ts';
 import { deadlineFor, findDraft } from '../applications/drafts.queries.ts';
 import { callCrumbs } from '../calls/call.component.tsx';
@@ -39,22 +43,16 @@ async function load(visit: Visit): Promise<Team> {
   };
 }
 
-const invitation = declareForm<Team, string, boolean>({
+const invitation = fieldForm<Team, string, boolean, FormField<Invitee>>({
   refusals,
   load,
+  fields: (visit) => ask.group(inviteeFields(visit)),
   form: ({ lang }, { call, acting }) => ({
     path: `${callPath(call)}/equipe`,
     hidden: { organisation: acting.organisationId },
-    questions: [
-      { kind: 'text', name: 'name', label: callWords.person[lang] },
-      { kind: 'email', name: 'email', label: callWords.email[lang], autocomplete: 'off' },
-    ],
     button: applicantWords.sendInvitation[lang],
   }),
-  act: async (visit, { call }, sent) =>
-    (await mayInvite(visit, sent.form.text('email').toLowerCase()))
-      ? inviteColleague(actionContextOf(visit), visit.site, call, sent)
-      : refuse({ field: 'email', code: 'DEMO_ADDRESS' }),
+  act: (visit, { call }, sent) => inviteColleague(actionContextOf(visit), visit.site, call, sent),
   next: (needsApproval, _, { call, acting }) =>
     `${teamPath(call, acting.organisationId)}&fait=${needsApproval ? 'validation' : 'invitation'}`,
   back: (_, { call, acting }) => teamPath(call, acting.organisationId),

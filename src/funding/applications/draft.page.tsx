@@ -45,7 +45,7 @@ async function load({ ctx, viewer, params }: Visit): Promise<OwnDraft> {
 const documents = documentForms({
   load,
   refusals,
-  attach: (visit, { call, draft }, sent) => attachToDraft(actionContextOf(visit), call, draft, sent),
+  attach: (visit, { draft }, sent) => attachToDraft(actionContextOf(visit), draft, sent),
   remove: (visit, { draft }, sent) => removeDocument(actionContextOf(visit), draft, sent),
 });
 

@@ -1,5 +1,5 @@
 import { sql } from 'kysely';
-import { uploadFault } from '#intake/public.ts';
+import type { Upload } from '#intake/public.ts';
 import { attachDocuments, storeFiles, withdrawDocuments } from '#intake/writes.ts';
 import { keyWithContent, runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
@@ -7,6 +7,7 @@ import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import { may } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
+import type { Submitted } from '#kit/fields/submitted.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import type { Objection } from '#kit/http/objection.ts';
 import { those } from '#kit/http/route-line.ts';
@@ -15,9 +16,8 @@ import type { FundingAnswer, FundingRefusal } from '../core/refusals.messages.ts
 import { recordAct } from '../ledger/record.actions.ts';
 import { type Call, callState } from '../model/call.rules.ts';
 import { applicationSubject } from '../model/paths.rules.ts';
-import { questionnaireOf } from '../model/questionnaire.rules.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
-import { attachedFiles, type Draft } from './drafts.queries.ts';
+import type { Draft } from './drafts.queries.ts';
 
 /** Creates or replaces the organisation's draft on a call, and answers its id. */
 export async function storeDraft(tx: Tx, draft: Omit<Draft, 'id' | 'savedAt'>, at: Date): Promise<string> {
@@ -54,7 +54,7 @@ export async function saveDraft(
 function changeDraft(
   hand: ActionContext,
   draft: Draft,
-  sent: Sent,
+  sent: Sent | Submitted<unknown>,
   work: (tx: Tx) => Promise<Result<string, Objection<FundingRefusal>>>,
 ): FundingAnswer {
   if (!may(hand.viewer, fundingPermissions, 'funding.apply', draft.organisationId))
@@ -69,22 +69,23 @@ function changeDraft(
 
 export async function attachToDraft(
   hand: ActionContext,
-  call: Call,
   draft: Draft,
-  sent: Sent,
+  sent: Submitted<Upload>,
 ): FundingAnswer {
-  const fault = uploadFault(questionnaireOf(call.rules), await attachedFiles(hand.ctx, draft.id), sent);
-  if (fault) return refuse(fault);
-  await storeFiles(hand.ctx, sent.files);
+  await storeFiles(hand.ctx, sent.values.files);
   return changeDraft(hand, draft, sent, async (tx) => {
-    await attachDocuments(tx, hand, applicationSubject(draft.id), sent);
+    await attachDocuments(tx, hand, applicationSubject(draft.id), sent.values);
     return ok('piece.added');
   });
 }
 
-export function removeDocument(hand: ActionContext, draft: Draft, sent: Sent): FundingAnswer {
+export function removeDocument(
+  hand: ActionContext,
+  draft: Draft,
+  sent: Submitted<{ piece: string }>,
+): FundingAnswer {
   return changeDraft(hand, draft, sent, async (tx) => {
-    const count = await withdrawDocuments(tx, hand, applicationSubject(draft.id), sent.form.text('piece'));
+    const count = await withdrawDocuments(tx, hand, applicationSubject(draft.id), sent.values.piece);
     return count > 0 ? ok('piece.withdrawn') : refuse({ field: null, code: 'ALREADY_DONE' });
   });
 }

@@ -1,8 +1,6 @@
 import { piecesBySubject } from '#evidence/public.ts';
 import type { DeskKind } from '#intake/public.ts';
-import { inLang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
-import { choicesOf } from '#kit/forms/questions.tsx';
 import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import { notedApplication } from '../applications/desk.component.tsx';
@@ -10,7 +8,7 @@ import { withoutHiddenFiles } from '../applications/filling.component.ts';
 import { applicationsList } from '../applications/lists.page.tsx';
 import { findApplication } from '../applications/queries.ts';
 import { askApplicant, askedReasons, checkApplication, stopUnlessSide } from '../exchanges/actions.ts';
-import { exchangeRefusals, exchangeWords } from '../exchanges/messages.ts';
+import { exchangeRefusals, reasonNames } from '../exchanges/messages.ts';
 import { isStatement } from '../model/account-check.rules.ts';
 import type { Application } from '../model/application.rules.ts';
 import { applicationSubject, applicationsPath } from '../model/paths.rules.ts';
@@ -39,13 +37,10 @@ export const grantDeskKind: DeskKind<Application> = {
       );
   },
   outcomes: ['complete', 'incomplete', 'unchecked'],
-  reasons: ({ lang }) => {
-    const { question, missing, incorrect } = inLang(exchangeWords, lang);
-    return choicesOf({ question, missing, incorrect }, askedReasons);
-  },
-  check: (visit, application, check, sent) =>
-    checkApplication(actionContextOf(visit), application, sent, check),
-  ask: (visit, application, _request, sent) => askApplicant(actionContextOf(visit), application, sent),
+  reasons: askedReasons,
+  reasonNames,
+  check: (visit, application, sent) => checkApplication(actionContextOf(visit), application, sent),
+  ask: (visit, application, sent) => askApplicant(actionContextOf(visit), application, sent),
   lockOrder: (one) => one.call.envelope.id,
   refusals: exchangeRefusals,
 };

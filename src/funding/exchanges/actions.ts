@@ -3,17 +3,19 @@ import {
   type AskedRequest,
   type Check,
   missingText,
-  type Resolution,
-  repeatRefusals,
+  type RequestClosing,
+  type RequestDraft,
+  type RequestMessage,
   resolutionRefusal,
   saidMax,
-  uploadFault,
+  type Upload,
 } from '#intake/public.ts';
 import { attachFiles, recordCompleteness, requestWrites, storeFiles } from '#intake/writes.ts';
 import type { Lang } from '#kit/base/i18n.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
+import type { Submitted } from '#kit/fields/submitted.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
@@ -30,7 +32,6 @@ import { type Application, storedStatements } from '../model/application.rules.t
 import { takesRequests } from '../model/application-state.rules.ts';
 import { legalUnitOf } from '../model/beneficiary.rules.ts';
 import { applicationSubject } from '../model/paths.rules.ts';
-import { questionnaireOf } from '../model/questionnaire.rules.ts';
 import { isApplicant, mayQuestion, stopIfInterested } from '../model/rights.rules.ts';
 import type { FundingTables } from '../model/tables.ts';
 import { exchangeMails } from './messages.ts';
@@ -60,7 +61,7 @@ function exchange(
   hand: ActionContext,
   side: Side,
   seen: Application,
-  sent: Sent,
+  sent: Sent | Submitted<unknown>,
   work: (scene: Scene) => Promise<Result<Omit<News, 'to'> & { readonly event: string }, Objection>>,
 ): Answer {
   stopUnlessSide(hand, seen, side);
@@ -97,16 +98,11 @@ function askedNews(said: string, due: string | null): Omit<News, 'to'> {
 }
 
 /** Asks the applicant a question, a document or a correction. */
-export function askApplicant(hand: ActionContext, seen: Application, sent: Sent): Answer {
+export function askApplicant(hand: ActionContext, seen: Application, sent: Submitted<RequestDraft>): Answer {
+  const { reason, said, due } = sent.values;
   return exchange(hand, 'manager', seen, sent, async ({ tx, at }) => {
-    const read = new FormReader<'DUE_PAST' | 'ALREADY_DECIDED'>(sent.form);
-    const reason = read.choice('reason', askedReasons);
-    const said = read.text('said', saidMax);
-    const due = read.optional('day', 'due');
-    if (due !== null && due < hand.today) read.object('due', 'DUE_PAST');
-    if (reason === 'incorrect' && seen.decision !== null) read.object('reason', 'ALREADY_DECIDED');
-    const checked = read.result(null);
-    if (!checked.ok) return checked;
+    if (reason === 'incorrect' && seen.decision !== null)
+      return refuse({ field: 'reason', code: 'ALREADY_DECIDED' });
     await storeRequests(tx, at, hand.viewer, seen.id, [
       { reason, said, due, item: null, about: null, clock: null },
     ]);
@@ -115,7 +111,8 @@ export function askApplicant(hand: ActionContext, seen: Application, sent: Sent)
 }
 
 /** Until the decision. A result closes the open requests for documents; an incomplete application gets one for all that it lacks. */
-export function checkApplication(hand: ActionContext, seen: Application, sent: Sent, check: Check): Answer {
+export function checkApplication(hand: ActionContext, seen: Application, sent: Submitted<Check>): Answer {
+  const check = sent.values;
   stopUnlessSide(hand, seen, 'manager');
   return recordAct<string>(hand, 'envelope.manage', sent, async (tx) => {
     await holdEnvelopes(tx, [seen.call.envelope.id]);
@@ -127,7 +124,7 @@ export function checkApplication(hand: ActionContext, seen: Application, sent: S
       const resolution = state === 'answered' ? 'modification' : 'withdrawn';
       await resolveRequests(tx, at, hand.viewer, seen.id, { requestId: id, resolution });
     }
-    if (check.outcome === 'incomplete') {
+    if (check.missing) {
       const [said, due] = [missingText(check.missing), check.missing.due];
       await storeRequests(tx, at, hand.viewer, seen.id, [
         { reason: 'missing', said, due, item: null, about: null, clock: null },
@@ -143,12 +140,13 @@ export function checkApplication(hand: ActionContext, seen: Application, sent: S
 export function repeatRequest(
   hand: ActionContext,
   seen: Application,
-  sent: Sent,
-  { id, said, due }: { readonly id: string; readonly said: string; readonly due: string | null },
+  sent: Submitted<RequestMessage>,
+  id: string,
 ): Answer {
+  const { said, due } = sent.values;
   return exchange(hand, 'manager', seen, sent, async ({ tx, at, requests }) => {
-    const codes = repeatRefusals(found(requests.find((one) => one.id === id)), due, hand.today);
-    if (codes.length > 0) return refuse(...codes.map((code) => ({ field: null, code })));
+    if (found(requests.find((one) => one.id === id)).state === 'resolved')
+      return refuse({ field: null, code: 'REQUEST_RESOLVED' });
     await addTurn(tx, at, hand.viewer, id, { kind: 'asked', said, due });
     await turnRequest(tx, id, 'asked', due);
     return ok({ event: 'request.repeated', ...askedNews(said, due) });
@@ -158,9 +156,10 @@ export function repeatRequest(
 export function closeRequest(
   hand: ActionContext,
   seen: Application,
-  sent: Sent,
-  how: { readonly requestId: string; readonly resolution: Resolution; readonly said: string },
+  sent: Submitted<RequestClosing>,
+  requestId: string,
 ): Answer {
+  const how = { ...sent.values, requestId };
   return exchange(hand, 'manager', seen, sent, async ({ tx, at, requests }) => {
     const code = resolutionRefusal(found(requests.find((one) => one.id === how.requestId)), how.resolution);
     if (code) return refuse({ field: null, code });
@@ -233,14 +232,13 @@ export function correctApplication(hand: ActionContext, seen: Application, sent:
 }
 
 /** Attaches a document to an application that may be corrected. The files that were submitted stay. */
-export async function attachLater(hand: ActionContext, seen: Application, sent: Sent): Answer {
-  const fault = uploadFault(questionnaireOf(seen.call.rules), await attachedFiles(hand.ctx, seen.id), sent);
-  if (fault) return refuse(fault);
-  await storeFiles(hand.ctx, sent.files);
+export async function attachLater(hand: ActionContext, seen: Application, sent: Submitted<Upload>): Answer {
+  const upload = sent.values;
+  await storeFiles(hand.ctx, upload.files);
   return exchange(hand, 'applicant', seen, sent, async ({ tx, at, application }) => {
     if (!mayCorrect(application, hand.today)) return refuse({ field: null, code: 'NO_CORRECTION_ASKED' });
-    const [slot, addedBy] = [sent.form.text('slot') + afterFiling, `person/${hand.viewer.personId}`];
-    await attachFiles(tx, sent.files, { subject: applicationSubject(seen.id), slot, at, addedBy });
+    const [slot, addedBy] = [upload.slot + afterFiling, `person/${hand.viewer.personId}`];
+    await attachFiles(tx, upload.files, { subject: applicationSubject(seen.id), slot, at, addedBy });
     return ok({ event: 'piece.added', subject: 'attached', says: exchangeMails.attached });
   });
 }

@@ -1,10 +1,11 @@
 import type { Piece } from '#evidence/public.ts';
-import { documentQuestions, documentWords } from '#intake/parts.tsx';
-import { documentFiles } from '#intake/public.ts';
+import { documentWords, uploadField } from '#intake/parts.tsx';
+import { documentFiles, type Upload } from '#intake/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
+import { fieldForm } from '#kit/fields/field-form.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
 import { actScreens } from '#kit/forms/act-screens.tsx';
-import { declareForm } from '#kit/forms/declare-form.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { answerTexts } from '#kit/questionnaire/answers.ts';
@@ -23,36 +24,39 @@ import { questionnaireOf } from '../model/questionnaire.rules.ts';
 import { attachLater, correctApplication, stopUnlessSide } from './actions.ts';
 import { exchangeWords, exchangeRefusals as refusals } from './messages.ts';
 
-async function ownApplication(visit: Visit): Promise<Application> {
+interface OwnApplication {
+  readonly application: Application;
+  readonly files: readonly Piece[];
+}
+
+async function ownApplication(visit: Visit): Promise<OwnApplication> {
   const hand = actionContextOf(visit);
   const application = found(await findApplication(hand, visit.params['id']));
   stopUnlessSide(hand, application, 'applicant');
-  return application;
+  return { application, files: await attachedFiles(visit.ctx, application.id) };
 }
 
-const upload = declareForm<Application, string, unknown>({
+const upload = fieldForm<OwnApplication, string, unknown, FormField<Upload>>({
   refusals,
   files: documentFiles,
   load: ownApplication,
-  form: ({ lang }, { id, call }) => ({
+  fields: (_, { application, files }) => uploadField(questionnaireOf(application.call.rules), files),
+  form: ({ lang }, { application: { id } }) => ({
     path: `${applicationPath(id)}/correction/pieces`,
     folded: documentWords.addDocument[lang],
     intro: exchangeWords.attachFirst[lang],
-    questions: documentQuestions(questionnaireOf(call.rules), lang),
     button: { label: documentWords.attach[lang], kind: 'secondary' },
   }),
-  act: (visit, application, sent) => attachLater(actionContextOf(visit), application, sent),
-  back: (_, { id }) => `${applicationPath(id)}/correction?fait=ajout`,
+  act: (visit, { application }, sent) => attachLater(actionContextOf(visit), application, sent),
+  back: (_, { application: { id } }) => `${applicationPath(id)}/correction?fait=ajout`,
 });
 
-interface Correcting {
-  readonly application: Application;
+interface Correcting extends OwnApplication {
   readonly filling: Filling;
 }
 
 async function load(visit: Visit): Promise<Correcting> {
-  const application = await ownApplication(visit);
-  const files: readonly Piece[] = await attachedFiles(visit.ctx, application.id);
+  const { application, files } = await ownApplication(visit);
   const setup = fillingSetup(visit, application.call, files);
   const filling = await openFilling(visit, {
     ...setup,
@@ -63,7 +67,7 @@ async function load(visit: Visit): Promise<Correcting> {
     isFiled: true,
     attach: () => exchangeWords.attachBelow[visit.lang],
   });
-  return { application, filling };
+  return { application, files, filling };
 }
 
 /** /financements/dossiers/:id/correction */
@@ -71,7 +75,7 @@ export const correctionForm = actScreens<Correcting, string, unknown>({
   refusals,
   load,
   revise: ({ filling }) => filling.revision,
-  page: (visit, { application, filling }) => {
+  page: (visit, { application, files, filling }) => {
     const { lang } = visit;
     const w = inLang(exchangeWords, lang);
     const isOpen = mayCorrect(application, actionContextOf(visit).today);
@@ -88,7 +92,7 @@ export const correctionForm = actScreens<Correcting, string, unknown>({
       saved: filling.saved,
       questions: applicationQuestions(lang, application.call, application.filedOn, filling),
       button: w.sendCorrection,
-      after: isOpen && <upload.Form visit={visit} thing={application} />,
+      after: isOpen && <upload.Form visit={visit} thing={{ application, files }} />,
     };
   },
   act: (visit, { application }, sent) =>

@@ -1,9 +1,18 @@
-import { documentWords, followUpForms, RequestSigns, RequestTurns, threadWords } from '#intake/parts.tsx';
-import { type AskedRequest, documentFiles, saidMax } from '#intake/public.ts';
+import {
+  documentWords,
+  dueField,
+  followUpForms,
+  RequestSigns,
+  RequestTurns,
+  threadWords,
+} from '#intake/parts.tsx';
+import { type AskedRequest, documentFiles, type RequestDraft, saidMax } from '#intake/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldForm } from '#kit/fields/field-form.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
-import { choicesOf } from '#kit/forms/questions.tsx';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
@@ -26,7 +35,7 @@ import {
   stopUnlessSide,
 } from './actions.ts';
 import { Corrections } from './corrections.page.tsx';
-import { exchangeWords, exchangeRefusals as refusals, wording } from './messages.ts';
+import { exchangeWords, reasonNames, exchangeRefusals as refusals, wording } from './messages.ts';
 import { correctionsOf, requestsOf } from './queries.ts';
 
 /** The application at this address, for its applicant and those who oversee it. */
@@ -53,24 +62,30 @@ async function loadThread(visit: Visit, side: 'manager' | 'applicant'): Promise<
   return threadOf(application, found(requests.find((one) => one.id === visit.params['request'])));
 }
 
-const newRequest = declareForm<Application, string, unknown>({
+function requestFields({ decision }: Application): FormField<RequestDraft> {
+  const reason = (among: readonly (typeof askedReasons)[number][]): FormField<(typeof among)[number]> =>
+    ask.choice(exchangeWords.expected, reasonNames, { kind: 'radio', among });
+  const offered = askedReasons.filter((one) => one !== 'incorrect' || decision === null);
+  return ask.group<RequestDraft>({
+    reason: reason(askedReasons).askedAs(reason(offered)),
+    said: ask.long(exchangeWords.message, { lines: 4, max: saidMax }),
+    due: dueField(),
+  });
+}
+
+const newRequest = fieldForm<Application, string, unknown, FormField<RequestDraft>>({
   refusals,
-  load: async (visit) => (await privateReading(visit)).application,
-  form: ({ lang }, { id, decision }) => {
-    const w = inLang(exchangeWords, lang);
-    const reasons = askedReasons.filter((one) => one !== 'incorrect' || decision === null);
-    const names = { question: w.question, missing: w.missing, incorrect: w.incorrect };
-    return {
-      path: exchangesPath(id),
-      values: { reason: 'question' },
-      questions: [
-        { kind: 'radio', name: 'reason', label: w.expected, choices: choicesOf(names, reasons) },
-        { kind: 'long', name: 'said', label: w.message, lines: 4, maxlength: saidMax },
-        { kind: 'day', name: 'due', label: threadWords.until[lang], optional: true },
-      ],
-      button: threadWords.send[lang],
-    };
+  load: async (visit) => {
+    const { application } = await privateReading(visit);
+    stopUnlessSide(actionContextOf(visit), application, 'manager');
+    return application;
   },
+  fields: (_, application) => requestFields(application),
+  form: ({ lang }, { id }) => ({
+    path: exchangesPath(id),
+    values: { reason: 'question' },
+    button: threadWords.send[lang],
+  }),
   act: (visit, application, sent) => askApplicant(actionContextOf(visit), application, sent),
   back: (_, { id }) => `${exchangesPath(id)}?fait=message`,
 });
@@ -114,10 +129,10 @@ const { repetition, closing } = followUpForms({
   message: exchangeWords.message,
   load: (visit) => loadThread(visit, 'manager'),
   back: ({ application }) => `${exchangesPath(application.id)}?fait=message`,
-  repeat: (visit, { application, request }, sent, typed) =>
-    repeatRequest(actionContextOf(visit), application, sent, { ...typed, id: request.id }),
-  resolve: (visit, { application, request }, sent, typed) =>
-    closeRequest(actionContextOf(visit), application, sent, { ...typed, requestId: request.id }),
+  repeat: (visit, { application, request }, sent) =>
+    repeatRequest(actionContextOf(visit), application, sent, request.id),
+  resolve: (visit, { application, request }, sent) =>
+    closeRequest(actionContextOf(visit), application, sent, request.id),
 });
 
 /** GET /financements/dossiers/:id/echanges: both sides read the same page, each with its own forms. */

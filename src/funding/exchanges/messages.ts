@@ -2,6 +2,12 @@ import { type ThreadWording, threadRefusals } from '#intake/parts.tsx';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
 
+export const reasonNames = {
+  question: { fr: 'Une réponse à une question', en: 'An answer to a question' },
+  missing: { fr: 'Un document', en: 'A document' },
+  incorrect: { fr: 'Une correction du formulaire', en: 'A correction to the form' },
+} as const;
+
 export const exchangeWords = {
   lead: {
     fr: 'Les questions du gestionnaire et les réponses du demandeur. Cette page n’est pas publique.',
@@ -12,9 +18,6 @@ export const exchangeWords = {
     fr: (number: number) => `Demande de complément ${number}`,
     en: (number: number) => `Request ${number}`,
   },
-  question: { fr: 'Une réponse à une question', en: 'An answer to a question' },
-  missing: { fr: 'Un document', en: 'A document' },
-  incorrect: { fr: 'Une correction du formulaire', en: 'A correction to the form' },
   expected: { fr: 'Complément attendu', en: 'Information needed' },
   message: { fr: 'Message au demandeur', en: 'Message to the applicant' },
   again: { fr: 'Relancer le demandeur', en: 'Follow up with the applicant' },

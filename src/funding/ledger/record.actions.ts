@@ -6,6 +6,7 @@ import type { ActionContext } from '#kit/context/action-context.ts';
 import { prepared } from '#kit/db/connection.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { rowsAsJson } from '#kit/db/parameters.ts';
+import type { Submitted } from '#kit/fields/submitted.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import type { FieldRefusal } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
@@ -34,7 +35,7 @@ interface Recorded {
 export function recordAct<Code extends string = never>(
   hand: ActionContext,
   permission: keyof typeof fundingPermissions,
-  sent: Sent,
+  sent: Sent | Submitted<unknown>,
   work: (tx: Tx) => Promise<Result<Deed, Objection<Code>>>,
   constraints: Readonly<Record<string, Objection<Code>>> = {},
 ): Promise<Result<Recorded, Objection<Code | LedgerRefusal | FieldRefusal>>> {
@@ -42,7 +43,7 @@ export function recordAct<Code extends string = never>(
   return runAction<Recorded, Objection<Code | LedgerRefusal | FieldRefusal>>(hand.ctx, {
     allowed: those(fundingPermissions, permission),
     once,
-    content: contentHash(sent),
+    content: 'content' in sent ? sent.content : contentHash(sent),
     work: async (tx) => {
       const done = await work(tx);
       if (!done.ok) return done;

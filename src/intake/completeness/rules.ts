@@ -1,7 +1,4 @@
-import { z } from 'zod';
-import { ok, type Result } from '#kit/base/result.ts';
-import { type Fault, type Form, readForm } from '#kit/http/form.ts';
-import { dueField, type NewRequest, optionalText } from '../requests/rules.ts';
+import type { NewRequest } from '../requests/rules.ts';
 
 export const completenessStates = ['unchecked', 'incomplete', 'complete'] as const;
 export type Completeness = (typeof completenessStates)[number];
@@ -16,33 +13,12 @@ export interface Missing {
   readonly due: string | null;
 }
 
-export type Check =
-  | { readonly outcome: 'complete' | 'unchecked' }
-  | { readonly outcome: 'incomplete'; readonly missing: Missing };
-
-const missingForm = z.object({
-  others: optionalText().transform((typed) => typed.split('\n').flatMap((line) => line.trim() || [])),
-  said: optionalText(),
-  due: dueField,
-});
-
-export function readMissing(form: Form): Result<Missing, Fault> {
-  const read = readForm(form, missingForm);
-  return read.ok ? ok({ ...read.value, items: [...new Set(form.all('item'))] }) : read;
-}
-
-export type MissingRefusal = 'MISSING_ITEM_REQUIRED' | 'ITEM_UNKNOWN' | 'DUE_PAST';
-
-export function missingRefusals(
-  { items, others, due }: Missing,
-  knownItems: readonly string[],
-  today: string,
-): MissingRefusal[] {
-  const refusals: MissingRefusal[] = [];
-  if (items.length + others.length === 0) refusals.push('MISSING_ITEM_REQUIRED');
-  if (items.some((key) => !knownItems.includes(key))) refusals.push('ITEM_UNKNOWN');
-  if (due !== null && due < today) refusals.push('DUE_PAST');
-  return refusals;
+export interface Check {
+  readonly outcome: Completeness;
+  /** Null unless it is incomplete. */
+  readonly missing: Missing | null;
+  /** Who follows a complete application, for a kind of call that asks. */
+  readonly contactId: string | null;
 }
 
 /** One request for each missing thing. */

@@ -5,17 +5,16 @@ import type { Said } from '#kit/base/i18n.ts';
 import type { Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
-import type { Sent } from '#kit/forms/act-screens.tsx';
+import type { FormField } from '#kit/fields/form-field.ts';
+import type { Submitted } from '#kit/fields/submitted.ts';
 import type { FormRefusal } from '#kit/forms/faults.ts';
-import type { Choice } from '#kit/forms/fields.tsx';
-import type { Question } from '#kit/forms/questions.tsx';
 import type { Gate } from '#kit/http/route.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { List } from '#kit/lists/list.ts';
 import type { AnswerSource } from '#kit/questionnaire/reading/columns.ts';
 import type { Check, Completeness } from '../completeness/rules.ts';
 import type { NotedApplication } from '../notes/rules.ts';
-import type { RequestReason } from '../requests/rules.ts';
+import type { RequestMessage, RequestReason } from '../requests/rules.ts';
 
 export interface AnsweredCall<Row> {
   /** Starts its headings when the list has several calls. */
@@ -56,10 +55,8 @@ export interface DeskList<Row> extends List<Row> {
 export const deskSteps = ['completude', 'demande'] as const;
 export type DeskStep = (typeof deskSteps)[number];
 
-export interface RequestDraft {
+export interface RequestDraft extends RequestMessage {
   readonly reason: RequestReason;
-  readonly said: string;
-  readonly due: string | null;
 }
 
 type Done = Promise<Result<unknown, FormRefusal<string>>>;
@@ -80,12 +77,15 @@ export interface DeskKind<Row> {
   attachments(ctx: Ctx, rows: readonly Row[]): Promise<(row: Row) => readonly Piece[]>;
   /** The first is proposed. */
   readonly outcomes: readonly Completeness[];
-  /** More fields for a complete application, which `check` reads in `sent`. */
-  completeQuestions?(visit: Visit): Promise<readonly Question[]>;
-  reasons(visit: Visit): readonly Choice[];
-  /** One-record actions. A selection's run in one transaction, each with its own `sent.once`. */
-  check(visit: Visit, row: Row, check: Check, sent: Sent): Done;
-  ask(visit: Visit, row: Row, request: RequestDraft, sent: Sent): Done;
+  /** Asks who follows a complete application. */
+  contactField?(visit: Visit): Promise<FormField<string>>;
+  /** The first is proposed. */
+  readonly reasons: readonly RequestReason[];
+  /** Where this kind has its own words for them. */
+  readonly reasonNames?: Readonly<Partial<Record<RequestReason, Said>>>;
+  /** One-record actions. A selection's run in one transaction, each with its own keys. */
+  check(visit: Visit, row: Row, sent: Submitted<Check>): Done;
+  ask(visit: Visit, row: Row, sent: Submitted<RequestDraft>): Done;
   /** Sorts a selection, if its actions lock something else than the row. */
   lockOrder?(row: Row): string;
   readonly refusals: Readonly<Record<string, Said>>;

@@ -1,108 +1,100 @@
 // `<list>/selection/examen`: the completeness check or a request, for one application or a selection.
-import { inLang } from '#kit/base/i18n.ts';
-import { type Result, refuse } from '#kit/base/result.ts';
-import { civilDay } from '#kit/dates/instant.ts';
-import type { ActPage, ActScreens, Sent } from '#kit/forms/act-screens.tsx';
+
+import type { Said } from '#kit/base/i18n.ts';
+import { ask } from '#kit/fields/ask.ts';
+import type { Shown } from '#kit/fields/field-form.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
+import type { Submitted } from '#kit/fields/submitted.ts';
+import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { byField } from '#kit/forms/declare-form.tsx';
-import { choicesOf, type Question } from '#kit/forms/questions.tsx';
-import type { Fault } from '#kit/http/form.ts';
 import { Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { bulkForm } from '#kit/lists/bulk-form.tsx';
+import { bulkFieldForm } from '#kit/lists/bulk-form.tsx';
 import { selectedRows, withSelection } from '#kit/lists/rows.ts';
-import { missingQuestions } from '../completeness/form.component.ts';
+import { missingField } from '../completeness/form.component.ts';
 import { completenessNames, completenessRefusals, completenessWords } from '../completeness/messages.ts';
-import type { Check, Completeness } from '../completeness/rules.ts';
-import { threadRefusals, threadWords } from '../requests/messages.ts';
+import { type Check, missingText } from '../completeness/rules.ts';
+import { dueField, messageField } from '../requests/forms.component.ts';
+import { reasonNames, threadRefusals, threadWords } from '../requests/messages.ts';
 import { saidMax } from '../requests/rules.ts';
 import { deskRefusals, deskWords } from './messages.ts';
 import type { DeskKind, DeskStep, RequestDraft } from './rules.ts';
 import { examineEach } from './selection.actions.ts';
-import { readCheck, readRequest } from './selection.rules.ts';
 
-interface StepForm<Row, Typed> {
+interface StepForm<Row, Values> {
   readonly step: DeskStep;
-  page(visit: Visit): Promise<Pick<ActPage, 'title' | 'lead' | 'questions' | 'values'> & { button: string }>;
-  read(visit: Visit, sent: Sent, today: string): Result<Typed, Fault>;
-  act(visit: Visit, row: Row, typed: Typed, sent: Sent): ReturnType<DeskKind<Row>['ask']>;
+  readonly title: Said;
+  readonly lead?: Said;
+  readonly button: Said;
+  fields(visit: Visit): FormField<Values> | Promise<FormField<Values>>;
+  readonly suggested: Shown<Values>;
+  act(visit: Visit, row: Row, sent: Submitted<Values>): ReturnType<DeskKind<Row>['ask']>;
 }
 
-function stepScreens<Row, Typed>(kind: DeskKind<Row>, form: StepForm<Row, Typed>): ActScreens {
-  return bulkForm<Row>({
+function stepScreens<Row, Values>(kind: DeskKind<Row>, step: StepForm<Row, Values>): ActScreens {
+  return bulkFieldForm<Row, Values>({
     load: async (visit) => {
+      const { lang, viewer } = visit;
       const list = await kind.list(visit);
-      const mayExamine = (row: Row): boolean => list.desk.mayExamine(visit.viewer, row);
+      const mayExamine = (row: Row): boolean => list.desk.mayExamine(viewer, row);
       const selected = await selectedRows(visit, list);
       // Another of the person's mandates is then tried.
       if (selected.length > 0 && !selected.some(mayExamine)) throw new Stop('FORBIDDEN');
-      const page = await form.page(visit);
       return {
         list,
-        applies: (row) => mayExamine(row) && list.desk.takes(form.step, row),
-        page: { ...page, button: { label: page.button, name: 'act', value: form.step } },
-        act: async (posted, rows, sent) => {
-          const typed = form.read(posted, sent, civilDay(posted.ctx.now()));
-          if (!typed.ok)
-            return refuse(...rows.flatMap((row) => typed.refusals.map((refusal) => ({ row, refusal }))));
-          return examineEach(posted, { kind, list }, rows, sent, (joined, row, own) =>
-            form.act(joined, row, typed.value, own),
-          );
+        applies: (row) => mayExamine(row) && list.desk.takes(step.step, row),
+        fields: await step.fields(visit),
+        page: {
+          title: step.title[lang],
+          lead: step.lead?.[lang],
+          values: step.suggested,
+          button: { label: step.button[lang], name: 'act', value: step.step },
         },
+        act: (posted, rows, sent) => examineEach(posted, { kind, list }, rows, sent, step.act),
       };
     },
     refusals: { ...kind.refusals, ...threadRefusals, ...completenessRefusals, ...deskRefusals },
-    faultFields: { DUE_PAST: 'due', ...kind.faultFields },
+    faultFields: kind.faultFields,
   });
 }
 
 function checkForm<Row>(kind: DeskKind<Row>): StepForm<Row, Check> {
-  const askedIf = (outcome: Completeness, questions: readonly Question[]): Question[] =>
-    questions.map((one) => ({ ...one, when: { name: 'outcome', is: [outcome] } }));
+  const w = completenessWords;
   return {
     step: 'completude',
-    page: async (visit) => {
-      const w = inLang(completenessWords, visit.lang);
-      const choices = choicesOf(inLang(completenessNames, visit.lang), kind.outcomes);
-      return {
-        title: w.check,
-        values: { outcome: kind.outcomes[0] },
-        questions: [
-          { kind: 'radio', name: 'outcome', label: w.outcome, hint: w.outcomeHint, choices },
-          ...askedIf('complete', (await kind.completeQuestions?.(visit)) ?? []),
-          ...askedIf('incomplete', missingQuestions(visit.lang)),
-        ],
-        button: w.save,
-      };
-    },
-    read: (_, { form }, today) => readCheck(form, kind.outcomes, today),
+    title: w.check,
+    button: w.save,
+    fields: async (visit) =>
+      ask.group<Check>({
+        outcome: ask
+          .choice(w.outcome, completenessNames, { kind: 'radio', hint: w.outcomeHint, among: kind.outcomes })
+          .codes({ default: 'OUTCOME_REQUIRED' }),
+        contactId: (await kind.contactField?.(visit))?.when('outcome', ['complete']) ?? ask.fixed(null),
+        missing: missingField()
+          .check((missing) => missingText(missing).length > saidMax && { field: 'others', code: 'TOO_LONG' })
+          .when('outcome', ['incomplete']),
+      }),
+    suggested: { outcome: kind.outcomes[0] },
     act: kind.check,
   };
 }
 
 function requestForm<Row>(kind: DeskKind<Row>): StepForm<Row, RequestDraft> {
+  const names = { ...reasonNames, ...kind.reasonNames };
   return {
     step: 'demande',
-    page: async (visit) => {
-      const [w, thread] = [inLang(deskWords, visit.lang), inLang(threadWords, visit.lang)];
-      const choices = kind.reasons(visit);
-      return {
-        title: w.ask,
-        lead: w.askLead,
-        values: { reason: choices[0]?.value },
-        questions: [
-          { kind: 'radio', name: 'reason', label: thread.reason, choices },
-          { kind: 'long', name: 'said', label: w.message, lines: 6, maxlength: saidMax },
-          { kind: 'day', name: 'due', label: thread.until, optional: true },
-        ],
-        button: thread.send,
-      };
-    },
-    read: (visit, { form }, today) =>
-      readRequest(
-        form,
-        kind.reasons(visit).map((one) => one.value),
-        today,
-      ),
+    title: deskWords.ask,
+    lead: deskWords.askLead,
+    button: threadWords.send,
+    fields: () =>
+      ask.group<RequestDraft>({
+        reason: ask
+          .choice(threadWords.reason, names, { kind: 'radio', among: kind.reasons })
+          .codes({ default: 'REASON_REQUIRED' }),
+        said: messageField(deskWords.message, 6),
+        due: dueField(),
+      }),
+    suggested: { reason: kind.reasons[0] },
     act: kind.ask,
   };
 }

@@ -1,10 +1,12 @@
 import type { VNode } from 'preact';
 import { PieceRow } from '#evidence/parts.tsx';
 import type { Piece } from '#evidence/public.ts';
-import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
+import type { Said } from '#kit/base/i18n.ts';
 import type { Result } from '#kit/base/result.ts';
-import { declareForm, type Sent } from '#kit/forms/declare-form.tsx';
-import type { Question } from '#kit/forms/questions.tsx';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldForm, hiddenField } from '#kit/fields/field-form.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
+import type { Submitted } from '#kit/fields/submitted.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { answerName } from '#kit/questionnaire/answers.ts';
@@ -12,7 +14,7 @@ import type { Questionnaire } from '#kit/questionnaire/definition.ts';
 import { type DocumentSlot, documentSlots, filesIn } from '#kit/questionnaire/files.ts';
 import { evaluateFilling, type Filling } from '#kit/questionnaire/filling.ts';
 import { documentRefusals, documentWords } from './messages.ts';
-import { documentFiles } from './rules.ts';
+import { documentFiles, filesMax, type Upload } from './rules.ts';
 
 export { documentWords };
 
@@ -31,14 +33,14 @@ export interface Documents {
   };
 }
 
-type Act<Thing> = (visit: Visit, thing: Thing, sent: Sent) => Promise<Result<unknown, Objection>>;
+type Done = Promise<Result<unknown, Objection>>;
 
 interface Owner<Thing> {
   /** Throws `Stop` for whoever may not change the files. */
   load(visit: Visit): Promise<Thing>;
-  /** Actions that lock the record, and call `attachDocuments` or `withdrawDocuments` with the field `piece`. */
-  readonly attach: Act<Thing>;
-  readonly remove: Act<Thing>;
+  /** Actions that lock the record, and call `attachDocuments` or `withdrawDocuments`. */
+  attach(visit: Visit, thing: Thing, sent: Submitted<Upload>): Done;
+  remove(visit: Visit, thing: Thing, sent: Submitted<{ readonly piece: string }>): Done;
   readonly refusals: Readonly<Record<string, Said>>;
 }
 
@@ -49,13 +51,19 @@ export interface DocumentForms<Thing> {
   postRemoval(page: Screen): Screen;
 }
 
-export function documentQuestions(questionnaire: Questionnaire, lang: Lang): Question[] {
-  const w = inLang(documentWords, lang);
-  const choices = documentSlots(questionnaire).map((one) => ({ value: one.slot, label: one.text[lang] }));
-  return [
-    { kind: 'choice', name: 'slot', label: w.document, choices },
-    { kind: 'files', name: 'files', label: w.files, hint: w.filesHint },
-  ];
+/** `attached` are the files that the record has already. */
+export function uploadField(questionnaire: Questionnaire, attached: readonly Piece[]): FormField<Upload> {
+  const w = documentWords;
+  const slots = new Map(documentSlots(questionnaire).map((one) => [one.slot, one.text]));
+  return ask.group({
+    slot: ask
+      .choice(w.document, Object.fromEntries(slots), { among: [...slots.keys()] })
+      .codes({ REQUIRED: 'NOT_OFFERED' }),
+    files: ask
+      .files(w.files, { hint: w.filesHint })
+      .codes({ REQUIRED: 'FILE_REQUIRED' })
+      .check((files) => attached.length + files.length > filesMax && 'TOO_MANY_FILES'),
+  });
 }
 
 /** The required file questions in view that have no file. */
@@ -67,31 +75,37 @@ export function missingDocuments(filling: Filling): DocumentSlot[] {
 }
 
 export function documentForms<Thing extends Documents>(owner: Owner<Thing>): DocumentForms<Thing> {
-  const refusals = { ...documentRefusals, ...owner.refusals };
+  const refusals: Owner<Thing>['refusals'] = { ...documentRefusals, ...owner.refusals };
   const after = ({ paths }: Thing, done: string): string =>
     `${paths.page}${paths.page.includes('?') ? '&' : '?'}fait=${done}`;
-  const upload = declareForm<Thing & { readonly suggested?: string | undefined }, string, unknown>({
+  const upload = fieldForm<
+    Thing & { readonly suggested?: string | undefined },
+    string,
+    unknown,
+    FormField<Upload>
+  >({
     load: owner.load,
     refusals,
     files: documentFiles,
-    form: ({ lang }, { questionnaire, paths, suggested }) => ({
+    fields: (_, { questionnaire, files }) => uploadField(questionnaire, files),
+    form: ({ lang }, { paths, suggested }) => ({
       path: paths.upload,
       values: { slot: suggested },
-      questions: documentQuestions(questionnaire, lang),
       button: { label: documentWords.attach[lang], kind: suggested ? undefined : 'secondary' },
     }),
     act: owner.attach,
     back: (_, thing) => after(thing, 'ajout'),
   });
-  const removal = declareForm<Thing & { readonly piece: string }, string, unknown>({
-    load: async (visit) => ({ ...(await owner.load(visit)), piece: (await visit.form()).text('piece') }),
+  const removal = fieldForm({
+    load: async (visit) => ({ ...(await owner.load(visit)), piece: await hiddenField(visit, 'piece') }),
+    fields: { piece: ask.hidden() },
     refusals,
     form: ({ lang }, { paths, piece }) => ({
       path: paths.removal,
       hidden: { act: 'remove-file', piece },
       button: { label: documentWords.remove[lang], kind: 'quiet' },
     }),
-    act: owner.remove,
+    act: (visit, thing, sent) => owner.remove(visit, thing, sent),
     back: (_, thing) => after(thing, 'retrait'),
   });
   return {

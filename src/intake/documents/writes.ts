@@ -2,18 +2,17 @@ import { piecesOf } from '#evidence/public.ts';
 import { withdrawPiece } from '#evidence/writes.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
-import type { Sent } from '#kit/forms/act-screens.tsx';
 import { attachFiles } from '../core/attachments.writes.ts';
+import type { Upload } from './rules.ts';
 
 /** Attaches the files of the upload form to the question that it names. Call `storeFiles` before the transaction. */
 export async function attachDocuments(
   tx: Tx,
   { ctx, viewer }: ActionContext,
   subject: string,
-  sent: Sent,
+  { slot, files }: Upload,
 ): Promise<void> {
-  const slot = sent.form.text('slot');
-  await attachFiles(tx, sent.files, { subject, slot, at: ctx.now(), addedBy: `person/${viewer.personId}` });
+  await attachFiles(tx, files, { subject, slot, at: ctx.now(), addedBy: `person/${viewer.personId}` });
 }
 
 /** Withdraws one file of a record, or all of them; the retention job deletes their bytes later. Answers how many. */

@@ -2,7 +2,11 @@ import { inLang } from '#kit/base/i18n.ts';
 import type { Result } from '#kit/base/result.ts';
 import { type ActionContext, actionContextOf } from '#kit/context/action-context.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { byField, declareForm, type Sent } from '#kit/forms/declare-form.tsx';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldForm, hiddenField } from '#kit/fields/field-form.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
+import type { Submitted } from '#kit/fields/submitted.ts';
+import { byField } from '#kit/forms/declare-form.tsx';
 import type { Objection } from '#kit/http/objection.ts';
 import type { ActScreens } from '#kit/http/route-line.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -10,43 +14,78 @@ import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { lateFilingRefusals, lateFilingWords } from './messages.ts';
 import { latePermissions } from './queries.ts';
-import type { LateFilingCall } from './rules.ts';
+import type { LateFiling, LateFilingCall } from './rules.ts';
 
 export { lateFilingWords };
+
+function organisationField({ viewer }: Visit, { organisations }: LateFilingCall): FormField<string> {
+  const w = lateFilingWords;
+  return ask
+    .one(w.organisation, organisations, ({ id, name }) => ({ value: id, label: name }), {
+      kind: 'picker',
+      prompt: w.choose,
+    })
+    .map(({ id }) => id)
+    .check((id) => viewer.mandates.some((one) => one.organisationId === id) && 'OWN_ORGANISATION')
+    .named('organisation');
+}
+
+function permissionFields(visit: Visit, call: LateFilingCall): FormField<LateFiling> {
+  const w = lateFilingWords;
+  const { lastDay } = call;
+  return ask
+    .group<LateFiling>({
+      organisationId: organisationField(visit, call),
+      until: ask
+        .day(w.until)
+        .check((until) => lastDay !== null && until <= lastDay && { code: 'NOT_AFTER_CLOSING', day: lastDay })
+        .check((until, { today }) => until < today && 'DAY_PAST'),
+      reason: ask.long(w.reason, { hint: w.reasonHint, max: 2000 }),
+    })
+    .check(() => lastDay === null && 'NO_CLOSING_DATE');
+}
+
+function withdrawalFields(visit: Visit, call: LateFilingCall): FormField<LateFiling> {
+  return ask.group<LateFiling>({
+    organisationId: organisationField(visit, call).askedIf(false),
+    until: ask.fixed(null),
+    reason: ask.fixed(''),
+  });
+}
 
 /** The page that gives, lists and withdraws a call's permissions. `load` throws `Stop` for whoever may not. */
 export function lateFilingScreens(
   load: (visit: Visit) => Promise<LateFilingCall>,
-  decide: (hand: ActionContext, call: LateFilingCall, sent: Sent) => Promise<Result<null, Objection>>,
+  decide: (
+    hand: ActionContext,
+    call: LateFilingCall,
+    sent: Submitted<LateFiling>,
+  ) => Promise<Result<null, Objection>>,
 ): ActScreens {
   const shared = {
-    load,
-    act: (visit: Visit, call: LateFilingCall, sent: Sent) => decide(actionContextOf(visit), call, sent),
+    act: (visit: Visit, call: LateFilingCall, sent: Submitted<LateFiling>) =>
+      decide(actionContextOf(visit), call, sent),
     refusals: lateFilingRefusals,
   };
-  const permission = declareForm<LateFilingCall, string, null>({
+  const permission = fieldForm<LateFilingCall, string, null, FormField<LateFiling>>({
     ...shared,
-    form: ({ lang, path }, call) => {
-      const w = inLang(lateFilingWords, lang);
-      const choices = call.organisations.map((one) => ({ value: one.id, label: one.name }));
-      return {
-        path,
-        questions: [
-          { kind: 'picker', name: 'organisation', label: w.organisation, prompt: w.choose, choices },
-          { kind: 'day', name: 'until', label: w.until },
-          { kind: 'long', name: 'reason', label: w.reason, hint: w.reasonHint },
-        ],
-        button: w.allow,
-      };
-    },
+    load,
+    fields: permissionFields,
+    form: ({ lang, path }) => ({ path, button: lateFilingWords.allow[lang] }),
     back: ({ path }) => `${path}?fait=autorisation`,
   });
-  const withdrawal = declareForm<LateFilingCall & { readonly organisationId: string }, string, null>({
+  const withdrawal = fieldForm<
+    LateFilingCall & { readonly organisationId: string },
+    string,
+    null,
+    FormField<LateFiling>
+  >({
     ...shared,
     load: async (visit) => ({
       ...(await load(visit)),
-      organisationId: (await visit.form()).text('organisation'),
+      organisationId: await hiddenField(visit, 'organisation'),
     }),
+    fields: withdrawalFields,
     form: ({ lang, path }, { organisationId }) => ({
       path,
       hidden: { act: 'withdraw', organisation: organisationId },

@@ -1,28 +1,26 @@
 import { sql } from 'kysely';
-import { keyWithContent, runAction } from '#journal/action.ts';
+import { runAction } from '#journal/action.ts';
 import { ok, type Result } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
-import type { Sent } from '#kit/forms/act-screens.tsx';
+import type { Submitted } from '#kit/fields/submitted.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import type { Gate } from '#kit/http/route.ts';
 import { mailTeams } from '../core/mail.writes.ts';
 import { callMailSubject } from '../core/subjects.rules.ts';
-import { type LateFilingCall, lateFilingMail, readLateFiling } from './rules.ts';
+import { type LateFiling, type LateFilingCall, lateFilingMail } from './rules.ts';
 
 /** Gives or withdraws a permission, and tells the organisation. The caller has checked that the call is this person's. */
-export async function recordLateFiling(
+export function recordLateFiling(
   hand: ActionContext,
   allowed: Gate,
   call: LateFilingCall,
-  sent: Sent,
+  { values, key }: Submitted<LateFiling>,
 ): Promise<Result<null, Objection>> {
-  const typed = readLateFiling(sent.form, call, hand);
-  if (!typed.ok) return typed;
-  const { organisationId, until, reason } = typed.value;
+  const { organisationId, until, reason } = values;
   const at = hand.ctx.now();
   return runAction<null, Objection>(hand.ctx, {
     allowed,
-    once: keyWithContent(sent),
+    once: key,
     // The journal is public, so it does not name the organisation.
     events: { event: until === null ? 'late_filing.withdrawn' : 'late_filing.allowed', subject: call.key },
     work: async (tx) => {
@@ -35,7 +33,7 @@ export async function recordLateFiling(
         path: until === null ? call.path : call.applyPath,
         publicUrl: hand.publicUrl,
       };
-      await mailTeams(tx, at, audience, lateFilingMail(typed.value), until === null ? {} : { day: until });
+      await mailTeams(tx, at, audience, lateFilingMail(values), until === null ? {} : { day: until });
       return ok(null);
     },
   });

@@ -2,20 +2,30 @@ import type { VNode } from 'preact';
 import { CorrectionLink } from '#evidence/parts.tsx';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
+import { ask } from '#kit/fields/ask.ts';
+import { formContent } from '#kit/fields/field-form.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
 import type { FormSpec } from '#kit/forms/form-spec.ts';
 import { FormView } from '#kit/forms/form-view.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { noteWords } from './messages.ts';
 import { listNotes } from './queries.ts';
-import { type NotedApplication, noteMax, notesPath } from './rules.ts';
+import { type NotedApplication, type NoteText, noteMax, notesPath } from './rules.ts';
+
+export const noteFields: FormField<NoteText> = ask.group({
+  said: ask.long(noteWords.newNote, { max: noteMax }).codes({ REQUIRED: 'NOTE_REQUIRED' }).named('note'),
+});
 
 /** With `listQuery`, the form leads back to the list's side panel. */
-export function noteForm(lang: Lang, application: NotedApplication, listQuery = ''): FormSpec {
+export function noteForm(
+  lang: Lang,
+  application: NotedApplication,
+  listQuery = '',
+): Pick<FormSpec, 'path' | 'hidden' | 'button'> {
   return {
     path: notesPath(application),
     hidden: listQuery === '' ? undefined : { list: listQuery },
-    questions: [{ kind: 'long', name: 'note', label: noteWords.newNote[lang], maxlength: noteMax }],
     button: { label: noteWords.add[lang], kind: 'secondary' },
   };
 }
@@ -53,7 +63,11 @@ export async function notesSection(
       <FormView
         visit={visit}
         declaration={noteForm}
-        spec={{ ...noteForm(lang, application, listQuery), folded: isInPanel ? w.write : undefined }}
+        spec={{
+          ...noteForm(lang, application, listQuery),
+          ...formContent(noteFields, {}, lang),
+          folded: isInPanel ? w.write : undefined,
+        }}
         upload={false}
       />
     </section>

@@ -1,5 +1,6 @@
-import { untypedCorrectionScreens } from '#evidence/parts.tsx';
-import { declareForm } from '#kit/forms/declare-form.tsx';
+import { correctionScreens } from '#evidence/parts.tsx';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldForm, hiddenField } from '#kit/fields/field-form.ts';
 import type { Gate } from '#kit/http/route.ts';
 import type { ActScreens } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
@@ -7,7 +8,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { addNote, correctNote } from './actions.ts';
 import { noteRefusals, noteWords } from './messages.ts';
-import { noteForm } from './notes.component.tsx';
+import { noteFields, noteForm } from './notes.component.tsx';
 import { listNotes } from './queries.ts';
 import { type NotedApplication, noteMax, notesPath, pageOf, sharedNotes } from './rules.ts';
 
@@ -15,8 +16,9 @@ type Load = (visit: Visit) => Promise<NotedApplication>;
 
 /** A refused note comes back alone on its page. */
 export function noteAddition(allowed: Gate, load: Load): Screen {
-  const { Form, postOn } = declareForm({
-    load: async (visit) => ({ application: await load(visit), query: (await visit.form()).text('list') }),
+  const { Form, postOn } = fieldForm({
+    load: async (visit) => ({ application: await load(visit), query: await hiddenField(visit, 'list') }),
+    fields: noteFields,
     form: ({ lang }, { application, query }) => noteForm(lang, application, query),
     act: (visit, { application }, sent) => addNote(visit, allowed, application, sent),
     refusals: noteRefusals,
@@ -37,13 +39,14 @@ export function noteAddition(allowed: Gate, load: Load): Screen {
 
 /** `parameter` names the note in the address. */
 export function noteCorrection(allowed: Gate, load: Load, parameter: string): ActScreens {
-  return untypedCorrectionScreens({
+  return correctionScreens({
     load: async (visit) => {
       const application = await load(visit);
       const notes = await listNotes(visit.ctx, application, { withdrawn: true });
       return { application, note: found(notes.find((one) => one.id === visit.params[parameter])) };
     },
-    page: ({ lang }, { application, note }) => ({
+    fields: { said: ask.long(noteWords.text, { lines: 6, max: noteMax }) },
+    page: (_, { application, note }) => ({
       record: {
         kind: (application.store ?? sharedNotes).subject,
         id: note.id,
@@ -52,8 +55,7 @@ export function noteCorrection(allowed: Gate, load: Load, parameter: string): Ac
         listedOn: notesPath(application),
       },
       crumbs: [{ path: pageOf(application), label: application.title }],
-      questions: [{ kind: 'long', name: 'said', label: noteWords.text[lang], lines: 6, maxlength: noteMax }],
-      saved: { said: note.said },
+      saved: note,
       isPrivate: true,
     }),
     act: ({ ctx }, _, request) => correctNote(ctx, allowed, request),

@@ -21,6 +21,8 @@ export interface Note {
   readonly by: string | null;
 }
 
+export type NoteText = Pick<Note, 'said'>;
+
 /** An application, for somebody who may read and write its notes. */
 export interface NotedApplication {
   /** `sharedNotes` unless said. */

@@ -1,28 +1,49 @@
-import type { z } from 'zod';
-import { inLang, type Said } from '#kit/base/i18n.ts';
+import type { Said } from '#kit/base/i18n.ts';
 import type { Result } from '#kit/base/result.ts';
-import { type DeclaredForm, declareForm, type Sent } from '#kit/forms/declare-form.tsx';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldForm } from '#kit/fields/field-form.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
+import type { Submitted } from '#kit/fields/submitted.ts';
+import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
 import type { FormRefusal } from '#kit/forms/faults.ts';
-import { readForm } from '#kit/http/form.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { resolutionNames, threadWords } from './messages.ts';
+import { resolutionNames, threadWords as w } from './messages.ts';
 import {
   type AskedRequest,
-  againForm,
+  type RequestClosing,
+  type RequestMessage,
   type Resolution,
-  resolutionForm,
+  resolutions,
   resolutionsOf,
   saidMax,
 } from './rules.ts';
 
+export function messageField(label: Said, lines: number): FormField<string> {
+  return ask.long(label, { lines, max: saidMax }).codes({ REQUIRED: 'MESSAGE_REQUIRED' });
+}
+
+export function dueField(label: Said = w.until): FormField<string | null> {
+  return ask
+    .day(label)
+    .codes({ DAY_INVALID: 'DUE_INVALID' })
+    .check((due, { today }) => due < today && 'DUE_PAST')
+    .optional();
+}
+
+function resolutionField(among: readonly Resolution[]): FormField<Resolution> {
+  return ask
+    .choice(w.how, resolutionNames, { among, width: 'medium', prompt: false })
+    .codes({ default: 'RESOLUTION_REQUIRED' });
+}
+
 type Done = Promise<Result<unknown, FormRefusal<string>>>;
 
 interface FollowUp<Thing> {
-  /** `path` is the request's own address. */
+  /** Throws `Stop` for whoever may not. `path` is the request's own address. */
   load(visit: Visit): Promise<Thing>;
   back(thing: Thing): string;
-  repeat(visit: Visit, thing: Thing, sent: Sent, typed: z.output<typeof againForm>): Done;
-  resolve(visit: Visit, thing: Thing, sent: Sent, typed: { resolution: Resolution; said: string }): Done;
+  repeat(visit: Visit, thing: Thing, sent: Submitted<RequestMessage>): Done;
+  resolve(visit: Visit, thing: Thing, sent: Submitted<RequestClosing>): Done;
   /** The label of the message field. */
   readonly message: Said;
   readonly refusals: Readonly<Record<string, Said>>;
@@ -35,57 +56,25 @@ export function followUpForms<Thing extends { readonly path: string; readonly re
   const shared = {
     load: desk.load,
     refusals: desk.refusals,
-    faultFields: { DUE_PAST: 'due', NOT_ANSWERED: 'resolution' },
     back: (_: Visit, thing: Thing) => desk.back(thing),
   };
   return {
-    repetition: declareForm<Thing, string, unknown>({
+    repetition: fieldForm({
       ...shared,
-      form: ({ lang }, { path }) => ({
-        path,
-        questions: [
-          { kind: 'long', name: 'said', label: desk.message[lang], lines: 4, maxlength: saidMax },
-          { kind: 'day', name: 'due', label: threadWords.until[lang], optional: true },
-        ],
-        button: { label: threadWords.sendAgain[lang], kind: 'secondary' },
-      }),
-      act: async (visit, thing, sent) => {
-        const read = readForm(sent.form, againForm);
-        return read.ok ? desk.repeat(visit, thing, sent, read.value) : read;
-      },
+      fields: { said: messageField(desk.message, 4), due: dueField() },
+      form: ({ lang }, { path }) => ({ path, button: { label: w.sendAgain[lang], kind: 'secondary' } }),
+      act: desk.repeat,
     }),
-    closing: declareForm<Thing, string, unknown>({
+    closing: fieldForm({
       ...shared,
-      form: ({ lang }, { path, request }) => {
-        const w = inLang(threadWords, lang);
-        const choices = resolutionsOf(request).map((value) => ({
-          value,
-          label: resolutionNames[value][lang],
-        }));
-        return {
-          path: `${path}/cloture`,
-          questions: [
-            { kind: 'choice', name: 'resolution', label: w.how, width: 'medium', prompt: false, choices },
-            {
-              kind: 'long',
-              name: 'closing',
-              label: w.lastWord,
-              optional: true,
-              lines: 2,
-              maxlength: saidMax,
-            },
-          ],
-          button: w.closeNow,
-        };
-      },
-      act: async (visit, thing, sent) => {
-        const read = readForm(sent.form, resolutionForm);
-        if (!read.ok) return read;
-        return desk.resolve(visit, thing, sent, {
-          resolution: read.value.resolution,
-          said: read.value.closing,
-        });
-      },
+      fields: (_: Visit, { request }: Thing) => ({
+        // The action says why one that is not offered does not apply.
+        resolution: resolutionField(resolutions).askedAs(resolutionField(resolutionsOf(request))),
+        said: ask.long(w.lastWord, { lines: 2, max: saidMax }).or('').named('closing'),
+      }),
+      form: ({ lang }, { path }) => ({ path: `${path}/cloture`, button: w.closeNow[lang] }),
+      act: desk.resolve,
+      faultFields: { NOT_ANSWERED: 'resolution' },
     }),
   };
 }

@@ -1,6 +1,3 @@
-import { z } from 'zod';
-import { isPartialDate } from '#kit/dates/partial-date.ts';
-
 /** A module's `request` and `request_turn` tables, and the column that names the application. */
 export interface RequestStore {
   readonly schema: string;
@@ -16,7 +13,7 @@ export type RequestReason = (typeof requestReasons)[number];
 export type RequestState = 'asked' | 'promised' | 'answered' | 'resolved';
 export type TurnKind = 'asked' | 'explained' | 'promised' | 'corrected' | 'filed' | 'resolved';
 
-const resolutions = ['modification', 'explanation', 'withdrawn'] as const;
+export const resolutions = ['modification', 'explanation', 'withdrawn'] as const;
 export type Resolution = (typeof resolutions)[number];
 
 /** What a request is about, as far as its life is concerned. */
@@ -62,18 +59,6 @@ export function waitsForTeam(state: RequestState): boolean {
   return state === 'asked' || state === 'promised';
 }
 
-/** Why a request cannot be sent again with this deadline. */
-export function repeatRefusals(
-  { state }: RequestNow,
-  due: string | null,
-  today: string,
-): ('REQUEST_RESOLVED' | 'DUE_PAST')[] {
-  return [
-    ...(state === 'resolved' ? (['REQUEST_RESOLVED'] as const) : []),
-    ...(due !== null && due < today ? (['DUE_PAST'] as const) : []),
-  ];
-}
-
 /** Why a request cannot be closed this way; null if it can. */
 export function resolutionRefusal(
   request: RequestNow,
@@ -92,6 +77,14 @@ export interface NewRequest {
   /** The last civil day for the answer; null without one. */
   readonly due: string | null;
   readonly clock: 'continue' | 'reset' | null;
+}
+
+/** A message to the applicant, and the deadline of their answer. */
+export type RequestMessage = Pick<NewRequest, 'said' | 'due'>;
+
+export interface RequestClosing {
+  readonly resolution: Resolution;
+  readonly said: string;
 }
 
 /** What one side said, when; `by` is null once the person is erased. */
@@ -123,21 +116,3 @@ export interface AskedRequest {
 
 /** The longest message of either side, in characters. */
 export const saidMax = 5000;
-
-// An absent field is an empty one, so that every fault is told in one go.
-export const requiredText = (required: string, most = saidMax): z.ZodType<string> =>
-  z.string().trim().min(1, required).max(most, 'TOO_LONG').prefault('');
-export const optionalText = (most = saidMax): z.ZodType<string> =>
-  z.string().trim().max(most, 'TOO_LONG').prefault('');
-export const dueField = z
-  .string()
-  .trim()
-  .refine((typed) => typed === '' || (typed.length === 10 && isPartialDate(typed)), 'DUE_INVALID')
-  .prefault('')
-  .transform((typed) => (typed === '' ? null : typed));
-
-export const againForm = z.object({ said: requiredText('MESSAGE_REQUIRED'), due: dueField });
-export const resolutionForm = z.object({
-  resolution: z.enum(resolutions, { error: 'RESOLUTION_REQUIRED' }),
-  closing: optionalText(),
-});

@@ -5,7 +5,7 @@ import type { Lang } from '#kit/base/i18n.ts';
 import { ok, type Result } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import type { Sent } from '#kit/forms/act-screens.tsx';
+import type { Submitted } from '#kit/fields/submitted.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { everybody } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
@@ -14,14 +14,20 @@ import { openSession } from '#people/writes.ts';
 import { admit, planAdmission, takeSignUp } from './admission.writes.ts';
 import { signUpMail } from './messages.ts';
 import { requestSignUp } from './request.writes.ts';
-import { admissionConstraints, type MailSite, type SignUp, type SignUpCall } from './rules.ts';
+import {
+  admissionConstraints,
+  type MailSite,
+  type NewSignUp,
+  type SignUp,
+  type SignUpCall,
+} from './rules.ts';
 
 /** Answers whether the manager must confirm the sign-up. */
 export function askForAccount(
   hand: ActionContext,
   site: MailSite,
   call: SignUpCall,
-  sent: Sent,
+  sent: Submitted<NewSignUp>,
 ): Promise<Result<boolean, Objection>> {
   return requestSignUp(hand, site, { call, mail: signUpMail }, sent);
 }

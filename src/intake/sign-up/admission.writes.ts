@@ -1,16 +1,22 @@
 import { sql } from 'kysely';
-import { keyWithContent, runAction } from '#journal/action.ts';
+import { runAction } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
-import type { Sent } from '#kit/forms/act-screens.tsx';
+import type { Submitted } from '#kit/fields/submitted.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import type { Gate } from '#kit/http/route.ts';
 import { enterOrganisation, enterPerson, entrustMandate } from '#people/writes.ts';
-import { admissionConstraints, type SignUp, type SignUpCall, signUpSubject } from './rules.ts';
+import {
+  admissionConstraints,
+  type SignUp,
+  type SignUpAnswer,
+  type SignUpCall,
+  signUpSubject,
+} from './rules.ts';
 
 /** The ids that a sign-up leads to: those that exist, and new ones for the rest. */
 export interface Admission {
@@ -103,15 +109,15 @@ export function answerSignUp(
   hand: ActionContext,
   allowed: Gate,
   { call, signUp }: { readonly call: SignUpCall; readonly signUp: SignUp | undefined },
-  sent: Sent,
+  { values, key }: Submitted<SignUpAnswer>,
 ): Promise<Result<unknown, Objection>> {
   return runAction<readonly JournalEvent[], Objection>(hand.ctx, {
     allowed,
-    once: keyWithContent(sent),
+    once: key,
     events: (events) => events,
     work: async (tx) => {
       if (!signUp || !(await takeSignUp(tx, signUp))) return refuse({ field: null, code: 'SIGN_UP_GONE' });
-      if (sent.form.text('answer') !== 'accept')
+      if (!values.isAccepted)
         return ok([{ event: 'sign_up.rejected', subject: signUpSubject(call, signUp.id) }]);
       const admission = await planAdmission(
         { db: readOnly(tx), now: hand.ctx.now },

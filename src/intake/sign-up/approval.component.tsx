@@ -1,15 +1,17 @@
 import type { VNode } from 'preact';
-import { inLang } from '#kit/base/i18n.ts';
+import { inLang, type Said } from '#kit/base/i18n.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { type ActionContext, actionContextOf } from '#kit/context/action-context.ts';
-import { declareForm, type Sent } from '#kit/forms/declare-form.tsx';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldForm, hiddenField } from '#kit/fields/field-form.ts';
+import type { Submitted } from '#kit/fields/submitted.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { mayInvite } from '#people/public.ts';
 import { signUpRefusals, signUpWords } from './messages.ts';
 import { pendingSignUps } from './queries.ts';
-import type { SignUp, SignUpCall } from './rules.ts';
+import type { SignUp, SignUpAnswer, SignUpCall } from './rules.ts';
 
 export { signUpRefusals, signUpWords };
 
@@ -20,7 +22,7 @@ interface Owner {
   answer(
     hand: ActionContext,
     asked: { readonly call: SignUpCall; readonly signUp: SignUp | undefined },
-    sent: Sent,
+    sent: Submitted<SignUpAnswer>,
   ): Promise<Result<unknown, Objection>>;
   next(call: SignUpCall, isAccepted: boolean): string;
   /** The page that shows the table. */
@@ -40,9 +42,15 @@ async function toApprove({ ctx }: Visit, call: SignUpCall): Promise<SignUp[]> {
 
 /** Where no mail leaves, the call's manager accepts or rejects each sign-up, on a page of its module. */
 export function signUpApproval(owner: Owner): SignUpApproval {
-  const approval = declareForm<{ call: SignUpCall; id: string }, string, boolean>({
-    refusals: signUpRefusals,
-    load: async (visit) => ({ call: await owner.load(visit), id: (await visit.form()).text('signUp') }),
+  const approval = fieldForm({
+    refusals: signUpRefusals as Readonly<Record<string, Said>>,
+    load: async (visit) => ({ call: await owner.load(visit), id: await hiddenField(visit, 'signUp') }),
+    fields: {
+      isAccepted: ask
+        .hidden()
+        .map((answer) => answer === 'accept')
+        .named('answer'),
+    },
     form: ({ lang }, { call, id }) => ({
       path: `${call.path}/inscriptions`,
       hidden: { signUp: id },
@@ -53,7 +61,7 @@ export function signUpApproval(owner: Owner): SignUpApproval {
     }),
     act: async (visit, { call, id }, sent) => {
       const signUp = (await toApprove(visit, call)).find((one) => one.id === id);
-      const isAccepted = sent.form.text('answer') === 'accept';
+      const { isAccepted } = sent.values;
       if (signUp && isAccepted && !(await mayInvite(visit, signUp.email))) return refuse('DEMO_ADDRESS');
       const done = await owner.answer(actionContextOf(visit), { call, signUp }, sent);
       return done.ok ? ok(isAccepted) : done;

@@ -2,7 +2,8 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { ok } from '#kit/base/result.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { isOffered } from '#kit/context/areas.ts';
-import { actScreens } from '#kit/forms/act-screens.tsx';
+import { fieldScreens } from '#kit/fields/field-form.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
 import type { ActScreens } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -13,9 +14,10 @@ import { openingCookie, readLink } from '#people/public.ts';
 import { formatSiret } from '#sirene/public.ts';
 import { askForAccount, confirmSignUp } from './actions.ts';
 import { Contact } from './contact.component.tsx';
+import { signUpFields } from './fields.component.ts';
 import { signUpRefusals as refusals, signUpWords } from './messages.ts';
 import { contactOf } from './queries.ts';
-import type { CallContact, SignUp, SignUpCall, SignUpKind } from './rules.ts';
+import type { CallContact, NewSignUp, SignUp, SignUpCall, SignUpKind } from './rules.ts';
 
 function crumbsOf({ list, path, title }: SignUpCall, lang: Lang): Crumb[] {
   return [
@@ -32,13 +34,14 @@ export function signUpScreens(kind: SignUpKind): ActScreens {
     const call = found(await kind.atAddress(visit));
     return { ...call, shownContact: await contactOf(visit.ctx, call) };
   };
-  const screens = actScreens<ShownCall, string, boolean>({
+  const screens = fieldScreens<ShownCall, string, boolean, FormField<NewSignUp>>({
     refusals,
     load,
+    fields: signUpFields,
     page: (visit, call) => {
       const { lang } = visit;
       const w = inLang(signUpWords, lang);
-      const { label, asksSiret, help } = call.applicant;
+      const { help } = call.applicant;
       return {
         kicker: call.title[lang],
         title: w.signUp,
@@ -50,12 +53,6 @@ export function signUpScreens(kind: SignUpKind): ActScreens {
             <a href={visit.href(`/connexion?vers=${call.path}`)}>{w.haveAccount}</a>
           </p>
         ),
-        questions: [
-          { kind: 'text', name: 'name', label: w.yourName, autocomplete: 'name' },
-          { kind: 'email', name: 'email', label: w.email },
-          { kind: 'text', name: 'organisation', label: label[lang], autocomplete: 'organization' },
-          ...(asksSiret ? [{ kind: 'text', name: 'siret', label: 'SIRET' } as const] : []),
-        ],
         after: (
           <section>
             <h2>{help.title[lang]}</h2>
@@ -117,7 +114,7 @@ const headers = { 'cache-control': 'no-store' };
 
 /** /inscriptions/:token. Opening the link changes nothing, because mail scanners open every link. */
 export function confirmationScreens(kinds: readonly SignUpKind[]): ActScreens {
-  const screens = actScreens<Link, string, { readonly landing: string; readonly session: string | null }>({
+  const screens = fieldScreens<Link, string, { readonly landing: string; readonly session: string | null }>({
     refusals,
     load: async (visit) => found(await findLink(visit, kinds)),
     page: ({ lang }, { signUp, call }) => {

@@ -6,15 +6,13 @@ import { translatedMail } from '#kit/base/mail-text.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Tx } from '#kit/db/database.ts';
-import type { Sent } from '#kit/forms/act-screens.tsx';
-import { FormReader } from '#kit/forms/form-reader.ts';
-import { readSiret } from '#kit/forms/read-siret.ts';
+import type { Submitted } from '#kit/fields/submitted.ts';
 import { type Objection, worded } from '#kit/http/objection.ts';
 import { everybody } from '#kit/http/route-line.ts';
 import { isDemoAddress, lifetimeMs, linkKinds } from '#people/public.ts';
 import { addMessage, countMailboxRequest, newLink, storeLinks } from '#people/writes.ts';
 import { callMailSubject } from '../core/subjects.rules.ts';
-import { type MailSite, readPerson, type SignUpCall, signUpLinksPath, signUpSubject } from './rules.ts';
+import { type MailSite, type NewSignUp, type SignUpCall, signUpLinksPath, signUpSubject } from './rules.ts';
 
 const validityMs = lifetimeMs(linkKinds.signUp.lifetime);
 /** Unconfirmed ones, for one call. */
@@ -26,7 +24,7 @@ export interface SignUpRequest {
   /** What the mail says above the link; `{text}` is the organisation. */
   readonly mail: Said;
   /** For a colleague's invitation: the organisation of the member who sends it. */
-  readonly team?: { readonly organisationId: string; readonly organisationName: string };
+  readonly team?: { readonly organisationId: string };
 }
 
 /**
@@ -37,19 +35,11 @@ export async function requestSignUp(
   hand: ActionContext,
   site: MailSite,
   { call, mail, team }: SignUpRequest,
-  sent: Sent,
+  sent: Submitted<NewSignUp>,
 ): Promise<Result<boolean, Objection>> {
-  const read = new FormReader<string>(sent.form);
-  if (!team && call.closed) read.object(null, 'CALL_NOT_OPEN');
-  const { name, email } = readPerson(read);
-  const organisation = team?.organisationName ?? read.text('organisation', 140);
-  if (!team && read.sound('organisation') && (await call.applicant.isNameTaken?.(hand.ctx, organisation)))
-    read.object('organisation', 'NAME_TAKEN');
-  const siret = !team && call.applicant.asksSiret ? readSiret(read) : null;
+  const { name, email, organisation, siret } = sent.values;
   const isPlayed = site.demo && isDemoAddress(email);
-  if (site.publicDemo && !isPlayed) read.object('email', 'DEMO_ADDRESS');
-  const checked = read.result(null);
-  if (!checked.ok) return checked;
+  if (site.publicDemo && !isPlayed) return refuse({ field: 'email', code: 'DEMO_ADDRESS' });
   const at = hand.ctx.now();
   const row = {
     id: newId(at),

@@ -1,4 +1,3 @@
-import { z } from 'zod';
 import type { JournalEvent } from '#journal/record.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { Result } from '#kit/base/result.ts';
@@ -6,7 +5,6 @@ import type { Area } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Role } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
-import type { FormReader } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import type { SiteFrame, Visit } from '#kit/http/visit.ts';
 
@@ -23,6 +21,14 @@ export interface SignUp {
   readonly organisation_id: string | null;
   /** True where no mail leaves: the call's manager confirms it. */
   readonly needs_approval: boolean;
+}
+
+export type Invitee = Pick<SignUp, 'name' | 'email'>;
+export type NewSignUp = Pick<SignUp, 'name' | 'email' | 'organisation' | 'siret'>;
+
+/** The manager's answer to a sign-up that needs approval. */
+export interface SignUpAnswer {
+  readonly isAccepted: boolean;
 }
 
 /** Who signs up for one kind of call. */
@@ -101,11 +107,3 @@ export const admissionConstraints = {
   ...mandateConstraints,
   organisation_slug_key: { field: null, code: 'NAME_TAKEN' },
 } as const;
-
-/** The fields `name` and `email`. */
-export function readPerson(read: FormReader<string>): { name: string; email: string } {
-  const name = read.text('name', 140);
-  const email = read.text('email').toLowerCase();
-  if (!z.email().max(254).safeParse(email).success) read.object('email', 'EMAIL_INVALID');
-  return { name, email };
-}

@@ -16,12 +16,19 @@ export const siretRefusals = {
   },
 } as const;
 
-/** The field `siret`. The essential data of a grant name the establishment, so a SIREN is not enough (décret 2017-779, art. 1). */
+/** The essential data of a grant name the establishment, so a SIREN is not enough (décret 2017-779, art. 1). */
+export function siretFault(digits: string): 'SIREN_ALONE' | 'SIRET_INVALID' | null {
+  if (isSiret(digits)) return null;
+  return isSiren(digits) ? 'SIREN_ALONE' : 'SIRET_INVALID';
+}
+
+/** The field `siret`. */
 export function readSiret(
   read: Pick<FormReader<keyof typeof siretRefusals>, 'text' | 'has' | 'object'>,
 ): string {
   if (!read.has('siret')) read.object('siret', 'SIRET_REQUIRED');
   const siret = identifierDigits(read.text('siret'));
-  if (!isSiret(siret)) read.object('siret', isSiren(siret) ? 'SIREN_ALONE' : 'SIRET_INVALID');
+  const fault = siretFault(siret);
+  if (fault) read.object('siret', fault);
   return siret;
 }

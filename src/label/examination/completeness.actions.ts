@@ -1,10 +1,9 @@
-import { type Missing, type MissingRefusal, missingRefusals, missingRequests } from '#intake/public.ts';
+import { type Missing, missingRequests } from '#intake/public.ts';
 import type { Repeated } from '#journal/action.ts';
 import { runAction } from '#journal/action.ts';
 import { assert, ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
-import { civilDay } from '#kit/dates/instant.ts';
 import { readOnly } from '#kit/db/database.ts';
 import { found } from '#kit/http/stop.ts';
 import { holdFile } from '../candidatures/locks.queries.ts';
@@ -15,7 +14,6 @@ import { takeStep } from '../candidatures/steps.actions.ts';
 import type { ActionInput } from '../core/action-input.rules.ts';
 import { instructionMail } from '../core/mail.messages.ts';
 import { instructionWords } from '../core/office.messages.ts';
-import { callItems } from '../model/call-items.rules.ts';
 import { eventsFor } from '../model/candidature-steps.rules.ts';
 import { nameContact } from './contact.actions.ts';
 import { instructionKeep } from './permissions.ts';
@@ -69,29 +67,23 @@ export async function acceptCompleteness(
   });
 }
 
-export type RefuseCompletenessRefusal = 'NOT_NOW' | MissingRefusal;
-
 /** T6: the file is to be completed, with the list of what is missing, at least one thing (F1.12). */
 export async function refuseCompleteness(
   ctx: Ctx,
   viewer: Viewer,
   input: ActionInput & Missing,
-): Promise<Result<null, RefuseCompletenessRefusal | Repeated>> {
+): Promise<Result<null, 'NOT_NOW' | Repeated>> {
   const { id, slug } = found(await fileOnDesk(ctx, input.slug));
   const at = ctx.now();
   const event = { event: 'completeness.refused', subject: `label/candidature/${id}` };
-  return runAction<null, RefuseCompletenessRefusal>(ctx, {
+  return runAction<null, 'NOT_NOW'>(ctx, {
     allowed: instructionKeep,
     once: input.once,
     events: event,
     work: async (tx) => {
       const file = await holdFile(ctx, tx, { id, slug });
-      const known = callItems(file.call).map((one) => one.key);
-      const refusals: RefuseCompletenessRefusal[] = [];
       if (!eventsFor('programme_office', file.state).includes('completeness_refused'))
-        refusals.push('NOT_NOW');
-      refusals.push(...missingRefusals(input, known, civilDay(at)));
-      if (refusals.length > 0) return refuse(...refusals);
+        return refuse('NOT_NOW');
       const basis = instructionWords.refusedBasis;
       const step = await takeStep(tx, at, viewer, {
         candidatureId: id,

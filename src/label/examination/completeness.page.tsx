@@ -1,6 +1,6 @@
-import { completenessWords, missingQuestions } from '#intake/parts.tsx';
-import { readMissing } from '#intake/public.ts';
+import { completenessWords, missingField } from '#intake/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
+import { fieldForm } from '#kit/fields/field-form.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
@@ -47,24 +47,16 @@ export const acceptance = declareForm({
   back: (_, { slug }) => `/instruction/${slug}`,
 });
 
-export const missing = declareForm({
+export const missing = fieldForm({
   load: deskWithItems,
-  form: ({ lang }, { file, items }) => {
-    const choices = items.map(({ key, name }) => ({ value: key, label: name[lang] }));
-    return {
-      path: `/instruction/${file.slug}/completude/manque`,
-      questions: missingQuestions(lang, choices),
-      button: { label: completenessWords.refuse[lang], kind: 'secondary' },
-    };
-  },
-  act: async (visit, _, { form, once }) => {
-    const read = readMissing(form);
-    if (!read.ok) return read;
-    const input = { ...actionInput(visit, once), ...read.value };
-    return refuseCompleteness(visit.ctx, visit.viewer, input);
-  },
+  fields: (_, { items }) => missingField(items),
+  form: ({ lang }, { file }) => ({
+    path: `/instruction/${file.slug}/completude/manque`,
+    button: { label: completenessWords.refuse[lang], kind: 'secondary' },
+  }),
+  act: (visit, _, { once, values }) =>
+    refuseCompleteness(visit.ctx, visit.viewer, { ...actionInput(visit, once), ...values }),
   refusals: requestRefusals,
-  faultFields: { MISSING_ITEM_REQUIRED: 'others', DUE_PAST: 'due' },
   back: (_, { file }) => `/instruction/${file.slug}/demandes`,
 });
 

@@ -1,12 +1,13 @@
 import { RequestSigns, RequestTurns } from '#intake/parts.tsx';
-import { type AskedRequest, listRequests } from '#intake/public.ts';
-import { inLang } from '#kit/base/i18n.ts';
+import { type AskedRequest, listRequests, saidMax, type TeamAnswer } from '#intake/public.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { refuse } from '#kit/base/result.ts';
 import { may } from '#kit/context/viewer.ts';
-import { declareForm } from '#kit/forms/declare-form.tsx';
-import type { Question } from '#kit/forms/questions.tsx';
-import { readForm } from '#kit/http/form.ts';
-import { found } from '#kit/http/stop.ts';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldForm, hiddenField } from '#kit/fields/field-form.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
+import type { Choice } from '#kit/forms/fields.tsx';
+import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
@@ -25,67 +26,71 @@ import { actionInput } from './access.page.ts';
 import { requestRefusals, requestWords } from './messages.ts';
 import { aboutWhat, wording } from './request-thread.component.tsx';
 import { answerRequest } from './requests.actions.ts';
-import { answerForm } from './requests.rules.ts';
+
+function choiceOf(answer: TeamAnswer, lang: Lang): Choice {
+  return answer.how === 'corrected'
+    ? { value: `version-${answer.version}`, label: requestWords.corrected[lang](answer.version) }
+    : { value: answer.how, label: requestWords[answer.how][lang] };
+}
+
+function howField(deposits: readonly DepositStub[]): FormField<TeamAnswer> {
+  const corrections = deposits.map(({ number }): TeamAnswer => ({ how: 'corrected', version: number }));
+  const answers: TeamAnswer[] = [{ how: 'explained' }, ...corrections, { how: 'promised' }];
+  return ask
+    .one(requestWords.answerAs, answers, choiceOf, { prompt: false })
+    .codes({ default: 'HOW_REQUIRED' });
+}
 
 /** The team answers one request: in words, by a version filed since, or by the next one. Its fields end with the request's number. */
-const answer = declareForm({
+const answer = fieldForm({
   load: async (visit) => {
-    const { id, slug } = await ownDossier(visit);
-    const requestId = (await visit.form()).text('request');
+    const { id, slug, organisationId } = await ownDossier(visit);
+    const requestId = await hiddenField(visit, 'request');
     const request = found(
       (await listRequests(visit.ctx, labelRequests, id)).find((one) => one.id === requestId),
     );
+    if (!may(visit.viewer, labelPermissions, 'candidature.file', organisationId)) throw new Stop('FORBIDDEN');
     return { slug, request, deposits: await listDeposits(visit.ctx, id) };
   },
-  form: ({ lang }, { slug, request, deposits }) => {
+  fields: (_, { request: { number, reason, at }, deposits }) =>
+    ask
+      .group({
+        // The action says why an earlier version is no answer.
+        answer: howField(deposits)
+          .askedAs(howField(deposits.filter((one) => one.at >= at)))
+          .named(`how-${number}`)
+          .askedIf(reason !== 'question'),
+        said: ask
+          .long(requestWords.yourAnswer, { lines: 4, max: saidMax })
+          .ifBlank('')
+          .named(`said-${number}`),
+      })
+      .check(
+        (typed) =>
+          typed.answer.how === 'explained' && !typed.said && { field: 'said', code: 'ANSWER_REQUIRED' },
+      ),
+  form: ({ lang }, { slug, request: { id, number, reason, state } }) => {
     const w = inLang(requestWords, lang);
-    const { id, number, reason } = request;
-    const since = deposits.filter((one) => one.at >= request.at);
-    const choices = [
-      { value: 'explained', label: w.explained },
-      ...since.map((one) => ({ value: `version-${one.number}`, label: w.corrected(one.number) })),
-      { value: 'promised', label: w.promised },
-    ];
-    const how: Question = {
-      kind: 'choice',
-      name: `how-${number}`,
-      label: w.answerAs,
-      prompt: false,
-      choices,
-    };
-    const said: Question = {
-      kind: 'long',
-      name: `said-${number}`,
-      label: w.yourAnswer,
-      lines: 4,
-      maxlength: 5000,
-    };
     return {
       path: `/candidatures/${slug}/dossier/echanges`,
       hidden: {
         request: id,
         number: String(number),
-        ...(reason === 'question' && { [how.name]: 'explained' }),
+        ...(reason === 'question' && { [`how-${number}`]: 'explained' }),
       },
-      questions: reason === 'question' ? [said] : [how, said],
-      folded: request.state === 'asked' ? undefined : w.addAnswer,
+      folded: state === 'asked' ? undefined : w.addAnswer,
       about: w.request(number),
       button: w.answer,
     };
   },
-  act: async (visit, { request }, { form, once }) => {
-    const numbered = (field: string | null): string => `${field}-${form.text('number')}`;
-    const values = { how: form.text(numbered('how')), said: form.text(numbered('said')) };
-    const read = readForm({ ...form, values }, answerForm);
-    if (!read.ok)
-      return refuse(...read.refusals.map(({ field, code }) => ({ field: numbered(field), code })));
-    const input = { ...actionInput(visit, once), requestId: request.id, draft: read.value };
+  act: async (visit, { request }, { once, values }) => {
+    const input = { ...actionInput(visit, once), ...values, requestId: request.id };
     const done = await answerRequest(visit.ctx, visit.viewer, input);
     if (done.ok) return done;
     return refuse(
       ...done.refusals.map((code) =>
         code === 'NO_CORRECTION_ASKED' || code === 'VERSION_BEFORE_REQUEST'
-          ? { code, field: numbered('how') }
+          ? { code, field: 'answer' }
           : code,
       ),
     );

@@ -34,10 +34,14 @@ async function loadRequest(visit: Visit): Promise<RequestOnDesk> {
 const { repetition, closing } = followUpForms({
   load: loadRequest,
   back: ({ path }) => path,
-  repeat: (visit, { request }, { once }, typed) =>
-    repeatRequest(visit.ctx, visit.viewer, { ...actionInput(visit, once), ...typed, requestId: request.id }),
-  resolve: (visit, { request }, { once }, typed) =>
-    resolveRequest(visit.ctx, visit.viewer, { ...actionInput(visit, once), ...typed, requestId: request.id }),
+  repeat: (visit, { request }, { once, values }) =>
+    repeatRequest(visit.ctx, visit.viewer, { ...actionInput(visit, once), ...values, requestId: request.id }),
+  resolve: (visit, { request }, { once, values }) =>
+    resolveRequest(visit.ctx, visit.viewer, {
+      ...actionInput(visit, once),
+      ...values,
+      requestId: request.id,
+    }),
   message: requestWords.message,
   refusals: requestRefusals,
 });

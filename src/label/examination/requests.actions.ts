@@ -1,9 +1,10 @@
 import {
   type AnswerRefusal,
   answerRefusals,
+  type RequestDraft,
   type Resolution,
-  repeatRefusals,
   resolutionRefusal,
+  type TeamAnswer,
   waitsForTeam,
 } from '#intake/public.ts';
 import type { Repeated } from '#journal/action.ts';
@@ -12,7 +13,6 @@ import type { Said } from '#kit/base/i18n.ts';
 import { assert, ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
-import { civilDay } from '#kit/dates/instant.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
@@ -32,10 +32,8 @@ import type { ActionInput } from '../core/action-input.rules.ts';
 import { instructionMail } from '../core/mail.messages.ts';
 import { instructionWords } from '../core/office.messages.ts';
 import { labelPermissions, ownCandidature } from '../core/permissions.ts';
-import { callItems } from '../model/call-items.rules.ts';
 import { eventsFor } from '../model/candidature-steps.rules.ts';
 import { instructionKeep } from './permissions.ts';
-import type { AnswerDraft, RequestDraft } from './requests.rules.ts';
 
 /**
  * T8a: a round opens with the first thing that waits for the team, and T8b ends it with the last: everybody reads in the history
@@ -66,7 +64,12 @@ async function take(...args: Parameters<typeof takeStep>): Promise<void> {
   assert(step.ok, 'a file held since it was decided may still be spoken about');
 }
 
-export type OpenRequestRefusal = 'NOT_NOW' | 'ITEM_UNKNOWN' | 'DUE_PAST';
+interface ItemRequest extends RequestDraft {
+  /** Null for the whole file. */
+  readonly item: string | null;
+  /** Counts only while completeness is checked. */
+  readonly clock: 'continue' | 'reset';
+}
 
 /**
  * Asks the team something, or a correction (J4.3, T8a): what it is about, why, until when. While completeness is checked, the
@@ -75,24 +78,19 @@ export type OpenRequestRefusal = 'NOT_NOW' | 'ITEM_UNKNOWN' | 'DUE_PAST';
 export async function openRequest(
   ctx: Ctx,
   viewer: Viewer,
-  input: ActionInput & { request: RequestDraft },
-): Promise<Result<{ id: string }, OpenRequestRefusal | Repeated>> {
+  input: ActionInput & { request: ItemRequest },
+): Promise<Result<{ id: string }, 'NOT_NOW' | Repeated>> {
   const { id, slug } = found(await fileOnDesk(ctx, input.slug));
   const { request } = input;
   const at = ctx.now();
-  return runAction<{ id: string }, OpenRequestRefusal>(ctx, {
+  return runAction<{ id: string }, 'NOT_NOW'>(ctx, {
     allowed: instructionKeep,
     once: input.once,
     // The journal is public: it does not say how much is asked of whom.
     events: (made) => ({ event: 'request.opened', subject: `label/request/${made.id}` }),
     work: async (tx) => {
       const file = await holdFile(ctx, tx, { id, slug });
-      const refusals: OpenRequestRefusal[] = [];
-      if (!eventsFor('programme_office', file.state).includes('round_opened')) refusals.push('NOT_NOW');
-      if (request.item !== null && !callItems(file.call).some((one) => one.key === request.item))
-        refusals.push('ITEM_UNKNOWN');
-      if (request.due !== null && request.due < civilDay(at)) refusals.push('DUE_PAST');
-      if (refusals.length > 0) return refuse(...refusals);
+      if (!eventsFor('programme_office', file.state).includes('round_opened')) return refuse('NOT_NOW');
       if (file.asked === 0) await openRound(tx, at, viewer, id, instructionWords.askedBasis);
       const clock = file.state === 'filed' ? request.clock : null;
       const [made] = await storeRequests(tx, at, viewer, id, [{ ...request, about: null, clock }]);
@@ -110,12 +108,11 @@ export type AnswerRequestRefusal = 'NOT_NOW' | AnswerRefusal;
 export async function answerRequest(
   ctx: Ctx,
   viewer: Viewer,
-  input: ActionInput & { requestId: string; draft: AnswerDraft },
+  input: ActionInput & { requestId: string; answer: TeamAnswer; said: string },
 ): Promise<Result<null, AnswerRequestRefusal | Repeated>> {
   const { id, organisationId } = await ownCandidature(ctx, viewer, input.slug);
   if (!may(viewer, labelPermissions, 'candidature.file', organisationId)) throw new Stop('FORBIDDEN');
-  const { slug, requestId, draft } = input;
-  const { answer, said } = draft;
+  const { slug, requestId, answer, said } = input;
   const at = ctx.now();
   const event = { event: 'request.answered', subject: `label/request/${requestId}` };
   return runAction<null, AnswerRequestRefusal>(ctx, {
@@ -143,7 +140,7 @@ export async function answerRequest(
   });
 }
 
-export type RepeatRequestRefusal = 'NOT_NOW' | 'REQUEST_RESOLVED' | 'DUE_PAST';
+export type RepeatRequestRefusal = 'NOT_NOW' | 'REQUEST_RESOLVED';
 
 /** Another round on the same request (T8a): the answer is not enough, or the team is given more time. */
 export async function repeatRequest(
@@ -164,7 +161,7 @@ export async function repeatRequest(
       const request = found(await holdRequest(tx, id, requestId));
       const refusals: RepeatRequestRefusal[] = [];
       if (!eventsFor('programme_office', file.state).includes('round_opened')) refusals.push('NOT_NOW');
-      refusals.push(...repeatRefusals(request, due, civilDay(at)));
+      if (request.state === 'resolved') refusals.push('REQUEST_RESOLVED');
       if (refusals.length > 0) return refuse(...refusals);
       if (file.asked === 0) await openRound(tx, at, viewer, id, instructionWords.askedBasis);
       await addTurn(tx, at, viewer, requestId, { kind: 'asked', said, due });

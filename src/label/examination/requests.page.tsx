@@ -1,9 +1,8 @@
-import { RequestSigns, reasonNames } from '#intake/parts.tsx';
+import { dueField, messageField, RequestSigns, reasonNames } from '#intake/parts.tsx';
 import { correctionReasons, listRequests } from '#intake/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
-import { declareForm } from '#kit/forms/declare-form.tsx';
-import type { Question } from '#kit/forms/questions.tsx';
-import { readForm } from '#kit/http/form.ts';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldForm } from '#kit/fields/field-form.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
@@ -13,41 +12,37 @@ import { eventsFor } from '../model/candidature-steps.rules.ts';
 import { labelRequests } from '../model/request-life.rules.ts';
 import { actionInput, deskWithItems } from './access.page.ts';
 import { deskFrame } from './desk.component.tsx';
+import { itemField } from './item-field.component.ts';
 import { requestRefusals, requestWords } from './messages.ts';
 import { aboutWhat, wording } from './request-thread.component.tsx';
 import { openRequest } from './requests.actions.ts';
-import { requestForm } from './requests.rules.ts';
 
-export const newRequest = declareForm({
+export const newRequest = fieldForm({
   load: deskWithItems,
-  form: ({ lang }, { file, items }) => {
-    const w = inLang(requestWords, lang);
-    const subjects = items.map(({ key, name }) => ({ value: key, label: name[lang] }));
-    const reasons = [
-      { value: 'question', label: w.askQuestion },
-      ...correctionReasons.map((one) => ({ value: one, label: reasonNames[one][lang] })),
-    ];
-    const clocks = [
-      { value: 'continue', label: w.continue },
-      { value: 'reset', label: w.reset },
-    ];
-    const questions: Question[] = [
-      { kind: 'choice', name: 'item', label: w.item, prompt: w.whole, choices: subjects },
-      { kind: 'choice', name: 'reason', label: w.reason, prompt: false, choices: reasons },
-      { kind: 'long', name: 'said', label: w.message, lines: 6, maxlength: 5000 },
-      { kind: 'day', name: 'due', label: w.until, optional: true },
-    ];
-    if (file.state === 'filed')
-      questions.push({ kind: 'choice', name: 'clock', label: w.clock, prompt: false, choices: clocks });
-    return { path: `/instruction/${file.slug}/demandes`, questions, button: w.send };
+  fields: (_, { file, items }) => {
+    const w = requestWords;
+    const reasons = { ...reasonNames, question: w.askQuestion };
+    return {
+      item: itemField(w.item, items, w.whole).ifBlank(null),
+      reason: ask
+        .choice(w.reason, reasons, { among: ['question', ...correctionReasons], prompt: false })
+        .codes({ default: 'REASON_REQUIRED' }),
+      said: messageField(w.message, 6),
+      due: dueField(),
+      clock: ask
+        .choice(w.clock, { continue: w.continue, reset: w.reset }, { prompt: false })
+        .codes({ default: 'CLOCK_REQUIRED' })
+        .ifAbsent('continue')
+        .askedIf(file.state === 'filed'),
+    };
   },
-  act: async (visit, _, { form, once }) => {
-    const read = readForm(form, requestForm);
-    if (!read.ok) return read;
-    return openRequest(visit.ctx, visit.viewer, { ...actionInput(visit, once), request: read.value });
-  },
+  form: ({ lang }, { file }) => ({
+    path: `/instruction/${file.slug}/demandes`,
+    button: requestWords.send[lang],
+  }),
+  act: (visit, _, { once, values }) =>
+    openRequest(visit.ctx, visit.viewer, { ...actionInput(visit, once), request: values }),
   refusals: requestRefusals,
-  faultFields: { ITEM_UNKNOWN: 'item', DUE_PAST: 'due' },
   next: ({ id }, _, { file }) => `/instruction/${file.slug}/demandes/${id}`,
   back: (_, { file }) => `/instruction/${file.slug}/demandes`,
 });

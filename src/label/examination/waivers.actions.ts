@@ -17,7 +17,9 @@ import { callItems } from '../model/call-items.rules.ts';
 import { eventsFor } from '../model/candidature-steps.rules.ts';
 import type { LabelTables } from '../model/tables.ts';
 import { instructionKeep } from './permissions.ts';
-import type { WaiverDraft } from './requests.rules.ts';
+
+/** An item that need not be filled in, why, and on which act that rests. The public reads it beside the item. */
+type WaiverDraft = Readonly<Record<'item' | 'reason' | 'reason_en' | 'basis', string>>;
 
 export type GrantWaiverRefusal = 'NOT_NOW' | 'ITEM_UNKNOWN' | 'ALREADY_WAIVED';
 

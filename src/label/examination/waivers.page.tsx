@@ -1,8 +1,8 @@
 import { CorrectionLink, Corrections } from '#evidence/parts.tsx';
 import { correctionsOn } from '#evidence/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
-import { declareForm } from '#kit/forms/declare-form.tsx';
-import { readForm } from '#kit/http/form.ts';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldForm } from '#kit/fields/field-form.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
@@ -13,31 +13,27 @@ import { instructionRefusals, instructionWords } from '../core/office.messages.t
 import { eventsFor } from '../model/candidature-steps.rules.ts';
 import { actionInput, deskWithItems } from './access.page.ts';
 import { deskFrame } from './desk.component.tsx';
+import { itemField } from './item-field.component.ts';
 import { requestRefusals } from './messages.ts';
-import { waiverForm } from './requests.rules.ts';
 import { grantWaiver } from './waivers.actions.ts';
 
-export const newWaiver = declareForm({
+export const newWaiver = fieldForm({
   load: deskWithItems,
-  form: ({ lang }, { file, items }) => {
-    const w = inLang(instructionWords, lang);
-    const choices = items.map(({ key, name }) => ({ value: key, label: name[lang] }));
+  fields: (_, { items }) => {
+    const w = instructionWords;
     return {
-      path: `/instruction/${file.slug}/dispenses`,
-      questions: [
-        { kind: 'choice', name: 'item', label: w.item, prompt: w.chooseItem, choices },
-        { kind: 'long', name: 'reason', label: w.why, maxlength: 2000 },
-        { kind: 'long', name: 'reason_en', label: w.whyEnglish, optional: true, maxlength: 2000 },
-        { kind: 'text', name: 'basis', label: w.basis, hint: w.basisHint, maxlength: 500 },
-      ],
-      button: w.waive,
+      item: itemField(w.item, items, w.chooseItem),
+      reason: ask.long(w.why, { max: 2000 }).codes({ REQUIRED: 'WHY_REQUIRED' }),
+      reason_en: ask.long(w.whyEnglish, { max: 2000 }).or(''),
+      basis: ask.text(w.basis, { hint: w.basisHint, max: 500 }).codes({ REQUIRED: 'BASIS_REQUIRED' }),
     };
   },
-  act: async (visit, _, { form, once }) => {
-    const read = readForm(form, waiverForm);
-    if (!read.ok) return read;
-    return grantWaiver(visit.ctx, visit.viewer, { ...actionInput(visit, once), waiver: read.value });
-  },
+  form: ({ lang }, { file }) => ({
+    path: `/instruction/${file.slug}/dispenses`,
+    button: instructionWords.waive[lang],
+  }),
+  act: (visit, _, { once, values }) =>
+    grantWaiver(visit.ctx, visit.viewer, { ...actionInput(visit, once), waiver: values }),
   refusals: requestRefusals,
   faultFields: { ITEM_UNKNOWN: 'item', ALREADY_WAIVED: 'item' },
   back: (_, { file }) => `/instruction/${file.slug}/dispenses`,

@@ -1,8 +1,5 @@
-import { reasonNames } from '#intake/parts.tsx';
 import { correctionReasons, type DeskKind } from '#intake/public.ts';
-import { inLang } from '#kit/base/i18n.ts';
-import type { Sent } from '#kit/forms/act-screens.tsx';
-import { choicesOf } from '#kit/forms/questions.tsx';
+import type { Submitted } from '#kit/fields/submitted.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { ActionInput } from '../core/action-input.rules.ts';
 import { instructionWords } from '../core/office.messages.ts';
@@ -12,11 +9,11 @@ import { requestRefusals } from '../examination/messages.ts';
 import { instructionKeep, instructionRead } from '../examination/permissions.ts';
 import { openRequest } from '../examination/requests.actions.ts';
 import { depositedPieces } from './answers.queries.ts';
-import { contactQuestion } from './bulk-contact.page.ts';
+import { contactField } from './bulk-contact.page.ts';
 import { notedCandidature } from './files-desk.component.ts';
 import { type FileRow, filesList } from './files-list.page.tsx';
 
-function inputFor(visit: Visit, { slug }: FileRow, { once }: Sent): ActionInput {
+function inputFor(visit: Visit, { slug }: FileRow, { once }: Submitted<unknown>): ActionInput {
   return { ...actionInput(visit, once), slug };
 }
 
@@ -36,21 +33,20 @@ export const labelDeskKind: DeskKind<FileRow> = {
     return ({ id }) => pieces.get(id) ?? [];
   },
   outcomes: ['complete', 'incomplete'],
-  completeQuestions: async (visit) => [
-    { ...(await contactQuestion(visit)), hint: instructionWords.contactHint[visit.lang] },
-  ],
-  reasons: ({ lang }) => choicesOf(inLang(reasonNames, lang), ['question', ...correctionReasons]),
-  check: (visit, file, check, sent) => {
+  contactField: (visit) => contactField(visit, instructionWords.contactHint),
+  reasons: ['question', ...correctionReasons],
+  check: (visit, file, sent) => {
     const input = inputFor(visit, file, sent);
-    return check.outcome === 'incomplete'
-      ? refuseCompleteness(visit.ctx, visit.viewer, { ...input, ...check.missing })
-      : acceptCompleteness(visit.ctx, visit.viewer, { ...input, contactId: sent.form.text('contact') });
+    const { missing, contactId } = sent.values;
+    return missing
+      ? refuseCompleteness(visit.ctx, visit.viewer, { ...input, ...missing })
+      : acceptCompleteness(visit.ctx, visit.viewer, { ...input, contactId: contactId ?? '' });
   },
-  ask: (visit, file, request, sent) =>
+  ask: (visit, file, sent) =>
     openRequest(visit.ctx, visit.viewer, {
       ...inputFor(visit, file, sent),
-      request: { ...request, item: null, clock: 'continue' },
+      request: { ...sent.values, item: null, clock: 'continue' },
     }),
   refusals: requestRefusals,
-  faultFields: { CONTACT_REQUIRED: 'contact', CONTACT_NOT_OF_OFFICE: 'contact' },
+  faultFields: { CONTACT_NOT_OF_OFFICE: 'contact' },
 };

@@ -1,6 +1,6 @@
 // What a label call gives to the shared sign-up, and what the office does about it.
 import { signUpRefusals } from '#intake/parts.tsx';
-import type { Applicant, SignUpCall, SignUpKind } from '#intake/public.ts';
+import type { Applicant, SignUpAnswer, SignUpCall, SignUpKind } from '#intake/public.ts';
 import { answerSignUp } from '#intake/writes.ts';
 import { keyWithContent, runAction } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
@@ -8,6 +8,7 @@ import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
+import type { Submitted } from '#kit/fields/submitted.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import type { Objection } from '#kit/http/objection.ts';
 import { those } from '#kit/http/route-line.ts';
@@ -100,7 +101,7 @@ export const labelSignUps: SignUpKind = {
 export function decideSignUp(
   hand: ActionContext,
   asked: Parameters<typeof answerSignUp>[2],
-  sent: Sent,
+  sent: Submitted<SignUpAnswer>,
 ): Promise<Result<unknown, Objection>> {
   return answerSignUp(hand, office, asked, sent);
 }

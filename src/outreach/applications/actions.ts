@@ -197,7 +197,7 @@ export function checkApplication(hand: ActionContext, seen: Held, check: Check, 
       held.application.id,
       check.outcome,
     );
-    if (check.outcome !== 'incomplete') return ok([checked]);
+    if (!check.missing) return ok([checked]);
     const draft = { reason: 'missing', said: missingText(check.missing), due: check.missing.due } as const;
     return ok([checked, await storeRequest(tx, hand, held, draft)]);
   });

@@ -1,11 +1,9 @@
 import { sql } from 'kysely';
-import { uploadFault } from '#intake/public.ts';
+import type { Upload } from '#intake/public.ts';
 import { attachDocuments, storeFiles, withdrawDocuments } from '#intake/writes.ts';
-import { keyWithContent } from '#journal/action.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
-import type { Sent } from '#kit/forms/act-screens.tsx';
 import { isFile } from '#kit/questionnaire/definition.ts';
 import { filedFiles, filesIn, slotOf } from '#kit/questionnaire/files.ts';
 import type { Done } from '../calls/actions.ts';
@@ -14,7 +12,7 @@ import { applicationSubject, questionsOf } from '../calls/call.rules.ts';
 import { ownFields } from '../calls/messages.ts';
 import { applicationEvent, changeApplication, type Held, noteCorrection } from './actions.ts';
 import { filesOf, requestsOf } from './queries.ts';
-import { filedOf, versionToFill, whyNotFiled } from './rules.ts';
+import { filedOf, whyNotFiled } from './rules.ts';
 
 /** Files change on the same terms as answers. */
 async function whyFrozen(
@@ -27,17 +25,13 @@ async function whyFrozen(
   return whyNotFiled(call, { state, isByTeam: organisationId === null }, asked, today);
 }
 
-export async function attachFiles(hand: ActionContext, seen: Held, sent: Sent): Done {
-  const questionnaire = questionsOf(seen.call, versionToFill(seen.call, seen.application));
-  const fault = uploadFault(questionnaire, await filesOf(hand.ctx, seen.application), sent);
-  if (fault) return refuse(fault);
-  await storeFiles(hand.ctx, sent.files);
-  // The key covers the form's texts alone, and the same form may be sent again with another file.
-  const once = `${sent.once}/${sent.files[0]?.sha256.slice(0, 16)}`;
-  return changeApplication(hand, 'author', seen, keyWithContent({ ...sent, once }), async (tx, held) => {
+export async function attachFiles(hand: ActionContext, seen: Held, sent: Submitted<Upload>): Done {
+  await storeFiles(hand.ctx, sent.values.files);
+  // `sent.key` covers the form's texts alone, and the same form may be sent again with another file.
+  return changeApplication(hand, 'author', seen, `${sent.once}/${sent.content}`, async (tx, held) => {
     const code = await whyFrozen(tx, hand, held);
     if (code) return refuse({ field: null, code });
-    await attachDocuments(tx, hand, applicationSubject(held.application.id), sent);
+    await attachDocuments(tx, hand, applicationSubject(held.application.id), sent.values);
     await noteCorrection(tx, hand, await requestsOf({ db: readOnly(tx) }, held.application.id));
     return ok([applicationEvent(held.application, 'file_added')]);
   });

@@ -1,8 +1,6 @@
 // The page on which an application's author attaches and removes its files.
 import { type Documents, documentForms, documentWords } from '#intake/parts.tsx';
 import { actionContextOf } from '#kit/context/action-context.ts';
-import { hiddenField } from '#kit/fields/field-form.ts';
-import { keyWithContent } from '#kit/forms/submission-keys.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { openFilling } from '#kit/questionnaire/filling.ts';
 import { page } from '#kit/ui/page.tsx';
@@ -37,8 +35,7 @@ const documents = documentForms({
   load,
   refusals: applicationRefusals,
   attach: (visit, held, sent) => attachFiles(actionContextOf(visit), held, sent),
-  remove: async (visit, held, sent) =>
-    removeFile(actionContextOf(visit), held, await hiddenField(visit, 'piece'), keyWithContent(sent)),
+  remove: (visit, held, { values, key }) => removeFile(actionContextOf(visit), held, values.piece, key),
 });
 
 /** GET /places/:slug/dossiers/:id?vue=pieces */

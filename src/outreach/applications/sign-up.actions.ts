@@ -1,11 +1,11 @@
 // What a call that gives a place gives to the shared sign-up.
-import type { Applicant, SignUpCall, SignUpKind } from '#intake/public.ts';
+import type { Applicant, SignUpAnswer, SignUpCall, SignUpKind } from '#intake/public.ts';
 import { answerSignUp, enterApplicant } from '#intake/writes.ts';
 import { isId, newId } from '#kit/base/ids.ts';
 import { ok } from '#kit/base/result.ts';
 import { type ActionContext, actionContextOf } from '#kit/context/action-context.ts';
 import { insertRow } from '#kit/fields/sql.ts';
-import type { Sent } from '#kit/forms/act-screens.tsx';
+import type { Submitted } from '#kit/fields/submitted.ts';
 import { those } from '#kit/http/route-line.ts';
 import type { Done } from '../calls/actions.ts';
 import {
@@ -78,7 +78,7 @@ export const placeSignUps: SignUpKind = {
 export function decideSignUp(
   hand: ActionContext,
   asked: Parameters<typeof answerSignUp>[2],
-  sent: Sent,
+  sent: Submitted<SignUpAnswer>,
 ): Done {
   return answerSignUp(hand, those(outreachPermissions, 'call.manage'), asked, sent);
 }

@@ -1,6 +1,6 @@
 // The team's working list of a call's applications, on the shared desk.
 
-import { deskList, deskPanel, reasonNames } from '#intake/parts.tsx';
+import { deskList, deskPanel } from '#intake/parts.tsx';
 import { type DeskKind, type DeskList, type JuryResult, storedCompleteness } from '#intake/public.ts';
 import { ownApplicant, rankingOf } from '#jury/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
@@ -8,7 +8,6 @@ import { actionContextOf } from '#kit/context/action-context.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { ZipEntry } from '#kit/files/zip-stream.ts';
 import { choicesOf } from '#kit/forms/questions.tsx';
-import { keyWithContent } from '#kit/forms/submission-keys.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -190,16 +189,11 @@ export const placeDesk: DeskKind<Row> = {
   },
   attachments: attachedFiles,
   outcomes: ['complete', 'incomplete', 'unchecked'],
-  reasons: ({ lang }) => choicesOf(inLang(reasonNames, lang), requestReasons),
-  check: (visit, row, check, sent) =>
-    checkApplication(
-      actionContextOf(visit),
-      { call: row.call, application: row },
-      check,
-      keyWithContent(sent),
-    ),
-  ask: (visit, row, request, sent) =>
-    askApplicant(actionContextOf(visit), { call: row.call, application: row }, request, keyWithContent(sent)),
+  reasons: requestReasons,
+  check: (visit, row, { values, key }) =>
+    checkApplication(actionContextOf(visit), { call: row.call, application: row }, values, key),
+  ask: (visit, row, { values, key }) =>
+    askApplicant(actionContextOf(visit), { call: row.call, application: row }, values, key),
   refusals: applicationRefusals,
 };
 

@@ -1,0 +1,50 @@
+import type { Said } from '#kit/base/i18n.ts';
+import { identifierDigits } from '#kit/base/siren.ts';
+import { ask } from '#kit/fields/ask.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
+import type { FormFields } from '#kit/fields/grouped-fields.ts';
+import { siretFault } from '#kit/forms/read-siret.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { mayInvite } from '#people/public.ts';
+import { signUpWords as w } from './messages.ts';
+import type { Invitee, NewSignUp, SignUpCall } from './rules.ts';
+
+const nameMax = 140;
+
+function emailField(autocomplete: string): FormField<string> {
+  return ask.email(w.email, { autocomplete }).codes({ ADDRESS_INVALID: 'EMAIL_INVALID' });
+}
+
+export function organisationField(
+  label: Said,
+  look: { hint?: Said; autocomplete?: string },
+): FormField<string> {
+  return ask.text(label, { ...look, max: nameMax });
+}
+
+const siretField: FormField<string> = ask
+  .text('SIRET')
+  .codes({ REQUIRED: 'SIRET_REQUIRED' })
+  .map(identifierDigits)
+  .check(siretFault);
+
+export function signUpFields({ ctx }: Visit, { applicant, closed }: SignUpCall): FormField<NewSignUp> {
+  return ask
+    .group<NewSignUp>({
+      name: ask.text(w.yourName, { max: nameMax, autocomplete: 'name' }),
+      email: emailField('email'),
+      organisation: organisationField(applicant.label, { autocomplete: 'organization' }).check(
+        async (name) => (await applicant.isNameTaken?.(ctx, name)) && 'NAME_TAKEN',
+      ),
+      siret: applicant.asksSiret ? siretField : ask.fixed(null),
+    })
+    .check(() => closed && 'CALL_NOT_OPEN');
+}
+
+/** Somebody else's name and address. A demo visitor may not write to a real person. */
+export function inviteeFields(visit: Visit): FormFields<Invitee> {
+  return {
+    name: ask.text(w.person, { max: nameMax }),
+    email: emailField('off').check(async (email) => !(await mayInvite(visit, email)) && 'DEMO_ADDRESS'),
+  };
+}
