@@ -2,9 +2,8 @@ export {
   addressRefusals,
   InvitedNotice,
   invitedQuery,
-  jurorsQuestion,
+  jurorsField,
   juryWords as sharedJuryWords,
-  readInvitees,
 } from './panels/invitations.component.tsx';
 export {
   criterionColumns,

@@ -18,7 +18,7 @@ import { rankingList, showRanking } from './ranking/ranking.page.tsx';
 import { jurorDesk, linkForm, promiseForm, showDesk, showLinkForm } from './scoring/juror.page.tsx';
 import { reviewScreens } from './scoring/review.page.tsx';
 import { applicationScreens } from './setup/application.page.tsx';
-import { managerForms } from './setup/forms.page.ts';
+import { managerForms } from './setup/forms.page.tsx';
 import { showJury } from './setup/jury.page.tsx';
 
 const base = '/jurys/:kind/:call';

@@ -1,5 +1,4 @@
 // Turns a round of the jury's decision page into the awards and refusals of a selection.
-import { keyWithContent } from '#journal/action.ts';
 import type { Round } from '#jury/public.ts';
 import type { Lang } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
@@ -8,6 +7,7 @@ import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import type { FormRefusal, WordedRefusal } from '#kit/forms/faults.ts';
 import { FormReader } from '#kit/forms/form-reader.ts';
+import type { Form } from '#kit/http/form.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { readDocumentOptions } from '../agreements/documents.actions.ts';
 import { tell } from '../applications/notify.actions.ts';
@@ -57,7 +57,7 @@ export async function checkAwards(
 export async function bulksOf(
   hand: ActionContext,
   applications: Applications,
-  { chosen, refused, advice, sent: { form } }: Round,
+  { chosen, refused, advice, sent: { values: form } }: Round<Form>,
 ): Promise<Result<readonly [Bulk, Bulk], Objection>> {
   const awards = chosen.map(({ id, cents }) => lineOf(applications, id, cents));
   const read = new FormReader<BulkFormRefusal>(form);
@@ -104,12 +104,12 @@ export function rowFaults(results: readonly RowResult[], lang: Lang): WordedRefu
 export async function decideGrants(
   hand: ActionContext,
   applications: Applications,
-  round: Round,
+  round: Round<Form>,
   lang: Lang,
 ): Promise<Result<null, FormRefusal<string>>> {
   const bulks = await bulksOf(hand, applications, round);
   if (!bulks.ok) return bulks;
-  const key = sha256(`${hand.viewer.acting?.id} ranking ${keyWithContent(round.sent)}`);
+  const key = sha256(`${hand.viewer.acting?.id} ranking ${round.sent.key}`);
   return decideLines<null, WordedRefusal>(hand, bulks.value, key, async (tx, results) => {
     const faults = rowFaults(results, lang);
     if (faults.length > 0) return refuse(...faults);

@@ -7,7 +7,9 @@ import type { CallKind, Deciding, JuryCall, Round, RowCheck, Standing } from '#j
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
-import type { Question } from '#kit/forms/questions.tsx';
+import { FormField } from '#kit/fields/form-field.ts';
+import { fieldsOf, type Question } from '#kit/forms/questions.tsx';
+import { typedTexts } from '#kit/forms/typed-answers.ts';
 import type { Form } from '#kit/http/form.ts';
 import { worded } from '#kit/http/objection.ts';
 import { found } from '#kit/http/stop.ts';
@@ -34,7 +36,7 @@ import { type Application, isAward } from '../model/application.rules.ts';
 import { awardTotals, isOpenTo, stateOf, steps } from '../model/application-state.rules.ts';
 import { partyFields, unknownParty } from '../model/parties.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
-import { previewBulk } from './bulk.actions.ts';
+import { formWith, previewBulk } from './bulk.actions.ts';
 import { termsQuestion } from './bulk.page.tsx';
 import { LetterPreview } from './letter.component.tsx';
 import { bulkRefusals, bulkWords, rankingWords } from './messages.ts';
@@ -100,6 +102,19 @@ function questionsOf(
   ];
 }
 
+/** The letters' answers are read by `bulksOf`, once the round says which letters are needed. */
+function lettersField(questions: readonly Question[]): FormField<Form> {
+  return new FormField<Form>({
+    questions: () => questions,
+    read: (_, { form }) => form,
+    texts: (_, form, lang) => {
+      const asked = fieldsOf(questions, lang);
+      const typed = typedTexts(form, asked);
+      return Object.fromEntries(asked.map(({ name }) => [name, typed[name]]));
+    },
+  });
+}
+
 async function checkRows(
   visit: Visit,
   applications: Applications,
@@ -132,7 +147,7 @@ function funderNotice([first]: readonly Application[], lang: Lang, form?: Form):
 async function previewRound(
   visit: Visit,
   applications: Applications,
-  round: Round,
+  round: Round<Form>,
 ): ReturnType<NonNullable<Deciding['preview']>> {
   const hand = actionContextOf(visit);
   const bulks = await bulksOf(hand, applications, round);
@@ -155,7 +170,7 @@ async function previewRound(
     version: JSON.stringify(bulks.value.map((one) => one.options.template)),
     view: (
       <>
-        {funderNotice(awarded, visit.lang, round.sent.form)}
+        {funderNotice(awarded, visit.lang, round.sent.values)}
         <LetterPreview title={rankingWords.award[visit.lang]} letter={awards.letter} />
         <LetterPreview title={rankingWords.refusal[visit.lang]} letter={refusals.letter} />
       </>
@@ -163,7 +178,7 @@ async function previewRound(
   });
 }
 
-async function deciding(visit: Visit, { slug }: JuryCall): Promise<Deciding> {
+async function deciding(visit: Visit, { slug }: JuryCall): Promise<Deciding<Form>> {
   const { ctx, lang } = visit;
   const hand = actionContextOf(visit);
   const { id, envelope } = found((await publishedCalls(ctx)).find((one) => one.slug === slug));
@@ -177,8 +192,8 @@ async function deciding(visit: Visit, { slug }: JuryCall): Promise<Deciding> {
   return {
     limit: { unit: 'cents', left: balancesOf(envelope.id).available },
     standing: (applicationId) => standingOf(applications.get(applicationId), lang),
-    questions: questionsOf(open, await offeredTemplates(ctx, hand), lang),
-    values: { onSignature: 'yes' },
+    fields: lettersField(questionsOf(open, await offeredTemplates(ctx, hand), lang)),
+    values: formWith({ onSignature: 'yes' }),
     refusals: bulkRefusals,
     notices: (
       <>

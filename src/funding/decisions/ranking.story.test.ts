@@ -90,6 +90,14 @@ onEmpty('a call is decided from its ranking, then from its waiting list', async 
   };
   const short = await manager.send(unsettled.form(w.preview), both);
   says(short, 422, 'Il manque 60 000 €');
+  const typos = { [`amount-${one}`]: '0', [`position-${two}`]: '99', lineTarget: 'beaucoup' };
+  const wrong = await manager.send(short.form(w.recompute), typos);
+  assert.deepEqual(wrong.refusals(), {
+    [`amount-${one}`]: 'AMOUNT_ZERO',
+    [`position-${two}`]: 'COUNT_INVALID',
+    lineTarget: 'AMOUNT_INVALID',
+  });
+  assert.deepEqual(choicesOn(wrong, ids), choicesOn(short, ids));
   const over = await manager.send(short.form(w.recompute), { [`amount-${one}`]: '260 000' });
   says(over, 200, 'dépasse le montant demandé', 'Il manque : 80 000 €');
   const preview = await manager.send(over.form(w.preview), {
@@ -103,6 +111,7 @@ onEmpty('a call is decided from its ranking, then from its waiting list', async 
   await juror.score(five, scores('2'));
   const stale = await manager.send(preview.form(w.confirm));
   assert.deepEqual([stale.status, stale.refusals(decidingRefusals)], [409, { _form: 'RANKING_CHANGED' }]);
+  assert.equal((await manager.send(preview.form(w.confirm), typos)).status, 409);
   const again = await manager.send(stale.form(w.preview));
   const changed = await manager.send(again.form(w.confirm), { [`amount-${two}`]: '239 000' });
   changed.shows(w.previewChanged);

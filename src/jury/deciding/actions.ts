@@ -1,5 +1,5 @@
 import { sql } from 'kysely';
-import { keyWithContent, runAction, runForEach } from '#journal/action.ts';
+import { runAction, runForEach } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -22,8 +22,8 @@ export interface Confirmed {
   readonly deciding: Deciding;
   readonly round: Round;
   readonly waiting: readonly Waiting[];
-  /** The `stateHash` that the manager saw; null if their page is already known to be out of date. */
-  readonly seen: string | null;
+  /** The `stateHash` that the manager saw. */
+  readonly seen: string;
 }
 
 /** Replaces the call's waiting list. An application that stays on it keeps its date. */
@@ -51,7 +51,7 @@ async function storeWaitingList(tx: Tx, subject: string, list: readonly Waiting[
 function recordRound(ctx: Ctx, { call, round, waiting, seen }: Confirmed): Done {
   return runAction<null, FormRefusal<string>, unknown>(ctx, {
     allowed: signedIn(),
-    once: keyWithContent(round.sent),
+    once: round.sent.key,
     // A call without a jury has no row to lock.
     lock: (tx) => sql`select pg_advisory_xact_lock(948, hashtext(${call.subject}))`.execute(tx),
     // The journal is public: it does not say who waits, nor that anybody does.

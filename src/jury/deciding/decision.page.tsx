@@ -1,10 +1,10 @@
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
-import { declareForm } from '#kit/forms/declare-form.tsx';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldForm, type WithValues } from '#kit/fields/field-form.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
 import type { Button, FormSpec } from '#kit/forms/form-spec.ts';
-import { choicesOf, fieldsOf, type Question } from '#kit/forms/questions.tsx';
-import { typedTexts } from '#kit/forms/typed-answers.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
@@ -13,61 +13,30 @@ import { type CallKind, decisionPath, juryPath } from '../model/call.rules.ts';
 import { juryFrame } from '../panels/access.page.ts';
 import { juryWords } from '../panels/messages.ts';
 import { balanceText, sizeText } from './balance.rules.ts';
+import { sheetFields } from './fields.component.tsx';
 import { choices } from './line.rules.ts';
 import { choiceNamesFor, decidingRefusals, decidingWords } from './messages.ts';
-import { DecidedRows, nameOf, rowsQuestion } from './rows.component.tsx';
-import { advisedChoice, hasFreedRoom, type PlannedRow, rowValues } from './rules.ts';
-import { loadSheet, type Preview, type Sheet, submitSheet } from './sheet.page.ts';
+import { DecidedRows, inTable, nameOf } from './rows.component.tsx';
+import { advisedChoice, hasFreedRoom, type PlannedRow, type SheetAnswers } from './rules.ts';
+import { loadSheet, type Preview, type Sheet, sheetFaults, submitSheet } from './sheet.page.ts';
 
-function lineQuestion({ deciding: { limit }, rows }: Sheet, lang: Lang): Question {
-  const w = inLang(decidingWords, lang);
-  const names = inLang(choiceNamesFor(limit), lang);
-  const label = limit?.unit === 'cents' ? w.targetCents : w.targetPlaces;
-  const below = choicesOf(names, ['refused', 'waiting', 'later']);
-  const ranked: Question[] = [
-    { kind: 'number', name: 'lineTarget', label, optional: true },
-    { kind: 'number', name: 'lineWaiting', label: w.waitingCount, hint: w.waitingCountHint, optional: true },
-    { kind: 'choice', name: 'lineBelow', label: w.below, choices: below, prompt: false },
-  ];
-  const unranked: Question[] = [
-    { kind: 'choice', name: 'lineUnranked', label: w.unranked, choices: choicesOf(names), prompt: false },
-  ];
-  const content = (
-    <p>
-      <button type="submit" class="button" data-kind="secondary" name="lineStep" value="redraw">
-        {w.redraw}
-      </button>
-    </p>
-  );
-  return {
-    kind: 'group',
-    name: 'line',
-    label: w.line,
-    hint: limit?.unit === 'cents' ? w.lineHint : w.placesLineHint,
-    folded: 'always',
-    questions: [
-      ...(rows.some((row) => row.order !== null) ? ranked : []),
-      ...(rows.some((row) => row.order === null) ? unranked : []),
-      { kind: 'note', name: 'lineRedraw', label: w.redraw, content },
-    ],
-  };
+function fieldsOf(visit: Visit, sheet: Sheet): FormField<SheetAnswers> {
+  const { deciding, rows, checks, preview } = sheet;
+  const fields = sheetFields(visit.lang, sheet);
+  const asked = { ...fields, rows: inTable(fields.rows, { visit, rows, limit: deciding.limit, checks }) };
+  // Folded under a preview, so that the button that confirms comes right after it.
+  const folded = preview && ask.section(decidingWords.change, asked, { kind: 'group', folded: 'always' });
+  return ask.group<SheetAnswers>(folded ?? asked).check(() => sheetFaults(sheet));
 }
 
-function formOf(visit: Visit, sheet: Sheet): FormSpec {
-  const { lang } = visit;
+function formOf({ lang }: Visit, sheet: Sheet): WithValues<FormSpec, SheetAnswers> {
   const w = inLang(decidingWords, lang);
-  const { call, deciding, rows, checks, form, settings, preview } = sheet;
-  const { limit, questions = [] } = deciding;
-  const cite: Question = { kind: 'tick', name: 'lineAdvice', label: w.cite, optional: true };
+  const {
+    call,
+    deciding: { limit },
+    preview,
+  } = sheet;
   const confirm: Button[] = preview ? [{ label: w.confirm, name: 'lineConfirm', value: preview.hash }] : [];
-  const isPosted = 'seen' in form.values;
-  const asked: Question[] = [
-    lineQuestion(sheet, lang),
-    rowsQuestion({ visit, rows, limit, checks }),
-    { kind: 'long', name: 'refusalReasons', label: w.refusalReasons, hint: w.refusalReasonsHint },
-    ...(sheet.state.meeting ? [cite] : []),
-    ...questions,
-  ];
   return {
     path: decisionPath(call),
     hidden: { seen: sheet.seen },
@@ -79,17 +48,7 @@ function formOf(visit: Visit, sheet: Sheet): FormSpec {
         </button>
       </p>
     ),
-    // Folded under a preview, so that the button that confirms comes right after it.
-    questions: preview
-      ? [{ kind: 'group', name: 'answers', label: w.change, folded: 'always', questions: asked }]
-      : asked,
-    values: {
-      ...(isPosted ? typedTexts(form, fieldsOf(questions, lang)) : { lineAdvice: 'yes', ...deciding.values }),
-      lineBelow: settings.below,
-      lineUnranked: settings.unranked,
-      ...rowValues(rows, form, lang === 'fr' ? ',' : '.'),
-      once: undefined,
-    },
+    values: sheet.answers,
     button: [{ label: w.preview, kind: preview ? 'secondary' : undefined }, ...confirm],
     // The preview answers the POST itself, without a redirection.
     data: { turbo: 'false', deciding: limit?.unit ?? 'any', left: String(limit?.left ?? 0n) },
@@ -173,8 +132,9 @@ function Notices({ visit, sheet }: { readonly visit: Visit; readonly sheet: Shee
 /** GET and POST /jurys/:kind/:call/decision */
 export function decisionScreens(kinds: readonly CallKind[]): { show: Screen; post: Screen } {
   const load = (visit: Visit): Promise<Sheet> => loadSheet(kinds, visit);
-  const { Form, postOn } = declareForm<Sheet, string, Sheet | null>({
+  const { Form, postOn } = fieldForm<Sheet, string, Sheet | null, FormField<SheetAnswers>>({
     load,
+    fields: fieldsOf,
     form: formOf,
     act: submitSheet,
     refusals: decidingRefusals,

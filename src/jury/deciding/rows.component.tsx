@@ -1,7 +1,9 @@
 import type { VNode } from 'preact';
 import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
-import { choicesOf, type Drawing, type Question } from '#kit/forms/questions.tsx';
+import { FormField } from '#kit/fields/form-field.ts';
+import type { FormFields } from '#kit/fields/grouped-fields.ts';
+import type { Drawing } from '#kit/forms/questions.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { callOutcomes } from '../meetings/messages.ts';
@@ -11,9 +13,10 @@ import { ChangedLink } from '../ranking/changed.component.tsx';
 import { rankingWords } from '../ranking/messages.ts';
 import { scoreText } from '../ranking/reviews.component.tsx';
 import { balanceText, shortfallOf, sizeText } from './balance.rules.ts';
+import { rowFields } from './fields.component.tsx';
 import { runningTotals } from './line.rules.ts';
-import { choiceNamesFor, decidingWords, outcomeNamesFor } from './messages.ts';
-import { type PlannedRow, rowField, type Scored } from './rules.ts';
+import { decidingWords, outcomeNamesFor } from './messages.ts';
+import type { PlannedRow, Scored, SheetAnswers } from './rules.ts';
 
 interface Props {
   readonly visit: Visit;
@@ -26,36 +29,6 @@ const adviceNames: Readonly<Record<string, Said>> = callOutcomes;
 
 export const nameOf = ({ application: { title, applicant } }: Scored): string =>
   title === applicant ? title : `${title} (${applicant})`;
-
-function questionsOf(
-  row: PlannedRow,
-  limit: Limit | null,
-  lang: Lang,
-): Record<'choice' | 'amount' | 'more', Question> {
-  const w = inLang(decidingWords, lang);
-  const { id, application } = row;
-  const about = (label: string): string => `${label}, ${application.title}`;
-  return {
-    choice: {
-      kind: 'choice',
-      name: rowField('choice', id),
-      label: about(w.decision),
-      choices: choicesOf(inLang(choiceNamesFor(limit), lang)),
-      prompt: row.choice === null ? w.undecided : false,
-    },
-    amount: { kind: 'amount', name: rowField('amount', id), label: about(w.amount) },
-    more: {
-      kind: 'group',
-      name: `more-${id}`,
-      label: w.more,
-      folded: true,
-      questions: [
-        { kind: 'long', name: rowField('reasons', id), label: w.ownReasons, lines: 2, optional: true },
-        { kind: 'number', name: rowField('position', id), label: w.position, optional: true },
-      ],
-    },
-  };
-}
 
 function Name({ visit, row }: { readonly visit: Visit; readonly row: Scored }): VNode {
   const { path, title, applicant } = row.application;
@@ -106,6 +79,14 @@ function OpenRows({ visit, rows, limit, checks, ask }: Props & Pick<Drawing, 'as
   const { lang } = visit;
   const w = inLang(decidingWords, lang);
   const totals = runningTotals(rows).map((total) => (total === null ? '–' : sizeText(total, limit, lang)));
+  const asked = new Map(
+    rows.map((row) => {
+      const [more, choice, amount] = rowFields(lang, row, limit, rows.length)
+        .parts.questions('', lang)
+        .map(ask);
+      return [row, { more, choice, amount }];
+    }),
+  );
   const firstBelow = rows.find((row) => row.side === 'below');
   const name = (row: PlannedRow): VNode => (
     <>
@@ -117,12 +98,12 @@ function OpenRows({ visit, rows, limit, checks, ask }: Props & Pick<Drawing, 'as
           {w.tied}
         </span>
       </p>
-      {ask(questionsOf(row, limit, lang).more)}
+      {asked.get(row)?.more}
     </>
   );
   const amount = (row: PlannedRow): VNode => (
     <>
-      {ask(questionsOf(row, limit, lang).amount)}
+      {asked.get(row)?.amount}
       <p class="muted">{w.asked(formatAmount(row.standing.askedCents ?? null, lang))}</p>
     </>
   );
@@ -150,7 +131,7 @@ function OpenRows({ visit, rows, limit, checks, ask }: Props & Pick<Drawing, 'as
             head: rankingWords.rank[lang],
             cell: (row) => <Rank lang={lang} row={row} />,
           },
-          { head: w.decision, cell: (row) => ask(questionsOf(row, limit, lang).choice) },
+          { head: w.decision, cell: (row) => asked.get(row)?.choice },
           limit?.unit === 'cents' && { head: w.amount, cell: amount },
           {
             head: w.runningTotal,
@@ -168,19 +149,23 @@ function OpenRows({ visit, rows, limit, checks, ask }: Props & Pick<Drawing, 'as
   );
 }
 
-/** The open applications, each with its choice and its amount. */
-export function rowsQuestion(props: Props): Question {
-  const { visit, rows, limit } = props;
-  return {
-    kind: 'custom',
-    name: 'rows',
-    label: decidingWords.toDecide[visit.lang],
-    questions: rows.flatMap((row) => {
-      const { choice, amount, more } = questionsOf(row, limit, visit.lang);
-      return limit?.unit === 'cents' ? [choice, amount, more] : [choice, more];
-    }),
-    draw: ({ ask }) => <OpenRows {...props} ask={ask} />,
-  };
+/** Asks the rows' fields in a table of the open applications. */
+export function inTable(
+  { parts }: FormFields<SheetAnswers>['rows'],
+  props: Props,
+): FormField<SheetAnswers['rows']> {
+  return new FormField({
+    ...parts,
+    questions: (name, lang) => [
+      {
+        kind: 'custom',
+        name,
+        label: decidingWords.toDecide[lang],
+        questions: parts.questions(name, lang),
+        draw: ({ ask }) => <OpenRows {...props} ask={ask} />,
+      },
+    ],
+  });
 }
 
 interface DecidedProps {

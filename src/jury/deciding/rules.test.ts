@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { ok } from '#kit/base/result.ts';
-import { FormReader } from '#kit/forms/form-reader.ts';
+import { readValues } from '#kit/fields/submitted.ts';
 import { formOf } from '#kit/http/form.ts';
 import type { Deciding, Limit } from '../model/deciding.rules.ts';
 import { balanceText, shortfallOf } from './balance.rules.ts';
+import { sheetFields } from './fields.component.tsx';
 import { runningTotals } from './line.rules.ts';
 import {
   type CallState,
@@ -12,7 +13,6 @@ import {
   openRows,
   type PlannedRow,
   planOf,
-  readSettings,
   type Waiting,
   waitingListOf,
 } from './rules.ts';
@@ -31,7 +31,14 @@ const euros = (left: number): Limit => ({ unit: 'cents', left: BigInt(left * 100
 const places = (left: number): Limit => ({ unit: 'places', left: BigInt(left) });
 const identity = { organisationId: '', names: [], sirens: [], territories: [], letters: [] };
 
-function plan({ rows, limit, typed = {}, draws = true, waiting = {}, advice = {} }: Case): PlannedRow[] {
+async function plan({
+  rows,
+  limit,
+  typed = {},
+  draws = true,
+  waiting = {},
+  advice = {},
+}: Case): Promise<PlannedRow[]> {
   const given = rows.split(' ').map((row) => {
     const [, id = '', rank = '', asked = '0'] = /^(\w)(\d*)(?::(\d+))?$/.exec(row) ?? [];
     return { id, rank: rank === '' ? null : Number(rank), askedCents: BigInt(asked) * 100n };
@@ -58,94 +65,112 @@ function plan({ rows, limit, typed = {}, draws = true, waiting = {}, advice = {}
     decide: async () => ok(null),
   };
   const form = formOf(new URLSearchParams(typed));
-  const settings = readSettings(new FormReader(form), form, limit, state.waiting.length === 0);
-  return planOf(openRows(state, deciding), form, limit, settings, draws);
+  const open = openRows(state, deciding);
+  const fields = sheetFields('fr', { deciding, state, rows: open });
+  const read = await readValues(fields, { form, lang: 'fr', today: '2027-01-02' });
+  assert.ok(read.ok);
+  return planOf(open, read.value.rows, limit, read.value.settings, draws);
 }
 
-const choices = (one: Case): string =>
-  plan(one)
-    .map((row) => `${row.id}:${row.choice ?? '?'}`)
-    .join(' ');
+const choices = async (one: Case) =>
+  (await plan(one)).map((row) => `${row.id}:${row.choice ?? '?'}`).join(' ');
 
-test('the line stops at the first rank that does not fit, and no smaller request passes it', () => {
+test('the line stops at the first rank that does not fit, and no smaller request passes it', async () => {
   const one = { rows: 'a1:60 b2:30 c3:20 d4:5 e:1', limit: euros(100) };
-  assert.equal(choices(one), 'a:chosen b:chosen c:refused d:refused e:later');
-  assert.deepEqual(runningTotals(plan(one)), [6000n, 9000n, null, null, null]);
-  assert.equal(choices({ ...one, limit: euros(110) }), 'a:chosen b:chosen c:chosen d:refused e:later');
+  assert.equal(await choices(one), 'a:chosen b:chosen c:refused d:refused e:later');
+  assert.deepEqual(runningTotals(await plan(one)), [6000n, 9000n, null, null, null]);
+  assert.equal(await choices({ ...one, limit: euros(110) }), 'a:chosen b:chosen c:chosen d:refused e:later');
   assert.equal(
-    choices({ ...one, typed: { 'amount-a': '45,00' } }),
+    await choices({ ...one, typed: { 'amount-a': '45,00' } }),
     'a:chosen b:chosen c:chosen d:chosen e:later',
   );
-  assert.equal(choices({ ...one, limit: euros(0) }), 'a:refused b:refused c:refused d:refused e:later');
+  assert.equal(await choices({ ...one, limit: euros(0) }), 'a:refused b:refused c:refused d:refused e:later');
 });
 
-test('a tie across the line is asked, in whichever order the equals come', () => {
-  assert.equal(choices({ rows: 'a1:60 b2:30 c2:50 d4:5', limit: euros(100) }), 'a:chosen b:? c:? d:refused');
-  assert.equal(choices({ rows: 'a1:60 c2:50 b2:30 d4:5', limit: euros(100) }), 'a:chosen c:? b:? d:refused');
-  assert.equal(choices({ rows: 'a1:60 b2:50 c2:50', limit: euros(100) }), 'a:chosen b:refused c:refused');
-  assert.equal(choices({ rows: 'a1 b2 c2 d4', limit: places(2) }), 'a:chosen b:? c:? d:refused');
-  assert.equal(choices({ rows: 'a1 b2 c2 d4', limit: places(3) }), 'a:chosen b:chosen c:chosen d:refused');
+test('a tie across the line is asked, in whichever order the equals come', async () => {
+  assert.equal(
+    await choices({ rows: 'a1:60 b2:30 c2:50 d4:5', limit: euros(100) }),
+    'a:chosen b:? c:? d:refused',
+  );
+  assert.equal(
+    await choices({ rows: 'a1:60 c2:50 b2:30 d4:5', limit: euros(100) }),
+    'a:chosen c:? b:? d:refused',
+  );
+  assert.equal(
+    await choices({ rows: 'a1:60 b2:50 c2:50', limit: euros(100) }),
+    'a:chosen b:refused c:refused',
+  );
+  assert.equal(await choices({ rows: 'a1 b2 c2 d4', limit: places(2) }), 'a:chosen b:? c:? d:refused');
+  assert.equal(
+    await choices({ rows: 'a1 b2 c2 d4', limit: places(3) }),
+    'a:chosen b:chosen c:chosen d:refused',
+  );
 });
 
-test('the settings give a lower limit, a waiting list that keeps equals together, and a choice for the unscored', () => {
+test('the settings give a lower limit, a waiting list that keeps equals together, and a choice for the unscored', async () => {
   const rows = 'a1 b2 c3 d3 e5 f';
-  assert.equal(choices({ rows, limit: null }), 'a:chosen b:chosen c:chosen d:chosen e:chosen f:later');
+  assert.equal(await choices({ rows, limit: null }), 'a:chosen b:chosen c:chosen d:chosen e:chosen f:later');
   const typed = { lineTarget: '1', lineWaiting: '2', lineBelow: 'later', lineUnranked: 'refused' };
   assert.equal(
-    choices({ rows, limit: null, typed }),
+    await choices({ rows, limit: null, typed }),
     'a:chosen b:waiting c:waiting d:waiting e:later f:refused',
   );
   assert.equal(
-    choices({ rows: 'a1 b2', limit: places(1), typed: { lineTarget: '5' } }),
+    await choices({ rows: 'a1 b2', limit: places(1), typed: { lineTarget: '5' } }),
     'a:chosen b:refused',
   );
 });
 
-test('an application that the manager or the meeting took out leaves its room to the next', () => {
+test('an application that the manager or the meeting took out leaves its room to the next', async () => {
   const one = { rows: 'a1 b2 c3 d4', limit: places(2) };
   const typed = { 'choice-a': 'later', 'choice-b': 'chosen', 'choice-c': 'refused', 'choice-d': 'refused' };
-  assert.equal(choices({ ...one, typed }), 'a:later b:chosen c:chosen d:refused');
-  assert.equal(choices({ ...one, typed, draws: false }), 'a:later b:chosen c:refused d:refused');
+  assert.equal(await choices({ ...one, typed }), 'a:later b:chosen c:chosen d:refused');
+  assert.equal(await choices({ ...one, typed, draws: false }), 'a:later b:chosen c:refused d:refused');
   const advice = { a: 'unfavourable', b: 'waiting_list', c: 'favourable' };
-  assert.equal(choices({ ...one, advice }), 'a:refused b:waiting c:chosen d:chosen');
+  assert.equal(await choices({ ...one, advice }), 'a:refused b:waiting c:chosen d:chosen');
 });
 
-test('a row that the form did not have is not decided, and too many chosen state their shortfall', () => {
+test('a row that the form did not have is not decided, and too many chosen state their shortfall', async () => {
   const typed = { 'choice-a': 'chosen', 'choice-b': 'chosen' };
   const one = { rows: 'a1:60 b2:55 c3:1', limit: euros(100), typed, draws: false };
-  assert.equal(choices(one), 'a:chosen b:chosen c:later');
-  assert.equal(shortfallOf(plan(one), one.limit), 1500n);
+  assert.equal(await choices(one), 'a:chosen b:chosen c:later');
+  assert.equal(shortfallOf(await plan(one), one.limit), 1500n);
   assert.equal(
-    balanceText(plan(one), one.limit, 'en'),
+    balanceText(await plan(one), one.limit, 'en'),
     'Applications chosen: 2. Total: €115. Shortfall: €15.',
   );
   const seats = { ...one, rows: 'a1 b2 c3', limit: places(1) };
   assert.equal(
-    balanceText(plan(seats), seats.limit, 'en'),
+    balanceText(await plan(seats), seats.limit, 'en'),
     'Applications chosen this time: 2. Chosen beyond the places left: 1.',
   );
 });
 
-test('the waiting list is offered in its own order, after a better rank that was left for later', () => {
+test('the waiting list is offered in its own order, after a better rank that was left for later', async () => {
   const one = { rows: 'a1 b5 c6 d7 e8', waiting: { d: 1, b: 2, c: 2 } };
-  assert.equal(choices({ ...one, limit: places(2) }), 'a:chosen d:chosen b:waiting c:waiting e:later');
-  assert.equal(choices({ ...one, limit: places(3) }), 'a:chosen d:chosen b:? c:? e:later');
+  assert.equal(await choices({ ...one, limit: places(2) }), 'a:chosen d:chosen b:waiting c:waiting e:later');
+  assert.equal(await choices({ ...one, limit: places(3) }), 'a:chosen d:chosen b:? c:? e:later');
   assert.equal(
-    choices({ rows: 'a b c', waiting: { c: 1, a: 2 }, limit: places(1) }),
+    await choices({ rows: 'a b c', waiting: { c: 1, a: 2 }, limit: places(1) }),
     'c:chosen a:waiting b:later',
   );
 });
 
-test('a typed position is taken, and the others keep their order and their ties', () => {
-  const rows = plan({ rows: 'a1 b2 c2 d4', limit: places(0), typed: { lineBelow: 'waiting' } });
-  const list = (typed: Record<string, string>): string =>
-    waitingListOf(rows, formOf(new URLSearchParams(typed)), places(0), 0n)
+test('a typed position is taken, and the others keep their order and their ties', async () => {
+  const list = async (positions: Record<string, string>) => {
+    const rows = await plan({
+      rows: 'a1 b2 c2 d4',
+      limit: places(0),
+      typed: { lineBelow: 'waiting', ...positions },
+    });
+    return waitingListOf(rows, places(0), 0n)
       .map((one) => one.applicationId + one.position)
       .join(' ');
-  assert.equal(list({}), 'a1 b2 c2 d4');
-  assert.equal(list({ 'position-d': '1' }), 'd1 a2 b3 c3');
-  assert.equal(list({ 'position-a': '4' }), 'b1 c1 d3 a4');
-  assert.equal(list({ 'position-c': '2' }), 'a1 c2 b3 d4');
+  };
+  assert.equal(await list({}), 'a1 b2 c2 d4');
+  assert.equal(await list({ 'position-d': '1' }), 'd1 a2 b3 c3');
+  assert.equal(await list({ 'position-a': '4' }), 'b1 c1 d3 a4');
+  assert.equal(await list({ 'position-c': '2' }), 'a1 c2 b3 d4');
 });
 
 test('room is freed only beyond what was left, and only for somebody who still waits', () => {

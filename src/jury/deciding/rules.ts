@@ -1,13 +1,9 @@
 import { sha256 } from '#kit/base/ids.ts';
-import { type Cents, decimalEuros, readAmount } from '#kit/base/money.ts';
-import { FormReader } from '#kit/forms/form-reader.ts';
-import type { Form } from '#kit/http/form.ts';
+import type { Cents } from '#kit/base/money.ts';
 import type { Meeting } from '../meetings/rules.ts';
 import type { JuryApplication } from '../model/call.rules.ts';
 import type { Deciding, Limit, Standing } from '../model/deciding.rules.ts';
-import { type Choice, choices, type LineRow, lineLimit, type Side, sidesOf } from './line.rules.ts';
-
-export const reasonsMax = 4500;
+import { type Choice, type LineRow, lineLimit, type Side, sidesOf } from './line.rules.ts';
 
 export interface Waiting {
   readonly applicationId: string;
@@ -45,7 +41,19 @@ export interface OpenRow extends Scored {
   readonly advice: string | null;
 }
 
+/** What the form holds for one application. */
+export interface RowAnswer {
+  /** Undefined if the form did not have this row. */
+  readonly choice: Choice | null | undefined;
+  readonly cents: Cents | null;
+  readonly reasons: string;
+  readonly position: number | null;
+}
+
+export const noAnswer: RowAnswer = { choice: undefined, cents: null, reasons: '', position: null };
+
 export interface PlannedRow extends OpenRow, LineRow {
+  readonly typed: RowAnswer;
   readonly side: Side;
 }
 
@@ -123,28 +131,24 @@ export function openRows({ scored, waiting, meeting }: CallState, deciding: Deci
 /** The settings of the line. They only suggest choices. */
 export interface LineSettings {
   readonly target: bigint | null;
-  readonly waitingCount: number;
+  readonly waitingCount: number | null;
   readonly below: Choice;
   readonly unranked: Choice;
 }
 
-const choiceIn = (form: Form, field: string): Choice | null =>
-  choices.find((one) => one === form.text(field)) ?? null;
-
-/** Once something is decided, what was left for later stays so. */
-export function readSettings(
-  read: FormReader<string>,
-  form: Form,
-  limit: Limit | null,
-  isFirstRound: boolean,
-): LineSettings {
-  const target = read.optional(limit?.unit === 'cents' ? 'amount' : 'count', 'lineTarget');
-  return {
-    target: target === null || !read.sound('lineTarget') ? null : BigInt(target),
-    waitingCount: read.optional('count', 'lineWaiting') ?? 0,
-    below: choiceIn(form, 'lineBelow') ?? (isFirstRound ? 'refused' : 'later'),
-    unranked: choiceIn(form, 'lineUnranked') ?? 'later',
-  };
+/** The whole form. */
+export interface SheetAnswers {
+  readonly settings: LineSettings;
+  /** In the order of the open rows. */
+  readonly rows: readonly RowAnswer[];
+  readonly refusalReasons: string;
+  readonly citesMeeting: boolean;
+  /** To the kind's own fields. */
+  readonly own: unknown;
+  /** The button: `recompute` or `redraw`; otherwise the preview, or with `confirmed` the hash of the preview that is confirmed. */
+  readonly step: string;
+  readonly confirmed: string;
+  readonly seen: string;
 }
 
 const advisedChoices: Readonly<Record<string, Choice>> = { unfavourable: 'refused', waiting_list: 'waiting' };
@@ -156,7 +160,7 @@ export function advisedChoice({ advice, position }: OpenRow): Choice | null {
 
 /** A tie across the line gets no choice. The waiting list takes equals together, even beyond its size. */
 function suggested(rows: readonly PlannedRow[], settings: LineSettings): PlannedRow[] {
-  const below = rows.filter((row) => row.side === 'below').slice(0, settings.waitingCount);
+  const below = rows.filter((row) => row.side === 'below').slice(0, settings.waitingCount ?? 0);
   const lastWaiting = below.at(-1)?.order ?? 0;
   const choiceOf = (row: PlannedRow): Choice | null => {
     if (row.side === 'above') return 'chosen';
@@ -167,30 +171,25 @@ function suggested(rows: readonly PlannedRow[], settings: LineSettings): Planned
   return rows.map((row) => ({ ...row, choice: choiceOf(row) }));
 }
 
-function sizeOf(row: OpenRow, form: Form, limit: Limit | null): bigint {
-  if (limit?.unit !== 'cents') return 1n;
-  const typed = readAmount(form.text(rowField('amount', row.id)));
-  return (typed.ok ? typed.value : null) ?? row.suggestedCents ?? 0n;
-}
-
 /** The rows with what the form holds for them. With `draws`, the line sets the choices, except for the rows that were taken out. */
 export function planOf(
   open: readonly OpenRow[],
-  form: Form,
+  answers: readonly RowAnswer[],
   limit: Limit | null,
   settings: LineSettings,
   draws: boolean,
 ): PlannedRow[] {
   const end = lineLimit(limit?.left ?? null, settings.target);
-  const withSides = (rows: readonly (OpenRow & LineRow)[], sides: readonly Side[]): PlannedRow[] =>
+  const withSides = (rows: readonly Omit<PlannedRow, 'side'>[], sides: readonly Side[]): PlannedRow[] =>
     rows.map((row, index) => ({ ...row, side: sides[index] ?? 'unranked' }));
-  const typed = open.map((row) => {
-    const field = rowField('choice', row.id);
+  const typed = open.map((row, index) => {
+    const answer = answers[index] ?? noAnswer;
     // A row that the form did not have, because it was submitted since, is not decided unseen.
     const unseen = row.position === null ? 'later' : 'waiting';
-    const choice = field in form.values ? choiceIn(form, field) : draws ? advisedChoice(row) : unseen;
+    const choice = answer.choice !== undefined ? answer.choice : draws ? advisedChoice(row) : unseen;
     const follows = draws && row.order === null && (choice === null || choice === 'later');
-    return { ...row, size: sizeOf(row, form, limit), choice: follows ? settings.unranked : choice };
+    const size = limit?.unit === 'cents' ? (answer.cents ?? row.suggestedCents ?? 0n) : 1n;
+    return { ...row, typed: answer, size, choice: follows ? settings.unranked : choice };
   });
   const sides = sidesOf(typed, end);
   if (!draws) return withSides(typed, sides);
@@ -201,48 +200,11 @@ export function planOf(
   return suggested(withSides(typed, sidesOf(typed, end, isAside)), settings);
 }
 
-/** The fields of the rows as the page draws them. An amount stays as it was typed. */
-export function rowValues(
-  rows: readonly PlannedRow[],
-  form: Form,
-  decimalMark: string,
-): Record<string, string> {
-  const asTyped = (cents: Cents | null): string =>
-    cents === null ? '' : decimalEuros(cents).replace(/\.00$/, '').replace('.', decimalMark);
-  return Object.fromEntries(
-    rows.flatMap(({ id, choice, suggestedCents }) => [
-      [rowField('choice', id), choice ?? ''],
-      [rowField('amount', id), form.text(rowField('amount', id)) || asTyped(suggestedCents)],
-    ]),
-  );
-}
-
-/** Checks what was typed in the rows, whatever the button. */
-export function checkRows(read: FormReader<string>, rows: readonly PlannedRow[]): void {
-  for (const { id, choice } of rows) {
-    const [amount, reasons, position] = [
-      rowField('amount', id),
-      rowField('reasons', id),
-      rowField('position', id),
-    ];
-    // Zero is a fault only where the amount would be given or kept.
-    read.optional(choice === 'chosen' || choice === 'waiting' ? 'amount' : 'amountOrZero', amount);
-    if (read.has(reasons)) read.text(reasons, reasonsMax);
-    if (read.has(position)) read.count(position, 1, rows.length);
-  }
-}
-
 /** The waiting list that the form asks for. A typed position is taken; the others keep the page's order, and its ties. */
-export function waitingListOf(
-  rows: readonly PlannedRow[],
-  form: Form,
-  limit: Limit | null,
-  total: bigint,
-): Waiting[] {
-  const read = new FormReader(form);
+export function waitingListOf(rows: readonly PlannedRow[], limit: Limit | null, total: bigint): Waiting[] {
   const all = rows
     .filter((row) => row.choice === 'waiting')
-    .map((row) => ({ row, typed: read.optional('count', rowField('position', row.id)) }));
+    .map((row) => ({ row, typed: row.typed.position }));
   const list = all.filter((one) => one.typed === null);
   const placed = all.filter((one) => one.typed !== null).sort((a, b) => (a.typed ?? 0) - (b.typed ?? 0));
   let index = -1;

@@ -1,12 +1,14 @@
 // Reads the decision page's state and form, then previews or decides.
-import type { Said } from '#kit/base/i18n.ts';
+import type { Lang, Said } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import type { Sent } from '#kit/forms/declare-form.tsx';
+import { ask } from '#kit/fields/ask.ts';
+import type { RuleFault } from '#kit/fields/form-field.ts';
+import type { Submitted } from '#kit/fields/submitted.ts';
+import { typedSoFar } from '#kit/fields/typed-so-far.ts';
 import type { FormRefusal } from '#kit/forms/faults.ts';
-import { FormReader } from '#kit/forms/form-reader.ts';
-import { type Form, formOf } from '#kit/http/form.ts';
+import { asTexts } from '#kit/forms/form-spec.ts';
 import { worded } from '#kit/http/objection.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -15,19 +17,17 @@ import type { Chosen, Deciding, Round, RoundPreview, RowCheck } from '../model/d
 import { type Managed, managedCall } from '../panels/access.page.ts';
 import { decideRound } from './actions.ts';
 import { shortfallOf } from './balance.rules.ts';
+import { sheetFields } from './fields.component.tsx';
 import { totalOf } from './line.rules.ts';
 import { decidingWords } from './messages.ts';
 import { readCallState } from './queries.ts';
 import {
   type CallState,
-  checkRows,
-  type LineSettings,
   openRows,
   type PlannedRow,
   planOf,
-  readSettings,
-  reasonsMax,
   rowField,
+  type SheetAnswers,
   stateHash,
   type Waiting,
   waitingListOf,
@@ -46,9 +46,8 @@ export interface Sheet extends Managed {
   readonly state: CallState;
   /** Changes with a score, an application, a decision or the waiting list. */
   readonly seen: string;
-  /** Empty on a first visit. */
-  readonly form: Form;
-  readonly settings: LineSettings;
+  /** What the form shows: the suggestions, then whatever could be read of a post. */
+  readonly answers: SheetAnswers;
   readonly rows: readonly PlannedRow[];
   readonly checks: ReadonlyMap<string, RowCheck>;
   readonly preview: Preview | null;
@@ -67,36 +66,43 @@ export async function loadSheet(kinds: readonly CallKind[], visit: Visit): Promi
   const { call, jury } = await managedCall(kinds, visit);
   const deciding = found(await kinds.find((one) => one.key === call.kind)?.deciding?.(visit, call));
   const state = await readCallState(visit.ctx, call, jury);
-  const isPosted = visit.request.method === 'POST';
-  const form = isPosted ? await visit.form() : formOf(new URLSearchParams());
   const open = openRows(state, deciding);
-  const isFirstRound = state.waiting.length === 0 && !state.scored.some((one) => isChosen(deciding, one));
-  const settings = readSettings(new FormReader(form), form, deciding.limit, isFirstRound);
-  const rows = planOf(open, form, deciding.limit, settings, !isPosted || form.text('lineStep') === 'redraw');
+  const typed = await typedSoFar(ask.group(sheetFields(visit.lang, { deciding, state, rows: open })), visit);
+  const isFirstVisit = visit.request.method !== 'POST';
+  const rows = planOf(
+    open,
+    typed.rows,
+    deciding.limit,
+    typed.settings,
+    isFirstVisit || typed.step === 'redraw',
+  );
+  const answers = {
+    ...typed,
+    ...(isFirstVisit && { citesMeeting: true, own: deciding.values }),
+    rows: rows.map((row) => ({
+      ...row.typed,
+      choice: row.choice,
+      cents: row.typed.cents ?? row.suggestedCents,
+    })),
+  };
   const checks = await deciding.check?.(
     rows.map((row) => ({ ...chosenOf(deciding, row), isChosen: row.choice === 'chosen' })),
   );
   const seen = sha256(JSON.stringify([stateHash(state), open.map((row) => row.standing.version)]));
-  return {
-    call,
-    jury,
-    deciding,
-    state,
-    seen,
-    form,
-    settings,
-    rows,
-    checks: checks ?? new Map(),
-    preview: null,
-  };
+  return { call, jury, deciding, state, seen, answers, rows, checks: checks ?? new Map(), preview: null };
 }
 
-function isChosen(deciding: Deciding, { application }: CallState['scored'][number]): boolean {
-  return !application.isOpen && deciding.standing(application.id).outcome !== 'refused';
+/** The faults that no single field has, whatever the button. */
+export function sheetFaults({ seen, answers, rows }: Sheet): RuleFault[] {
+  if (answers.seen !== seen && answers.step !== 'redraw') return ['RANKING_CHANGED'];
+  // Zero is a fault only where the amount would be given or kept.
+  return rows
+    .filter(({ choice, typed }) => typed.cents === 0n && (choice === 'chosen' || choice === 'waiting'))
+    .map(({ id }) => ({ field: rowField('amount', id), code: 'AMOUNT_ZERO' }));
 }
 
-function citationOf({ state: { meeting }, form }: Sheet): Said | null {
-  if (!meeting || form.text('lineAdvice') === '') return null;
+function citationOf({ meeting }: CallState): Said | null {
+  if (!meeting) return null;
   const { citation } = decidingWords;
   return {
     fr: citation.fr(formatPartialDate(meeting.heldOn, 'fr'), meeting.version),
@@ -104,16 +110,16 @@ function citationOf({ state: { meeting }, form }: Sheet): Said | null {
   };
 }
 
-function roundOf(sheet: Sheet, sent: Sent): Round {
-  const { rows, deciding, form } = sheet;
+function roundOf({ rows, deciding, state }: Sheet, sent: Submitted<SheetAnswers>): Round {
+  const { refusalReasons, citesMeeting, own } = sent.values;
   return {
     chosen: rows.filter((row) => row.choice === 'chosen').map((row) => chosenOf(deciding, row)),
     refused: rows
       .filter((row) => row.choice === 'refused')
-      .map(({ id }) => ({ id, reasons: form.text(rowField('reasons', id)) || form.text('refusalReasons') })),
+      .map(({ id, typed }) => ({ id, reasons: typed.reasons || refusalReasons })),
     waitlisted: rows.filter((row) => row.choice === 'waiting' && row.position === null).map((row) => row.id),
-    advice: citationOf(sheet),
-    sent,
+    advice: citesMeeting ? citationOf(state) : null,
+    sent: { ...sent, values: own },
   };
 }
 
@@ -143,48 +149,40 @@ function withSentence({ lang }: Visit, { refusals = {} }: Deciding, given: Refus
   return { code: refusal.code, field: refusal.field, sentence: worded(sentence, refusal, lang) };
 }
 
-function answersHash({ form }: Sent, preview: RoundPreview): string {
-  const names = Object.keys(form.values).filter(
-    (name) => !['once', 'lineStep', 'lineConfirm'].includes(name) && form.text(name) !== '',
-  );
-  return sha256(JSON.stringify([names.sort().map((name) => [name, form.all(name)]), preview.version]));
+/** Of all that a preview shows. */
+function previewHash(
+  { seen, deciding }: Sheet,
+  { sent, ...round }: Round,
+  shown: readonly unknown[],
+  lang: Lang,
+): string {
+  const own = Object.entries(asTexts(deciding.fields?.parts.texts('', sent.values, lang)));
+  const all = [seen, round, own.filter(([, text]) => text.trim() !== '').sort(), shown];
+  return sha256(JSON.stringify(all, (_, one) => (typeof one === 'bigint' ? `${one}` : one)));
 }
 
 /** Answers the page to draw again, or null once the round is decided. */
 export async function submitSheet(
   visit: Visit,
   sheet: Sheet,
-  sent: Sent,
+  sent: Submitted<SheetAnswers>,
 ): Promise<Result<Sheet | null, Refusal>> {
-  const { call, deciding, rows, form } = sheet;
+  const { call, deciding, rows } = sheet;
+  const { step, confirmed } = sent.values;
+  if (step === 'recompute' || step === 'redraw') return ok(sheet);
   const round = roundOf(sheet, sent);
-  const decide = async (waiting: readonly Waiting[], seen: string | null): Promise<Result<null, Refusal>> => {
-    const done = await decideRound(visit, { call, deciding, round, waiting, seen });
-    return done.ok ? ok(null) : refuse(...done.refusals.map((one) => withSentence(visit, deciding, one)));
-  };
-  const step = form.text('lineStep');
-  // The action tells a second click, which is already done, from a page that is out of date.
-  if (form.text('seen') !== sheet.seen && step !== 'redraw')
-    return form.text('lineConfirm') === '' ? refuse('RANKING_CHANGED') : decide([], null);
-  const read = new FormReader<string>(form);
-  readSettings(read, form, deciding.limit, true);
-  checkRows(read, rows);
-  if (read.has('refusalReasons')) read.text('refusalReasons', reasonsMax);
-  const typed = read.result(sheet);
-  if (step === 'recompute' || step === 'redraw' || !typed.ok) return typed;
   const obstacles = obstaclesOf(sheet, round);
-  const previewed = (await deciding.preview?.(round)) ?? ok({});
+  const previewed = (await deciding.preview?.(round)) ?? ok<RoundPreview>({});
   const faulty = new Set(obstacles.map(fieldOf));
   const others = previewed.ok
     ? []
     : previewed.refusals.filter((one) => !fieldOf(one) || !faulty.has(fieldOf(one)));
   obstacles.push(...others.map((one) => withSentence(visit, deciding, one)));
   if (!previewed.ok || obstacles.length > 0) return refuse(...obstacles);
-  const hash = answersHash(sent, previewed.value);
-  const waiting = waitingListOf(rows, form, deciding.limit, totalOf(rows));
-  if (form.text('lineConfirm') === hash) return decide(waiting, stateHash(sheet.state));
-  return ok({
-    ...sheet,
-    preview: { ...previewed.value, hash, waiting, isOutdated: read.has('lineConfirm') },
-  });
+  const waiting = waitingListOf(rows, deciding.limit, totalOf(rows));
+  const hash = previewHash(sheet, round, [waiting, previewed.value.version], visit.lang);
+  if (confirmed !== hash)
+    return ok({ ...sheet, preview: { ...previewed.value, hash, waiting, isOutdated: confirmed !== '' } });
+  const done = await decideRound(visit, { call, deciding, round, waiting, seen: stateHash(sheet.state) });
+  return done.ok ? ok(null) : refuse(...done.refusals.map((one) => withSentence(visit, deciding, one)));
 }

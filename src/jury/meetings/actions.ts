@@ -3,26 +3,21 @@ import { runAction } from '#journal/action.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { ok, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { civilDay } from '#kit/dates/instant.ts';
-import type { Sent } from '#kit/forms/declare-form.tsx';
-import { FormReader } from '#kit/forms/form-reader.ts';
+import type { Submitted } from '#kit/fields/submitted.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { signedIn } from '#kit/http/route-line.ts';
-import { type MeetingJury, readMeeting } from './rules.ts';
+import { contentOf, type MeetingJury, type NewMeeting } from './rules.ts';
 
 /** Saves the next version of the record. The caller has checked that this person keeps it. */
-export async function recordMeeting(
+export function recordMeeting(
   ctx: Ctx,
   jury: MeetingJury,
   lastVersion: number,
-  sent: Sent,
+  sent: Submitted<NewMeeting>,
 ): Promise<Result<null, Objection>> {
   const at = ctx.now();
-  const read = new FormReader<string>(sent.form);
-  const heldOn = read.day('heldOn', civilDay(at));
-  const checked = read.result(JSON.stringify(readMeeting(read, sent.form, jury)));
-  if (!checked.ok) return checked;
-  const [content, version] = [checked.value, lastVersion + 1];
+  const { heldOn } = sent.values;
+  const [content, version] = [JSON.stringify(contentOf(sent.values)), lastVersion + 1];
   return runAction<null, Objection>(ctx, {
     allowed: signedIn(),
     once: `${sent.once}/${sha256(heldOn + content)}`,

@@ -2,9 +2,10 @@ import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { civilDay, formatInstant } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { fieldForm } from '#kit/fields/field-form.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
 import { mediaTypes } from '#kit/files/file-types.ts';
-import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
-import { choicesOf, type Question } from '#kit/forms/questions.tsx';
+import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
 import { download } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -24,9 +25,10 @@ import { rankingWords } from '../ranking/messages.ts';
 import { rank } from '../ranking/ranking.rules.ts';
 import { scoreText } from '../ranking/reviews.component.tsx';
 import { recordMeeting } from './actions.ts';
+import { meetingFields } from './fields.component.ts';
 import { callOutcomes, meetingRefusals, meetingWords } from './messages.ts';
 import { meetingOf } from './queries.ts';
-import { type Meeting, type MeetingJury, type MeetingKind, meetingValues, offeredJurors } from './rules.ts';
+import { itemsOf, type Meeting, type MeetingJury, type MeetingKind, type NewMeeting } from './rules.ts';
 
 export interface MeetingFile {
   readonly jury: MeetingJury;
@@ -67,35 +69,6 @@ export async function meetingFile(
   const jury = await managedJury(kinds, visit);
   const { tabs } = juryFrame(visit, { call: jury.call, jury });
   return { jury: meetingJuryOf(jury), meeting: await meetingOf(visit.ctx, jury.call.subject), tabs };
-}
-
-function questionsOf(lang: Lang, { jury, meeting }: MeetingFile): Question[] {
-  const w = inLang(meetingWords, lang);
-  const jurors = offeredJurors(jury, meeting).map(({ id, name }) => ({ value: id, label: name }));
-  const outcomes = choicesOf(inLang(jury.outcomes, lang));
-  const hint = jury.reasonsHint ?? w.reasonsStay;
-  const items = jury.applications.map(({ id, name, conflicts }): Question => {
-    const choices = jurors.map((one) => ({
-      ...one,
-      hint: conflicts.includes(one.value) ? w.inConflict : undefined,
-    }));
-    const details: Question[] = [
-      { kind: 'ticks', name: `withdrawn-${id}`, label: w.withdrawn, choices, optional: true },
-      { kind: 'long', name: `reasons-${id}`, label: w.reasons, hint, lines: 3, optional: true },
-    ];
-    const questions: Question[] = [
-      { kind: 'choice', name: `advice-${id}`, label: w.advice, choices: outcomes, prompt: w.noAdvice },
-      { kind: 'group', name: `details-${id}`, label: w.details, folded: true, questions: details },
-    ];
-    return { kind: 'group', name: `item-${id}`, label: name, questions };
-  });
-  return [
-    { kind: 'day', name: 'heldOn', label: w.heldOn },
-    { kind: 'ticks', name: 'present', label: w.present, choices: jurors },
-    { kind: 'text', name: 'guests', label: w.guests, optional: true },
-    { kind: 'long', name: 'notes', label: w.notes, lines: 3, optional: true },
-    { kind: 'section', name: 'items', label: w.advices, questions: items },
-  ];
 }
 
 /** The record's own texts, for its page and its PDF. */
@@ -181,16 +154,13 @@ function MeetingRecord({
 }
 
 export function meetingForm(load: (visit: Visit) => Promise<MeetingFile>): DeclaredForm<MeetingFile> {
-  return declareForm<MeetingFile, string, null>({
+  return fieldForm<MeetingFile, string, null, FormField<NewMeeting>>({
     load,
-    form: ({ lang, ctx }, file) => ({
-      path: meetingPath(file.jury),
-      questions: questionsOf(lang, file),
-      saved: {
-        ...meetingValues(file.jury, file.meeting),
-        heldOn: file.meeting?.heldOn ?? civilDay(ctx.now()),
-      },
-      folded: file.meeting ? meetingWords.correct[lang] : undefined,
+    fields: (_, { jury, meeting }) => meetingFields(jury, meeting),
+    form: ({ lang, ctx }, { jury, meeting }) => ({
+      path: meetingPath(jury),
+      saved: { heldOn: civilDay(ctx.now()), ...meeting, items: itemsOf(jury, meeting) },
+      folded: meeting ? meetingWords.correct[lang] : undefined,
       button: meetingWords.save[lang],
     }),
     act: ({ ctx }, { jury, meeting }, sent) => recordMeeting(ctx, jury, meeting?.version ?? 0, sent),

@@ -1,7 +1,5 @@
 import type { Said } from '#kit/base/i18n.ts';
-import type { FormReader } from '#kit/forms/form-reader.ts';
-import type { FormValues } from '#kit/forms/form-spec.ts';
-import type { Form } from '#kit/http/form.ts';
+import type { RuleFault } from '#kit/fields/form-field.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { JuryCall } from '../model/call.rules.ts';
 
@@ -53,9 +51,12 @@ export interface MeetingContent {
   readonly items: readonly MeetingItem[];
 }
 
-export interface Meeting extends MeetingContent {
-  readonly version: number;
+export interface NewMeeting extends MeetingContent {
   readonly heldOn: string;
+}
+
+export interface Meeting extends NewMeeting {
+  readonly version: number;
   readonly at: Date;
 }
 
@@ -63,37 +64,33 @@ export function offeredJurors({ jurors }: MeetingJury, meeting: Meeting | null):
   return jurors.filter((one) => one.isSeated || meeting?.present.includes(one.id));
 }
 
-export function readMeeting(read: FormReader<string>, form: Form, jury: MeetingJury): MeetingContent {
-  const ticked = (field: string): MeetingJury['jurors'] => {
-    const ids = new Set(form.all(field));
-    return jury.jurors.filter((one) => ids.has(one.id));
-  };
-  const text = (field: string, most: number): string => (read.has(field) ? read.text(field, most) : '');
-  const present = ticked('present').map((one) => one.id);
-  if (present.length === 0) read.object('present', 'NOBODY_PRESENT');
-  const items = jury.applications.map(({ id, conflicts }): MeetingItem => {
-    const withdrawn = ticked(`withdrawn-${id}`);
-    // The form ticks known conflicts before it knows who came.
-    const absent = withdrawn.filter((one) => !present.includes(one.id) && !conflicts.includes(one.id));
-    if (absent.length > 0)
-      read.object(`withdrawn-${id}`, 'WITHDRAWN_ABSENT', { text: absent.map((one) => one.name).join(', ') });
-    return {
-      applicationId: id,
-      withdrawn: withdrawn.map((one) => one.id).filter((one) => present.includes(one)),
-      advice: read.has(`advice-${id}`) ? read.choice(`advice-${id}`, Object.keys(jury.outcomes)) : null,
-      reasons: text(`reasons-${id}`, 5000),
-    };
+/** An absent juror cannot withdraw. Known conflicts are excepted, since the form ticks them before it knows who came. */
+export function withdrawalFaults(jury: MeetingJury, { present, items }: MeetingContent): RuleFault[] {
+  const absent = jury.jurors.filter((one) => !present.includes(one.id));
+  return jury.applications.flatMap(({ id, conflicts }, index) => {
+    const names = absent
+      .filter((one) => items[index]?.withdrawn.includes(one.id) && !conflicts.includes(one.id))
+      .map((one) => one.name);
+    return names.length > 0
+      ? { field: `withdrawn-${id}`, code: 'WITHDRAWN_ABSENT', text: names.join(', ') }
+      : [];
   });
-  return { present, guests: text('guests', 1000), notes: text('notes', 10_000), items };
 }
 
-export function meetingValues(jury: MeetingJury, meeting: Meeting | null): FormValues {
-  const items = new Map(meeting?.items.map((one) => [one.applicationId, one]));
-  const fields = jury.applications.flatMap(({ id, conflicts }) => [
-    [`withdrawn-${id}`, items.get(id)?.withdrawn ?? conflicts],
-    [`advice-${id}`, items.get(id)?.advice],
-    [`reasons-${id}`, items.get(id)?.reasons],
-  ]);
-  const { heldOn, present, guests, notes } = meeting ?? {};
-  return { heldOn, present, guests, notes, ...Object.fromEntries(fields) };
+/** What is stored: only those who were present have withdrawn. */
+export function contentOf({ present, guests, notes, items }: MeetingContent): MeetingContent {
+  const kept = items.map((one) => ({
+    ...one,
+    withdrawn: one.withdrawn.filter((id) => present.includes(id)),
+  }));
+  return { present, guests, notes, items: kept };
+}
+
+/** An item for each of the jury's applications, in their order. */
+export function itemsOf(jury: MeetingJury, meeting: Meeting | null): MeetingItem[] {
+  const saved = new Map(meeting?.items.map((one) => [one.applicationId, one]));
+  return jury.applications.map(
+    ({ id, conflicts }) =>
+      saved.get(id) ?? { applicationId: id, withdrawn: conflicts, advice: null, reasons: '' },
+  );
 }

@@ -4,10 +4,9 @@ import type { ComponentChildren } from 'preact';
 import type { Said } from '#kit/base/i18n.ts';
 import type { Cents } from '#kit/base/money.ts';
 import type { Result } from '#kit/base/result.ts';
-import type { Sent } from '#kit/forms/declare-form.tsx';
+import type { FormField } from '#kit/fields/form-field.ts';
+import type { Submitted } from '#kit/fields/submitted.ts';
 import type { FormRefusal } from '#kit/forms/faults.ts';
-import type { FormValues } from '#kit/forms/form-spec.ts';
-import type { Question } from '#kit/forms/questions.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 
 /** What can still be given, after the decisions already made. */
@@ -41,7 +40,7 @@ export interface Chosen {
 }
 
 /** What one submission decides. Every id is that of an open application of the call. */
-export interface Round {
+export interface Round<Answers = unknown> {
   /** In the order of the page. */
   readonly chosen: readonly Chosen[];
   readonly refused: readonly { readonly id: string; readonly reasons: string }[];
@@ -49,8 +48,8 @@ export interface Round {
   readonly waitlisted: readonly string[];
   /** A sentence that cites the record of the jury's meeting, if the manager asked for it. */
   readonly advice: Said | null;
-  /** Holds the answers to the kind's `questions`. */
-  readonly sent: Sent;
+  /** The answers to the kind's `fields`. */
+  readonly sent: Submitted<Answers>;
 }
 
 /** Shown in an open application's row, in the reader's language. */
@@ -71,24 +70,28 @@ export interface RoundPreview {
 
 type Answer<T> = Promise<Result<T, FormRefusal<string>>>;
 
-export interface Deciding {
+export interface Deciding<Answers = unknown> {
   /** Null when any number can be chosen. */
   readonly limit: Limit | null;
   standing(applicationId: string): Standing;
-  /** Asked once for all rows. The page's own names start with `line`, `choice-`, `amount-`, `reasons-`, `position-` or `refusalReasons`. */
-  readonly questions?: readonly Question[];
-  readonly values?: FormValues;
+  /**
+   * Asked once for all rows, and may be left blank: `preview` says what the round needs. The page's own names start with `line`,
+   * `choice-`, `amount-`, `reasons-`, `position-` or `refusalReasons`.
+   */
+  readonly fields?: Pick<FormField<Answers>, 'parts'>;
+  /** Suggested on a first visit. */
+  readonly values?: Answers;
   /** The sentences of the codes that `preview` and `decide` refuse with. */
   readonly refusals?: Readonly<Record<string, Said>>;
   /** Shown above the form. */
   readonly notices?: ComponentChildren;
   /** Gets every open application with its present amount; `isChosen` tells those that the form chooses. */
   check?(rows: readonly (Chosen & { readonly isChosen: boolean })[]): Promise<ReadonlyMap<string, RowCheck>>;
-  /** Checks the answers to `questions`, and writes nothing. */
-  preview?(round: Round): Answer<RoundPreview>;
+  /** Checks the answers to `fields`, and writes nothing. */
+  preview?(round: Round<Answers>): Answer<RoundPreview>;
   /**
    * Runs the kind's own actions with `visit.ctx`, which joins the page's transaction: read through it, and through no other. It
    * checks the limit again under its own lock. A refusal undoes the whole round.
    */
-  decide(visit: Visit, round: Round): Answer<unknown>;
+  decide(visit: Visit, round: Round<Answers>): Answer<unknown>;
 }

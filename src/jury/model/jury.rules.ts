@@ -36,6 +36,9 @@ export interface Juror {
   readonly removedAt: Date | null;
 }
 
+/** What a juror or the manager may state. */
+export type JurorDetails = Pick<Juror, 'name' | 'organisation' | 'siren'>;
+
 export interface JurorAssignment {
   readonly id: string;
   readonly jurorId: string;

@@ -1,6 +1,6 @@
 import { isEmail } from '#kit/base/email.ts';
 import { tidyValue, withoutInvisibleMarks } from '#kit/base/text.ts';
-import type { FormReader } from '#kit/forms/form-reader.ts';
+import type { RuleFault } from '#kit/fields/form-field.ts';
 
 export interface Addressee {
   readonly email: string;
@@ -110,20 +110,22 @@ export interface Invited {
   readonly duplicateIds: readonly string[];
 }
 
-/** Reads the field `jurors`, and names all that is wrong in it. */
-export function readJurors(read: FormReader<string>): PastedAddresses {
-  const text = read.text('jurors', 20_000);
-  const pasted = readAddresses(read.sound('jurors') ? text : '');
-  const named = (all: readonly string[]): string =>
-    [
-      ...all.slice(0, 20).map((one) => one.slice(0, 80).toWellFormed()),
-      ...(all.length > 20 ? ['…'] : []),
-    ].join(', ');
-  const { people, invalid, misspelt } = pasted;
-  if (invalid.length > 0) read.object('jurors', 'ADDRESS_INVALID', { text: named(invalid) });
+function named(all: readonly string[]): string {
+  const first = all.slice(0, 20).map((one) => one.slice(0, 80).toWellFormed());
+  return [...first, ...(all.length > 20 ? ['…'] : [])].join(', ');
+}
+
+/** A field shows one fault, so misspelt addresses are named above the form when others are invalid. */
+export function addressFaults({ people, invalid, misspelt }: PastedAddresses): RuleFault[] {
+  const faults: RuleFault[] = [];
+  if (invalid.length > 0) faults.push({ code: 'ADDRESS_INVALID', text: named(invalid) });
   if (misspelt.length > 0)
-    read.object(invalid.length > 0 ? null : 'jurors', 'ADDRESS_MISSPELT', { text: named(misspelt) });
-  if (people.length > jurorsMax) read.object('jurors', 'TOO_MANY_JURORS', { text: String(jurorsMax) });
-  if (people.length === 0) read.object('jurors', 'REQUIRED');
-  return pasted;
+    faults.push({
+      code: 'ADDRESS_MISSPELT',
+      text: named(misspelt),
+      ...(invalid.length > 0 && { field: null }),
+    });
+  if (people.length > jurorsMax) faults.push({ code: 'TOO_MANY_JURORS', text: String(jurorsMax) });
+  if (people.length === 0) faults.push('REQUIRED');
+  return faults;
 }

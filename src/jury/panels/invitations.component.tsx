@@ -1,29 +1,26 @@
 import type { VNode } from 'preact';
-import type { Lang } from '#kit/base/i18n.ts';
-import type { FormReader } from '#kit/forms/form-reader.ts';
-import type { Question } from '#kit/forms/questions.tsx';
+import { ask } from '#kit/fields/ask.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
 import { worded } from '#kit/http/objection.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { mayInvite } from '#people/public.ts';
-import { type Invited, type PastedAddresses, readJurors } from './addresses.rules.ts';
+import { addressFaults, type Invited, type PastedAddresses, readAddresses } from './addresses.rules.ts';
 import { addressRefusals, juryWords } from './messages.ts';
 
 export { addressRefusals, juryWords };
 
-export function jurorsQuestion(lang: Lang): Question {
-  const [label, hint] = [juryWords.addresses[lang], juryWords.addressesHint[lang]];
-  return { kind: 'long', name: 'jurors', label, hint, lines: 5 };
-}
-
-/** Reads that question. A demo visitor may not write to a real person. */
-export async function readInvitees(visit: Visit, read: FormReader<string>): Promise<PastedAddresses> {
-  const pasted = readJurors(read);
-  if (visit.site.demo)
-    for (const { email } of pasted.people)
-      if (read.sound('jurors') && !(await mayInvite(visit, email)))
-        read.object('jurors', 'DEMO_ADDRESS', { text: email });
-  return pasted;
+/** Pasted addresses. A demo visitor may not write to a real person. */
+export function jurorsField(visit: Visit): FormField<PastedAddresses> {
+  return ask
+    .long(juryWords.addresses, { hint: juryWords.addressesHint, lines: 5, max: 20_000 })
+    .map(readAddresses)
+    .check(addressFaults)
+    .check(async ({ people }) => {
+      for (const { email } of visit.site.demo ? people : [])
+        if (!(await mayInvite(visit, email))) return { code: 'DEMO_ADDRESS', text: email };
+      return null;
+    });
 }
 
 /** Ids and not addresses, since the address of a page is logged. */

@@ -51,10 +51,3 @@ export const addressRefusals = {
     en: 'In the demo, use an address that ends in .invalid: {text}.',
   },
 } as const;
-
-export const sirenRefusal = {
-  SIREN_INVALID: {
-    fr: 'Saisissez un SIREN valide, de 9 chiffres.',
-    en: 'Enter a valid SIREN, with 9 digits.',
-  },
-} as const;

@@ -1,25 +1,22 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { FormReader } from '#kit/forms/form-reader.ts';
-import { formOf } from '#kit/http/form.ts';
-import { criterionRows, readSettings, type Settings } from './settings.rules.ts';
+import { criteriaFaults, criterionRows, type Settings, settingsOf, typedSettings } from './settings.rules.ts';
 
 /** Each row is `name:weight`. */
-function read(rows: readonly string[], before: Settings | null = null) {
-  const form = new URLSearchParams({ scaleMin: '0', scaleMax: '5', sharing: 'all' });
-  rows.forEach((row, rank) => {
+function criteriaIn(rows: readonly string[]) {
+  return rows.map((row, index) => {
     const [name = '', weight = ''] = row.split(':');
-    form.set(`criterion-${rank + 1}-name`, name);
-    form.set(`criterion-${rank + 1}-weight`, weight);
+    return { rank: index + 1, name, weight, guidance: '' };
   });
-  const reader = new FormReader<string>(formOf(form));
-  return reader.result(readSettings(reader, before));
+}
+
+function faults(rows: readonly string[], before: Settings | null = null) {
+  return criteriaFaults(criteriaIn(rows), before).map((one) => `${one.field} ${one.code}`);
 }
 
 function saved(rows: readonly string[], before: Settings | null = null): Settings {
-  const result = read(rows, before);
-  assert.ok(result.ok);
-  return result.value;
+  assert.deepEqual(faults(rows, before), []);
+  return settingsOf({ ...typedSettings(null), criteria: criteriaIn(rows) }, before);
 }
 
 const keys = ({ grid }: Settings): string =>
@@ -28,8 +25,7 @@ const keys = ({ grid }: Settings): string =>
 test('weights are numbers or percentages, given for all criteria or for none', () => {
   assert.equal(keys(saved(['A:30 %', 'B:2,5'])), 'C1 A 30, C2 B 2.5');
   assert.equal(keys(saved(['A', 'B'])), 'C1 A 1, C2 B 1');
-  const refused = read(['Équipe:2', 'B', 'equipe:0']);
-  assert.deepEqual(refused.ok || refused.refusals.map((one) => `${one.field} ${one.code}`), [
+  assert.deepEqual(faults(['Équipe:2', 'B', 'equipe:0']), [
     'criterion-2-weight WEIGHT_INVALID',
     'criterion-3-name CRITERION_TWICE',
     'criterion-3-weight WEIGHT_INVALID',
@@ -44,8 +40,8 @@ test('scores follow a criterion that is renamed, moved or restored, and never pa
   assert.equal(keys(without), 'C1 A 1, -C2 B 2');
   assert.equal(keys(saved(['A:1', 'N:1'], without)), 'C1 A 1, C3 N 1, -C2 B 2');
   assert.equal(keys(saved(['A:1', 'B:4'], without)), 'C1 A 1, C2 B 4');
-  assert.equal(read([':1', ':2'], first).ok, false);
-  assert.equal(read([], first).ok, false);
+  assert.deepEqual(faults([':1', ':2'], first), ['criterion-1-name REQUIRED']);
+  assert.deepEqual(faults([''], first), ['criterion-1-name REQUIRED']);
 });
 
 test('a jury keeps forty criteria, and its form offers rows for more', () => {

@@ -1,11 +1,9 @@
 import { sql } from 'kysely';
 import { runAction } from '#journal/action.ts';
-import { isEmail } from '#kit/base/email.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
-import type { Sent } from '#kit/forms/declare-form.tsx';
-import { FormReader } from '#kit/forms/form-reader.ts';
+import type { Submitted } from '#kit/fields/submitted.ts';
 import type { Form } from '#kit/http/form.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { everybody } from '#kit/http/route-line.ts';
@@ -15,12 +13,12 @@ import type { CallKind } from '../model/call.rules.ts';
 import {
   criteriaOf,
   currentAssignments,
+  type JurorDetails,
   type Jury,
   predatesCorrection,
   seatedJurors,
   unanswered,
 } from '../model/jury.rules.ts';
-import { readEmployer } from '../panels/employer.rules.ts';
 import { linkDays } from '../panels/mail.rules.ts';
 import { lockJury, readJury } from '../panels/queries.ts';
 import { mailJurors, updateAssignments } from '../panels/writes.ts';
@@ -62,12 +60,8 @@ async function reassign(tx: Tx, { ctx, publicUrl }: ActionContext, { call }: Sea
 }
 
 /** The promise of confidentiality. The juror's organisation is asked once: only the manager changes it afterwards. */
-export async function promise(context: ActionContext, seat: Seat, { form }: Sent): Done {
-  const read = new FormReader<string>(form);
-  if (form.text('promise') !== 'yes') read.object('promise', 'PROMISE_REQUIRED');
-  const said = read.result({ name: read.optional('text', 'name'), ...readEmployer(read) });
-  if (!said.ok) return said;
-  const { name, organisation, siren } = said.value;
+export function promise(context: ActionContext, seat: Seat, { values }: Submitted<JurorDetails>): Done {
+  const { name, organisation, siren } = values;
   return asJuror(context, seat, 'juror.promised', async (tx, own) => {
     if (own.jurors[0]?.promisedAt) return refuse({ field: null, code: 'ALREADY_DONE' });
     await sql`update jury.juror set promised_at = ${context.ctx.now()}, name = coalesce(name, ${name}),
@@ -117,36 +111,31 @@ export function saveScores(
 }
 
 /** Takes the application from the juror at once, even after the closing. Only the manager lifts the conflict. */
-export async function declareConflict(
+export function declareConflict(
   context: ActionContext,
   seat: Seat,
   applicationId: string,
-  { form }: Sent,
+  { values: { reason } }: Submitted<{ readonly reason: string }>,
 ): Done {
-  const read = new FormReader<string>(form);
-  const reason = read.result(read.text('reason', 1500));
-  if (!reason.ok) return reason;
   return asJuror(context, seat, 'conflict.declared', async (tx, own) => {
     const at = context.ctx.now();
     if (own.conflicts.some((one) => one.applicationId === applicationId && one.origin !== 'computed'))
       return refuse({ field: null, code: 'ALREADY_DONE' });
     const pair = { expert: seat.jurorId, dossier: applicationId };
-    await recordConflicts(tx, 'jury', [{ ...pair, origin: 'declared', reason: reason.value }], at);
+    await recordConflicts(tx, 'jury', [{ ...pair, origin: 'declared', reason }], at);
     return reassign(tx, context, seat);
   });
 }
 
 /** Mails a new link for each jury that has this address. The answer is the same whether it is a juror's or not. */
-export async function requestLink(
+export function requestLink(
   { ctx, publicUrl }: ActionContext,
   kinds: readonly CallKind[],
-  sent: Sent,
+  { values: { email }, once }: Submitted<{ readonly email: string }>,
 ): Done {
-  const email = sent.form.text('email').toLowerCase();
-  if (!isEmail(email)) return refuse({ field: 'email', code: 'EMAIL_INVALID' });
   return runAction<null, Objection>(ctx, {
     allowed: everybody(),
-    once: sent.once,
+    once,
     events: [],
     work: async (tx) => {
       const at = ctx.now();

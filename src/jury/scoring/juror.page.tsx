@@ -1,8 +1,10 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
-import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
-import type { Question } from '#kit/forms/questions.tsx';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldForm } from '#kit/fields/field-form.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
+import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
 import { worded } from '#kit/http/objection.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -14,12 +16,14 @@ import {
   criteriaOf,
   isPending,
   type Juror,
+  type JurorDetails,
   type Jury,
   predatesCorrection,
   type Task,
   tasksByJuror,
 } from '../model/jury.rules.ts';
-import { juryWords, sirenRefusal, taskStateNames } from '../panels/messages.ts';
+import { employerFields } from '../panels/employer.component.ts';
+import { juryWords, taskStateNames } from '../panels/messages.ts';
 import { readJury } from '../panels/queries.ts';
 import { hundredths, scoresIn } from '../ranking/ranking.rules.ts';
 import { reviewScore } from '../ranking/results.rules.ts';
@@ -77,48 +81,36 @@ export function doneNotice({ url, lang }: Visit, { tasks }: JurorDesk): NoticePr
     : null;
 }
 
+function promiseFields({ juror }: JurorDesk): FormField<JurorDetails & { readonly promise: string }> {
+  const w = scoringWords;
+  return ask.group({
+    promise: ask
+      .tick(w.promise)
+      .asText()
+      .check((text) => text !== 'yes' && 'PROMISE_REQUIRED'),
+    name: ask
+      .text(w.name, { autocomplete: 'name' })
+      .optional()
+      .askedIf(juror.name === null),
+    ...ask.section(w.about, employerFields('organization'), {
+      kind: 'group',
+      hint: w.aboutHint,
+      folded: true,
+    }),
+  });
+}
+
 export function promiseForm(kinds: readonly CallKind[]): DeclaredForm<JurorDesk> {
-  return declareForm<JurorDesk, string, null>({
+  return fieldForm<JurorDesk, string, null, ReturnType<typeof promiseFields>>({
     load: async (visit) => found(await jurorDesk(kinds, visit)),
-    form: ({ lang }, { path, juror }) => {
-      const w = inLang(scoringWords, lang);
-      const name: Question = {
-        kind: 'text',
-        name: 'name',
-        label: w.name,
-        optional: true,
-        autocomplete: 'name',
-      };
-      const employer: Question[] = [
-        {
-          kind: 'text',
-          name: 'organisation',
-          label: juryWords.organisation[lang],
-          autocomplete: 'organization',
-          optional: true,
-        },
-        { kind: 'text', name: 'siren', label: juryWords.siren[lang], width: 'medium', optional: true },
-      ];
-      return {
-        path,
-        intro: w.promiseText,
-        questions: [
-          { kind: 'tick', name: 'promise', label: w.promise },
-          ...(juror.name === null ? [name] : []),
-          {
-            kind: 'group',
-            name: 'about',
-            label: w.about,
-            hint: w.aboutHint,
-            folded: true,
-            questions: employer,
-          },
-        ],
-        button: w.start,
-      };
-    },
+    fields: (_, desk) => promiseFields(desk),
+    form: ({ lang }, { path }) => ({
+      path,
+      intro: scoringWords.promiseText[lang],
+      button: scoringWords.start[lang],
+    }),
     act: (visit, desk, sent) => promise(actionContextOf(visit), desk, sent),
-    refusals: { ...scoringRefusals, ...sirenRefusal },
+    refusals: scoringRefusals,
     back: (_visit, { path }) => path,
   });
 }
@@ -189,13 +181,10 @@ export function showDesk(visit: Visit, desk: JurorDesk, promising: DeclaredForm<
 }
 
 export function linkForm(kinds: readonly CallKind[]): DeclaredForm<null> {
-  return declareForm<null, string, null>({
+  return fieldForm<null, string, null, { email: FormField<string> }>({
     load: () => null,
-    form: ({ lang }) => ({
-      path: newLinkPath,
-      questions: [{ kind: 'email', name: 'email', label: scoringWords.email[lang] }],
-      button: scoringWords.sendLink[lang],
-    }),
+    fields: { email: ask.email(scoringWords.email).codes({ default: 'EMAIL_INVALID' }) },
+    form: ({ lang }) => ({ path: newLinkPath, button: scoringWords.sendLink[lang] }),
     act: (visit, _nothing, sent) => requestLink(actionContextOf(visit), kinds, sent),
     refusals: scoringRefusals,
     back: () => `${newLinkPath}?envoi=1`,

@@ -1,6 +1,9 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldForm } from '#kit/fields/field-form.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
 import { byField, type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
 import { hasRefusedForm } from '#kit/forms/page-forms.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
@@ -106,14 +109,14 @@ function reviewForms(load: (visit: Visit) => Promise<ReviewFile>): ReviewForms {
     reloads: true,
     back: (_visit, { path }) => path,
   });
-  const conflict = declareForm<ReviewFile, string, null>({
+  const conflict = fieldForm<ReviewFile, string, null, { reason: FormField<string> }>({
     load,
+    fields: { reason: ask.long(scoringWords.tie, { lines: 2, max: 1500 }) },
     form: ({ lang }, { path }) => ({
       path,
       hidden: { act: 'conflict' },
       folded: scoringWords.conflict[lang],
       intro: scoringWords.conflictMeans[lang],
-      questions: [{ kind: 'long', name: 'reason', label: scoringWords.tie[lang], lines: 2 }],
       button: { label: scoringWords.withdraw[lang], kind: 'danger' },
     }),
     act: (visit, { desk, assignment }, sent) =>

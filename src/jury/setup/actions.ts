@@ -1,12 +1,11 @@
 import { sql } from 'kysely';
-import { keyWithContent, runAction } from '#journal/action.ts';
+import { runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import { among, rowsAsJson } from '#kit/db/parameters.ts';
-import type { Sent } from '#kit/forms/declare-form.tsx';
-import { FormReader } from '#kit/forms/form-reader.ts';
+import type { Submitted } from '#kit/fields/submitted.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { signedIn } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
@@ -16,36 +15,45 @@ import {
   activeJurors,
   isPending,
   type Juror,
+  type JurorDetails,
   type Jury,
   seatedJurors,
   tasksByJuror,
 } from '../model/jury.rules.ts';
 import { type Invited, jurorsMax, type PastedAddresses } from '../panels/addresses.rules.ts';
-import { readEmployer } from '../panels/employer.rules.ts';
 import type { IssuedLink } from '../panels/mail.rules.ts';
 import type { PlanMode } from '../panels/plan.rules.ts';
 import { lockJury, readJury } from '../panels/queries.ts';
-import type { Settings } from '../panels/settings.rules.ts';
+import { settingsOf, type TypedSettings } from '../panels/settings.rules.ts';
 import { issueLinks, type Moment, mailJurors, updateAssignments } from '../panels/writes.ts';
 import { addAssignments, recordConflicts } from '../reviews/pairs.writes.ts';
 
 type Done<T = null> = Promise<Result<T, Objection>>;
 
 /** A form that the manager of this call sent. */
-export interface Submission extends ActionContext {
+export interface Submission<Values = unknown> extends ActionContext, Submitted<Values> {
   readonly call: JuryCall;
-  readonly sent: Sent;
+}
+
+export interface NewJury {
+  readonly jurors: PastedAddresses;
+  readonly settings: TypedSettings;
+}
+
+/** A juror's id. Where a form can be about all of them, it is then empty. */
+export interface OnJuror {
+  readonly juror: string;
 }
 
 function managerAction<T>(
-  { ctx, viewer, call, sent }: Submission,
+  { ctx, viewer, call, key }: Submission,
   event: string,
   work: (tx: Tx) => Done<T>,
 ): Done<T> {
   if (!call.isManagedBy(viewer)) throw new Stop('NOT_FOUND');
   return runAction<T, Objection>(ctx, {
     allowed: signedIn(),
-    once: keyWithContent(sent),
+    once: key,
     events: { event, subject: call.subject },
     work,
     constraints: {
@@ -102,11 +110,8 @@ async function seat(
   return ok({ count: fresh.size, duplicateIds: twice.map((one) => one.id) });
 }
 
-export function setUpJury(
-  asked: Submission,
-  { grid, readers, dueOn }: Settings,
-  pasted: PastedAddresses,
-): Done<Invited> {
+export function setUpJury(asked: Submission<NewJury>): Done<Invited> {
+  const { grid, readers, dueOn } = settingsOf(asked.values.settings, null);
   return managerAction(asked, 'jury.set_up', async (tx) => {
     const at = asked.ctx.now();
     const id = newId(at);
@@ -114,23 +119,27 @@ export function setUpJury(
       values (${id}, ${asked.call.subject}, ${JSON.stringify(grid)}::text::jsonb, ${readers}, ${dueOn}, ${at})`.execute(
       tx,
     );
-    return seat(tx, asked, id, pasted);
+    return seat(tx, asked, id, asked.values.jurors);
   });
 }
 
-export function addJurors(asked: Submission, pasted: PastedAddresses): Done<Invited> {
-  return onJury(asked, 'jury.jurors_invited', (tx, jury) => seat(tx, asked, jury.panel.id, pasted, jury));
+export function addJurors(asked: Submission<PastedAddresses>): Done<Invited> {
+  return onJury(asked, 'jury.jurors_invited', (tx, jury) =>
+    seat(tx, asked, jury.panel.id, asked.values, jury),
+  );
 }
 
-/** The seated juror whom the field `juror` names. */
-function jurorOf({ sent }: Submission, jury: Jury): Juror | undefined {
-  return seatedJurors(jury).find((one) => one.id === sent.form.text('juror'));
+function jurorOf({ values }: Submission<OnJuror>, jury: Jury): Juror | undefined {
+  return seatedJurors(jury).find((one) => one.id === values.juror);
 }
 
 const jurorGone: Result<never, Objection> = refuse({ field: null, code: 'JUROR_GONE' });
 
 /** Their links stop working and their reviews stop counting. With `replacement`, somebody else is invited in the same action. */
-export function removeJuror(asked: Submission, replacement: PastedAddresses | null): Done<Invited | null> {
+export function removeJuror(
+  asked: Submission<OnJuror & { readonly replacement: PastedAddresses | null }>,
+): Done<Invited | null> {
+  const { replacement } = asked.values;
   return onJury<Invited | null>(asked, 'jury.juror_removed', async (tx, jury) => {
     const juror = jurorOf(asked, jury);
     if (!juror) return jurorGone;
@@ -142,11 +151,8 @@ export function removeJuror(asked: Submission, replacement: PastedAddresses | nu
   });
 }
 
-export async function correctJuror(asked: Submission): Done {
-  const read = new FormReader<string>(asked.sent.form);
-  const typed = read.result({ name: read.optional('text', 'name'), ...readEmployer(read) });
-  if (!typed.ok) return typed;
-  const { name, organisation, siren } = typed.value;
+export function correctJuror(asked: Submission<OnJuror & JurorDetails>): Done {
+  const { name, organisation, siren } = asked.values;
   return onJury(asked, 'jury.juror_corrected', async (tx, jury) => {
     const juror = jurorOf(asked, jury);
     if (!juror?.email) return jurorGone;
@@ -158,10 +164,10 @@ export async function correctJuror(asked: Submission): Done {
 }
 
 /** Mails a new link to the juror named, or else to all who have something left to do; to each, once a day at most. */
-export function remind(asked: Submission): Done<number> {
+export function remind(asked: Submission<OnJuror>): Done<number> {
   return onJury<number>(asked, 'jury.reminded', async (tx, jury) => {
     if (jury.panel.closedAt) return refuse({ field: null, code: 'CLOSED' });
-    const [named, tasksOf] = [asked.sent.form.text('juror'), tasksByJuror(jury)];
+    const [named, tasksOf] = [asked.values.juror, tasksByJuror(jury)];
     const late = activeJurors(jury).filter((one) =>
       named === '' ? one.promisedAt === null || tasksOf(one.id).some(isPending) : one.id === named,
     );
@@ -176,21 +182,18 @@ export function remind(asked: Submission): Done<number> {
 }
 
 /** For an instance that sends no mail: a new link for the juror named, or else for all. It can be asked again with the same form. */
-export function handOutLinks(asked: Submission): Done<IssuedLink[]> {
-  const repeatable = { ...asked, sent: { ...asked.sent, once: newId(asked.ctx.now()) } };
+export function handOutLinks(asked: Submission<OnJuror>): Done<IssuedLink[]> {
+  const repeatable = { ...asked, key: newId(asked.ctx.now()) };
   return onJury<IssuedLink[]>(repeatable, 'jury.links_downloaded', async (tx, jury) => {
-    const named = asked.sent.form.text('juror');
+    const named = asked.values.juror;
     const jurors = activeJurors(jury).filter((one) => named === '' || one.id === named);
     return jurors.length === 0 ? jurorGone : ok(await issueLinks(tx, asked.ctx.now(), jurors));
   });
 }
 
-/** `read` gets the locked jury, since criteria take their keys from it. */
-export function correctSettings(asked: Submission, read: (jury: Jury) => Result<Settings, Objection>): Done {
+export function correctSettings(asked: Submission<TypedSettings>): Done {
   return onJury(asked, 'jury.settings_corrected', async (tx, jury) => {
-    const settings = read(jury);
-    if (!settings.ok) return settings;
-    const { grid, readers, dueOn } = settings.value;
+    const { grid, readers, dueOn } = settingsOf(asked.values, jury.panel);
     await sql`update jury.panel set grid = ${JSON.stringify(grid)}::text::jsonb, readers = ${readers}, due_on = ${dueOn}
       where id = ${jury.panel.id}`.execute(tx);
     await settle(tx, asked, readers === jury.panel.readers ? 'complete' : 'rebalance', jury);
@@ -217,15 +220,17 @@ export function completeAssignments(asked: Submission): Done {
   });
 }
 
-const pairChanges = ['add', 'release', 'bar', 'lift'] as const;
+export const pairChanges = ['add', 'release', 'bar', 'lift'] as const;
+
+export interface PairChange extends OnJuror {
+  readonly change: (typeof pairChanges)[number];
+  /** Of a conflict. */
+  readonly reason: string;
+}
 
 /** For one juror and one application: adds the juror by hand or undoes that, records a conflict or lifts it. */
-export async function changePair(asked: Submission, applicationId: string): Done {
-  const read = new FormReader<string>(asked.sent.form);
-  const change = read.choice('act', pairChanges);
-  read.text('juror');
-  const reason = read.result(change === 'bar' ? read.text('reason', 1500) : '');
-  if (!reason.ok) return reason;
+export function changePair(asked: Submission<PairChange>, applicationId: string): Done {
+  const { change, reason } = asked.values;
   // One event for all four, since the journal is public.
   return onJury(asked, 'jury.assigned', async (tx, jury) => {
     const [at, juror] = [asked.ctx.now(), jurorOf(asked, jury)];
@@ -244,7 +249,7 @@ export async function changePair(asked: Submission, applicationId: string): Done
         sql`update jury.assignment set by_hand = false, ended_at = ${at} where ${isPair} and by_hand`.execute(
           tx,
         ),
-      bar: () => recordConflicts(tx, 'jury', [{ ...pair, origin: 'imposed', reason: reason.value }], at),
+      bar: () => recordConflicts(tx, 'jury', [{ ...pair, origin: 'imposed', reason }], at),
       lift: () => sql`delete from jury.conflict where ${isPair}`.execute(tx),
     };
     await changes[change]();

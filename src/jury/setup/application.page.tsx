@@ -1,7 +1,8 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
-import { declareForm } from '#kit/forms/declare-form.tsx';
-import type { FormSpec } from '#kit/forms/form-spec.ts';
-import type { Question } from '#kit/forms/questions.tsx';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldForm, hiddenField } from '#kit/fields/field-form.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
+import type { FormLook } from '#kit/forms/form-spec.ts';
 import { worded } from '#kit/http/objection.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -11,9 +12,9 @@ import { activeJurors, currentAssignments, type Juror, type Jury, jurorName } fr
 import { managedJury } from '../panels/access.page.ts';
 import { juryWords } from '../panels/messages.ts';
 import { ApplicationReviews } from '../ranking/reviews.component.tsx';
-import { changePair } from './actions.ts';
+import { changePair, type PairChange, pairChanges } from './actions.ts';
 import { Conflicts } from './conflicts.component.tsx';
-import { managerRefusals, submissionOf } from './forms.page.ts';
+import { managerRefusals, submissionOf } from './forms.page.tsx';
 import { setupWords } from './messages.ts';
 
 interface Reviewed {
@@ -35,14 +36,32 @@ function candidates({ jury, application, act }: PairForm): Juror[] {
   return activeJurors(jury).filter((one) => !taken.includes(one.id));
 }
 
-function lookOf(lang: Lang, thing: PairForm): Omit<FormSpec, 'path'> {
+function pairFields(thing: PairForm): FormField<PairChange> {
+  const { act } = thing;
+  const offered = ask.one(
+    juryWords.juror,
+    candidates(thing),
+    (one) => ({ value: one.id, label: jurorName(one) }),
+    { kind: 'picker' },
+  );
+  return ask.group<PairChange>({
+    change: ask
+      .fixed(act)
+      .parse((typed) => pairChanges.find((one) => one === typed), 'NOT_OFFERED')
+      .named('act'),
+    // The action says why a juror who is not offered cannot be chosen.
+    juror: ask
+      .text(juryWords.juror)
+      .askedAs(offered)
+      .askedIf(act === 'add' || act === 'bar'),
+    reason: act === 'bar' ? ask.long(setupWords.reason, { lines: 2, max: 1500 }) : ask.fixed(''),
+  });
+}
+
+function lookOf(lang: Lang, thing: PairForm): FormLook {
   const w = inLang(setupWords, lang);
-  const choices = candidates(thing).map((one) => ({ value: one.id, label: jurorName(one) }));
-  const juror: Question = { kind: 'picker', name: 'juror', label: juryWords.juror[lang], choices };
-  const reason: Question = { kind: 'long', name: 'reason', label: w.reason, lines: 2 };
-  if (thing.act === 'add') return { folded: w.addReader, questions: [juror], button: w.addReaderNow };
-  if (thing.act === 'bar')
-    return { folded: w.bar, intro: w.barMeans, questions: [juror, reason], button: w.barNow };
+  if (thing.act === 'add') return { folded: w.addReader, button: w.addReaderNow };
+  if (thing.act === 'bar') return { folded: w.bar, intro: w.barMeans, button: w.barNow };
   const named = thing.jury.jurors.find((one) => one.id === thing.jurorId);
   const label =
     thing.act === 'lift' ? w.lift : worded(setupWords.release, { text: named && jurorName(named) }, lang);
@@ -58,12 +77,13 @@ export function applicationScreens(kinds: readonly CallKind[]): Record<'show' | 
       application: found(jury.applications.find((one) => one.id === visit.params['application'])),
     };
   };
-  const pair = declareForm<PairForm, string, null>({
+  const pair = fieldForm<PairForm, string, null, FormField<PairChange>>({
     load: async (visit) => {
-      const [file, { text }] = [await load(visit), await visit.form()];
-      const isButton = ['lift', 'release'].includes(text('act'));
-      return { ...file, act: text('act'), jurorId: isButton ? text('juror') : undefined };
+      const [file, act] = [await load(visit), await hiddenField(visit, 'act')];
+      const isButton = act === 'lift' || act === 'release';
+      return { ...file, act, jurorId: isButton ? await hiddenField(visit, 'juror') : undefined };
     },
+    fields: (_, thing) => pairFields(thing),
     form: ({ lang }, thing) => ({
       ...lookOf(lang, thing),
       path: reviewsPath(thing.jury.call, thing.application.id),

@@ -26,7 +26,7 @@ import { juryWords } from '../panels/messages.ts';
 import { planOf } from '../panels/plan.rules.ts';
 import { rankingWords } from '../ranking/messages.ts';
 import { Conflicts } from './conflicts.component.tsx';
-import type { ManagerForms } from './forms.page.ts';
+import type { ManagerForms } from './forms.page.tsx';
 import { setupWords } from './messages.ts';
 
 interface Props {

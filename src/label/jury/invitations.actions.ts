@@ -1,11 +1,11 @@
 import { sql } from 'kysely';
-import { keyWithContent, runAction } from '#journal/action.ts';
+import { runAction } from '#journal/action.ts';
 import type { Invited, PastedAddresses } from '#jury/public.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import { readOnly } from '#kit/db/database.ts';
-import type { Sent } from '#kit/forms/declare-form.tsx';
+import type { Submitted } from '#kit/fields/submitted.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { hidden } from '#kit/http/route-line.ts';
 import { holdersOf } from '#people/public.ts';
@@ -21,15 +21,14 @@ import { findSession, toldSession } from './sessions.queries.ts';
 export function invitePasted(
   { ctx, viewer, today, publicUrl }: ActionContext,
   slug: string,
-  pasted: PastedAddresses,
-  sent: Sent,
+  { values: pasted, key }: Submitted<PastedAddresses>,
 ): Promise<Result<Invited, Objection>> {
   const at = ctx.now();
   const office = present(viewer.acting, 'the office acts under a mandate');
   const events: { event: string; subject: string }[] = [];
   return runAction<Invited, Objection>(ctx, {
     allowed: hidden(officePermissions, 'jury.keep'),
-    once: keyWithContent(sent),
+    once: key,
     events: () => events,
     work: async (tx) => {
       await holdSession(tx, slug);

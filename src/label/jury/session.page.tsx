@@ -1,19 +1,13 @@
-import {
-  addressRefusals,
-  InvitedNotice,
-  invitedQuery,
-  jurorsQuestion,
-  readInvitees,
-  sharedJuryWords,
-} from '#jury/parts.tsx';
-import { type Invited, meetingPath } from '#jury/public.ts';
+import { addressRefusals, InvitedNotice, invitedQuery, jurorsField, sharedJuryWords } from '#jury/parts.tsx';
+import { type Invited, meetingPath, type PastedAddresses } from '#jury/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { ok } from '#kit/base/result.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { fieldForm } from '#kit/fields/field-form.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
-import { FormReader } from '#kit/forms/form-reader.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { type Column, DataTable } from '#kit/ui/data-table.tsx';
@@ -335,21 +329,15 @@ export const invitation = declareForm<{ expert: string; seen: string }, string, 
   back: (visit) => `${sessionPath(visit)}#experts`,
 });
 
-export const pastedInvitations = declareForm<null, string, Invited>({
+export const pastedInvitations = fieldForm<null, string, Invited, FormField<PastedAddresses>>({
   load: () => null,
+  fields: (visit) => jurorsField(visit).named('jurors'),
   form: (visit) => ({
     path: `${sessionPath(visit)}/experts`,
     hidden: { act: 'paste' },
-    questions: [jurorsQuestion(visit.lang)],
     button: { label: sharedJuryWords.invite[visit.lang], kind: 'secondary' },
   }),
-  act: async (visit, _nothing, sent) => {
-    const read = new FormReader<string>(sent.form);
-    const pasted = read.result(await readInvitees(visit, read));
-    return pasted.ok
-      ? invitePasted(actionContextOf(visit), visit.params['session'] ?? '', pasted.value, sent)
-      : pasted;
-  },
+  act: (visit, _nothing, sent) => invitePasted(actionContextOf(visit), visit.params['session'] ?? '', sent),
   refusals: addressRefusals,
   next: (invited, visit) => sessionPath(visit) + invitedQuery(invited),
   back: (visit) => `${sessionPath(visit)}#experts`,

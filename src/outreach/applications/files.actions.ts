@@ -4,6 +4,7 @@ import { attachDocuments, storeFiles, withdrawDocuments } from '#intake/writes.t
 import { ok, refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
+import type { Submitted } from '#kit/fields/submitted.ts';
 import { isFile } from '#kit/questionnaire/definition.ts';
 import { filedFiles, filesIn, slotOf } from '#kit/questionnaire/files.ts';
 import type { Done } from '../calls/actions.ts';

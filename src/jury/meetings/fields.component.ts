@@ -1,0 +1,49 @@
+import { ask } from '#kit/fields/ask.ts';
+import type { FormField, Label } from '#kit/fields/form-field.ts';
+import { meetingWords as w } from './messages.ts';
+import {
+  type Meeting,
+  type MeetingItem,
+  type MeetingJury,
+  type NewMeeting,
+  offeredJurors,
+  withdrawalFaults,
+} from './rules.ts';
+
+export function meetingFields(jury: MeetingJury, meeting: Meeting | null): FormField<NewMeeting> {
+  const names = Object.fromEntries(jury.jurors.map((one) => [one.id, one.name]));
+  const offered = offeredJurors(jury, meeting);
+  // A juror who was removed since the page was shown is still read.
+  const jurors = (label: Label, conflicts: readonly string[] = []): FormField<readonly string[]> =>
+    ask.choices(label, names).askedAs(
+      ask.several(label, offered, ({ id, name }, lang) => ({
+        value: id,
+        label: name,
+        hint: conflicts.includes(id) ? w.inConflict[lang] : undefined,
+      })),
+    );
+  const items = ask.each(jury.applications, ({ id, name, conflicts }) => {
+    const details = {
+      withdrawn: jurors(w.withdrawn, conflicts).or([]).named(`withdrawn-${id}`),
+      reasons: ask
+        .long(w.reasons, { hint: jury.reasonsHint ?? w.reasonsStay, max: 5000 })
+        .or('')
+        .named(`reasons-${id}`),
+    };
+    const item = {
+      applicationId: ask.fixed(id),
+      advice: ask.choice(w.advice, jury.outcomes, { prompt: w.noAdvice }).ifBlank(null).named(`advice-${id}`),
+      ...ask.section(w.details, details, { kind: 'group', folded: true }),
+    };
+    return ask.group<MeetingItem>(ask.section(name, item, { kind: 'group' }));
+  });
+  return ask
+    .group<NewMeeting>({
+      heldOn: ask.day(w.heldOn, { past: true }),
+      present: jurors(w.present).codes({ REQUIRED: 'NOBODY_PRESENT' }),
+      guests: ask.text(w.guests, { max: 1000 }).or(''),
+      notes: ask.long(w.notes, { max: 10_000 }).or(''),
+      ...ask.section(w.advices, { items }),
+    })
+    .check((typed) => withdrawalFaults(jury, typed));
+}
