@@ -5,7 +5,7 @@ export type Lang = (typeof languages)[number];
 export type Said<T = string> = { readonly fr: T; readonly en: T };
 
 type Words = Readonly<Record<string, Said<unknown>>>;
-type InLang<W extends Words> = { readonly [K in keyof W]: W[K] extends Said<infer T> ? T : never };
+export type InLang<W extends Words> = { readonly [K in keyof W]: W[K] extends Said<infer T> ? T : never };
 
 /**
  * Picks one language out of a module's words: `const w = inLang(words, visit.lang)`, then `w.title` or `w.count(3)`.

@@ -1,11 +1,9 @@
-import { inLang, type Lang } from '#kit/base/i18n.ts';
+import type { Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { PdfBlock, PdfFact } from '#kit/pdf/pdf-document.ts';
 import { fillingWords } from '#kit/questionnaire/messages.ts';
 import { questionnaireSummary } from '#kit/questionnaire/summary.ts';
-import { eventNames, labelWords } from '../core/messages.ts';
-import { outsideAdviceWords } from '../core/outside-advice.messages.ts';
 import {
   activeValue,
   type CallCase,
@@ -17,8 +15,7 @@ import {
 } from '../model/call-content.rules.ts';
 import { auditDelays, replyDaysElse } from '../model/reply-period.rules.ts';
 import { judgedCase } from './contradictions.rules.ts';
-import { callWords } from './messages.ts';
-import { printCallWords } from './print.messages.ts';
+import type { EditionWords } from './edition-words.messages.ts';
 import type { Call } from './queries.ts';
 import { durationSaid, measureSaid, needSaid } from './terms.component.tsx';
 
@@ -30,8 +27,7 @@ export interface SourceNumbers {
   list(): readonly string[];
 }
 
-export function sourceNumbers(lang: Lang): SourceNumbers {
-  const w = inLang(printCallWords, lang);
+export function sourceNumbers(w: EditionWords['print']): SourceNumbers {
   const known: string[] = [];
   const numberOf = ({ name, url }: SourceRef): number => {
     const said = url === null ? name : `${name}, ${url}`;
@@ -51,23 +47,25 @@ interface Composed {
   readonly call: Call;
   readonly lang: Lang;
   readonly sources: SourceNumbers;
+  readonly texts: EditionWords;
 }
 
 /** The rules of an edition in words, numbered R1, R2…, each with its source and its rival values; then the cases with their verdicts. */
-export function ruleArticles({ call, lang, sources }: Composed) {
-  const w = inLang(printCallWords, lang);
+export function ruleArticles(composed: Composed) {
+  const { call, lang, texts } = composed;
+  const w = texts.print;
   const { rules, cases } = call.content;
   if (rules.length === 0) return [];
   const blocks = rules.flatMap((rule, rank): PdfBlock[] => [
     { kind: 'heading', level: 1, text: `R${rank + 1}. ${rule.says[lang]}` },
-    { kind: 'facts', rows: ruleRows(rule, { call, lang, sources }) },
+    { kind: 'facts', rows: ruleRows(rule, composed) },
   ]);
   if (cases.length === 0) return [{ title: w.rules, blocks }];
   const table = {
     kind: 'table',
     caption: w.cases,
     head: [w.case, w.declared, w.verdict],
-    rows: cases.map((one) => caseRow(one, call, lang)),
+    rows: cases.map((one) => caseRow(one, composed)),
   } as const;
   const lead = { kind: 'paragraph', text: w.casesLead } as const;
   return [
@@ -76,14 +74,14 @@ export function ruleArticles({ call, lang, sources }: Composed) {
   ];
 }
 
-function ruleRows(rule: CallRule, { call, lang, sources }: Composed) {
-  const [w, words] = [inLang(printCallWords, lang), inLang(callWords, lang)];
+function ruleRows(rule: CallRule, { call, lang, sources, texts }: Composed) {
+  const [w, words] = [texts.print, texts.call];
   const bound = call.content.variants
     .filter((one) => rule.variants.includes(one.key))
     .map((one) => one.name[lang]);
   const applied = rule.values.find((one) => one.active);
   const colon = lang === 'fr' ? ' : ' : ': ';
-  const said = `${measures[rule.measure].name[lang]}${colon}${needSaid(rule, activeValue(rule), lang)}`;
+  const said = `${measures[rule.measure].name[lang]}${colon}${needSaid(rule, activeValue(rule), lang, words)}`;
   return [
     { label: w.binds, value: bound.length === 0 ? words.everyVariant : bound.join(', ') },
     { label: w.needs, value: `${said} ${sources.cite(applied?.sources ?? [])}` },
@@ -91,14 +89,14 @@ function ruleRows(rule: CallRule, { call, lang, sources }: Composed) {
       .filter((one) => !one.active)
       .map((one) => ({
         label: w.rival,
-        value: `${needSaid(rule, one.value, lang)} ${sources.cite(one.sources)}`,
+        value: `${needSaid(rule, one.value, lang, words)} ${sources.cite(one.sources)}`,
       })),
   ];
 }
 
 /** The verdict is the one that the rules give now, not the one that the file announces. */
-function caseRow(one: CallCase, call: Call, lang: Lang): string[] {
-  const words = inLang(callWords, lang);
+function caseRow(one: CallCase, { call, lang, texts }: Composed): string[] {
+  const words = texts.call;
   const { rules, variants } = call.content;
   const colon = lang === 'fr' ? ' : ' : ': ';
   const numbers = (keys: readonly string[]) =>
@@ -106,7 +104,7 @@ function caseRow(one: CallCase, call: Call, lang: Lang): string[] {
   const { broken, unknown } = judgedCase(rules, one);
   const declared = Object.entries(one.declared).map(
     ([measure, value]) =>
-      `${measures[measure as Measure].name[lang]}${colon}${measureSaid(measure as Measure, value, lang)}`,
+      `${measures[measure as Measure].name[lang]}${colon}${measureSaid(measure as Measure, value, lang, words)}`,
   );
   const variant = variants.find((each) => each.key === one.variant)?.name[lang] ?? one.variant;
   const verdict = [
@@ -123,12 +121,12 @@ export interface CallArticle {
 }
 
 /** A whole edition as numbered articles, for its page and its PDF: what nobody knows is said in its place. */
-export function callArticles(call: Call, lang: Lang): CallArticle[] {
-  const w = inLang(printCallWords, lang);
-  const sources = sourceNumbers(lang);
-  const composed = { call, lang, sources };
+export function callArticles(call: Call, lang: Lang, texts: EditionWords): CallArticle[] {
+  const w = texts.print;
+  const sources = sourceNumbers(w);
+  const composed = { call, lang, sources, texts };
   const { effect, facts, conflicts, unknowns } = call.content;
-  const label = inLang(labelWords, lang);
+  const label = texts.label;
   const articles = [
     ...(effect === null ? [] : [{ title: w.effect, blocks: [paragraph(effect[lang])] }]),
     { title: w.frame, blocks: [{ kind: 'facts', rows: frameRows(composed) } as const] },
@@ -150,8 +148,8 @@ export function callArticles(call: Call, lang: Lang): CallArticle[] {
 
 const paragraph = (text: string): PdfBlock => ({ kind: 'paragraph', text });
 
-function frameRows({ call, lang }: Composed): PdfFact[] {
-  const [w, label] = [inLang(printCallWords, lang), inLang(labelWords, lang)];
+function frameRows({ call, lang, texts }: Composed): PdfFact[] {
+  const [w, label] = [texts.print, texts.label];
   const { parameters, territory } = call.content;
   const { completenessMonths, oneSignatoryPerStructure, ceilingKnown } = parameters;
   const ceiling = ceilingKnown ? label.noCeiling : w.unknown;
@@ -164,14 +162,14 @@ function frameRows({ call, lang }: Composed): PdfFact[] {
     { label: w.kind, value: w[call.kind] },
     { label: label.opensOn, value: formatPartialDate(call.opens, lang) },
     ...(call.content.parameters.outsideAdvice
-      ? [{ label: eventNames.advice_given[lang], value: outsideAdviceWords.allowed[lang] }]
+      ? [{ label: texts.advice.title, value: texts.advice.allowed }]
       : []),
     {
       label: label.closesOn,
       value: call.kind === 'permanent' ? label.noDeadline : formatPartialDate(call.closes, lang),
     },
     { label: label.ceiling, value: call.numerusClausus === null ? ceiling : String(call.numerusClausus) },
-    { label: label.validity, value: durationSaid(parameters, lang) ?? w.unknown },
+    { label: label.validity, value: durationSaid(parameters, lang, texts.call) ?? w.unknown },
     {
       label: label.completeness,
       value: completenessMonths === null ? w.unknown : label.completenessMonths(completenessMonths),
@@ -189,17 +187,17 @@ function frameRows({ call, lang }: Composed): PdfFact[] {
 }
 
 /** Each paragraph gets its number, so that a letter can name it. */
-function regulationBlocks({ call, lang }: Composed): PdfBlock[] {
+function regulationBlocks({ call, lang, texts }: Composed): PdfBlock[] {
   const { regulation } = call.content;
-  if (regulation === null) return [{ kind: 'note', text: printCallWords.noRegulation[lang] }];
+  if (regulation === null) return [{ kind: 'note', text: texts.print.noRegulation }];
   return regulation[lang]
     .split(/\n\s*\n/)
     .filter((one) => one.trim() !== '')
     .map((one, rank) => paragraph(`§ ${rank + 1}. ${one.trim()}`));
 }
 
-function variantArticle({ call, lang, sources }: Composed): CallArticle[] {
-  const [w, words] = [inLang(printCallWords, lang), inLang(callWords, lang)];
+function variantArticle({ call, lang, sources, texts }: Composed): CallArticle[] {
+  const [w, words] = [texts.print, texts.call];
   const { variants } = call.content;
   if (variants.length === 0) return [];
   const items = variants.map((one) => {
@@ -209,8 +207,8 @@ function variantArticle({ call, lang, sources }: Composed): CallArticle[] {
   return [{ title: w.variants, blocks: [{ kind: 'list', items }] }];
 }
 
-function criteriaBlocks({ call, lang, sources }: Composed): PdfBlock[] {
-  const w = inLang(printCallWords, lang);
+function criteriaBlocks({ call, lang, sources, texts }: Composed): PdfBlock[] {
+  const w = texts.print;
   return call.content.criteria.flatMap((one): PdfBlock[] => [
     { kind: 'heading', level: 1, text: `${one.key}. ${one.name[lang]}` },
     paragraph(`${one.looksAt[lang]} ${sources.cite(one.sources)}`),
@@ -226,8 +224,8 @@ function criteriaBlocks({ call, lang, sources }: Composed): PdfBlock[] {
   ]);
 }
 
-function scoringBlocks({ call, lang }: Composed): PdfBlock[] {
-  const w = inLang(printCallWords, lang);
+function scoringBlocks({ call, lang, texts }: Composed): PdfBlock[] {
+  const w = texts.print;
   const { criteria, scale, threshold, expertises } = call.content;
   const needed = expertises.length === 0 ? [] : [paragraph(w.expertises(expertises.join(', ')))];
   const said = (value: number) => formatNumber(value, lang);
@@ -253,8 +251,8 @@ function scoringBlocks({ call, lang }: Composed): PdfBlock[] {
   ];
 }
 
-function indicatorArticle({ call, lang, sources }: Composed): CallArticle[] {
-  const w = inLang(printCallWords, lang);
+function indicatorArticle({ call, lang, sources, texts }: Composed): CallArticle[] {
+  const w = texts.print;
   const { indicators } = call.content;
   if (indicators.length === 0) return [];
   const head = [w.name, w.criterion, w.definition, w.unit, w.read];
@@ -271,9 +269,9 @@ function questionnaireArticle({ call, lang }: Composed): CallArticle[] {
     : [{ title: fillingWords.questionnaire[lang], blocks: [{ kind: 'facts', rows }] }];
 }
 
-function pieceBlocks({ call, lang, sources }: Composed): PdfBlock[] {
+function pieceBlocks({ call, lang, sources, texts }: Composed): PdfBlock[] {
   const { pieces } = call.content;
-  if (pieces.length === 0) return [paragraph(printCallWords.none[lang])];
+  if (pieces.length === 0) return [paragraph(texts.print.none)];
   const colon = lang === 'fr' ? ' : ' : ': ';
   const items = pieces.map((one) => `${one.name[lang]}${colon}${one.why[lang]} ${sources.cite(one.sources)}`);
   return [{ kind: 'list', items }];

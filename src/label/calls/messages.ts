@@ -44,6 +44,7 @@ export const callWords = {
     en: (value: string) => `Other value found in a source (not applied): ${value}.`,
   },
   binds: { fr: 'S’applique à', en: 'Applies to' },
+  hoursAMonth: { fr: '\u00a0h par mois', en: ' hours a month' },
   everyVariant: { fr: 'toutes les variantes', en: 'all variants' },
   atLeast: { fr: (value: string) => `au moins ${value}`, en: (value: string) => `at least ${value}` },
   atMost: { fr: (value: string) => `au plus ${value}`, en: (value: string) => `at most ${value}` },

@@ -10,6 +10,7 @@ import type { PdfBlock } from '#kit/pdf/pdf-document.ts';
 import { page } from '#kit/ui/page.tsx';
 import { programmeLetterhead } from '#people/public.ts';
 import { type CallArticle, callArticles } from './articles.component.ts';
+import { editionWords } from './edition-words.messages.ts';
 import { callWords } from './messages.ts';
 import { printCallWords } from './print.messages.ts';
 import { type Call, findCall, publishedAt } from './queries.ts';
@@ -19,7 +20,7 @@ export const printCall: Screen = async (visit) => {
   const { lang } = visit;
   const w = inLang(printCallWords, lang);
   const call = await askedCall(visit);
-  const articles = callArticles(call, lang);
+  const articles = callArticles(call, lang, editionWords(lang));
   return page(visit, {
     title: `${call.name[lang]}, ${w.versionTerm.toLowerCase()} ${call.version}`,
     crumbs: [
@@ -54,10 +55,12 @@ export const printCall: Screen = async (visit) => {
 /** GET /appels/:slug/edition.pdf?version=…: the same articles as a paper, the same bytes each time. */
 export const downloadCall: Screen = async (visit) => {
   const { lang } = visit;
-  const w = inLang(printCallWords, lang);
   const call = await askedCall(visit);
   const at = await publishedAt(visit.ctx, call.id);
-  const blocks = spaced(lang, callArticles(call, lang)).flatMap((one, rank): PdfBlock[] => [
+  const head = await programmeLetterhead(visit.ctx, at);
+  const texts = editionWords(lang, { isLegacy: head === 'legacy' });
+  const w = texts.print;
+  const blocks = spaced(lang, callArticles(call, lang, texts)).flatMap((one, rank): PdfBlock[] => [
     { kind: 'heading', level: 1, text: w.article(rank + 1, one.title) },
     ...one.blocks.map(below),
   ]);
@@ -73,7 +76,7 @@ export const downloadCall: Screen = async (visit) => {
       footer: w.footer(call.name[lang], call.version),
       at,
     },
-    await programmeLetterhead(visit.ctx, at),
+    head,
   );
   return download(pdf, `${call.slug}-${call.version}.pdf`, 'application/pdf');
 };

@@ -1,4 +1,4 @@
-import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { type InLang, inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { formatPartialDate, type PartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -9,9 +9,14 @@ import { type CallParameters, type CallRule, type Measure, measures } from '../m
 import { callWords } from './messages.ts';
 import type { Call } from './queries.ts';
 
+type CallWords = InLang<typeof callWords>;
+
 /** How long a label of an edition lasts: « 1 an, puis 3 ans si le label est confirmé »; null where nothing of it is known. */
-export function durationSaid(parameters: CallParameters, lang: Lang): string | null {
-  const w = inLang(callWords, lang);
+export function durationSaid(
+  parameters: CallParameters,
+  lang: Lang,
+  w: CallWords = inLang(callWords, lang),
+): string | null {
   const { validityYears, confirmationYears, validUntil } = parameters;
   if (validUntil !== null) return w.untilAll(formatPartialDate(validUntil, lang));
   if (validityYears === null) return null;
@@ -78,27 +83,34 @@ export function CallDuration({ visit, call }: Props) {
 }
 
 const signs: Readonly<
-  Record<(typeof measures)[Measure]['unit'], { readonly fr: string; readonly en: string }>
+  Record<Exclude<(typeof measures)[Measure]['unit'], 'time'>, { readonly fr: string; readonly en: string }>
 > = {
   share: { fr: '\u00a0%', en: '%' },
   count: { fr: '', en: '' },
   people: { fr: '\u00a0ETP', en: '\u00a0FTE' },
-  time: { fr: '\u00a0h par mois', en: ' hours a month' },
   yes: { fr: '', en: '' },
 };
 
 /** A value of a measure with its unit: « 75 % », « 2 ETP », « oui ». */
-export function measureSaid(measure: Measure, value: number, lang: Lang): string {
-  const w = inLang(callWords, lang);
+export function measureSaid(
+  measure: Measure,
+  value: number,
+  lang: Lang,
+  w: CallWords = inLang(callWords, lang),
+): string {
   const { unit } = measures[measure];
   if (unit === 'yes') return value === 1 ? w.yes : w.no;
-  return `${formatNumber(value, lang)}${signs[unit][lang]}`;
+  return `${formatNumber(value, lang)}${unit === 'time' ? w.hoursAMonth : signs[unit][lang]}`;
 }
 
 /** What a rule needs under one of its values: « au moins 75 % », « oui ». */
-export function needSaid(rule: CallRule, value: number, lang: Lang): string {
-  const w = inLang(callWords, lang);
-  const said = measureSaid(rule.measure, value, lang);
+export function needSaid(
+  rule: CallRule,
+  value: number,
+  lang: Lang,
+  w: CallWords = inLang(callWords, lang),
+): string {
+  const said = measureSaid(rule.measure, value, lang, w);
   if (rule.needs === 'is') return said;
   return rule.needs === 'at_least' ? w.atLeast(said) : w.atMost(said);
 }

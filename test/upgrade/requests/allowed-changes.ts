@@ -9,6 +9,19 @@ interface Change {
 
 const changes: readonly Change[] = [
   {
+    releases: ['2431bf4', 'bd009a60'],
+    report:
+      /\/(soutien-digital-grenoble-2014|repetition-point-1)\/extrait\.pdf answers 200 with other bytes$/,
+    reason:
+      'Neither extract was published: one is an account of 2014, and the other says that it is not published yet.',
+  },
+  {
+    releases: ['2431bf4', 'bd009a60'],
+    report: /\/dossier\/questions\/:key act=(next|save): journals {2}without answer\.saved$/,
+    reason:
+      'Saving a question left blank, unchanged, erased its reason. It now keeps it, so nothing is written.',
+  },
+  {
     releases: ['27228120'],
     report: /^\/en\/.*\/recouvrements\/.* answers 200 with other bytes$/,
     reason: 'A recovery letter is in the language in which it was sent, no longer in the reader’s.',

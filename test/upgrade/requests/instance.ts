@@ -83,12 +83,16 @@ export class Instance {
   }
 
   #send(path: string, init: RequestInit): Promise<Response> {
+    return this.world.visitor().raw(path, init);
+  }
+
+  get world(): World {
     if (!this.#world) {
       this.#world = worldOn(this.#source, { example: true });
       this.#world.at(this.#snapshot.takenAt);
       Object.assign(this.#world.parts, { files: createDiskStore(this.#files) });
     }
-    return this.#world.visitor().raw(path, init);
+    return this.#world;
   }
 }
 

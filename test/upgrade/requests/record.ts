@@ -33,7 +33,7 @@ const people: Readonly<Record<string, RegExp>> = {
 
 /** Drafts, and documents that say « today », are not issued. */
 const issued =
-  /(recepisse|avis|edition|convocation|examinees|certificat|acte)\.pdf|recouvrements\/.*\.pdf|documents\/.*\/pdf|proces-verbal\.pdf\?version/;
+  /(recepisse|avis|edition|reglement|convocation|examinees|certificat|acte)\.pdf|recouvrements\/.*\.pdf|documents\/.*\/pdf|proces-verbal\.pdf\?version/;
 const issuedIfPublic = /(proces-verbal|extrait)\.pdf/;
 /** Other files and streams, and what would end the session. */
 const notOpened =

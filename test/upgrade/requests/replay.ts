@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { parse } from 'node-html-parser';
 import { routes } from '#app/routes.ts';
+import { setUpKeys } from '#journal/checkpoints/keys.actions.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { filesFolder } from '../../harness/files-folder.ts';
 import { blankArchive, openInThread } from '../../harness/test-database.ts';
@@ -31,6 +32,8 @@ export function testRequests(release: string, { rewords = false } = {}): void {
       const source = await openInThread(await blankArchive());
       const breaks: string[] = [];
       await onInstance({ source, snapshot, folder: filesFolder() }, async (instance) => {
+        // As the first start does: what was issued before the first key has no checkpoint.
+        if (snapshot.format === undefined) await setUpKeys(instance.world.ctx);
         breaks.push(
           ...(await lostHeadings(instance, recorded)),
           ...(await changedDocuments(instance, recorded)),

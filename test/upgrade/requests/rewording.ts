@@ -1,11 +1,9 @@
 // Rewords the pages' texts in memory, to show that no list's export follows them.
 
 import { routes } from '#app/routes.ts';
-import { inLang, languages } from '#kit/base/i18n.ts';
+import { mark, whileReworded } from '../../harness/reworded.ts';
 import { csvRows, type Instance } from './instance.ts';
 import type { Address } from './recording.ts';
-
-const mark = 'Zq ';
 
 /** The files from which lists take their labels. */
 function wordings(): Promise<object[]> {
@@ -63,42 +61,13 @@ const sentences: Readonly<Record<string, readonly string[]>> = {
   aides: ['Prochaine étape'],
 };
 
-type Texts = Record<string, unknown>;
-
-/** Changes every text under these objects, and the copies that `inLang` keeps. */
-function changeTexts(roots: readonly object[], change: (text: string) => string): void {
-  const seen = new Set<object>();
-  const visit = (value: unknown, isText: boolean): void => {
-    if (typeof value !== 'object' || value === null || seen.has(value)) return;
-    seen.add(value);
-    for (const [key, part] of Object.entries(value)) {
-      const isWording = isText || key === 'fr' || key === 'en';
-      if (typeof part === 'string' && isWording) (value as Texts)[key] = change(part);
-      else if (!key.startsWith('export')) visit(part, isWording);
-    }
-  };
-  const tables = roots.flatMap((root) => Object.values(root)).filter(isTable);
-  for (const root of roots) for (const one of Object.values(root)) visit(one, false);
-  for (const table of tables)
-    for (const lang of languages)
-      for (const [key, said] of Object.entries(table)) (inLang(table, lang) as Texts)[key] = said[lang];
-}
-
-function isTable(value: unknown): value is Record<string, { fr: unknown; en: unknown }> {
-  return (
-    typeof value === 'object' && value !== null && Object.values(value).every((one) => one?.fr !== undefined)
-  );
-}
-
 /** The columns of these lists' files that change with the pages' wording. */
 export async function rewordedExports(instance: Instance, exports: readonly Address[]): Promise<string[]> {
   const lists = routes
     .filter((route) => 'listPath' in route)
     .map(({ path }) => new RegExp(`^${path.replace(/:\w+/g, '[^/]+').replace('.xlsx', '\\.csv')}(\\?|$)`));
-  const roots = await wordings();
   const breaks: string[] = [];
-  changeTexts(roots, (text) => mark + text);
-  try {
+  await whileReworded(await wordings(), async () => {
     for (const one of exports.filter(({ path }) => lists.some((list) => list.test(path)))) {
       const [headings = [], ...rows] = csvRows(await (await instance.get(one)).text());
       const free = sentences[/([\w-]+)\.csv/.exec(one.path)?.[1] ?? ''] ?? [];
@@ -109,8 +78,6 @@ export async function rewordedExports(instance: Instance, exports: readonly Addr
       );
       if (changed.length > 0) breaks.push(`${one.path} needs export names for: ${changed.join(' | ')}`);
     }
-  } finally {
-    changeTexts(roots, (text) => text.slice(mark.length));
-  }
+  });
   return breaks;
 }

@@ -21,6 +21,7 @@ export function storedDocuments({ tables }: Snapshot): Address[] {
   const applications = rows('funding.application').map(
     ({ id }) => `/financements/dossiers/${id}/recepisse.pdf`,
   );
+  const calls = rows('funding.call').map(({ slug }) => `/financements/appels/${slug}/reglement.pdf`);
   const notices = rows('funding.recovery').map(
     ({ application_id: id, number }) => `/financements/dossiers/${id}/recouvrements/courrier-${number}.pdf`,
   );
@@ -28,6 +29,7 @@ export function storedDocuments({ tables }: Snapshot): Address[] {
     ({ order_id: id }) => `/financements/paiements/certificats/${id}/certificat.pdf`,
   );
   return [
+    ...as('', calls.slice(0, 3)),
     ...as('territory-lead', [...receipts.slice(0, 2), ...editions.slice(0, 1)]),
     ...as('council-secretariat', sittings.slice(0, 4)),
     ...as('operator', [...applications.slice(-2), ...notices.slice(0, 1), ...certificates.slice(0, 2)]),
