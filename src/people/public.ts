@@ -30,6 +30,7 @@ export {
 } from './functions/queries.ts';
 export type { HandoverSource } from './handover/queries.ts';
 export {
+  letterheadAt,
   letterheadOf,
   organisationNameAt,
   programmeLetterhead,

@@ -10,10 +10,12 @@ import {
   draftSitting,
   personalLinks,
 } from '../../../test/harness/convocation-steps.ts';
+import { assertStaysAsIssued } from '../../../test/harness/issued.ts';
 import { pdfText } from '../../../test/harness/pdf-text.ts';
 import { attachFile } from '../../../test/harness/piece-steps.ts';
 import { convenedWithTwoItems, lawful, sevenMembers } from '../../../test/harness/seven-members.ts';
 import { story } from '../../../test/harness/world.ts';
+import { convocationWords } from './messages.ts';
 
 story('a convocation one day short is refused with its article and the lawful ways', async (world) => {
   const secretary = await sevenMembers(world);
@@ -335,5 +337,6 @@ story(
       /Convocation.*Ordre du jour.*Soutien à une candidature.*Point 2\. Vœu/,
     );
     assert.equal((await (await world.enter('mandate/council-member-2')).raw(path)).status, 403);
+    await assertStaysAsIssued(world, secretary, { path, pageWords: { convocationWords } });
   },
 );

@@ -1,5 +1,17 @@
+// A notice is written again at each download, so these texts must not change, apart from the link's.
 export const letterWords = {
   download: { fr: 'Convocation à imprimer (PDF)', en: 'Notice to print (PDF)' },
+  title: { fr: 'Convocation', en: 'Meeting notice' },
+  second: { fr: 'Seconde convocation', en: 'Second notice' },
+  urgent: { fr: 'Convocation en urgence', en: 'Urgent notice' },
+  when: { fr: 'Date', en: 'Date' },
+  place: { fr: 'Lieu', en: 'Place' },
+  byVideo: { fr: 'en visioconférence', en: 'by video' },
+  reason: { fr: 'Motif de l’urgence', en: 'Reason for the urgency' },
+  registerNumber: {
+    fr: (number: number): string => `n° ${number}`,
+    en: (number: number): string => `no. ${number}`,
+  },
   greeting: { fr: 'Madame, Monsieur,', en: 'Dear member,' },
   invitation: {
     fr: 'Vous êtes convoqué à la séance indiquée ci-dessus (L2121-10 CGCT). Si vous ne pouvez pas y assister, vous pouvez donner un pouvoir écrit à un autre membre (L2121-20 CGCT).',

@@ -5,21 +5,20 @@ import { found } from '#kit/http/stop.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
 import type { PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
-import { letterheadOf } from '#people/public.ts';
+import { letterheadAt } from '#people/public.ts';
 import { draftOf } from '../agenda/request.page.ts';
 import { citation } from '../core/wording.rules.ts';
 import { profiles } from '../law/profiles.rules.ts';
 import { quorumRequired } from '../model/quorum-required.rules.ts';
 import type { FrozenContent } from './content.rules.ts';
 import { letterWords } from './letter.messages.ts';
-import { convocationWords } from './messages.ts';
 import { type Convocation, findConvocation } from './queries.ts';
 
 /** GET /conseil/seances/:slug/convocation.pdf: what was sent, with its notes, for members who get it on paper. */
 export const downloadConvocation: Screen = async (visit) => {
   const draft = await draftOf(visit);
   const convocation = found(await findConvocation(visit.ctx, draft.id));
-  const letterhead = await letterheadOf(visit.ctx, convocation.organisationId);
+  const letterhead = await letterheadAt(visit.ctx, convocation.organisationId, convocation.sentAt);
   return download(
     await renderPdf(convocationLetter(convocation, visit.lang), letterhead),
     `convocation-${draft.slug}.pdf`,
@@ -28,7 +27,7 @@ export const downloadConvocation: Screen = async (visit) => {
 };
 
 function convocationLetter(convocation: Convocation, lang: Lang): PdfDocument {
-  const w = inLang({ ...convocationWords, ...letterWords }, lang);
+  const w = inLang(letterWords, lang);
   const { notice, urgencyReason } = convocation;
   const sent: FrozenContent = JSON.parse(convocation.agenda);
   const titleOf = ({ title }: FrozenContent['items'][number]): string => title[lang] || title.fr;

@@ -18,12 +18,20 @@ import { callPath, callsPath, envelopePath } from '../model/paths.rules.ts';
 import { questionnaireOf } from '../model/questionnaire.rules.ts';
 import { callWords, demandNames } from './messages.ts';
 import { ownFieldsOf } from './own-fields.messages.ts';
-import { scheduleLines, scheduleWords } from './schedule.messages.ts';
+import type { RuleTexts } from './rules-document.messages.ts';
+import { lineWords, scheduleLines, scheduleWords } from './schedule.messages.ts';
 
 interface Props {
   readonly visit: Visit;
   readonly call: Call;
 }
+
+const pageTexts: RuleTexts = {
+  terms: { ...callWords, optional: formWords.optional, schedule: scheduleWords.schedule },
+  instruments: instrumentNames,
+  demands: demandNames,
+  payments: lineWords,
+};
 
 export function callCrumbs(lang: Lang, call?: Call): Crumb[] {
   if (call?.rules.imported)
@@ -45,12 +53,12 @@ export function CallBadge({ visit, call }: Props) {
   );
 }
 
-export function lastDaySaid({ closesOn }: Call, lang: Lang): string {
-  return closesOn === null ? callWords.untilSpent[lang] : formatPartialDate(closesOn, lang);
+export function lastDaySaid({ closesOn }: Call, lang: Lang, texts: RuleTexts = pageTexts): string {
+  return closesOn === null ? texts.terms.untilSpent[lang] : formatPartialDate(closesOn, lang);
 }
 
-export function boundSaid(cents: number | null, lang: Lang): string {
-  return cents === null ? callWords.unset[lang] : formatAmount(BigInt(cents), lang);
+export function boundSaid(cents: number | null, lang: Lang, texts: RuleTexts = pageTexts): string {
+  return cents === null ? texts.terms.unset[lang] : formatAmount(BigInt(cents), lang);
 }
 
 export function Tracks({ lang, call }: { readonly lang: Lang; readonly call: Call }) {
@@ -70,29 +78,33 @@ export function Tracks({ lang, call }: { readonly lang: Lang; readonly call: Cal
 }
 
 /** The rules of a call, from the very data that are enforced: for its page and its PDF. */
-export function callFacts({ rules }: Call, lang: Lang): { term: string; lines: string[] }[] {
-  const w = inLang(callWords, lang);
+export function callFacts(
+  { rules }: Call,
+  lang: Lang,
+  texts: RuleTexts = pageTexts,
+): { term: string; lines: string[] }[] {
+  const w = inLang(texts.terms, lang);
   const threshold = `${formatAmount(BigInt(rules.threshold.cents), lang)}. ${w.operator} ${w[rules.threshold.operator]}.`;
   const questionnaire = questionnaireOf(rules);
   const fields = testableFields(questionnaire.items, ownFieldsOf(rules));
   return [
-    { term: w.instruments, lines: rules.instruments.map((one) => instrumentNames[one][lang]) },
+    { term: w.instruments, lines: rules.instruments.map((one) => texts.instruments[one][lang]) },
     { term: w.checklist, lines: rules.checklist.map((one) => one[lang]) },
     { term: w.ineligibility, lines: questionnaire.rules.map((one) => conditionText(one.when, fields, lang)) },
-    { term: w.demands, lines: rules.demands.map((one) => demandNames[one][lang]) },
+    { term: w.demands, lines: rules.demands.map((one) => texts.demands[one][lang]) },
     ...shareRules.map((name) => ({
       term: w[name],
       lines: rules[name] === null ? [] : [formatShare(rules[name], lang)],
     })),
-    { term: scheduleWords.schedule[lang], lines: scheduleLines(rules.schedule ?? [], lang) },
+    { term: w.schedule, lines: scheduleLines(rules.schedule ?? [], lang, texts.payments) },
     { term: w.acceptMonths, lines: [String(rules.acceptMonths ?? w.unset)] },
     { term: w.threshold, lines: rules.instruments.includes('grant') ? [threshold, w.thresholdLaw] : [] },
   ].filter((one) => one.lines.length > 0);
 }
 
 /** What an applicant needs at hand. */
-export function preparationOf({ rules }: Call, lang: Lang): string[] {
-  const w = inLang(callWords, lang);
+export function preparationOf({ rules }: Call, lang: Lang, texts: RuleTexts = pageTexts): string[] {
+  const w = inLang(texts.terms, lang);
   const asked: string[] = [];
   let isSectionConditional = false;
   for (const item of questionnaireOf(rules).items) {
@@ -100,11 +112,9 @@ export function preparationOf({ rules }: Call, lang: Lang): string[] {
     if (item.kind === 'section' || item.kind === 'note') continue;
     const sentence =
       item.kind !== 'question' ? 'prepareTable' : item.type === 'file' ? 'prepareDocument' : 'prepareAnswer';
-    const note = item.required
-      ? (item.when || isSectionConditional) && w.prepareIfNeeded
-      : formWords.optional[lang];
+    const note = item.required ? (item.when || isSectionConditional) && w.prepareIfNeeded : w.optional;
     asked.push(
-      worded(callWords[sentence], { text: note ? `${item.label[lang]} ${note}` : item.label[lang] }, lang),
+      worded(texts.terms[sentence], { text: note ? `${item.label[lang]} ${note}` : item.label[lang] }, lang),
     );
   }
   return [

@@ -1,4 +1,4 @@
-import type { Lang } from '#kit/base/i18n.ts';
+import type { Lang, Said } from '#kit/base/i18n.ts';
 import { worded } from '#kit/http/objection.ts';
 import type { Tranche } from '../model/application.rules.ts';
 import type { ScheduleLine } from '../model/call.rules.ts';
@@ -38,7 +38,7 @@ export const scheduleWords = {
   fromCall: { fr: 'Échéancier de l’appel : {text}.', en: 'The call’s schedule: {text}.' },
 } as const;
 
-const lineWords = {
+export const lineWords = {
   signature: { fr: '{share} à la signature, sans rapport', en: '{share} on signature, with no report' },
   report: {
     fr: '{share} sur un rapport intermédiaire, attendu {text} mois après l’attribution',
@@ -50,10 +50,12 @@ const lineWords = {
   },
 } as const;
 
-export function scheduleLines(schedule: readonly ScheduleLine[], lang: Lang): string[] {
-  return schedule.map(({ basis, share, months }) =>
-    worded(lineWords[basis], { share, text: `${months}` }, lang),
-  );
+export function scheduleLines(
+  schedule: readonly ScheduleLine[],
+  lang: Lang,
+  words: Readonly<Record<ScheduleLine['basis'], Said>> = lineWords,
+): string[] {
+  return schedule.map(({ basis, share, months }) => worded(words[basis], { share, text: `${months}` }, lang));
 }
 
 export function scheduleSentence(schedule: readonly ScheduleLine[], lang: Lang): string {

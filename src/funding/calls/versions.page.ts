@@ -1,26 +1,21 @@
 import { pieceStream } from '#evidence/public.ts';
-import { inLang, type Lang, untranslated } from '#kit/base/i18n.ts';
+import { inLang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
-import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { actScreens } from '#kit/forms/act-screens.tsx';
 import { download } from '#kit/http/answers.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import { renderPdf } from '#kit/pdf/pdf.ts';
-import type { PdfBlock } from '#kit/pdf/pdf-document.ts';
 import { MailNotice } from '#people/parts.tsx';
-import { letterheadOf } from '#people/public.ts';
-import { fundingWords } from '../core/messages.ts';
 import { fundingRefusals as refusals } from '../core/refusals.messages.ts';
 import { findCall } from '../ledger/envelopes.queries.ts';
 import { type Call, callAt } from '../model/call.rules.ts';
-import { managerOn } from '../model/envelope.rules.ts';
 import { callPath } from '../model/paths.rules.ts';
 import { manages } from '../model/rights.rules.ts';
-import { boundSaid, callCrumbs, callFacts, lastDaySaid, preparationOf } from './call.component.tsx';
+import { callCrumbs } from './call.component.tsx';
 import { callValues, keepsQuestions } from './form.rules.ts';
-import { callWords, versionWords } from './messages.ts';
+import { callWords } from './messages.ts';
 import { callQuestions } from './questions.component.ts';
+import { rulesPdf } from './rules-document.component.ts';
 import { addRulesFile, correctCall } from './versions.actions.ts';
 import { mayAddRules, rulesFile } from './versions.queries.ts';
 
@@ -104,51 +99,6 @@ export const downloadRules: Screen = async (visit) => {
   const call = await askedVersion(visit);
   const uploaded = await rulesFile(ctx, call);
   if (uploaded) return found(await pieceStream(ctx, uploaded));
-  const w = inLang(callWords, lang);
-  const manager = managerOn(call.envelope, actionContextOf(visit).today);
-  const pdf = await renderPdf(
-    {
-      standard: 'ua-1',
-      lang,
-      title: call.title[lang],
-      subtitle: `${w.rulesFile}, ${versionWords.version[lang](call.version)}`,
-      at: call.publishedAt,
-      meta: [
-        { label: w.opensOn, value: formatPartialDate(call.opensOn, lang) },
-        { label: w.closesOn, value: lastDaySaid(call, lang) },
-        ...(call.rules.contact ? [{ label: w.contact, value: call.rules.contact }] : []),
-      ],
-      blocks: rulesBlocks(call, lang),
-      footer: call.title[lang],
-    },
-    await letterheadOf(ctx, manager?.organisationId ?? null),
-  );
+  const pdf = await rulesPdf(ctx, call, lang);
   return download(pdf, `reglement-${call.slug}-${call.version}.pdf`, 'application/pdf');
 };
-
-function rulesBlocks(call: Call, lang: Lang): PdfBlock[] {
-  const w = inLang(callWords, lang);
-  const { description, tracks } = call.rules;
-  const blocks: PdfBlock[] = [];
-  if (call.envelope.standing === 'rehearsal')
-    blocks.push({ kind: 'note', text: fundingWords.rehearsal[lang] });
-  if (description)
-    blocks.push({ kind: 'markdown', text: description[lang], lang: untranslated(description, lang) });
-  if (call.closesOn !== null) blocks.push({ kind: 'paragraph', text: w.closingRule });
-  return [
-    ...blocks,
-    {
-      kind: 'table',
-      caption: w.tracks,
-      head: [w.track, w.min, w.max],
-      rows: tracks.map((one) => [one.name, boundSaid(one.minCents, lang), boundSaid(one.maxCents, lang)]),
-    },
-    { kind: 'heading', level: 2, text: w.rules },
-    {
-      kind: 'facts',
-      rows: callFacts(call, lang).map(({ term, lines }) => ({ label: term, value: lines.join('\n') })),
-    },
-    { kind: 'heading', level: 2, text: w.prepare },
-    { kind: 'list', items: preparationOf(call, lang) },
-  ];
-}

@@ -6,6 +6,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { Submitted } from '#kit/fields/submitted.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { signedIn } from '#kit/http/route-line.ts';
+import { juryState } from './record.rules.ts';
 import { contentOf, type MeetingJury, type NewMeeting } from './rules.ts';
 
 /** Saves the next version of the record. The caller has checked that this person keeps it. */
@@ -23,8 +24,11 @@ export function recordMeeting(
     once: `${sent.once}/${sha256(heldOn + content)}`,
     events: { event: 'jury.meeting_recorded', subject: jury.subject, data: { version } },
     work: async (tx) => {
+      const state = JSON.stringify({ juryState: juryState(jury) });
       await sql`insert into jury.meeting (subject, version, held_on, content, at)
-        values (${jury.subject}, ${version}, ${heldOn}, ${content}::text::jsonb, ${at})`.execute(tx);
+        values (${jury.subject}, ${version}, ${heldOn}, ${content}::text::jsonb || ${state}::text::jsonb, ${at})`.execute(
+        tx,
+      );
       return ok(null);
     },
     constraints: { meeting_version: { field: null, code: 'MEETING_CHANGED' } },

@@ -21,13 +21,14 @@ import { type CallKind, meetingPath } from '../model/call.rules.ts';
 import { type Jury, jurorName } from '../model/jury.rules.ts';
 import { juryFrame, managedJury } from '../panels/access.page.ts';
 import { juryWords } from '../panels/messages.ts';
-import { rankingWords } from '../ranking/messages.ts';
 import { rank } from '../ranking/ranking.rules.ts';
 import { scoreText } from '../ranking/reviews.component.tsx';
 import { recordMeeting } from './actions.ts';
 import { meetingFields } from './fields.component.ts';
 import { callOutcomes, meetingRefusals, meetingWords } from './messages.ts';
 import { meetingOf } from './queries.ts';
+import { recordWords } from './record.messages.ts';
+import { recordedJury } from './record.rules.ts';
 import { itemsOf, type Meeting, type MeetingJury, type MeetingKind, type NewMeeting } from './rules.ts';
 
 export interface MeetingFile {
@@ -73,7 +74,7 @@ export async function meetingFile(
 
 /** The record's own texts, for its page and its PDF. */
 function recordOf(lang: Lang, jury: MeetingJury, meeting: Meeting) {
-  const w = inLang(meetingWords, lang);
+  const w = inLang(recordWords, lang);
   const names = (keeps: (juror: MeetingJury['jurors'][number]) => boolean): string =>
     jury.jurors
       .filter(keeps)
@@ -116,7 +117,7 @@ function MeetingRecord({
 }): VNode {
   const { lang } = visit;
   const w = inLang(meetingWords, lang);
-  const { facts, rows, version } = recordOf(lang, jury, meeting);
+  const { facts, rows, version } = recordOf(lang, recordedJury(jury, meeting), meeting);
   return (
     <>
       <dl class="facts">
@@ -194,29 +195,26 @@ export function showMeeting(visit: Visit, file: MeetingFile, form: DeclaredForm<
   });
 }
 
-/** The record stores no score, so the table says on which day it was worked out. */
-function rankingBlocks(lang: Lang, jury: MeetingJury, today: string): PdfBlock[] {
-  const w = inLang(rankingWords, lang);
+function rankingBlocks(lang: Lang, jury: MeetingJury, day: string): PdfBlock[] {
+  const w = inLang(recordWords, lang);
   const rows = jury.applications.flatMap(({ name, placing }) =>
     placing ? [[name, String(placing.rank), scoreText(placing.mean, lang), String(placing.reviews)]] : [],
   );
-  const caption = meetingWords.rankingOn[lang](formatPartialDate(today, lang));
-  const head = [juryWords.application[lang], w.rank, w.mean, w.reviews];
+  const caption = w.rankingOn(formatPartialDate(day, lang));
+  const head = [w.application, w.rank, w.mean, w.reviews];
   return rows.length > 0 ? [{ kind: 'table', caption, head, rows }] : [];
 }
 
 /** GET /jurys/:kind/:call/reunion.pdf */
-export async function downloadMeeting(
-  { ctx, lang }: Visit,
-  { jury, meeting: saved }: MeetingFile,
-): Promise<Response> {
-  const w = inLang(meetingWords, lang);
-  const meeting = found(saved);
+export async function downloadMeeting({ ctx, lang }: Visit, file: MeetingFile): Promise<Response> {
+  const w = inLang(recordWords, lang);
+  const meeting = found(file.meeting);
+  const jury = recordedJury(file.jury, meeting);
   const { facts, rows, version } = recordOf(lang, jury, meeting);
   const table = {
     kind: 'table',
     caption: w.advices,
-    head: [juryWords.application[lang], w.advice, w.withdrawn, w.reasons],
+    head: [w.application, w.advice, w.withdrawn, w.reasons],
     rows: rows.map((one) => [one.name, one.advice, one.withdrawn || '–', one.reasons || '–']),
   } as const;
   const pdf = await renderPdf(
@@ -229,13 +227,13 @@ export async function downloadMeeting(
       blocks: [
         { kind: 'facts', rows: facts },
         ...(rows.length > 0 ? [table] : []),
-        ...rankingBlocks(lang, jury, civilDay(ctx.now())),
+        ...rankingBlocks(lang, jury, civilDay(meeting.juryState ? meeting.at : ctx.now())),
         { kind: 'signatures', text: w.signed, signers: [{ capacity: w.signer, name: '' }] },
       ],
       footer: version,
       at: meeting.at,
     },
-    await letterheadOf(ctx, jury.office.organisationId ?? null),
+    await letterheadOf(ctx, jury.office.organisationId ?? null, meeting.at),
   );
   return download(pdf, `reunion-${jury.slug}.pdf`, mediaTypes.pdf);
 }

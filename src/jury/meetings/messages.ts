@@ -3,10 +3,8 @@ export const meetingWords = {
     fr: 'Notez qui était là, qui est sorti pour quel dossier, et l’avis donné. Vous pourrez corriger ce relevé.',
     en: 'Record who was there, who withdrew for which application, and the advice given. You can correct this record later.',
   },
-  title: { fr: 'Relevé de la réunion du jury', en: 'Record of the jury’s meeting' },
   heldOn: { fr: 'Date de la réunion', en: 'Meeting date' },
   present: { fr: 'Jurés présents', en: 'Jurors present' },
-  absent: { fr: 'Jurés absents', en: 'Jurors absent' },
   guests: { fr: 'Autres personnes présentes', en: 'Other people present' },
   notes: { fr: 'Observations générales', en: 'General remarks' },
   advices: { fr: 'Avis par dossier', en: 'Advice on each application' },
@@ -23,15 +21,9 @@ export const meetingWords = {
   save: { fr: 'Enregistrer le relevé', en: 'Save the record' },
   correct: { fr: 'Corriger le relevé', en: 'Correct the record' },
   pdf: { fr: 'Télécharger le relevé (PDF)', en: 'Download the record (PDF)' },
-  rankingOn: { fr: (day: string) => `Classement au ${day}`, en: (day: string) => `Ranking on ${day}` },
-  signed: { fr: 'Date et signature :', en: 'Date and signature:' },
-  signer: { fr: 'Pour le jury (nom et qualité)', en: 'For the jury (name and position)' },
-  version: {
-    fr: (version: number, when: string) => `Version ${version}, enregistrée le ${when}`,
-    en: (version: number, when: string) => `Version ${version}, saved on ${when}`,
-  },
 } as const;
 
+/** Saved records print these, so they must not change. */
 export const callOutcomes = {
   favourable: { fr: 'Favorable', en: 'Favourable' },
   favourable_with_reservations: { fr: 'Favorable avec réserves', en: 'Favourable with reservations' },

@@ -58,6 +58,11 @@ export interface NewMeeting extends MeetingContent {
 export interface Meeting extends NewMeeting {
   readonly version: number;
   readonly at: Date;
+  /** Who sat, and the ranking, when it was saved. */
+  readonly juryState?: {
+    readonly seated: readonly string[];
+    readonly placings: readonly Pick<MeetingJury['applications'][number], 'id' | 'placing'>[];
+  };
 }
 
 export function offeredJurors({ jurors }: MeetingJury, meeting: Meeting | null): MeetingJury['jurors'] {

@@ -13,6 +13,7 @@ import {
   setUp,
   sirenOf,
 } from '../../../test/harness/grant-jury-steps.ts';
+import { assertStaysAsIssued } from '../../../test/harness/issued.ts';
 import {
   assertNoJuryLeak,
   assertNothingForApplicant,
@@ -130,7 +131,14 @@ onEmpty('a jury is set up in one submission, scores, is ranked, closed and corre
   assert.partialDeepStrictEqual((await storedRow(world, 'jury.meeting', { version: 2 }))['content'], {
     items: [{ advice: 'favourable' }, { advice: 'unfavourable', withdrawn: [bobId] }],
   });
-  assert.equal((await manager.raw(`${jury}/reunion.pdf`)).headers.get('content-type'), 'application/pdf');
+  const rankedThen = await ranking(manager);
+  await assertStaysAsIssued(world, manager, {
+    path: `${jury}/reunion.pdf`,
+    pageWords: { meetingWords, rankingWords, juryWords },
+    meanwhile: async () =>
+      manager.send((await manager.get(jury)).form(setupWords.saveSettings), { scaleMax: '20' }),
+  });
+  assert.notDeepEqual(await ranking(manager), rankedThen);
 });
 
 onEmpty(

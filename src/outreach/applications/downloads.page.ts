@@ -33,15 +33,16 @@ export async function downloadReceipt({ ctx, lang }: Visit, { call, application 
   );
   const section = (text: string, blocks: PdfBlock[]): PdfBlock[] =>
     blocks.length > 0 ? [{ kind: 'heading', level: 1, text }, ...blocks] : [];
+  const at = found(filedAt);
   const document: PdfDocument = {
     standard: 'ua-1',
     lang,
     title: w.receipt,
     subtitle: call.title[lang],
-    at: ctx.now(),
+    at,
     meta: [
       { label: w.number, value: String(number) },
-      { label: w.filedAt, value: formatInstant(found(filedAt), lang) },
+      { label: w.filedAt, value: formatInstant(at, lang) },
       { label: w.company, value: siret ? `${name}, SIRET ${formatSiret(siret)}` : name },
       { label: w.state, value: receiptStates[application.state][lang] },
     ],
@@ -52,6 +53,6 @@ export async function downloadReceipt({ ctx, lang }: Visit, { call, application 
     ],
     footer: w.receipt,
   };
-  const pdf = await renderPdf(document, await letterheadOf(ctx, call.owner.id));
+  const pdf = await renderPdf(document, await letterheadOf(ctx, call.owner.id, at));
   return download(pdf, `recepisse-${call.slug}-${number}.pdf`, 'application/pdf');
 }

@@ -9,6 +9,7 @@ import { smallPdf } from '../../../test/browser/walk.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { fills } from '../../../test/harness/funding-steps.ts';
 import { criteria, promised, sirenOf } from '../../../test/harness/grant-jury-steps.ts';
+import { assertStaysAsIssued } from '../../../test/harness/issued.ts';
 import { exported, mailedTo, sendMail } from '../../../test/harness/list-steps.ts';
 import {
   announceMission,
@@ -114,6 +115,10 @@ onEmpty('a territory’s call fills its mission, and follows a company that give
   await juror.score(one.id, { 'score-C1': '4', 'score-C2': '4' });
 
   const own = `${call}/dossiers/${one.id}`;
+  await assertStaysAsIssued(world, team, {
+    path: `${own}?recepisse=pdf`,
+    pageWords: { applicationWords, stateNames },
+  });
   const inside = [own, `${own}?recepisse=pdf`, `${own}?vue=pieces`, `${call}/candidature?dossier=${one.id}`];
   const desk = ['', '.xlsx', '.zip'].map((end) => `${call}/dossiers${end}`);
   const unprefixed = [...inside, ...desk].map((path) => path.replace(site, ''));

@@ -32,8 +32,17 @@ export async function letterheadOf(
   issuedAt?: Date,
 ): Promise<PageHead> {
   if (issuedAt && (await predatesLetterheads(ctx, issuedAt))) return 'legacy';
+  return letterheadAt(ctx, organisationId, issuedAt);
+}
+
+/** The same, never `legacy`: for a kind of document that the releases without letterheads did not have. */
+export async function letterheadAt(
+  ctx: Reader,
+  organisationId: string | null,
+  at?: Date,
+): Promise<Letterhead> {
   if (organisationId === null) return { ...blankLetterhead, name: '', logo: null };
-  return readLetterhead(ctx, organisationId, issuedAt);
+  return readLetterhead(ctx, organisationId, at);
 }
 
 /** The same for a document of the programme as a whole, which its office issues, or else the instance. */

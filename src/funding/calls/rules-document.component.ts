@@ -1,0 +1,67 @@
+import { inLang, type Lang, untranslated } from '#kit/base/i18n.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { ranReleaseAt } from '#kit/context/releases.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { renderPdf } from '#kit/pdf/pdf.ts';
+import type { PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
+import { letterheadAt } from '#people/public.ts';
+import type { Call } from '../model/call.rules.ts';
+import { managerOn } from '../model/envelope.rules.ts';
+import { boundSaid, callFacts, lastDaySaid, preparationOf } from './call.component.tsx';
+import { rulesDocumentWords, documentRuleTexts as texts } from './rules-document.messages.ts';
+
+/** One version of a call, with the texts, the manager and the letterhead of its publication. */
+export async function rulesPdf(ctx: Ctx, call: Call, lang: Lang): Promise<Uint8Array> {
+  const w = inLang(rulesDocumentWords, lang);
+  const { envelope, publishedAt } = call;
+  const preparation = preparationOf(call, lang, texts);
+  // That release printed this line for a call without a checklist too.
+  if (call.rules.checklist.length === 0 && (await ranReleaseAt(ctx, '27228120', publishedAt)))
+    preparation.splice(1, 0, texts.terms.prepareChecks[lang]);
+  const document: PdfDocument = {
+    standard: 'ua-1',
+    lang,
+    title: call.title[lang],
+    subtitle: `${w.rulesFile}, ${w.version(call.version)}`,
+    at: publishedAt,
+    meta: [
+      { label: w.opensOn, value: formatPartialDate(call.opensOn, lang) },
+      { label: w.closesOn, value: lastDaySaid(call, lang, texts) },
+      ...(call.rules.contact ? [{ label: w.contact, value: call.rules.contact }] : []),
+    ],
+    blocks: [
+      ...rulesBlocks(call, lang),
+      { kind: 'heading', level: 2, text: w.prepare },
+      { kind: 'list', items: preparation },
+    ],
+    footer: call.title[lang],
+  };
+  const manager = managerOn(envelope, civilDay(publishedAt)) ?? envelope.managements[0];
+  return renderPdf(document, await letterheadAt(ctx, manager?.organisationId ?? null, publishedAt));
+}
+
+function rulesBlocks(call: Call, lang: Lang): PdfBlock[] {
+  const w = inLang(rulesDocumentWords, lang);
+  const { description, tracks } = call.rules;
+  const bound = (cents: number | null): string => boundSaid(cents, lang, texts);
+  const blocks: PdfBlock[] = [];
+  if (call.envelope.standing === 'rehearsal') blocks.push({ kind: 'note', text: w.rehearsal });
+  if (description)
+    blocks.push({ kind: 'markdown', text: description[lang], lang: untranslated(description, lang) });
+  if (call.closesOn !== null) blocks.push({ kind: 'paragraph', text: w.closingRule });
+  return [
+    ...blocks,
+    {
+      kind: 'table',
+      caption: w.tracks,
+      head: [w.track, w.min, w.max],
+      rows: tracks.map((one) => [one.name, bound(one.minCents), bound(one.maxCents)]),
+    },
+    { kind: 'heading', level: 2, text: w.rules },
+    {
+      kind: 'facts',
+      rows: callFacts(call, lang, texts).map(({ term, lines }) => ({ label: term, value: lines.join('\n') })),
+    },
+  ];
+}
