@@ -2,9 +2,16 @@ import { sql } from 'kysely';
 import type { Said } from '#kit/base/i18n.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { ownFields } from '../fields/queries.ts';
+import { everyActor, facets, withoutValues } from '../model/filters.rules.ts';
 import { withColumnsOnly } from '../model/own-filters.rules.ts';
 import type { Picture } from '../model/pictures.rules.ts';
 import type { RegisterTables } from '../model/tables.ts';
+import { matchedActors } from '../search/filters.queries.ts';
+import { appliedOwnFilters } from '../search/own-filters.queries.ts';
+import { readFilters } from '../search/read-filters.rules.ts';
+
+/** A column that is private or removed; choices that are all gone; towns where nobody is listed. */
+export type LostFilter = 'column' | 'choice' | 'commune';
 
 export interface SavedView {
   readonly id: string;
@@ -12,8 +19,8 @@ export interface SavedView {
   readonly name: Said;
   readonly picture: Picture;
   readonly query: string;
-  /** It was saved with a filter on a column that is now private or removed. */
-  readonly hasLostFilter: boolean;
+  /** Without that filter `query` would take in more actors, so the view holds none. */
+  readonly lostFilter: LostFilter | null;
   readonly savedAt: Date;
   readonly withdrawnAt: Date | null;
 }
@@ -51,12 +58,32 @@ type Row = Awaited<ReturnType<ReturnType<typeof views>['execute']>>[number];
 async function readViews(ctx: Reader, rows: readonly Row[]): Promise<SavedView[]> {
   const fields = rows.some((row) => row.query.includes('col_')) ? await ownFields(ctx) : [];
   const keys = fields.filter((field) => field.public).map((field) => field.key);
-  return rows.map((row) => readView(row, withColumnsOnly(row.query, keys)));
+  const views: SavedView[] = [];
+  for (const row of rows) {
+    const query = withColumnsOnly(row.query, keys);
+    views.push(readView(row, query, query === row.query ? await lostValues(ctx, query) : 'column'));
+  }
+  return views;
+}
+
+/** A filter that keeps one of its values still applies. */
+async function lostValues(ctx: Reader, query: string): Promise<LostFilter | null> {
+  const saved = new URLSearchParams(query);
+  const { filters } = readFilters(saved).request;
+  const { own = [], commune, domain } = filters;
+  const applied = new Set((await appliedOwnFilters(ctx, own)).map(([name]) => name));
+  if (own.some(([name]) => !applied.has(name))) return 'choice';
+  const { ignored } = await matchedActors(ctx, { ...everyActor, commune, domain });
+  const kept = withoutValues(filters, ignored);
+  const lost = facets.find((facet) => saved.has(facet) && kept[facet].length === 0);
+  if (lost === undefined) return null;
+  return lost === 'commune' ? 'commune' : 'choice';
 }
 
 function readView(
-  { id, slug, name_fr, name_en, picture, query: saved, saved_at, at }: Row,
+  { id, slug, name_fr, name_en, picture, saved_at, at }: Row,
   query: string,
+  lostFilter: LostFilter | null,
 ): SavedView {
   return {
     id,
@@ -64,7 +91,7 @@ function readView(
     name: { fr: name_fr, en: name_en },
     picture,
     query,
-    hasLostFilter: query !== saved,
+    lostFilter,
     savedAt: saved_at,
     withdrawnAt: at,
   };

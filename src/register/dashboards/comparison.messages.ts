@@ -36,6 +36,10 @@ export const comparisonWords = {
     en: (name: string, year: string) => `${name}, ${year}`,
   },
   refused: { fr: 'Cette comparaison est impossible', en: 'This comparison is not possible' },
+  VIEW_FILTER_LOST: {
+    fr: 'Un filtre de la vue enregistrée ne peut plus être appliqué. Choisissez un autre périmètre.',
+    en: 'One of the saved view’s filters can no longer be applied. Choose another area.',
+  },
   SAME_SIDES: {
     fr: 'Les deux sélections sont identiques. Changez l’année ou le périmètre.',
     en: 'The two selections are the same. Change the year or the area.',

@@ -4,12 +4,21 @@ import type { PerimeterKind } from './request.rules.ts';
 
 /** One side of a comparison: where, when, and which figure (empty: all of them). */
 export interface Side {
-  readonly perimeter: { readonly token: string; readonly kind: PerimeterKind };
+  readonly perimeter: {
+    readonly token: string;
+    readonly kind: PerimeterKind;
+    readonly hasLostFilter?: boolean;
+  };
   readonly year: number;
   readonly figure: string;
 }
 
-export type CompareRefusal = 'SAME_SIDES' | 'UNLIKE_PERIMETERS' | 'UNLIKE_DEFINITIONS' | 'YEAR_NOT_OVER';
+export type CompareRefusal =
+  | 'SAME_SIDES'
+  | 'UNLIKE_PERIMETERS'
+  | 'UNLIKE_DEFINITIONS'
+  | 'YEAR_NOT_OVER'
+  | 'VIEW_FILTER_LOST';
 
 /**
  * Everything that keeps two sides from being compared: perimeters of two kinds (a town is no group of towns, and the whole holds its
@@ -30,6 +39,7 @@ export function compareRefusals(
     ...(kinds.length === 0 ? (['over_year'] as const) : kinds).map((kind) => lastWholeYear(kind, today)),
   );
   if (a.year > last || b.year > last) refusals.push('YEAR_NOT_OVER');
+  if (a.perimeter.hasLostFilter || b.perimeter.hasLostFilter) refusals.push('VIEW_FILTER_LOST');
   return refusals;
 }
 

@@ -91,13 +91,15 @@ async function viewPerimeter(ctx: Reader, slug: string): Promise<Perimeter | nul
   const view = await findSavedView(ctx, slug);
   if (view === null || view.withdrawnAt !== null) return null;
   const { filters } = readFilters(new URLSearchParams(view.query)).request;
-  const { total: count } = await countActors(ctx, filters);
+  const hasLostFilter = view.lostFilter !== null;
+  const count = hasLostFilter ? 0 : (await countActors(ctx, filters)).total;
   return {
     kind: 'view',
     token: perimeterToken({ kind: 'view', key: slug }),
     name: view.name,
     filters,
     count,
+    hasLostFilter,
   };
 }
 
@@ -105,7 +107,7 @@ async function viewPerimeter(ctx: Reader, slug: string): Promise<Perimeter | nul
 export async function viewPerimeters(
   ctx: Reader,
 ): Promise<{ token: string; name: Perimeter['name']; query: string }[]> {
-  const views = await listSavedViews(ctx);
+  const views = (await listSavedViews(ctx)).filter((view) => view.lostFilter === null);
   return views.map(({ slug, name, query }) => ({
     token: perimeterToken({ kind: 'view', key: slug }),
     name,

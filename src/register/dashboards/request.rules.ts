@@ -21,6 +21,8 @@ export interface Perimeter {
   readonly filters: ActorFilters;
   /** Organisations listed in it today. */
   readonly count: number;
+  /** A saved view that holds nobody, because one of its filters cannot be applied. */
+  readonly hasLostFilter?: boolean;
 }
 
 const shapes: Readonly<Record<'epci' | 'commune' | 'view', RegExp>> = {

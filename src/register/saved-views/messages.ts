@@ -14,10 +14,7 @@ export const viewWords = {
   savedOn: { fr: (date: string) => `enregistrée le ${date}`, en: (date: string) => `saved on ${date}` },
   filters: { fr: (text: string) => `Filtres : ${text}`, en: (text: string) => `Filters: ${text}` },
   noFilter: { fr: 'aucun', en: 'none' },
-  lostFilter: {
-    fr: 'Un filtre de cette vue ne s’applique plus, car sa colonne a été supprimée ou n’est plus publique. La vue peut donc montrer plus d’organisations que prévu.',
-    en: 'One of this view’s filters no longer applies, because its column was deleted or is no longer public. The view may show more organisations than intended.',
-  },
+  blocked: { fr: 'Cette vue n’affiche aucune organisation', en: 'This view shows no organisations' },
   open: { fr: 'Ouvrir cette vue', en: 'Open this view' },
   same: { fr: 'Autres affichages', en: 'Other ways to view' },
   saveTitle: { fr: 'Enregistrer une vue', en: 'Save a view' },
@@ -38,6 +35,21 @@ export const viewWords = {
   withdrawn: {
     fr: (date: string) => `Cette vue a été retirée le ${date}.`,
     en: (date: string) => `This view was withdrawn on ${date}.`,
+  },
+} as const;
+
+export const lostFilterWords = {
+  column: {
+    fr: 'Un de ses filtres porte sur une colonne qui a été supprimée ou qui n’est plus publique.',
+    en: 'One of its filters is on a column that was deleted or is no longer public.',
+  },
+  choice: {
+    fr: 'Un de ses filtres porte sur une valeur qui n’est plus proposée dans l’annuaire.',
+    en: 'One of its filters is on a value that the directory no longer offers.',
+  },
+  commune: {
+    fr: 'L’annuaire n’a aucune organisation dans les communes choisies.',
+    en: 'The directory has no organisations in the chosen towns.',
   },
 } as const;
 

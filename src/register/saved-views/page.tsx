@@ -1,3 +1,4 @@
+import type { VNode } from 'preact';
 import { z } from 'zod';
 import { inLang, type Said } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
@@ -10,10 +11,11 @@ import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { EmbedCode } from '#kit/ui/embed-code.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { facetNames } from '../actors/subdomains.queries.ts';
 import { lookingWords } from '../charts/messages.ts';
-import { findSavedView, listSavedViews } from '../charts/saved-views.queries.ts';
+import { findSavedView, listSavedViews, type SavedView } from '../charts/saved-views.queries.ts';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { codesOf } from '../core/vocabulary.rules.ts';
@@ -24,7 +26,7 @@ import { addressWith, framePath, isPicture, type Picture, picturePaths } from '.
 import { ListNotices } from '../search/filters.component.tsx';
 import { readLooking } from '../search/filters.queries.ts';
 import { saveView, withdrawView } from './actions.ts';
-import { viewRefusals, viewWords } from './messages.ts';
+import { lostFilterWords, viewRefusals, viewWords } from './messages.ts';
 import { savedRequest, viewAddress } from './rules.ts';
 
 /** GET /vues: the views that the team keeps under a name. */
@@ -63,7 +65,11 @@ export const showSavedViews: Screen = async (visit) => {
                 <p>
                   {lookingWords[view.picture][lang]}. {w.filters(said(view.query) || w.noFilter)}
                 </p>
-                {view.hasLostFilter && <p>{w.lostFilter}</p>}
+                {view.lostFilter && (
+                  <p>
+                    {w.blocked}. {lostFilterWords[view.lostFilter][lang]}
+                  </p>
+                )}
                 <p class="card-meta">{w.savedOn(formatDay(view.savedAt, lang))}</p>
               </li>
             ))}
@@ -86,7 +92,16 @@ export const showSavedView: Screen = async (visit) => {
     const gone = w.withdrawn(formatDay(view.withdrawnAt, lang));
     return page(visit, { title, heading: {}, crumbs, status: 410, body: <p>{gone}</p> });
   }
-  const { picture, query } = view;
+  const { picture, query, lostFilter } = view;
+  if (lostFilter) {
+    const body = (
+      <>
+        <Notice kind="warning" title={w.blocked} text={lostFilterWords[lostFilter][lang]} />
+        <ViewFooter visit={visit} view={view} />
+      </>
+    );
+    return page(visit, { title, crumbs, heading: { kicker: l[picture] }, body });
+  }
   const today = civilDay(visit.ctx.now());
   const { filters, extra } = savedRequest(picture, new URLSearchParams(query), today);
   const { counts, notices } = await readLooking(visit.ctx, new URLSearchParams(query));
@@ -111,10 +126,7 @@ export const showSavedView: Screen = async (visit) => {
         <ListNotices
           notices={notices}
           lang={lang}
-          more={[
-            ...ignored.map((one) => ownFilterText(one, own, lang)),
-            ...(view.hasLostFilter ? [w.lostFilter] : []),
-          ]}
+          more={ignored.map((one) => ownFilterText(one, own, lang))}
         />
         <section class="stack" data-gap="small" aria-labelledby="same">
           <h2 id="same">{w.same}</h2>
@@ -131,14 +143,23 @@ export const showSavedView: Screen = async (visit) => {
         {picture !== 'list' && (
           <EmbedCode visit={visit} path={addressWith(framePath(picture), filters, extra)} title={title} />
         )}
-        <p class="muted">{w.savedOn(formatDay(view.savedAt, lang))}</p>
-        {may(visit.viewer, registerPermissions, 'view.save') && (
-          <viewWithdrawal.Form visit={visit} thing={view} intro={w.withdrawHint} />
-        )}
+        <ViewFooter visit={visit} view={view} />
       </>
     ),
   });
 };
+
+function ViewFooter({ visit, view }: { readonly visit: Visit; readonly view: SavedView }): VNode {
+  const w = inLang(viewWords, visit.lang);
+  return (
+    <>
+      <p class="muted">{w.savedOn(formatDay(view.savedAt, visit.lang))}</p>
+      {may(visit.viewer, registerPermissions, 'view.save') && (
+        <viewWithdrawal.Form visit={visit} thing={view} intro={w.withdrawHint} />
+      )}
+    </>
+  );
+}
 
 /** POST /vues/:slug/retrait: withdraws it; sent twice, it is withdrawn once. */
 export const viewWithdrawal: DeclaredForm<{ readonly slug: string; readonly id: string }> = declareForm({

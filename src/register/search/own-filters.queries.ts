@@ -127,6 +127,11 @@ function bound(field: Field, text: string): CellValue {
   return read.ok ? read.value : null;
 }
 
+/** Those that name a public column, and one of its choices if it has some. */
+export async function appliedOwnFilters(ctx: Reader, asked: readonly OwnFilter[]): Promise<OwnFilter[]> {
+  return (await publicFields(ctx)).flatMap((field) => filterOn(field, asked).applied);
+}
+
 /** The ranks that pass the filters on own columns, among `within` if it is not null. Null when nothing narrows the list. */
 export async function withOwnFilters(
   ctx: Reader,

@@ -2,13 +2,15 @@
 import assert from 'node:assert/strict';
 import { chipWords, listWords, unappliedWords } from '#kit/lists/messages.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
+import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
 import { exported, rowNames, saveView, viewAddress } from '../../../test/harness/list-steps.ts';
 import { rowsOf, save } from '../../../test/harness/table-steps.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import type { Wording } from '../../../test/harness/wording.ts';
 import { onPeople, story } from '../../../test/harness/world.ts';
 import { columnWords } from '../columns/messages.ts';
-import { viewWords } from '../saved-views/messages.ts';
+import { comparisonWords } from '../dashboards/comparison.messages.ts';
+import { lostFilterWords, viewWords } from '../saved-views/messages.ts';
 
 const table = '/territoire/acteurs';
 const members = '/territoire/adherents';
@@ -94,27 +96,40 @@ onPeople('a view whose choice or column is removed is empty until its filter is'
   assert.deepEqual([await exported(lead, roubaix), await rowsOf(lead, 'commune=59512')], [[], []]);
 });
 
-onPeople('a public view says which of its filters it ignores', async (world) => {
+onPeople('a public view that lost a filter gives no rows and says why', async (world) => {
   const lead = await world.enter('mandate/territory-lead');
-  const choices = 'Or\nArgent';
-  await saveForm(lead, '/territoire/colonnes/nouvelle', {
-    nameFr: 'Prix',
-    type: 'choice',
-    choices,
-    public: 'yes',
-  });
-  await lead.send((await lead.get('/vues/nouvelle?col_1=choice_1')).form(viewWords.save), {
-    nameFr: 'Or',
-    nameEn: 'Gold',
-  });
-  const before = await world.visitor().get('/vues/or');
-  assert.equal(before.status, 200);
-  before.lacks('col_1');
-  (await saveForm(lead, '/territoire/colonnes/1', { choice_1: '' })).notice('warning').shows('Or');
-  (await world.visitor().get('/vues/or')).notice('warning').shows('col_1');
-  before.lacks(viewWords.lostFilter);
+  await confirmImport(lead, await judgeList(lead, 'Nom;Type;Commune\nAlpha;Start-up;Meylan\n'));
+  const column = { nameFr: 'Prix', type: 'choice', choices: 'Or\nArgent', public: 'yes' };
+  await saveForm(lead, '/territoire/colonnes/nouvelle', column);
+  const views = {
+    or: 'col_1=choice_1',
+    primees: 'col_1=choice_1&col_1=choice_2',
+    roubaix: 'commune=59512',
+    villes: 'commune=59512&commune=38229',
+  };
+  for (const [nameFr, query] of Object.entries(views))
+    await lead.send((await lead.get(`/vues/nouvelle?vue=map&${query}`)).form(viewWords.save), { nameFr });
+  const visitor = world.visitor();
+  const isOpen = async (slug: string) => (await visitor.get(`/vues/${slug}`)).has('link', viewWords.open);
+  const assertBlocked = async (slug: string, reason: Wording) => {
+    const page = await visitor.get(`/vues/${slug}`);
+    page.notice('warning').shows(viewWords.blocked, reason);
+    assert.doesNotMatch(page.root.querySelector('main')?.innerHTML ?? '', /\/integrer\/|\/acteurs\/\w/);
+    (await visitor.get('/vues')).shows(reason);
+    const compared = `/acteurs/comparaison?a=vue-${slug}&b=vue-villes`;
+    (await visitor.get(compared)).shows(comparisonWords.VIEW_FILTER_LOST);
+    assert.equal((await visitor.get(compared.replace('?', '.csv?'))).status, 404);
+  };
+  assert.deepEqual([await isOpen('or'), await isOpen('villes')], [true, true]);
+  await assertBlocked('roubaix', lostFilterWords.commune);
+
+  (await saveForm(lead, '/territoire/colonnes/1', { choice_1: '' })).notice('warning').shows('or');
+  await assertBlocked('or', lostFilterWords.choice);
+  assert.ok(await isOpen('primees'), 'its other choice still applies');
   await lead.submit(await lead.get('/territoire/colonnes/1/visibilite'), columnWords.makePrivate.fr);
-  (await world.visitor().get('/vues/or')).notice('warning').shows(viewWords.lostFilter);
+  await assertBlocked('primees', lostFilterWords.column);
+  await lead.submit(await lead.get('/territoire/colonnes/1/visibilite'), columnWords.makePublic.fr);
+  assert.ok(await isOpen('primees'));
 });
 
 story('no working list ignores a filter', async (world) => {
