@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { listWords } from '#register/core/messages.ts';
 import { headlineWords } from '#register/public.ts';
 import { saveForm } from '../../test/harness/actor-steps.ts';
 import { criteriaFields, publishCohort, writeRules } from '../../test/harness/champions-steps.ts';
@@ -6,6 +7,7 @@ import { importFacts } from '../../test/harness/fact-steps.ts';
 import { confirmImport, judgeList } from '../../test/harness/import-steps.ts';
 import { draftReport, publishReport, reportCard } from '../../test/harness/report-steps.ts';
 import { storedRow } from '../../test/harness/stored.ts';
+import { filled } from '../../test/harness/wording.ts';
 import { onPeople } from '../../test/harness/world.ts';
 import { testAmongStories as test } from '../../test/plan.ts';
 import { cohortBefore, cohortOfYear } from './content/cohorts.rules.ts';
@@ -51,6 +53,27 @@ onPeople('the report counts startups as the directory does, and a cohort in one 
   assert.equal(again.status, 200);
   assert.throws(() => reportCard(again, 'Champions'));
 });
+
+onPeople(
+  'the directory gives this year’s count of the report, and a report states the rest',
+  async (world) => {
+    const lead = await world.enter('mandate/territory-lead');
+    const rows = [
+      'Alpha;Start-up;2010;',
+      'Beta;Start-up;2010;2024',
+      'Gamma;Start-up;2026;',
+      'Delta;Start-up;2010;2026',
+    ];
+    const list = `Nom;Type;Date de création;Date de fermeture\n${rows.join('\n')}\nKappa;PME;2010;2020\n`;
+    await confirmImport(lead, await judgeList(lead, list));
+    const visitor = world.visitor();
+    (await visitor.get('/acteurs?kind=startup')).shows('Beta', filled(listWords.inYear, '3', 2026));
+    (await visitor.get('/acteurs?q=alpha')).lacks(filled(listWords.inYear, '1', 2026));
+    const kinds = measureNames.kinds.fr[0];
+    assert.match(reportCard(await draftReport(lead, 2026), kinds), /Start-up \(1\).*Start-up 3 /);
+    assert.match(reportCard(await draftReport(lead, 2025), kinds), /Start-up \(2\).*Start-up 2 /);
+  },
+);
 
 onPeople('a bracket meets a threshold, and a year with few answers is not a fall', async (world) => {
   const lead = await world.enter('mandate/territory-lead');

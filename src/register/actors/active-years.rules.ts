@@ -1,3 +1,5 @@
+import type { Actor } from '../core/actor.rules.ts';
+
 /** How many actors began and ended in the same years; null where a source says nothing. */
 export interface Span {
   readonly from: number | null;
@@ -12,6 +14,12 @@ export interface ActiveCount {
   readonly not: number;
   /** Whose beginning is not known, and who did not end before: they may have been there. */
   readonly unknown: number;
+}
+
+/** Whether its dates show that it ended before this year or began after it. The directory and the annual report both ask this. */
+export function isOutsideYear(dates: Pick<Actor, 'activeFrom' | 'activeUntil'>, year: number): boolean {
+  const yearOf = (date: string | null): number => (date === null ? year : Number.parseInt(date, 10));
+  return yearOf(dates.activeFrom) > year || yearOf(dates.activeUntil) < year;
 }
 
 /** An actor is active in every year from the one in which it began to the one in which it ended, both included. */

@@ -31,6 +31,12 @@ export const listWords = {
     fr: (count: number, text: string) => (count < 2 ? `${text} organisation` : `${text} organisations`),
     en: (count: number, text: string) => (count === 1 ? `${text} organisation` : `${text} organisations`),
   },
+  inYear: {
+    fr: (count: string, year: number): string =>
+      `${count} sans les organisations fermées avant ${year} ou créées après.`,
+    en: (count: string, year: number): string =>
+      `${count} without the organisations closed before ${year} or founded after it.`,
+  },
   onPage: {
     fr: (first: string, last: string) => `${first} à ${last}`,
     en: (first: string, last: string) => `${first} to ${last}`,

@@ -1,5 +1,6 @@
 import { sql } from 'kysely';
 import { present } from '#kit/base/result.ts';
+import { isOutsideYear } from '../actors/active-years.rules.ts';
 import { keptByArguments } from '../core/last-change.queries.ts';
 import { type ListedRow, listedRows } from '../core/listed.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
@@ -55,11 +56,11 @@ async function countCompanies(ctx: Reader, rows: readonly ListedRow[], year: num
   const companies: ListedRow[] = [];
   const others: ListedRow[] = [];
   for (const row of rows) {
-    const { kind, domains, activeFrom, activeUntil } = row;
+    const { kind, domains, activeFrom } = row;
     if (!companyKinds.includes(kind)) continue;
     const from = activeFrom === null ? null : Number.parseInt(activeFrom, 10);
     if (from === year) counts.created += 1;
-    if ((from ?? year) > year || (activeUntil !== null && Number.parseInt(activeUntil, 10) < year)) {
+    if (isOutsideYear(row, year)) {
       others.push(row);
       continue;
     }

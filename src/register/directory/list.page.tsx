@@ -2,6 +2,7 @@ import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { may } from '#kit/context/viewer.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
@@ -23,6 +24,7 @@ import { type ActorList, listActors, pageSize } from '../search/list.queries.ts'
 import { ignoredNotices, readFilters } from '../search/read-filters.rules.ts';
 import { ActorCard } from './card.component.tsx';
 import { directoryFrame, LandscapeTable, ReuseNotes, SortLinks } from './list.component.tsx';
+import { countOutsideYear } from './outside-year.queries.ts';
 
 /** What the address asks for, read the same way for the page and the frame. */
 async function readDirectory(visit: Visit): Promise<Shown & { finder: VNode }> {
@@ -34,6 +36,8 @@ async function readDirectory(visit: Visit): Promise<Shown & { finder: VNode }> {
   const slugs = list.actors.map((one) => one.slug);
   const logos = await actorLogos(visit.ctx, slugs);
   const badges = await memberBadges(visit.ctx, slugs);
+  const year = Number(civilDay(visit.ctx.now()).slice(0, 4));
+  const outside = { year, count: await countOutsideYear(visit.ctx, filters, year) };
   const finder = (
     <>
       <ListNotices notices={[...asked.notices, ...ignoredNotices(ignored)]} lang={visit.lang} />
@@ -43,7 +47,14 @@ async function readDirectory(visit: Visit): Promise<Shown & { finder: VNode }> {
         counts={list.counts}
         action={visit.path === directoryFrame ? directoryFrame : undefined}
       >
-        <Results visit={visit} request={request} list={list} logos={logos} badges={badges} />
+        <Results
+          visit={visit}
+          request={request}
+          list={list}
+          logos={logos}
+          badges={badges}
+          outside={outside}
+        />
       </FacetForm>
     </>
   );
@@ -144,9 +155,11 @@ function Landscape({ visit, heading, request, list }: Shown & { heading: string 
 type ResultsProps = Shown & {
   logos: ReadonlyMap<string, StoredLogo>;
   badges: ReadonlyMap<string, number>;
+  /** Those of the results that were closed before this year, or founded after it. */
+  outside: { year: number; count: number };
 };
 
-function Results({ visit, request, list, logos, badges }: ResultsProps) {
+function Results({ visit, request, list, logos, badges, outside }: ResultsProps) {
   const { lang } = visit;
   const w = inLang(listWords, lang);
   const { counts, actors, page: number, pages } = list;
@@ -164,6 +177,9 @@ function Results({ visit, request, list, logos, badges }: ResultsProps) {
         </h2>
         {counts.total > 1 && <SortLinks visit={visit} request={request} counts={counts} />}
       </div>
+      {outside.count > 0 && (
+        <p class="muted">{w.inYear(formatNumber(counts.total - outside.count, lang), outside.year)}</p>
+      )}
       <FiltersOn
         visit={visit}
         request={request}

@@ -20,8 +20,13 @@ import { type FilterNotice, ignoredNotices, readFilters } from './read-filters.r
  * Who answers the filters, and every count: the one door of the list, the files and each picture, so that the same filters show the
  * same actors everywhere. To be read at once: another visitor’s reading may change the index afterwards.
  */
-export async function matchedActors(ctx: Reader, filters: ActorFilters): Promise<Selection> {
-  const only = await withOwnFilters(ctx, filters.own, await withinLimits(ctx, filters));
+export async function matchedActors(
+  ctx: Reader,
+  filters: ActorFilters,
+  amongRanks?: readonly number[],
+): Promise<Selection> {
+  const passing = await withOwnFilters(ctx, filters.own, await withinLimits(ctx, filters));
+  const only = amongRanks ? new Set(amongRanks.filter((rank) => passing?.has(rank) ?? true)) : passing;
   const { index, ownFields } = await searchIndex(ctx);
   return selectActors(index, filters, ownFields, only);
 }
