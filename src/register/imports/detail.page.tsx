@@ -19,7 +19,7 @@ import { remarkHeadings } from './changes/export-names.rules.ts';
 import { departures } from './changes/same-list.queries.ts';
 import { Changes, Dropped, Left } from './changes/summary.component.tsx';
 import { summaryWords } from './changes/summary.messages.ts';
-import { countRemarks } from './changes/summary.queries.ts';
+import { countRemarks, firstRemarkedRows } from './changes/summary.queries.ts';
 import { draftChoices } from './choices.queries.ts';
 import { ChangeCounts, ImportRows, ImportSource, OutcomeLinks, UndoBlockers } from './detail.component.tsx';
 import {
@@ -133,6 +133,8 @@ async function drawJudged(visit: Visit, one: ImportNow, judged: Judged) {
   const draft = one.state === 'draft';
   const outside = judged.counts.refused + judged.counts.alert;
   const remarks = await countRemarks(visit.ctx, one.id);
+  const nameIndex = judged.columns.find((column) => column.field === 'name')?.index ?? null;
+  const named = await firstRemarkedRows(visit.ctx, one.id, nameIndex);
   const counts = await countChanges(visit.ctx, one.id);
   const updated = await listImportRows(visit.ctx, one.id, ['updated'], { limit: pageSize, offset: 0 });
   // The other columns of an export repeat or describe those that are read.
@@ -167,7 +169,7 @@ async function drawJudged(visit: Visit, one: ImportNow, judged: Judged) {
         />
         <Changes visit={visit} one={one} path={path} judged={judged} rows={updated} />
         <ChangeCounts visit={visit} counts={counts} />
-        <Dropped lang={visit.lang} remarks={remarks} hidden={counts.get('beside') ?? 0} />
+        <Dropped lang={visit.lang} remarks={remarks} named={named} hidden={counts.get('beside') ?? 0} />
         <FileLeftOut lang={visit.lang} one={one} choices={choices} />
         {draft && judged.columns.some(isContactColumn) && <p>{summaryWords.contactsToRemove[visit.lang]}</p>}
         {one.seen.sheets.length === 0 && <p>{summaryWords.contactsRemoved[visit.lang]}</p>}

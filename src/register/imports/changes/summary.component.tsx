@@ -14,7 +14,7 @@ import type { ImportNow, ImportRow, Judged } from '../queries.ts';
 import { figureText, remarkText } from '../remarks.component.tsx';
 import type { Departures } from './same-list.queries.ts';
 import { summaryWords } from './summary.messages.ts';
-import type { RemarkCount } from './summary.queries.ts';
+import type { RemarkCount, RemarkedRow } from './summary.queries.ts';
 
 /** The column, the old value and the new one, for each cell of a row that will show another value. */
 function visibleChanges({ changes, remarks }: ImportRow, lang: Lang): (readonly string[])[] {
@@ -95,14 +95,18 @@ const warningCodes: readonly RowCode[] = [
 interface DroppedProps {
   readonly lang: Lang;
   readonly remarks: readonly RemarkCount[];
+  readonly named: readonly RemarkedRow[];
   /** How many values are stored without being shown. */
   readonly hidden: number;
 }
 
-export function Dropped({ lang, remarks, hidden }: DroppedProps): VNode {
+export function Dropped({ lang, remarks, named, hidden }: DroppedProps): VNode {
   const w = inLang(summaryWords, lang);
-  const said = ({ code, rows, line, text }: RemarkCount): string =>
-    `${w.rows(rows)}${remarkText({ code, text: text ?? undefined, lines: [line] }, lang)}${rows > 1 ? '…' : ''}`;
+  const said = ({ code, rows, text }: RemarkCount): string => {
+    const first = named.filter((row) => row.code === code).map(({ name, line }) => w.namedRow(name, line));
+    const places = first.join(lang === 'fr' ? '\u00a0; ' : '; ') + (rows > first.length ? '…' : '');
+    return `${w.rows(rows)}${remarkText({ code, text: text ?? undefined }, lang)} (${places})`;
+  };
   const dropped = [
     ...remarks
       .filter(({ code }) => isFault({ code }) || isAlert({ code }) || droppedCodes.test(code))

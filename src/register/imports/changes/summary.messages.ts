@@ -32,6 +32,10 @@ export const summaryWords = {
     fr: (count: number) => `${counted(count, 'fr', 'ligne')} : `,
     en: (count: number) => `${counted(count, 'en', 'row')}: `,
   },
+  namedRow: {
+    fr: (name: string, line: number): string => `${name && `${name}, `}ligne ${line}`,
+    en: (name: string, line: number): string => `${name && `${name}, `}row ${line}`,
+  },
   notShown: {
     fr: (count: number) =>
       `${counted(count, 'fr', 'valeur conservée sans être affichée', 'valeurs conservées sans être affichées')} : la valeur actuelle est prioritaire. Pour la remplacer, modifiez-la dans le tableau.`,

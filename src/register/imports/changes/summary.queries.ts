@@ -5,17 +5,43 @@ import type { RowCode } from '../../model/import-row.rules.ts';
 export interface RemarkCount {
   readonly code: RowCode;
   readonly rows: number;
-  readonly line: number;
   readonly text: string | null;
 }
 
-/** On how many rows each remark stands, the most frequent first, with its first line and text. */
+/** On how many rows each remark stands, the most frequent first, with its first text. */
 export async function countRemarks(ctx: Reader, importId: string): Promise<RemarkCount[]> {
   const { rows } = await sql<RemarkCount>`
-    select c.code, c.count as rows, c.first_line as line, (
+    select c.code, c.count as rows, (
       select remark ->> 'text' from register.import_row as r, jsonb_array_elements(r.remarks) as remark
       where r.import_id = c.import_id and r.line = c.first_line and remark ->> 'code' = c.code limit 1) as text
     from register.import_count as c where c.import_id = ${importId}::uuid and c.subject = 'remark'
     order by 2 desc, 1`.execute(ctx.db);
+  return rows;
+}
+
+export interface RemarkedRow {
+  readonly code: RowCode;
+  readonly line: number;
+  readonly name: string;
+}
+
+const namedMax = 5;
+/** A rare remark must not cost a reading of the whole import. */
+const searchedRows = 2000;
+
+/** The first few rows on which each remark stands, with their cell in the column of names. */
+export async function firstRemarkedRows(
+  ctx: Reader,
+  importId: string,
+  nameIndex: number | null,
+): Promise<RemarkedRow[]> {
+  const { rows } = await sql<RemarkedRow>`
+    select c.code, r.line, coalesce(left(r.cells ->> ${nameIndex}::int, 80), '') as name
+    from register.import_count as c, lateral (
+      select line, cells from register.import_row
+      where import_id = c.import_id and line between c.first_line and c.first_line + ${searchedRows}::int
+        and remarks @> jsonb_build_array(jsonb_build_object('code', c.code))
+      order by line limit least(c.count, ${namedMax}::int)) as r
+    where c.import_id = ${importId}::uuid and c.subject = 'remark' order by r.line`.execute(ctx.db);
   return rows;
 }
