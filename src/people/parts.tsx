@@ -1,3 +1,4 @@
+export { leaverNotice } from './mandates/departure-notice.component.tsx';
 export { organisationKindName, organisationKindQuestion } from './mandates/organisations.component.ts';
 export { MailFailureReason } from './outbox/failure.component.tsx';
 export { MailNotice } from './outbox/mail-notice.component.tsx';

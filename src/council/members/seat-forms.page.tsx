@@ -1,3 +1,4 @@
+import type { VNode } from 'preact';
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import type { Result } from '#kit/base/result.ts';
@@ -14,6 +15,7 @@ import { refusalsIn } from '../core/form.rules.ts';
 import { citation } from '../core/wording.rules.ts';
 import { fictitiousName, groupsCommunes, openSubstitute } from '../model/assembly.rules.ts';
 import { departures, openHolding } from '../model/holding.rules.ts';
+import { departureWarning } from './departure-warning.component.ts';
 import { beginningArticles, endingArticles, type MemberFault } from './faults.rules.ts';
 import { changeGroup } from './groups.actions.ts';
 import { memberName, RehearsalNotice } from './members.component.tsx';
@@ -52,14 +54,21 @@ interface SeatForm {
   readonly title: Said;
   readonly lead: Said;
   readonly sendsMail?: boolean;
+  readonly leaver?: 'member' | 'substitute';
   questions(lang: Lang, seat: Seat): Question[];
   act(visit: Visit, seat: Seat, sent: Sent): Promise<Result<unknown, MemberFault>>;
 }
 
-export function seatForm({ title, lead, sendsMail, questions, act }: SeatForm): ActScreens {
+export function seatForm({ title, lead, sendsMail, leaver, questions, act }: SeatForm): ActScreens {
   return actScreens({
-    load: loadSeat,
-    page: (visit, seat) => {
+    load: async (visit: Visit) => {
+      const seat = await loadSeat(visit);
+      return {
+        ...seat,
+        warning: leaver && (await departureWarning(visit, seat.assembly, seat.number, leaver)),
+      };
+    },
+    page: (visit, seat: Seat & { readonly warning: VNode | null | undefined }) => {
       const { lang } = visit;
       const { assembly, number, day, posted } = seat;
       const w = inLang(memberWords, lang);
@@ -76,6 +85,7 @@ export function seatForm({ title, lead, sendsMail, questions, act }: SeatForm): 
         before: (
           <>
             <RehearsalNotice visit={visit} assembly={assembly} />
+            {seat.warning}
             {sendsMail && assembly.standing === 'real' && <MailNotice visit={visit} />}
           </>
         ),
@@ -107,6 +117,7 @@ export const installationForm: ActScreens = seatForm({
 export const departureForm: ActScreens = seatForm({
   title: memberWords.depart,
   lead: memberFormWords.departLead,
+  leaver: 'member',
   questions: departureQuestions,
   act: (visit, { number }, sent) => recordDeparture(visit.ctx, visit.viewer, departureOf(sent, number)),
 });
@@ -115,6 +126,7 @@ export const departureForm: ActScreens = seatForm({
 export const replacementForm: ActScreens = seatForm({
   title: memberWords.replace,
   lead: memberFormWords.replaceLead,
+  leaver: 'member',
   sendsMail: true,
   questions: (lang, seat) => {
     const w = inLang(memberFormWords, lang);

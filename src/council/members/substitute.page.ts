@@ -38,6 +38,7 @@ export const substituteForm: ActScreens = seatForm({
 export const substituteEndForm: ActScreens = seatForm({
   title: substituteWords.end,
   lead: substituteWords.endLead,
+  leaver: 'substitute',
   questions: (lang) => [
     {
       kind: 'choice',

@@ -63,7 +63,6 @@ export const editorRemoval = declareForm({
     path: teamPath(visit),
     hidden: { mandate },
     folded: teamWords.end[visit.lang],
-    intro: teamWords.endMeans[visit.lang],
     button: { label: teamWords.endNow[visit.lang], kind: 'danger', name: 'act', value: 'end' },
   }),
   act: async (visit, mandateId) => {

@@ -1,3 +1,4 @@
+import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { may, roleNames } from '#kit/context/viewer.ts';
 import { formatDay } from '#kit/dates/instant.ts';
@@ -7,7 +8,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { MailNotice } from '#people/parts.tsx';
+import { leaverNotice, MailNotice } from '#people/parts.tsx';
 import { hiddenFromDemo, type InvitedMember, invitedTeam, mayKeepMandate } from '#people/public.ts';
 import { ownDossier } from '../candidatures/access.page.ts';
 import { dossierFrame } from '../candidatures/navigation.component.tsx';
@@ -24,10 +25,12 @@ type TeamMembersProps = {
   readonly team: readonly InvitedMember[];
   /** Whether this viewer keeps the mandates of editors: they alone see addresses and who came. */
   readonly keeps: 'yes' | 'no';
+  /** By person: what their removal would leave without a holder, or stop. */
+  readonly warnings: ReadonlyMap<string, VNode | null>;
 };
 
 /** Who holds a mandate on the file; for the lead, who came and the way to end one. */
-export function TeamMembers({ visit, team, keeps }: TeamMembersProps) {
+export function TeamMembers({ visit, team, keeps, warnings }: TeamMembersProps) {
   const { lang } = visit;
   const w = inLang(teamWords, lang);
   return (
@@ -62,7 +65,17 @@ export function TeamMembers({ visit, team, keeps }: TeamMembersProps) {
           cell: (one) =>
             one.role === 'territory_editor' &&
             one.endsOn === null && (
-              <editorRemoval.Form visit={visit} thing={one.mandateId} about={one.name ?? w.erased} />
+              <editorRemoval.Form
+                visit={visit}
+                thing={one.mandateId}
+                about={one.name ?? w.erased}
+                intro={
+                  <>
+                    {warnings.get(one.personId)}
+                    <p>{w.endMeans}</p>
+                  </>
+                }
+              />
             ),
         },
       ]}
@@ -111,6 +124,11 @@ export const showTeam: Screen = async (visit) => {
   const keeps = mayKeepMandate(viewer, 'territory_editor', organisationId);
   const lends = may(viewer, labelPermissions, 'candidature.lend', organisationId);
   const hiddenIds = await hiddenFromDemo(visit);
+  const team = (await invitedTeam(ctx, organisationId)).filter((one) => !hiddenIds.has(one.mandateId));
+  const warnings = new Map<string, VNode | null>();
+  for (const { personId, role } of keeps ? team : [])
+    if (role === 'territory_editor')
+      warnings.set(personId, await leaverNotice(visit, { personId, organisationId, roles: [role] }));
   const link = takeLetterLink(visit, teamPath(visit));
   return page(visit, {
     title: w.title,
@@ -128,11 +146,7 @@ export const showTeam: Screen = async (visit) => {
             <p>{w.linkOnceHint}</p>
           </Notice>
         )}
-        <TeamMembers
-          visit={visit}
-          team={(await invitedTeam(ctx, organisationId)).filter((one) => !hiddenIds.has(one.mandateId))}
-          keeps={keeps ? 'yes' : 'no'}
-        />
+        <TeamMembers visit={visit} team={team} warnings={warnings} keeps={keeps ? 'yes' : 'no'} />
         {keeps ? (
           <section aria-labelledby="invite-editor">
             <h2 id="invite-editor">{w.inviteEditor}</h2>
