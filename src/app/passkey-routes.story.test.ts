@@ -35,6 +35,21 @@ onPeople('every protected route stops a person who has no passkey, in both langu
 });
 
 onPeople(
+  'a selection is awarded or refused only with the passkey that one application needs',
+  async (world) => {
+    await requireKeys(await world.enter('mandate/administrator'));
+    const manager = await world.enter('mandate/fund-manager');
+    for (const decision of ['attribution', 'refus']) {
+      const status = async (what: string, fields: Record<string, string>) =>
+        (await manager.post(`/financements/dossiers/${what}/${decision}`, fields)).status;
+      assert.equal(await status(exampleId('none'), {}), 428, decision);
+      assert.equal(await status('selection', { selection: 'tout', confirm: 'seen' }), 428, decision);
+      assert.notEqual(await status('selection', { selection: 'tout' }), 428, 'a preview decides nothing');
+    }
+  },
+);
+
+onPeople(
   'a payment is approved only by its sender’s approved key, for that request and session',
   async (world) => {
     const { manager, operator } = await payableLoans(world, [1]);
