@@ -102,6 +102,11 @@ const cases: readonly (readonly [file: string, result: readonly string[], answer
   ],
   ['siren-for-siret.csv', ['Morvaux +14000 2024-03-14', 'Nervaux +8000 2024-03-14']],
   ['title-rows.csv', ['Lantenac +26000 2024-03-14']],
+  [
+    'Bénéficiaire;Objet;Montant;Année budgétaire\nAlpha;Essai;5000.0;2024.0',
+    ['Alpha +5000 2024-12-31'],
+    { 'partial-day': 'last' },
+  ],
   ['grants-by-year.csv', ['? partial-day'], { column: 'ignored' }],
   [
     'grants-by-year.csv',

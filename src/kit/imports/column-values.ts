@@ -33,7 +33,7 @@ const tests = {
   phone: (cell: string): boolean => /^(?:\+|0)\d[\d\s.()-]{7,17}$/.test(cell),
   date: isDate,
   time: (cell: string): boolean => /^\d{1,2} ?[:h] ?\d\d(?::\d\d)?(?: ?[ap]m)?$/i.test(cell),
-  year: (cell: string): boolean => /^(?:19|20)\d\d$/.test(cell),
+  year: (cell: string): boolean => /^(?:19|20)\d\d(?:\.0)?$/.test(cell),
   number: isNumber,
   currency: (cell: string): boolean =>
     /^\p{Sc}$/u.test(cell) || (/^[A-Z]{3}$/.test(cell) && isCurrency(cell)),

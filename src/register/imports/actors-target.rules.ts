@@ -47,7 +47,7 @@ type Fields = (string | null)[];
 const organisationWords =
   'startup, start-up, entreprise, société, structure, company, organisation, organization';
 
-/** The column of names under a heading that says nothing: one that speaks of companies, else the first. */
+/** The column of names under a heading that says nothing: one that speaks of companies, else the first that is no place. */
 function nameColumn(fields: Fields, headings: readonly string[], rows: readonly SheetRow[]): number {
   const candidates = headings.flatMap((heading, index) => {
     const cells = samplesOf(rows, index);
@@ -60,8 +60,12 @@ function nameColumn(fields: Fields, headings: readonly string[], rows: readonly 
   });
   const namesCompany =
     /\b(?:start ?ups?|entreprises?|societes?|compan(?:y|ies)|structures?|pousse|boite|venture)\b/;
+  const namesPlace = /\b(?:rue|street|adresse|address|ville|town|city)\b/;
+  const keyAt = (index: number): string => headingKey(headings[index] ?? '');
   return (
-    candidates.find((index) => namesCompany.test(headingKey(headings[index] ?? ''))) ?? candidates[0] ?? -1
+    candidates.find((index) => namesCompany.test(keyAt(index))) ??
+    candidates.find((index) => !namesPlace.test(keyAt(index))) ??
+    -1
   );
 }
 

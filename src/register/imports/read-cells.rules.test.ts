@@ -125,6 +125,20 @@ test('cells are cleaned of what nobody sees; formulas and HTML stay text; blanks
   assert.ok(!isGarbled('Âge d’or'));
 });
 
+test('a list without names is not given its streets or its towns as names', () => {
+  const head = [
+    { line: 1, cells: ['Organisation - Nom de rue/route', 'Organisation - Ville/localité', 'Code postal'] },
+    { line: 2, cells: ['Allée des Sorbiers', 'Meylan', '38240'] },
+    { line: 3, cells: ['Rue Ampère', 'Grenoble', '38000'] },
+  ];
+  const target = actorsTarget({ names: importFieldNames, indicators: [], fields: [] });
+  const { choices } = proposeChoices(target, [{ name: '', rowCount: 3, head }]);
+  assert.deepEqual(
+    choices.columns.filter((one) => one.field === 'name'),
+    [],
+  );
+});
+
 test('the header is found under titles, and its repeated and empty headings kept apart', () => {
   const head = [
     { line: 1, cells: ['Annuaire des membres, 2025', '', ''] },
