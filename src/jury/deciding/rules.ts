@@ -50,7 +50,7 @@ export interface RowAnswer {
   readonly position: number | null;
 }
 
-export const noAnswer: RowAnswer = { choice: undefined, cents: null, reasons: '', position: null };
+const noAnswer: RowAnswer = { choice: undefined, cents: null, reasons: '', position: null };
 
 export interface PlannedRow extends OpenRow, LineRow {
   readonly typed: RowAnswer;
