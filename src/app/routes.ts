@@ -1,4 +1,5 @@
 import { apiRoutes } from '#app/api/routes.ts';
+import { companySources } from '#app/company-sources.ts';
 import { historySources } from '#app/history-sources.ts';
 import { openDataFiles } from '#app/open-data/files.ts';
 import { withPasskeys } from '#app/passkey-routes.ts';
@@ -10,6 +11,7 @@ import { ruleSetsUsing } from '#champions/public.ts';
 import { championsRoutes } from '#champions/routes.ts';
 import { championSection } from '#champions/showcase/membership.component.tsx';
 import { showcaseRoutes } from '#champions/showcase/routes.ts';
+import { companyRoutes } from '#company/routes.ts';
 import { councilRoutes } from '#council/routes.ts';
 import { eventFiles } from '#events/editing/overview.page.tsx';
 import { eventRoutes } from '#events/routes.ts';
@@ -87,6 +89,7 @@ const fixedRoutes: readonly Route[] = [
   at('GET', '/reglages', signedIn(), showSettings),
   ...webhookRoutes(webhookSources),
   ...siteRoutes,
+  ...companyRoutes(companySources, historySources),
   ...withActorChecks(championsRoutes),
   ...showcaseRoutes(credentialLink),
   ...labelRoutes,

@@ -14,8 +14,9 @@ import type { Log } from '#kit/ui/handle.ts';
 import { type MenuPage, menuAt, menuPagesOf, waitingCounts } from '#people/workspace/menu.rules.ts';
 import { readTasks, readTools, sources, type UnderMandate, underMandate } from './workspace.ts';
 
-/** Files, streams, personal links, sign-in and the home page never have the menu. */
-const noPage = /\.|:token|^\/(api|en-direct|logos|integrer|connexion|entrer-comme|sortie)\b|^\/$/;
+/** Files, streams, personal links, sign-in, a company's own pages and the home page never have the menu. */
+const noPage =
+  /\.|:token|^\/(api|en-direct|logos|integrer|connexion|entrer-comme|sortie|mon-entreprise)\b|^\/$/;
 
 /** The live desks and members' phones are fetched again at every ballot: they keep the public frame, which reads nothing. */
 const liveSitting =

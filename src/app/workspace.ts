@@ -1,4 +1,5 @@
 import { workspace as champions } from '#champions/overview/overview.page.tsx';
+import { companyWorkspace } from '#company/home/workspace.page.ts';
 import { convocationWorkspace } from '#council/convocations/workspace.page.ts';
 import { workspace as council } from '#council/overview/workspace.page.ts';
 import { workspace as events } from '#events/editing/overview.page.tsx';
@@ -28,6 +29,7 @@ import { workspace as guides } from '#site/guides/guides.page.tsx';
 import { workspace as site } from '#site/workspace/workspace.page.ts';
 
 export const sources: readonly WorkspaceSource[] = [
+  companyWorkspace,
   register,
   events,
   reports,

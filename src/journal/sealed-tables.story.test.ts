@@ -17,7 +17,7 @@ const unsealed: Readonly<Record<string, string>> = {
     intake.sign_up people.email_change people.outbox_message people.mailbox_request label.letter_signatory label.site_visit_names
     label.letter_invitation.recipient_email register.contact register.contact_undo register.note
     people.unsubscribe_link people.unsubscription register.survey_invitation register.survey_link register.survey_answer
-    register.submission register.introduction outreach.press_contact outreach.application.contact_email
+    register.submission register.introduction register.access_request outreach.press_contact outreach.application.contact_email
     register.membership.organisation register.membership.name register.membership.email
     events.registration.name events.registration.email events.registration.organisation
     register.claim_contact register.claim_message label.reading_recipient

@@ -16,6 +16,7 @@ import { type BulkOrigin, mailboxHash, withUnsubscribeUrl } from './outbox/bulk.
 
 export { newLink } from './links/rules.ts';
 export { revokeLinksOf, revokeLinksWhere, storeLinks, useLink } from './links/writes.ts';
+export { endRolesIn, grantCompanyRoles } from './mandates/company.writes.ts';
 export { postponeHolders, replaceHolders } from './mandates/holders.writes.ts';
 export { changeOrganisationKind } from './mandates/kind.writes.ts';
 export {

@@ -1,5 +1,6 @@
 export { mapOverview } from './charts/map-overview.component.tsx';
 export { Logo } from './logos/logo.component.tsx';
+export { companyHistory } from './panel/company-history.component.ts';
 export type { HistorySource } from './panel/record.component.ts';
 export { YearChart, yearChartSize } from './profile/year-chart.component.tsx';
 export { actorSuggestions } from './search/suggestions.component.ts';

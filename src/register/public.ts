@@ -11,6 +11,26 @@ export { slugInLink } from './actors/name-index.rules.ts';
 export { type SirenHolder, sharedSirenHolders } from './actors/shared-sirens.queries.ts';
 export { franceLayout } from './charts/france.rules.ts';
 export {
+  applicantsOf,
+  companiesById,
+  companiesOf,
+  companiesOfApplicants,
+} from './companies/company.queries.ts';
+export {
+  type CompanyItem,
+  type CompanyReader,
+  type CompanySource,
+  type CompanyVisit,
+  companyHomePath,
+  companyPath,
+  companyPermissions,
+  type ListedCompany,
+  type OwnCompany,
+} from './companies/company.rules.ts';
+export { companyAddressees, readPeople } from './companies/people.queries.ts';
+export { type CompanyPerson, personName } from './companies/people.rules.ts';
+export { companyVisit, companyVisits } from './companies/reader.queries.ts';
+export {
   type Confidentiality,
   companiesWithPublicFacts,
   portraitFacts,
@@ -63,7 +83,12 @@ export { membershipFields, membershipYear } from './memberships/queries.ts';
 export { figureSaid } from './model/figure.rules.ts';
 export { type ActorFilters, type ActorRequest, addressOf, everyActor } from './model/filters.rules.ts';
 export { periodSaid } from './model/indicator.rules.ts';
-export type { HistorySubject } from './panel/history.rules.ts';
+export {
+  askedEntries,
+  type HistoryEntry,
+  type HistorySubject,
+  withOlderEntries,
+} from './panel/history.rules.ts';
 export { departmentOf, outlinesCredit } from './places/outlines.rules.ts';
 export { territoryPerimeter } from './places/perimeter.queries.ts';
 export {

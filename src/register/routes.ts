@@ -1,5 +1,6 @@
 import type { Route } from '#kit/http/route.ts';
 import type { OnlineRegister } from '#sirene/public.ts';
+import { accessRoutes } from './access/routes.ts';
 import { chartsRoutes } from './charts/routes.ts';
 import { allowingTiles } from './charts/tile-policy.page.ts';
 import type { FindRuleSets } from './columns/column.page.tsx';
@@ -60,6 +61,7 @@ export function registerRoutes(
     ...contactRoutes,
     ...membershipRoutes,
     ...surveyRoutes,
+    ...accessRoutes,
     ...submissionRoutes,
     ...discoveryRoutes(online),
     ...introductionRoutes,

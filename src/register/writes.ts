@@ -4,6 +4,9 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { Tx } from '#kit/db/database.ts';
 import type { NamedTerritory } from './places/territory-codes.rules.ts';
 
+export { invitePeople } from './companies/access.writes.ts';
+export { linkApplicant, openCompanyApplicant, proposeApplicant } from './companies/applicants.writes.ts';
+
 /** Replaces a territory's perimeter. The caller records the returned event, which keeps the history. */
 export async function storePerimeter(
   tx: Tx,

@@ -3,8 +3,8 @@ import { after, test } from 'node:test';
 import type { Page } from 'playwright-core';
 import { routes } from '#app/routes.ts';
 import { exampleId } from '#kit/base/ids.ts';
-import { roles } from '#kit/context/viewer.ts';
-import { roleMandates as mandates } from '../harness/role-mandates.ts';
+import { type Role, roles } from '#kit/context/viewer.ts';
+import { exampleMandate } from '../harness/readers.ts';
 import { axeViolations, launchChromium } from './chromium.ts';
 import { openPage } from './open-page.ts';
 import { samplePaths } from './sample-paths.ts';
@@ -22,13 +22,13 @@ after(async () => {
 const windows = new Map<string, Promise<Page>>();
 
 /** A browser window of somebody with this role, or of nobody, for one language; kept, since opening one takes longer than reading a page. */
-function windowOf(role: keyof typeof mandates | null, prefix = ''): Promise<Page> {
+function windowOf(role: Role | null, prefix = ''): Promise<Page> {
   const known = windows.get(`${role}${prefix}`);
   if (known) return known;
   const opened = (async () => {
     const context = await browser.newContext({ viewport: { width: 320, height: 720 } });
     if (role !== null) {
-      const mandate = exampleId(`mandate/${mandates[role]}`);
+      const mandate = exampleId(exampleMandate(role));
       await context.request.post(`${app.url}/entrer-comme`, {
         form: { mandate },
         headers: { origin: app.url },
@@ -99,7 +99,8 @@ function usualRoles(path: string): readonly (typeof roles)[number][] {
 }
 
 /** A jury's pages check the right themselves, since it depends on the kind of call. */
-function signedInReader(address: string): keyof typeof mandates {
+function signedInReader(address: string): Role {
+  if (address === '/mon-entreprise') return 'company_manager';
   return address.startsWith('/jurys/financements/') ? 'fund_manager' : 'territory_lead';
 }
 

@@ -1,7 +1,7 @@
-import type { Role } from '#kit/context/viewer.ts';
+import type { CompanyRole, Role } from '#kit/context/viewer.ts';
 
-/** A mandate of the example for each role. */
-export const roleMandates: Readonly<Record<Role, string>> = {
+/** A mandate of the example for each role that works in the side menu. */
+export const roleMandates: Readonly<Record<Exclude<Role, CompanyRole>, string>> = {
   territory_lead: 'territory-lead',
   territory_editor: 'territory-editor',
   council_secretariat: 'council-secretariat',

@@ -75,6 +75,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'company-facts',
     'logos',
     'contacts',
+    'companies',
     'memberships',
     'editing',
     'settings',
@@ -91,6 +92,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'submissions',
     'discovery',
     'introductions',
+    'access',
     'inbox',
     'panel',
     'profile',
@@ -274,4 +276,6 @@ export const features: Readonly<Record<string, readonly string[]>> = {
   ],
 
   opendata: [],
+
+  company: ['core', 'home'],
 };

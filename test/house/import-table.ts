@@ -11,7 +11,7 @@ export const floors: readonly (readonly string[])[] = [
   ['label', 'funding'],
   ['outreach', 'reports'],
   ['proof'],
-  ['site', 'opendata'],
+  ['site', 'opendata', 'company'],
 ];
 
 /** The files of a module that other modules may import. */

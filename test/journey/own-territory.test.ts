@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
-import { roleNames, roles } from '#kit/context/viewer.ts';
+import { isCompanyRole, roleNames, roles } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { roleTitle } from '#people/core/roles.messages.ts';
 import { launchChromium } from '../browser/chromium.ts';
@@ -156,7 +156,7 @@ test('a visitor follows that label from source to euro, and checks it away from 
 test('no role finds a dead link or text from the example on that instance', async () => {
   const anna = await journey.user('Anna');
   const readers = [anna, await journey.user('Bruno'), await journey.user('Visitor')];
-  for (const role of roles) {
+  for (const role of roles.filter((one) => !isCompanyRole(one))) {
     const email = `${role}@example.org`;
     await anna.follow('Mon espace', 'Inviter une personne');
     await anna.submit('Envoyer l’invitation', {

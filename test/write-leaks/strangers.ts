@@ -26,6 +26,8 @@ const organisationKinds: Readonly<Record<Role, string>> = {
   auditor: 'audit',
   beneficiary: 'applicant',
   administrator: 'instance',
+  company_manager: 'company',
+  company_member: 'company',
 };
 
 /** Creates, already signed in, everybody who will send the owner's form. Together they hold every role. */

@@ -19,6 +19,10 @@ export interface TerritoryEvent extends EventValues {
   readonly attended: number | null;
 }
 
+export function publicEventPath({ id }: Pick<TerritoryEvent, 'id'>): string {
+  return `/agenda/${id}`;
+}
+
 export function registrationsPath({ id }: Pick<TerritoryEvent, 'id'>): string {
   return `${eventsPath}/${id}/inscrits`;
 }

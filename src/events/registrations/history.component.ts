@@ -1,5 +1,5 @@
 import type { HistorySource } from '#register/parts.tsx';
-import { registrationsPath } from '../core/rules.ts';
+import { publicEventPath, registrationsPath } from '../core/rules.ts';
 import { participationWords } from './history.messages.ts';
 import { participationsOf } from './history.queries.ts';
 
@@ -10,6 +10,6 @@ export const eventHistory: HistorySource = async ({ ctx, lang }, subject, limit)
     when: event.startsAt,
     label: participationWords[event.state][lang],
     title: event.title,
-    path: registrationsPath(event),
+    path: subject.reader ? publicEventPath(event) : registrationsPath(event),
     details: [event.people.join(', '), event.isCancelled ? participationWords.cancelled[lang] : null],
   }));

@@ -41,6 +41,15 @@ export async function ownApplications(hand: ActionContext): Promise<Application[
   );
 }
 
+/** Among those, the ones that these organisations filed. */
+export async function applicationsFiledBy(
+  hand: ActionContext,
+  ids: readonly string[],
+): Promise<Application[]> {
+  if (ids.length === 0) return [];
+  return (await ownApplications(hand)).filter((one) => ids.includes(one.organisationId));
+}
+
 /** One of those, or any award: null for anything else. */
 export async function findApplication(hand: ActionContext, id = ''): Promise<Application | null> {
   if (!isId(id)) return null;

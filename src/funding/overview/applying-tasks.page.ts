@@ -26,6 +26,10 @@ function requestTasks(applications: readonly Application[], state: 'asked' | 'an
   });
 }
 
+export function applicantRequestTasks(filed: readonly Application[]): Task[] {
+  return requestTasks(filed, 'asked', filingWords.answer);
+}
+
 /**
  * Requests to answer and calls to apply to. A call without a last day would stay on the list for ever: only an organisation with
  * a draft, or a newly invited one, gets it.
@@ -57,7 +61,7 @@ export async function applyingTasks(
       },
     ];
   });
-  return [...requestTasks(filed, 'asked', filingWords.answer), ...toApply];
+  return [...applicantRequestTasks(filed), ...toApply];
 }
 
 /** Replies to read, and sign-ups to approve where no mail leaves. */

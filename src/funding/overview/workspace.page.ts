@@ -128,7 +128,7 @@ function trancheDue(application: Application, trancheId: string | null): string 
   return planned && settled && settled < planned ? settled : planned;
 }
 
-function applicantTasks({ today }: ActionContext, application: Application): Task[] {
+export function applicantTasks({ today }: ActionContext, application: Application): Task[] {
   const [due] = duesOf(application, today);
   if (isOpenTo(application, 'agree'))
     return hasLapsed(application, today) ? [] : [stepTask(application, 'agree', due?.day)];

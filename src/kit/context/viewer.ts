@@ -15,8 +15,18 @@ export const roles = [
   'auditor',
   'beneficiary',
   'administrator',
+  'company_manager',
+  'company_member',
 ] as const;
 export type Role = (typeof roles)[number];
+
+/** Held in a company of a territory's directory. Its own pages give them, not the list of mandates. */
+export const companyRoles = ['company_manager', 'company_member'] as const;
+export type CompanyRole = (typeof companyRoles)[number];
+
+export function isCompanyRole(role: Role): role is CompanyRole {
+  return companyRoles.some((one) => one === role);
+}
 
 export interface Mandate {
   readonly id: string;
@@ -88,4 +98,6 @@ export const roleNames: Readonly<Record<Role, Said>> = {
   auditor: { fr: 'auditeur', en: 'auditor' },
   beneficiary: { fr: 'porteur de projet', en: 'applicant' },
   administrator: { fr: 'administrateur du site', en: 'site administrator' },
+  company_manager: { fr: 'responsable de l’entreprise', en: 'company manager' },
+  company_member: { fr: 'membre de l’entreprise', en: 'company member' },
 };

@@ -13,6 +13,7 @@ const site: Said = { fr: 'Site', en: 'Site' };
 
 /** The entries that the side menu can have, in order. */
 export const sections = {
+  company: { group: territory, label: { fr: 'Mon entreprise', en: 'My company' } },
   inbox: { group: territory, label: { fr: 'À traiter', en: 'Inbox' } },
   directory: { group: territory, label: { fr: 'Organisations', en: 'Organisations' } },
   surveys: { group: territory, label: { fr: 'Enquêtes', en: 'Surveys' } },

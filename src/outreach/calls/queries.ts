@@ -2,6 +2,7 @@ import { type RawBuilder, sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import type { Questionnaire } from '#kit/questionnaire/definition.ts';
+import type { CompanyReader } from '#register/public.ts';
 import type { Application, Filing } from './application.rules.ts';
 import type { CallWithQuestions, PlaceCall } from './call.rules.ts';
 
@@ -94,6 +95,19 @@ export async function findApplication(ctx: Reader, id: string): Promise<Applicat
 /** Those of these applicants, drafts included. */
 export function applicationsOf(ctx: Reader, organisationIds: readonly string[]): Promise<Application[]> {
   return applicationsWhere(ctx, sql`a.organisation_id = any(${organisationIds}::uuid[])`);
+}
+
+/** What one of a company's people reads: those of their applicant organisations, and those that the team filed with their address. */
+export function applicationsOfCompany(
+  ctx: Reader,
+  actorIds: readonly string[],
+  { applicantIds, email }: CompanyReader,
+): Promise<Application[]> {
+  return applicationsWhere(
+    ctx,
+    sql`(a.organisation_id = any(${applicantIds}::uuid[]) or a.organisation_id is null and a.state <> 'draft'
+      and a.actor_id = any(${actorIds}::uuid[]) and a.contact_email = ${email})`,
+  );
 }
 
 /** Those that the call's own team began for a company. */

@@ -100,7 +100,7 @@ async function teamTasks(ctx: Ctx, viewer: Viewer): Promise<Task[]> {
   return tasks;
 }
 
-async function applicantTasks(ctx: Ctx, own: readonly Application[]): Promise<Task[]> {
+export async function applicantTasks(ctx: Ctx, own: readonly Application[]): Promise<Task[]> {
   const calls = (await listCalls(ctx)).filter((one) => one.state === 'published');
   const requests = await openRequests(
     ctx,

@@ -93,8 +93,14 @@ export async function addressesHiddenFromDemo(visit: DemoVisit): Promise<Readonl
  * demo.
  */
 export async function mayInvite(visit: DemoVisit, email: string): Promise<boolean> {
-  if (visit.site.publicDemo && !isDemoAddress(email)) return !(await isDemoVisitor(visit));
-  return !(await hiddenMandates(visit)).some((one) => one.email === email);
+  return (await uninvitableAmong(visit, [email])).length === 0;
+}
+
+/** Those of these addresses that `mayInvite` refuses. */
+export async function uninvitableAmong(visit: DemoVisit, addresses: readonly string[]): Promise<string[]> {
+  const hidden = await addressesHiddenFromDemo(visit);
+  const barsReal = visit.site.publicDemo && (await isDemoVisitor(visit));
+  return addresses.filter((email) => hidden.has(email) || (barsReal && !isDemoAddress(email)));
 }
 
 /** A fictitious person whom a visitor of the demonstration may become, under one mandate. */

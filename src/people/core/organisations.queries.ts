@@ -23,12 +23,13 @@ export async function findOrganisation(ctx: Pick<Ctx, 'db'>, slug: string): Prom
   return row ?? null;
 }
 
-/** Every organisation, by name. */
+/** Every organisation, by name, but the directory's companies, which the register lists. */
 export async function listOrganisations(ctx: Pick<Ctx, 'db'>): Promise<Organisation[]> {
   return ctx.db
     .withTables<PeopleTables>()
     .selectFrom('people.organisation')
     .select(['id', 'slug', 'name', 'kind'])
+    .where('kind', '<>', 'company')
     .orderBy('name')
     .execute();
 }

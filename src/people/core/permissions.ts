@@ -1,5 +1,6 @@
 import {
   eachMandate,
+  isCompanyRole,
   may,
   type PermissionTable,
   type Role,
@@ -44,7 +45,7 @@ export function mayKeepMandate(viewer: Viewer, role: Role, organisationId: strin
 /** The roles this viewer may entrust. */
 export function keptRoles(viewer: Viewer): Role[] {
   const organisationId = viewer.acting?.organisationId ?? '';
-  return roles.filter((role) => mayKeepMandate(viewer, role, organisationId));
+  return roles.filter((role) => !isCompanyRole(role) && mayKeepMandate(viewer, role, organisationId));
 }
 
 /** The one organisation whose mandates this viewer keeps; null for the one who keeps them all. */

@@ -61,6 +61,14 @@ export const roleDeeds: Readonly<Record<Role, Said>> = {
     fr: 'Gère les utilisateurs et leurs rôles. Ce rôle ne donne pas accès aux dossiers des équipes.',
     en: 'Manages users and their roles. This role gives no access to the teams’ files.',
   },
+  company_manager: {
+    fr: 'Suit les démarches de son entreprise, ajoute ses collègues et choisit qui reçoit les courriels.',
+    en: 'Follows the company’s dealings, adds colleagues and chooses who gets the mail.',
+  },
+  company_member: {
+    fr: 'Suit les démarches de son entreprise, répond aux enquêtes et aux appels.',
+    en: 'Follows the company’s dealings, answers surveys and applies to calls.',
+  },
 };
 
 /** Roles gathered as they are shown to somebody who chooses one. */
@@ -71,6 +79,7 @@ export const roleGroups: readonly {
   readonly roles: readonly Role[];
 }[] = [
   { title: { fr: 'Le territoire', en: 'The territory' }, roles: ['territory_lead', 'territory_editor'] },
+  { title: { fr: 'Une entreprise', en: 'A company' }, roles: ['company_manager', 'company_member'] },
   {
     title: { fr: 'Le conseil', en: 'The council' },
     roles: ['council_secretariat', 'council_president', 'council_member'],

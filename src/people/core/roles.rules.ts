@@ -15,7 +15,8 @@ export const organisationKinds = [
   'instance',
   'other',
 ] as const;
-export type OrganisationKind = (typeof organisationKinds)[number];
+/** `company` is never chosen: the first invitation to a company of the directory makes one. */
+export type OrganisationKind = (typeof organisationKinds)[number] | 'company';
 
 const kindsOf: Readonly<Record<Role, readonly OrganisationKind[]>> = {
   territory_lead: ['territory'],
@@ -32,6 +33,8 @@ const kindsOf: Readonly<Record<Role, readonly OrganisationKind[]>> = {
   auditor: ['ministry', 'audit'],
   beneficiary: ['territory', 'applicant'],
   administrator: ['instance'],
+  company_manager: ['company'],
+  company_member: ['company'],
 };
 
 /** Does this role exist in an organisation of this kind? Nobody is a council member of a ministry. */

@@ -20,6 +20,8 @@ export const mandateExportNames = {
       auditor: { fr: 'auditeur', en: 'auditor' },
       beneficiary: { fr: 'porteur de projet', en: 'applicant' },
       administrator: { fr: 'administrateur du site', en: 'site administrator' },
+      company_manager: { fr: 'responsable de l’entreprise', en: 'company manager' },
+      company_member: { fr: 'membre de l’entreprise', en: 'company member' },
     },
   },
   organisation: { fr: 'Organisation', en: 'Organisation' },

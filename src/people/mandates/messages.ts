@@ -54,6 +54,7 @@ export const mandateWords = {
       audit: 'corps de contrôle',
       instance: 'cette instance',
       other: 'autre',
+      company: 'entreprise de l’annuaire',
     },
     en: {
       territory: 'territory team',
@@ -68,6 +69,7 @@ export const mandateWords = {
       audit: 'audit body',
       instance: 'this instance',
       other: 'other',
+      company: 'company of the directory',
     },
   },
   person: { fr: 'Personne', en: 'Person' },

@@ -60,7 +60,7 @@ test('a day is a real one', () => {
 test('each role exists in at least one kind of organisation, and none in « other »', () => {
   for (const role of roles) {
     assert.ok(
-      organisationKinds.some((kind) => roleFits(role, kind)),
+      [...organisationKinds, 'company' as const].some((kind) => roleFits(role, kind)),
       role,
     );
     assert.equal(roleFits(role, 'other'), false);

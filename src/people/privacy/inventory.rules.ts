@@ -139,6 +139,7 @@ const erasedReferences: readonly Reference[] = [
   }),
   erased('contact', 'register.submission.email', 'delete', 'rows', { omit: ['undo'] }),
   erased('contact', 'register.introduction.email', 'delete', 'rows'),
+  erased('contact', 'register.access_request.email', 'delete', 'rows'),
   erased('contact', 'outreach.press_contact.email', 'delete', 'rows'),
   erased('contact', 'outreach.application.contact_email', { clear: 'contact_email' }, 'count'),
   erased('contact', 'register.note.contact_id', 'delete', 'rows', {

@@ -7,7 +7,7 @@ import { references } from './inventory.rules.ts';
 const unlisted: Readonly<Record<string, string>> = {
   'exported with its row, and erased or kept with it': `people.person.name people.person.email people.email_change.email
     people.person.mail_lang people.session.mandate_id people.session.device people.passkey.name register.contact.name register.contact.phone
-    register.survey_answer.name register.submission.name register.introduction.name
+    register.survey_answer.name register.submission.name register.introduction.name register.access_request.name
     outreach.press_contact.name outreach.press_contact.phone intake.sign_up.name jury.juror.name
     register.membership.name register.membership.email register.membership.holder events.registration.name
     label.reading_link.reader label.reading_recipient.reader

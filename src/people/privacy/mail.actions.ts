@@ -13,6 +13,7 @@ const namedAddresses = sql`(
   union all select email, name from register.survey_answer
   union all select email, name from register.submission
   union all select email, name from register.introduction
+  union all select email, name from register.access_request
   union all select email, name from events.registration
   union all select email, name from outreach.press_contact
   union all select email, name from intake.sign_up where confirmed_at is null) as named`;

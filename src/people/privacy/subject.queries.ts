@@ -29,6 +29,7 @@ const addressRows = sql`(
   union all select id, email from register.survey_answer
   union all select id, email from register.submission
   union all select id, email from register.introduction
+  union all select id, email from register.access_request
   union all select id, email from outreach.press_contact
   union all select id, contact_email from outreach.application
   union all select id, email from jury.juror

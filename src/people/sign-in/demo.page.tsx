@@ -24,9 +24,10 @@ export function PlayerGroups({
 }) {
   const members = players.filter((player) => player.role === 'council_member');
   const seats = Math.max(0, ...members.map((player) => fictitiousSeat(player.name) ?? 0));
+  const groups = roleGroups.filter(({ roles }) => players.some((one) => roles.includes(one.role)));
   return (
     <>
-      {roleGroups.map((group) => (
+      {groups.map((group) => (
         <section key={group.title.fr}>
           <h2>{group.title[visit.lang]}</h2>
           {group.note && <p class="muted">{group.note[visit.lang]}</p>}

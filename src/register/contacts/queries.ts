@@ -13,6 +13,8 @@ interface OnProfile {
 
 export interface Contact extends ContactValues, OnProfile {
   readonly isListed: boolean;
+  /** Gets the mail about dues. */
+  readonly billing: boolean;
 }
 
 export interface Note extends OnProfile {
@@ -43,7 +45,7 @@ const { main, ...storedAsShown } = contactFields;
 /** By organisation, its main contact first. Where merged profiles each had one, that of the profile kept is the main one. */
 export async function readContacts(ctx: Reader, actorIds: Actors): Promise<Contact[]> {
   const { rows } = await sql<Contact>`
-    select ${profile}, ${selectFields(storedAsShown, 'r')}, a.state = 'listed' as "isListed",
+    select ${profile}, ${selectFields(storedAsShown, 'r')}, a.state = 'listed' as "isListed", r.billing,
       r.main and row_number() over (partition by a.id order by r.main desc, r.actor_id = a.id desc, r.id) = 1 as main
     from register.contact as r ${onProfiles(ctx, actorIds)} and r.deleted_at is null
     order by a.sort_name, a.id, main desc, r.name, r.id`.execute(ctx.db);

@@ -1,5 +1,6 @@
 // An organisation's history: what a source is asked, what it answers, and the order of the entries.
 import type { PartialDate } from '#kit/dates/partial-date.ts';
+import type { CompanyReader } from '../companies/company.rules.ts';
 
 /** An organisation, with the profiles that were merged into it. Each list starts with its own value. */
 export interface HistorySubject {
@@ -12,6 +13,8 @@ export interface HistorySubject {
   readonly sirens: readonly string[];
   /** Its contacts' e-mail addresses, in lower case. */
   readonly addresses: readonly string[];
+  /** Set when one of its own people reads, and absent for the territory's team. */
+  readonly reader?: CompanyReader;
 }
 
 export interface HistoryEntry {

@@ -30,6 +30,7 @@ export const panelWords = {
 } as const;
 
 export const historyWords = {
+  received: { fr: 'Courriel reçu', en: 'E-mail received' },
   title: { fr: 'Historique', en: 'History' },
   older: { fr: 'Voir les entrées plus anciennes', en: 'Show older entries' },
   note: { fr: 'Note', en: 'Note' },

@@ -1,5 +1,6 @@
 // What the register holds of one organisation's past. Each statement starts from an index on the organisation.
 import { sql } from 'kysely';
+import { companiesWhere } from '../companies/company.queries.ts';
 import { owned, type Reader, territoryOf } from '../core/territory.queries.ts';
 import type { ChangedCell } from '../fields/change.rules.ts';
 import type { AnswerState } from '../survey/queries.ts';
@@ -16,16 +17,8 @@ export type Which = { readonly slug: string } | { readonly rank: number };
 /** A listed organisation of the territory, or null. */
 export async function findProfiles(ctx: Reader, which: Which): Promise<Profiles | null> {
   if ('slug' in which && !/^[a-z0-9-]+$/.test(which.slug)) return null;
-  const { rows } = await sql<Profiles>`
-    select a.id, a.slug, a.name, a.kind, a.active_until is null as "isActive", a.visibility = 'team' as "isTeamOnly",
-      array[a.id::text] || merged.ids as ids, array[a.slug] || merged.slugs as slugs,
-      array[a.name] || a.other_names || merged.names as names, array_remove(array[a.siren] || merged.sirens, null) as sirens
-    from register.actor as a, lateral (
-      select array_agg(id::text) as ids, array_agg(slug) as slugs, array_agg(name) as names, array_agg(siren) as sirens
-      from register.actor where survivor_id = a.id) as merged
-    where ${'slug' in which ? sql`a.slug = ${which.slug}` : sql`a.rank = ${which.rank}`}
-      and a.state = 'listed' and ${owned(ctx, 'a')}`.execute(ctx.db);
-  return rows[0] ?? null;
+  const named = 'slug' in which ? sql`a.slug = ${which.slug}` : sql`a.rank = ${which.rank}`;
+  return (await companiesWhere(ctx, sql`${named} and ${owned(ctx, 'a')}`))[0] ?? null;
 }
 
 export async function hasMemberships(ctx: Reader): Promise<boolean> {
@@ -77,6 +70,20 @@ export async function readSentMail(
     group by at, subject, mandate_id, list, view, is_reminder order by at desc limit ${limit}`.execute(
     ctx.db,
   );
+  return rows;
+}
+
+/** The mail about the organisation that went to this address. */
+export async function readMailTo(
+  { db }: Reader,
+  { ids }: HistorySubject,
+  address: string,
+  limit: number,
+): Promise<{ at: Date; title: string }[]> {
+  const { rows } = await sql<{ at: Date; title: string }>`
+    select s.at, m.subject as title from register.sent_mail as s join people.outbox_message as m on m.id = s.message_id
+    where s.actor_id = any(${ids}::uuid[]) and lower(m.recipient) = ${address} and m.state <> 'given_up'
+    order by s.at desc limit ${limit}`.execute(db);
   return rows;
 }
 

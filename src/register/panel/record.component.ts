@@ -15,8 +15,8 @@ export interface TeamRecord extends HistorySubject, Profiles {
 }
 
 /**
- * What a module knows of an organisation's past: its latest `limit` entries at least, in any order. It is asked for the territory's team
- * only, and must itself leave out what this reader may not see. `app/` passes the sources of the modules above this one.
+ * What a module knows of an organisation's past: its latest `limit` entries at least, in any order. It is asked for the territory's team,
+ * and for the organisation's own people (`subject.reader`). It must itself leave out what this reader may not see. `app/` passes the sources of the modules above this one.
  */
 export type HistorySource = (
   visit: Visit,

@@ -23,9 +23,9 @@ import {
   readIntroductionsOf,
   readSentMail,
 } from './queries.ts';
-import type { TeamRecord } from './record.component.ts';
+import type { HistorySource, TeamRecord } from './record.component.ts';
 
-type Source = (visit: Visit, record: TeamRecord, limit: number) => Promise<HistoryEntry[]>;
+type Source = (visit: Visit, record: TeamRecord, limit: number) => Promise<readonly HistoryEntry[]>;
 
 const listNames: Readonly<Record<string, Said>> = {
   [tablePath]: historyWords.table,
@@ -54,7 +54,7 @@ const mail: Source = async ({ ctx, lang }, record, limit) => {
   });
 };
 
-const introductions: Source = async ({ ctx, lang }, record, limit) =>
+export const introductions: HistorySource = async ({ ctx, lang }, record, limit) =>
   (await readIntroductionsOf(ctx, record, limit)).map(({ at, name, organisation }) => ({
     kind: 'mail',
     when: at,

@@ -131,6 +131,7 @@ export async function actorTable(visit: Visit): Promise<ActorTable> {
       { path: `${tablePath}/selection/chiffres`, label: selectedFigureWords.action[lang] },
       { path: `${tablePath}/selection/adhesion`, label: memberWords.memberships[lang] },
       { path: `${tablePath}/selection/enquete`, label: contactWords.invite[lang] },
+      { path: `${tablePath}/selection/invitation`, label: contactWords.inviteToPage[lang] },
       { path: `${tablePath}/selection/archivage`, label: w.archive },
     ],
     recipients: (actors) => actorRecipients(ctx, actors),

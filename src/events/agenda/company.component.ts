@@ -1,0 +1,28 @@
+import { hasArea } from '#kit/context/areas.ts';
+import { formatDay } from '#kit/dates/instant.ts';
+import type { CompanySource } from '#register/public.ts';
+import { nextEvents } from '../core/queries.ts';
+import { publicEventPath, publicPlace } from '../core/rules.ts';
+import { participationWords } from '../registrations/history.messages.ts';
+import { participationsOf } from '../registrations/history.queries.ts';
+
+const eventsOffered = 5;
+const eventsRead = 100;
+
+/** For a company's first page: the coming events, and who of its people is registered. */
+export const eventItems: CompanySource = async ({ ctx, lang, company }) => {
+  const coming = hasArea(ctx, 'events') ? await nextEvents(ctx, eventsRead) : [];
+  if (coming.length === 0) return [];
+  const joined = new Map((await participationsOf(ctx, company, eventsRead)).map((one) => [one.id, one]));
+  const offers = coming.filter((one) => !joined.has(one.id)).slice(0, eventsOffered);
+  return [...coming.filter((one) => joined.has(one.id)), ...offers].map((event) => {
+    const own = joined.get(event.id);
+    const who = own ? [participationWords[own.state][lang], own.people.join(', ')] : [];
+    return {
+      section: own ? 'ongoing' : 'open',
+      title: event.title,
+      details: [formatDay(event.startsAt, lang), publicPlace(event, lang), ...who],
+      path: publicEventPath(event),
+    };
+  });
+};

@@ -1,0 +1,60 @@
+import { inLang } from '#kit/base/i18n.ts';
+import { hasArea } from '#kit/context/areas.ts';
+import { addDays } from '#kit/dates/calendar.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import type { CompanyItem, CompanySource } from '#register/public.ts';
+import { type Application, isInPlay, isUndecided } from '../calls/application.rules.ts';
+import { applicationPath, callPath, isOnSite, type PlaceCall, phaseOf } from '../calls/call.rules.ts';
+import { stateNames } from '../calls/messages.ts';
+import { applicationsOfCompany, listCalls } from '../calls/queries.ts';
+import { applicantTasks } from './workspace.page.ts';
+
+const words = {
+  call: { fr: 'Appel à candidatures', en: 'Call for applications' },
+  application: { fr: 'Candidature', en: 'Application' },
+  open: { fr: 'Ouvrir', en: 'Open' },
+} as const;
+
+/** How long after its call closed a decided application stays on the first page. */
+const decidedDays = 120;
+
+function isRecent(call: PlaceCall, application: Application, today: string): boolean {
+  return isUndecided(application) || today <= addDays(call.closesOn, decidedDays);
+}
+
+/** For a company's first page: the applications that the reader may read, and the open calls of its territory and of the programme. */
+export const placeItems: CompanySource = async ({ ctx, lang, company }) => {
+  if (!hasArea(ctx, 'places')) return [];
+  const w = inLang(words, lang);
+  const today = civilDay(ctx.now());
+  const calls = (await listCalls(ctx)).filter((one) => one.state === 'published');
+  const own = await applicationsOfCompany(ctx, company.ids, company.reader);
+  const authored = own.filter((one) => one.organisationId !== null);
+  const tasks = authored.length > 0 ? await applicantTasks(ctx, authored) : [];
+  const lines = calls.flatMap((call): CompanyItem[] => {
+    const title = call.title[lang];
+    const made = own.filter((one) => one.callId === call.id && (one.state === 'draft' || isInPlay(one)));
+    const isOffered =
+      phaseOf(call, today) === 'open' && (call.owner.kind !== 'territory' || isOnSite(ctx, call));
+    if (made.length === 0 && isOffered)
+      return [{ section: 'open', title, details: [w.call], due: call.closesOn, path: callPath(call) }];
+    return made
+      .filter((one) => isInPlay(one) && isRecent(call, one, today))
+      .map((one) => ({
+        section: 'ongoing',
+        title,
+        details: [w.application, stateNames[one.state][lang]],
+        path: one.organisationId === null ? callPath(call) : applicationPath(call, one.id),
+      }));
+  });
+  const toDo = tasks.map(
+    ({ label, path, due }): CompanyItem => ({
+      section: 'todo',
+      title: label[lang],
+      path,
+      due,
+      action: w.open,
+    }),
+  );
+  return [...toDo, ...lines];
+};

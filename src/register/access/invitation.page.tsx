@@ -1,0 +1,104 @@
+import { inLang } from '#kit/base/i18n.ts';
+import { sha256 } from '#kit/base/ids.ts';
+import { refuse } from '#kit/base/result.ts';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldScreens } from '#kit/fields/field-form.ts';
+import type { ActScreens } from '#kit/http/route-line.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { listWords } from '#kit/lists/messages.ts';
+import { selectedRows, withSelection } from '#kit/lists/rows.ts';
+import { Notice } from '#kit/ui/notice.tsx';
+import { MailNotice } from '#people/parts.tsx';
+import { uninvitableAmong, unsubscribedAmong } from '#people/public.ts';
+import { companiesById } from '../companies/company.queries.ts';
+import type { ListedCompany } from '../companies/company.rules.ts';
+import { readPeople } from '../companies/people.queries.ts';
+import { contactRefusals } from '../contacts/messages.ts';
+import { actorTable } from '../table/list.page.tsx';
+import { inviteContacts } from './invitation.actions.ts';
+import { invitedAmong } from './invitation.rules.ts';
+import { invitationRefusals, invitationWords } from './messages.ts';
+
+const namesShown = 20;
+
+interface Selection {
+  /** Those that have somebody to invite. */
+  readonly companies: readonly ListedCompany[];
+  readonly unreachable: readonly ListedCompany[];
+  readonly barred: ReadonlySet<string>;
+  /** How many people each choice would newly invite. */
+  readonly counts: Readonly<Record<'main' | 'all', number>>;
+  readonly back: { readonly path: string; readonly label: string };
+  readonly hidden: Readonly<Record<'list' | 'seen', string>>;
+}
+
+async function load(request: Visit): Promise<Selection> {
+  const visit = await withSelection(request);
+  const table = await actorTable(visit);
+  const ids = (await selectedRows(visit, table)).map((one) => one.id);
+  const selected = await companiesById(visit.ctx, ids);
+  const people = await readPeople(visit.ctx, selected);
+  const addresses = [...people.values()].flat().flatMap((one) => one.email ?? []);
+  const barred = new Set([
+    ...(await unsubscribedAmong(visit.ctx, addresses)),
+    ...(await uninvitableAmong(visit, addresses)),
+  ]);
+  const reach = ({ id }: ListedCompany, whom: 'main' | 'all', again: boolean): number =>
+    invitedAmong(people.get(id) ?? [], { whom, again }, barred).length;
+  const total = (whom: 'main' | 'all'): number =>
+    selected.reduce((sum, one) => sum + reach(one, whom, false), 0);
+  return {
+    companies: selected.filter((one) => reach(one, 'all', true) > 0),
+    unreachable: selected.filter((one) => reach(one, 'all', true) === 0),
+    barred,
+    counts: { main: total('main'), all: total('all') },
+    back: { path: table.address, label: table.title },
+    hidden: { list: visit.url.search, seen: sha256(ids.toSorted().join()) },
+  };
+}
+
+function namesOf(companies: readonly ListedCompany[]): string {
+  const names = companies.slice(0, namesShown).map((one) => one.name);
+  return names.join(', ') + (companies.length > namesShown ? `… (${companies.length})` : '');
+}
+
+/** /territoire/acteurs/selection/invitation */
+export const invitationForm: ActScreens = fieldScreens({
+  load,
+  fields: ({ lang }: Visit, { counts }: Selection) => ({
+    whom: ask.choice(
+      invitationWords.whom,
+      { main: invitationWords.main[lang](counts.main), all: invitationWords.all[lang](counts.all) },
+      { kind: 'radio', hint: invitationWords.whomHint },
+    ),
+    again: ask.tick(invitationWords.again),
+    note: ask.long(invitationWords.note, { hint: invitationWords.noteHint, max: 2000 }).optional(),
+    seen: ask.hidden(),
+  }),
+  page: (visit, { companies, unreachable, back, hidden }) => {
+    const w = inLang(invitationWords, visit.lang);
+    const nothing = unreachable.length === 0 ? listWords.noneSelected[visit.lang] : w.unreachable;
+    return {
+      title: w.title,
+      lead: w.lead,
+      crumbs: [back],
+      closed: companies.length === 0 ? nothing : null,
+      before: companies.length > 0 && (
+        <>
+          {visit.site.mail === 'none' && <MailNotice visit={visit} />}
+          <p>{namesOf(companies)}</p>
+          {unreachable.length > 0 && <Notice kind="info" text={`${w.unreachable} ${namesOf(unreachable)}`} />}
+        </>
+      ),
+      hidden,
+      values: { whom: 'main' as const },
+      button: w.send,
+    };
+  },
+  act: async (visit, selection, sent) =>
+    sent.values.seen === selection.hidden.seen
+      ? inviteContacts(visit, selection, sent)
+      : refuse('SELECTION_CHANGED' as const),
+  refusals: { ...invitationRefusals, SELECTION_CHANGED: contactRefusals.SELECTION_CHANGED },
+  next: (count, _, { back: { path } }) => `${path}${path.includes('?') ? '&' : '?'}envoyes=${count}`,
+});

@@ -1,0 +1,38 @@
+import type { CompanyRole } from '#kit/context/viewer.ts';
+import type { CompanyPerson } from '../companies/people.rules.ts';
+
+export const invitedMax = 2000;
+
+export interface InvitationChoice {
+  readonly whom: 'main' | 'all';
+  /** Also to those who already have access. */
+  readonly again: boolean;
+}
+
+export interface Invited {
+  readonly name: string | null;
+  readonly email: string;
+  readonly role: CompanyRole;
+}
+
+/** The first person invited to a company that has no manager becomes one. */
+export function roleForNewcomer(people: readonly CompanyPerson[]): CompanyRole {
+  return people.some((one) => one.role === 'company_manager') ? 'company_member' : 'company_manager';
+}
+
+/** Whom the team's invitation reaches among one company's people. `barred` are addresses that must not be invited. */
+export function invitedAmong(
+  people: readonly CompanyPerson[],
+  { whom, again }: InvitationChoice,
+  barred: ReadonlySet<string>,
+): Invited[] {
+  const contacts = people.flatMap(({ contactId, name, email, role }) =>
+    contactId === null || email === null ? [] : [{ name, email, role }],
+  );
+  return (whom === 'main' ? contacts.slice(0, 1) : contacts)
+    .filter((one) => !barred.has(one.email) && (again || one.role === null))
+    .map((one, rank) => ({
+      ...one,
+      role: one.role ?? (rank === 0 ? roleForNewcomer(people) : 'company_member'),
+    }));
+}

@@ -1,0 +1,100 @@
+import { sql } from 'kysely';
+import { authorOf } from '#journal/record.ts';
+import { newId } from '#kit/base/ids.ts';
+import { present } from '#kit/base/result.ts';
+import type { CompanyRole } from '#kit/context/viewer.ts';
+import type { Tx } from '#kit/db/database.ts';
+import { rowsAsJson } from '#kit/db/parameters.ts';
+import type { SiteFrame } from '#kit/http/visit.ts';
+import { isDemoAddress } from '#people/public.ts';
+import { addMessages, grantCompanyRoles, newLink, storeLinks } from '#people/writes.ts';
+import { companyPath, type ListedCompany } from './company.rules.ts';
+import { invitationDays, invitationMail } from './invitation.rules.ts';
+
+export interface Guest {
+  readonly company: ListedCompany;
+  readonly name: string | null;
+  /** In lower case. */
+  readonly email: string;
+  readonly role: CompanyRole;
+}
+
+export interface Inviter {
+  /** A person's or a team's name, for the mail. */
+  readonly name: string;
+  readonly note?: string | null | undefined;
+  readonly site: Pick<SiteFrame, 'publicUrl' | 'demo'>;
+  readonly at: Date;
+}
+
+/** Makes contacts of those who are not. A company without a main contact gets the first as its main one. */
+async function addContacts(tx: Tx, guests: readonly Guest[], at: Date): Promise<void> {
+  const firsts = new Map(guests.toReversed().map((one) => [one.company.id, one]));
+  const rows = guests.map((one) => ({
+    id: newId(at),
+    actorId: one.company.id,
+    ids: one.company.ids,
+    name: one.name,
+    email: one.email,
+    isFirst: firsts.get(one.company.id) === one,
+  }));
+  const known = sql`select from register.contact where actor_id = any(given.ids) and deleted_at is null`;
+  await sql`insert into register.contact (id, actor_id, name, email, main, edited)
+    select id, "actorId", name, email, "isFirst" and not exists (${known}), true
+    from jsonb_to_recordset(${rowsAsJson(rows)}::jsonb)
+      as given (id uuid, "actorId" uuid, ids uuid[], name text, email text, "isFirst" boolean)
+    where not exists (${known} and email = given.email) on conflict do nothing`.execute(tx);
+}
+
+/**
+ * Gives these people the company's pages at once, lists them among its contacts and mails each an invitation. The caller has checked
+ * the right, and `mayInvite`. Answers the id of each message.
+ */
+export async function invitePeople(tx: Tx, guests: readonly Guest[], inviter: Inviter): Promise<string[]> {
+  if (guests.length === 0) return [];
+  const { at, site, note } = inviter;
+  await addContacts(tx, guests, at);
+  const grants = guests.map(({ company, name, email, role }) => ({
+    companyId: company.id,
+    companyName: company.name,
+    name: name ?? email,
+    email,
+    role,
+  }));
+  const accounts = await grantCompanyRoles(tx, grants, {
+    at,
+    grantedBy: authorOf(tx)?.mandateId ?? 'sign-up',
+  });
+  const invited = guests.map((guest) => {
+    const { personId, hasOtherRoles } = present(accounts.get(guest.email), 'each guest has an account');
+    // A week-long link must not open an account that can do more.
+    const link = hasOtherRoles ? null : newLink('signIn', at, { days: invitationDays });
+    return { ...guest, personId, link, demo: site.demo && isDemoAddress(guest.email) };
+  });
+  await storeLinks(
+    tx,
+    invited.flatMap(({ link, personId, company, demo }) =>
+      link ? { link, person_id: personId, return_path: companyPath(company), demo, created_at: at } : [],
+    ),
+  );
+  const { publicUrl } = site;
+  return addMessages(
+    tx,
+    invited.map(({ company, name, email, link, demo }) => ({
+      ...invitationMail({
+        company,
+        name,
+        secret: link?.secret ?? null,
+        inviter: inviter.name,
+        note,
+        publicUrl,
+      }),
+      recipient: email,
+      // It holds a sign-in link, so it is not among the inviter's own messages.
+      from: 'site' as const,
+      ...(link && { usefulUntil: link.expiresAt }),
+      confidential: !demo,
+      at,
+    })),
+  );
+}

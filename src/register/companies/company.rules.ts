@@ -1,0 +1,78 @@
+// A company as its own people see it: see docs/reference/company.md.
+import type { Area } from '#kit/context/areas.ts';
+import { type Scope, scopedPath } from '#kit/context/scope.ts';
+import type { PermissionTable } from '#kit/context/viewer.ts';
+import type { Visit } from '#kit/http/visit.ts';
+
+export const companyPermissions = {
+  'company.read': ['company_manager', 'company_member'],
+  'company.manage': ['company_manager'],
+} as const satisfies PermissionTable;
+
+/** A listed organisation, with the profiles that were merged into it. Each list starts with its own value. */
+export interface ListedCompany {
+  readonly id: string;
+  readonly slug: string;
+  readonly name: string;
+  readonly kind: string;
+  readonly ids: readonly string[];
+  readonly slugs: readonly string[];
+  readonly names: readonly string[];
+  readonly sirens: readonly string[];
+  readonly isActive: boolean;
+  readonly isTeamOnly: boolean;
+  readonly territory: Scope & { readonly name: string };
+}
+
+/** One of a company's people, signed in. */
+export interface CompanyReader {
+  readonly personId: string;
+  readonly email: string;
+  readonly isManager: boolean;
+  /** The company's applicant organisations in which this person has a role: the only ones whose applications they read. */
+  readonly applicantIds: readonly string[];
+}
+
+export interface OwnCompany extends ListedCompany {
+  readonly reader: CompanyReader;
+  /** The reader's other companies. */
+  readonly others: readonly ListedCompany[];
+}
+
+/** A request in the company's territory, under the reader's mandate in that company. */
+export interface CompanyVisit extends Visit {
+  readonly company: OwnCompany;
+}
+
+export const companyHomePath = '/mon-entreprise';
+export const companyParameter = 'entreprise';
+
+type Addressed = Pick<ListedCompany, 'slug' | 'territory'> & Partial<Pick<OwnCompany, 'others'>>;
+
+/** One of a company's pages, such as `/equipe`. It names the company unless the reader is known to have no other. */
+export function companyPath(company: Addressed, page = '', query: Record<string, string> = {}): string {
+  const named = company.others?.length === 0 ? query : { [companyParameter]: company.slug, ...query };
+  const search = String(new URLSearchParams(named));
+  return scopedPath('territory', company.territory, companyHomePath + page) + (search && `?${search}`);
+}
+
+/** A line of a company's first page, in the reader's language. */
+export interface CompanyItem {
+  /** `todo` waits for the company, `ongoing` is under way, `open` is on offer. */
+  readonly section: 'todo' | 'ongoing' | 'open';
+  readonly title: string;
+  /** Short facts, shown on one line. Null is left out. */
+  readonly details?: readonly (string | null)[];
+  /** Its deadline, YYYY-MM-DD. */
+  readonly due?: string | null;
+  /** A page that the reader may open, or another site's address. The line is left out while that page's area is off. */
+  readonly path?: string | undefined;
+  /** The label of a button that leads to `path`. Without it, the title is the link. */
+  readonly action?: string | undefined;
+  /** In place of `path`: the survey that the button opens. */
+  readonly surveyId?: string;
+  readonly area?: Area;
+}
+
+/** What a module shows on a company's first page. It must itself leave out what this reader may not see. */
+export type CompanySource = (visit: CompanyVisit) => Promise<readonly CompanyItem[]>;
