@@ -6,7 +6,7 @@ import { PublicFacts } from '#kit/fields/facts.tsx';
 import { fieldForm } from '#kit/fields/field-form.ts';
 import { applyChanges } from '#kit/fields/record.ts';
 import { firstParagraph, markdownHtml } from '#kit/formats/markdown.ts';
-import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
+import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
 import { Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
@@ -145,7 +145,7 @@ async function linked({ ctx, params }: Visit): Promise<Linked> {
   return { event, row };
 }
 
-export const cancellationForm: DeclaredForm<Linked> = declareForm({
+export const cancellationForm: DeclaredForm<Linked> = fieldForm({
   load: linked,
   form: ({ lang, path }) => ({
     path,

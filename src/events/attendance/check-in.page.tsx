@@ -3,8 +3,8 @@ import { inLang } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { plainWords } from '#kit/base/text.ts';
 import { ask } from '#kit/fields/ask.ts';
-import { fieldForm } from '#kit/fields/field-form.ts';
-import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
+import { fieldForm, hiddenField } from '#kit/fields/field-form.ts';
+import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { ownEvent } from '../core/access.page.ts';
@@ -32,11 +32,12 @@ function withSearch(visit: Visit, path: string): string {
 }
 
 /** It sends the value wanted, so that two people at the door who tick the same name agree. */
-export const tickForm: DeclaredForm<{ event: TerritoryEvent; id: string; attended: boolean }> = declareForm({
-  load: async (visit) => {
-    const [event, form] = [await ownEvent(visit), await visit.form()];
-    return { event, id: form.text('registration'), attended: form.text('attended') === 'yes' };
-  },
+export const tickForm: DeclaredForm<{ event: TerritoryEvent; id: string; attended: boolean }> = fieldForm({
+  load: async (visit) => ({
+    event: await ownEvent(visit),
+    id: await hiddenField(visit, 'registration'),
+    attended: (await hiddenField(visit, 'attended')) === 'yes',
+  }),
   form: (visit, { event, id, attended }) => ({
     path: withSearch(visit, checkInPath(event)),
     hidden: { registration: id, attended: attended ? 'yes' : 'no' },

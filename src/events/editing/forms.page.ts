@@ -4,12 +4,11 @@ import { timeZoneName } from '#kit/dates/instant.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
-import { actScreens } from '#kit/forms/act-screens.tsx';
-import { FormReader } from '#kit/forms/form-reader.ts';
+import type { Visit } from '#kit/http/visit.ts';
 import { ownEvent, requireTeam } from '../core/access.page.ts';
 import { eventWords } from '../core/messages.ts';
 import { readEvents } from '../core/queries.ts';
-import { eventsPath, registrationsPath } from '../core/rules.ts';
+import { eventsPath, registrationsPath, type TerritoryEvent } from '../core/rules.ts';
 import { saveEvent, takeStep } from './actions.ts';
 import { eventChanges, eventFormFields, formValuesOf } from './form.rules.ts';
 import { editRefusals, editWords } from './messages.ts';
@@ -68,29 +67,29 @@ export const eventForm: ActScreens = fieldScreens({
 });
 
 export function stepForm(step: Step): ActScreens {
-  return actScreens({
+  const isSilent = ({ site }: Visit, { state }: TerritoryEvent): boolean =>
+    site.mail === 'none' && state !== 'draft' && step !== 'delete';
+  return fieldScreens({
     load: ownEvent,
-    page: ({ lang, site }, event) => {
+    fields: (visit, event) => ({
+      note: ask
+        .long(editWords.note, { max: 2000 })
+        .or('')
+        .askedIf(step === 'cancel' && !isSilent(visit, event)),
+    }),
+    page: (visit, event) => {
+      const { lang } = visit;
       const w = inLang(editWords, lang);
-      const isSilent = site.mail === 'none' && event.state !== 'draft' && step !== 'delete';
       return {
         kicker: event.title,
         title: w.steps[step],
-        lead: isSilent ? eventWords.noMail[lang] : w.leads[step],
+        lead: isSilent(visit, event) ? eventWords.noMail[lang] : w.leads[step],
         crumbs: [{ path: registrationsPath(event), label: event.title }],
         closed: mayTake(step, event) ? null : editRefusals.STATE_CHANGED[lang],
-        questions:
-          step === 'cancel' && !isSilent
-            ? [{ kind: 'long', name: 'note', label: w.note, optional: true, maxlength: 2000 }]
-            : [],
         button: { label: w.steps[step], kind: step === 'publish' ? undefined : 'danger' },
       };
     },
-    act: async (visit, event, { form, once }) => {
-      const read = new FormReader(form);
-      const note = read.result(read.has('note') ? read.text('note', 2000) : '');
-      return note.ok ? takeStep(visit, event.id, { step, note: note.value, once }) : note;
-    },
+    act: (visit, event, { values: { note }, once }) => takeStep(visit, event.id, { step, note, once }),
     refusals: editRefusals,
     next: (_, __, event) =>
       `${step === 'delete' ? eventsPath : registrationsPath(event)}?fait=enregistrement`,

@@ -3,7 +3,7 @@ import { newId, sha256 } from '#kit/base/ids.ts';
 import { refuse } from '#kit/base/result.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
-import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
+import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { listWords } from '#kit/lists/messages.ts';
@@ -62,7 +62,7 @@ const changes = {
 
 /** …/inscrits/selection/… */
 export function bulkForm(action: keyof typeof changes): ActScreens {
-  return actScreens({
+  return fieldScreens({
     load: async (request: Visit) => {
       const event = await ownEvent(request);
       const visit = await withSelection(request);
@@ -70,6 +70,7 @@ export function bulkForm(action: keyof typeof changes): ActScreens {
       const rows = selected.filter((row) => action === 'remove' || isActive(row));
       return { event, rows, list: visit.url.search, seen: sha256(rows.map((row) => row.id).join()) };
     },
+    fields: { seen: ask.hidden() },
     page: ({ lang }, { event, rows, list, seen }) => {
       const w = inLang(registrationWords, lang);
       return {
@@ -82,9 +83,9 @@ export function bulkForm(action: keyof typeof changes): ActScreens {
         button: { label: w[action], kind: action === 'remove' ? 'danger' : undefined },
       };
     },
-    act: async (visit, { event, rows, seen }, { form, once }) => {
+    act: async (visit, { event, rows, seen }, { values, once }) => {
       if (rows.length === 0) return refuse('ALREADY_DONE' as const);
-      if (form.text('seen') !== seen) return refuse('SELECTION_CHANGED' as const);
+      if (values.seen !== seen) return refuse('SELECTION_CHANGED' as const);
       const ids = new Set(rows.map((row) => row.id));
       return changeRegistrations(
         visit,

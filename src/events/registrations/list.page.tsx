@@ -1,6 +1,7 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
+import { fieldForm, hiddenField } from '#kit/fields/field-form.ts';
+import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
 import { choicesOf } from '#kit/forms/questions.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import type { List } from '#kit/lists/list.ts';
@@ -85,8 +86,8 @@ export function listOf(
   };
 }
 
-export const undoForm: DeclaredForm<{ event: TerritoryEvent; changeId: string }> = declareForm({
-  load: async (visit) => ({ event: await ownEvent(visit), changeId: (await visit.form()).text('change') }),
+export const undoForm: DeclaredForm<{ event: TerritoryEvent; changeId: string }> = fieldForm({
+  load: async (visit) => ({ event: await ownEvent(visit), changeId: await hiddenField(visit, 'change') }),
   form: ({ lang }, { event, changeId }) => ({
     path: `${registrationsPath(event)}/annulation`,
     hidden: { change: changeId },
