@@ -4,6 +4,7 @@ import type { Said } from '#kit/base/i18n.ts';
 import { newId, sha256 } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import type { Submitted } from '#kit/fields/submitted.ts';
 import { mediaTypes } from '#kit/files/file-types.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
@@ -19,8 +20,7 @@ const subjectOf = (ctx: Ctx, year: number): string => `reports/report/${ownerOf(
 export function saveDraft(
   ctx: Ctx,
   editedYear: number | null,
-  { year, settings }: Draft,
-  once: string,
+  { values: { year, settings }, once }: Submitted<Draft>,
 ): Promise<Result<number, 'YEAR_TAKEN' | Repeated>> {
   return runAction<number, 'YEAR_TAKEN'>(ctx, {
     allowed,
@@ -100,8 +100,7 @@ export async function publishReport(
 export function withdrawReport(
   ctx: Ctx,
   year: number,
-  reason: string,
-  once: string,
+  { values: { reason }, once }: Submitted<{ readonly reason: string }>,
 ): Promise<Result<null, 'NOT_PUBLISHED' | Repeated>> {
   return runAction<null, 'NOT_PUBLISHED'>(ctx, {
     allowed,

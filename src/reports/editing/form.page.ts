@@ -1,19 +1,24 @@
-import { inLang, type Lang } from '#kit/base/i18n.ts';
-import type { Result } from '#kit/base/result.ts';
+import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
-import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
-import type { FormValues } from '#kit/forms/form-spec.ts';
-import type { Question } from '#kit/forms/questions.tsx';
-import type { Form } from '#kit/http/form.ts';
-import type { Objection } from '#kit/http/objection.ts';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldScreens } from '#kit/fields/field-form.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
+import type { ActScreens } from '#kit/forms/act-screens.tsx';
+import { formWords } from '#kit/forms/messages.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { externalApplications } from '#label/public.ts';
 import { surveyResults } from '#register/public.ts';
 import { reportedQuestions } from '../content/survey.component.ts';
 import { reportWords, sectionTitles } from '../core/messages.ts';
-import { both, type Draft, dataSections, type Settings, sectionKeys, teamPath } from '../core/rules.ts';
+import {
+  type Draft,
+  dataSections,
+  type SectionKey,
+  type Settings,
+  sectionKeys,
+  teamPath,
+} from '../core/rules.ts';
 import { teamReports } from './access.page.ts';
 import { saveDraft } from './actions.ts';
 import { editRefusals, editWords } from './messages.ts';
@@ -53,107 +58,92 @@ async function load(visit: Visit): Promise<Editing> {
   };
 }
 
-function questions({ years, hasExternalCalls }: Editing, lang: Lang): Question[] {
-  const w = inLang(editWords, lang);
-  const tick = (name: string, label: string): Question => ({ kind: 'tick', name, label });
-  const surveys = [...years].filter(([, asked]) => asked.length > 0);
-  return [
-    {
-      kind: 'choice',
-      name: 'year',
-      label: w.year,
-      width: 'short',
-      prompt: false,
-      choices: [...years.keys()].map((year) => ({ value: String(year), label: String(year) })),
-    },
-    {
-      kind: 'group',
-      name: 'sections',
-      label: w.sections,
-      questions: [
-        ...dataSections.map((key) => tick(`show-${key}`, sectionTitles[key][lang])),
-        ...(hasExternalCalls ? [{ ...tick('external', w.external), hint: w.externalHint }] : []),
-      ],
-    },
-    ...surveys.map(
-      ([year, asked]): Question => ({
-        kind: 'group',
-        name: `survey-${year}`,
-        label: w.questions(year),
-        hint: w.questionsHint,
-        when: { name: 'year', is: [String(year)] },
-        questions: asked.map(({ key, label }) => tick(`show-${year}-${key}`, label[lang])),
-      }),
-    ),
-    {
-      kind: 'group',
-      name: 'texts',
-      label: w.texts,
-      questions: sectionKeys.map((key): Question => {
-        const label = sectionTitles[key][lang];
-        const text: Question = { kind: 'said', name: key, label, lines: 6, markdown: true, optional: true };
-        return { kind: 'group', name: `text-${key}`, label, folded: true, questions: [text] };
-      }),
-    },
-  ];
+/** A box `<prefix><key>` for each part, by key. Gives the keys of the unticked ones. */
+function hiddenParts<Key extends string>(
+  prefix: string,
+  labels: ReadonlyMap<Key, Said>,
+): FormField<readonly Key[]> {
+  const others = (some: readonly Key[]): readonly Key[] =>
+    [...labels.keys()].filter((key) => !some.includes(key));
+  return ask
+    .ticked([...labels.keys()], (key) => ask.tick(labels.get(key) ?? key).named(prefix + key))
+    .map(others, others);
 }
 
-function valuesOf({ year, settings }: Draft, { years }: Editing): FormValues {
-  const ticked = (isTicked: boolean): string => (isTicked ? 'yes' : '');
-  return Object.fromEntries([
-    ['year', String(year)],
-    ['external', ticked(settings.externalCommitments)],
-    ...dataSections.map((key) => [`show-${key}`, ticked(!settings.hiddenSections.includes(key))]),
-    ...[...years].flatMap(([each, asked]) =>
-      asked.map(({ key }) => [
-        `show-${each}-${key}`,
-        ticked(each !== year || !settings.hiddenQuestions.includes(key)),
-      ]),
-    ),
-    ...sectionKeys.flatMap((key) => [
-      [`${key}Fr`, settings.texts[key]?.fr ?? ''],
-      [`${key}En`, settings.texts[key]?.en ?? ''],
-    ]),
-  ]);
+function surveyField(
+  [year, asked]: readonly [number, ReturnType<typeof reportedQuestions>],
+  lang: Lang,
+): FormField<{ hidden: readonly string[] }> {
+  const hidden = hiddenParts(`show-${year}-`, new Map(asked.map(({ key, label }) => [key, label])));
+  const when = { name: 'year', is: [String(year)] };
+  const look = { kind: 'group', hint: editWords.questionsHint, when } as const;
+  return ask.group(ask.section(editWords.questions[lang](year), { hidden }, look));
 }
 
-function readDraft(form: Form, { years }: Editing): Result<Draft, Objection<FieldRefusal>> {
-  const read = new FormReader(form);
-  const year = Number(read.choice('year', [...years.keys()].map(String)));
-  const text = (field: string): string => (read.has(field) ? read.text(field, textMax) : '');
-  const texts = sectionKeys.map((key) => [key, both((lang) => text(key + (lang === 'fr' ? 'Fr' : 'En')))]);
-  const asked = (years.get(year) ?? []).map((one) => one.key);
-  return read.result({
-    year,
-    settings: {
-      texts: Object.fromEntries(texts),
-      hiddenSections: dataSections.filter((key) => !read.has(`show-${key}`)),
-      hiddenQuestions: asked.filter((key) => !read.has(`show-${year}-${key}`)),
-      externalCommitments: read.has('external'),
-    },
-  });
+/** Either language may be blank: neither stands for the other. */
+function textField(key: SectionKey, lang: Lang): FormField<Said> {
+  const title = sectionTitles[key][lang];
+  const text = (language: Said, name: string): FormField<string> =>
+    ask.markdown(`${title}, ${language[lang]}`, { lines: 6, max: textMax }).named(name).or('');
+  const both = { fr: text(formWords.inFrench, `${key}Fr`), en: text(formWords.inEnglish, `${key}En`) };
+  return ask.group(ask.section(title, both, { kind: 'group', folded: true }));
+}
+
+function draftFields({ lang }: Visit, { years, hasExternalCalls }: Editing): FormField<Draft> {
+  const w = editWords;
+  const offered = [...years.keys()];
+  const sections = {
+    hiddenSections: hiddenParts<SectionKey>(
+      'show-',
+      new Map(dataSections.map((key) => [key, sectionTitles[key]])),
+    ),
+    externalCommitments: ask
+      .tick(w.external, { hint: w.externalHint })
+      .named('external')
+      .askedIf(hasExternalCalls),
+  };
+  const texts = ask.group<Settings['texts']>(
+    Object.fromEntries(sectionKeys.map((key) => [key, textField(key, lang)])),
+  );
+  return ask
+    .group({
+      year: ask.one(w.year, offered, (year) => ({ value: `${year}`, label: `${year}` }), {
+        width: 'short',
+        prompt: false,
+      }),
+      ...ask.section(w.sections, sections, { kind: 'group' }),
+      surveys: ask.each([...years], (survey) => surveyField(survey, lang)),
+      ...ask.section(w.texts, { texts }, { kind: 'group' }),
+    })
+    .map<Draft>(
+      ({ year, surveys, ...settings }) => ({
+        year,
+        settings: { ...settings, hiddenQuestions: surveys[offered.indexOf(year)]?.hidden ?? [] },
+      }),
+      ({ year, settings }) => ({
+        ...settings,
+        year,
+        surveys: offered.map((one) => ({ hidden: one === year ? settings.hiddenQuestions : [] })),
+      }),
+    );
 }
 
 /** /territoire/rapports/nouveau and /territoire/rapports/:year/modifier */
-export const reportForm: ActScreens = actScreens({
+export const reportForm: ActScreens = fieldScreens({
   load,
-  page: ({ lang }, editing) => {
+  fields: draftFields,
+  page: ({ lang }, { stored, suggestedYear }) => {
     const [w, r] = [inLang(editWords, lang), inLang(reportWords, lang)];
-    const { stored, suggestedYear } = editing;
     return {
       title: stored ? w.editTitle : w.create,
       lead: w.formLead,
       crumbs: [{ path: teamPath, label: r.reports }],
-      questions: questions(editing, lang),
-      values: stored ? {} : valuesOf({ year: suggestedYear, settings: blank }, editing),
-      saved: stored ? valuesOf(stored, editing) : undefined,
+      values: { year: suggestedYear, settings: blank },
+      saved: stored,
       button: w.save,
     };
   },
-  act: async ({ ctx }, editing, { form, once }) => {
-    const draft = readDraft(form, editing);
-    return draft.ok ? saveDraft(ctx, editing.stored?.year ?? null, draft.value, once) : draft;
-  },
+  act: ({ ctx }, { stored }, sent) => saveDraft(ctx, stored?.year ?? null, sent),
   refusals: editRefusals,
   faultFields: { YEAR_TAKEN: 'year' },
   next: (year) => `${teamPath}/${year}`,

@@ -1,9 +1,10 @@
 import type { VNode } from 'preact';
 import { inLang, languages } from '#kit/base/i18n.ts';
 import { may } from '#kit/context/viewer.ts';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldScreens } from '#kit/fields/field-form.ts';
 import type { ZipEntry } from '#kit/files/zip-stream.ts';
-import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
-import { FormReader } from '#kit/forms/form-reader.ts';
+import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { tab, type WorkspaceSource } from '#kit/http/workspace.ts';
@@ -94,7 +95,7 @@ export const showTeamReports: Screen = async (visit) => {
 };
 
 /** /territoire/rapports/:year/suppression */
-export const deletionForm: ActScreens = actScreens({
+export const deletionForm: ActScreens = fieldScreens({
   load: async (visit) => found((await teamReports(visit)).draft),
   page: ({ lang }, { year }) => ({
     title: editWords.deleteDraft[lang],
@@ -108,8 +109,9 @@ export const deletionForm: ActScreens = actScreens({
 });
 
 /** /territoire/rapports/:year/retrait */
-export const withdrawalForm: ActScreens = actScreens({
+export const withdrawalForm: ActScreens = fieldScreens({
   load: async (visit) => found((await teamReports(visit)).lastEdition),
+  fields: { reason: ask.text(editWords.withdrawalReason, { hint: editWords.isPublic, max: 500 }) },
   page: ({ lang }, { year, withdrawal }) => {
     const [w, r] = [inLang(editWords, lang), inLang(reportWords, lang)];
     return {
@@ -118,17 +120,10 @@ export const withdrawalForm: ActScreens = actScreens({
       lead: w.withdrawLead,
       crumbs: [{ path: teamPath, label: r.reports }],
       closed: withdrawal && editRefusals.NOT_PUBLISHED[lang],
-      questions: [
-        { kind: 'text', name: 'reason', label: w.withdrawalReason, hint: w.isPublic, maxlength: 500 },
-      ],
       button: { label: w.withdrawTitle, kind: 'danger' },
     };
   },
-  act: async ({ ctx }, { year }, { form, once }) => {
-    const read = new FormReader(form);
-    const reason = read.result(read.text('reason', 500));
-    return reason.ok ? withdrawReport(ctx, year, reason.value, once) : reason;
-  },
+  act: ({ ctx }, { year }, sent) => withdrawReport(ctx, year, sent),
   refusals: editRefusals,
   next: () => `${teamPath}?fait=retrait`,
 });

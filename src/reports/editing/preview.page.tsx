@@ -1,9 +1,10 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { refuse } from '#kit/base/result.ts';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldForm } from '#kit/fields/field-form.ts';
 import { mediaTypes } from '#kit/files/file-types.ts';
-import { declareForm } from '#kit/forms/declare-form.tsx';
-import { FormReader } from '#kit/forms/form-reader.ts';
+import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
 import { download, redirect } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -45,17 +46,21 @@ async function loadPreview(visit: Visit): Promise<Preview | null> {
 
 const versionOf = (preview: Preview | null): string => sha256(JSON.stringify(preview?.content ?? null));
 
-export const publicationForm = declareForm({
+const isCorrection = (preview: Preview | null): boolean => (preview?.number ?? 1) > 1;
+
+const reasonField = ask.text(editWords.correctionReason, { hint: editWords.isPublic, max: 500 });
+
+export const publicationForm: DeclaredForm<Preview | null> = fieldForm({
   load: loadPreview,
+  fields: (_, preview) => ({
+    reason: isCorrection(preview) ? reasonField : ask.fixed(''),
+    seen: ask.hidden(),
+  }),
   form: ({ lang, params }, preview) => {
     const w = inLang(editWords, lang);
-    const corrects = (preview?.number ?? 1) > 1;
     return {
       path: `${teamPath}/${params['year']}`,
-      intro: corrects ? w.correctionHint : w.publishHint,
-      questions: corrects
-        ? [{ kind: 'text', name: 'reason', label: w.correctionReason, hint: w.isPublic, maxlength: 500 }]
-        : [],
+      intro: isCorrection(preview) ? w.correctionHint : w.publishHint,
       hidden: { seen: versionOf(preview) },
       button: {
         label: w.publish,
@@ -63,14 +68,11 @@ export const publicationForm = declareForm({
       },
     };
   },
-  act: async ({ ctx }, preview, { form, once }) => {
+  act: async ({ ctx }, preview, { values: { reason, seen }, once }) => {
     if (!preview) return refuse('ALREADY_DONE');
     if (preview.content.sections.length === 0) return refuse('REPORT_EMPTY');
-    if (form.text('seen') !== versionOf(preview)) return refuse('REPORT_CHANGED');
-    const read = new FormReader(form);
-    const reason = read.result(preview.number > 1 ? read.text('reason', 500) : '');
-    if (!reason.ok) return reason;
-    const edition = { ...preview, reason: reason.value, publishedAt: ctx.now() };
+    if (seen !== versionOf(preview)) return refuse('REPORT_CHANGED');
+    const edition = { ...preview, reason, publishedAt: ctx.now() };
     const pdf = {
       fr: await renderReport(ctx, edition, 'pdf', 'fr'),
       en: await renderReport(ctx, edition, 'pdf', 'en'),
