@@ -16,6 +16,7 @@ import { onPeople, story, type World } from '../../test/harness/world.ts';
 import { cohortWords } from './cohorts/messages.ts';
 import { cohortHash } from './cohorts/snapshot.rules.ts';
 import { type CohortMember, handTrack } from './core/cohort.rules.ts';
+import { refusals } from './core/messages.ts';
 import { findCohort, listCohorts } from './public.ts';
 import { handNames, selectionWords, verdictNames } from './selection/messages.ts';
 import { missingWords } from './selection/missing-facts.messages.ts';
@@ -139,6 +140,8 @@ onPeople(
       (await lead.submit(outdated, 'Publier la promotion', { Titre: 'Autre' })).text,
       /La sélection a changé/,
     );
+    const untitled = await lead.submit(outdated, 'Publier la promotion', { Titre: '' });
+    assert.deepEqual(untitled.refusals(refusals), { titleFr: 'REQUIRED', _form: 'RESULT_CHANGED' });
     await saveForm(lead, `${rules.path}/voies/track-2`, { places: '4' });
 
     const visitor = world.visitor();

@@ -1,6 +1,8 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
-import { actScreens } from '#kit/forms/act-screens.tsx';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldScreens } from '#kit/fields/field-form.ts';
+import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { found } from '#kit/http/stop.ts';
 import { cohortPath } from '../core/cohort.rules.ts';
 import { ownerOf, toolCrumb } from '../core/layout.page.tsx';
@@ -16,11 +18,19 @@ import { loadCohort } from './cohort.page.tsx';
 import { cohortWords } from './messages.ts';
 import { resultKey } from './snapshot.rules.ts';
 
-export const publicationForm = actScreens({
+export const publicationForm: ActScreens = fieldScreens({
   load: async (visit) => {
     const ruleSet = await loadRuleSet(visit);
     return { ruleSet, run: await currentRun(visit.ctx, ruleSet) };
   },
+  fields: (_, { ruleSet: { version, content }, run }) =>
+    ask
+      .group({ title: ask.said(cohortWords.title, { max: 120 }), result: ask.hidden() })
+      .check(({ result }) => {
+        if (withVerdict(run, 'in').length === 0) return 'NOBODY_SELECTED';
+        return result !== resultKey(version, run) && 'RESULT_CHANGED';
+      })
+      .check((_, { today }) => content.asOf > today && { code: 'DATE_TO_COME', day: content.asOf }),
   page: (visit, { ruleSet, run }) => {
     const { lang } = visit;
     const w = inLang(cohortWords, lang);
@@ -44,8 +54,7 @@ export const publicationForm = actScreens({
         </>
       ),
       closed: rows.length === 0 ? refusals.NOBODY_SELECTED[lang] : null,
-      questions: [{ kind: 'said', name: 'title', label: w.title, maxlength: 120 }],
-      values: { titleFr: title.fr, titleEn: title.en },
+      values: { title },
       hidden: { result: resultKey(ruleSet.version, run) },
     };
   },
@@ -54,11 +63,12 @@ export const publicationForm = actScreens({
   refusals,
 });
 
-export const withdrawalForm = actScreens({
+export const withdrawalForm: ActScreens = fieldScreens({
   load: async (visit) => {
     const [owner, cohort] = [ownerOf(visit), await loadCohort(visit)];
     return found(cohort.owner.id === owner.id ? cohort : null);
   },
+  fields: { reason: ask.long(cohortWords.reason, { max: 500 }) },
   page: ({ lang }, cohort) => {
     const w = inLang(cohortWords, lang);
     return {
@@ -67,7 +77,6 @@ export const withdrawalForm = actScreens({
       lead: w.withdrawLead,
       crumbs: [toolCrumb(cohort.owner, lang), { path: cohortPath(cohort), label: cohort.title[lang] }],
       closed: cohort.withdrawn === null ? null : refusals.ALREADY_WITHDRAWN[lang],
-      questions: [{ kind: 'long', name: 'reason', label: w.reason, maxlength: 500 }],
     };
   },
   act: (visit, cohort, sent) => withdrawCohort(visit.ctx, cohort, sent),

@@ -1,13 +1,9 @@
-// Reads the forms of a rule set, and gives the values that fill them.
-
-import { parseBoolean } from '#kit/base/boolean.ts';
-import { namesOtherCurrency, parseDecimal } from '#kit/base/decimal.ts';
+// A criterion from the answers of its row in a form, and the answers that show a stored one.
 import type { Lang } from '#kit/base/i18n.ts';
-import { tidyValue } from '#kit/base/text.ts';
-import type { FormReader } from '#kit/forms/form-reader.ts';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
+import type { Objection } from '#kit/http/objection.ts';
 import { type Field, isOrdered } from '#register/public.ts';
-import { operators, type Reading } from '../evaluator/condition.rules.ts';
-import { decimalOf } from '../evaluator/decimal.rules.ts';
+import type { Operator, Reading } from '../evaluator/condition.rules.ts';
 import {
   type FactName,
   isYear,
@@ -18,211 +14,130 @@ import {
   type Unit,
 } from '../metrics/catalogue.rules.ts';
 import { fieldCriterion, testedField } from './field-criteria.rules.ts';
-import { alternatives, type Criterion, type RuleContent, type TrackRules } from './rule-set.rules.ts';
+import type { Criterion } from './rule-set.rules.ts';
+import { parseThreshold, thresholdText } from './threshold.rules.ts';
 
-type RuleFault =
-  | 'UNKNOWN_FACT'
-  | 'PERIOD_INVALID'
-  | 'PERIOD_UNUSED'
-  | 'NUMBER_INVALID'
-  | 'WRONG_UNIT'
-  | 'YES_OR_NO'
-  | 'EQUALS_ONLY'
-  | 'EQUALS_ONLY_FIELD'
-  | 'FIELD_VALUE'
-  | 'SOURCES_DIFFER'
-  | 'NEEDS_RANKING'
-  | 'YEAR_AFTER_DATE';
-export type RuleReader = Omit<FormReader<RuleFault>, 'result'>;
-type Values = Record<string, string>;
-
-export const placesMax = 100_000;
-
-export function readHeading(read: RuleReader): Pick<RuleContent, 'title' | 'asOf' | 'year'> {
-  const [title, asOf, year] = [read.said('title', 120), read.day('asOf'), read.count('year', 1990, 2199)];
-  if (read.sound('asOf') && year > Number(asOf.slice(0, 4))) read.object('year', 'YEAR_AFTER_DATE');
-  return { title, asOf, year };
+export interface FactAnswers {
+  /** A metric's key. In a criterion, also `field:<key>`. */
+  readonly fact: string;
+  readonly period: string;
 }
 
-/** The fields `<prefix>fact` and `<prefix>period`. */
-export function readFact(read: RuleReader, prefix: string): FactName {
-  const [typed, field] = [read.text(`${prefix}fact`), `${prefix}period`];
-  const key = metricKeys.find((one) => one === typed);
-  if (!key) {
-    read.object(`${prefix}fact`, 'UNKNOWN_FACT', { text: typed });
-    return 'turnover';
+export interface CriterionAnswers extends FactAnswers {
+  readonly op: Operator;
+  readonly value: string;
+  readonly alternative: Criterion['alternative'];
+  readonly source: string;
+  readonly rival: string;
+  readonly rivalSource: string;
+  readonly unknown: boolean;
+  readonly blankFails: boolean;
+}
+
+function faultsOf(...results: Result<unknown, Objection>[]): Objection[] {
+  return results.flatMap((one) => (one.ok ? [] : one.refusals));
+}
+
+export function factOf({ fact, period }: FactAnswers): Result<FactName, Objection> {
+  const key = metricKeys.find((one) => one === fact);
+  if (!key) return refuse({ field: 'fact', code: 'UNKNOWN_FACT', text: fact });
+  const [kind, field] = [metrics[key].period, 'period'];
+  if (period === '') return !kind || kind === 'optional' ? ok(key) : refuse({ field, code: 'REQUIRED' });
+  if (!kind) return refuse({ field, code: 'PERIOD_UNUSED' });
+  const number = /^\d{1,4}$/.test(period) ? Number(period) : 0;
+  if (kind === 'accounts' && (number < 2 || number > 10))
+    return refuse({ field, code: 'COUNT_INVALID', text: '2–10' });
+  if (number < 1 || number > (isYear(number) ? 2199 : 30)) return refuse({ field, code: 'PERIOD_INVALID' });
+  return ok(`${key}:${number}` as const);
+}
+
+export function factAnswers(fact: FactName): FactAnswers {
+  const { key, period } = splitFact(fact);
+  return { fact: key, period: String(period ?? '') };
+}
+
+function thresholdsOf(
+  answers: CriterionAnswers,
+  unit: Unit,
+  lang: Lang,
+): Result<Reading[] | null, Objection> {
+  const { value, source, rival, rivalSource, unknown } = answers;
+  const first = parseThreshold('value', value, unit, lang);
+  if (rival === '' && rivalSource === '') {
+    if (unknown && value === '') return ok(null);
+    return first.ok ? ok([{ value: first.value, source }]) : first;
   }
-  const { period } = metrics[key];
-  if (!period && read.has(field)) read.object(field, 'PERIOD_UNUSED');
-  if (!period || (period === 'optional' && !read.has(field))) return key;
-  if (period === 'accounts') return `${key}:${read.count(field, 2, 10)}`;
-  const text = read.text(field);
-  const number = /^\d{1,4}$/.test(text) ? Number(text) : 0;
-  if (number < 1 || number > (isYear(number) ? 2199 : 30)) read.object(field, 'PERIOD_INVALID');
-  return `${key}:${number}`;
+  const second = parseThreshold('rival', rival, unit, lang);
+  const faults = faultsOf(first, second);
+  if (source === '') faults.push({ field: 'source', code: 'SOURCES_DIFFER' });
+  if (rivalSource === '' || rivalSource === source)
+    faults.push({ field: 'rivalSource', code: 'SOURCES_DIFFER' });
+  if (!first.ok || !second.ok || faults.length > 0) return refuse(...faults);
+  return ok([
+    { value: first.value, source },
+    { value: second.value, source: rivalSource },
+  ]);
 }
 
-const powers: Readonly<Record<string, number>> = { k: 3, m: 6, md: 9, bn: 9 };
-const unitSigns: Partial<Record<Unit, RegExp>> = { EUR: /€|eur(os?)?/i, USD: /\$|usd/i, percent: /%/ };
-
-/** « 40 M€ », "1,500,000", « 39,90 % » or « oui », as a decimal string. */
-export function readValue(read: RuleReader, field: string, unit: Unit, lang: Lang): string {
-  const text = tidyValue(read.text(field, 40));
-  if (unit === 'yes_no') {
-    const answer = parseBoolean(text);
-    if (answer === null) read.object(field, 'YES_OR_NO');
-    return answer ? '1' : '0';
-  }
-  const bare = text.replace(unitSigns[unit] ?? '', '').trim();
-  if (namesOtherCurrency(bare) || /[€%]|eur/i.test(bare)) read.object(field, 'WRONG_UNIT');
-  const [, minus, digits = '', multiple = ''] = /^([-−])?(.*?)\s*(k|md|m|bn)?$/i.exec(bare) ?? [];
-  const number = parseDecimal(digits, lang === 'fr' ? ',' : '.');
-  if (!number.ok || number.value.scale > 6) {
-    read.object(field, 'NUMBER_INVALID');
-    return '0';
-  }
-  const units = BigInt(number.value.digits) * 10n ** BigInt(powers[multiple.toLowerCase()] ?? 0);
-  return decimalOf(minus ? -units : units, number.value.scale);
+function metricCriterionOf(answers: CriterionAnswers, lang: Lang): Result<Criterion, Objection> {
+  const [fact, key] = [factOf(answers), metricKeys.find((one) => one === answers.fact)];
+  if (!key) return refuse(...faultsOf(fact));
+  const [{ op }, { unit }] = [answers, metrics[key]];
+  const thresholds = thresholdsOf(answers, unit, lang);
+  const faults = faultsOf(fact, thresholds);
+  if (unit === 'yes_no' && op !== '=') faults.push({ field: 'op', code: 'EQUALS_ONLY' });
+  if (!fact.ok || !thresholds.ok || faults.length > 0) return refuse(...faults);
+  return ok({ fact: fact.value, op, thresholds: thresholds.value });
 }
 
-/** What `readValue` reads back as the same value, in either language. */
-export function typedValue(value: string, unit: Unit, lang: Lang): string {
-  if (unit === 'yes_no') return { fr: ['non', 'oui'], en: ['no', 'yes'] }[lang][Number(value)] ?? '';
-  const [whole = '', decimals] = value.split('.');
-  const grouped = unit === 'year' ? whole : whole.replace(/\B(?=(\d{3})+$)/g, ' ');
-  return decimals ? `${grouped}${lang === 'fr' ? ',' : '.'}${decimals}` : grouped;
-}
-
-function readFieldCriterion(read: RuleReader, prefix: string, field: Field, lang: Lang): Criterion {
-  const op = read.choice(`${prefix}op`, operators);
-  if (op !== '=' && !isOrdered(field)) read.object(`${prefix}op`, 'EQUALS_ONLY_FIELD');
-  if (read.has(`${prefix}period`)) read.object(`${prefix}period`, 'PERIOD_UNUSED');
-  const parsed = field.parse(read.text(`${prefix}value`, 500), lang);
-  if (!parsed.ok)
-    read.object(`${prefix}value`, 'FIELD_VALUE', { text: parsed.refusals[0]?.message[lang] ?? '' });
+function fieldCriterionOf(answers: CriterionAnswers, field: Field, lang: Lang): Result<Criterion, Objection> {
+  const { op, period, blankFails } = answers;
+  const parsed = field.parse(answers.value, lang);
   const value = parsed.ok ? parsed.value : null;
-  if (value === null) read.object(`${prefix}value`, 'REQUIRED');
-  return fieldCriterion({
-    key: field.key,
-    type: field.type,
-    op,
-    value,
-    blankFails: read.has(`${prefix}blankFails`),
-  });
-}
-
-function readCriterion(read: RuleReader, prefix: string, lang: Lang): Criterion {
-  const fact = readFact(read, prefix);
-  const op = read.choice(`${prefix}op`, operators);
-  if (!read.sound(`${prefix}fact`)) return { fact, op, thresholds: null };
-  const { unit } = metricOf(fact);
-  if (unit === 'yes_no' && op !== '=') read.object(`${prefix}op`, 'EQUALS_ONLY');
-  const reading = (value: string, source: string): Reading => ({
-    value: readValue(read, prefix + value, unit, lang),
-    source: read.has(prefix + source) ? read.text(prefix + source, 500) : '',
-  });
-  const hasRival = read.has(`${prefix}rival`) || read.has(`${prefix}rivalSource`);
-  const isUnknown = read.has(`${prefix}unknown`) && !read.has(`${prefix}value`) && !hasRival;
-  const thresholds = isUnknown
-    ? null
-    : [reading('value', 'source'), ...(hasRival ? [reading('rival', 'rivalSource')] : [])];
-  const [first, second] = thresholds ?? [];
-  if (first && second && !first.source) read.object(`${prefix}source`, 'SOURCES_DIFFER');
-  if (second && (!second.source || second.source === first?.source))
-    read.object(`${prefix}rivalSource`, 'SOURCES_DIFFER');
-  return { fact, op, thresholds };
+  const faults: Objection[] = [];
+  if (op !== '=' && !isOrdered(field)) faults.push({ field: 'op', code: 'EQUALS_ONLY_FIELD' });
+  if (period !== '') faults.push({ field: 'period', code: 'PERIOD_UNUSED' });
+  if (!parsed.ok && answers.value !== '')
+    faults.push({ field: 'value', code: 'FIELD_VALUE', text: parsed.refusals[0]?.message[lang] });
+  else if (value === null) faults.push({ field: 'value', code: 'REQUIRED' });
+  if (faults.length > 0) return refuse(...faults);
+  return ok(fieldCriterion({ key: field.key, type: field.type, op, value, blankFails }));
 }
 
 /** `fields`: those of the actors that a criterion may test. */
-export function readCriteria(read: RuleReader, lang: Lang, fields: readonly Field[] = []): Criterion[] {
-  return read
-    .rows('criterion')
-    .filter((prefix) => !read.has(`${prefix}remove`))
-    .map((prefix) => {
-      const field = fields.find(({ key }) => read.text(`${prefix}fact`) === `field:${key}`);
-      const criterion = field
-        ? readFieldCriterion(read, prefix, field, lang)
-        : readCriterion(read, prefix, lang);
-      const letter = `${prefix}alternative`;
-      return read.has(letter) ? { ...criterion, alternative: read.choice(letter, alternatives) } : criterion;
-    });
-}
-
-export function readTrack(
-  read: RuleReader,
-  id: string,
+export function criterionOf(
+  answers: CriterionAnswers,
+  fields: readonly Field[],
   lang: Lang,
-  fields: readonly Field[] = [],
-): TrackRules {
-  const track = { id, title: read.said('title', 120), criteria: readCriteria(read, lang, fields) };
-  if (!read.has('rank-fact')) {
-    for (const field of ['places', 'tie-fact', 'minimum'])
-      if (read.has(field)) read.object(field, 'NEEDS_RANKING');
-    return track;
-  }
-  const ranking: TrackRules['ranking'] = {
-    by: readFact(read, 'rank-'),
-    places: read.has('placesUnknown') && !read.has('places') ? null : read.count('places', 1, placesMax),
-    ...(read.has('tie-fact') && {
-      tieBreak: { fact: readFact(read, 'tie-'), order: read.has('tie-lowest') ? 'lowest' : 'highest' },
-    }),
-    ...(read.has('minimum') && { minimumPerRegion: read.count('minimum', 1, placesMax) }),
-  };
-  return { ...track, ranking };
+): Result<Criterion, Objection> {
+  const { fact, alternative } = answers;
+  const field = fields.find(({ key }) => fact === `field:${key}`);
+  const read = field ? fieldCriterionOf(answers, field, lang) : metricCriterionOf(answers, lang);
+  return read.ok && alternative ? ok({ ...read.value, alternative }) : read;
 }
 
-function factValues(fact: FactName, prefix: string): Values {
-  const { key, period } = splitFact(fact);
-  return { [`${prefix}fact`]: key, [`${prefix}period`]: String(period ?? '') };
-}
-
-export function criteriaValues(
-  criteria: readonly Criterion[],
+export function criterionAnswers(
+  { fact, op, thresholds, test, alternative }: Criterion,
+  fields: readonly Field[],
   lang: Lang,
-  fields: readonly Field[] = [],
-): Values {
-  const rows = criteria.flatMap(({ fact, op, thresholds, test, alternative = '' }, index) => {
-    const [first, second] = thresholds ?? [];
-    const typed = (one?: Reading): string => (one ? typedValue(one.value, metricOf(fact).unit, lang) : '');
-    return Object.entries({
-      ...factValues(fact, ''),
-      op,
-      value: typed(first),
-      source: first?.source ?? '',
-      rival: typed(second),
-      rivalSource: second?.source ?? '',
-      unknown: thresholds ? '' : 'yes',
-      alternative,
-      ...(test && {
-        fact: `field:${test.key}`,
-        period: '',
-        op: test.op,
-        value: testedField(fields, test)?.show(test.value, lang) ?? '',
-        blankFails: test.blankFails ? 'yes' : '',
-      }),
-    }).map(([name, value]) => [`criterion-${index + 1}-${name}`, value]);
-  });
-  return Object.fromEntries(rows);
-}
-
-export function trackValues(
-  { title, criteria, ranking }: TrackRules,
-  lang: Lang,
-  fields: readonly Field[] = [],
-): Values {
+): CriterionAnswers {
+  const [first, second] = thresholds ?? [];
+  const typed = (one?: Reading): string => (one ? thresholdText(one.value, metricOf(fact).unit, lang) : '');
   return {
-    titleFr: title.fr,
-    titleEn: title.en,
-    ...criteriaValues(criteria, lang, fields),
-    ...(ranking && {
-      ...factValues(ranking.by, 'rank-'),
-      places: String(ranking.places ?? ''),
-      placesUnknown: ranking.places === null ? 'yes' : '',
-      minimum: String(ranking.minimumPerRegion ?? ''),
-    }),
-    ...(ranking?.tieBreak && {
-      ...factValues(ranking.tieBreak.fact, 'tie-'),
-      'tie-lowest': ranking.tieBreak.order === 'lowest' ? 'yes' : '',
+    ...factAnswers(fact),
+    op,
+    value: typed(first),
+    alternative,
+    source: first?.source ?? '',
+    rival: typed(second),
+    rivalSource: second?.source ?? '',
+    unknown: thresholds === null,
+    blankFails: test?.blankFails ?? false,
+    ...(test && {
+      fact: `field:${test.key}`,
+      period: '',
+      op: test.op,
+      value: testedField(fields, test)?.show(test.value, lang) ?? '',
     }),
   };
 }

@@ -1,18 +1,20 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import { type ActPage, actScreens } from '#kit/forms/act-screens.tsx';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldScreens } from '#kit/fields/field-form.ts';
+import type { Answers, FormField } from '#kit/fields/form-field.ts';
+import type { ActPage, ActScreens } from '#kit/forms/act-screens.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Crumb } from '#kit/ui/page.tsx';
 import { ownerOf, toolCrumb } from '../core/layout.page.tsx';
 import { refusals } from '../core/messages.ts';
 import { ruleSetPath } from '../core/paths.rules.ts';
-import { createRuleSet, saveEligibility, saveHeading, saveTrack } from './actions.ts';
-import { criteriaValues, trackValues } from './form.rules.ts';
+import { createRuleSet, reviseRuleSet, saveTrack } from './actions.ts';
+import { criteriaField, headingFields, trackFields } from './fields.component.ts';
 import { ruleWords } from './messages.ts';
 import { findEdition, findRuleSet, testableFields } from './queries.ts';
-import { criteriaQuestion, headingQuestions, rankingQuestion } from './questions.component.ts';
-import type { RuleSet } from './rule-set.rules.ts';
+import { type RuleSet, tracksMax } from './rule-set.rules.ts';
 
 /** The rule set that the address names, if it is the acting organisation's. */
 export async function loadRuleSet(visit: Visit): Promise<RuleSet> {
@@ -31,12 +33,24 @@ function revision(ruleSet: RuleSet, lang: Lang): Pick<ActPage, 'crumbs' | 'hidde
   };
 }
 
+/** These fields, refused if the form was drawn from an earlier version. */
+function revising<Values>(ruleSet: RuleSet, change: FormField<Values>): FormField<Values> {
+  return ask
+    .group({ change, version: ask.hidden() })
+    .check(({ version }) => version !== String(ruleSet.version) && 'CHANGED_MEANWHILE')
+    .map(
+      (answers) => answers.change,
+      (values) => ({ change: values, version: '' }),
+    );
+}
+
 /** With an `:edition` in the address, starts from a copy of it. */
-export const creationForm = actScreens({
+export const creationForm: ActScreens = fieldScreens({
   load: async (visit) => {
     const id = visit.params['edition'];
     return { owner: ownerOf(visit), edition: id === undefined ? null : found(await findEdition(id)) };
   },
+  fields: headingFields,
   page: ({ lang, ctx }, { owner, edition }) => {
     const w = inLang(ruleWords, lang);
     const year = edition?.year ?? Number(civilDay(ctx.now()).slice(0, 4)) - 1;
@@ -45,8 +59,7 @@ export const creationForm = actScreens({
       title: edition ? w.start : w.create,
       lead: edition ? w.newVersion : w.createLead,
       crumbs: [toolCrumb(owner, lang)],
-      questions: headingQuestions(lang),
-      values: { asOf: edition?.asOf ?? `${year}-12-31`, year: String(year) },
+      values: { asOf: edition?.asOf ?? `${year}-12-31`, year },
       button: w.save,
     };
   },
@@ -55,40 +68,37 @@ export const creationForm = actScreens({
   refusals,
 });
 
-export const headingForm = actScreens({
+export const headingForm: ActScreens = fieldScreens({
   load: loadRuleSet,
-  page: ({ lang }, ruleSet) => {
-    const { title, asOf, year } = ruleSet.content;
-    return {
-      ...revision(ruleSet, lang),
-      title: ruleWords.editHeading[lang],
-      lead: ruleWords.newVersion[lang],
-      questions: headingQuestions(lang),
-      values: { titleFr: title.fr, titleEn: title.en, asOf, year: String(year) },
-    };
-  },
-  act: (visit, ruleSet, sent) => saveHeading(visit.ctx, ruleSet, sent),
+  fields: (_, ruleSet) => revising(ruleSet, headingFields),
+  page: ({ lang }, ruleSet) => ({
+    ...revision(ruleSet, lang),
+    title: ruleWords.editHeading[lang],
+    lead: ruleWords.newVersion[lang],
+    values: ruleSet.content,
+  }),
+  act: ({ ctx }, ruleSet, sent) => reviseRuleSet(ctx, ruleSet, sent),
   refusals,
 });
 
-export const eligibilityForm = actScreens({
+export const eligibilityForm: ActScreens = fieldScreens({
   load: async (visit) => ({
     ruleSet: await loadRuleSet(visit),
     fields: await testableFields(visit.ctx, ownerOf(visit)),
   }),
-  page: ({ lang }, { ruleSet, fields }) => ({
+  fields: (_, { ruleSet, fields }) => revising(ruleSet, ask.group({ eligibility: criteriaField(fields) })),
+  page: ({ lang }, { ruleSet }) => ({
     ...revision(ruleSet, lang),
     title: ruleWords.editEligibility[lang],
     lead: ruleWords.eligibilityLead[lang],
-    questions: [criteriaQuestion(lang, fields)],
-    values: criteriaValues(ruleSet.content.eligibility, lang, fields),
+    values: ruleSet.content,
   }),
-  act: (visit, { ruleSet }, sent) => saveEligibility(visit.ctx, ruleSet, sent, visit.lang),
+  act: ({ ctx }, { ruleSet }, sent) => reviseRuleSet(ctx, ruleSet, sent),
   refusals,
 });
 
 /** Without a `:track` in the address, adds one. */
-export const trackForm = actScreens({
+export const trackForm: ActScreens = fieldScreens({
   load: async (visit) => {
     const [ruleSet, id] = [await loadRuleSet(visit), visit.params['track']];
     return {
@@ -97,27 +107,28 @@ export const trackForm = actScreens({
       track: id === undefined ? null : found(ruleSet.content.tracks.find((one) => one.id === id)),
     };
   },
-  page: ({ lang }, { ruleSet, track, fields }) => {
+  fields: (_, { ruleSet, track, fields }) => {
+    const last = ruleSet.content.tracks.length + (track ? 0 : 1);
+    const isKept = (answers: Answers): boolean => !track || answers('remove') === '';
+    const placed = ask
+      .group({
+        track: trackFields(fields).onlyIf(isKept),
+        position: ask.integer(ruleWords.position, { min: 1, max: last }).ifBlank(null).onlyIf(isKept),
+        remove: ask.tick(ruleWords.removeTrack).askedIf(track !== null),
+      })
+      .check(() => last > tracksMax && !track && { code: 'TOO_MANY_TRACKS', text: String(tracksMax) });
+    return revising(ruleSet, placed);
+  },
+  page: ({ lang }, { ruleSet, track }) => {
     const w = inLang(ruleWords, lang);
     const { tracks } = ruleSet.content;
     return {
       ...revision(ruleSet, lang),
       title: track ? w.editTrack : w.addTrack,
       lead: w.trackLead,
-      questions: [
-        { kind: 'said', name: 'title', label: w.title, maxlength: 120 },
-        criteriaQuestion(lang, fields),
-        rankingQuestion(lang),
-        { kind: 'number', name: 'position', label: w.position },
-        ...(track ? [{ kind: 'tick' as const, name: 'remove', label: w.removeTrack }] : []),
-      ],
-      values: {
-        ...(track && trackValues(track, lang, fields)),
-        position: String((track ? tracks.indexOf(track) : tracks.length) + 1),
-      },
+      values: { track, position: (track ? tracks.indexOf(track) : tracks.length) + 1 },
     };
   },
-  act: (visit, { ruleSet, track }, sent) =>
-    saveTrack(visit.ctx, ruleSet, track?.id ?? null, sent, visit.lang),
+  act: ({ ctx }, { ruleSet, track }, sent) => saveTrack(ctx, ruleSet, track?.id ?? null, sent),
   refusals,
 });

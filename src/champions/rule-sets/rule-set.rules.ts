@@ -11,6 +11,7 @@ import type { Reference } from '../metrics/measure.rules.ts';
 
 export const alternatives = ['A', 'B', 'C', 'D'] as const;
 export const tracksMax = 12;
+export const placesMax = 100_000;
 
 /** A test of an actor's field. It holds keys and codes, and no name: a column may be private, or become so. */
 export interface FieldTest {
@@ -47,6 +48,8 @@ export interface TrackRules {
   };
 }
 
+export type TrackContent = Omit<TrackRules, 'id'>;
+
 export interface Criteria {
   readonly eligibility: readonly Criterion[];
   readonly tracks: readonly TrackRules[];
@@ -57,6 +60,8 @@ export interface RuleContent extends Criteria, Reference {
   /** The id of the edition that it was started from. */
   readonly edition: string | null;
 }
+
+export type Heading = Pick<RuleContent, 'title' | 'asOf' | 'year'>;
 
 export interface RuleSet {
   readonly id: string;

@@ -1,29 +1,33 @@
 import { sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
-import type { Sent } from '#kit/forms/act-screens.tsx';
-import { FormReader } from '#kit/forms/form-reader.ts';
-import { recordForm, type Saved } from '../core/actions.ts';
+import type { Submitted } from '#kit/fields/submitted.ts';
+import { type Saved, saveChange } from '../core/actions.ts';
 import type { Owner } from '../core/cohort.rules.ts';
-import type { Refusal } from '../core/messages.ts';
-import { metricKeys, metrics } from '../metrics/catalogue.rules.ts';
+import type { FactName } from '../metrics/catalogue.rules.ts';
 import type { SharedSiren } from './shared-sirens.rules.ts';
 
-const answers = { yes: true, no: false, unknown: null } as const;
+const storedAnswers = { yes: true, no: false, unknown: null } as const;
 
-/** Records the owner's answers on the assessed criteria. A field left blank keeps the earlier answer. */
-export function assessCompany(ctx: Ctx, owner: Owner, actorId: string, sent: Sent): Saved<null> {
-  const read = new FormReader<Refusal>(sent.form);
-  const given = metricKeys
-    .filter((key) => metrics[key].assessed && read.has(key))
-    .map((key) => ({ key, answer: answers[read.choice(key, ['yes', 'no', 'unknown'])] }));
-  if (given.length === 0) read.object(null, 'NO_ANSWER');
-  const basis = read.text('basis', 500);
+export interface Assessment {
+  readonly answers: readonly { readonly criterion: FactName; readonly answer: keyof typeof storedAnswers }[];
+  readonly basis: string;
+}
+
+/** Records the owner's answers on some of the assessed criteria. The others keep their earlier answer. */
+export function assessCompany(
+  ctx: Ctx,
+  owner: Owner,
+  actorId: string,
+  { values: { answers, basis }, key }: Submitted<Assessment>,
+): Saved<null> {
   // The journal is public: it names neither the company nor the answers.
   const event = { event: 'company.assessed', subject: `champions/assessments/${owner.id}` };
-  return recordForm(ctx, 'champions.select', { sent, read, value: null }, event, async (tx) => {
-    for (const { key, answer } of given)
+  return saveChange(ctx, 'champions.select', { key, event, value: null }, async (tx) => {
+    for (const { criterion, answer } of answers)
       await sql`insert into champions.assessment (owner_id, actor_id, criterion, answer, basis, assessed_at)
-        values (${owner.id}, ${actorId}, ${key}, ${answer}, ${basis}, ${ctx.now()})`.execute(tx);
+        values (${owner.id}, ${actorId}, ${criterion}, ${storedAnswers[answer]}, ${basis}, ${ctx.now()})`.execute(
+        tx,
+      );
   });
 }
 
@@ -32,17 +36,19 @@ export function chooseSirenHolder(
   ctx: Ctx,
   owner: Owner,
   { siren, among }: SharedSiren,
-  sent: Sent,
+  { values: { territory }, key }: Submitted<{ readonly territory: string }>,
 ): Saved<null> {
-  const read = new FormReader<Refusal>(sent.form);
-  const choice = read.choice('territory', ['all', ...among]);
-  if (sent.form.text('among') !== among.join()) read.object(null, 'HOLDERS_CHANGED');
-  const counted = choice === 'all' ? among : [choice];
+  const counted = territory === 'all' ? among : [territory];
   const event = { event: 'shared_siren.chosen', subject: `champions/siren-choices/${owner.id}` };
-  return recordForm(ctx, 'champions.programme', { sent, read, value: null }, event, (tx) =>
+  return saveChange(ctx, 'champions.programme', { key, event, value: null }, (tx) =>
     sql`insert into champions.siren_choice (owner_id, siren, among, counted, chosen_at)
       values (${owner.id}, ${siren}, ${among}::uuid[], ${counted}::uuid[], ${ctx.now()})`.execute(tx),
   );
+}
+
+export interface HandChoice {
+  readonly decision: 'in' | 'out' | 'rules';
+  readonly reason: string | null;
 }
 
 /** Picks these companies, sets them aside, or leaves them to the rules again. Answers their number. */
@@ -50,16 +56,14 @@ export function decideByHand(
   ctx: Ctx,
   ruleSetId: string,
   actorIds: readonly string[],
-  sent: Sent,
+  { values: { decision, reason }, key }: Submitted<HandChoice>,
 ): Saved<number> {
-  const read = new FormReader<Refusal>(sent.form);
-  const choice = read.choice('decision', ['in', 'out', 'rules']);
-  const [verdict, reason] = choice === 'rules' ? [null, ''] : [choice, read.text('reason', 500)];
+  const verdict = decision === 'rules' ? null : decision;
   // The journal is public: it names neither the companies nor the decision.
   const event = { event: 'companies.decided_by_hand', subject: `champions/hand-decisions/${ruleSetId}` };
-  return recordForm(ctx, 'champions.select', { sent, read, value: actorIds.length }, event, (tx) =>
+  return saveChange(ctx, 'champions.select', { key, event, value: actorIds.length }, (tx) =>
     sql`insert into champions.hand_decision (rule_set_id, actor_id, verdict, reason, decided_at)
-      select ${ruleSetId}::uuid, unnest(${actorIds}::uuid[]), ${verdict}::text, ${reason}::text, ${ctx.now()}::timestamptz`.execute(
+      select ${ruleSetId}::uuid, unnest(${actorIds}::uuid[]), ${verdict}::text, ${reason ?? ''}::text, ${ctx.now()}::timestamptz`.execute(
       tx,
     ),
   );

@@ -1,16 +1,18 @@
 import { inLang } from '#kit/base/i18n.ts';
-import { actScreens } from '#kit/forms/act-screens.tsx';
-import type { Question } from '#kit/forms/questions.tsx';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldScreens } from '#kit/fields/field-form.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
+import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { refusals } from '../core/messages.ts';
 import { ruleSetPath } from '../core/paths.rules.ts';
 import type { Decision } from '../evaluator/select.rules.ts';
-import { type FactName, metricOf } from '../metrics/catalogue.rules.ts';
+import { type FactName, metricKeys, metricOf } from '../metrics/catalogue.rules.ts';
 import { factText } from '../metrics/messages.ts';
 import { loadRuleSet, ruleSetCrumbs } from '../rule-sets/forms.page.ts';
 import { factsNamed, type RuleSet } from '../rule-sets/rule-set.rules.ts';
-import { assessCompany } from './actions.ts';
+import { type Assessment, assessCompany } from './actions.ts';
 import { measureText, selectionWords } from './messages.ts';
 import { type CurrentRun, currentRun } from './queries.ts';
 
@@ -38,28 +40,38 @@ export async function loadExamined(visit: Visit): Promise<Examined> {
   };
 }
 
-export const assessmentForm = actScreens({
+function assessmentFields({ lang }: Visit, { run, decision, assessed }: Examined): FormField<Assessment> {
+  const w = inLang(selectionWords, lang);
+  const measures = run.measured.get(decision.company.id)?.measures;
+  const criteria = [...new Set([...assessed, ...metricKeys.filter((key) => metricOf(key).assessed)])];
+  const answers = ask.each(criteria, (fact) => {
+    const prompt = `${w.keep} (${measureText({ fact, measure: measures?.[fact] ?? { value: null } }, lang)})`;
+    return ask
+      .choice(factText(fact, lang), { yes: w.yes, no: w.no, unknown: w.unknown }, { prompt })
+      .map((answer) => ({ criterion: fact, answer }))
+      .named(fact)
+      .ifBlank(null)
+      .askedIf(assessed.includes(fact));
+  });
+  return ask.group<Assessment>({
+    answers: answers
+      .map((all) => all.filter((one) => one !== null))
+      .check((given) => given.length === 0 && 'NO_ANSWER'),
+    basis: ask.text(w.basis, { hint: w.basisHint, max: 500 }),
+  });
+}
+
+export const assessmentForm: ActScreens = fieldScreens({
   load: loadExamined,
-  page: ({ lang }, { ruleSet, run, decision, name, path, assessed }) => {
+  fields: assessmentFields,
+  page: ({ lang }, { ruleSet, name, path, assessed }) => {
     const w = inLang(selectionWords, lang);
-    const choices = (['yes', 'no', 'unknown'] as const).map((value) => ({ value, label: w[value] }));
-    const question = (fact: FactName): Question => ({
-      kind: 'choice',
-      name: fact,
-      label: factText(fact, lang),
-      prompt: `${w.keep} (${measureText({ fact, measure: run.measured.get(decision.company.id)?.measures[fact] ?? { value: null } }, lang)})`,
-      choices,
-    });
     return {
       kicker: name,
       title: w.assess,
       lead: w.assessLead,
       crumbs: [...ruleSetCrumbs(ruleSet, lang), { path, label: name }],
       closed: assessed.length === 0 ? w.nothingToAssess : null,
-      questions: [
-        ...assessed.map(question),
-        { kind: 'text', name: 'basis', label: w.basis, hint: w.basisHint, maxlength: 500 },
-      ],
       button: w.save,
     };
   },

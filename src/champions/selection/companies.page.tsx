@@ -3,9 +3,10 @@
 import { counted } from '#kit/base/grammar.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { present } from '#kit/base/result.ts';
+import { ask } from '#kit/fields/ask.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import { bulkForm } from '#kit/lists/bulk-form.tsx';
+import { bulkFieldForm } from '#kit/lists/bulk-form.tsx';
 import { exportFormats, exportList } from '#kit/lists/export.ts';
 import type { List, ListColumn } from '#kit/lists/list.ts';
 import { selectedRows } from '#kit/lists/rows.ts';
@@ -15,7 +16,7 @@ import type { Decision } from '../evaluator/select.rules.ts';
 import { loadRuleSet } from '../rule-sets/forms.page.ts';
 import { testableFields } from '../rule-sets/queries.ts';
 import type { RuleSet } from '../rule-sets/rule-set.rules.ts';
-import { decideByHand } from './actions.ts';
+import { decideByHand, type HandChoice } from './actions.ts';
 import { companyExportNames } from './export-names.rules.ts';
 import { handNames, reasonText, selectionWords, verdictNames } from './messages.ts';
 import { missingFactLabel } from './missing-facts.component.tsx';
@@ -137,7 +138,7 @@ export function withExports(show: Screen): Screen {
 }
 
 /** /champions/selections/:id/decision?selection=… */
-export const handDecisionForm: ActScreens = bulkForm<Decision>({
+export const handDecisionForm: ActScreens = bulkFieldForm<Decision, HandChoice>({
   load: async (visit) => {
     const w = inLang(selectionWords, visit.lang);
     const list = await companyList(visit);
@@ -146,44 +147,37 @@ export const handDecisionForm: ActScreens = bulkForm<Decision>({
     );
     const [first] = earlier;
     const isShared = earlier.every((one) => one?.verdict === first?.verdict && one?.reason === first?.reason);
-    const choices = [
-      { value: 'in', label: w.pick, hint: w.pickHint },
-      { value: 'out', label: w.setAside, hint: w.setAsideHint },
-      { value: 'rules', label: w.followRules, hint: w.followRulesHint },
-    ];
+    const choices = {
+      in: { label: w.pick, hint: w.pickHint },
+      out: { label: w.setAside, hint: w.setAsideHint },
+      rules: { label: w.followRules, hint: w.followRulesHint },
+    };
     return {
       list,
       applies: () => true,
+      fields: ask.group<HandChoice>({
+        decision: ask.one(
+          w.decidedBy,
+          ['in', 'out', 'rules'] as const,
+          (value) => ({ value, ...choices[value] }),
+          { kind: 'radio' },
+        ),
+        reason: ask.text(w.reason, { max: 500 }).when('decision', ['in', 'out']),
+      }),
       page: {
         kicker: list.ruleSet.content.title[visit.lang],
         title: w.decide,
         lead: w.decideLead,
-        questions: [
-          { kind: 'radio', name: 'decision', label: w.decidedBy, choices },
-          {
-            kind: 'text',
-            name: 'reason',
-            label: w.reason,
-            maxlength: 500,
-            when: { name: 'decision', is: ['in', 'out'] },
-          },
-        ],
         values: isShared ? { decision: first?.verdict, reason: first?.reason } : {},
         button: w.save,
       },
-      act: async ({ ctx }, rows, sent) => {
-        const done = await decideByHand(
+      act: ({ ctx }, rows, sent) =>
+        decideByHand(
           ctx,
           list.ruleSet.id,
           rows.map((one) => one.company.id),
           sent,
-        );
-        if (done.ok) return done;
-        return {
-          ok: false,
-          refusals: done.refusals.flatMap((refusal) => rows.map((row) => ({ row, refusal }))),
-        };
-      },
+        ),
     };
   },
   refusals,

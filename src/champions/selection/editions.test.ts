@@ -1,21 +1,23 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { FormReader } from '#kit/forms/form-reader.ts';
+import { formContent } from '#kit/fields/field-form.ts';
+import { readValues } from '#kit/fields/submitted.ts';
+import { asTexts } from '#kit/forms/form-spec.ts';
 import { formOf } from '#kit/http/form.ts';
 import type { Company, CompanyFact, FactType } from '#register/public.ts';
 import { noFacts } from '../../register/figure-data/count-once.rules.ts';
-import type { Refusal } from '../core/messages.ts';
 import { changesBetween } from '../evaluator/select.rules.ts';
 import { type FactName, metricKeys, metricOf } from '../metrics/catalogue.rules.ts';
 import { type Measure, measurerOf } from '../metrics/measure.rules.ts';
-import { criteriaValues, readCriteria, readTrack, readValue, trackValues } from '../rule-sets/form.rules.ts';
+import { criteriaField, trackFields } from '../rule-sets/fields.component.ts';
 import { listEditions } from '../rule-sets/queries.ts';
 import { type Criteria, type Edition, everyCriterion, factsNamed } from '../rule-sets/rule-set.rules.ts';
+import { parseThreshold } from '../rule-sets/threshold.rules.ts';
 import { reasonText } from './messages.ts';
 import { admissionsOf, contendersOf, type Run, runAgain, runSelection } from './run.rules.ts';
 import { type Trace, traceOf } from './trace.rules.ts';
-import { conflictingSources, readWhatIf } from './what-if.rules.ts';
+import { conflictingSources, whatIfFields } from './what-if.component.ts';
 
 const editions = await listEditions();
 const reference = { asOf: '2024-12-31', year: 2024 };
@@ -117,13 +119,19 @@ function trace(rules: Criteria, ...companies: Company[]): Trace {
   return traceOf(done, done.decisions[0]);
 }
 
-const reader = (values: Record<string, string>): FormReader<Refusal> =>
-  new FormReader(formOf(new URLSearchParams(values)));
-const whatIf = (rules: Criteria, values: Record<string, string>): Criteria =>
-  readWhatIf(reader(values), rules, 'fr');
+function readAnswers(fields, answers: Record<string, string>, lang = 'fr') {
+  return readValues(fields, { form: formOf(new URLSearchParams(answers)), lang, today: '2026-01-01' });
+}
+
+async function whatIf(rules: Criteria, answers: Record<string, string>): Promise<Criteria> {
+  const read = await readAnswers(whatIfFields(rules, 'fr'), answers);
+  assert.ok(read.ok);
+  return read.value;
+}
+
 const trackOf = (rules: Criteria, one: Company): string | null | undefined =>
   run(rules, one).decisions[0]?.track;
-const first = whatIf(edition('2019-next40-120'), { 'places-raised': '40', 'places-growth': '40' });
+const first = await whatIf(edition('2019-next40-120'), { 'places-raised': '40', 'places-growth': '40' });
 
 test('CHP-01 the nine editions hold the published figures, each with its source, and what is unknown is null', () => {
   const numbers = (one: Edition): string[] => [
@@ -159,27 +167,59 @@ test('CHP-01 the nine editions hold the published figures, each with its source,
   );
 });
 
-test('CHP-02 an edition is only data: every file of the folder passes through the forms unchanged, in both languages', () => {
-  for (const lang of ['fr', 'en'] as const)
+test('CHP-02 an edition is only data: every file of the folder passes through the forms unchanged, in both languages', async () => {
+  for (const lang of ['fr', 'en'] as const) {
+    const readBack = (fields, saved) =>
+      readAnswers(fields, asTexts(formContent(fields, { saved }, lang).saved), lang);
     for (const { eligibility, tracks } of editions) {
-      const read = reader(criteriaValues(eligibility, lang));
-      assert.deepEqual(read.result(readCriteria(read, lang)), { ok: true, value: eligibility });
-      for (const track of tracks) {
-        const form = reader(trackValues(track, lang));
-        assert.deepEqual(form.result(readTrack(form, track.id, lang)), { ok: true, value: track });
+      assert.deepEqual(await readBack(criteriaField([]), eligibility), { ok: true, value: eligibility });
+      for (const { title, criteria, ranking } of tracks) {
+        const value = { title, criteria, ranking };
+        assert.deepEqual(await readBack(trackFields([]), value), { ok: true, value });
       }
     }
+  }
+});
+
+test('each fault of a track is beside its field, and a removed condition is not read', async () => {
+  const row = (rank: number, answers: Record<string, string>) =>
+    Object.fromEntries(Object.entries(answers).map(([name, text]) => [`criterion-${rank}-${name}`, text]));
+  const faults = async (answers: Record<string, string>) =>
+    (await readAnswers(trackFields([]), { titleFr: 'Voie', ...answers })).refusals?.map(
+      ({ field, code }) => `${field} ${code}`,
+    );
+  assert.deepEqual(
+    await faults({
+      ...row(1, { fact: 'growth', period: '1', op: '>', value: '5 €' }),
+      ...row(2, { fact: 'listed', period: '3', op: '>', value: 'oui', rival: 'non' }),
+      ...row(3, { fact: 'luck', remove: 'yes' }),
+      places: '3',
+    }),
+    [
+      'criterion-1-period COUNT_INVALID',
+      'criterion-1-value WRONG_UNIT',
+      'criterion-2-period PERIOD_UNUSED',
+      'criterion-2-source SOURCES_DIFFER',
+      'criterion-2-rivalSource SOURCES_DIFFER',
+      'criterion-2-op EQUALS_ONLY',
+      'places NEEDS_RANKING',
+    ],
+  );
+  assert.deepEqual(await faults({ 'rank-fact': 'raised', 'rank-period': '99' }), [
+    'rank-period PERIOD_INVALID',
+  ]);
+  assert.deepEqual(await faults({ 'rank-fact': 'turnover' }), ['places REQUIRED']);
 });
 
 const raisedFifteen = company(fact('round', '2024-02', 15), ...accounts([1, 1, 1]));
 
-test('CHP-03 the conflict of 2019-20 is a list, and gives one result for each source', () => {
-  const results = conflictingSources(first).map((url, index) => {
-    const { verdict, tracks } = trace(whatIf(first, { source: String(index + 1) }), raisedFifteen);
+test('CHP-03 the conflict of 2019-20 is a list, and gives one result for each source', async () => {
+  const results = conflictingSources(first).map(async (url, index) => {
+    const { verdict, tracks } = trace(await whatIf(first, { source: String(index + 1) }), raisedFifteen);
     assert.equal(tracks[0]?.checks[0]?.criterion.thresholds?.[0]?.source, url);
     return `${new URL(url).hostname} ${verdict}`;
   });
-  assert.deepEqual(results, ['reemind.fr in', 'linformaticien.com out']);
+  assert.deepEqual(await Promise.all(results), ['reemind.fr in', 'linformaticien.com out']);
 });
 
 test('CHP-04 15 M€ raised in 2019-20 depends on the source', () => {
@@ -188,10 +228,10 @@ test('CHP-04 15 M€ raised in 2019-20 depends on the source', () => {
   assert.match(reasonText(result, 'fr'), /^Dépend de la source : Fonds levés sur 2 ans/);
 });
 
-test('CHP-05 growth of exactly 50 % fails "> 50 %", and 30 % passes "≥ 30 %"', () => {
+test('CHP-05 growth of exactly 50 % fails "> 50 %", and 30 % passes "≥ 30 %"', async () => {
   assert.equal(trackOf(first, company(...accounts([4, 6, 9]))), null);
   assert.equal(trackOf(first, company(...accounts([4, 6, 9.00000001]))), 'growth');
-  const rules = whatIf(edition('2021-next40-120'), { 'places-next40-growth': '5' });
+  const rules = await whatIf(edition('2021-next40-120'), { 'places-next40-growth': '5' });
   assert.equal(trackOf(rules, company(...accounts([10, 13, 16.9]))), 'next40-growth');
   assert.equal(trackOf(rules, company(...accounts([10, 13, 16.89999999]))), null);
 });
@@ -206,7 +246,7 @@ test('CHP-07 past 3 M€ only in the last year, 74 % in one year fails and 75 % 
   assert.equal(trackOf(first, company(...accounts([1, 1.75, 3.0625]))), 'growth');
 });
 
-test('CHP-08 a unicorn enters unranked in 2021 and 2023, must rank in 2024; 100 M€ no longer suffices in 2023', () => {
+test('CHP-08 a unicorn enters unranked in 2021 and 2023, must rank in 2024; 100 M€ no longer suffices in 2023', async () => {
   const unicorn = company(dollars(1200), fact('round', '2023', 30));
   assert.equal(trackOf(edition('2021-next40-120'), unicorn), 'unicorn');
   assert.equal(trackOf(edition('2023-next40-120'), unicorn), 'unicorn');
@@ -216,7 +256,8 @@ test('CHP-08 a unicorn enters unranked in 2021 and 2023, must rank in 2024; 100 
   const funded = company(dollars(500), fact('round', '2023', 101), ...accounts([1, 1, 1]));
   assert.equal(trackOf(edition('2021-next40-120'), funded), 'large-rounds');
   assert.equal(
-    trace(whatIf(edition('2023-next40-120'), { 'places-next40-raised': '1' }), funded, ...richer(41)).verdict,
+    trace(await whatIf(edition('2023-next40-120'), { 'places-next40-raised': '1' }), funded, ...richer(41))
+      .verdict,
     'out',
   );
 });
@@ -254,13 +295,13 @@ test('CHP-11 39.90 % held passes and 39.91 % fails; 2023 adds rounds, debt and t
   assert.equal(trace(in2025, company(...accounts([1, 2]))).verdict, 'in');
 });
 
-test('CHP-14 a what-if gives entrants, leavers and unchanged', () => {
+test('CHP-14 a what-if gives entrants, leavers and unchanged', async () => {
   const companies = [
     company(fact('round', '2024', 30)),
     company(fact('round', '2024', 8)),
     company(...accounts([10, 13, 17])),
   ];
-  const after = whatIf(first, { 'seuil-raised-1': '5 M€', 'seuil-growth-7': '40 %' });
+  const after = await whatIf(first, { 'seuil-raised-1': '5 M€', 'seuil-growth-7': '40 %' });
   const changes = changesBetween(run(first, ...companies).decisions, run(after, ...companies).decisions);
   assert.deepEqual(
     [changes.entrants, changes.leavers, changes.unchanged].map((all) => all.map((one) => one.company.id)),
@@ -298,17 +339,17 @@ test('a what-if on the contenders alone admits the same companies as on all', ()
   assert.ok(admitted > 0);
 });
 
-test('CHP-18 no rule can name a person’s age, school or any other fact outside the catalogue', () => {
+test('CHP-18 no rule can name a person’s age, school or any other fact outside the catalogue', async () => {
   assert.deepEqual(
     metricKeys.filter((key) => /founder|ceo|school|universit|gender|women|birth|^age$/.test(key)),
     [],
   );
-  const read = reader({
+  const read = await readAnswers(criteriaField([]), {
     'criterion-1-fact': 'founder_age',
     'criterion-1-op': '<',
     'criterion-1-value': '35',
   });
-  assert.deepEqual(read.result(readCriteria(read, 'fr')), {
+  assert.deepEqual(read, {
     ok: false,
     refusals: [{ field: 'criterion-1-fact', code: 'UNKNOWN_FACT', text: 'founder_age' }],
   });
@@ -347,8 +388,7 @@ test('a fact that cannot be computed is unknown, with the reason', () => {
 
 test('a threshold is read in its unit, and another currency is refused', () => {
   const read = (text: string, lang: 'fr' | 'en'): string => {
-    const form = reader({ value: text });
-    const result = form.result(readValue(form, 'value', 'EUR', lang));
+    const result = parseThreshold('value', text, 'EUR', lang);
     return result.ok ? result.value : result.refusals.map((one) => one.code).join();
   };
   assert.deepEqual(

@@ -1,6 +1,8 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { formatDay } from '#kit/dates/instant.ts';
-import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldScreens } from '#kit/fields/field-form.ts';
+import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
@@ -12,19 +14,30 @@ import { holdersText } from './shared-sirens.component.tsx';
 import { sharedSirenWords } from './shared-sirens.messages.ts';
 
 /** /champions/selections/:id/siren/:siren */
-export const sirenChoiceForm: ActScreens = actScreens({
+export const sirenChoiceForm: ActScreens = fieldScreens({
   load: async (visit: Visit) => {
     const ruleSet = await loadRuleSet(visit);
     const shared = await findSharedSiren(visit.ctx, ruleSet.owner, visit.params['siren'] ?? '');
     return { ruleSet, shared: found(shared) };
   },
+  fields: (_, { shared: { holders, among } }) => {
+    const names = among.map((id): [string, string] => [
+      id,
+      holdersText(holders.filter((one) => one.territoryId === id)),
+    ]);
+    return ask
+      .group({
+        territory: ask.choice<string>(sharedSirenWords.question, {
+          ...Object.fromEntries(names),
+          all: sharedSirenWords.all,
+        }),
+        among: ask.hidden(),
+      })
+      .check((answers) => answers.among !== among.join() && 'HOLDERS_CHANGED');
+  },
   page: (visit, { ruleSet, shared: { siren, holders, among, counted, isSettled } }) => {
     const { lang } = visit;
     const w = inLang(sharedSirenWords, lang);
-    const territories = among.map((id) => ({
-      value: id,
-      label: holdersText(holders.filter((one) => one.territoryId === id)),
-    }));
     return {
       kicker: `SIREN ${siren}`,
       title: w.choose,
@@ -43,14 +56,6 @@ export const sirenChoiceForm: ActScreens = actScreens({
           ]}
         />
       ),
-      questions: [
-        {
-          kind: 'choice',
-          name: 'territory',
-          label: w.question,
-          choices: [...territories, { value: 'all', label: w.all }],
-        },
-      ],
       saved: { territory: isSettled ? (counted.length > 1 ? 'all' : counted[0]) : '' },
       hidden: { among: among.join() },
       button: w.save,
