@@ -3,14 +3,14 @@ export { CommitmentCard, Worded } from './commitments/commitment.component.tsx';
 export { figureAddress } from './core/figure.rules.ts';
 export { correctionScreens, untypedCorrectionScreens } from './corrections/form.component.tsx';
 export { CorrectionLink, Corrections } from './corrections/list.component.tsx';
+export { percentageCheck } from './editing/figure-fields.component.ts';
 export {
-  privateFigureQuestions,
+  privateFigureFields,
+  privateFigureOf,
   privateFigureRefusals,
   privateFigureValues,
   privateFigureWords,
-  readPrivateFigure,
 } from './editing/private-figure.component.ts';
-export { percentageCheck } from './editing/questions.component.ts';
 export { FigureInline, FigureValue, RivalFigures } from './figures/figure.component.tsx';
 export { PieceRow } from './pieces/piece.component.tsx';
 export { Mark, MarksKey, SourceLine } from './sources/citation.component.tsx';

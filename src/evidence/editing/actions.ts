@@ -1,22 +1,19 @@
 import { runAction } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
-import { newId, sha256 } from '#kit/base/ids.ts';
-import type { Result } from '#kit/base/result.ts';
+import { newId } from '#kit/base/ids.ts';
+import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Tx } from '#kit/db/database.ts';
-import type { Sent } from '#kit/forms/act-screens.tsx';
-import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
+import type { Submitted } from '#kit/fields/submitted.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { those } from '#kit/http/route-line.ts';
-import type { Figure, Indicator, Source } from '../core/figure.rules.ts';
-import {
-  describesSource,
-  type EntryReader,
-  type EntryRefusal,
-  readEvent,
-  readFigure,
-  readIndicator,
-  readSource,
+import type { Indicator, Source } from '../core/figure.rules.ts';
+import type {
+  EntryRefusal,
+  FigureEntry,
+  IndicatorEntry,
+  SourcedEvent,
+  SourceEntry,
 } from '../core/forms.rules.ts';
 import { indicatorSlug, type Owner, type OwnerKind } from '../core/owner.rules.ts';
 import { editVerbs, evidencePermissions } from '../core/permissions.ts';
@@ -24,11 +21,11 @@ import type { EvidenceTables } from '../core/tables.ts';
 import { addEvent } from '../events/writes.ts';
 import { addIndicator, updateIndicator } from '../figures/writes.ts';
 import { addSource, updateSource } from '../sources/writes.ts';
-import { addFigure } from '../writes.ts';
+import { addFigure, type NewFigure } from '../writes.ts';
 
-type Refused = Objection<EntryRefusal | FieldRefusal>;
+type Refused = Objection<EntryRefusal | 'ALREADY_DONE'>;
 
-/** The id of what was written, or every fault of the form. */
+/** The id of what was written. */
 export type Saved = Promise<Result<string, Refused>>;
 
 /** Set by the example, whose records have the same ids, addresses and order on every instance. */
@@ -38,28 +35,29 @@ interface Preset {
   readonly rank?: number;
 }
 
+const noLongerInForce: Refused = { field: null, code: 'NO_LONGER_IN_FORCE' };
+
 const constraints: Readonly<Record<string, Refused>> = {
   indicator_slug: { field: 'nameFr', code: 'INDICATOR_EXISTS' },
-  event_withdrawn_once: { field: null, code: 'NO_LONGER_IN_FORCE' },
+  event_withdrawn_once: noLongerInForce,
 };
 
-/** Runs `work` in a journalled transaction if the form has no fault. A fault that `work` adds to `read` rolls it back. */
-async function recordEntry(
+/** Runs `work` in a journalled transaction, unless the figure that it `ends` was corrected or withdrawn meanwhile. */
+function recordEntry(
   ctx: Ctx,
   kind: OwnerKind,
-  { sent, read, id }: { sent: Sent; read: EntryReader; id: string },
+  { key, id, ends }: { key: string; id: string; ends?: string | null },
   event: JournalEvent,
-  work: (tx: Tx) => Promise<unknown>,
+  work: (tx: Tx, ended?: { rank: number }) => Promise<unknown>,
 ): Saved {
-  const checked = read.result(id);
-  if (!checked.ok) return checked;
   return runAction<string, Refused>(ctx, {
     allowed: those(evidencePermissions, editVerbs[kind]),
-    // A form sent again with other answers, after the Back button, is a new entry.
-    once: sha256(JSON.stringify([sent.once, sent.form.values])),
+    once: key,
     work: async (tx) => {
-      await work(tx);
-      return read.result(id);
+      const ended = ends ? await lockInForce(tx, ends) : undefined;
+      if (ends && !ended) return refuse(noLongerInForce);
+      await work(tx, ended);
+      return ok(id);
     },
     events: event,
     constraints,
@@ -75,11 +73,9 @@ export function saveSource(
   ctx: Ctx,
   owner: Owner,
   before: Source | null,
-  sent: Sent,
+  { values: entry, key }: Submitted<SourceEntry>,
   preset: Preset = {},
 ): Saved {
-  const read = new FormReader<EntryRefusal>(sent.form);
-  const entry = readSource(read);
   const id = before?.id ?? preset.id ?? newId(ctx.now());
   const event = {
     event: before ? 'source.edited' : 'source.recorded',
@@ -89,7 +85,7 @@ export function saveSource(
       before: before && { title: before.title, url: before.url, published: before.published },
     },
   };
-  return recordEntry(ctx, owner.kind, { sent, read, id }, event, (tx) =>
+  return recordEntry(ctx, owner.kind, { key, id }, event, (tx) =>
     before
       ? updateSource(tx, id, entry)
       : addSource(tx, { ...entry, id, key: preset.key ?? id, ownerId: owner.id }),
@@ -101,11 +97,9 @@ export function saveIndicator(
   ctx: Ctx,
   owner: Owner,
   before: Indicator | null,
-  sent: Sent,
+  { values: entry, key }: Submitted<IndicatorEntry>,
   preset: Preset = {},
 ): Saved {
-  const read = new FormReader<EntryRefusal>(sent.form);
-  const entry = readIndicator(read);
   const id = before?.id ?? preset.id ?? newId(ctx.now());
   const event = {
     event: before ? 'indicator.edited' : 'indicator.recorded',
@@ -115,7 +109,7 @@ export function saveIndicator(
       before: before && { name: before.name, definition: before.definition, unit: before.unit },
     },
   };
-  return recordEntry(ctx, owner.kind, { sent, read, id }, event, (tx) =>
+  return recordEntry(ctx, owner.kind, { key, id }, event, (tx) =>
     before
       ? updateIndicator(tx, id, entry)
       : addIndicator(tx, {
@@ -129,64 +123,43 @@ export function saveIndicator(
 }
 
 /** What a figure is recorded against. */
-export interface FigureTarget {
+interface FigureTarget {
   readonly owner: Owner;
-  /** Those that may be chosen. */
-  readonly indicators: readonly Pick<Indicator, 'id' | 'slug' | 'name' | 'definition' | 'unit'>[];
-  readonly sources: readonly Source[];
-  /** The slug of the indicator, when the link that led here imposes it. It is created if the owner lacks it. */
-  readonly slug: string | null;
-  readonly corrects: Figure | null;
+  /** The slug of a new indicator, when the link that led here imposes it. */
+  readonly slug?: string | null;
+  /** The id of the figure that it corrects. */
+  readonly replaces?: string | null;
 }
 
 /** Records a figure or a correction, with its indicator and its source when they are new, in one transaction. */
 export function saveFigure(
   ctx: Ctx,
-  { owner, indicators, sources, slug, corrects }: FigureTarget,
-  sent: Sent,
+  { owner, slug, replaces = null }: FigureTarget,
+  { values: { indicator, source, newSource, ...figure }, key }: Submitted<FigureEntry>,
   preset: Preset = {},
 ): Saved {
-  const read = new FormReader<EntryRefusal>(sent.form);
-  const at = ctx.now();
-  const chosen = (field: string, among: readonly { id: string }[], alsoDescribed: boolean): string | null => {
-    if (!read.has(field)) return null;
-    if (alsoDescribed) read.object(field, 'CHOSEN_AND_NEW');
-    return read.choice(
-      field,
-      among.map((one) => one.id),
-    );
-  };
-  const knownIndicator =
-    indicators.find((one) => one.slug === slug)?.id ?? chosen('indicator', indicators, read.has('nameFr'));
-  const indicator = knownIndicator ? null : readIndicator(read);
-  const figure = readFigure(read, indicator ?? indicators.find((one) => one.id === knownIndicator));
-  const knownSource = chosen('source', sources, describesSource(read));
-  // Only a figure marked as not established may go without a source.
-  const source = knownSource || (figure.mark === '?' && !describesSource(read)) ? null : readSource(read);
+  const [at, ownerId] = [ctx.now(), owner.id];
   const id = preset.id ?? newId(at);
-  const indicatorId = knownIndicator ?? newId(at);
-  const sourceId = source ? newId(at) : knownSource;
-  const replaces = corrects?.id ?? null;
+  const indicatorId = 'id' in indicator ? indicator.id : newId(at);
+  const sourceId = newSource ? newId(at) : (source?.id ?? null);
   const event = {
-    event: corrects ? 'figure.corrected' : 'figure.recorded',
+    event: replaces ? 'figure.corrected' : 'figure.recorded',
     subject: `evidence/figure/${id}`,
-    data: { owner: owner.id, indicator: indicatorId, source: sourceId, replaces },
+    data: { owner: ownerId, indicator: indicatorId, source: sourceId, replaces },
   };
-  return recordEntry(ctx, owner.kind, { sent, read, id }, event, async (tx) => {
-    const place = replaces ? await lockInForce(tx, replaces) : { rank: preset.rank ?? 1000 };
-    if (!place) return read.object(null, 'NO_LONGER_IN_FORCE');
-    const ownerId = owner.id;
-    if (indicator)
+  return recordEntry(ctx, owner.kind, { key, id, ends: replaces }, event, async (tx, ended) => {
+    if (!('id' in indicator))
       await addIndicator(tx, {
         ...indicator,
         id: indicatorId,
         ownerId,
         slug: indicatorSlug(owner, slug ?? indicator.name.fr),
       });
-    if (source && sourceId) await addSource(tx, { ...source, id: sourceId, key: sourceId, ownerId });
+    if (newSource && sourceId) await addSource(tx, { ...newSource, id: sourceId, key: sourceId, ownerId });
     await addFigure(tx, {
       ...figure,
-      ...place,
+      says: statementOf(figure),
+      rank: ended?.rank ?? preset.rank ?? 1000,
       id,
       indicatorId,
       sourceId,
@@ -197,20 +170,28 @@ export function saveFigure(
   });
 }
 
+function statementOf({
+  value,
+  precision,
+  text,
+  unknownReason,
+}: Pick<FigureEntry, 'value' | 'precision' | 'text' | 'unknownReason'>): NewFigure['says'] {
+  if (value !== null) return { value, precision };
+  return text ? { text } : { unknownReason: present(unknownReason, 'a figure says one thing') };
+}
+
 /** Takes a figure out of pages, exports and choices. Its indicator's page keeps it, with the reason. */
-export function withdrawFigure(ctx: Ctx, owner: Owner, id: string, sent: Sent): Saved {
-  const read = new FormReader<EntryRefusal>(sent.form);
-  const row = {
-    figure_id: id,
-    reason: read.text('reason', 500),
-    withdrawn_at: ctx.now(),
-    withdrawn_by: authorOf(ctx),
-  };
+export function withdrawFigure(
+  ctx: Ctx,
+  owner: Owner,
+  id: string,
+  { values: { reason }, key }: Submitted<{ readonly reason: string }>,
+): Saved {
+  const row = { figure_id: id, reason, withdrawn_at: ctx.now(), withdrawn_by: authorOf(ctx) };
   const event = { event: 'figure.withdrawn', subject: `evidence/figure/${id}` };
-  return recordEntry(ctx, owner.kind, { sent, read, id }, event, async (tx) => {
-    if (!(await lockInForce(tx, id))) return read.object(null, 'NO_LONGER_IN_FORCE');
-    await tx.withTables<EvidenceTables>().insertInto('evidence.figure_withdrawal').values(row).execute();
-  });
+  return recordEntry(ctx, owner.kind, { key, id, ends: id }, event, (tx) =>
+    tx.withTables<EvidenceTables>().insertInto('evidence.figure_withdrawal').values(row).execute(),
+  );
 }
 
 /** A correction and a withdrawal are rows of two tables: the lock lets only one of them end a figure. */
@@ -235,33 +216,28 @@ async function lockInForce(tx: Tx, id: string): Promise<{ rank: number } | undef
 
 interface EventTarget {
   readonly owner: Owner;
-  readonly sources: readonly Source[];
   readonly before: { readonly id: string } | null;
 }
 
 /** Adds an event to the territory's timeline. Events are never rewritten: an edit withdraws one and adds another in its place. */
 export function saveEvent(
   ctx: Ctx,
-  { owner, sources, before }: EventTarget,
-  sent: Sent,
+  { owner, before }: EventTarget,
+  { values: { sources, newSource, ...entry }, key }: Submitted<SourcedEvent>,
   preset: Preset = {},
 ): Saved {
-  const read = new FormReader<EntryRefusal>(sent.form);
-  const entry = readEvent(read);
-  const offered = sources.map((one) => one.id);
-  const cited = new Set(read.rows('cited').map((row) => read.choice(`${row}source`, offered)));
-  const source = describesSource(read) || (cited.size === 0 && entry.mark !== '?') ? readSource(read) : null;
+  const cited = new Set(sources.map((one) => one.id));
   const id = preset.id ?? newId(ctx.now());
   const event = {
     event: before ? 'event.corrected' : 'event.recorded',
     subject: `evidence/event/${id}`,
     data: { owner: owner.id, replaces: before?.id ?? null },
   };
-  return recordEntry(ctx, owner.kind, { sent, read, id }, event, async (tx) => {
+  return recordEntry(ctx, owner.kind, { key, id }, event, async (tx) => {
     if (before) await addWithdrawal(ctx, tx, before.id);
-    if (source) {
+    if (newSource) {
       const sourceId = newId(ctx.now());
-      await addSource(tx, { ...source, id: sourceId, key: sourceId, ownerId: owner.id });
+      await addSource(tx, { ...newSource, id: sourceId, key: sourceId, ownerId: owner.id });
       cited.add(sourceId);
     }
     const others = await tx
@@ -282,10 +258,9 @@ export function saveEvent(
   });
 }
 
-export function withdrawEvent(ctx: Ctx, id: string, sent: Sent): Saved {
-  const read = new FormReader<EntryRefusal>(sent.form);
+export function withdrawEvent(ctx: Ctx, id: string, key: string): Saved {
   const event = { event: 'event.withdrawn', subject: `evidence/event/${id}` };
-  return recordEntry(ctx, 'territory', { sent, read, id }, event, (tx) => addWithdrawal(ctx, tx, id));
+  return recordEntry(ctx, 'territory', { key, id }, event, (tx) => addWithdrawal(ctx, tx, id));
 }
 
 async function addWithdrawal(ctx: Ctx, tx: Tx, id: string): Promise<void> {

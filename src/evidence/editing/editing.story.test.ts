@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { territoryLead } from '../../../test/harness/territories.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople, story } from '../../../test/harness/world.ts';
+import { entryRefusals } from '../core/forms.messages.ts';
 import { allFigures, findFigures, listEvents, listIndicators, listSources } from '../public.ts';
 
 const base = '/chiffres/gestion';
@@ -76,6 +77,40 @@ onPeople('a refused figure names the cause, keeps what was typed and writes noth
   await addFigure(lead);
   assert.match((await addFigure(lead)).text, /déjà un indicateur de ce nom/);
   assert.equal((await listSources(world.ctx)).length, 1);
+});
+
+onPeople('a figure’s faults come at once, and a post may hold more than the page asks', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  const typed = {
+    nameFr: 'Emplois',
+    definitionFr: 'Salariés',
+    value: '12',
+    asOf: '03/04/2025',
+    perimeterFr: 'Ici',
+    sourceTitleFr: 'Bilan',
+    sourcePublisher: 'Équipe',
+  };
+  await lead.post(`/en${base}/nouveau`, { ...typed, rivals: 'yes', sourceNoteFr: 'Page 3' });
+  const [{ indicator, figures }] = await allFigures(world.ctx);
+  assert.deepEqual(
+    [indicator.reading, figures[0].asOf, figures[0].source.note.fr],
+    ['rivals', '2025-04-03', 'Page 3'],
+  );
+  const chosen = { indicator: indicator.id, source: figures[0].source.id };
+  const refused = await lead.post(`${base}/nouveau`, {
+    ...typed,
+    ...chosen,
+    value: '12 %',
+    asOf: '',
+    noteEn: 'Only',
+  });
+  assert.deepEqual(refused.refusals(entryRefusals), {
+    indicator: 'CHOSEN_AND_NEW',
+    noteFr: 'REQUIRED',
+    value: 'NUMBER_INVALID',
+    asOf: 'REQUIRED',
+    source: 'CHOSEN_AND_NEW',
+  });
 });
 
 onPeople('a figure is corrected or withdrawn once, and only its editors still see it', async (world) => {

@@ -1,15 +1,15 @@
 import type { VNode } from 'preact';
-import { inLang, type Lang } from '#kit/base/i18n.ts';
-import { ok } from '#kit/base/result.ts';
-import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
+import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldScreens, hiddenField } from '#kit/fields/field-form.ts';
+import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { formWords } from '#kit/forms/messages.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { type Indicator, isInForce } from '../core/figure.rules.ts';
 import { entryRefusals, entryWords } from '../core/forms.messages.ts';
-import { formValues } from '../core/forms.rules.ts';
+import type { IndicatorEntry } from '../core/forms.rules.ts';
 import { managePaths } from '../core/owner.rules.ts';
-import type { TimelineEvent } from '../events/queries.ts';
 import { FigureValue } from '../figures/figure.component.tsx';
 import type { CitedFigure } from '../figures/queries.ts';
 import {
@@ -20,71 +20,62 @@ import {
   withdrawEvent,
   withdrawFigure,
 } from './actions.ts';
+import { withEnglishLast } from './english-last.component.ts';
+import { eventFields, indicatorFields, sourceBy, sourceFields } from './fields.component.ts';
+import { figureFields, indicatorField, percentageCheck } from './figure-fields.component.ts';
 import { loadEdited, loadOwned, type Owned } from './overview.page.tsx';
-import { figureValues } from './private-figure.component.ts';
-import {
-  eventQuestions,
-  figureQuestions,
-  indicatorQuestions,
-  percentageCheck,
-  sourceQuestions,
-  whichIndicator,
-  withEnglish,
-} from './questions.component.ts';
 
 /**
  * Adds a figure, with its indicator and source if they are new. A link may impose the indicator (`indicateur`), suggest its
  * wording, and name the page to return to (`retour`), which then receives `?chiffre=<id>`.
  */
-export const figureForm: ActScreens = actScreens({
+export const figureForm: ActScreens = fieldScreens({
   load: async (visit) => {
     const owned = await loadOwned(visit);
-    const given =
-      visit.request.method === 'POST'
-        ? (await visit.form()).values
-        : Object.fromEntries(visit.url.searchParams);
-    const slug = /^[a-z0-9-]{1,200}$/.exec(given['indicateur'] ?? '')?.[0] ?? null;
-    const back = /^(\/[\w-][\w.-]*)+$/.exec(given['retour'] ?? '')?.[0] ?? null;
-    return { ...owned, given, slug, back, corrects: null };
+    const slug = /^[a-z0-9-]{1,200}$/.exec(await hiddenField(visit, 'indicateur', 'indicateur'))?.[0];
+    const back = /^(\/[\w-][\w.-]*)+$/.exec(await hiddenField(visit, 'retour', 'retour'))?.[0];
+    return { ...owned, slug, back, imposed: owned.indicators.find((one) => one.slug === slug) };
   },
-  page: ({ lang }, { owner, indicators, sources, crumbs, given, slug, back }) => {
+  fields: (_, { indicators, sources, slug, imposed }) =>
+    figureFields<Indicator | IndicatorEntry>(
+      imposed ? ask.fixed(imposed) : indicatorField(indicators, !slug && indicators.length > 0),
+      { sources },
+    ),
+  page: ({ lang, url }, { owner, crumbs, slug, back, imposed }) => {
     const w = inLang(entryWords, lang);
-    const imposed = indicators.find((one) => one.slug === slug);
+    const given = (name: string): Said => ({
+      fr: url.searchParams.get(name) ?? '',
+      en: url.searchParams.get(`${name}En`) ?? '',
+    });
     return {
       title: w.addFigure,
       lead: w.figureLead,
       button: w.saveFigure,
       crumbs: back ? [{ path: back, label: formWords.back[lang] }] : crumbs,
       before: imposed && <Definition lang={lang} indicator={imposed} />,
-      questions: withEnglish(lang, [
-        ...(imposed ? [] : whichIndicator(lang, slug ? [] : indicators)),
-        ...figureQuestions(lang, sources),
-      ]),
-      hidden: { ...formValues({ indicateur: slug, retour: back }), ...percentageCheck },
-      values: formValues({
-        nameFr: given['nom'],
-        nameEn: given['nomEn'],
-        definitionFr: given['definition'],
-        definitionEn: given['definitionEn'],
-        unitFr: given['unite'],
-        unitEn: given['uniteEn'],
-        perimeterFr: given['perimetre'] || owner.name,
-        sourcePublisher: owner.name,
-      }),
+      hidden: { ...(slug && { indicateur: slug }), ...(back && { retour: back }), ...percentageCheck },
+      values: {
+        indicator: {
+          name: given('nom'),
+          definition: given('definition'),
+          unit: given('unite'),
+          reading: 'series' as const,
+          note: null,
+        },
+        perimeter: { fr: given('perimetre').fr || owner.name, en: '' },
+        newSource: sourceBy(owner.name),
+      },
     };
   },
-  act: async ({ ctx }, target, sent) => {
-    const saved = await saveFigure(ctx, target, sent);
-    if (!saved.ok) return saved;
-    return ok(target.back ? `${target.back}?chiffre=${saved.value}` : managePaths[target.owner.kind]);
-  },
-  next: (path: string) => path,
+  act: ({ ctx }, target, sent) => saveFigure(ctx, target, sent),
+  next: (id, _, { owner, back }) => (back ? `${back}?chiffre=${id}` : managePaths[owner.kind]),
   refusals: entryRefusals,
 });
 
-export const figureCorrection: ActScreens = actScreens({
+export const figureCorrection: ActScreens = fieldScreens({
   load: loadFigure,
-  page: ({ lang }, { owner, indicator, figure, sources, crumbs }) => {
+  fields: (_, { indicator, sources }) => figureFields(ask.fixed(indicator), { sources }),
+  page: ({ lang }, { owner, indicator, figure, crumbs }) => {
     const w = inLang(entryWords, lang);
     return {
       title: w.correctFigure,
@@ -93,21 +84,17 @@ export const figureCorrection: ActScreens = actScreens({
       crumbs,
       before: <Definition lang={lang} indicator={indicator} />,
       closed: isInForce(figure) ? null : entryRefusals.NO_LONGER_IN_FORCE[lang],
-      questions: withEnglish(lang, figureQuestions(lang, sources)),
       hidden: percentageCheck,
-      values: {
-        ...figureValues(figure),
-        ...formValues({ source: figure.source?.id, sourcePublisher: owner.name }),
-      },
+      values: { ...figure, newSource: sourceBy(owner.name) },
     };
   },
-  act: ({ ctx }, loaded, sent) =>
-    saveFigure(ctx, { ...loaded, slug: loaded.indicator.slug, corrects: loaded.figure }, sent),
+  act: ({ ctx }, { owner, figure }, sent) => saveFigure(ctx, { owner, replaces: figure.id }, sent),
   refusals: entryRefusals,
 });
 
-export const figureWithdrawal: ActScreens = actScreens({
+export const figureWithdrawal: ActScreens = fieldScreens({
   load: loadFigure,
+  fields: { reason: ask.text(entryWords.reason, { max: 500 }) },
   page: (visit, { indicator, figure, crumbs }) => {
     const w = inLang(entryWords, visit.lang);
     return {
@@ -116,7 +103,6 @@ export const figureWithdrawal: ActScreens = actScreens({
       crumbs,
       before: <FigureValue visit={visit} indicator={indicator} figure={figure} />,
       closed: isInForce(figure) ? null : entryRefusals.NO_LONGER_IN_FORCE[visit.lang],
-      questions: [{ kind: 'text', name: 'reason', label: w.reason }],
     };
   },
   act: ({ ctx }, { owner, figure }, sent) => withdrawFigure(ctx, owner, figure.id, sent),
@@ -150,8 +136,9 @@ function Definition({
 }
 
 /** Adds or edits an indicator. */
-export const indicatorForm: ActScreens = actScreens({
+export const indicatorForm: ActScreens = fieldScreens({
   load: (visit) => loadEdited(visit, (owned) => owned.indicators),
+  fields: withEnglishLast(indicatorFields('own')),
   page: ({ lang }, { before, crumbs }) => {
     const w = inLang(entryWords, lang);
     return {
@@ -159,18 +146,7 @@ export const indicatorForm: ActScreens = actScreens({
       lead: w.indicatorLead,
       button: w.save,
       crumbs,
-      questions: withEnglish(lang, [
-        ...indicatorQuestions(lang),
-        { kind: 'tick', name: 'rivals', label: w.rivals },
-        { kind: 'long', name: 'indicatorNoteFr', label: w.indicatorNote, optional: true },
-      ]),
-      saved: formValues({
-        name: before?.name,
-        definition: before?.definition,
-        unit: before?.unit,
-        rivals: before?.reading === 'rivals',
-        indicatorNote: before?.note,
-      }),
+      saved: before,
     };
   },
   act: ({ ctx }, { owner, before }, sent) => saveIndicator(ctx, owner, before, sent),
@@ -178,8 +154,9 @@ export const indicatorForm: ActScreens = actScreens({
 });
 
 /** Adds or edits a source. */
-export const sourceForm: ActScreens = actScreens({
+export const sourceForm: ActScreens = fieldScreens({
   load: (visit) => loadEdited(visit, (owned) => owned.sources),
+  fields: withEnglishLast(sourceFields('own')),
   page: ({ lang }, { owner, before, crumbs }) => {
     const w = inLang(entryWords, lang);
     return {
@@ -187,19 +164,8 @@ export const sourceForm: ActScreens = actScreens({
       lead: w.sourceLead,
       button: w.save,
       crumbs,
-      questions: withEnglish(lang, [
-        ...sourceQuestions(lang),
-        { kind: 'tick', name: 'sourcePageUnknown', label: w.sourcePageUnknown },
-        { kind: 'long', name: 'sourceNoteFr', label: w.sourceNote, optional: true },
-      ]),
-      saved: formValues({
-        sourceTitle: before?.title,
-        sourcePublisher: before?.publisher ?? owner.name,
-        sourceUrl: before?.url,
-        sourcePublished: before?.published,
-        sourcePageUnknown: before?.url === null && !before.internal,
-        sourceNote: before?.note,
-      }),
+      saved: before,
+      values: { publisher: owner.name },
     };
   },
   act: ({ ctx }, { owner, before }, sent) => saveSource(ctx, owner, before, sent),
@@ -207,37 +173,31 @@ export const sourceForm: ActScreens = actScreens({
 });
 
 /** Adds or edits an event of the territory's timeline. */
-export const eventForm: ActScreens = actScreens({
+export const eventForm: ActScreens = fieldScreens({
   load: (visit) => loadEdited(visit, (owned) => owned.events),
-  page: ({ lang }, { owner, before, sources, crumbs }) => {
+  fields: (_, { sources }) => withEnglishLast(eventFields(sources)),
+  page: ({ lang }, { owner, before, crumbs }) => {
     const w = inLang(entryWords, lang);
     return {
       title: before ? w.editEvent : w.addEvent,
       lead: w.eventLead,
       button: w.save,
       crumbs,
-      questions: withEnglish(lang, eventQuestions(lang, sources)),
-      values: { sourcePublisher: owner.name },
-      saved: before ? valuesOf(before) : undefined,
+      saved: before,
+      values: { newSource: sourceBy(owner.name) },
     };
   },
   act: ({ ctx }, target, sent) => saveEvent(ctx, target, sent),
   refusals: entryRefusals,
 });
 
-export const eventWithdrawal: ActScreens = actScreens({
+export const eventWithdrawal: ActScreens = fieldScreens({
   load: (visit) => loadEdited(visit, (owned) => owned.events),
   page: ({ lang }, { before, crumbs }) => ({
     title: entryWords.withdrawEvent[lang],
     lead: found(before).title[lang],
     crumbs,
-    questions: [],
   }),
-  act: ({ ctx }, { before }, sent) => withdrawEvent(ctx, found(before).id, sent),
+  act: ({ ctx }, { before }, { key }) => withdrawEvent(ctx, found(before).id, key),
   refusals: entryRefusals,
 });
-
-function valuesOf({ sources, mark, ...event }: TimelineEvent): Record<string, string> {
-  const cited = sources.map((one, index) => [`cited-${index + 1}-source`, one.id]);
-  return formValues({ ...event, mark: mark !== 'S' && mark, ...Object.fromEntries(cited) });
-}

@@ -5,11 +5,9 @@ import { exampleId } from '#kit/base/ids.ts';
 import { assert, ok, present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Tx } from '#kit/db/database.ts';
-import type { Sent } from '#kit/forms/act-screens.tsx';
-import { formOf } from '#kit/http/form.ts';
+import { submitted } from '#kit/fields/submitted.ts';
 import { listOrganisations } from '#people/public.ts';
 import type { Source } from '../core/figure.rules.ts';
-import { formValues } from '../core/forms.rules.ts';
 import type { Owner } from '../core/owner.rules.ts';
 import { type Saved, saveEvent, saveFigure, saveIndicator, saveSource } from '../editing/actions.ts';
 import { sourcesById } from '../sources/queries.ts';
@@ -39,7 +37,7 @@ export async function loadEvidenceExample(ctx: Ctx): Promise<number> {
     kind: slug === facts.territory ? 'territory' : 'programme',
   });
   let rows = await loadSources(ctx, facts, ownerOf());
-  const sources = [...(await sourcesById(ctx, { only: ownerOf().id })).values()];
+  const sources = await sourcesById(ctx, { only: ownerOf().id });
   for (const [rank, one] of facts.indicators.entries())
     rows += await loadIndicator(ctx, { owner: ownerOf(one.owner), sources }, one, rank);
   rows += await loadEvents(ctx, { owner: ownerOf(), sources }, facts);
@@ -54,22 +52,19 @@ async function loadSources(ctx: Ctx, facts: FactsFile, owner: Owner): Promise<nu
   const sources = Object.entries(facts.sources);
   for (const [key, source] of sources) {
     const id = exampleId(`source/${key}`);
-    const form = sent(id, {
-      sourceTitle: source.title,
-      sourcePublisher: source.publisher,
-      sourceUrl: source.url,
-      sourcePageUnknown: source.url === null,
-      sourcePublished: source.published,
-      sourceNote: source.note,
-    });
-    await check(key, saveSource(ctx, owner, null, form, { id, key }));
+    await check(key, saveSource(ctx, owner, null, submitted(source, id), { id, key }));
   }
   return sources.length;
 }
 
 interface Target {
   readonly owner: Owner;
-  readonly sources: readonly Source[];
+  /** By id. */
+  readonly sources: ReadonlyMap<string, Source>;
+}
+
+function sourceOf({ sources }: Target, key: string): Source {
+  return present(sources.get(exampleId(`source/${key}`)), `the example has the source ${key}`);
 }
 
 async function loadIndicator(
@@ -78,24 +73,25 @@ async function loadIndicator(
   indicator: FactsFile['indicators'][number],
   rank: number,
 ): Promise<number> {
-  const { slug, name, definition, unit, reading, note, figures } = indicator;
+  const { slug, figures, ...entry } = indicator;
   const id = exampleId(`indicator/${slug}`);
-  const form = sent(id, { name, definition, unit, rivals: reading === 'rivals', indicatorNote: note });
-  await check(slug, saveIndicator(ctx, target.owner, null, form, { id, key: slug, rank }));
-  const figureTarget = { ...target, indicators: [{ ...indicator, id, slug }], slug, corrects: null };
+  await check(slug, saveIndicator(ctx, target.owner, null, submitted(entry, id), { id, key: slug, rank }));
   for (const [index, figure] of figures.entries()) {
     const key = `figure/${slug}/${figure.key}`;
     const preset = { id: exampleId(key), rank: index };
-    const figureForm = sent(preset.id, {
+    const { value = null, precision = 'exact', text = null, unknownReason = null } = figure;
+    const source = figure.source === null ? null : sourceOf(target, figure.source);
+    const values = {
       ...figure,
-      valueText: figure.text,
-      ownUnit: figure.unit,
-      dateUnknown: figure.asOf === null,
-      precision: figure.precision !== 'exact' && figure.precision,
-      standing: figure.standing !== 'equal' && figure.standing,
-      source: sourceId(figure.source),
-    });
-    await check(key, saveFigure(ctx, figureTarget, figureForm, preset));
+      value,
+      precision,
+      text,
+      unknownReason,
+      indicator: { id },
+      source,
+      newSource: null,
+    };
+    await check(key, saveFigure(ctx, target, submitted(values, preset.id), preset));
   }
   return 1 + figures.length;
 }
@@ -142,19 +138,14 @@ async function loadCommitments(tx: Tx, facts: FactsFile, at: Date): Promise<numb
 async function loadEvents(ctx: Ctx, target: Target, facts: FactsFile): Promise<number> {
   for (const { key, sources, ...event } of facts.events) {
     const id = exampleId(`event/${key}`);
-    const cited = sources.map((source, index) => [`cited-${index + 1}-source`, sourceId(source)] as const);
-    const form = sent(id, { ...event, ...Object.fromEntries(cited) });
-    await check(key, saveEvent(ctx, { ...target, before: null }, form, { id, key }));
+    const values = { ...event, sources: sources.map((one) => sourceOf(target, one)), newSource: null };
+    await check(key, saveEvent(ctx, { ...target, before: null }, submitted(values, id), { id, key }));
   }
   return facts.events.reduce((rows, one) => rows + 1 + one.sources.length, 0);
 }
 
 function sourceId(key: string | null): string | null {
   return key === null ? null : exampleId(`source/${key}`);
-}
-
-function sent(idempotencyKey: string, fields: Parameters<typeof formValues>[0]): Sent {
-  return { form: formOf(new URLSearchParams(formValues(fields))), files: [], once: idempotencyKey };
 }
 
 async function check(key: string, saving: Saved): Promise<void> {

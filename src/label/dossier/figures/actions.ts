@@ -1,6 +1,6 @@
 import { sql } from 'kysely';
 import { type CitedFigure, type Figure, type Indicator, percentageFault } from '#evidence/public.ts';
-import { keyWithContent, type Repeated, runAction } from '#journal/action.ts';
+import { type Repeated, runAction } from '#journal/action.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
@@ -9,7 +9,6 @@ import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Tx } from '#kit/db/database.ts';
-import type { Sent } from '#kit/forms/declare-form.tsx';
 import { hidden } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { holdCandidature } from '../../candidatures/locks.queries.ts';
@@ -227,11 +226,11 @@ export function enterFigure(
   viewer: Viewer,
   candidatureId: string,
   kept: KeptFigure,
-  sent: Sent,
+  once: string,
 ): Promise<Result<string, 'DRAFT_CLOSED' | Repeated>> {
   return runAction<string, 'DRAFT_CLOSED'>(ctx, {
     allowed: hidden(labelPermissions, 'candidature.edit'),
-    once: keyWithContent(sent),
+    once,
     events: { event: 'figure.entered', subject: `label/draft/${candidatureId}` },
     work: async (tx) => {
       if (!mayStillChange((await holdCandidature(tx, candidatureId)).state)) return refuse('DRAFT_CLOSED');

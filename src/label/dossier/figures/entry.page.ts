@@ -1,17 +1,17 @@
 // A figure that the team types for its dossier. It is kept with the dossier, and no public page reads it.
 import {
   percentageCheck,
-  privateFigureQuestions,
+  privateFigureFields,
+  privateFigureOf,
   privateFigureRefusals,
   privateFigureValues,
   privateFigureWords,
-  readPrivateFigure,
 } from '#evidence/parts.tsx';
 import type { Figure, Source } from '#evidence/public.ts';
-import type { Lang } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
-import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
-import type { Question } from '#kit/forms/questions.tsx';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldScreens, hiddenField } from '#kit/fields/field-form.ts';
+import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { ownDossier } from '../../candidatures/access.page.ts';
@@ -35,10 +35,7 @@ interface Entry {
 async function load(visit: Visit): Promise<Entry> {
   const candidature = await ownDossier(visit);
   const indicator = found(candidature.call.content.indicators.find((one) => one.key === visit.params['key']));
-  const id =
-    visit.request.method === 'POST'
-      ? (await visit.form()).text('replaces')
-      : visit.url.searchParams.get('saisie');
+  const id = await hiddenField(visit, 'replaces', 'saisie');
   const own = await countedFigures(visit.ctx, candidature.id);
   return {
     candidature,
@@ -54,16 +51,16 @@ function presentsAnother({ saved, corrected }: Entry): boolean {
   return saved?.figureId != null && saved.figureId !== corrected?.id;
 }
 
-function entryQuestions(lang: Lang, entry: Entry): Question[] {
-  const replace: Question = { kind: 'tick', name: 'present', label: dossierWords.figurePresent[lang] };
-  return [...privateFigureQuestions(lang, entry.sources), ...(presentsAnother(entry) ? [replace] : [])];
-}
-
 /** /candidatures/:slug/dossier/chiffres/:key?saisie=nouveau, or `saisie=<id>` to correct one. */
-export const figureEntry: ActScreens = actScreens<Entry, string, string>({
+export const figureEntry: ActScreens = fieldScreens({
   load,
-  page: ({ lang, path }, entry) => {
+  fields: ({ ctx }, entry) => ({
+    typed: privateFigureFields({ ...entry, indicator: citedIndicator(entry.indicator, ctx.now()) }),
+    present: presentsAnother(entry) ? ask.tick(dossierWords.figurePresent) : ask.fixed<boolean>(true),
+  }),
+  page: ({ ctx, lang, path }, entry) => {
     const { candidature, indicator, corrected } = entry;
+    const target = { ...entry, indicator: citedIndicator(indicator, ctx.now()) };
     return {
       kicker: indicator.name[lang],
       title: (corrected ? privateFigureWords.correctFigure : dossierWords.figureNew)[lang],
@@ -71,26 +68,16 @@ export const figureEntry: ActScreens = actScreens<Entry, string, string>({
       crumbs: [...dossierFrame(lang, candidature).crumbs, { path, label: indicator.name[lang] }],
       closed: mayStillChange(candidature.state) ? null : dossierWords.closed[lang],
       hidden: { act: 'enter', replaces: corrected?.id ?? '', ...percentageCheck },
-      questions: entryQuestions(lang, entry),
-      values: corrected
-        ? privateFigureValues(corrected)
-        : { perimeterFr: candidature.carrier, sourcePublisher: candidature.carrier, present: 'yes' },
+      values: { typed: privateFigureValues(target, candidature.carrier), present: !corrected },
       button: privateFigureWords.saveFigure[lang],
     };
   },
-  act: async ({ ctx, viewer }, entry, sent) => {
-    const { candidature, indicator, corrected, sources } = entry;
+  act: ({ ctx, viewer }, { candidature, indicator, corrected }, { values: { typed, present }, key }) => {
     const cited = citedIndicator(indicator, ctx.now());
-    const figure = readPrivateFigure(sent.form, {
-      id: newId(ctx.now()),
-      indicator: cited,
-      sources,
-      corrected,
-    });
-    if (!figure.ok) return figure;
-    const isPresented = !presentsAnother(entry) || sent.form.text('present') !== '';
-    const kept = { indicator: cited, figure: figure.value, presentedFor: isPresented ? indicator.key : null };
-    return enterFigure(ctx, viewer, candidature.id, kept, sent);
+    const ids = { id: newId(ctx.now()), indicatorId: cited.id, replaces: corrected?.id ?? null };
+    const figure = privateFigureOf(typed, ids);
+    const kept = { indicator: cited, figure, presentedFor: present ? indicator.key : null };
+    return enterFigure(ctx, viewer, candidature.id, kept, key);
   },
   refusals: { ...privateFigureRefusals, DRAFT_CLOSED: dossierWords.DRAFT_CLOSED },
   next: (id, { path }) => `${path}?chiffre=${id}`,
