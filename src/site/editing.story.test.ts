@@ -4,6 +4,7 @@ import { mainOrganisation } from '#people/public.ts';
 import { leadOfNewTerritory, newUser, setUpWith, typedIn } from '../../test/harness/site-steps.ts';
 import { onEmpty, onPeople, story } from '../../test/harness/world.ts';
 import { pages } from './core/page.rules.ts';
+import { siteRefusals } from './core/refusals.messages.ts';
 import { loadSiteExample } from './example/example.ts';
 import { findPage } from './pages/queries.ts';
 
@@ -52,6 +53,33 @@ onEmpty(
     await anna.follow('Modifier cette page', 'Retirer');
     await anna.submit('Retirer la section');
     assert.doesNotMatch((await world.visitor().get('/')).text, /Notre cap/);
+  },
+);
+
+onPeople(
+  'each fault of a section is beside its field, and a post may hold more than the page asks',
+  async (world) => {
+    const editor = await world.enter('mandate/territory-editor');
+    const refused = await editor.post(`${pages.home.editor}/ajouter/cards`, {
+      titleFr: 'Cartes',
+      titleEn: '<b>Cards</b>',
+      textEn: 'English alone',
+      'items-1-titleFr': 'Une carte',
+      'items-1-actors': 'Personne',
+      'sources-2-url': 'ftp://exemple.invalid',
+      position: '1',
+    });
+    assert.deepEqual(refused.refusals(siteRefusals), {
+      titleEn: 'HTML_IN_TEXT',
+      textFr: 'FRENCH_MISSING',
+      'items-1-actors': 'ACTOR_UNKNOWN',
+      'sources-2-publisher': 'REQUIRED',
+      'sources-2-url': 'URL_INVALID',
+    });
+    await editor.post(`${pages.home.editor}/en-tete`, { illustration: 'mountains' });
+    assert.deepEqual((await editor.get(`${pages.home.editor}/en-tete`)).field('illustration').values, [
+      'mountains',
+    ]);
   },
 );
 

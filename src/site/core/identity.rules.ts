@@ -1,8 +1,7 @@
-import { contrast, contrastMin, mix, readableShade } from '#kit/base/colour.ts';
+import { mix, readableShade } from '#kit/base/colour.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { FileLimits } from '#kit/files/incoming-file.ts';
 import { svgFault } from '#kit/files/svg-check.ts';
-import type { SiteReader } from './form-reader.rules.ts';
 
 /** `#rrggbb` in lower case, from three or six hexadecimal digits; null for anything else. */
 export function parseColour(text: string): string | null {
@@ -37,17 +36,6 @@ export interface Identity {
   readonly logo?: Logo | undefined;
   /** What the menu calls the home page. */
   readonly homeLabel?: Said | undefined;
-}
-
-export function readIdentity(read: SiteReader): Identity {
-  read.require('name');
-  const name = read.plain('name', 80);
-  const signature = read.translated('signature', 120);
-  const colour = parseColour(read.plain('colour')) ?? undefined;
-  if (read.has('colour') && !colour) read.object('colour', 'COLOUR_INVALID');
-  if (colour && contrast(colour, '#ffffff') < contrastMin)
-    read.object('colour', 'COLOUR_CONTRAST', { text: readableShade(colour, '#000000', ['#ffffff']) });
-  return { name, signature, colour, homeLabel: read.translated('homeLabel', 30) };
 }
 
 export const logoLimits: FileLimits = { maxBytes: 500_000, allowed: ['png', 'jpeg', 'svg'] };

@@ -1,9 +1,9 @@
-import type { UntypedCorrectionRequest } from '#evidence/public.ts';
-import { type CorrectionResult, untypedCorrectRecord } from '#evidence/writes.ts';
+import type { CorrectionRequest } from '#evidence/public.ts';
+import { type CorrectionResult, correctRecord } from '#evidence/writes.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { those } from '#kit/http/route-line.ts';
-import { type OrganisationKind, organisationKinds, peoplePermissions } from '#people/public.ts';
+import { type OrganisationKind, peoplePermissions } from '#people/public.ts';
 import { changeOrganisationKind } from '#people/writes.ts';
 import type { organisationRefusals } from './messages.ts';
 
@@ -11,14 +11,13 @@ type Refusal = keyof typeof organisationRefusals;
 
 export function correctOrganisationKind(
   ctx: Ctx,
-  request: UntypedCorrectionRequest,
+  request: CorrectionRequest<{ kind: OrganisationKind }>,
 ): CorrectionResult<Refusal> {
   const { id } = request.record;
-  return untypedCorrectRecord<Refusal, { kind: OrganisationKind }>(ctx, request, {
+  return correctRecord<Refusal, { kind: OrganisationKind }>(ctx, request, {
     allowed: those(peoplePermissions, 'organisation.add'),
     subject: `people/organisation/${id}`,
     topic: 'people/organisations',
-    read: (read) => ({ kind: read.choice('kind', organisationKinds) }),
     apply: async (tx, { content }) => {
       const code = content && (await changeOrganisationKind(tx, { id, ...content }, civilDay(ctx.now())));
       return code ? { field: 'kind', code } : undefined;

@@ -1,12 +1,13 @@
-import { CorrectionLink, untypedCorrectionScreens } from '#evidence/parts.tsx';
+import { CorrectionLink, correctionScreens } from '#evidence/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
+import { ask } from '#kit/fields/ask.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
 import { organisationKindName, organisationKindQuestion } from '#people/parts.tsx';
-import { listOrganisations } from '#people/public.ts';
+import { listOrganisations, organisationKinds } from '#people/public.ts';
 import { correctOrganisationKind } from './actions.ts';
 import { organisationRefusals, organisationWords } from './messages.ts';
 
@@ -41,14 +42,18 @@ export const showOrganisationKinds: Screen = async (visit) => {
 };
 
 /** /mandats/organisation/type/:id */
-export const organisationKindCorrection: ActScreens = untypedCorrectionScreens({
+export const organisationKindCorrection: ActScreens = correctionScreens({
   load: async ({ ctx, params }) =>
     found((await listOrganisations(ctx)).find(({ id }) => id === params['id'])),
-  page: ({ ctx, lang, path }, { id, name, kind }) => ({
+  fields: ({ ctx }, { kind }) => ({
+    kind: ask
+      .one(organisationWords.kind, organisationKinds, (value) => ({ value, label: value }))
+      .askedAs({ parts: { questions: (_, lang) => [organisationKindQuestion(lang, ctx, kind)] } }),
+  }),
+  page: ({ lang, path }, { id, name, kind }) => ({
     record: { kind: 'people/organisation', id, title: { fr: name, en: name }, listedOn: path },
     crumbs: [{ path: kindsPath, label: organisationWords.title[lang] }],
     lead: organisationWords.lead[lang],
-    questions: [organisationKindQuestion(lang, ctx, kind)],
     saved: { kind },
     withdrawable: false,
     isPrivate: true,

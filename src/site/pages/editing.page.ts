@@ -2,13 +2,15 @@
 
 import { inLang } from '#kit/base/i18n.ts';
 import { ok, type Result } from '#kit/base/result.ts';
-import type { ActPage, Sent } from '#kit/forms/act-screens.tsx';
-import type { Question } from '#kit/forms/questions.tsx';
+import { ask } from '#kit/fields/ask.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
+import type { Submitted } from '#kit/fields/submitted.ts';
+import type { ActPage } from '#kit/forms/act-screens.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { requireEditor, type SaveRefusal } from '../core/editor.actions.ts';
 import { editorWords, pageNames } from '../core/editor.messages.ts';
-import { versionSeen } from '../core/form-reader.rules.ts';
+import { versionField } from '../core/fields.component.ts';
 import { type PageContent, type PageName, pages, previewPath } from '../core/page.rules.ts';
 import { pageVerbs } from '../core/permissions.ts';
 import { siteWords } from '../posts/messages.ts';
@@ -24,7 +26,10 @@ export async function loadPage({ ctx, viewer, path }: Visit): Promise<Page> {
   return findPage(ctx, name, 'latest');
 }
 
-export function formPage({ lang }: Visit, edited: Page): Omit<ActPage, 'title' | 'questions'> {
+export function formPage(
+  { lang }: Visit,
+  edited: Page,
+): Pick<ActPage, 'kicker' | 'lead' | 'button' | 'crumbs' | 'hidden'> {
   const w = inLang(editorWords, lang);
   return {
     kicker: edited.draft ? w.draft : pageNames[edited.name][lang],
@@ -35,24 +40,27 @@ export function formPage({ lang }: Visit, edited: Page): Omit<ActPage, 'title' |
   };
 }
 
-/** Once a page has a draft, every change goes to it and there is nothing to ask. */
-export function draftQuestions({ lang }: Visit, { draft }: Page): Question[] {
-  if (draft) return [];
-  return [
-    { kind: 'tick', name: 'draft', label: siteWords.keepAsDraft[lang], hint: editorWords.draftHint[lang] },
-  ];
+/** The version that an edit is saved on top of, and whether it goes to the draft. */
+interface Saving {
+  readonly number: number;
+  readonly draft: boolean;
 }
 
-/** Saves on top of the version that the form was drawn from. Answers where to see the result. */
-export async function saveEdit<Refusal>(
+/** Once a page has a draft, every change goes to it and there is nothing to ask. */
+export function savingFields({ number, draft }: Page): FormField<Saving> {
+  return ask.group<Saving>({
+    number: versionField(number).named('version'),
+    draft: draft ? ask.fixed(true) : ask.tick(siteWords.keepAsDraft, { hint: editorWords.draftHint }),
+  });
+}
+
+/** Answers where to see the result. */
+export async function saveEdit(
   { ctx, viewer }: Visit,
-  edited: Page,
-  content: Result<PageContent, Refusal>,
-  { form, once }: Sent,
-): Promise<Result<string, Refusal | SaveRefusal>> {
-  if (!content.ok) return content;
-  const draft = edited.draft === true || form.text('draft') !== '';
-  const seen = { name: edited.name, number: versionSeen(form, edited.number), draft };
-  const saved = await savePage(ctx, viewer, seen, content.value, once);
-  return saved.ok && draft ? ok(previewPath(edited.name)) : saved;
+  { name }: Page,
+  content: PageContent,
+  { values: { saving }, once }: Submitted<{ readonly saving: Saving }>,
+): Promise<Result<string, SaveRefusal>> {
+  const saved = await savePage(ctx, viewer, { name, ...saving }, content, once);
+  return saved.ok && saving.draft ? ok(previewPath(name)) : saved;
 }

@@ -1,26 +1,24 @@
+import { readFile } from 'node:fs/promises';
 import { inLang } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
-import { ok } from '#kit/base/result.ts';
 import { eachMandate } from '#kit/context/viewer.ts';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldScreens } from '#kit/fields/field-form.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
 import { imageRefusals } from '#kit/files/images.ts';
-import { actScreens } from '#kit/forms/act-screens.tsx';
-import type { Question } from '#kit/forms/questions.tsx';
+import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { editorWords } from '../core/editor.messages.ts';
-import { SiteReader, saidValues, siteRefusals } from '../core/form-reader.rules.ts';
+import { addressField } from '../core/fields.component.ts';
 import { headingId, imagesOf, type PageImage, pages, takesImages, withImages } from '../core/page.rules.ts';
 import { mayEditSite, pageVerbs } from '../core/permissions.ts';
+import { siteRefusals } from '../core/refusals.messages.ts';
 import { siteState } from '../core/site.queries.ts';
-import {
-  descriptionQuestions,
-  imageResponse,
-  readDescription,
-  uploadedBytes,
-} from '../posts/images.page.tsx';
+import { altField, creditField, imageResponse } from '../posts/images.page.tsx';
 import { postImageRefusals, siteWords } from '../posts/messages.ts';
 import { storePageImage } from './actions.ts';
-import { draftQuestions, formPage, loadPage, saveEdit } from './editing.page.ts';
+import { formPage, loadPage, saveEdit, savingFields } from './editing.page.ts';
 import { PageFigure } from './image.component.tsx';
 import { imageUses, type Page } from './queries.ts';
 
@@ -30,7 +28,6 @@ const refusals = {
   ...postImageRefusals,
   FILE_TYPE_NOT_ALLOWED: siteRefusals.FILE_TYPE_NOT_ALLOWED,
 };
-type Refusal = keyof typeof refusals;
 
 /** The heading or a section of a page. */
 interface Part extends Page {
@@ -54,17 +51,21 @@ export const showPageImage: Screen = async (visit) => {
 };
 
 /** Adds an image to a section, or sets the heading's photograph. */
-export const addImageScreens = actScreens<Part, Refusal, string>({
+export const addImageScreens: ActScreens = fieldScreens({
   load: loadPart,
+  fields: (_, part) => ({
+    files: ask.file(siteWords.image, { hint: editorWords.imageHint, accept: '.jpg,.jpeg,.png,.svg' }),
+    description: descriptionFields(part),
+    saving: savingFields(part),
+  }),
   page: (visit, part) => {
     const w = inLang(editorWords, visit.lang);
-    const { image, addImage } = inLang(siteWords, visit.lang);
     const edit = (one: PageImage): string => visit.href(`${imagesPath(part)}/${one.id}`);
     return {
       ...formPage(visit, part),
       title: w[part.holds],
       lead: w[`${part.holds}Lead`],
-      button: part.holds === 'photo' ? w.save : addImage,
+      button: part.holds === 'photo' ? w.save : siteWords.addImage[visit.lang],
       before: part.images.length > 0 && (
         <ul class="page-images">
           {part.images.map((one) => (
@@ -77,23 +78,15 @@ export const addImageScreens = actScreens<Part, Refusal, string>({
           ))}
         </ul>
       ),
-      questions: [
-        { kind: 'files', name: 'files', label: image, hint: w.imageHint, accept: '.jpg,.jpeg,.png,.svg' },
-        ...imageQuestions(visit, part),
-        ...draftQuestions(visit, part),
-      ],
     };
   },
   act: async (visit, part, sent) => {
-    const read = new SiteReader(sent.form);
-    if (sent.files.length === 0) read.object('files', 'REQUIRED');
-    const typed = read.result(readImage(read));
-    if (!typed.ok) return typed;
-    const files = await storePageImage(visit.ctx, await uploadedBytes(sent), part.holds === 'logos');
+    const bytes = await readFile(sent.values.files.path);
+    const files = await storePageImage(visit.ctx, bytes, part.holds === 'logos');
     if (!files.ok) return files;
-    const image = { ...typed.value, id: newId(visit.ctx.now()), files: files.value };
+    const image = { ...sent.values.description, id: newId(visit.ctx.now()), files: files.value };
     const images = part.holds === 'photo' ? [image] : [...part.images, image];
-    return saveEdit(visit, part, ok(withImages(part.content, part.id, images)), sent);
+    return saveEdit(visit, part, withImages(part.content, part.id, images), sent);
   },
   refusals,
   reloads: true,
@@ -102,14 +95,22 @@ export const addImageScreens = actScreens<Part, Refusal, string>({
 });
 
 /** Corrects an image's description, moves it or removes it. */
-export const editImageScreens = actScreens<Part & { readonly image: PageImage }, Refusal, string>({
+export const editImageScreens: ActScreens = fieldScreens({
   load: async (visit) => {
     const part = await loadPart(visit);
     return { ...part, image: found(part.images.find((one) => one.id === visit.params['image'])) };
   },
+  fields: (_, part) => ({
+    description: descriptionFields(part).onlyWith('remove', ['']),
+    position: ask
+      .integer(editorWords.imagePosition, { min: 1, max: 999 })
+      .optional()
+      .onlyWith('remove', [''])
+      .askedIf(part.images.length > 1),
+    saving: savingFields(part),
+  }),
   page: (visit, { image, ...part }) => {
     const w = inLang(editorWords, visit.lang);
-    const position: Question = { kind: 'number', name: 'position', label: w.imagePosition, optional: true };
     return {
       ...formPage(visit, part),
       title: w.editImage,
@@ -118,27 +119,15 @@ export const editImageScreens = actScreens<Part & { readonly image: PageImage },
         { label: w.save },
         { label: siteWords.removeImage[visit.lang], kind: 'danger', name: 'remove', value: 'yes' },
       ],
-      questions: [
-        ...imageQuestions(visit, part),
-        ...(part.images.length > 1 ? [position] : []),
-        ...draftQuestions(visit, part),
-      ],
-      values: {
-        ...saidValues('alt', image.alt),
-        credit: image.credit,
-        address: image.address,
-        position: String(part.images.indexOf(image) + 1),
-      },
+      values: { description: image, position: part.images.indexOf(image) + 1 },
     };
   },
   act: (visit, { image, ...part }, sent) => {
-    const read = new SiteReader(sent.form);
+    const { description, position } = sent.values;
     const images = part.images.filter((one) => one !== image);
-    if (!read.has('remove')) {
-      const at = read.has('position') ? read.count('position', 1, 999) - 1 : part.images.indexOf(image);
-      images.splice(at, 0, { ...image, ...readImage(read) });
-    }
-    return saveEdit(visit, part, read.result(withImages(part.content, part.id, images)), sent);
+    if (description)
+      images.splice(position ? position - 1 : part.images.indexOf(image), 0, { ...image, ...description });
+    return saveEdit(visit, part, withImages(part.content, part.id, images), sent);
   },
   refusals,
   reloads: true,
@@ -158,25 +147,10 @@ async function loadPart(visit: Visit): Promise<Part> {
   return { ...edited, id, images, holds: kind === 'partners' ? 'logos' : 'images' };
 }
 
-function imageQuestions({ lang }: Visit, { holds }: Part): Question[] {
-  const w = inLang(editorWords, lang);
-  const link: Question = {
-    kind: 'text',
-    name: 'address',
-    label: w.address,
-    hint: w.addressHint,
-    optional: true,
-  };
-  const described = descriptionQuestions(lang);
-  if (holds === 'logos') return [...described.filter((one) => one.name !== 'credit'), link];
-  return holds === 'photo' ? described : [...described, link];
-}
-
-function readImage(read: SiteReader): Omit<PageImage, 'id' | 'files'> {
-  const { alt, credit } = readDescription(read);
-  return {
-    alt: { fr: alt.fr, en: alt.en || alt.fr },
-    credit: credit ?? undefined,
-    address: read.link('address'),
-  };
+function descriptionFields({ holds }: Part): FormField<Omit<PageImage, 'id' | 'files'>> {
+  return ask.group<Omit<PageImage, 'id' | 'files'>>({
+    alt: altField,
+    credit: creditField.or(undefined).askedIf(holds !== 'logos'),
+    address: addressField.or(undefined).askedIf(holds !== 'photo'),
+  });
 }

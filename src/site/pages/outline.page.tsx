@@ -1,8 +1,10 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
-import { ok, refuse } from '#kit/base/result.ts';
+import { refuse } from '#kit/base/result.ts';
 import { isOffered } from '#kit/context/areas.ts';
-import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldForm } from '#kit/fields/field-form.ts';
+import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
 import { frameWords } from '#kit/http/messages.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -10,7 +12,7 @@ import { DataTable } from '#kit/ui/data-table.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { editorWords, pageNames, sectionNames } from '../core/editor.messages.ts';
-import { siteRefusals, versionSeen } from '../core/form-reader.rules.ts';
+import { versionField } from '../core/fields.component.ts';
 import {
   headingId,
   pages,
@@ -21,8 +23,9 @@ import {
   takesImages,
   withSection,
 } from '../core/page.rules.ts';
+import { siteRefusals } from '../core/refusals.messages.ts';
 import { savePage } from './actions.ts';
-import { loadPage, saveEdit } from './editing.page.ts';
+import { loadPage, saveEdit, savingFields } from './editing.page.ts';
 import { findPage, type Page } from './queries.ts';
 
 interface Row extends Page {
@@ -30,12 +33,16 @@ interface Row extends Page {
 }
 
 /** Moves a section one place up or down. */
-export const moveForm: DeclaredForm<Row> = declareForm({
+export const moveForm: DeclaredForm<Row> = fieldForm({
   load: async (visit) => {
     const edited = await loadPage(visit);
     const section = found(edited.content.sections.find((one) => one.id === visit.params['section']));
     return { ...edited, section };
   },
+  fields: (_, row) => ({
+    way: ask.hidden().check((way) => way !== 'up' && way !== 'down' && 'REQUIRED'),
+    saving: savingFields(row).askedIf(false),
+  }),
   form: ({ lang }, { name, content: { sections }, section }) => {
     const ways = (['up', 'down'] as const).filter((way) => section !== sections.at(way === 'up' ? 0 : -1));
     return {
@@ -43,19 +50,18 @@ export const moveForm: DeclaredForm<Row> = declareForm({
       button: ways.map((value) => ({ label: editorWords[value][lang], kind: 'quiet', name: 'way', value })),
     };
   },
-  act: async (visit, row, sent) => {
-    const way = sent.form.text('way');
-    if (way !== 'up' && way !== 'down') return refuse({ field: null, code: 'REQUIRED' } as const);
-    const position = row.content.sections.indexOf(row.section) + (way === 'up' ? 0 : 2);
-    return saveEdit(visit, row, ok(withSection(row.content, row.section, Math.max(1, position))), sent);
+  act: (visit, row, sent) => {
+    const position = row.content.sections.indexOf(row.section) + (sent.values.way === 'up' ? 0 : 2);
+    return saveEdit(visit, row, withSection(row.content, row.section, Math.max(1, position)), sent);
   },
   refusals: siteRefusals,
   back: (_, { name }) => pages[name].editor,
 });
 
 /** Publishes the draft, or goes back to the published page. Either adds a version. */
-export const draftForm: DeclaredForm<Page> = declareForm({
+export const draftForm: DeclaredForm<Page> = fieldForm({
   load: loadPage,
+  fields: (_, { number }) => ({ version: versionField(number), discard: ask.hidden() }),
   form: ({ lang }, { name, number }) => ({
     path: `${pages[name].editor}/brouillon`,
     hidden: { version: String(number) },
@@ -64,16 +70,10 @@ export const draftForm: DeclaredForm<Page> = declareForm({
       { label: editorWords.discardDraft[lang], kind: 'danger', name: 'discard', value: 'yes' },
     ],
   }),
-  act: async ({ ctx, viewer }, edited, { form, once }) => {
+  act: async ({ ctx, viewer }, edited, { values: { version, discard }, once }) => {
     if (!edited.draft) return refuse({ field: null, code: 'ALREADY_DONE' } as const);
-    const { content } = form.text('discard') === '' ? edited : await findPage(ctx, edited.name);
-    return savePage(
-      ctx,
-      viewer,
-      { name: edited.name, number: versionSeen(form, edited.number) },
-      content,
-      once,
-    );
+    const { content } = discard === '' ? edited : await findPage(ctx, edited.name);
+    return savePage(ctx, viewer, { name: edited.name, number: version }, content, once);
   },
   refusals: {
     ...siteRefusals,

@@ -1,21 +1,21 @@
 import { readFile } from 'node:fs/promises';
-import { inLang, type Lang } from '#kit/base/i18n.ts';
-import { present } from '#kit/base/result.ts';
+import { inLang, type Said } from '#kit/base/i18n.ts';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldScreens } from '#kit/fields/field-form.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
 import { imageRefusals } from '#kit/files/images.ts';
-import { actScreens, type Sent } from '#kit/forms/act-screens.tsx';
-import type { Question } from '#kit/forms/questions.tsx';
+import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import { SiteReader, siteRefusals } from '../core/form-reader.rules.ts';
+import { siteRefusals } from '../core/refusals.messages.ts';
 import { canEdit } from '../core/scope.page.ts';
 import { PostFigure } from './content.component.tsx';
 import { addPostImage, removePostImage } from './images.actions.ts';
 import { postImageRefusals, siteWords } from './messages.ts';
 import { crumbsTo, loadPost } from './posts.page.tsx';
-import { listPosts, type Post, type PostImage } from './queries.ts';
+import { listPosts } from './queries.ts';
 
 const refusals = { ...siteRefusals, ...imageRefusals, ...postImageRefusals };
-type Refusal = keyof typeof refusals;
 
 /** GET /actualites/:slug/images/:id: for those who may read the post. */
 export const showPostImage: Screen = async (visit) => {
@@ -40,50 +40,37 @@ export async function imageResponse(
   });
 }
 
-export function descriptionQuestions(lang: Lang): (Question & { readonly name: string })[] {
-  const w = inLang(siteWords, lang);
-  return [
-    { kind: 'text', name: 'altFr', label: w.altFr, hint: w.altHint },
-    { kind: 'text', name: 'altEn', label: w.altEn, optional: true },
-    { kind: 'text', name: 'credit', label: w.credit, optional: true },
-  ];
-}
+/** English left blank falls back to French. */
+export const altField: FormField<Said> = ask
+  .group({
+    fr: ask.text(siteWords.altFr, { hint: siteWords.altHint, max: 300 }).named('altFr'),
+    en: ask.text(siteWords.altEn, { max: 300 }).named('altEn').or(''),
+  })
+  .map<Said>(
+    ({ fr, en }) => ({ fr, en: en || fr }),
+    ({ fr, en }) => ({ fr, en: en === fr ? '' : en }),
+  );
 
-export function readDescription(read: SiteReader): Pick<PostImage, 'alt' | 'credit'> {
-  return { alt: read.said('alt', 300), credit: read.has('credit') ? read.text('credit', 200) : null };
-}
+export const creditField: FormField<string> = ask.text(siteWords.credit, { max: 200 });
 
-export function uploadedBytes({ files: [file] }: Sent): Promise<Buffer> {
-  return readFile(present(file, 'a missing file was refused').path);
-}
-
-export const addImageScreens = actScreens<Post, Refusal, null>({
+export const addImageScreens: ActScreens = fieldScreens({
   load: async (visit) => found(await loadPost(visit)),
+  fields: {
+    files: ask.file(siteWords.image, { hint: siteWords.imageHint, accept: '.jpg,.jpeg,.png' }),
+    alt: altField,
+    credit: creditField.optional(),
+  },
   page: (visit, post) => {
     const w = inLang(siteWords, visit.lang);
-    return {
-      title: w.addImage,
-      lead: w.addImageLead,
-      crumbs: crumbsTo(visit, post),
-      questions: [
-        { kind: 'files', name: 'files', label: w.image, hint: w.imageHint, accept: '.jpg,.jpeg,.png' },
-        ...descriptionQuestions(visit.lang),
-      ],
-    };
+    return { title: w.addImage, lead: w.addImageLead, crumbs: crumbsTo(visit, post) };
   },
-  act: async ({ ctx, viewer }, post, sent) => {
-    const read = new SiteReader(sent.form);
-    if (sent.files.length === 0) read.object('files', 'REQUIRED');
-    const typed = read.result(readDescription(read));
-    if (!typed.ok) return typed;
-    const bytes = await uploadedBytes(sent);
-    return addPostImage(ctx, viewer, post.id, { ...typed.value, bytes, once: sent.once });
-  },
+  act: async ({ ctx, viewer }, post, { values: { files, alt, credit }, once }) =>
+    addPostImage(ctx, viewer, post.id, { bytes: await readFile(files.path), alt, credit, once }),
   refusals,
   files: { maxBytes: 15_000_000, allowed: ['png', 'jpeg'] },
 });
 
-export const removeImageScreens = actScreens<{ post: Post; image: PostImage }, Refusal, null>({
+export const removeImageScreens: ActScreens = fieldScreens({
   load: async (visit) => {
     const post = found(await loadPost(visit));
     return { post, image: found(post.images.find((one) => one.id === visit.params['id'])) };
@@ -93,7 +80,6 @@ export const removeImageScreens = actScreens<{ post: Post; image: PostImage }, R
     lead: siteWords.removeImageLead[visit.lang],
     crumbs: crumbsTo(visit, post),
     before: <PostFigure visit={visit} post={post} image={image} />,
-    questions: [],
   }),
   act: ({ ctx, viewer }, { post, image }) => removePostImage(ctx, viewer, post.id, image.id),
   refusals,

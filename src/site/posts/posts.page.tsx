@@ -1,9 +1,11 @@
 import type { VNode } from 'preact';
-import { inLang } from '#kit/base/i18n.ts';
+import { inLang, type Said } from '#kit/base/i18n.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldScreens } from '#kit/fields/field-form.ts';
 import { atomFeed } from '#kit/formats/atom-feed.ts';
-import { type ActPage, actScreens } from '#kit/forms/act-screens.tsx';
+import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { redirect } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -14,17 +16,12 @@ import { type Crumb, page } from '#kit/ui/page.tsx';
 import { askedPage, pageLinks } from '#kit/ui/paged.tsx';
 import { requireEditor } from '../core/editor.actions.ts';
 import { editorWords } from '../core/editor.messages.ts';
-import {
-  SiteReader,
-  type SiteRefusal,
-  saidValues,
-  siteRefusals,
-  versionSeen,
-} from '../core/form-reader.rules.ts';
+import { dateField, urlField, versionField } from '../core/fields.component.ts';
+import { siteRefusals } from '../core/refusals.messages.ts';
 import { canEdit } from '../core/scope.page.ts';
 import { sitePath, siteState } from '../core/site.queries.ts';
 import { langOf, PageText, TextLink } from '../core/text.component.tsx';
-import { correctPost, type PostDraft, publishPost, republishPost, unpublishPost } from './actions.ts';
+import { correctPost, publishPost, republishPost, unpublishPost } from './actions.ts';
 import { imagePath, PostFigure } from './content.component.tsx';
 import { PostList } from './list.component.tsx';
 import { siteWords } from './messages.ts';
@@ -192,46 +189,75 @@ export const showFeed: Screen = async (visit) => {
   return new Response(body, { headers: { 'content-type': 'application/atom+xml; charset=utf-8' } });
 };
 
+const sourceFields = ask.group({
+  title: ask
+    .text(siteWords.sourceTitle, { max: Infinity })
+    .codes({ REQUIRED: 'SOURCE_INCOMPLETE' })
+    .named('sourceTitle'),
+  url: urlField(siteWords.sourceUrl).named('sourceUrl').or(''),
+});
+
 /** Writes a new post, or corrects the one that the address names. */
-export const postScreens = actScreens<Post | null, SiteRefusal, string>({
+export const postScreens: ActScreens = fieldScreens({
   load: loadPost,
   checksVersion: true,
-  page: postPage,
-  act: async ({ ctx, viewer }, post, { form, once }) => {
-    const read = new SiteReader(form);
+  fields: (_, post) => ({
+    titleFr: ask.text(siteWords.titleFr, { max: 200 }),
+    bodyFr: ask.markdown(siteWords.bodyFr, { hint: siteWords.paragraphs, lines: 8, max: Infinity }),
+    titleEn: ask.text(siteWords.titleEn, { max: 200 }).or(''),
+    bodyEn: ask.markdown(siteWords.bodyEn, { lines: 6, max: Infinity }).or(''),
+    happenedOn: dateField(siteWords.happenedOn).or(undefined),
+    source: sourceFields.optional(),
+    keepAsDraft: ask.tick(siteWords.keepAsDraft, { hint: siteWords.draftHint }).named('draft').askedIf(!post),
+    version: versionField(post?.number ?? 0),
+    ownKey: ask.hidden().named('once'),
+  }),
+  page: (visit, post) => {
+    const w = inLang(siteWords, visit.lang);
+    // English that only repeats the French stays blank, so it keeps following it.
+    const english = ({ fr, en }: Said): string => (en === fr ? '' : en);
+    return {
+      title: post ? w.edit : w.write,
+      lead: editorWords.formLead[visit.lang],
+      button: post ? w.save : w.publish,
+      crumbs: crumbsTo(visit, post),
+      hidden: post ? { version: String(post.number) } : undefined,
+      saved: post && {
+        titleFr: post.title.fr,
+        titleEn: english(post.title),
+        bodyFr: post.body.fr,
+        bodyEn: english(post.body),
+        happenedOn: post.happenedOn,
+        source: post.source,
+      },
+    };
+  },
+  act: async ({ ctx, viewer }, post, { values: { version, ownKey, ...typed }, once }) => {
     // Programs may send their own idempotency key, in any alphabet.
-    const draft = read.result(
-      readPost(read, /^.{8,200}$/.test(form.text('once')) ? form.text('once') : once),
-    );
-    if (!draft.ok) return draft;
-    if (!post) return publishPost(ctx, viewer, { ...draft.value, keepAsDraft: read.has('draft') });
-    return correctPost(ctx, viewer, post.id, versionSeen(form, post.number), draft.value);
+    const draft = { ...typed, once: /^.{8,200}$/.test(ownKey) ? ownKey : once };
+    return post ? correctPost(ctx, viewer, post.id, version, draft) : publishPost(ctx, viewer, draft);
   },
   refusals: siteRefusals,
   next: (slug) => `/actualites/${slug}`,
 });
 
-export const unpublishScreens = actScreens<Post, SiteRefusal, string>({
+export const unpublishScreens: ActScreens = fieldScreens({
   load: async (visit) => found(await loadPost(visit)),
+  fields: { reason: ask.text(siteWords.reason, { max: Infinity }).or('') },
   page: (visit, post) => {
     const w = inLang(siteWords, visit.lang);
-    return {
-      title: w.unpublish,
-      lead: w.unpublishLead,
-      crumbs: crumbsTo(visit, post),
-      questions: [{ kind: 'text', name: 'reason', label: w.reason, optional: true }],
-    };
+    return { title: w.unpublish, lead: w.unpublishLead, crumbs: crumbsTo(visit, post) };
   },
-  act: ({ ctx, viewer }, post, { form }) => unpublishPost(ctx, viewer, post.id, form.text('reason')),
+  act: ({ ctx, viewer }, post, { values }) => unpublishPost(ctx, viewer, post.id, values.reason),
   refusals: siteRefusals,
 });
 
-export const republishScreens = actScreens<Post, SiteRefusal, string>({
+export const republishScreens: ActScreens = fieldScreens({
   load: async (visit) => found(await loadPost(visit)),
   page: (visit, post) => {
     const w = inLang(siteWords, visit.lang);
     const [title, lead] = post.draft ? [w.publish, w.publishLead] : [w.republish, w.republishLead];
-    return { title, lead, crumbs: crumbsTo(visit, post), questions: [] };
+    return { title, lead, crumbs: crumbsTo(visit, post) };
   },
   act: ({ ctx, viewer }, post) => republishPost(ctx, viewer, post),
   refusals: siteRefusals,
@@ -246,49 +272,4 @@ export async function loadPost({ ctx, viewer, params }: Visit): Promise<Post | n
 export function crumbsTo({ lang }: Visit, post: Post | null): Crumb[] {
   const list = { path: '/actualites', label: siteWords.posts[lang] };
   return post ? [list, { path: `/actualites/${post.slug}`, label: post.title[lang] }] : [list];
-}
-
-function postPage(visit: Visit, post: Post | null): ActPage {
-  const w = inLang(siteWords, visit.lang);
-  return {
-    title: post ? w.edit : w.write,
-    lead: editorWords.formLead[visit.lang],
-    button: post ? w.save : w.publish,
-    crumbs: crumbsTo(visit, post),
-    hidden: post ? { version: String(post.number) } : {},
-    saved: post
-      ? {
-          ...saidValues('title', post.title),
-          ...saidValues('body', post.body),
-          happenedOn: post.happenedOn ?? '',
-          sourceTitle: post.source?.title ?? '',
-          sourceUrl: post.source?.url ?? '',
-        }
-      : undefined,
-    questions: [
-      { kind: 'text', name: 'titleFr', label: w.titleFr },
-      { kind: 'long', name: 'bodyFr', label: w.bodyFr, hint: w.paragraphs, lines: 8, markdown: true },
-      { kind: 'text', name: 'titleEn', label: w.titleEn, optional: true },
-      { kind: 'long', name: 'bodyEn', label: w.bodyEn, lines: 6, markdown: true, optional: true },
-      {
-        kind: 'date',
-        name: 'happenedOn',
-        label: w.happenedOn,
-        hint: editorWords.dateHint[visit.lang],
-        optional: true,
-      },
-      { kind: 'text', name: 'sourceTitle', label: w.sourceTitle, optional: true },
-      { kind: 'text', name: 'sourceUrl', label: w.sourceUrl, optional: true },
-      ...(post ? [] : [{ kind: 'tick', name: 'draft', label: w.keepAsDraft, hint: w.draftHint } as const]),
-    ],
-  };
-}
-
-function readPost(read: SiteReader, once: string): PostDraft {
-  const [title, body] = [read.said('title', 200), read.said('body', Infinity)];
-  const happenedOn = read.partialDate('happenedOn');
-  if (read.has('sourceUrl') && !read.has('sourceTitle')) read.object('sourceTitle', 'SOURCE_INCOMPLETE');
-  const url = read.url('sourceUrl') ?? '';
-  const source = read.has('sourceTitle') ? { title: read.text('sourceTitle', Infinity), url } : null;
-  return { titleFr: title.fr, titleEn: title.en, bodyFr: body.fr, bodyEn: body.en, happenedOn, source, once };
 }

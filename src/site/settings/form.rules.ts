@@ -1,40 +1,25 @@
 import { type Area, isRoleOffered } from '#kit/context/areas.ts';
-import type { SiteReader } from '../core/form-reader.rules.ts';
 import {
-  activities,
   areasOffOf,
+  type NeededOrganisation,
   type NewOrganisation,
   neededOrganisations,
-  optionalAreas,
   type SiteSettings,
-  timeZoneChoices,
 } from '../core/settings.rules.ts';
 
 /** Sent with the areas' boxes. A form without it leaves the areas as they are. */
-export const areasAskedField = 'areasAsked';
+export const areasAsked = { areasAsked: 'yes' } as const;
 
 export function areaField(area: Area): string {
   return `area-${area}`;
 }
 
-export function readSettings(read: SiteReader, unticked?: readonly Area[]): SiteSettings {
-  const runs = activities.filter((activity) => read.has(activity));
-  if (runs.length === 0) read.object(null, 'NOTHING_RUN');
-  return {
-    runs,
-    unticked: read.has(areasAskedField)
-      ? optionalAreas.filter((area) => !read.has(areaField(area)))
-      : unticked,
-    timeZone: read.choice(
-      'timeZone',
-      timeZoneChoices('fr').map((zone) => zone.value),
-    ),
-  };
-}
+/** The names typed for new organisations. */
+export type OrganisationNames = Readonly<Partial<Record<NeededOrganisation['field'], string>>>;
 
 /** The organisations to create for these activities. One left unnamed is named after the site or the programme. */
-export function readNewOrganisations(
-  read: SiteReader,
+export function newOrganisations(
+  names: OrganisationNames,
   settings: SiteSettings,
   siteName: string,
   existing: readonly { readonly kind: string; readonly name: string }[],
@@ -43,9 +28,7 @@ export function readNewOrganisations(
   const areasOff = areasOffOf(settings);
   const named = (suffix: string): string => (runs.length === 1 ? siteName : `${siteName} (${suffix})`);
   const programme =
-    read.plain('programmeName', 120) ||
-    existing.find((one) => one.kind === 'programme_office')?.name ||
-    siteName;
+    names.programmeName || existing.find((one) => one.kind === 'programme_office')?.name || siteName;
   const defaults = {
     territory: siteName,
     programme_office: named('programme'),
@@ -57,5 +40,5 @@ export function readNewOrganisations(
   return neededOrganisations
     .filter(({ activity, kind }) => runs.includes(activity) && !existing.some((one) => one.kind === kind))
     .filter(({ role }) => isRoleOffered({ areasOff }, role))
-    .map((needed) => ({ ...needed, name: read.plain(needed.field, 120) || defaults[needed.kind] }));
+    .map((needed) => ({ ...needed, name: names[needed.field] || defaults[needed.kind] }));
 }

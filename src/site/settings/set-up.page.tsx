@@ -1,35 +1,88 @@
-import { z } from 'zod';
 import { inLang } from '#kit/base/i18n.ts';
 import { refuse } from '#kit/base/result.ts';
 import { defaultTimeZone } from '#kit/dates/instant.ts';
-import { type ActPage, type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldScreens } from '#kit/fields/field-form.ts';
+import { FormField, refuseField } from '#kit/fields/form-field.ts';
+import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { frameWords } from '#kit/http/messages.ts';
-import type { Screen, Visit } from '#kit/http/visit.ts';
+import type { Screen } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { openingCookie } from '#people/public.ts';
-import { parsePerimeter, perimeterHint } from '#register/public.ts';
-import { SiteReader, type SiteRefusal, siteRefusals } from '../core/form-reader.rules.ts';
-import { logoLimits, readIdentity } from '../core/identity.rules.ts';
+import { type NamedTerritory, parsePerimeter, perimeterHint } from '#register/public.ts';
+import { markupFault } from '../core/fields.component.ts';
+import { logoLimits } from '../core/identity.rules.ts';
+import { siteRefusals } from '../core/refusals.messages.ts';
 import { neededOrganisations } from '../core/settings.rules.ts';
-import { areaValues } from './areas.component.tsx';
-import { readNewOrganisations, readSettings } from './form.rules.ts';
+import { activityFields, identityFields, logoField, timeZoneField } from './fields.component.ts';
+import { areasAsked, newOrganisations } from './form.rules.ts';
 import { settingsWords } from './messages.ts';
-import { type SetUp, setUp } from './set-up.actions.ts';
+import { setUp } from './set-up.actions.ts';
 import { setUpLinkFault } from './set-up.queries.ts';
-import { keepLogo } from './settings.actions.ts';
-import { activityQuestions, identityQuestions, timeZoneQuestion } from './settings.page.ts';
+import { storeLogo } from './settings.actions.ts';
 
-const form = actScreens<string, SiteRefusal, { session: string }>({
-  load: async (visit) => visit.params['token'] ?? '',
-  page: setUpPage,
-  act: async ({ ctx }, token, sent) => {
-    const fault = await setUpLinkFault(ctx, token);
-    if (fault) return refuse({ field: null, code: fault });
-    const read = new SiteReader(sent.form);
-    const given = readSetUp(read);
-    const logo = await keepLogo(ctx, read, sent.files[0]);
-    const checked = read.result({ ...given, identity: { ...given.identity, logo } });
-    return checked.ok ? setUp(ctx, token, checked.value) : checked;
+const framed = { kind: 'group' } as const;
+
+const personFields = ask.group({
+  name: ask.text(settingsWords.personName, { max: 120 }).named('personName'),
+  email: ask
+    .email(settingsWords.email, { hint: settingsWords.emailHint, max: 254 })
+    .codes({ ADDRESS_INVALID: 'EMAIL_INVALID' }),
+});
+
+const perimeterField: FormField<readonly NamedTerritory[]> = ask
+  .group({
+    territory: ask.hidden(),
+    perimeter: ask
+      .long(settingsWords.perimeter, { hint: perimeterHint, max: 20_000 })
+      .check(markupFault)
+      .or(''),
+  })
+  .resolve(({ territory, perimeter }) => {
+    if (perimeter !== '' && territory === '') return refuse({ field: 'perimeter', code: 'PERIMETER_UNUSED' });
+    const places = parsePerimeter(perimeter);
+    if (places.ok) return places;
+    // A field shows one fault: further unknown places go to the summary.
+    return refuse(
+      ...places.refusals.map((one, rank) => ({ ...one, field: rank === 0 ? 'perimeter' : null })),
+    );
+  });
+
+const form = fieldScreens({
+  load: async ({ ctx, params: { token = '' } }) => ({ token, fault: await setUpLinkFault(ctx, token) }),
+  fields: ({ lang }, { fault }) => {
+    const w = settingsWords;
+    const fields = ask.group({
+      ...ask.section(w.you, { person: personFields }, framed),
+      ...activityFields(lang, neededOrganisations),
+      ...ask.section(w.where, { perimeter: perimeterField, timeZone: timeZoneField(lang) }, framed),
+      ...ask.section(w.site, { identity: identityFields(false), file: logoField }, framed),
+    });
+    // Without a valid link nothing is read, and the form comes back with what was typed.
+    return fault
+      ? new FormField({ ...fields.parts, read: (_, reading) => refuseField(reading, null, fault) })
+      : fields;
+  },
+  page: ({ lang }) => {
+    const w = inLang(settingsWords, lang);
+    return {
+      title: w.setUp,
+      lead: w.setUpLead,
+      button: w.create,
+      crumbs: [{ path: '/', label: w.home }],
+      hidden: areasAsked,
+      values: { timeZone: defaultTimeZone, unticked: [] },
+    };
+  },
+  act: async ({ ctx }, { token }, { values: { person, perimeter, identity, file, names, ...typed } }) => {
+    const settings = { ...typed, unticked: typed.unticked ?? undefined };
+    return setUp(ctx, token, {
+      ...settings,
+      person,
+      perimeter,
+      identity: { ...identity, logo: file ? await storeLogo(ctx, file) : undefined },
+      organisations: newOrganisations(names, settings, identity.name, []),
+    });
   },
   refusals: siteRefusals,
   files: logoLimits,
@@ -66,51 +119,3 @@ const show: Screen = async (visit) => {
 
 /** /installation/:token. Opening the link uses nothing up; a form sent too late comes back with what was typed. */
 export const setUpScreens: ActScreens = { ...form, show };
-
-function setUpPage({ lang }: Visit): ActPage {
-  const w = inLang(settingsWords, lang);
-  return {
-    title: w.setUp,
-    lead: w.setUpLead,
-    button: w.create,
-    crumbs: [{ path: '/', label: w.home }],
-    values: { timeZone: defaultTimeZone, ...areaValues([]) },
-    questions: [
-      {
-        kind: 'group',
-        name: 'you',
-        label: w.you,
-        questions: [
-          { kind: 'text', name: 'personName', label: w.personName },
-          { kind: 'email', name: 'email', label: w.email, hint: w.emailHint },
-        ],
-      },
-      ...activityQuestions(lang, neededOrganisations),
-      {
-        kind: 'group',
-        name: 'where',
-        label: w.where,
-        questions: [
-          { kind: 'long', name: 'perimeter', label: w.perimeter, hint: perimeterHint[lang], optional: true },
-          timeZoneQuestion(lang),
-        ],
-      },
-      { kind: 'group', name: 'site', label: w.site, questions: identityQuestions(lang) },
-    ],
-  };
-}
-
-function readSetUp(read: SiteReader): SetUp {
-  const person = { name: read.text('personName', 120), email: read.text('email', 254).toLowerCase() };
-  if (!z.email().safeParse(person.email).success) read.object('email', 'EMAIL_INVALID');
-  const settings = readSettings(read);
-  if (read.has('perimeter') && !settings.runs.includes('territory'))
-    read.object('perimeter', 'PERIMETER_UNUSED');
-  const places = parsePerimeter(read.plain('perimeter', 20_000));
-  // A field shows one fault: further unknown places go to the summary.
-  for (const { field, code, ...about } of places.ok ? [] : places.refusals)
-    read.object(read.sound('perimeter') ? field : null, code, about);
-  const identity = readIdentity(read);
-  const organisations = readNewOrganisations(read, settings, identity.name, []);
-  return { ...settings, person, identity, organisations, perimeter: places.ok ? places.value : [] };
-}

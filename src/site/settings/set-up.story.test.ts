@@ -70,9 +70,10 @@ onEmpty('the second of two people is told, keeps what they typed and is not sign
   const [anna, bruno] = [await openSetUp(world), newUser(world)];
   await bruno.open(anna.path);
   await anna.submit('Créer le site', setUpAnswers);
-  await bruno.submit('Créer le site', { ...setUpAnswers, 'Nom du site': 'Autre' }, refused);
+  await bruno.submit('Créer le site', { ...setUpAnswers, 'Nom du site': 'Autre', Couleur: 'bleu' }, refused);
   bruno.sees('déjà installé', 'Se connecter');
   assert.equal(typedIn(bruno, 'name'), 'Autre');
+  assert.equal(bruno.root.querySelector('[aria-invalid="true"]'), null);
 });
 
 onEmpty('bad input names its cause, loses nothing and leaves the link usable', async (world) => {

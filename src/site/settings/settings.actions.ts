@@ -14,8 +14,7 @@ import { those } from '#kit/http/route-line.ts';
 import { findMandate, findOrganisation } from '#people/public.ts';
 import { enterOrganisation, entrustMandate, renameOrganisation } from '#people/writes.ts';
 import { requireEditor } from '../core/editor.actions.ts';
-import type { SiteReader } from '../core/form-reader.rules.ts';
-import { type Identity, type Logo, logoFault } from '../core/identity.rules.ts';
+import type { Identity, Logo } from '../core/identity.rules.ts';
 import { sitePermissions } from '../core/permissions.ts';
 import { dayIn, type NewOrganisation, type SiteSettings, settingsTopic } from '../core/settings.rules.ts';
 import { identityOf, siteState } from '../core/site.queries.ts';
@@ -170,17 +169,8 @@ export async function storeIdentity(
   };
 }
 
-/** Checks an uploaded logo, and stores it only if the whole form is sound: call it after reading the other fields. */
-export async function keepLogo(
-  ctx: Ctx,
-  read: SiteReader,
-  file: IncomingFile | undefined,
-): Promise<Logo | undefined> {
-  if (!file) return undefined;
-  const bytes = await readFile(file.path);
-  const fault = await logoFault(file.type, bytes);
-  if (fault) read.object('files', fault);
-  if (!read.result(null).ok) return undefined;
-  await ctx.files.put(file.sha256, bytes, mediaTypes[file.type]);
+/** Stores a logo that its form has checked. */
+export async function storeLogo(ctx: Ctx, file: IncomingFile): Promise<Logo> {
+  await ctx.files.put(file.sha256, await readFile(file.path), mediaTypes[file.type]);
   return { sha256: file.sha256, mediaType: mediaTypes[file.type] };
 }

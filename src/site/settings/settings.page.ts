@@ -1,98 +1,26 @@
-import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { inLang } from '#kit/base/i18n.ts';
 import { hasArea } from '#kit/context/areas.ts';
-import { actScreens } from '#kit/forms/act-screens.tsx';
-import type { Question } from '#kit/forms/questions.tsx';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldScreens } from '#kit/fields/field-form.ts';
+import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { frameWords } from '#kit/http/messages.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen } from '#kit/http/visit.ts';
-import { listOrganisations, mainOrganisation, type Organisation } from '#people/public.ts';
+import { listOrganisations, mainOrganisation } from '#people/public.ts';
 import { requireEditor } from '../core/editor.actions.ts';
-import { SiteReader, type SiteRefusal, saidValues, siteRefusals } from '../core/form-reader.rules.ts';
-import { type Identity, logoLimits, readIdentity } from '../core/identity.rules.ts';
-import {
-  activities,
-  type NeededOrganisation,
-  neededOrganisations,
-  timeZoneChoices,
-} from '../core/settings.rules.ts';
-import { identityOf, type SiteState, siteState } from '../core/site.queries.ts';
-import { areaQuestions, areaValues } from './areas.component.tsx';
-import { readNewOrganisations, readSettings } from './form.rules.ts';
+import { logoLimits } from '../core/identity.rules.ts';
+import { siteRefusals } from '../core/refusals.messages.ts';
+import { activities, neededOrganisations } from '../core/settings.rules.ts';
+import { identityOf, siteState } from '../core/site.queries.ts';
+import { activityFields, identityFields, logoField, timeZoneField } from './fields.component.ts';
+import { areasAsked, newOrganisations } from './form.rules.ts';
 import { settingsWords } from './messages.ts';
-import { keepLogo, saveIdentity, saveSettings } from './settings.actions.ts';
-
-/** Ends with the logo, which must be a form's last field: what follows an oversized file is never read. */
-export function identityQuestions(lang: Lang, more: readonly Question[] = []): Question[] {
-  const w = inLang(settingsWords, lang);
-  return [
-    { kind: 'text', name: 'name', label: w.name },
-    { kind: 'said', name: 'signature', label: w.signature, hint: w.signatureHint, optional: true },
-    { kind: 'text', name: 'colour', label: w.colour, hint: w.colourHint, optional: true },
-    ...more,
-    {
-      kind: 'files',
-      name: 'files',
-      label: w.logo,
-      hint: w.logoHint,
-      optional: true,
-      accept: '.png,.jpg,.jpeg,.svg',
-    },
-  ];
-}
-
-/** What is run, and the names of the organisations that do not exist yet. */
-export function activityQuestions(
-  lang: Lang,
-  missing: readonly NeededOrganisation[],
-  territoryHint?: string,
-): Question[] {
-  const w = inLang(settingsWords, lang);
-  const hints = {
-    territory: territoryHint ?? w.territoryHint,
-    programme: w.programmeHint,
-    council: w.councilHint,
-  };
-  const ticks = activities.map(
-    (name): Question => ({ kind: 'tick', name, label: w[name], hint: hints[name] }),
-  );
-  const isPartner = (one: NeededOrganisation): boolean => one.field !== `${one.activity}Name`;
-  const nameOf = ({ field }: NeededOrganisation): Question => ({
-    kind: 'text',
-    name: field,
-    label: w[field],
-    optional: true,
-  });
-  const names = missing.filter((one) => !isPartner(one)).map(nameOf);
-  const partners = missing.filter(isPartner).map(nameOf);
-  if (partners.length > 0)
-    names.push({ kind: 'group', name: 'partners', label: w.partners, folded: true, questions: partners });
-  const runs: Question = { kind: 'group', name: 'runs', label: w.runs, hint: w.runsHint, questions: ticks };
-  if (names.length === 0) return [runs, ...areaQuestions(lang)];
-  return [
-    runs,
-    ...areaQuestions(lang),
-    { kind: 'group', name: 'names', label: w.names, hint: w.namesHint, questions: names },
-  ];
-}
-
-export function timeZoneQuestion(lang: Lang): Question {
-  const w = inLang(settingsWords, lang);
-  return {
-    kind: 'choice',
-    name: 'timeZone',
-    label: w.timeZone,
-    hint: w.timeZoneHint,
-    choices: timeZoneChoices(lang),
-  };
-}
+import { saveIdentity, saveSettings, storeLogo } from './settings.actions.ts';
 
 /** /site/reglages: what the instance runs, and its time zone. */
-export const settingsScreens = actScreens<
-  { state: SiteState; existing: Organisation[] },
-  SiteRefusal,
-  unknown
->({
-  load: async ({ ctx }) => {
+export const settingsScreens: ActScreens = fieldScreens({
+  load: async ({ ctx, viewer }) => {
+    await requireEditor(ctx, viewer, 'settings.edit');
     // Investment committees are stored as councils too, and do not count as the instance's.
     const council = await mainOrganisation(ctx, 'council');
     const existing = (await listOrganisations(ctx)).filter(
@@ -100,65 +28,60 @@ export const settingsScreens = actScreens<
     );
     return { state: await siteState(ctx), existing };
   },
-  page: ({ lang }, { state, existing }) => {
-    const w = inLang(settingsWords, lang);
+  fields: ({ lang }, { state, existing }) => {
     const missing = neededOrganisations.filter(({ kind }) => !existing.some((one) => one.kind === kind));
+    const nextRoot = state.territories.find((one) => one.main && !state.root);
+    return ask.group({
+      ...activityFields(lang, missing, nextRoot && settingsWords.becomesRoot[lang](nextRoot.name)),
+      timeZone: timeZoneField(lang),
+    });
+  },
+  page: ({ lang }, { state }) => {
+    const w = inLang(settingsWords, lang);
     const runs = activities.filter((one) =>
       one === 'territory' ? state.runs.includes(one) : hasArea(state, one),
     );
-    const nextRoot = state.territories.find((one) => one.main && !state.root);
     return {
       title: w.settings,
       lead: w.settingsLead,
       button: w.save,
       crumbs: [{ path: '/mon-espace', label: frameWords.workspace[lang] }],
-      saved: {
-        timeZone: state.timeZone,
-        ...Object.fromEntries(runs.map((one) => [one, 'yes'])),
-        ...areaValues(state.unticked ?? []),
-      },
-      questions: [
-        ...activityQuestions(lang, missing, nextRoot && w.becomesRoot(nextRoot.name)),
-        timeZoneQuestion(lang),
-      ],
+      hidden: areasAsked,
+      saved: { runs, unticked: state.unticked ?? [], timeZone: state.timeZone },
     };
   },
-  act: async ({ ctx, viewer, site }, { state, existing }, { form, once }) => {
-    const read = new SiteReader(form);
-    const settings = readSettings(read, state.unticked);
-    const organisations = readNewOrganisations(read, settings, site.identity.name, existing);
-    const change = read.result({ ...settings, organisations });
-    return change.ok ? saveSettings(ctx, viewer, change.value, once) : change;
+  act: ({ ctx, viewer, site }, { state, existing }, { values: { names, ...typed }, once }) => {
+    const settings = { ...typed, unticked: typed.unticked ?? state.unticked };
+    const organisations = newOrganisations(names, settings, site.identity.name, existing);
+    return saveSettings(ctx, viewer, { ...settings, organisations }, once);
   },
   refusals: siteRefusals,
 });
 
 /** /territoire/identite: a site's name, signature, colour and logo. */
-export const identityScreens = actScreens<Identity, SiteRefusal, unknown>({
+export const identityScreens: ActScreens = fieldScreens({
   load: async ({ ctx, viewer }) => {
     await requireEditor(ctx, viewer, 'identity.edit');
     return identityOf(await siteState(ctx), ctx.territory);
   },
-  page: ({ lang }, { name, colour = '', signature, homeLabel, logo }) => {
+  fields: (_, { logo }) => ({
+    identity: identityFields(true),
+    removeLogo: ask.tick(settingsWords.removeLogo).askedIf(logo !== undefined),
+    file: logoField,
+  }),
+  page: ({ lang }, identity) => {
     const w = inLang(settingsWords, lang);
     return {
       title: w.identity,
       lead: w.identityLead,
       button: w.save,
       crumbs: [{ path: '/mon-espace', label: frameWords.workspace[lang] }],
-      saved: { name, colour, ...saidValues('signature', signature), ...saidValues('homeLabel', homeLabel) },
-      questions: identityQuestions(lang, [
-        { kind: 'said', name: 'homeLabel', label: w.homeLabel, optional: true },
-        ...(logo ? [{ kind: 'tick', name: 'removeLogo', label: w.removeLogo } as const] : []),
-      ]),
+      saved: { identity },
     };
   },
-  act: async ({ ctx, viewer }, before, { form, files }) => {
-    const read = new SiteReader(form);
-    const typed = readIdentity(read);
-    const logo = (await keepLogo(ctx, read, files[0])) ?? (read.has('removeLogo') ? undefined : before.logo);
-    const identity = read.result({ ...typed, logo });
-    return identity.ok ? saveIdentity(ctx, viewer, identity.value) : identity;
+  act: async ({ ctx, viewer }, before, { values: { identity, removeLogo, file } }) => {
+    const kept = removeLogo ? undefined : before.logo;
+    return saveIdentity(ctx, viewer, { ...identity, logo: file ? await storeLogo(ctx, file) : kept });
   },
   refusals: siteRefusals,
   files: logoLimits,

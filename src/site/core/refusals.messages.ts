@@ -1,10 +1,4 @@
-import type { Said } from '#kit/base/i18n.ts';
-import { isPartialDate, type PartialDate } from '#kit/dates/partial-date.ts';
-import { isLinkAddress, isWebAddress } from '#kit/formats/markdown.ts';
-import { FormReader } from '#kit/forms/form-reader.ts';
-import type { Form } from '#kit/http/form.ts';
-import { perimeterRefusals, readWebsite } from '#register/public.ts';
-import { firstTag, linkAddressesOf } from './page.rules.ts';
+import { perimeterRefusals } from '#register/public.ts';
 
 /** Why a form of the site is refused. */
 export const siteRefusals = {
@@ -99,71 +93,3 @@ export const siteRefusals = {
     en: 'This link is incomplete or was replaced. Open the one that Totem displayed when it last started.',
   },
 } as const;
-
-export type SiteRefusal = keyof typeof siteRefusals;
-
-/** « www.region.example » is in HTTPS, as in an import. Anything else is left as typed. */
-function withScheme(address: string): string {
-  return /^[\p{L}\d][^:]*$/u.test(address) && readWebsite(address) !== null ? `https://${address}` : address;
-}
-
-/** Reads the kinds of field that the site's forms share. All are optional unless passed to `require`. */
-export class SiteReader extends FormReader<SiteRefusal> {
-  require(field: string): void {
-    if (!this.has(field)) this.object(field, 'REQUIRED');
-  }
-
-  /** Text without HTML. Pages escape it anyway; the refusal tells the writer that tags would not work. */
-  plain(field: string, lengthMax = 200): string {
-    const text = this.has(field) ? this.text(field, lengthMax) : '';
-    const tag = firstTag(text);
-    if (tag) this.object(field, 'HTML_IN_TEXT', { text: tag });
-    const bad = linkAddressesOf(text).find((address) => !isLinkAddress(address));
-    if (bad) this.object(field, 'LINK_INVALID', { text: bad });
-    return text;
-  }
-
-  /** `<field>Fr` and `<field>En`; English falls back to French. */
-  translated(field: string, lengthMax = 200): Said | undefined {
-    const [fr, en] = [this.plain(`${field}Fr`, lengthMax), this.plain(`${field}En`, lengthMax)];
-    if (en && !fr) this.object(`${field}Fr`, 'FRENCH_MISSING');
-    return fr ? { fr, en: en || fr } : undefined;
-  }
-
-  title(field: string): Said {
-    this.require(`${field}Fr`);
-    return this.translated(field) ?? { fr: '', en: '' };
-  }
-
-  link(field: string): string | undefined {
-    const address = withScheme(this.plain(field, 1000));
-    if (address && !isLinkAddress(address)) this.object(field, 'LINK_INVALID', { text: address });
-    return address || undefined;
-  }
-
-  url(field: string): string | undefined {
-    const address = withScheme(this.plain(field, 4000));
-    if (address && !isWebAddress(address)) this.object(field, 'URL_INVALID');
-    return address || undefined;
-  }
-
-  partialDate(field: string): PartialDate | undefined {
-    const date = this.plain(field).replace(/^(\d\d)\/(\d\d)\/(\d{4})$/, '$3-$2-$1');
-    if (date && !isPartialDate(date)) this.object(field, 'DATE_INVALID');
-    return date || undefined;
-  }
-
-  optionalChoice<T extends string>(field: string, among: readonly T[]): T | undefined {
-    return this.has(field) ? this.choice(field, among) : undefined;
-  }
-}
-
-/** Fills the two fields of a text. English that only repeats the French stays blank, so it keeps following it. */
-export function saidValues(field: string, said: Said | undefined): Record<string, string> {
-  return { [`${field}Fr`]: said?.fr ?? '', [`${field}En`]: said && said.en !== said.fr ? said.en : '' };
-}
-
-/** The version that a form was drawn from. Saving on top of an older one violates the version's unique key. */
-export function versionSeen(form: Form, current: number): number {
-  return /^\d+$/.test(form.text('version')) ? Math.min(Number(form.text('version')), current) : current;
-}

@@ -1,0 +1,153 @@
+// The fields of a page's heading and of its sections.
+import type { Mark } from '#evidence/public.ts';
+import type { Said } from '#kit/base/i18n.ts';
+import { ok, refuse } from '#kit/base/result.ts';
+import { slugKey, slugOf } from '#kit/base/slug-of.ts';
+import { ask } from '#kit/fields/ask.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
+import type { SaidOptions } from '#kit/fields/typed-fields.ts';
+import { formWords } from '#kit/forms/messages.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { actorSuggestions } from '#register/parts.tsx';
+import { actorNames, domains, kinds, layers } from '#register/public.ts';
+import { editorWords as w } from '../core/editor.messages.ts';
+import {
+  addressField,
+  dateField,
+  plainSaid,
+  plainText,
+  translated,
+  urlField,
+} from '../core/fields.component.ts';
+import {
+  actorsNamed,
+  illustrations,
+  isHighlight,
+  itemKinds,
+  type PageHeading,
+  type PageLink,
+  type Section,
+  type SectionItem,
+  type SectionSource,
+  sourceMarks,
+} from '../core/page.rules.ts';
+import { isLeftoverTranslation } from './defaults.rules.ts';
+
+/** The names of the indicators that a section may show, by slug. */
+export type IndicatorNames = Readonly<Record<string, string>>;
+
+/** The categories of the register whose actors an item can count. */
+const filterNames: Readonly<Record<string, Said>> = Object.fromEntries(
+  Object.entries({ kind: kinds, layer: layers, domain: domains }).flatMap(([facet, names]) =>
+    Object.entries(names).map(([value, name]) => [`${facet}=${value}`, name]),
+  ),
+);
+
+/** Whoever rewrites a default text in French only must not leave the default English beside it. */
+function textField(label: Said, options: SaidOptions): FormField<Said> {
+  return translated(label, options).map<Said>(
+    (said) => (isLeftoverTranslation(said) ? { ...said, en: said.fr } : said),
+    (said) => said,
+  );
+}
+
+const linkRows: FormField<readonly PageLink[] | undefined> = ask
+  .rows(w.link, { label: plainSaid(w.label), address: addressField }, { hint: w.rowHint, more: w.addLink })
+  .or(undefined);
+
+const sourceFields: FormField<SectionSource> = ask.group<SectionSource>({
+  publisher: plainText(w.publisher),
+  url: urlField(w.url).or(undefined),
+  published: dateField(w.published).or(undefined),
+  mark: ask
+    .one<Mark>(w.mark, sourceMarks, (value, lang) => ({ value, label: `${value} — ${w[value][lang]}` }))
+    .or(undefined),
+});
+
+export function headingFields({ illustration }: PageHeading): FormField<Omit<PageHeading, 'images'>> {
+  return ask.group<Omit<PageHeading, 'images'>>({
+    title: translated(w.title, { hint: w.titleHint }).or(undefined),
+    lead: textField(w.introduction, { lines: 4, max: 1000 }).or(undefined),
+    kicker: translated(w.kicker).or(undefined),
+    // The mountains are the example's: only a page that has them is asked.
+    illustration: ask
+      .choice<(typeof illustrations)[number]>(w.illustration, w, { among: illustrations })
+      .or(undefined)
+      .askedIf(illustration === 'mountains'),
+    links: linkRows,
+  });
+}
+
+/** Names of actors or links to their pages, separated by commas. Those that the section already names stay valid. */
+function actorsField(visit: Visit, section: Section): FormField<readonly string[] | undefined> {
+  return plainText(w.actors, { hint: w.actorsHint, max: 2000, data: actorSuggestions(visit, 'list') })
+    .resolve<readonly string[] | undefined>(
+      async (text) => {
+        const typed = text
+          .split(',')
+          .filter((one) => one.trim() !== '')
+          .map((one) => one.split('/acteurs/').at(-1) ?? '');
+        const found = await actorNames(visit.ctx, [...typed.map(slugKey), ...typed.map(slugOf)]);
+        const known = new Set([...actorsNamed(section), ...found.keys()]);
+        // A slug stored before ø and the like were spelled out is still found from the name.
+        const slugs = typed.map((one) => (known.has(slugKey(one)) ? slugKey(one) : slugOf(one)));
+        const unknown = slugs.filter((slug) => !known.has(slug));
+        if (unknown.length > 0) return refuse({ code: 'ACTOR_UNKNOWN', text: unknown.join(', ') });
+        return ok(slugs.length > 0 ? slugs : undefined);
+      },
+      (slugs = []) => slugs.join(', '),
+    )
+    .or(undefined);
+}
+
+function itemFields(
+  actors: FormField<Section['actors']>,
+  indicators: IndicatorNames,
+): FormField<SectionItem> {
+  const extras = {
+    address: addressField.or(undefined),
+    indicator: ask.choice(w.shownIndicator, indicators).or(undefined),
+    filter: ask.choice(w.filter, filterNames).or(undefined),
+    actors,
+    unknown: ask.tick(w.unknown).map<true | undefined>((isTicked) => isTicked || undefined, Boolean),
+  };
+  return ask.group<SectionItem>({
+    title: plainSaid(w.title),
+    text: translated(w.text, { lines: 2, max: 1000 }).or(undefined),
+    ...ask.section(w.itemMore, extras, { kind: 'group', folded: true }),
+  });
+}
+
+type SectionContent = Omit<Section, 'id' | 'kind' | 'images'>;
+
+export function sectionFields(
+  visit: Visit,
+  section: Section,
+  indicators: IndicatorNames,
+): FormField<SectionContent> {
+  const { kind } = section;
+  const isText = kind === 'text' || kind === 'column';
+  const text = textField(w.text, { hint: w.textHint, lines: isText ? 10 : 3, markdown: true, max: 20_000 });
+  const actors = actorsField(visit, section);
+  const slug = ask.choice(w.shownIndicator, indicators, { prompt: formWords.choose });
+  return ask
+    .group<SectionContent>({
+      title: kind === 'text' || isHighlight(kind) ? translated(w.title).or(undefined) : plainSaid(w.title),
+      text: isText ? text.ifBlank(undefined) : text.or(undefined),
+      actors: actors.askedIf(isText),
+      items: ask
+        .rows(w.item, itemFields(actors, indicators), { hint: w.rowHint, more: w.addItem })
+        .ifBlank(undefined)
+        .askedIf(itemKinds.some((one) => one === kind)),
+      indicators: ask
+        .rows(w.indicator, { slug }, { more: w.addIndicator })
+        .or(undefined)
+        .askedIf(kind === 'figures'),
+      links: linkRows,
+      sources: ask.rows(w.source, sourceFields, { hint: w.rowHint, more: w.addSource }).or(undefined),
+    })
+    .check(
+      (typed) =>
+        kind === 'text' && !typed.title && !typed.text && !typed.links && { field: 'text', code: 'REQUIRED' },
+    );
+}

@@ -1,0 +1,116 @@
+// The fields that the set-up form shares with the settings and identity forms.
+import { readFile } from 'node:fs/promises';
+import { contrast, contrastMin, readableShade } from '#kit/base/colour.ts';
+import type { Lang } from '#kit/base/i18n.ts';
+import { type Area, areas } from '#kit/context/areas.ts';
+import { ask } from '#kit/fields/ask.ts';
+import type { FormField, Label } from '#kit/fields/form-field.ts';
+import type { FormFields } from '#kit/fields/grouped-fields.ts';
+import type { IncomingFile } from '#kit/files/incoming-file.ts';
+import { plainText, translated } from '../core/fields.component.ts';
+import { type Identity, logoFault, parseColour } from '../core/identity.rules.ts';
+import {
+  type Activity,
+  activities,
+  type NeededOrganisation,
+  neededOrganisations,
+  optionalAreas,
+  timeZoneChoices,
+} from '../core/settings.rules.ts';
+import { areaField, type OrganisationNames } from './form.rules.ts';
+import { areaWords, settingsWords as w } from './messages.ts';
+
+const colourField: FormField<string> = plainText(w.colour, { hint: w.colourHint })
+  .parse(parseColour, 'COLOUR_INVALID', String)
+  .check(
+    (colour) =>
+      contrast(colour, '#ffffff') < contrastMin && {
+        code: 'COLOUR_CONTRAST',
+        text: readableShade(colour, '#000000', ['#ffffff']),
+      },
+  );
+
+export function identityFields(asksHomeLabel: boolean): FormField<Omit<Identity, 'logo'>> {
+  return ask.group<Omit<Identity, 'logo'>>({
+    name: plainText(w.name, { max: 80 }),
+    signature: translated(w.signature, { hint: w.signatureHint, max: 120 }).or(undefined),
+    colour: colourField.or(undefined),
+    homeLabel: translated(w.homeLabel, { max: 30 }).or(undefined).askedIf(asksHomeLabel),
+  });
+}
+
+/** It must be a form's last field: what follows an oversized file is never read. */
+export const logoField: FormField<IncomingFile | null> = ask
+  .file(w.logo, { hint: w.logoHint, accept: '.png,.jpg,.jpeg,.svg' })
+  .check(async ({ type, path }) => logoFault(type, await readFile(path)))
+  .named('files')
+  .optional();
+
+export function timeZoneField(lang: Lang): FormField<string> {
+  const names = Object.fromEntries(timeZoneChoices(lang).map(({ value, label }) => [value, label]));
+  return ask.choice(w.timeZone, names, { hint: w.timeZoneHint });
+}
+
+/** A box for each area; those of the programme are shown once it is ticked. Gives the unticked ones. */
+function areaFields(lang: Lang): FormField<readonly Area[] | null> {
+  const boxes = (needs: Area | undefined): FormField<readonly Area[]> =>
+    ask.ticked(
+      optionalAreas.filter((area) => areas[area].needs === needs),
+      (area) => {
+        const [label, hint] = areaWords[area][lang];
+        return ask.tick(label, { hint }).named(areaField(area));
+      },
+    );
+  const allBut = (some: readonly Area[]): Area[] => optionalAreas.filter((area) => !some.includes(area));
+  const when = { name: 'programme', is: ['yes'] };
+  return ask
+    .group({
+      ...ask.section(w.programmeAreas, { ofProgramme: boxes('programme') }, { kind: 'group', when }),
+      ...ask.section(w.areas, { others: boxes(undefined) }, { kind: 'group', hint: w.areasHint }),
+    })
+    .map<readonly Area[]>(
+      ({ ofProgramme, others }) => allBut([...ofProgramme, ...others]),
+      (unticked) => ({ ofProgramme: allBut(unticked), others: allBut(unticked) }),
+    )
+    .onlyIf((answers) => answers('areasAsked') !== '');
+}
+
+function nameFields(missing: readonly NeededOrganisation[]): FormField<OrganisationNames> {
+  const fields = (isPartner: boolean): Record<string, FormField<string>> =>
+    Object.fromEntries(
+      neededOrganisations
+        .filter(({ field, activity }) => (field !== `${activity}Name`) === isPartner)
+        .map((one) => [
+          one.field,
+          plainText(w[one.field], { max: 120 }).or('').askedIf(missing.includes(one)),
+        ]),
+    );
+  return ask.group<Record<string, string>>({
+    ...fields(false),
+    ...ask.section(w.partners, fields(true), { kind: 'group', folded: true }),
+  });
+}
+
+interface Activities {
+  readonly runs: readonly Activity[];
+  /** Null for a post without `areasAsked`. */
+  readonly unticked: readonly Area[] | null;
+  readonly names: OrganisationNames;
+}
+
+/** What is run, and the names of the organisations that do not exist yet. */
+export function activityFields(
+  lang: Lang,
+  missing: readonly NeededOrganisation[],
+  territoryHint: Label = w.territoryHint,
+): FormFields<Activities> {
+  const hints = { territory: territoryHint, programme: w.programmeHint, council: w.councilHint };
+  const runs = ask
+    .ticked(activities, (one) => ask.tick(w[one], { hint: hints[one] }).named(one))
+    .check((ticked) => ticked.length === 0 && 'NOTHING_RUN');
+  return {
+    ...ask.section(w.runs, { runs }, { kind: 'group', hint: w.runsHint }),
+    unticked: areaFields(lang),
+    ...ask.section(w.names, { names: nameFields(missing) }, { kind: 'group', hint: w.namesHint }),
+  };
+}
