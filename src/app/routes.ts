@@ -64,6 +64,7 @@ import { credentialLink } from '#proof/credentials/card-link.component.tsx';
 import { proofRoutes } from '#proof/routes.ts';
 import { threadRoutes } from '#proof/thread/routes.ts';
 import { recordSentMail } from '#register/contacts/sent-mail.actions.ts';
+import { closedAmong } from '#register/core/closure.queries.ts';
 import { addNamedActor } from '#register/editing/actions.ts';
 import { registerRoutes, withActorChecks } from '#register/routes.ts';
 import { listViewRoutes } from '#register/saved-views/routes.ts';
@@ -131,7 +132,7 @@ export function routesWith(
   const all = withPasskeys([
     ...declared,
     ...listViewRoutes(declared),
-    ...mailingRoutes(declared, recordSentMail),
+    ...mailingRoutes(declared, { recordMailing: recordSentMail, closedAmong }),
   ]);
   const pages = new Set(all.flatMap((one) => (one.method === 'GET' ? [one.path] : [])));
   return all

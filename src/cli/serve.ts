@@ -15,6 +15,7 @@ import { countMail } from '#people/outbox/failures.queries.ts';
 import { appointAdministrator, endDemo, issuePersonalLinks } from '#people/sign-in/operator.actions.ts';
 import { runTokenOrder, type TokenOrder } from '#people/tokens/operator.actions.ts';
 import { foldStoredDistricts } from '#register/actors/districts.actions.ts';
+import { restoreKeptValues } from '#register/duplicates/upgrade.actions.ts';
 import { everyActor, listActors } from '#register/public.ts';
 import { followTimeZone } from '#site/public.ts';
 import { issueSetUpLink } from '#site/settings/set-up.actions.ts';
@@ -224,9 +225,10 @@ async function openPorts(settings: Settings, parts: AppParts, home: Home, io: Io
 /** What a start writes before the first request. A repair that fails is logged, and tried again at the next start. */
 async function settleData(ctx: Ctx, parts: AppParts, io: Io): Promise<void> {
   await settleDemo(ctx, parts, io);
-  await foldStoredDistricts(ctx).catch((error: unknown) =>
-    parts.log({ level: 'error', part: 'upgrade', error: String(error) }),
-  );
+  for (const repair of [foldStoredDistricts, restoreKeptValues])
+    await repair(ctx).catch((error: unknown) =>
+      parts.log({ level: 'error', part: 'upgrade', error: String(error) }),
+    );
 }
 
 /** Says how people get in at this start, and closes the demo's sessions when it is off. */

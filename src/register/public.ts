@@ -6,7 +6,8 @@ export { type ActorProfile, findActor, findActors } from './actors/actor.queries
 export { actorAddresses, countActorAddresses } from './actors/addresses.queries.ts';
 export { kindOf, sectorsOf, summaryIn } from './actors/display.rules.ts';
 export { type ActorFinder, actorFinder, namedActors, publicActorFinder } from './actors/finder.queries.ts';
-export { actorNames, actorSirens, survivorOf } from './actors/lookup.queries.ts';
+export { formerNames } from './actors/former-names.queries.ts';
+export { actorNames, actorSirens, holderOf, survivorOf } from './actors/lookup.queries.ts';
 export { slugInLink } from './actors/name-index.rules.ts';
 export { type SirenHolder, sharedSirenHolders } from './actors/shared-sirens.queries.ts';
 export { franceLayout } from './charts/france.rules.ts';
@@ -42,6 +43,7 @@ export {
 } from './company-facts/facts.queries.ts';
 export type { Actor, ActorName, ActorRelation, FactSource, Mark } from './core/actor.rules.ts';
 export { cachedForActors } from './core/cache.queries.ts';
+export { closureWords, isClosedOn } from './core/closure.rules.ts';
 export { actorOwner } from './core/territory.queries.ts';
 export {
   codesOf,

@@ -1,13 +1,15 @@
 import type { SeenPage, Visitor } from './visitor.ts';
 
-/** Two profiles compared, then merged by the button that names the one kept; answers the page that follows. */
+/** Two profiles compared, then merged as one company by the button that names the one kept; answers the page that follows. */
 export async function mergeProfiles(
   visitor: Visitor,
   slugs: readonly [string, string],
   keptName: string,
 ): Promise<SeenPage> {
   const page = await visitor.get(`/acteurs/doublons/${slugs.join('/')}`);
-  return visitor.submit(page, `Fusionner en gardant « ${keptName} »`);
+  const button = `Fusionner en gardant « ${keptName} »`;
+  if (!page.root.querySelector('[name=sameCompany]')) return visitor.submit(page, button);
+  return visitor.send(page.form(button), { sameCompany: true });
 }
 
 /** Undoes the merge of this profile, which was merged into another. */

@@ -190,6 +190,7 @@ const writesWithoutRequester = [
   'people/webhooks/delivery.actions.ts',
   'proof/credentials/actions.ts',
   'register/actors/districts.actions.ts',
+  'register/duplicates/upgrade.actions.ts',
   'register/fields/history.actions.ts',
   'sirene/online/actions.ts',
   'sirene/stock/import.actions.ts',

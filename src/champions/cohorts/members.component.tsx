@@ -2,6 +2,7 @@ import type { VNode } from 'preact';
 import { addressIn, inLang, type Lang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
+import { ClosedTag } from '#register/parts.tsx';
 import {
   type Cohort,
   type CohortChanges,
@@ -14,7 +15,13 @@ import { cohortWords } from './messages.ts';
 
 /** A link to its profile, or a mark where it has none. */
 export function MemberLink({ visit, member }: { visit: Visit; member: CohortMember }): VNode {
-  if (member.status === 'listed') return <a href={visit.href(`/acteurs/${member.slug}`)}>{member.name}</a>;
+  if (member.status === 'listed')
+    return (
+      <>
+        <a href={visit.href(`/acteurs/${member.slug}`)}>{member.name}</a>
+        <ClosedTag visit={visit} of={member} />
+      </>
+    );
   return (
     <span>
       {memberName(member, visit.lang)} <span class="tag">{cohortWords.archived[visit.lang]}</span>

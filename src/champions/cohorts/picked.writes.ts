@@ -92,7 +92,7 @@ async function changeMembers(ctx: Ctx, tx: Tx, cohort: Cohort, actorIds: readonl
     select max(number) as last from champions.cohort_roster where cohort_id = ${cohort.id}`.execute(tx);
   const last = rows[0]?.last ?? null;
   const held = await sql<{ id: string; joined: number }>`
-    select register.survivor(actor_id) as id, min(joined) as joined from (
+    select register.holder(actor_id) as id, min(joined) as joined from (
       select one.key::uuid as actor_id, one.value::int as joined from champions.cohort_roster, jsonb_each_text(members) as one
       where cohort_id = ${cohort.id} and number = ${last}::int
       union all select actor_id, 0 from champions.cohort_company where cohort_id = ${cohort.id} and ${last}::int is null) as m

@@ -83,7 +83,7 @@ export function cohortsOfActors(ctx: Reader, slugs: readonly string[]): Promise<
     ctx,
     sql`w.cohort_id is null and c.id in (
       select m.cohort_id from register.actor as asked
-      join register.actor as a on a.id = asked.id or a.survivor_id = asked.id
+      join register.actor as a on a.id = asked.id or a.survivor_id = asked.id and register.holder(a.id) = asked.id
       join ${currentMembers} as m on m.actor_id = a.id
       where asked.slug = any(${slugs}::text[]))`,
   );
@@ -114,21 +114,22 @@ async function readMembers({ db }: Reader, cohort: Cohort): Promise<CohortMember
   >`
     select distinct on (a.sort_name collate "C", a.slug) a.id as "actorId", a.slug, a.name, m.track, t.track -> 'title' as title, h.reason,
       m.joined as number, (select at from champions.cohort_roster where cohort_id = m.cohort_id and number = m.joined and number > 0) as at,
-      a.visibility = 'team' as "isTeamOnly",
+      a.visibility = 'team' as "isTeamOnly", a.active_until as "activeUntil",
       case when a.state = 'listed' and a.visibility = 'public' then 'listed'
-        when a.id in (select actor_id from register.actor_left)
+        when coalesce(a.survivor_id, a.id) in (select actor_id from register.actor_left)
           or (select diffusion from sirene.legal_unit where siren = a.siren) = 'partial' then 'unnamed'
         else 'archived' end as status
     from ${currentMembers} as m
     join register.actor as chosen on chosen.id = m.actor_id
-    join register.actor as a on a.id = coalesce(chosen.survivor_id, chosen.id)
+    join register.actor as a on a.id = case when chosen.survivor_id is null then chosen.id else register.holder(chosen.id) end
     left join champions.cohort_hand_decision as h on h.cohort_id = m.cohort_id and h.actor_id = m.actor_id
     left join (select jsonb_array_elements(content -> 'tracks') as track from champions.rule_version
       where rule_set_id = ${cohort.ruleSetId} and version = ${cohort.ruleVersion}) as t on t.track ->> 'id' = m.track
     where m.cohort_id = ${cohort.id}
     order by a.sort_name collate "C", a.slug, m.joined, h.reason is not null, m.track`.execute(db);
   const winner = cohort.callPath ? { id: handTrack.id, title: winnerOf(cohort.title) } : null;
-  return rows.map(({ track, title, reason: given, number, at, ...actor }) => {
+  return rows.map(({ track, title, reason: given, number, at, activeUntil, ...member }) => {
+    const actor = { ...member, ...(activeUntil && member.status === 'listed' && { activeUntil }) };
     const reason = winner?.title.fr ?? given;
     if (reason === null) return { ...actor, track: { id: track, title } };
     return {
@@ -140,23 +141,30 @@ async function readMembers({ db }: Reader, cohort: Cohort): Promise<CohortMember
   });
 }
 
-export interface EndedMembership {
+export interface HeldPlace {
   /** Both are slugs. */
   readonly cohort: string;
   readonly actor: string;
-  /** The number of the roster with which it had joined. */
+  /** The number of the roster with which it joined. */
   readonly joined: number;
 }
 
-/** The places that companies left. One that was merged since is given under both slugs. */
-export async function endedMemberships({ db }: Reader): Promise<EndedMembership[]> {
-  const { rows } = await sql<EndedMembership>`
-    select distinct c.slug as cohort, a.slug as actor, one.value::int as joined
-    from champions.cohort_roster as r cross join jsonb_each_text(r.members) as one
-    join champions.cohort as c on c.id = r.cohort_id
-    join register.actor as a on a.id in (one.key::uuid, register.survivor(one.key::uuid))
-    where not exists (select from ${currentMembers} as m where m.cohort_id = c.id and m.joined = one.value::int
-      and register.survivor(m.actor_id) = register.survivor(one.key::uuid))`.execute(db);
+/** Today's places, or only one company's in one cohort. A company's duplicates, merged since, hold its place too; its buyer does not. */
+export async function heldPlaces(
+  { db }: Reader,
+  only?: Pick<HeldPlace, 'cohort' | 'actor'>,
+): Promise<HeldPlace[]> {
+  const profiles = sql`array(select a.id from register.actor as asked
+    join register.actor as a on coalesce(asked.survivor_id, asked.id) in (a.id, a.survivor_id) where asked.slug = ${only?.actor})`;
+  const wanted = only ? sql`c.slug = ${only.cohort} and m.actor_id = any(${profiles})` : sql`true`;
+  const { rows } = await sql<HeldPlace>`
+    select c.slug as cohort, a.slug as actor, m.joined
+    from ${currentMembers} as m join champions.cohort as c on c.id = m.cohort_id
+    join register.actor as chosen on chosen.id = m.actor_id
+    cross join lateral (
+      select id, slug from register.actor where id = coalesce(chosen.survivor_id, chosen.id)
+      union all select id, slug from register.actor where survivor_id = coalesce(chosen.survivor_id, chosen.id)) as a
+    where ${wanted} and (a.id = chosen.id or register.holder(a.id) = register.holder(chosen.id))`.execute(db);
   return rows;
 }
 

@@ -75,9 +75,8 @@ const frozenRun = cached({
 export async function frozenTrace(ctx: Reader, cohort: Cohort, slug: string): Promise<Trace | null> {
   const run = await frozenRun(ctx, cohort);
   const { rows } = await sql<{ id: string }>`select a.id from register.actor as asked
-    join register.actor as a on a.id = asked.id or a.survivor_id = asked.id where asked.slug = ${slug}`.execute(
-    ctx.db,
-  );
+    join register.actor as a on a.id = asked.id or a.survivor_id = asked.id and register.holder(a.id) = asked.id
+    where asked.slug = ${slug}`.execute(ctx.db);
   const ids = new Set(rows.map((row) => row.id));
   const own = run.decisions.filter((one) => ids.has(one.company.id));
   const decision = own.find((one) => one.verdict === 'in') ?? own[0];

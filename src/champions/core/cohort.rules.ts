@@ -52,6 +52,8 @@ export interface CohortMember {
   readonly status: (typeof memberStatuses)[number];
   /** Its team hid it since the publication. It is then not `listed`. */
   readonly isTeamOnly?: boolean;
+  /** Set when a listed member has a closing date. */
+  readonly activeUntil?: string;
   /** The track that admitted it, or `handTrack`. */
   readonly track: { readonly id: string; readonly title: Said };
   /** Set when the owner picked it by hand. An unnamed member has no reason, which could name it. */

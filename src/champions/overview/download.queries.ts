@@ -14,7 +14,7 @@ export async function assessmentRows({ db }: Pick<Ctx, 'db'>, owner: Owner): Pro
     basis: string;
   }>`
     select distinct on (a.slug, s.criterion) a.slug, a.name, s.criterion, s.answer, s.basis
-    from champions.assessment as s join register.actor as a on a.id = register.survivor(s.actor_id)
+    from champions.assessment as s join register.actor as a on a.id = register.holder(s.actor_id)
     where s.owner_id = ${owner.id} and (a.state = 'listed' or a.archive_reason is not null)
     order by a.slug, s.criterion, s.seq desc`.execute(db);
   return rows
@@ -35,7 +35,7 @@ export async function handDecisionRows({ db }: Pick<Ctx, 'db'>, owner: Owner): P
   }>`
     select distinct on (s.id, a.slug) s.id, a.slug, a.name, h.verdict, h.reason
     from champions.hand_decision as h join champions.rule_set as s on s.id = h.rule_set_id
-    join register.actor as a on a.id = register.survivor(h.actor_id)
+    join register.actor as a on a.id = register.holder(h.actor_id)
     where s.owner_id = ${owner.id} and (a.state = 'listed' or a.archive_reason is not null)
     order by s.id, a.slug, h.seq desc`.execute(db);
   return rows.flatMap(({ id, slug, name, verdict, reason }) =>

@@ -156,9 +156,8 @@ async function readSharedSirens(ctx: Reader, owner: Owner, siren?: string): Prom
 /** The answers in force, by actor id, then by criterion. */
 async function readAssessments({ db }: Reader, owner: Owner): Promise<Map<string, Record<string, Measure>>> {
   const { rows } = await sql<{ id: string; criterion: string; answer: boolean | null; basis: string }>`
-    select distinct on (1, 2) coalesce(a.survivor_id, a.id) as id, s.criterion, s.answer, s.basis
-    from champions.assessment as s join register.actor as a on a.id = s.actor_id
-    where s.owner_id = ${owner.id} order by 1, 2, s.seq desc`.execute(db);
+    select distinct on (1, 2) register.holder(s.actor_id) as id, s.criterion, s.answer, s.basis
+    from champions.assessment as s where s.owner_id = ${owner.id} order by 1, 2, s.seq desc`.execute(db);
   const answers = new Map<string, Record<string, Measure>>();
   for (const { id, criterion, answer, basis } of rows)
     if (answer !== null)
@@ -169,9 +168,8 @@ async function readAssessments({ db }: Reader, owner: Owner): Promise<Map<string
 /** The owner's decisions in force in a rule set, by actor id. */
 async function readHandDecisions({ db }: Reader, ruleSetId: string): Promise<Map<string, HandDecision>> {
   const { rows } = await sql<{ id: string; verdict: HandDecision['verdict'] | null; reason: string }>`
-    select distinct on (1) coalesce(a.survivor_id, a.id) as id, h.verdict, h.reason
-    from champions.hand_decision as h join register.actor as a on a.id = h.actor_id
-    where h.rule_set_id = ${ruleSetId} order by 1, h.seq desc`.execute(db);
+    select distinct on (1) register.holder(h.actor_id) as id, h.verdict, h.reason
+    from champions.hand_decision as h where h.rule_set_id = ${ruleSetId} order by 1, h.seq desc`.execute(db);
   return new Map(rows.flatMap(({ id, verdict, reason }) => (verdict ? [[id, { verdict, reason }]] : [])));
 }
 

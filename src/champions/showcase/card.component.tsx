@@ -4,6 +4,7 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Logo, SourceLink } from '#register/parts.tsx';
 import {
+  closureWords,
   countryName,
   factText,
   factTypes,
@@ -51,6 +52,11 @@ export function ChampionCard({ visit, champion, isNew, children }: CardProps): V
         {archived && (
           <li class="tag" data-state="archived">
             {cohortWords.archived[lang]}
+          </li>
+        )}
+        {champion.closed && (
+          <li class="tag" data-state="closed">
+            {closureWords.closed[lang]}
           </li>
         )}
         {isNew && (

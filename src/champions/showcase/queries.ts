@@ -4,6 +4,7 @@ import {
   cachedForActors,
   type FactSource,
   type FactsByType,
+  formerNames,
   type HeadlineType,
   listedActors,
   publicFacts,
@@ -45,14 +46,12 @@ export const readShowcase: (ctx: Reader, cohort: Cohort, day: string) => Promise
   ...cohortDependencies,
   load: async (ctx, cohort, day) => {
     const companies = await cohortCompanies(ctx, cohort);
-    const logos = await actorLogos(
-      ctx,
-      companies.map((one) => one.member.slug),
-    );
+    const slugs = companies.map((one) => one.member.slug);
+    const [logos, former] = [await actorLogos(ctx, slugs), await formerNames(ctx, slugs)];
     const all = companies.map(({ member, actor, facts }) => ({
       member,
       champion: {
-        ...championOf(actor, facts, logos.get(member.slug), day),
+        ...championOf(actor, facts, logos.get(member.slug), day, former.get(member.slug)),
         archived: member.status !== 'listed',
         handPick: cohort.callPath ? undefined : member.handPick,
       },

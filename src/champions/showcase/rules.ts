@@ -9,6 +9,7 @@ import {
   type Headline,
   type HeadlineType,
   headlineOf,
+  isClosedOn,
   lacksAmount,
   openOffices,
   quantityOf,
@@ -26,6 +27,7 @@ export interface Champion {
   readonly fictitious: boolean;
   /** It left the directory: it has no profile, PDF or credential to link to. */
   readonly archived?: boolean;
+  readonly closed: boolean;
   readonly handPick?: CohortMember['handPick'];
   readonly logo: StoredLogo | undefined;
   readonly facts: FactsByType;
@@ -44,6 +46,7 @@ export function championOf(
   facts: FactsByType,
   logo: StoredLogo | undefined,
   day: string,
+  formerNames: readonly string[] = [],
 ): Champion {
   const offices = openOffices(facts, day);
   const { name, otherNames, commune, summary } = actor;
@@ -52,6 +55,7 @@ export function championOf(
     actor,
     name: name.replace(fictitiousMark, '') || name,
     fictitious: fictitiousMark.test(name),
+    closed: isClosedOn(actor.activeUntil, day),
     logo,
     facts,
     headlines: {
@@ -61,7 +65,9 @@ export function championOf(
     },
     offices,
     countries: [...new Set(offices.flatMap((one) => one.country ?? []))].sort(),
-    searched: plainWords([name, ...otherNames, commune, summary.fr, summary.en, ...investors].join(' ')),
+    searched: plainWords(
+      [name, ...otherNames, ...formerNames, commune, summary.fr, summary.en, ...investors].join(' '),
+    ),
   };
 }
 
@@ -100,7 +106,7 @@ export function sheetPath(slug: string): string {
   return `/champions/entreprises/${slug}/fiche.pdf`;
 }
 
-/** `champions` is in the order of names, which also breaks ties. An unknown figure comes last. */
+/** `champions` is in the order of names, which also breaks ties. An unknown figure comes last, and closed or archived companies after all others. */
 export function filtered(
   champions: readonly Champion[],
   { q, domain, commune, country, sort }: Filters,
@@ -113,12 +119,17 @@ export function filtered(
       (commune === '' || actor.commune === commune) &&
       (country === '' || countries.includes(country)),
   );
-  if (sort === 'name') return kept;
+  const byActivity = (a: Champion, b: Champion): number => Number(isInactive(a)) - Number(isInactive(b));
+  if (sort === 'name') return kept.sort(byActivity);
   const size = ({ headlines }: Champion): number =>
     Number(
       (sort === 'growth' ? headlines.turnover.growth : headlines[sort].quantity) ?? -Number.MAX_SAFE_INTEGER,
     );
-  return kept.sort((a, b) => size(b) - size(a));
+  return kept.sort((a, b) => byActivity(a, b) || size(b) - size(a));
+}
+
+function isInactive({ closed, archived = false }: Champion): boolean {
+  return closed || archived;
 }
 
 export interface CohortTotal {

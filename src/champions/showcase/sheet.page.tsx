@@ -18,12 +18,12 @@ import {
   headlineText,
   headlineTypes,
   headlineWords,
+  holderOf,
   logoBytes,
   monogramOf,
   sectorsOf,
   sourceName,
   summaryIn,
-  survivorOf,
   websiteStanding,
   yearText,
   yearTotals,
@@ -38,7 +38,7 @@ import { type Champion, shortened, sourcesOf } from './rules.ts';
 export const downloadSheet: Screen = async (visit) => {
   const { ctx, lang } = visit;
   const asked = visit.params['slug'] ?? '';
-  const slug = (await survivorOf(ctx, asked)) ?? asked;
+  const slug = (await holderOf(ctx, asked)) ?? asked;
   const cohort = found((await cohortsOfActor(ctx, slug))[0] ?? null);
   const day = civilDay(ctx.now());
   const champion = found((await readChampions(ctx, [slug], day))[0] ?? null);

@@ -1,4 +1,5 @@
 // One application, for its company and for the call's team.
+
 import type { VNode } from 'preact';
 import { Examination, notesSection, RequestSigns, RequestTurns, threadWords } from '#intake/parts.tsx';
 import { type AskedRequest, storedCompleteness } from '#intake/public.ts';
@@ -7,13 +8,15 @@ import { actionContextOf } from '#kit/context/action-context.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
 import { redirect } from '#kit/http/answers.ts';
+import { worded } from '#kit/http/objection.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
+import { ClosedTag } from '#register/parts.tsx';
 import { callCrumbs } from '../calls/access.page.ts';
 import { addressesOfApplicants } from '../calls/addresses.queries.ts';
-import { isUndecided } from '../calls/application.rules.ts';
+import { type Application, isUndecided, presentName, shownActor } from '../calls/application.rules.ts';
 import { applicationPath, applicationsPath, applyPath } from '../calls/call.rules.ts';
 import { callWords, stateNames } from '../calls/messages.ts';
 import { type Reading, readApplication } from './access.page.ts';
@@ -102,6 +105,19 @@ export async function showApplication(visit: Visit, link: DeclaredForm<Linking>)
   return query.has('recepisse') ? downloadReceipt(visit, reading) : drawApplication(visit, reading, link);
 }
 
+function HeadingDetails({ visit, application }: { visit: Visit; application: Application }): VNode {
+  const { name, state } = application;
+  return (
+    <>
+      <span class="badge">{stateNames[state][visit.lang]}</span>
+      <ClosedTag visit={visit} of={shownActor(application)} />
+      {presentName(application) !== name && (
+        <p class="muted">{worded(all.filedAs, { text: name }, visit.lang)}</p>
+      )}
+    </>
+  );
+}
+
 export async function drawApplication(
   visit: Visit,
   reading: Reading,
@@ -116,8 +132,11 @@ export async function drawApplication(
   const mayFile = isAuthor && !whyNotFiled(call, { state, isByTeam }, requests, actionContextOf(visit).today);
   const form = { visit, thing: reading };
   return page(visit, {
-    title: application.name,
-    heading: { kicker: call.title[lang], details: <span class="badge">{stateNames[state][lang]}</span> },
+    title: presentName(application),
+    heading: {
+      kicker: call.title[lang],
+      details: <HeadingDetails visit={visit} application={application} />,
+    },
     crumbs: callCrumbs(
       lang,
       call,

@@ -1,10 +1,12 @@
 // The page on which an application's author attaches and removes its files.
+
 import { type Documents, documentForms, documentWords } from '#intake/parts.tsx';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { openFilling } from '#kit/questionnaire/filling.ts';
 import { page } from '#kit/ui/page.tsx';
 import { callCrumbs } from '../calls/access.page.ts';
+import { presentName } from '../calls/application.rules.ts';
 import { applicationPath, applyPath, questionsOf } from '../calls/call.rules.ts';
 import { authoredApplication, type Reading } from './access.page.ts';
 import { filePath } from './answers.component.tsx';
@@ -51,7 +53,7 @@ export const showFiles: Screen = async (visit) => {
       : { path: applicationPath(call, application.id), label: applicationWords.backToApplication[lang] };
   return page(visit, {
     title: applicationWords.files[lang],
-    heading: { kicker: application.name },
+    heading: { kicker: presentName(application) },
     crumbs: callCrumbs(lang, call),
     notice: done
       ? { kind: 'success', text: documentWords[done === 'retrait' ? 'removed' : 'attached'][lang] }

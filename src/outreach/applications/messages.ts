@@ -5,6 +5,7 @@ import { winnerRefusals } from '../winners/messages.ts';
 
 export const applicationWords = {
   apply: { fr: 'Déposer une candidature', en: 'Apply' },
+  filedAs: { fr: 'Déposée sous le nom « {text} ».', en: 'Submitted under the name “{text}”.' },
   applyLead: {
     fr: 'Votre brouillon n’est lu que par votre entreprise. Une fois déposée, la candidature est lue par l’équipe et par son jury. Seul le nom des lauréats est publié.',
     en: 'Only your company can read your draft. Once submitted, the application is read by the team and its jury. Only the winners’ names are published.',

@@ -3,7 +3,7 @@ import { type Piece, piecesOf } from '#evidence/public.ts';
 import { type AskedRequest, listRequests } from '#intake/public.ts';
 import { type JuryCall, ownApplicant, waitingLists, waitingPositions } from '#jury/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { type Application, isInPlay, isUndecided, sirenOf } from '../calls/application.rules.ts';
+import { type Application, isInPlay, isUndecided, presentName, sirenOf } from '../calls/application.rules.ts';
 import {
   applicationPath,
   applicationSubject,
@@ -97,8 +97,8 @@ export function juryCallOf(call: PlaceCall): JuryCall {
         .filter((one) => isInPlay(one) || one.state === 'renounced')
         .map((one) => ({
           id: one.id,
-          title: one.name,
-          applicant: one.name,
+          title: presentName(one),
+          applicant: presentName(one),
           path: applicationPath(call, one.id),
           isOpen: isUndecided(one) && call.state === 'published',
           correction: one.correctedAt

@@ -23,6 +23,8 @@ export interface LinkedActor {
   /** It has a public page. */
   readonly isListed: boolean;
   readonly isTeamOnly: boolean;
+  readonly activeUntil?: string | null;
+  readonly isArchived?: boolean;
 }
 
 export interface Application extends Filing {
@@ -32,7 +34,7 @@ export interface Application extends Filing {
   readonly organisationId: string | null;
   /** Where mail goes when the team filed. */
   readonly contactEmail: string | null;
-  /** Its organisation in the register, or the one that it was merged into. */
+  /** Its organisation in the register, or the duplicate that it was merged into. */
   readonly actor: LinkedActor | null;
   /** The team said that it is none of the organisations that look like it. */
   readonly isOutside: boolean;
@@ -49,6 +51,16 @@ export interface Application extends Filing {
   readonly reason: string;
   /** Under which it was put in the mission or the cohort: a slug, or `siren:` and a SIREN. */
   readonly seat: string | null;
+}
+
+/** Its organisation, unless only the territory's team may know of it. */
+export function shownActor({ actor }: Pick<Application, 'actor'>): LinkedActor | null {
+  return actor?.isTeamOnly ? null : actor;
+}
+
+/** For pages. The receipt and the files keep the name under which it was filed. */
+export function presentName(application: Pick<Application, 'actor' | 'name'>): string {
+  return shownActor(application)?.name ?? application.name;
 }
 
 export function isApplicant(viewer: Viewer, { organisationId }: Application): boolean {

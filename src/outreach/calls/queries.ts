@@ -72,9 +72,9 @@ async function applicationsWhere({ db }: Reader, condition: RawBuilder<boolean>)
       a.is_outside as "isOutside", ${stateNow} as state, a.number, a.name, a.siret, a.version, a.answers, a.draft, a.filed_at as "filedAt",
       a.changed_at as "changedAt", a.reason, a.seat, (a.earlier -> -1 ->> 'replacedAt')::timestamptz as "correctedAt",
       (select jsonb_build_object('id', r.id, 'slug', r.slug, 'name', r.name, 'siren', r.siren,
-          'isListed', r.state = 'listed' and r.visibility = 'public', 'isTeamOnly', r.visibility = 'team')
-        from register.actor as linked join register.actor as r on r.id = coalesce(linked.survivor_id, linked.id)
-        where linked.id = a.actor_id) as actor
+          'isListed', r.state = 'listed' and r.visibility = 'public', 'isTeamOnly', r.visibility = 'team',
+          'activeUntil', r.active_until, 'isArchived', r.state = 'withdrawn')
+        from register.actor as r where r.id = (select register.holder(a.actor_id))) as actor
     from outreach.application as a where ${condition} order by a.number, a.id`.execute(db);
   return rows;
 }

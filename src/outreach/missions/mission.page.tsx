@@ -16,7 +16,7 @@ import type { Screen } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { paged } from '#kit/ui/paged.tsx';
-import { actorSuggestions } from '#register/parts.tsx';
+import { actorSuggestions, ClosedTag } from '#register/parts.tsx';
 import { kindOf } from '#register/public.ts';
 import { missionPath, runsMission } from '../core/access.rules.ts';
 import { cohortsByActor } from '../core/cohorts.queries.ts';
@@ -80,7 +80,10 @@ export const showMission: Screen = async (visit) => {
               head: w.actor,
               cell: ({ actor, name, siren }) =>
                 actor ? (
-                  <a href={visit.href(`/acteurs/${actor.slug}`)}>{name}</a>
+                  <>
+                    <a href={visit.href(`/acteurs/${actor.slug}`)}>{name}</a>
+                    <ClosedTag visit={visit} of={actor} />
+                  </>
                 ) : (
                   noted(name, `SIREN ${formatSiren(siren ?? '')}`)
                 ),

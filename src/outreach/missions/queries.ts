@@ -16,6 +16,7 @@ import {
   everyActor,
   figureTotals,
   findActor,
+  formerNames,
   latestTotals,
   listActors,
   listedTerms,
@@ -58,8 +59,13 @@ export async function actorNow(ctx: Ctx, slug: string): Promise<Actor | null> {
 async function actorsCalled(ctx: Ctx, q: string): Promise<Actor[]> {
   const slug = slugInLink(q);
   if (slug) return [await actorNow(ctx, slug)].filter((one) => one !== null);
-  return (await searchEveryRegister(ctx, q)).filter((one) =>
-    [one.name, ...one.otherNames].some((name) => alike.compare(name, q) === 0),
+  const found = await searchEveryRegister(ctx, q);
+  const former = await formerNames(
+    ctx,
+    found.map((one) => one.slug),
+  );
+  return found.filter(({ slug, name, otherNames }) =>
+    [name, ...otherNames, ...(former.get(slug) ?? [])].some((one) => alike.compare(one, q) === 0),
   );
 }
 

@@ -16,10 +16,11 @@ import { DataTable } from '#kit/ui/data-table.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
 import { page } from '#kit/ui/page.tsx';
 import type { PageAction, Tab } from '#kit/ui/page-head.tsx';
+import { ClosedTag } from '#register/parts.tsx';
 import { juryCallOf } from '../applications/queries.ts';
 import { decideSignUp, signUpCallOf } from '../applications/sign-up.actions.ts';
 import { callsCrumb, managedCall, mayManage, visibleCall } from '../calls/access.page.ts';
-import { filedStates } from '../calls/application.rules.ts';
+import { filedStates, presentName } from '../calls/application.rules.ts';
 import {
   applicationsPath,
   applyPath,
@@ -77,7 +78,7 @@ async function applicantLinks(visit: Visit, call: PlaceCall): Promise<PageAction
       const label = one.state === 'draft' ? w.resume : w.seeOwn;
       return {
         path: ownPath(call, one),
-        label: own.length > 1 ? `${label} (${one.name})` : label,
+        label: own.length > 1 ? `${label} (${presentName(one)})` : label,
         main: true,
       };
     });
@@ -107,7 +108,7 @@ async function winnersTable(visit: Visit, call: PlaceCall): Promise<VNode | null
   const { ctx, lang } = visit;
   const rows = (await winnersOf(ctx, call))
     .filter(({ state, actor }) => state === 'chosen' && actor?.isListed !== false)
-    .map(({ name, actor }) => ({ name: actor?.name ?? name, slug: actor?.slug }))
+    .map(({ name, actor }) => ({ name: actor?.name ?? name, slug: actor?.slug, actor }))
     .sort((a, b) => a.name.localeCompare(b.name, 'fr'));
   return (
     <DataTable
@@ -118,7 +119,15 @@ async function winnersTable(visit: Visit, call: PlaceCall): Promise<VNode | null
       columns={[
         {
           head: callWords.company[lang],
-          cell: ({ name, slug }) => (slug ? <a href={visit.href(`/acteurs/${slug}`)}>{name}</a> : name),
+          cell: ({ name, slug, actor }) =>
+            slug ? (
+              <>
+                <a href={visit.href(`/acteurs/${slug}`)}>{name}</a>
+                <ClosedTag visit={visit} of={actor} />
+              </>
+            ) : (
+              name
+            ),
         },
       ]}
     />
@@ -151,7 +160,7 @@ async function managerParts(visit: Visit, call: CallWithQuestions, steps: Steps)
         columns={[
           {
             head: callWords.company[lang],
-            cell: (one) => <a href={visit.href(ownPath(call, one))}>{one.name}</a>,
+            cell: (one) => <a href={visit.href(ownPath(call, one))}>{presentName(one)}</a>,
           },
         ]}
       />

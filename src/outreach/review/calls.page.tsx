@@ -8,7 +8,7 @@ import { page } from '#kit/ui/page.tsx';
 import type { PageAction } from '#kit/ui/page-head.tsx';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
 import { mayManage } from '../calls/access.page.ts';
-import type { Application } from '../calls/application.rules.ts';
+import { type Application, presentName } from '../calls/application.rules.ts';
 import {
   applicationPath,
   applicationsPath,
@@ -83,7 +83,7 @@ export const showCalls: Screen = async (visit) => {
                 <a href={addressIn(lang, ownPath(call, application))}>{call.title[lang]}</a>
               ),
             },
-            { head: w.company, cell: ({ application }) => application.name },
+            { head: w.company, cell: ({ application }) => presentName(application) },
             { head: w.state, cell: ({ application }) => stateNames[application.state][lang] },
           ]}
         />

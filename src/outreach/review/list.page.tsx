@@ -12,9 +12,11 @@ import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { exportList } from '#kit/lists/export.ts';
+import { foldedText } from '#kit/lists/filters.ts';
 import type { DataColumn, List } from '#kit/lists/list.ts';
 import { listView } from '#kit/lists/list-view.tsx';
 import { page } from '#kit/ui/page.tsx';
+import { ClosedTag } from '#register/parts.tsx';
 import { examinedApplication } from '../applications/access.page.ts';
 import { askApplicant, checkApplication } from '../applications/actions.ts';
 import { filedAnswers, notedOf } from '../applications/answers.component.tsx';
@@ -24,7 +26,14 @@ import { juryCallOf, openRequests, positionsFor } from '../applications/queries.
 import { examines, requestReasons, takesRequests, whyNotFiled } from '../applications/rules.ts';
 import { callCrumbs, managedCall } from '../calls/access.page.ts';
 import { addressesOfApplicants } from '../calls/addresses.queries.ts';
-import { type Application, filedStates, isInPlay, sirenOf } from '../calls/application.rules.ts';
+import {
+  type Application,
+  filedStates,
+  isInPlay,
+  presentName,
+  shownActor,
+  sirenOf,
+} from '../calls/application.rules.ts';
 import {
   applicationPath,
   applicationsPath,
@@ -57,10 +66,12 @@ function ownColumns(visit: Visit, rows: readonly Row[], match: Matcher): DataCol
       type: 'text',
       id: 'entreprise',
       head: w.company,
-      value: (row) => row.name,
+      value: presentName,
+      exported: (row) => row.name,
       cell: (row) => (
         <>
-          <a href={visit.href(applicationPath(row.call, row.id))}>{row.name}</a>{' '}
+          <a href={visit.href(applicationPath(row.call, row.id))}>{presentName(row)}</a>
+          <ClosedTag visit={visit} of={shownActor(row)} />{' '}
           {hasTwin(row) && <small class="cell-note">{w.sameSiren}</small>}
         </>
       ),
@@ -127,14 +138,15 @@ export async function applicationList(visit: Visit): Promise<DeskList<Row> & { c
     count: w.count,
     rows,
     key: (row) => row.id,
-    name: (row) => row.name,
+    name: presentName,
+    alsoSearched: (row) => foldedText(row.name),
     columns: ownColumns(visit, rows, await readMatcher(ctx, call)),
     empty: { title: w.empty, text: w.emptyHint },
     recipients: async (selected) => {
       const addressesOf = await addressesOfApplicants(ctx, selected);
       return selected.map((row) => ({
-        name: row.name,
-        organisation: row.name,
+        name: presentName(row),
+        organisation: presentName(row),
         addresses: addressesOf(row),
         actorId: call.owner.kind === 'territory' ? (row.actor?.id ?? null) : null,
       }));
@@ -150,7 +162,7 @@ export async function applicationList(visit: Visit): Promise<DeskList<Row> & { c
     mayRead: () => true,
     mayExamine: (person, row) => examines(person, call, row),
     takes: (_, row) => takesRequests(call, row),
-    applicant: (row) => row.name,
+    applicant: presentName,
     calls: [{ title: call.title[lang], source: { versions: call.versions, of } }],
     jury: await juryResults(visit, call),
     waiting: await positionsFor(ctx, call, viewer.personId),

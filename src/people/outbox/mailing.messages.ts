@@ -141,3 +141,13 @@ export const unsubscribeWords = {
   },
   excluded: { fr: 'adresse désabonnée', en: 'unsubscribed' },
 } as const;
+
+export const closedWords = {
+  question: {
+    fr: (count: number) => `Organisations fermées ou archivées dans la sélection : ${count}`,
+    en: (count: number) => `Closed or archived organisations in the selection: ${count}`,
+  },
+  skip: { fr: 'Ne pas les inclure', en: 'Leave them out' },
+  include: { fr: 'Les inclure quand même', en: 'Include them anyway' },
+  excluded: { fr: 'fermée ou archivée', en: 'closed or archived' },
+} as const;

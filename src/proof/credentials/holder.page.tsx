@@ -12,7 +12,7 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
 import { grantedLabels } from '#label/public.ts';
-import { findActor, survivorOf } from '#register/public.ts';
+import { holderOf } from '#register/public.ts';
 import { textIn } from '../format/credential.rules.ts';
 import { localOrigin } from '../format/issuer.rules.ts';
 import { phaseNames } from '../verifier/messages.ts';
@@ -22,14 +22,12 @@ import { words } from './messages.ts';
 import { checkHere, credentialsOf, type Issued } from './queries.ts';
 import { ReportView } from './report.component.tsx';
 
-/** The holder that the address names, followed through a merge of profiles. A company that left the register has no page. */
+/** The holder that the address names, followed through a merge of duplicates but not to a buyer. A company that left the register has no page. */
 export async function askedHolder({ ctx, params }: Visit): Promise<string> {
   const asked = params['holder'] ?? '';
   const holder = found(readHolder(asked));
   if (holder.kind === 'label') return asked;
-  const slug = (await survivorOf(ctx, holder.actor)) ?? holder.actor;
-  found(await findActor(ctx, slug));
-  return cohortHolder(holder.source, slug);
+  return cohortHolder(holder.source, found(await holderOf(ctx, holder.actor)));
 }
 
 /** GET /attestations/:holder?numero=1: the latest credential, or the one asked for, checked now. */

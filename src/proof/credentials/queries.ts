@@ -1,5 +1,5 @@
 import { sql } from 'kysely';
-import { endedMemberships, listCohorts } from '#champions/public.ts';
+import { heldPlaces, listCohorts } from '#champions/public.ts';
 import { eventRows, type KeyRing, keyRing, listEntries } from '#journal/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { grantedLabels } from '#label/public.ts';
@@ -15,7 +15,7 @@ import { encodeList, type StatusList, unsignedList } from '../format/status-list
 import type { Report } from '../verifier/report.rules.ts';
 import type { Bundle } from '../verifier/submission.rules.ts';
 import { checkBundle, type Documents } from '../verifier/verify.rules.ts';
-import { cohortHolder, statusListPath } from './addresses.rules.ts';
+import { cohortHolder, readHolder, statusListPath } from './addresses.rules.ts';
 import { issuerAt, signerAt } from './content.rules.ts';
 import type { CredentialRow, ProofTables } from './tables.ts';
 
@@ -69,17 +69,16 @@ export async function statusBits(
   const rows = only ? [only] : await query.execute();
   const labels = new Map((await grantedLabels(ctx, only?.source)).map((one) => [one.slug, one]));
   const cohorts = new Set((await listCohorts({ db: ctx.db })).map((one) => one.slug));
-  const ended = new Set(
-    (await endedMemberships({ db: ctx.db })).map(
-      (one) => `${cohortHolder(one.cohort, one.actor)} ${one.joined}`,
-    ),
-  );
+  const asked = only && readHolder(only.holder);
+  const place = asked && 'actor' in asked ? { cohort: asked.source, actor: asked.actor } : undefined;
+  const places = only?.kind === 'label' ? [] : await heldPlaces({ db: ctx.db }, place);
+  const held = new Set(places.map((one) => `${cohortHolder(one.cohort, one.actor)} ${one.joined}`));
   const bits: Record<StatusPurpose, number[]> = { revocation: [], suspension: [] };
   for (const { holder, kind, source, step, status_index: index } of rows) {
     const label = kind === 'label' ? labels.get(source) : undefined;
     const stands = label
       ? label.grants.some((one) => one.step === step && !one.revoked)
-      : kind === 'cohort' && cohorts.has(source) && !ended.has(`${holder} ${step}`);
+      : kind === 'cohort' && cohorts.has(source) && held.has(`${holder} ${step}`);
     if (!stands) bits.revocation.push(index);
     if (label?.suspended) bits.suspension.push(index);
   }

@@ -8,12 +8,13 @@ import type { Visit } from '#kit/http/visit.ts';
 import { listWords } from '#kit/lists/messages.ts';
 import { selectedRows, withSelection } from '#kit/lists/rows.ts';
 import { Notice } from '#kit/ui/notice.tsx';
-import { MailNotice } from '#people/parts.tsx';
+import { closedField, MailNotice } from '#people/parts.tsx';
 import { uninvitableAmong, unsubscribedAmong } from '#people/public.ts';
 import { companiesById } from '../companies/company.queries.ts';
 import type { ListedCompany } from '../companies/company.rules.ts';
 import { readPeople } from '../companies/people.queries.ts';
 import { contactRefusals } from '../contacts/messages.ts';
+import { closedAmong } from '../core/closure.queries.ts';
 import { actorTable } from '../table/list.page.tsx';
 import { inviteContacts } from './invitation.actions.ts';
 import { invitedAmong } from './invitation.rules.ts';
@@ -25,6 +26,8 @@ interface Selection {
   /** Those that have somebody to invite. */
   readonly companies: readonly ListedCompany[];
   readonly unreachable: readonly ListedCompany[];
+  /** Of those, the ones that have closed: their names by id. */
+  readonly closed: ReadonlyMap<string, string>;
   readonly barred: ReadonlySet<string>;
   /** How many people each choice would newly invite. */
   readonly counts: Readonly<Record<'main' | 'all', number>>;
@@ -45,10 +48,16 @@ async function load(request: Visit): Promise<Selection> {
   ]);
   const reach = ({ id }: ListedCompany, whom: 'main' | 'all', again: boolean): number =>
     invitedAmong(people.get(id) ?? [], { whom, again }, barred).length;
+  const companies = selected.filter((one) => reach(one, 'all', true) > 0);
+  const closed = await closedAmong(
+    visit.ctx,
+    companies.map((one) => one.id),
+  );
   const total = (whom: 'main' | 'all'): number =>
-    selected.reduce((sum, one) => sum + reach(one, whom, false), 0);
+    selected.reduce((sum, one) => sum + (closed.has(one.id) ? 0 : reach(one, whom, false)), 0);
   return {
-    companies: selected.filter((one) => reach(one, 'all', true) > 0),
+    companies,
+    closed,
     unreachable: selected.filter((one) => reach(one, 'all', true) === 0),
     barred,
     counts: { main: total('main'), all: total('all') },
@@ -65,12 +74,13 @@ function namesOf(companies: readonly ListedCompany[]): string {
 /** /territoire/acteurs/selection/invitation */
 export const invitationForm: ActScreens = fieldScreens({
   load,
-  fields: ({ lang }: Visit, { counts }: Selection) => ({
+  fields: ({ lang }: Visit, { counts, closed }: Selection) => ({
     whom: ask.choice(
       invitationWords.whom,
       { main: invitationWords.main[lang](counts.main), all: invitationWords.all[lang](counts.all) },
       { kind: 'radio', hint: invitationWords.whomHint },
     ),
+    closed: closedField([...closed.values()], lang),
     again: ask.tick(invitationWords.again),
     note: ask.long(invitationWords.note, { hint: invitationWords.noteHint, max: 2000 }).optional(),
     seen: ask.hidden(),
@@ -91,14 +101,16 @@ export const invitationForm: ActScreens = fieldScreens({
         </>
       ),
       hidden,
-      values: { whom: 'main' as const },
+      values: { whom: 'main' as const, closed: 'skip' as const },
       button: w.send,
     };
   },
-  act: async (visit, selection, sent) =>
-    sent.values.seen === selection.hidden.seen
-      ? inviteContacts(visit, selection, sent)
-      : refuse('SELECTION_CHANGED' as const),
+  act: async (visit, selection, sent) => {
+    if (sent.values.seen !== selection.hidden.seen) return refuse('SELECTION_CHANGED' as const);
+    const isKept = ({ id }: ListedCompany): boolean =>
+      sent.values.closed === 'include' || !selection.closed.has(id);
+    return inviteContacts(visit, { ...selection, companies: selection.companies.filter(isKept) }, sent);
+  },
   refusals: { ...invitationRefusals, SELECTION_CHANGED: contactRefusals.SELECTION_CHANGED },
   next: (count, _, { back: { path } }) => `${path}${path.includes('?') ? '&' : '?'}envoyes=${count}`,
 });

@@ -126,6 +126,8 @@ interface RelationRow {
   readonly from_name: string;
   readonly to_slug: string;
   readonly to_name: string;
+  readonly from_closed: PartialDate | null;
+  readonly to_closed: PartialDate | null;
   readonly from_date: PartialDate | null;
   readonly until_date: PartialDate | null;
   readonly source: SourceJson;
@@ -166,15 +168,19 @@ export async function readRelations(
 ): Promise<ActorRelation[]> {
   const { rows } = await sql<RelationRow>`
     ${prepared} select r.type, f.slug as from_slug, f.name as from_name, t.slug as to_slug, t.name as to_name,
-      r.from_date, r.until_date, to_jsonb(s) as source, w.sources as witnesses, r.mark
+      f.active_until as from_closed, t.active_until as to_closed, r.from_date, r.until_date, to_jsonb(s) as source, w.sources as witnesses, r.mark
     from ${relations}
     join register.source as s on s.id = r.source_id
     ${relationWitnesses}
     where ${condition} order by ${relationOrder}`.execute(ctx.db);
   return rows.map((row) => ({
     type: row.type,
-    from: { slug: row.from_slug, name: row.from_name },
-    to: { slug: row.to_slug, name: row.to_name },
+    from: {
+      slug: row.from_slug,
+      name: row.from_name,
+      ...(row.from_closed && { activeUntil: row.from_closed }),
+    },
+    to: { slug: row.to_slug, name: row.to_name, ...(row.to_closed && { activeUntil: row.to_closed }) },
     fromDate: row.from_date,
     untilDate: row.until_date,
     source: readSource(row.source),

@@ -50,6 +50,7 @@ export interface ProfileNow {
   readonly name: string;
   readonly state: 'listed' | 'withdrawn' | 'merged';
   readonly visibility: Visibility;
+  readonly siren: string | null;
   /** The slug of the one it was merged into, at the end of the chain. */
   readonly survivor: string | null;
 }
@@ -61,7 +62,7 @@ export async function profilesNow(
 ): Promise<ReadonlyMap<string, ProfileNow>> {
   const wanted = slugs.filter((slug) => /^[a-z0-9-]+$/.test(slug));
   const { rows } =
-    await sql<ProfileNow>`${prepared} select a.id, a.slug, a.name, a.state, a.visibility, s.slug as survivor
+    await sql<ProfileNow>`${prepared} select a.id, a.slug, a.name, a.state, a.visibility, a.siren, s.slug as survivor
     from register.actor as a left join register.actor as s on s.id = a.survivor_id
     where a.slug = any(string_to_array((select ${wanted.join()}::text), ',')) and ${owned(ctx, 'a')}`.execute(
       ctx.db,
@@ -100,14 +101,14 @@ export async function actorNames(
   return new Map(rows.map((row) => [row.slug, row.name]));
 }
 
-/** The SIREN of actors by slug, one merged standing for the others; absent where it is not known. */
+/** The SIREN of actors by slug, one merged standing for the others unless it bought them; absent where it is not known. */
 export async function actorSirens(
   ctx: Pick<Ctx, 'db'>,
   slugs: readonly string[],
 ): Promise<ReadonlyMap<string, string>> {
   if (slugs.length === 0) return new Map();
   const { rows } = await sql<{ slug: string; siren: string }>`select asked.slug, a.siren
-    from register.actor as asked join register.actor as a on a.id = coalesce(asked.survivor_id, asked.id)
+    from register.actor as asked join register.actor as a on a.id = register.holder(asked.id)
     where asked.slug = any(${slugs}::text[]) and a.siren is not null`.execute(ctx.db);
   return new Map(rows.map((row) => [row.slug, row.siren]));
 }
@@ -119,6 +120,19 @@ export async function survivorOf(ctx: Reader, slug: string): Promise<string | nu
     join register.actor as a on a.id = asked.survivor_id and ${listedFor(ctx, 'a')} where asked.slug = ${slug}`.execute(
     ctx.db,
   );
+  return rows[0]?.slug ?? null;
+}
+
+/**
+ * The slug of the profile that holds what this one earned. A company that was merged into its buyer stays its own holder.
+ * Null when no listed profile stands for it.
+ */
+export async function holderOf(ctx: Reader, slug: string): Promise<string | null> {
+  if (!/^[a-z0-9-]+$/.test(slug)) return null;
+  const { rows } = await sql<{ slug: string }>`
+    select (select slug from register.actor where id = register.holder(asked.id)) as slug from register.actor as asked
+    join register.actor as a on a.id = coalesce(asked.survivor_id, asked.id) and ${listedFor(ctx, 'a')}
+    where asked.slug = ${slug}`.execute(ctx.db);
   return rows[0]?.slug ?? null;
 }
 

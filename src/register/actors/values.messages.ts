@@ -10,8 +10,8 @@ export const valueWords = {
     en: 'All known values for this organisation, with their sources. If sources differ, all values are kept and one is shown.',
   },
   rule: {
-    fr: 'La valeur affichée est celle que l’équipe a choisie. À défaut, c’est celle de la source la plus fiable (S, P, I), puis de la source consultée le plus récemment. En cas d’égalité, la première valeur saisie est affichée.',
-    en: 'The value chosen by the team is shown. Otherwise, the most reliable source (S, P, I) takes priority, then the most recently checked. If there is still a tie, the first value entered is shown.',
+    fr: 'La valeur affichée est celle que l’équipe a choisie. À défaut, celles de l’organisation passent avant celles d’une organisation fusionnée avec elle. Parmi elles, c’est celle de la source la plus fiable (S, P, I), puis de la source consultée le plus récemment. En cas d’égalité, la première valeur saisie est affichée.',
+    en: 'The value chosen by the team is shown. Otherwise, the organisation’s own values come before those of one merged into it. Among them, the most reliable source (S, P, I) takes priority, then the most recently checked. If there is still a tie, the first value entered is shown.',
   },
   denialRule: {
     fr: 'Une organisation peut démentir une information. Le démenti a pour source « Déclaration de l’acteur » (ou celle que cite l’équipe) et suit le même ordre de priorité. S’il est prioritaire, l’information s’affiche comme non connue et les autres valeurs restent consultables ici. Dans un champ à plusieurs valeurs, seule la valeur démentie est masquée, sauf si une source plus fiable ou plus récente la donne.',
@@ -61,6 +61,10 @@ export const valueWords = {
   only: { fr: 'Seule valeur connue.', en: 'The only value known.' },
   agreed: { fr: 'Les sources concordent.', en: 'The sources agree.' },
   chosen: { fr: 'Affichée par choix de l’équipe.', en: 'Chosen by the team.' },
+  kept: {
+    fr: 'Affichée car c’est celle de l’organisation gardée lors de la fusion.',
+    en: 'Shown because it belongs to the organisation that was kept in the merge.',
+  },
   because_mark: {
     fr: 'Affichée car sa source est la plus fiable.',
     en: 'Shown because its source is the most reliable.',
@@ -85,6 +89,15 @@ export const valueWords = {
   chooseHint: {
     fr: 'Votre choix s’applique à tout le site et aux exports. Les autres valeurs sont conservées. Vous pouvez le modifier à tout moment.',
     en: 'Your choice applies to the whole site and to exports. The other values are kept. You can change it at any time.',
+  },
+  mistakes: { fr: 'Noms saisis par erreur, à retirer', en: 'Names entered by mistake, to remove' },
+  mistakesHint: {
+    fr: 'Un ancien nom permet de retrouver l’organisation dans les recherches et les imports. Un nom retiré ne le permet plus.',
+    en: 'A former name still finds the organisation in searches and imports. A removed name no longer does.',
+  },
+  MISTAKE_SHOWN: {
+    fr: 'Le nom à afficher ne peut pas être retiré. Choisissez d’abord un autre nom.',
+    en: 'The name to show cannot be removed. Choose another name first.',
   },
   byRule: { fr: 'Choix automatique', en: 'Choose automatically' },
   save: { fr: 'Enregistrer', en: 'Save' },

@@ -12,6 +12,7 @@ import {
   type FieldContent,
   type FieldValue,
   isDenial,
+  type MergedFrom,
   sourceKey,
   textColumns,
   type ValueContent,
@@ -43,6 +44,7 @@ export interface ValueRow {
   readonly read_on: string;
   /** Null for a choice, of which `id` is the value chosen. */
   readonly rank: bigint | number | null;
+  readonly merged_from: MergedFrom | null;
 }
 
 const atOnce = 2_000;
@@ -84,9 +86,10 @@ async function readStanding(
 /** The standing values and choices of the actors of the array `ids`. */
 export function standingQuery(ids: RawBuilder<unknown>): RawBuilder<ValueRow> {
   return sql`
-    select v.id, v.actor_id, v.field, v.content, v.source_id, s.title, s.publisher, s.published, v.mark, v.read_on, v.rank
+    select v.id, v.actor_id, v.field, v.content, v.source_id, s.title, s.publisher, s.published, v.mark, v.read_on, v.rank,
+      v.merged_from
     from register.standing_value as v join register.source as s on s.id = v.source_id where v.actor_id = any(${ids})
-    union all select value_id, actor_id, field, null, null, null, null, null, null, null, null
+    union all select value_id, actor_id, field, null, null, null, null, null, null, null, null, null
     from register.standing_choice where actor_id = any(${ids}) and value_id is not null
     order by rank`;
 }
@@ -109,6 +112,7 @@ function asValue(row: ValueRow): FieldValue {
     mark: row.mark,
     readOn: row.read_on,
     rank: Number(row.rank),
+    mergedFrom: row.merged_from,
   };
 }
 
@@ -141,6 +145,7 @@ interface Row {
   readonly mark: Mark;
   readonly read_on: string;
   readonly rank: bigint;
+  readonly merged_from: MergedFrom | null;
   readonly number: string | null;
   readonly entered_by: ToldValue['enteredBy'];
   readonly entered_at: Date;
@@ -156,7 +161,7 @@ export async function actorReadings(ctx: Pick<Ctx, 'db'>, slug: string): Promise
   const { rows } = await sql<Row>`
     ${prepared} select v.id, v.field, v.content, v.source_id, to_jsonb(s) as source, v.mark, v.read_on, v.rank, i.number::text as number,
       case when v.import_id is not null then 'import' when v.mandate_id is not null then 'decision' else 'loading' end as entered_by,
-      v.entered_at
+      v.entered_at, v.merged_from
     from register.standing_value as v
     join register.source as s on s.id = v.source_id
     left join register.import as i on i.id = v.import_id
@@ -228,6 +233,7 @@ function toldOf(row: Row): ToldValue {
     mark: row.mark,
     readOn: row.read_on,
     rank: Number(row.rank),
+    mergedFrom: row.merged_from,
     importNumber: row.number,
     enteredBy: row.entered_by,
     enteredAt: row.entered_at,

@@ -9,6 +9,7 @@ import {
   type FieldContent,
   type FieldValue,
   isDenial,
+  type MergedFrom,
   manyFields,
   sameContent,
   textColumns,
@@ -18,11 +19,12 @@ import type { Difference } from '../model/import-plan.rules.ts';
 import { readField } from '../model/subdomain.rules.ts';
 
 /**
- * Which of several values of a field is shown: the one that the team chose; else the best established (S read in the source, over
- * P read in the press, over I inferred); else the one read most recently; else the one entered first. One rule for pages, files,
- * search and map: the others stay beside it, with their source and date. A denial that is picked shows the fact as not known.
+ * Which of several values of a field is shown: the one that the team chose; else the profile's own rather than a merged one's; else
+ * the best established (S read in the source, over P read in the press, over I inferred); else the one read most recently; else the one
+ * entered first. One rule for pages, files, search and map: the others stay beside it, with their source and date.
+ * A denial that is picked shows the fact as not known.
  */
-export type ShownBecause = 'only' | 'agreed' | 'chosen' | 'mark' | 'latest' | 'first';
+export type ShownBecause = 'only' | 'agreed' | 'chosen' | 'kept' | 'mark' | 'latest' | 'first';
 
 export interface Shown<V> {
   readonly value: V;
@@ -44,11 +46,17 @@ export function shownValue<V extends FieldValue>(
   if (values.length === 1) return { value: first, because: 'only' };
   const rival = ordered.find((one) => !sameContent(one.content, first.content));
   if (rival === undefined) return { value: first, because: 'agreed' };
+  if (mergeOrder(rival) !== mergeOrder(first)) return { value: first, because: 'kept' };
   if (rival.mark !== first.mark) return { value: first, because: 'mark' };
   return { value: first, because: rival.readOn !== first.readOn ? 'latest' : 'first' };
 }
 
+function mergeOrder({ mergedFrom }: FieldValue): number {
+  return mergedFrom ? ['duplicate', 'other_siren'].indexOf(mergedFrom) + 1 : 0;
+}
+
 function byRule(a: FieldValue, b: FieldValue): number {
+  if (mergeOrder(a) !== mergeOrder(b)) return mergeOrder(a) - mergeOrder(b);
   const strength = marksByStrength.indexOf(a.mark) - marksByStrength.indexOf(b.mark);
   if (strength !== 0) return strength;
   if (a.readOn !== b.readOn) return a.readOn < b.readOn ? 1 : -1;
@@ -163,6 +171,9 @@ export function differenceOf(
   const borne = field === 'name' ? standing.filter((one) => one.field === 'other_names') : [];
   const said = [...same, ...borne.filter((one) => sameContent(one.content, after))];
   if (said.some((one) => one.sourceKey === value.sourceKey)) return null;
+  // A list that still has a row for the merged company gives the kept one neither its name nor its SIREN.
+  const isIdentity = field === 'name' || field === 'siren';
+  if (isIdentity && said.length > 0 && said.every((one) => one.mergedFrom === 'other_siren')) return null;
   if (addsUp(field)) {
     const isDenied =
       rivals.some((one) => isDenial(one.content)) && deniedValues([...rivals, value]).has(value);
@@ -180,10 +191,18 @@ export function differenceOf(
  * The values of a profile once another is merged into it: its own, and the other's, whose name becomes another name: the profile that
  * stands keeps the name that its own sources give, and is found by both. The view `register.standing_value` says the same in SQL.
  */
-export function mergedValues<V extends FieldValue>(kept: readonly V[], absorbed: readonly V[]): V[] {
-  const moved = absorbed.map((one) =>
-    one.field === 'name' ? { ...one, field: 'other_names' as const } : one,
-  );
+export function mergedValues<V extends FieldValue>(
+  kept: readonly V[],
+  absorbed: readonly V[],
+  mergedFrom: MergedFrom,
+): V[] {
+  const moved = absorbed
+    .filter(({ field }) => mergedFrom === 'duplicate' || (field !== 'active_until' && field !== 'position'))
+    .map((one) => ({
+      ...one,
+      field: one.field === 'name' ? ('other_names' as const) : one.field,
+      mergedFrom: one.mergedFrom === 'other_siren' ? one.mergedFrom : mergedFrom,
+    }));
   return [...kept, ...moved].sort((a, b) => a.rank - b.rank);
 }
 

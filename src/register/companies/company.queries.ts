@@ -1,6 +1,7 @@
 import { type RawBuilder, sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { isCompanyRole, type Viewer } from '#kit/context/viewer.ts';
+import { formerNamesOf } from '../actors/former-names.queries.ts';
 import type { ListedCompany } from './company.rules.ts';
 
 type Reader = Pick<Ctx, 'db'>;
@@ -11,12 +12,15 @@ export async function companiesWhere(
   condition: RawBuilder<unknown>,
 ): Promise<ListedCompany[]> {
   const { rows } = await sql<ListedCompany>`
-    select a.id, a.slug, a.name, a.kind, a.active_until is null as "isActive", a.visibility = 'team' as "isTeamOnly",
+    select a.id, a.slug, a.name, a.kind, a.active_until is null as "isActive", a.active_until as "activeUntil",
+      a.visibility = 'team' as "isTeamOnly",
       array[a.id::text] || merged.ids as ids, array[a.slug] || merged.slugs as slugs,
-      array[a.name] || a.other_names || merged.names as names, array_remove(array[a.siren] || merged.sirens, null) as sirens,
+      array[a.name] || a.other_names || ${formerNamesOf('a.id')} || merged.names as names,
+      array_remove(array[a.siren] || merged.sirens, null) as sirens,
       jsonb_build_object('id', t.id, 'slug', t.slug, 'name', t.name, 'main', t.id = register.main_territory()) as territory
     from register.actor as a join people.organisation as t on t.id = a.territory_id, lateral (
-      select array_agg(id::text) as ids, array_agg(slug) as slugs, array_agg(name) as names, array_agg(siren) as sirens
+      select array_agg(id::text) as ids, array_agg(slug) as slugs, array_agg(name) as names,
+        array_agg(siren) filter (where register.holder(id) = a.id) as sirens
       from register.actor where survivor_id = a.id) as merged
     where ${condition} and a.state = 'listed' order by a.sort_name, a.id`.execute(db);
   return rows;

@@ -20,6 +20,7 @@ export interface ListedCompany {
   readonly names: readonly string[];
   readonly sirens: readonly string[];
   readonly isActive: boolean;
+  readonly activeUntil: string | null;
   readonly isTeamOnly: boolean;
   readonly territory: Scope & { readonly name: string };
 }

@@ -90,15 +90,16 @@ async function factsBySlug(
   if (slugs.length === 0) return new Map();
   const { db } = ctx;
   const isShown = audience === 'team' ? sql`true` : visibleTo(ctx, 'a');
-  const { rows } = await sql<{ slug: string; id: string }>`
-    select asked.slug, a.id
+  // The figures of a company that was merged into its buyer can no longer be told from the buyer's.
+  const { rows } = await sql<{ slug: string; id: string; isBought: boolean }>`
+    select asked.slug, a.id, asked.id <> a.id and register.holder(asked.id) <> a.id as "isBought"
     from register.actor as asked join register.actor as a on a.id = coalesce(asked.survivor_id, asked.id)
     where asked.slug = any(${slugs}::text[]) and ${isShown} ${options ? sql`` : sql`and a.state = 'listed'`}`.execute(
     db,
   );
   const ids = rows.map((row) => row.id);
   const facts = await readFacts({ db }, audience, ids);
-  return new Map(rows.map((row) => [row.slug, facts.get(row.id) ?? noFacts]));
+  return new Map(rows.map((row) => [row.slug, (!(options && row.isBought) && facts.get(row.id)) || noFacts]));
 }
 
 /** The public facts of these actors, of any territory, by slug. A merged slug gives its survivor's; one not listed is absent. */

@@ -65,6 +65,8 @@ export interface Actor extends Readonly<Record<PlainProperty, string | null>> {
 export interface ActorName {
   readonly slug: string;
   readonly name: string;
+  /** Its closing date, where it was read. */
+  readonly activeUntil?: PartialDate | null;
 }
 
 /** A typed, dated link that goes from one actor to another, with its own source. */

@@ -4,6 +4,7 @@ import { formatNumber } from '#kit/base/numbers.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { fieldsInOrder, kindOf, legalFormName, summaryIn } from '../actors/display.rules.ts';
 import type { Actor } from '../core/actor.rules.ts';
+import { closureText } from '../core/closed-tag.component.tsx';
 import { listWords } from '../core/messages.ts';
 import { type FactsByType, roundKinds } from '../figure-data/fact.rules.ts';
 import { shortAmount } from '../figure-data/short-amount.rules.ts';
@@ -30,6 +31,7 @@ export function ActorCard({ visit, actor, logo, namesake, facts, memberIn }: Car
   const { lang } = visit;
   const summary = summaryIn(actor, lang);
   const stage = facts && stageOf(facts);
+  const closure = closureText(visit, actor);
   const about = [
     kindOf(actor).name[lang],
     actor.commune,
@@ -55,6 +57,11 @@ export function ActorCard({ visit, actor, logo, namesake, facts, memberIn }: Car
       )}
       {facts && <CardFigures lang={lang} facts={facts} />}
       <ul class="tags">
+        {closure && (
+          <li class="tag" data-state="closed">
+            {closure}
+          </li>
+        )}
         {memberIn && (
           <li class="tag" data-kind="member">
             {memberWords.badge[lang](memberIn)}

@@ -11,7 +11,7 @@ import { type ProfileNow, profilesNow, profilesPrint } from '../actors/lookup.qu
 import { showValues } from '../actors/values.actions.ts';
 import { holdValues } from '../actors/values.queries.ts';
 import { mergePermissions } from '../core/permissions.ts';
-import type { PairVerdict } from '../model/pair.rules.ts';
+import { mergeKind, type PairVerdict } from '../model/pair.rules.ts';
 import type { MergeTables } from '../model/tables.ts';
 import { mergeBlockers } from './merges.queries.ts';
 import { duplicateActors, pairPrint } from './pairs.queries.ts';
@@ -55,17 +55,27 @@ export async function decidePair(
       const ids = [present(low, 'two profiles'), present(high, 'two profiles')] as const;
       if ([...known.values()].some((one) => one.state !== 'listed')) return refuse('NOT_LISTED');
       if ((await profilesPrint(tx, ids)) !== given.read) return refuse('PROFILES_MOVED');
-      const print = pairPrint(await duplicateActors({ ...ctx, db: tx }, ids));
-      const row = { id: newId(at), low_id: ids[0], high_id: ids[1], verdict: given.verdict, print };
-      await tx
-        .withTables<MergeTables>()
-        .insertInto('register.pair_decision')
-        .values({ ...row, at, mandate_id: acting.id })
-        .execute();
+      await storeVerdict(tx, ctx, ids, given.verdict, { at, mandateId: acting.id });
       return ok(ids);
     },
   });
   return done.ok ? ok(null) : done;
+}
+
+export async function storeVerdict(
+  tx: Tx,
+  ctx: Ctx,
+  ids: readonly [string, string],
+  verdict: PairVerdict,
+  { at, mandateId }: { readonly at: Date; readonly mandateId: string },
+): Promise<void> {
+  const [low, high] = ids[0] < ids[1] ? ids : [ids[1], ids[0]];
+  const print = pairPrint(await duplicateActors({ ...ctx, db: tx }, ids));
+  await tx
+    .withTables<MergeTables>()
+    .insertInto('register.pair_decision')
+    .values({ id: newId(at), low_id: low, high_id: high, verdict, print, at, mandate_id: mandateId })
+    .execute();
 }
 
 export type MergeRefusal =
@@ -84,6 +94,8 @@ export interface GivenMerge {
   readonly survivor: string;
   /** The slug of the one that is read in the other from then on. */
   readonly absorbed: string;
+  /** Somebody said so of two SIRENs. Otherwise what the absorbed one earned does not follow. */
+  readonly isSameCompany?: boolean;
   /** The fingerprint of both as the person read them. */
   readonly read: string;
   readonly once: string;
@@ -115,7 +127,8 @@ export async function mergeActors(
       if (refusals.length > 0) return refuse(...refusals);
       if ((await profilesPrint(tx, [survivor.id, absorbed.id])) !== given.read)
         return refuse('PROFILES_MOVED');
-      const row = { id: newId(at), absorbed_id: absorbed.id, survivor_id: survivor.id };
+      const kind = mergeKind(survivor, absorbed, given.isSameCompany ?? false);
+      const row = { id: newId(at), absorbed_id: absorbed.id, survivor_id: survivor.id, kind };
       await tx
         .withTables<MergeTables>()
         .insertInto('register.merge')

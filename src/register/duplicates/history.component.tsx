@@ -3,7 +3,7 @@ import { roleNames } from '#kit/context/viewer.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
-import { mergeActWords } from './merge.messages.ts';
+import { mergeActWords, purchaseWords } from './merge.messages.ts';
 import type { MergeAuthor, MergeTold } from './merges.queries.ts';
 
 /** « par responsable de la candidature, Grenoble-Alpes Métropole »: a role on an organisation, never a name. */
@@ -46,6 +46,8 @@ export function MergeHistory(props: { visit: Visit; merges: readonly MergeTold[]
         {merges.map((one) => (
           <li key={one.at.toISOString() + one.absorbed.slug}>
             <bdi>{mergeText(one, lang)}</bdi>.
+            {one.isPurchase && ` ${purchaseWords.notFollowed[lang](one.absorbed.name)}`}
+            {one.isPurchase && undoes === 'yes' && ` ${purchaseWords.howToChange[lang]}`}
             {one.undone !== null && (
               <>
                 {' '}

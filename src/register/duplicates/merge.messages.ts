@@ -9,8 +9,8 @@ export const mergeActWords = {
     en: (name: string) => `Merge, keeping "${name}"`,
   },
   mergeHint: {
-    fr: 'L’organisation gardée conserve son adresse web, son nom et les valeurs choisies par l’équipe. L’autre organisation redirige vers elle, et son nom est ajouté dans « Autres noms ». Vous pourrez annuler la fusion.',
-    en: 'The organisation you keep retains its web address, its name and the values chosen by the team. The other organisation redirects to it. The other organisation’s name is added under “Other names”. You can undo the merge later.',
+    fr: 'L’organisation gardée conserve son adresse web, son nom, son SIREN et ses informations, et reprend celles qui lui manquent. L’autre organisation redirige vers elle, et son nom est ajouté dans « Autres noms ». Vous pourrez annuler la fusion.',
+    en: 'The organisation you keep retains its web address, its name, its SIREN and its details, and takes those it lacks. The other organisation redirects to it. The other organisation’s name is added under “Other names”. You can undo the merge later.',
   },
   sayApart: { fr: 'Ce sont deux organisations différentes', en: 'They are different organisations' },
   sayApartHint: {
@@ -97,7 +97,70 @@ export const mergeActWords = {
   },
 } as const;
 
+export const purchaseWords = {
+  title: { fr: 'L’une a racheté l’autre', en: 'One bought the other' },
+  twoSirens: {
+    fr: 'Ces organisations ont deux SIREN différents. Si l’une a racheté l’autre, enregistrez le rachat au lieu de les fusionner.',
+    en: 'These organisations have different SIRENs. If one bought the other, record the purchase instead of merging them.',
+  },
+  hint: {
+    fr: 'Après un rachat, les deux fiches restent, et l’entreprise rachetée devient « Filiale de » l’acheteur. Chacune garde son SIREN, ses places dans les promotions, ses attestations et ses aides.',
+    en: 'After a purchase, both records remain, and the company that was bought becomes a “Subsidiary of” the buyer. Each keeps its SIREN, its places in cohorts, its credentials and its awards.',
+  },
+  since: { fr: 'Date du rachat', en: 'Date of the purchase' },
+  bought: {
+    fr: (buyer: string, bought: string) => `« ${buyer} » a racheté « ${bought} »`,
+    en: (buyer: string, bought: string) => `"${buyer}" bought "${bought}"`,
+  },
+  sameCompany: {
+    fr: 'C’est la même entreprise, malgré les deux SIREN',
+    en: 'This is the same company, despite the two SIRENs',
+  },
+  sameCompanyHint: {
+    fr: 'Par exemple, un des SIREN est erroné. L’organisation gardée reprend alors les places dans les promotions et les aides de l’autre.',
+    en: 'For example, one of the SIRENs is wrong. The organisation you keep then takes over the other’s places in cohorts and its awards.',
+  },
+  question: {
+    fr: (a: string, b: string) => `${a} et ${b} ont deux SIREN différents. Que s’est-il passé ?`,
+    en: (a: string, b: string) => `${a} and ${b} have different SIRENs. What happened?`,
+  },
+  sameKeeping: {
+    fr: (name: string) => `C’est la même entreprise : fusionner en gardant « ${name} »`,
+    en: (name: string) => `It is the same company: merge, keeping "${name}"`,
+  },
+  effect: {
+    fr: 'Accepter enregistre votre réponse ci-dessous. Refusez si ces organisations n’ont aucun lien.',
+    en: 'Accepting records your answer below. Refuse if these organisations are unrelated.',
+  },
+  notFollowed: {
+    fr: (name: string) =>
+      `Les SIREN diffèrent : les places dans les promotions, les attestations et les aides ${de(name)} restent à son nom.`,
+    en: (name: string) =>
+      `The SIRENs differ, so the places in cohorts, the credentials and the awards of ${name} remain in its name.`,
+  },
+  howToChange: {
+    fr: 'Pour enregistrer un rachat, ou indiquer que c’est la même entreprise, annulez d’abord cette fusion.',
+    en: 'To record a purchase, or to say that it is the same company, undo this merge first.',
+  },
+} as const;
+
 export const mergeRefusals = {
+  TWO_SIRENS: {
+    fr: 'Ces organisations ont deux SIREN. Enregistrez un rachat, ou cochez cette case si c’est la même entreprise.',
+    en: 'These organisations have two SIRENs. Record a purchase, or tick this box if they are the same company.',
+  },
+  BUYER_MISSING: {
+    fr: 'Choisissez l’entreprise qui a racheté l’autre.',
+    en: 'Choose which company bought the other.',
+  },
+  BUYER_IS_SUBSIDIARY: {
+    fr: 'L’acheteur est déjà indiqué comme filiale de l’autre organisation. Retirez d’abord ce lien.',
+    en: 'The buyer is already listed as a subsidiary of the other organisation. Remove that link first.',
+  },
+  PURCHASE_ENDED: {
+    fr: 'Un lien « Filiale de » terminé a déjà cette date de début. Indiquez la date de ce nouveau rachat.',
+    en: 'A “Subsidiary of” link that has ended already has this start date. Enter the date of this new purchase.',
+  },
   SAME_PROFILE: {
     fr: 'Choisissez deux organisations différentes.',
     en: 'Choose two different organisations.',

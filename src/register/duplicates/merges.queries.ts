@@ -17,6 +17,8 @@ export interface MergeTold {
   readonly survivor: ActorName;
   readonly at: Date;
   readonly by: MergeAuthor | null;
+  /** It is in force, joins two SIRENs, and nobody said that they are one company. */
+  readonly isPurchase: boolean;
   readonly undone: { readonly at: Date; readonly by: MergeAuthor | null } | null;
 }
 
@@ -25,6 +27,7 @@ interface Row {
   readonly survivor: ActorName;
   readonly at: Date;
   readonly mandate_id: string;
+  readonly isPurchase: boolean;
   readonly undone_at: Date | null;
   readonly undone_by: string | null;
 }
@@ -34,7 +37,8 @@ export async function mergeHistory(ctx: Pick<Ctx, 'db' | 'now'>, slug: string): 
   const { rows } = await sql<Row>`
     select jsonb_build_object('slug', x.slug, 'name', x.name) as absorbed,
       jsonb_build_object('slug', s.slug, 'name', s.name) as survivor,
-      m.at, m.mandate_id, u.at as undone_at, u.mandate_id as undone_by
+      m.at, m.mandate_id, u.at as undone_at, u.mandate_id as undone_by,
+      exists (select from register.standing_merge where id = m.id and kind = 'purchase') as "isPurchase"
     from register.actor as a
     join register.merge as m on a.id in (m.absorbed_id, m.survivor_id)
       or m.absorbed_id in (select one.id from register.actor as one where one.survivor_id = a.id)
@@ -46,8 +50,8 @@ export async function mergeHistory(ctx: Pick<Ctx, 'db' | 'now'>, slug: string): 
   for (const row of rows) {
     const undone =
       row.undone_at === null ? null : { at: row.undone_at, by: await authorOf(ctx, row.undone_by) };
-    const { absorbed, survivor, at } = row;
-    told.push({ absorbed, survivor, at, by: await authorOf(ctx, row.mandate_id), undone });
+    const { absorbed, survivor, at, isPurchase } = row;
+    told.push({ absorbed, survivor, at, isPurchase, by: await authorOf(ctx, row.mandate_id), undone });
   }
   return told;
 }

@@ -1,10 +1,8 @@
-import type { VNode } from 'preact';
 import { Mark, MarksKey } from '#evidence/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
-import { ok, refuse } from '#kit/base/result.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { declareForm } from '#kit/forms/declare-form.tsx';
+import { byField } from '#kit/forms/declare-form.tsx';
 import { hasRefusedForm } from '#kit/forms/page-forms.tsx';
 import { redirect } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
@@ -20,11 +18,10 @@ import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { profileWords } from '../core/profile.messages.ts';
 import { RelationGroups } from '../links/lists.component.tsx';
 import { type ActorField, actorFields } from '../model/actor-fields.rules.ts';
-import { type PairVerdict, pairVerdicts } from '../model/pair.rules.ts';
 import { SourceLink } from '../sources/citation.component.tsx';
-import { decidePair, mergeActors } from './actions.ts';
+import { mergeForm, PairForms, purchaseForm, slugsOf, verdictForm } from './forms.page.tsx';
 import { doublesPath } from './list.page.tsx';
-import { mergeActWords, mergeRefusals } from './merge.messages.ts';
+import { mergeActWords } from './merge.messages.ts';
 import { mergeWords } from './messages.ts';
 import { type PairTold, tellPair } from './pairs.queries.ts';
 import { CertaintyBadge, DuplicateReasons } from './reasons.component.tsx';
@@ -155,74 +152,6 @@ function MergedCell({ visit, pair, field }: PairTableProps & { field: ActorField
   );
 }
 
-/** `read` is the hash of both profiles as the page showed them. */
-async function postedDecision(visit: Visit): Promise<{ read: string; verdict?: PairVerdict | undefined }> {
-  const form = await visit.form();
-  return { read: form.text('read'), verdict: pairVerdicts.find((one) => one === form.text('verdict')) };
-}
-
-/** Each button names the profile to keep. */
-const mergeForm = declareForm({
-  load: postedDecision,
-  form: (visit, { read }) => ({
-    path: `${pathOf(visit)}/fusion`,
-    hidden: { read },
-    intro: mergeActWords.mergeHint[visit.lang],
-    button: [],
-  }),
-  act: async (visit, { read }, { form, once }) => {
-    const [a, b] = slugsOf(visit);
-    const survivor = form.text('keep');
-    if (survivor !== a && survivor !== b) return refuse('KEEP_MISSING' as const);
-    const absorbed = survivor === a ? b : a;
-    const done = await mergeActors(visit.ctx, visit.viewer, { survivor, absorbed, read, once });
-    return done.ok ? ok(`/acteurs/${survivor}?de=${absorbed}`) : done;
-  },
-  refusals: mergeRefusals,
-  next: (path: string) => path,
-  back: pathOf,
-});
-
-/** Marks the pair as two organisations, postpones it, or undoes either. */
-const verdictForm = declareForm({
-  load: postedDecision,
-  form: (visit, { read, verdict = 'open' }) => {
-    const w = inLang(mergeActWords, visit.lang);
-    const label = { apart: w.sayApart, later: w.sayLater, open: w.sayOpen }[verdict];
-    return {
-      path: `${pathOf(visit)}/decision`,
-      hidden: { read, verdict },
-      intro: verdict === 'apart' && w.sayApartHint,
-      button: { label, kind: verdict === 'apart' ? 'secondary' : 'quiet' },
-    };
-  },
-  act: async (visit, { read, verdict }, { once }) => {
-    if (verdict === undefined) return refuse('VERDICT_UNKNOWN' as const);
-    const [a, b] = slugsOf(visit);
-    return decidePair(visit.ctx, visit.viewer, { a, b, verdict, read, once });
-  },
-  refusals: mergeRefusals,
-  back: pathOf,
-});
-
-function PairForms({ visit, pair: { read, sides, verdict } }: PairTableProps): VNode {
-  const w = inLang(mergeActWords, visit.lang);
-  const keep = sides.map(({ profile: { actor } }) => ({
-    label: w.mergeKeeping(actor.name),
-    kind: 'secondary' as const,
-    name: 'keep',
-    value: actor.slug,
-  }));
-  return (
-    <section class="stack" aria-labelledby="decide">
-      <h2 id="decide">{w.decideTitle}</h2>
-      <mergeForm.Form visit={visit} thing={{ read }} button={keep} />
-      {verdict !== 'apart' && <verdictForm.Form visit={visit} thing={{ read, verdict: 'apart' }} />}
-      <verdictForm.Form visit={visit} thing={{ read, verdict: verdict === 'open' ? 'later' : 'open' }} />
-    </section>
-  );
-}
-
 /** More links than this are folded: the decision comes after them. */
 const foldedAbove = 12;
 
@@ -238,15 +167,10 @@ export const showPair: Screen = async (visit) => {
 };
 
 export const postMerge: Screen = mergeForm.postOn(draw);
-export const postVerdict: Screen = verdictForm.postOn(draw);
-
-function slugsOf({ params }: Visit): readonly [string, string] {
-  return [params['a'] ?? '', params['b'] ?? ''];
-}
-
-function pathOf(visit: Visit): string {
-  return `${doublesPath}/${slugsOf(visit).join('/')}`;
-}
+export const postVerdict: Screen = byField('verdict', {
+  purchase: purchaseForm.postOn(draw),
+  '': verdictForm.postOn(draw),
+});
 
 async function draw(visit: Visit): Promise<Response> {
   const { lang } = visit;

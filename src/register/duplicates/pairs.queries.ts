@@ -13,10 +13,12 @@ import { keptUntilAct } from '../core/last-change.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { teamReader } from '../core/visibility.queries.ts';
 import { type MergedLinks, mergedLinks } from '../links/links.rules.ts';
+import type { MergedFrom } from '../model/actor-fields.rules.ts';
 import {
   byConsequence,
   type DuplicateActor,
   type DuplicatePair,
+  hasTwoSirens,
   type PairVerdict,
   recognisedBy,
   standingVerdict,
@@ -40,7 +42,7 @@ export async function duplicateActors(
   const linked =
     ids === 'all' ? sql`true` : sql`(r.from_id = any(${idArray(ids)}) or r.to_id = any(${idArray(ids)}))`;
   const { rows } = await sql<ComparedActor>`
-    select a.id, a.slug, a.name, a.kind, a.commune, a.commune_code as "communeCode", a.website,
+    select a.id, a.slug, a.name, a.kind, a.siren, a.commune, a.commune_code as "communeCode", a.website,
       array_prepend(a.name, coalesce(v.names, '{}')) as names, case when a.siren is null then '{}' else coalesce(v.sirens, '{}') end as sirens,
       coalesce(v.sources, 0) as sources, coalesce(l.links, 0) as links, coalesce(l.others, '{}') as "linkedTo"
     from register.actor as a
@@ -217,8 +219,9 @@ export async function tellPair(ctx: Reader, slugs: readonly [string, string]): P
   const [said] = await pairsSaid(ctx.db, [ids[0] ?? '', ids[1] ?? '']);
   const verdict = said ? standingVerdict(said, pairPrint(await duplicateActors(ctx, ids))) : 'open';
   const { pairs } = await foundPairs(ctx);
+  const from = hasTwoSirens(first.actor, second.actor) ? 'other_siren' : 'duplicate';
   return {
-    sides: [sideOf(first, readings[0], readings[1]), sideOf(second, readings[1], readings[0])],
+    sides: [sideOf(first, readings[0], readings[1], from), sideOf(second, readings[1], readings[0], from)],
     links: mergedLinks(slugs, [first.relations, second.relations]),
     found: pairs.find(({ a, b }) => slugs.includes(a.slug) && slugs.includes(b.slug)) ?? null,
     verdict,
@@ -227,12 +230,12 @@ export async function tellPair(ctx: Reader, slugs: readonly [string, string]): P
   };
 }
 
-function sideOf(profile: ActorProfile, own: ActorReadings, other: ActorReadings): PairSide {
+function sideOf(profile: ActorProfile, own: ActorReadings, other: ActorReadings, from: MergedFrom): PairSide {
   const imports = new Set(own.values.flatMap((one) => one.importNumber ?? []));
   return {
     profile,
     told: tellFields(own),
-    merged: tellFields({ values: mergedValues(own.values, other.values), choices: own.choices }),
+    merged: tellFields({ values: mergedValues(own.values, other.values, from), choices: own.choices }),
     imports: [...imports],
   };
 }

@@ -2,13 +2,14 @@ import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { ok } from '#kit/base/result.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import { readValues } from '#kit/fields/submitted.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { actorFieldNames } from '../actors/fields.messages.ts';
 import { profilesNow, profilesPrint } from '../actors/lookup.queries.ts';
 import { decidePair, mergeActors, unmergeActors } from '../duplicates/actions.ts';
 import { doublesPath } from '../duplicates/list.page.tsx';
-import { mergeRefusals } from '../duplicates/merge.messages.ts';
+import { mergeRefusals, purchaseWords } from '../duplicates/merge.messages.ts';
 import { certaintyNames, mergeWords } from '../duplicates/messages.ts';
 import { shownText } from '../duplicates/pair.page.tsx';
 import { keyBearersMax } from '../duplicates/pair-index.rules.ts';
@@ -20,10 +21,14 @@ import {
   pairPrint,
   tellPair,
 } from '../duplicates/pairs.queries.ts';
+import { recordPurchase } from '../duplicates/purchase.actions.ts';
 import { DuplicateReasons } from '../duplicates/reasons.component.tsx';
-import type { DuplicateActor } from '../model/pair.rules.ts';
+import { withdrawLink } from '../links/links.actions.ts';
+import { isStandingLink } from '../links/links.queries.ts';
+import { hasTwoSirens } from '../model/pair.rules.ts';
 import { inboxWords } from './messages.ts';
 import { type Origin, unlessRepeated } from './origin.page.ts';
+import { type Sides, sirensField, sirensQuestions } from './two-sirens.page.ts';
 
 /** What tells two organisations apart at a glance. Their own page compares everything. */
 const comparedFields = [
@@ -37,10 +42,13 @@ const comparedFields = [
   'active_until',
 ] as const;
 
-type Receipt = { readonly absorbed: string } | { readonly a: string; readonly b: string };
+/** `linkId` is the link that a purchase added. */
+type Receipt =
+  | { readonly absorbed: string }
+  | { readonly a: string; readonly b: string; readonly linkId?: string | null };
 
 /** The one with the most links and sources is kept, unless the team chooses the other. */
-function keptFirst({ a, b }: ListedPair, chosen?: string): readonly [DuplicateActor, DuplicateActor] {
+function keptFirst({ a, b }: ListedPair, chosen?: string): Sides {
   const keepsB = chosen ? chosen === b.slug : b.links + b.sources > a.links + a.sources;
   return keepsB ? [b, a] : [a, b];
 }
@@ -104,7 +112,9 @@ export const duplicates: Origin<ListedPair, Receipt> = {
     });
     return {
       slug: kept.slug,
-      effect: inboxWords.mergeEffect[lang](kept.name),
+      effect: hasTwoSirens(kept, other)
+        ? purchaseWords.effect[lang]
+        : inboxWords.mergeEffect[lang](kept.name),
       heads: [kept.name, other.name],
       lines,
       facts: [[mergeWords.why[lang], <DuplicateReasons key="why" visit={visit} reasons={pair.reasons} />]],
@@ -115,7 +125,14 @@ export const duplicates: Origin<ListedPair, Receipt> = {
       ),
     };
   },
+  ask: async ({ lang }, pair) => sirensQuestions([keptFirst(pair)], lang),
+  options: async ({ lang }, pairs) =>
+    sirensQuestions(
+      pairs.map((pair) => keptFirst(pair)),
+      lang,
+    ),
   amend: async ({ lang }, pair) => {
+    if (hasTwoSirens(pair.a, pair.b)) return null;
     const sides = keptFirst(pair);
     const isNamesake = pair.a.name === pair.b.name;
     const choices = sides.map(({ slug, name }) => ({
@@ -127,11 +144,32 @@ export const duplicates: Origin<ListedPair, Receipt> = {
       values: { keep: sides[0].slug },
     };
   },
-  accept: async (visit, [pair], { amended, once }) => {
-    const [{ slug: survivor }, { slug: absorbed }] = keptFirst(pair, amended?.text('keep'));
-    const read = await printOf(visit, [survivor, absorbed]);
-    const done = await mergeActors(visit.ctx, visit.viewer, { survivor, absorbed, read, once });
-    return done.ok ? ok({ receipt: { absorbed } }) : done;
+  accept: async (visit, [pair], { form, amended, once }) => {
+    const { ctx, viewer, lang } = visit;
+    const sides = keptFirst(pair, amended?.text('keep'));
+    const answer = await readValues(sirensField(sides, lang), { form, lang, today: civilDay(ctx.now()) });
+    if (!answer.ok) return answer;
+    const [{ slug: first }, { slug: second }] = answer.value?.sides ?? sides;
+    const read = await printOf(visit, [first, second]);
+    if (answer.value?.is === 'purchase') {
+      const done = await recordPurchase(ctx, viewer, {
+        buyer: first,
+        bought: second,
+        since: null,
+        read,
+        once,
+      });
+      return done.ok ? ok({ receipt: { a: first, b: second, linkId: done.value.linkId } }) : done;
+    }
+    const isSameCompany = answer.value !== null;
+    const done = await mergeActors(ctx, viewer, {
+      survivor: first,
+      absorbed: second,
+      isSameCompany,
+      read,
+      once,
+    });
+    return done.ok ? ok({ receipt: { absorbed: second } }) : done;
   },
   refuse: async (visit, [pair], { once }) => {
     const [a, b] = [pair.a.slug, pair.b.slug];
@@ -143,7 +181,10 @@ export const duplicates: Origin<ListedPair, Receipt> = {
     const { ctx, viewer } = visit;
     if ('absorbed' in receipt)
       return unlessRepeated(await unmergeActors(ctx, viewer, { slug: receipt.absorbed, once }));
-    const read = await printOf(visit, [receipt.a, receipt.b]);
-    return unlessRepeated(await decidePair(ctx, viewer, { ...receipt, verdict: 'open', read, once }));
+    const { a, b, linkId } = receipt;
+    if (linkId && (await isStandingLink(ctx.db, linkId, b)))
+      await withdrawLink(ctx, viewer, { slug: b, linkId });
+    const read = await printOf(visit, [a, b]);
+    return unlessRepeated(await decidePair(ctx, viewer, { a, b, verdict: 'open', read, once }));
   },
 };

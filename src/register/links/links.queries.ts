@@ -171,3 +171,12 @@ async function sourcesById(ctx: Reader, ids: ReadonlySet<string>): Promise<Map<s
   );
   return new Map(rows.map((row) => [row.id, readSource(row.source)]));
 }
+
+/** Whether this link still goes from this listed profile. */
+export async function isStandingLink(db: ReadDb, id: string, slug: string): Promise<boolean> {
+  const { rows } = await sql`select from register.standing_relation as r
+    join register.actor as a on a.id = r.from_id and a.slug = ${slug} and a.state = 'listed' where r.id = ${id}`.execute(
+    db,
+  );
+  return rows.length > 0;
+}

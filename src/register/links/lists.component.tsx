@@ -4,6 +4,7 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { formatSiret } from '#sirene/public.ts';
 import type { ActorRelation } from '../core/actor.rules.ts';
+import { ClosedTag } from '../core/closed-tag.component.tsx';
 import { datePhrase } from '../core/date-phrase.rules.ts';
 import { profileWords } from '../core/profile.messages.ts';
 import type { ActorSite } from '../model/site.rules.ts';
@@ -28,7 +29,8 @@ export function RelationGroups({ visit, slug, relations }: GroupsProps) {
           <ul>
             {group.links.map(({ other, relation }) => (
               <li key={`${other.slug} ${relation.fromDate}`}>
-                <a href={visit.href(`/acteurs/${other.slug}`)}>{other.name}</a>,{' '}
+                <a href={visit.href(`/acteurs/${other.slug}`)}>{other.name}</a>
+                <ClosedTag visit={visit} of={other} />,{' '}
                 {datePhrase(relation.type, relation.fromDate, relation.untilDate, lang)}{' '}
                 <Mark visit={{ lang }} mark={relation.mark} />{' '}
                 <small class="muted">

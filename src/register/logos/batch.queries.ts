@@ -1,6 +1,7 @@
 import { sql } from 'kysely';
 import type { Said } from '#kit/base/i18n.ts';
 import { isId } from '#kit/base/ids.ts';
+import { formerNamesOf } from '../actors/former-names.queries.ts';
 import { cachedRows, type Those } from '../core/cache.queries.ts';
 import { byName } from '../core/listed.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
@@ -36,7 +37,8 @@ export async function findBatch(ctx: Reader, id: string): Promise<LogoBatch | nu
 export const namedActors = cachedRows(
   async (ctx: Reader, those: Those): Promise<(NamedActor & { sortName: string })[]> => {
     const { rows } = await sql<NamedActor & { sortName: string }>`
-      select id, slug, name, sort_name as "sortName", to_jsonb(other_names) as "otherNames", siren from register.actor
+      select id, slug, name, sort_name as "sortName", siren,
+        to_jsonb(other_names || ${formerNamesOf('actor.id')}) as "otherNames" from register.actor
       where state = 'listed' and ${owned(ctx)} and ${those('id')}`.execute(ctx.db);
     return rows;
   },

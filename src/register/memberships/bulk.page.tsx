@@ -8,7 +8,9 @@ import type { Visit } from '#kit/http/visit.ts';
 import type { List } from '#kit/lists/list.ts';
 import { listWords } from '#kit/lists/messages.ts';
 import { selectedRows, withSelection } from '#kit/lists/rows.ts';
+import { closedQuestion, skipsClosed } from '#people/parts.tsx';
 import { contactRefusals } from '../contacts/messages.ts';
+import { closedAmong } from '../core/closure.queries.ts';
 import { changeMemberships, type Plan } from './actions.ts';
 import { askedYear, memberName, yearPath } from './list.page.tsx';
 import { memberRefusals, memberWords } from './messages.ts';
@@ -32,27 +34,37 @@ export function bulkForm<Row extends Membership>(
       const rows = await selectedRows(visit, await memberList(visit));
       return {
         rows,
+        closed: await closedAmong(
+          visit.ctx,
+          action === 'renew' ? rows.flatMap((row) => row.actorId ?? []) : [],
+        ),
         year: askedYear(visit),
         list: visit.url.search,
         seen: sha256(rows.map((row) => row.id).join()),
       };
     },
-    page: ({ lang }, { rows, year, list, seen }) => {
+    page: ({ lang }, { rows, closed, year, list, seen }) => {
       const w = inLang(memberWords, lang);
+      const active = rows.filter((row) => !closed.has(row.actorId ?? ''));
       return {
         title: w[action],
         lead: w.leads[action],
         crumbs: [{ path: yearPath(year), label: w.title }],
-        before: <p>{rows.map((row) => `${memberName(row, lang)} (${row.year})`).join(', ')}</p>,
+        ...closedQuestion(closed, lang),
+        before: <p>{active.map((row) => `${memberName(row, lang)} (${row.year})`).join(', ')}</p>,
         closed: rows.length === 0 ? listWords.noneSelected[lang] : null,
         hidden: { list, seen },
         button: { label: w[action], kind: action === 'delete' ? 'danger' : undefined },
       };
     },
-    act: async ({ ctx }, { rows, seen }, { form, once }) => {
+    act: async (visit, { rows, closed, seen }, { form, once }) => {
+      const { ctx } = visit;
       if (rows.length === 0) return refuse('ALREADY_DONE' as const);
       if (form.text('seen') !== seen) return refuse('SELECTION_CHANGED' as const);
-      const ids = new Set(rows.map((row) => row.id));
+      const skips = await skipsClosed(visit, form);
+      const ids = new Set(
+        rows.filter((row) => !(skips && closed.has(row.actorId ?? ''))).map((row) => row.id),
+      );
       const plan: Plan = (all) => {
         const selected = all.filter((row) => ids.has(row.id));
         if (action !== 'renew') return changes[action](selected);
@@ -81,12 +93,17 @@ export function organisationsForm(select: (visit: Visit) => Promise<Selection>):
       return {
         rows,
         back,
+        closed: await closedAmong(
+          visit.ctx,
+          rows.map((row) => row.id),
+        ),
         year: askedYear(visit),
         list: visit.url.search,
         seen: sha256(rows.map((row) => row.id).join()),
       };
     },
-    page: ({ lang }, { rows, back, year, list, seen }) => {
+    page: ({ lang }, { rows, back, closed, year, list, seen }) => {
+      const closedChoice = closedQuestion(closed, lang);
       const w = inLang(memberWords, lang);
       const choices = choicesOf({ add: w.addOrRenew, markPaid: w.markPaid, delete: w.delete });
       const term = { optional: true, when: { name: 'action', is: ['add'] } };
@@ -102,12 +119,15 @@ export function organisationsForm(select: (visit: Visit) => Promise<Selection>):
           { ...term, kind: 'text', name: 'category', label: w.category, hint: w.lastTerms, maxlength: 100 },
           { ...term, kind: 'amount', name: 'dues', label: w.dues, hint: w.lastTerms },
           { ...term, kind: 'tick', name: 'paid', label: w.isPaid },
+          ...closedChoice.questions.map((one) => ({ ...one, when: term.when })),
         ],
-        values: { year: String(year), action: 'add' },
+        values: { ...closedChoice.values, year: String(year), action: 'add' },
         button: w.save,
       };
     },
-    act: async ({ ctx }, { rows, seen }, { form, once }) => {
+    act: async (visit, { rows, closed, seen }, { form, once }) => {
+      const { ctx } = visit;
+      const skips = await skipsClosed(visit, form);
       const read = new FormReader<'SELECTION_CHANGED'>(form);
       if (form.text('seen') !== seen) read.object(null, 'SELECTION_CHANGED');
       const year = read.count('year', 1990, 2199);
@@ -120,19 +140,21 @@ export function organisationsForm(select: (visit: Visit) => Promise<Selection>):
         if (action !== 'add')
           return changes[action](all.filter((row) => row.year === year && ids.has(row.actorId)));
         const index = new MemberIndex(all);
-        const wanted = rows.map(({ id, name }) => {
-          const member = { actorId: id, organisation: name, name: null, email: null };
-          const last: Membership | undefined = index.find(member)[0];
-          return {
-            ...member,
-            name: last?.name ?? null,
-            email: last?.email ?? null,
-            year,
-            category: category ?? last?.category ?? null,
-            duesCents: dues ?? last?.duesCents ?? null,
-            paid: read.has('paid'),
-          };
-        });
+        const wanted = rows
+          .filter(({ id }) => !(skips && closed.has(id)))
+          .map(({ id, name }) => {
+            const member = { actorId: id, organisation: name, name: null, email: null };
+            const last: Membership | undefined = index.find(member)[0];
+            return {
+              ...member,
+              name: last?.name ?? null,
+              email: last?.email ?? null,
+              year,
+              category: category ?? last?.category ?? null,
+              duesCents: dues ?? last?.duesCents ?? null,
+              paid: read.has('paid'),
+            };
+          });
         return additions(all, wanted, () => newId(ctx.now()));
       };
       const done = await changeMemberships(ctx, plan, once);

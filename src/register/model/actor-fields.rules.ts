@@ -46,7 +46,11 @@ export interface FieldValue {
   readonly readOn: string;
   /** Grows with each value entered. */
   readonly rank: number;
+  /** Set when it came with a profile that was merged into this one. */
+  readonly mergedFrom?: MergedFrom | null;
 }
+
+export type MergedFrom = 'duplicate' | 'other_siren';
 
 export function sameContent(a: ValueContent, b: ValueContent): boolean {
   if (typeof a === 'string' || typeof b === 'string') return a === b;

@@ -8,6 +8,8 @@ export interface DuplicateActor {
   /** Every name that stands, the shown one included. */
   readonly names: readonly string[];
   readonly sirens: readonly string[];
+  /** The one that its profile shows. */
+  readonly siren?: string | null;
   readonly commune: string | null;
   readonly communeCode: string | null;
   readonly website: string | null;
@@ -104,4 +106,18 @@ export function standingVerdict(
   print: string,
 ): PairVerdict {
   return said === undefined || said.print !== print ? 'open' : said.verdict;
+}
+
+/** `purchase`: the profiles show two SIRENs, and nobody said that they are one company. */
+export type MergeKind = 'duplicate' | 'same_company' | 'purchase';
+
+type WithSiren = Pick<DuplicateActor, 'siren'>;
+
+export function hasTwoSirens(a: WithSiren, b: WithSiren): boolean {
+  return Boolean(a.siren && b.siren && a.siren !== b.siren);
+}
+
+export function mergeKind(a: WithSiren, b: WithSiren, isSameCompany: boolean): MergeKind {
+  if (!hasTwoSirens(a, b)) return 'duplicate';
+  return isSameCompany ? 'same_company' : 'purchase';
 }

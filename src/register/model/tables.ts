@@ -17,7 +17,7 @@ import type {
   Answer as MatchStateAnswer,
   SeenCandidate,
 } from './match-state.rules.ts';
-import type { PairVerdict } from './pair.rules.ts';
+import type { MergeKind, PairVerdict } from './pair.rules.ts';
 import type { Picture } from './pictures.rules.ts';
 import type { GivenSite } from './site.rules.ts';
 import type { Answer, CorrectionKind, ProposalKind } from './updates.rules.ts';
@@ -332,7 +332,14 @@ export type MatchTables = {
 
 /** Merges, their undoing, and what was said of pairs: rows are only added. `rank` is the database's. */
 export type MergeTables = {
-  'register.merge': { id: string; absorbed_id: string; survivor_id: string; at: Date; mandate_id: string };
+  'register.merge': {
+    id: string;
+    absorbed_id: string;
+    survivor_id: string;
+    kind: MergeKind;
+    at: Date;
+    mandate_id: string;
+  };
   'register.merge_undo': { merge_id: string; at: Date; mandate_id: string };
   'register.pair_decision': {
     id: string;

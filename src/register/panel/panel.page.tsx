@@ -1,10 +1,13 @@
 // An organisation beside a list, and the same blocks for its own page.
+
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Panel } from '#kit/lists/list.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { isTeam } from '../contacts/forms.page.tsx';
+import { closureText } from '../core/closed-tag.component.tsx';
 import { visibilityKey } from '../core/visibility.rules.ts';
 import { editWords } from '../editing/messages.ts';
 import type { Field } from '../fields/field.rules.ts';
@@ -107,6 +110,7 @@ export async function actorPanel(visit: Visit, which: Which, sources: HistorySou
   const w = inLang(panelWords, visit.lang);
   const shown = { title: w.fields, fields: await panelFields(visit, record) };
   const { details, history } = await teamBlocks({ visit, record, level: 'h3' }, shown, sources);
+  const closure = closureText(visit, record);
   const body = (
     <div class="record">
       <div class="record-actions">
@@ -117,6 +121,7 @@ export async function actorPanel(visit: Visit, which: Which, sources: HistorySou
         <a href="#record-history">{historyWords.title[visit.lang]}</a>
       </div>
       <RecordNotice visit={visit} record={record} />
+      {closure && <Notice kind="info" text={closure} />}
       {record.isTeamOnly && (await teamOnlyNotice(visit, record.id))}
       {details}
       {history}

@@ -1,4 +1,5 @@
 // What a visitor reads first on a profile. A section with nothing to show is left out, and its sources are one link away.
+
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { lastDay } from '#kit/dates/calendar.ts';
@@ -9,6 +10,7 @@ import { graphWords } from '../charts/messages.ts';
 import { FactValue } from '../company-facts/facts.component.tsx';
 import { factWords } from '../company-facts/messages.ts';
 import type { ActorRelation } from '../core/actor.rules.ts';
+import { ClosedTag } from '../core/closed-tag.component.tsx';
 import { datePhrase } from '../core/date-phrase.rules.ts';
 import { type FactsByType, factKinds } from '../figure-data/fact.rules.ts';
 import { isStale, openOffices } from '../figure-data/summary.rules.ts';
@@ -162,6 +164,7 @@ export function NetworkSection({ visit, slug, relations, logos }: NetworkProps):
                     <Logo name={other.name} logo={logos.get(other.slug)} />
                     <span>
                       {other.name}
+                      <ClosedTag visit={visit} of={other} />
                       {relation.untilDate && (
                         <small> {datePhrase(relation.type, null, relation.untilDate, lang)}</small>
                       )}

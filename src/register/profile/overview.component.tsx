@@ -3,6 +3,7 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { fieldsInOrder, kindText, summaryIn } from '../actors/display.rules.ts';
 import type { Actor } from '../core/actor.rules.ts';
+import { ClosedTag } from '../core/closed-tag.component.tsx';
 import { websiteStanding } from '../core/website.rules.ts';
 import { editWords } from '../editing/messages.ts';
 import type { FactsByType } from '../figure-data/fact.rules.ts';
@@ -39,6 +40,7 @@ export function ProfileOverview({ visit, actor, logo, figures, memberIn, isTeam 
         <div>
           <p class="page-kicker">{kindText(actor, lang)}</p>
           <h1>{actor.name}</h1>
+          <ClosedTag visit={visit} of={actor} />
           {memberIn && (
             <span class="tag" data-kind="member">
               {memberWords.badge[lang](memberIn)}

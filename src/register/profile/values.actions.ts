@@ -6,20 +6,22 @@ import { may, type Viewer } from '#kit/context/viewer.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { listedActor } from '../actors/lookup.queries.ts';
-import { showValues } from '../actors/values.actions.ts';
+import { showValues, withdrawValues } from '../actors/values.actions.ts';
 import { holdValues, standingValues } from '../actors/values.queries.ts';
 import { addsUp } from '../actors/values.rules.ts';
 import { importPermissions } from '../core/permissions.ts';
 import { type ActorField, actorFields } from '../model/actor-fields.rules.ts';
 import type { ImportTables } from '../model/tables.ts';
 
-export type ChooseRefusal = Repeated | 'FIELD_ADDS_UP' | 'VALUE_GONE';
+export type ChooseRefusal = Repeated | 'FIELD_ADDS_UP' | 'VALUE_GONE' | 'MISTAKE_SHOWN';
 
 export interface GivenChoice {
   readonly slug: string;
   readonly field: string;
   /** The value to show; null leaves it to the rule again. */
   readonly valueId: string | null;
+  /** Values to withdraw, by their text. */
+  readonly mistakes?: readonly string[];
   readonly once: string;
 }
 
@@ -44,6 +46,18 @@ export async function chooseValue(
       const values = (await standingValues(tx, [actor.id])).get(actor.id)?.values ?? [];
       const chosen = values.find((one) => one.id === given.valueId && one.field === field);
       if (given.valueId !== null && chosen === undefined) return refuse('VALUE_GONE');
+      const own = values.filter((one) => one.field === field);
+      const wrong = own.filter(
+        ({ content }) => typeof content === 'string' && given.mistakes?.includes(content),
+      );
+      if ((wrong.length === own.length && wrong.length > 0) || (chosen && wrong.includes(chosen)))
+        return refuse('MISTAKE_SHOWN');
+      await withdrawValues(
+        tx,
+        wrong.map((one) => one.id),
+        acting.id,
+        at,
+      );
       await tx
         .withTables<ImportTables>()
         .insertInto('register.value_choice')

@@ -3,7 +3,9 @@ import { inLang } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldScreens } from '#kit/fields/field-form.ts';
+import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
@@ -96,21 +98,42 @@ export const showValues: Screen = async (visit) => {
   });
 };
 
-/** /acteurs/:slug/valeurs/:field: the team chooses which value is shown, or leaves it to the rule. */
-export const choiceForm: ActScreens = actScreens({
+/** The names that it no longer shows. */
+function replacedNames({ field, values, shownId }: FieldTold): string[] {
+  const shown = values.find((one) => one.id === shownId)?.content;
+  const names = values.flatMap(({ content }) =>
+    typeof content === 'string' && content !== shown ? content : [],
+  );
+  return field === 'name' ? [...new Set(names)] : [];
+}
+
+/** /acteurs/:slug/valeurs/:field: the team chooses which value is shown, or leaves it to the rule. It can also delete a wrong name. */
+export const choiceForm: ActScreens = fieldScreens({
   load: async ({ ctx, params: { slug = '', field = '' } }: Visit) => {
     const { actor } = found(await findActor(ctx, slug));
     const all = await actorValues(ctx, slug);
     return { actor, told: found(all.find((one) => one.field === field && one.because !== 'adds_up')) };
   },
+  fields: ({ lang }, { told }) => {
+    const labels = told.values.map((one) => [
+      one.id,
+      `${contentText(one.field, one.content, lang)} (${one.source.publisher}, ${formatPartialDate(one.readOn, lang)})`,
+    ]);
+    const choices: Record<string, string> = { '': valueWords.byRule[lang], ...Object.fromEntries(labels) };
+    const names = replacedNames(told);
+    return {
+      value: ask.choice(valueWords.choose, choices, { kind: 'radio', hint: valueWords.chooseHint }).asText(),
+      mistakes: ask
+        .several(valueWords.mistakes, names, (name) => ({ value: name, label: name }), {
+          hint: valueWords.mistakesHint,
+        })
+        .or([])
+        .askedIf(names.length > 0),
+    };
+  },
   page: (visit, { actor, told }) => {
     const { lang } = visit;
     const w = inLang(valueWords, lang);
-    const values = told.values.map((one) => ({
-      value: one.id,
-      label: `${contentText(one.field, one.content, lang)} (${one.source.publisher}, ${formatPartialDate(one.readOn, lang)})`,
-    }));
-    const choices = [{ value: '', label: w.byRule }, ...values];
     return {
       title: w.chooseTitle(actorFieldNames[told.field][lang], actor.name),
       lead: becauseText(told, visit),
@@ -119,12 +142,16 @@ export const choiceForm: ActScreens = actScreens({
         { path: `/acteurs/${actor.slug}/valeurs#${told.field}`, label: w.shortTitle },
       ],
       before: <ValueTable visit={visit} told={told} />,
-      questions: [{ kind: 'radio', name: 'value', label: w.choose, hint: w.chooseHint, choices }],
       saved: { value: told.because === 'chosen' ? told.shownId : '' },
       button: w.save,
     };
   },
-  act: ({ ctx, viewer }, { actor: { slug }, told: { field } }, { form, once }) =>
-    chooseValue(ctx, viewer, { slug, field, valueId: form.text('value') || null, once }),
-  refusals: { VALUE_GONE: valueWords.VALUE_GONE, FIELD_ADDS_UP: valueWords.FIELD_ADDS_UP },
+  act: ({ ctx, viewer }, { actor: { slug }, told: { field } }, { values: { value, mistakes }, once }) =>
+    chooseValue(ctx, viewer, { slug, field, valueId: value || null, mistakes, once }),
+  refusals: {
+    VALUE_GONE: valueWords.VALUE_GONE,
+    FIELD_ADDS_UP: valueWords.FIELD_ADDS_UP,
+    MISTAKE_SHOWN: valueWords.MISTAKE_SHOWN,
+  },
+  faultFields: { MISTAKE_SHOWN: 'mistakes' },
 });

@@ -11,6 +11,8 @@ export interface KnownActor {
   readonly slug: string;
   readonly name: string;
   readonly otherNames: readonly string[];
+  /** Searched, and never given. */
+  readonly formerNames?: readonly string[];
   readonly kind: Kind;
   readonly siren: string | null;
   readonly commune: string | null;

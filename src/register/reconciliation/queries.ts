@@ -19,6 +19,7 @@ import {
   type UnitIndex,
 } from '#sirene/public.ts';
 import { findActors } from '../actors/actor.queries.ts';
+import { formerNamesOf } from '../actors/former-names.queries.ts';
 import { cachedRows, type Those } from '../core/cache.queries.ts';
 import { keptUntilAct } from '../core/last-change.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
@@ -43,7 +44,8 @@ export const knownActors = keptUntilAct(readActors);
 const actorRows = cachedRows(
   async (ctx: Reader, those: Those) => {
     const { rows } = await sql<KnownActor & { id: string }>`
-      select id, slug, name, other_names as "otherNames", kind, siren, commune, commune_code as "communeCode", website
+      select id, slug, name, other_names as "otherNames", kind, siren, commune, commune_code as "communeCode", website,
+        ${formerNamesOf('actor.id')} as "formerNames"
       from register.actor where ${listedFor(ctx)} and ${owned(ctx)} and ${those('id')}`.execute(ctx.db);
     return rows;
   },
@@ -55,7 +57,9 @@ const indexOf = memoize((rows: readonly KnownActor[]) => buildUnitIndex(rows.map
 const startsOf = memoize((rows: readonly KnownActor[]) =>
   nameStarts(
     rows.flatMap((actor, rank) =>
-      [actor.name, ...actor.otherNames].flatMap((name) => wordStarts(foldName(name), rank)),
+      [actor.name, ...actor.otherNames, ...(actor.formerNames ?? [])].flatMap((name) =>
+        wordStarts(foldName(name), rank),
+      ),
     ),
   ),
 );
@@ -96,7 +100,7 @@ function asUnit(actor: KnownActor): LegalUnit {
     siren: actor.slug,
     legalName: actor.name,
     acronym: '',
-    tradeNames: actor.otherNames,
+    tradeNames: [...actor.otherNames, ...(actor.formerNames ?? [])],
     commune: actor.commune ?? '',
     postcode: '',
     department: code.slice(0, code.startsWith('97') ? 3 : 2),

@@ -13,7 +13,7 @@ export interface IndexedActor {
   readonly rank: number;
   readonly listed: boolean;
   readonly sortName: string;
-  /** Its name and other names, parted by « | ». */
+  /** Its name, other names and former names, parted by « | ». */
   readonly names: string;
   readonly town: string;
   /** What else is searched: SIREN, summaries. */

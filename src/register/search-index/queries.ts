@@ -87,12 +87,13 @@ type ActorRow = Omit<IndexedActor, 'reasons'>;
 async function readWhole(ctx: Reader): Promise<SearchIndex> {
   const index = createSearchIndex();
   const reasons = await readReasons(ctx, owned(ctx, 'a'));
+  const former = await readFormerNames(ctx, owned(ctx, 'a'));
   let after = { sortName: '', rank: -1 };
   for (;;) {
     const { rows } = await sql<ActorRow>`select ${columns(ctx)} from register.actor as a
       where (a.sort_name collate "C", a.rank) > (${after.sortName}::text collate "C", ${after.rank}::int) and ${listedFor(ctx, 'a')} and ${owned(ctx, 'a')}
       order by a.sort_name collate "C", a.rank limit ${batchRows}`.execute(ctx.db);
-    index.put(withReasons(rows, reasons));
+    index.put(completed(rows, reasons, former));
     const last = rows.at(-1);
     if (last === undefined || rows.length < batchRows) break;
     after = last;
@@ -105,7 +106,8 @@ async function readChanged(ctx: Reader, those: Those): Promise<readonly IndexedA
   const written = sql`${those('a.id')} and ${owned(ctx, 'a')}`;
   const { rows } = await sql<ActorRow>`select ${columns(ctx)} from register.actor as a
     where ${written} order by a.sort_name collate "C", a.rank`.execute(ctx.db);
-  return withReasons(rows, await readReasons(ctx, those('i.actor_id')));
+  const former = await readFormerNames(ctx, those('n.actor_id'));
+  return completed(rows, await readReasons(ctx, those('i.actor_id')), former);
 }
 
 /**
@@ -126,9 +128,27 @@ async function readReasons(
   );
 }
 
-function withReasons(
+/** By the database's number of an actor, as `search_names` has them. */
+async function readFormerNames(
+  ctx: Reader,
+  which: RawBuilder<unknown>,
+): Promise<ReadonlyMap<number, string>> {
+  const { rows } = await sql<{ rank: number; names: string }>`
+    select a.rank, register.plain(string_agg(n.name, ' | ' order by n.name)) as names
+    from register.former_name as n join register.actor as a on a.id = n.actor_id where ${which} group by a.rank`.execute(
+    ctx.db,
+  );
+  return new Map(rows.map((row) => [row.rank, row.names]));
+}
+
+function completed(
   rows: readonly ActorRow[],
   reasons: ReadonlyMap<number, readonly string[]>,
+  formerNames: ReadonlyMap<number, string>,
 ): IndexedActor[] {
-  return rows.map((row) => Object.assign(row, { reasons: reasons.get(row.rank) ?? [] }));
+  return rows.map((row) => {
+    const former = formerNames.get(row.rank);
+    const names = former === undefined ? row.names : `${row.names} | ${former}`;
+    return Object.assign(row, { names, reasons: reasons.get(row.rank) ?? [] });
+  });
 }

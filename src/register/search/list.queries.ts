@@ -107,6 +107,7 @@ export interface SuggestedActor {
   readonly kind: Kind;
   readonly commune: string | null;
   readonly isTeamOnly: boolean;
+  readonly activeUntil: string | null;
   /** The other name that what was typed is found in; null when it is the actor’s own, or none. */
   readonly matched: string | null;
   /** The code of its legal form where another one suggested bears the same name (`namesakeForms`); undefined elsewhere. */
@@ -127,7 +128,8 @@ export async function suggestedActors(ctx: Reader, typed: string): Promise<Sugge
   const { total, match, ranks } = await matchedActors(ctx, { ...everyActor, q: typed });
   const first = ranks('relevance', new Map(), 0, suggestedMax);
   const { rows } = await sql<Row>`
-    select a.slug, a.name, a.other_names as "otherNames", a.kind, a.commune, a.siren, a.visibility = 'team' as "isTeamOnly"
+    select a.slug, a.name, a.other_names as "otherNames", a.kind, a.commune, a.siren, a.visibility = 'team' as "isTeamOnly",
+      a.active_until as "activeUntil"
     from unnest(${first}::int[]) with ordinality as cut (rank, place) join register.actor as a on a.rank = cut.rank
     order by cut.place`.execute(ctx.db);
   const namesakes = await namesakeForms(ctx, rows);
@@ -144,13 +146,13 @@ type Row = Omit<SuggestedActor, 'matched' | 'namesake'> & {
   readonly siren: string | null;
 };
 
-/** The listed actors among these slugs, of any territory, by name. Their `inclusion` is not read. `withdrawn` adds those that left. */
+/** The listed actors among these slugs, of any territory, by name. Their `inclusion` is not read. `withdrawn` adds those that left or were merged. */
 export async function listedActors(
   ctx: Reader,
   slugs: readonly string[],
   options?: { withdrawn: true },
 ): Promise<Actor[]> {
-  const state = options ? sql`a.state <> 'merged' and ${visibleTo(ctx, 'a')}` : listedFor(ctx, 'a');
+  const state = options ? visibleTo(ctx, 'a') : listedFor(ctx, 'a');
   const { rows } = await sql<ActorDbRow>`select ${cardColumns} from register.actor as a ${actorSources}
     where a.slug = any(${slugs}::text[]) and ${state} order by a.sort_name collate "C", a.slug`.execute(
     ctx.db,

@@ -4,6 +4,7 @@ import { mayWithAny } from '#kit/context/viewer.ts';
 import { json } from '#kit/http/answers.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import { legalFormName } from '../actors/display.rules.ts';
+import { closureText } from '../core/closed-tag.component.tsx';
 import { registerPermissions } from '../core/permissions.ts';
 import { teamReader } from '../core/visibility.queries.ts';
 import { visibilities } from '../core/visibility.rules.ts';
@@ -12,6 +13,11 @@ import { suggestedActors } from './list.queries.ts';
 import { suggestWords } from './messages.ts';
 import { readFilters } from './read-filters.rules.ts';
 import { type Suggestions, typedMin } from './suggestions.rules.ts';
+
+function withNotes(text: string, notes: readonly (string | false | null)[]): string {
+  const given = notes.filter(Boolean);
+  return given.length === 0 ? text : `${text} (${given.join(', ')})`;
+}
 
 /** GET /acteurs/suggestions?q=: the first actors for what is being typed; none below two letters. The team also gets its team-only ones. */
 export const suggestActorsTyped: Screen = async (visit) => {
@@ -32,11 +38,14 @@ export const suggestActorsTyped: Screen = async (visit) => {
         : w.said(shown, formatNumber(found.total, lang));
   const answer: Suggestions = {
     ...{ query: q, total: found.total, match: found.match, said },
-    suggestions: found.actors.map(({ slug, name, kind, commune, matched, namesake, isTeamOnly }) => ({
+    suggestions: found.actors.map(({ slug, name, kind, commune, matched, namesake, ...actor }) => ({
       href: visit.href(`/acteurs/${slug}`),
       name,
       also: matched === null ? null : w.also(matched),
-      kind: isTeamOnly ? `${kinds[kind][lang]} (${visibilities.team[lang]})` : kinds[kind][lang],
+      kind: withNotes(kinds[kind][lang], [
+        actor.isTeamOnly && visibilities.team[lang],
+        closureText(visit, actor),
+      ]),
       place: commune ?? w.noPlace,
       legalForm: namesake === undefined ? null : legalFormName(namesake)[lang],
     })),

@@ -13,10 +13,11 @@ import type { Visit } from '#kit/http/visit.ts';
 import { listWords } from '#kit/lists/messages.ts';
 import { selectedRows, withSelection } from '#kit/lists/rows.ts';
 import { Notice } from '#kit/ui/notice.tsx';
-import { signatureOf } from '#people/parts.tsx';
+import { closedQuestion, signatureOf, skipsClosed } from '#people/parts.tsx';
 import { contactList } from '../contacts/list.page.tsx';
 import { contactRefusals, contactWords } from '../contacts/messages.ts';
 import { readContacts } from '../contacts/queries.ts';
+import { closedAmong } from '../core/closure.queries.ts';
 import { actorTable } from '../table/list.page.tsx';
 import { addressFaults } from '../updates/claims.rules.ts';
 import { campaignPath, surveysPath } from './campaign.rules.ts';
@@ -111,6 +112,13 @@ async function sendLinks(
   );
 }
 
+function without<Row extends { readonly actorId: string }>(
+  closed: ReadonlyMap<string, string>,
+  rows: readonly Row[],
+): Row[] {
+  return rows.filter((row) => !closed.has(row.actorId));
+}
+
 /** Each organisation's main contact, or else all those who have an address. */
 async function guestsOfTable(visit: Visit): Promise<(Guest & Addressed)[]> {
   const ids = (await selectedRows(visit, await actorTable(visit))).map((one) => one.id);
@@ -138,14 +146,19 @@ export const invitationForm: ActScreens = actScreens({
     const campaigns = (await readCampaigns(visit.ctx)).filter(
       (one) => one.closesOn >= civilDay(visit.ctx.now()),
     );
-    return { guests, campaigns, query: visit.url.searchParams };
+    const closed = await closedAmong(
+      visit.ctx,
+      guests.map((one) => one.actorId),
+    );
+    return { guests, closed, campaigns, query: visit.url.searchParams };
   },
-  page: (visit, { guests, campaigns, query }) => {
+  page: (visit, { guests, closed, campaigns, query }) => {
     const { lang } = visit;
+    const closedChoice = closedQuestion(closed, lang);
     const w = inLang(invitationWords, lang);
     const choices = campaigns.map((one) => ({ value: one.id, label: one.title }));
     return {
-      ...sendingLook(visit, guests),
+      ...sendingLook(visit, without(closed, guests)),
       title: contactWords.invite[lang],
       lead: w.inviteLead,
       crumbs: [{ path: surveysPath, label: campaignWords.title[lang] }],
@@ -154,8 +167,9 @@ export const invitationForm: ActScreens = actScreens({
       hidden: { list: String(query) },
       questions: [
         { kind: 'choice', name: 'campaign', label: campaignWords.survey[lang], choices, prompt: false },
+        ...closedChoice.questions,
       ],
-      values: { campaign: query.get('enquete') },
+      values: { ...closedChoice.values, campaign: query.get('enquete') },
       after: campaigns.length === 0 && (
         <p>
           <a href={visit.href(`${surveysPath}/nouvelle`)}>{campaignWords.create[lang]}</a>
@@ -163,10 +177,11 @@ export const invitationForm: ActScreens = actScreens({
       ),
     };
   },
-  act: async (visit, { guests, campaigns }, sent) => {
+  act: async (visit, { guests, closed, campaigns }, sent) => {
     const campaign = campaigns.find((one) => one.id === sent.form.text('campaign'));
     if (!campaign) return refuse({ field: 'campaign', code: 'NOT_OFFERED' } as const);
-    return sendLinks(visit, campaign.id, sent, (sending) => invite(visit.ctx, sending, guests));
+    const chosen = (await skipsClosed(visit, sent.form)) ? without(closed, guests) : guests;
+    return sendLinks(visit, campaign.id, sent, (sending) => invite(visit.ctx, sending, chosen));
   },
   refusals,
   next: (answer) => answer,
@@ -198,33 +213,49 @@ function isFirstMail({ list }: Selection): boolean {
 
 /** /territoire/enquetes/:id/invitations/relance. With `envoi=premier`, the invitation itself, to those who were never mailed. */
 export const reminderForm: ActScreens = actScreens({
-  load: loadSelection,
+  load: async (visit: Visit) => {
+    const selection = await loadSelection(visit);
+    const waiting = selection.rows.filter(isFirstMail(selection) ? awaitsMail : awaitsAnswer);
+    return {
+      ...selection,
+      waiting,
+      closed: await closedAmong(
+        visit.ctx,
+        waiting.map((row) => row.actorId),
+      ),
+    };
+  },
   page: (visit, selection) => {
     const w = inLang(invitationWords, visit.lang);
     const isFirst = isFirstMail(selection);
-    const rows = selection.rows.filter(isFirst ? awaitsMail : awaitsAnswer);
+    const rows = without(selection.closed, selection.waiting);
     return {
       ...selectionFrame(visit, selection),
       ...sendingLook(
         visit,
         rows.filter((row) => row.state !== 'unsubscribed'),
       ),
+      ...closedQuestion(selection.closed, visit.lang),
       title: isFirst ? w.mailAll : w.remindAll,
       lead: isFirst ? w.mailLead : w.remindLead,
     };
   },
-  act: (visit, selection, sent) =>
-    sendLinks(visit, selection.campaign.id, sent, (sending) =>
+  act: async (visit, selection, sent) => {
+    const rows = (await skipsClosed(visit, sent.form))
+      ? without(selection.closed, selection.rows)
+      : selection.rows;
+    return sendLinks(visit, selection.campaign.id, sent, (sending) =>
       isFirstMail(selection)
         ? invite(
             visit.ctx,
             sending,
-            selection.rows
+            rows
               .filter((row) => row.email !== null)
               .map(({ actorId, contactId }) => ({ actorId, contactId })),
           )
-        : remind(visit.ctx, sending, selection.rows),
-    ),
+        : remind(visit.ctx, sending, rows),
+    );
+  },
   refusals,
   next: (answer) => answer,
 });

@@ -110,6 +110,8 @@ function cellContent(row: SheetRow, column: GridColumn, { words, panelAddress }:
   if (entry?.fault) content.append(hiddenText(` ${entry.fault}`));
   if (id === 'name' && row.saved?.cells['visibility'] === words.teamOnly)
     content.append(padlock(words.teamOnly));
+  if (id === 'name' && row.saved?.closure)
+    content.append(' ', element('span', { className: 'tag' }, row.saved.closure));
   if (row.saved?.confidential?.includes(id)) content.prepend(padlock(words.confidential));
   if (id === 'name' && row.saved)
     content.append(cellLink(panelAddress(row.saved.key), fill(words.open, { name: text }), 'panel'));

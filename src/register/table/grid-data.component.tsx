@@ -20,6 +20,7 @@ import { faultText, filterFaults } from '#kit/lists/unapplied.ts';
 import { colourOf } from '#kit/lists/values.ts';
 import { yearVisibilities } from '../company-facts/visibility.queries.ts';
 import type { YearVisibility } from '../company-facts/visibility.rules.ts';
+import { type Closure, closureText } from '../core/closed-tag.component.tsx';
 import { registerPermissions } from '../core/permissions.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
 import { tablePath } from './change.rules.ts';
@@ -62,11 +63,21 @@ export function gridRow(
   };
 }
 
+/** `archived` is set for a member whose profile left the directory. */
+export function closureOf({ values }: StoredActor): Closure {
+  return { activeUntil: values['active_until'], isArchived: Boolean(values['archived']) };
+}
+
 export function rowWith(visit: Visit, actor: StoredActor, fields: readonly Field[]): GridRow {
   const cells = fields.map((field) => [field.key, cellText(field, actor, visit.lang)] as const);
   const editable = fields.filter((field) => isEditable(field, actor)).map((field) => field.key);
   const confidential = fields.map((field) => field.key).filter((key) => isConfidential(key, actor));
-  return { ...gridRow(visit, actor, cells, confidential), ...(actor.slug === '' && { editable }) };
+  const closure = closureText(visit, closureOf(actor));
+  return {
+    ...gridRow(visit, actor, cells, confidential),
+    ...(actor.slug === '' && { editable }),
+    ...(closure && { closure }),
+  };
 }
 
 /** A column of the plain table, whose choices look as they do in the grid. */

@@ -51,6 +51,8 @@ export interface GridRow {
   readonly cells: Readonly<Record<string, string>>;
   /** Those of `cells` that hold a confidential figure. */
   readonly confidential?: readonly string[];
+  /** Says that it has closed or was archived. */
+  readonly closure?: string;
   /** The only columns that can be edited, for a member outside the directory. */
   readonly editable?: readonly string[];
   /** The key of its group. */

@@ -8,6 +8,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import type { ChoiceFilter, Group, List, Panel, RowReader } from '#kit/lists/list.ts';
 import { type ListQuery, queryParameters, readQuery, withParameters } from '#kit/lists/query.ts';
 import { contactWords } from '../contacts/messages.ts';
+import { ClosedTag } from '../core/closed-tag.component.tsx';
 import { teamReader } from '../core/visibility.queries.ts';
 import { visibilities, visibilityKey } from '../core/visibility.rules.ts';
 import { unknownValue } from '../core/vocabulary.rules.ts';
@@ -24,7 +25,7 @@ import { actingOf } from './change.actions.ts';
 import { tablePath } from './change.rules.ts';
 import { fieldsByKey, listChoices, tableFields } from './columns.rules.ts';
 import { tableExportNames } from './export-names.rules.ts';
-import { type GridSource, pageColumn } from './grid-data.component.tsx';
+import { closureOf, type GridSource, pageColumn } from './grid-data.component.tsx';
 import { type TableOrder, tableOrder } from './matching.queries.ts';
 import { tableWords } from './messages.ts';
 import { actorBatches, actorRecipients, listedIds, readActors, readTableYears } from './rows.queries.ts';
@@ -46,7 +47,12 @@ export function nameOf(actor: StoredActor): string {
 }
 
 function NameCell({ visit, actor }: { visit: Visit; actor: StoredActor }): VNode {
-  const link = <a href={visit.href(`/acteurs/${actor.slug}`)}>{nameOf(actor)}</a>;
+  const link = (
+    <>
+      <a href={visit.href(`/acteurs/${actor.slug}`)}>{nameOf(actor)}</a>
+      <ClosedTag visit={visit} of={closureOf(actor)} />
+    </>
+  );
   if (actor.values[visibilityKey] !== 'team') return link;
   return (
     <span class="name-with-padlock">

@@ -1,13 +1,17 @@
 // A year's members as a view of the table: one row for each membership, with its organisation's columns.
+
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import type { List, Panel } from '#kit/lists/list.ts';
+import { foldedText } from '#kit/lists/filters.ts';
+import type { List, ListColumn, Panel } from '#kit/lists/list.ts';
 import { listView } from '#kit/lists/list-view.tsx';
 import { queryParameters, readQuery, withParameters } from '#kit/lists/query.ts';
 import { page } from '#kit/ui/page.tsx';
+import { formerNames } from '../actors/former-names.queries.ts';
 import { isContactKey } from '../contacts/cells.rules.ts';
+import { ClosedTag } from '../core/closed-tag.component.tsx';
 import type { OpenPanel } from '../core/panel.page.ts';
 import { tableField } from '../fields/describe.rules.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
@@ -27,7 +31,7 @@ import { memberWords } from '../memberships/messages.ts';
 import { readMemberships } from '../memberships/queries.ts';
 import { type Membership, membersPath, yearTotals } from '../memberships/rules.ts';
 import { actingOf } from './change.actions.ts';
-import { type GridSource, gridData, pageColumn } from './grid-data.component.tsx';
+import { closureOf, type GridSource, gridData, pageColumn } from './grid-data.component.tsx';
 import { choiceFilters, removedFilters } from './list.page.tsx';
 import { readActors, readTableFields, readTableYears } from './rows.queries.ts';
 import { newColumnAction, tableTabs } from './table.page.tsx';
@@ -68,6 +72,7 @@ async function memberRows(
       ...membershipRow(membership).values,
       name: memberName(membership, visit.lang),
       courriel: membership.email,
+      archived: membership.actorId && !membership.slug ? 'yes' : null,
     };
     return {
       ...membership,
@@ -77,6 +82,19 @@ async function memberRows(
       values: { ...actor?.values, ...own },
     };
   });
+}
+
+function withClosure(visit: Visit, column: ListColumn<MemberRow> | false): ListColumn<MemberRow> | false {
+  if (!column || column.type === 'links' || column.id !== 'adherent') return column;
+  return {
+    ...column,
+    cell: (row) => (
+      <>
+        {column.cell?.(row)}
+        <ClosedTag visit={visit} of={closureOf(row)} />
+      </>
+    ),
+  };
 }
 
 export async function memberTable(visit: Visit): Promise<MemberTable> {
@@ -91,12 +109,17 @@ export async function memberTable(visit: Visit): Promise<MemberTable> {
     askedRows(visit, all),
     others.map((field) => field.key),
   );
+  const searched = visit.url.searchParams.get('q') ? rows : [];
+  const former = await formerNames(
+    ctx,
+    searched.map((row) => row.slug),
+  );
   const released = listOf(visit, rows, listed);
   const list: List<MemberRow> = {
     ...released,
     rows,
     columns: [
-      ...released.columns,
+      ...released.columns.map((column) => withClosure(visit, column)),
       ...others.map((field) => ({
         ...pageColumn(field, lang, years),
         exportOnly:
@@ -105,6 +128,7 @@ export async function memberTable(visit: Visit): Promise<MemberTable> {
         pageOnly: true,
       })),
     ],
+    alsoSearched: (row) => foldedText(former.get(row.slug)?.join(' ') ?? ''),
     filters: await choiceFilters(visit, others),
     ...(await removedFilters(visit)),
   };

@@ -4,7 +4,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { Logo } from '#register/parts.tsx';
+import { ClosedTag, Logo } from '#register/parts.tsx';
 import {
   type Actor,
   actorLogos,
@@ -35,14 +35,14 @@ interface Shown {
   readonly facts: FactsByType;
 }
 
-/** The latest cohort, those with a logo first. Without one, the companies that raised most or employ most. */
+/** The active companies of the latest cohort, those with a logo first. Without one, the companies that raised most or employ most. */
 export async function champions(visit: Visit): Promise<Highlight | null> {
   const { ctx } = visit;
   const w = inLang(highlightWords, visit.lang);
   const day = civilDay(ctx.now());
   const [cohort] = await listCohorts(ctx);
   const members = cohort
-    ? (await readShowcase(ctx, cohort, day)).champions.filter((one) => !one.archived)
+    ? (await readShowcase(ctx, cohort, day)).champions.filter((one) => !one.archived && !one.closed)
     : [];
   if (members.length > 0) {
     const shown = members.toSorted((a, b) => Number(!a.logo) - Number(!b.logo)).slice(0, companiesShown);
@@ -130,7 +130,7 @@ export async function rounds(visit: Visit): Promise<Highlight | null> {
   );
   const body = (
     <ol class="home-rows">
-      {latest.map(({ company: { slug, name }, fact }) => {
+      {latest.map(({ company: { slug, name, activeUntil }, fact }) => {
         const details = [
           formatPartialDate(fact.date, lang),
           fact.kind && factKinds[fact.kind][lang],
@@ -141,6 +141,7 @@ export async function rounds(visit: Visit): Promise<Highlight | null> {
             <Logo name={name} logo={logos.get(slug)} />
             <div>
               <a href={visit.href(`/acteurs/${slug}`)}>{name}</a>
+              <ClosedTag visit={visit} of={{ activeUntil }} />
               <p>{details.filter(Boolean).join(' · ')}</p>
             </div>
             {fact.cents !== null && (

@@ -1,6 +1,15 @@
 import { offered } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { type Actor, actorsPerPage, countActors, everyActor, kinds, listActors } from '#register/public.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import {
+  type Actor,
+  actorsPerPage,
+  countActors,
+  everyActor,
+  isClosedOn,
+  kinds,
+  listActors,
+} from '#register/public.ts';
 import { isRoot, sitePath, siteState } from '../core/site.queries.ts';
 import { entriesOf, type SearchReader } from './entries.queries.ts';
 import { type Entry, inBoth, matchEntries, type ResultKind, resultKinds } from './rules.ts';
@@ -43,10 +52,14 @@ async function searchActors(ctx: Ctx, q: string, page: number): Promise<Results>
     sort: 'relevance',
     page,
   });
+  const today = civilDay(ctx.now());
   return {
     kind: 'acteurs',
     total: counts.total,
-    entries: actors.map(actorEntry),
+    entries: actors.map((one) => ({
+      ...actorEntry(one),
+      flag: isClosedOn(one.activeUntil, today) ? 'closed' : null,
+    })),
     near: counts.match === 'near',
   };
 }

@@ -21,7 +21,7 @@ export interface Entry extends InArea {
   /** Searched too. It holds only what the page shows to whoever may open it. */
   readonly text: string;
   readonly date: PartialDate | null;
-  readonly flag: 'restricted' | 'rehearsal' | null;
+  readonly flag: 'restricted' | 'rehearsal' | 'closed' | null;
 }
 
 export const queryLengthMax = 100;

@@ -1,0 +1,16 @@
+import { sql } from 'kysely';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { among } from '#kit/db/parameters.ts';
+
+/** By id, the names of those of these actors that have closed or left the directory. Renewals, surveys and mailings leave them out by default. */
+export async function closedAmong(
+  ctx: Pick<Ctx, 'db' | 'now'>,
+  actorIds: readonly string[],
+): Promise<ReadonlyMap<string, string>> {
+  if (actorIds.length === 0) return new Map();
+  const { rows } = await sql<{ id: string; name: string }>`select id, name from register.actor
+    where ${among('id', actorIds)} and (state = 'withdrawn' or active_until collate "C" <= ${civilDay(ctx.now())})
+    order by sort_name`.execute(ctx.db);
+  return new Map(rows.map((row) => [row.id, row.name]));
+}
