@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { z } from 'zod';
 import { seatNumbersIn } from '#council/desks/form-reading.page.ts';
-import { readFields } from '#kit/api/input.ts';
+import { readJsonFields } from '#kit/api/input.ts';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import { type Form, formOf, formValuesMax } from '#kit/http/form.ts';
 import { announcesTooManyRows } from '#label/call-editor/draft-form.rules.ts';
@@ -65,7 +65,7 @@ test('ranges and counts are checked before they are expanded', () => {
 test('nothing reads a text past its limit, and the API reports only the first faults of a list', () => {
   const read = new FormReader(formWith({ name: 'a'.repeat(500_000) }));
   assert.deepEqual([read.text('name', 100).length, read.result(null).ok], [101, false]);
-  const { faults } = readFields(
+  const { faults } = readJsonFields(
     z.object({ names: z.array(z.number()) }),
     { names: listOf(1000, String) },
     [],

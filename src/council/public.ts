@@ -1,8 +1,8 @@
 // The door that answers: the council's pure rules that others show or test, and its views.
 
-export { planFaults, planForm } from './agenda/form.rules.ts';
+export { planFaults, plannedFor, type Schedule } from './agenda/form.rules.ts';
 export { insideReader } from './assemblies/closed-doors.rules.ts';
-export { readNewAssembly } from './assemblies/new-assembly.rules.ts';
+export type { LegalProfile } from './assemblies/new-assembly.rules.ts';
 export { listAssemblies } from './assemblies/queries.ts';
 export { whoSat } from './attendance/queries.ts';
 export { amendmentsOf, failedRecount } from './deliberations/detail.queries.ts';

@@ -1,26 +1,26 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { may } from '#kit/context/viewer.ts';
-import { actScreens } from '#kit/forms/act-screens.tsx';
+import { fieldScreens } from '#kit/fields/field-form.ts';
 import type { ActScreens } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
-import { acceptRepeat, readFields, refusalsIn } from '../core/form.rules.ts';
+import { acceptRepeat, refusalsIn } from '../core/form.rules.ts';
 import { convocationPermissions } from '../core/permissions.ts';
 import { RuleSaid } from '../law/rule.component.tsx';
 import type { SittingNow } from '../model/sitting.rules.ts';
-import { broadcastForm } from '../sittings/broadcast.rules.ts';
 import { addressOf } from '../sittings/request.page.ts';
 import { findSitting } from '../sittings/sitting.queries.ts';
 import { keepBroadcast } from '../video/actions.ts';
 import { videoWords } from '../video/messages.ts';
 import { readDraft } from './queries.ts';
 import { preparationPath } from './request.page.ts';
+import { broadcastFields } from './sitting-fields.component.ts';
 
 const refusals = refusalsIn(videoWords);
 
 /** /conseil/seances/:slug/diffusion: the address of the live broadcast, then that of the recording. */
-export const broadcastScreens: ActScreens = actScreens({
+export const broadcastScreens: ActScreens = fieldScreens({
   load: async (visit) => {
     const sitting = await keptSittingOf(visit);
     // Until it is convened, where it is held is what the plan says.
@@ -28,13 +28,11 @@ export const broadcastScreens: ActScreens = actScreens({
       sitting.state === 'drafted' ? ((await readDraft(visit.ctx.db, sitting.slug)) ?? sitting) : sitting;
     return { sitting, must: venue === 'video' && sitting.rules.liveBroadcast.value === 'by_video' };
   },
+  fields: (_, { sitting }) => broadcastFields(sitting.state === 'closed' ? 'recording' : 'live'),
   page: (visit, { sitting, must }) => {
     const w = inLang(videoWords, visit.lang);
     const closed = sitting.state === 'closed';
     const { live, recording } = sitting.broadcast;
-    const asked = closed
-      ? { name: 'recording', label: w.recordingField, hint: w.recordingHint }
-      : { name: 'live', label: w.live, hint: w.liveHint };
     const path = sitting.state === 'drafted' ? preparationPath(sitting.slug) : addressOf(sitting);
     return {
       kicker: sitting.title[visit.lang],
@@ -53,19 +51,12 @@ export const broadcastScreens: ActScreens = actScreens({
         />
       ),
       saved: { live, recording },
-      questions: [{ kind: 'url', maxlength: 500, ...asked }],
       button: w.save,
       beside: <a href={visit.href(backOf(visit, sitting))}>{w.back}</a>,
     };
   },
-  act: async ({ ctx, viewer }, { sitting: { slug } }, { form, once }) => {
-    const read = readFields(form, broadcastForm, refusals);
-    if (!read.ok) return read;
-    return acceptRepeat(
-      await keepBroadcast(ctx, viewer, { slug, typed: read.value, once }),
-      'NOTHING_CHANGED',
-    );
-  },
+  act: async ({ ctx, viewer }, { sitting: { slug } }, { values: typed, once }) =>
+    acceptRepeat(await keepBroadcast(ctx, viewer, { slug, typed, once }), 'NOTHING_CHANGED'),
   refusals: { ...refusals, NOTHING_CHANGED: videoWords.ALREADY_DONE },
   next: (_done, visit, { sitting }) => backOf(visit, sitting),
 });

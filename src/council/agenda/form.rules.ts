@@ -1,107 +1,60 @@
-import { z } from 'zod';
-import { ok, type Result, refuse } from '#kit/base/result.ts';
-import { isPlainDate, momentOf } from '#kit/dates/calendar.ts';
+import { ok, present, type Result, refuse } from '#kit/base/result.ts';
+import { momentOf } from '#kit/dates/calendar.ts';
 import type { Fault } from '#kit/http/form.ts';
-import { actsMatterOf } from '../law/acts-matter.rules.ts';
-import { itemNatures } from '../law/dated-law.rules.ts';
-import { fillsPosts, itemKinds, postLengthMax, postsFault } from '../law/item-kind.rules.ts';
+import type { itemNatures } from '../law/dated-law.rules.ts';
+import { fillsPosts, type ItemKind, postLengthMax, postsFault } from '../law/item-kind.rules.ts';
 import type { NoticeType, ProfileName } from '../law/profile.rules.ts';
 import type { DraftItem } from '../model/draft.rules.ts';
 
-// What the secretariat types about a sitting and its items, read into plain data. Messages are codes of the words.
+// What the secretariat says of a sitting and its items.
+
+export interface Schedule {
+  readonly day: string;
+  readonly hour: string;
+  readonly venue: 'hall' | 'video';
+  readonly place: string;
+}
+
+export interface PlanTyped extends Pick<Schedule, 'venue' | 'place'> {
+  readonly titleFr: string;
+  readonly titleEn: string | null;
+  readonly plannedAt: Date;
+  readonly notice: NoticeType;
+  readonly urgencyReason: string | null;
+}
+
+export function plannedFor({
+  day,
+  hour,
+  ...where
+}: Schedule): Pick<PlanTyped, 'plannedAt' | 'venue' | 'place'> {
+  return { ...where, plannedAt: present(momentOf(day, hour), 'the form checks that the hour exists') };
+}
+
+/** What is undefined was not sent, and stays as it is stored. */
+export interface ItemTyped {
+  readonly titleFr: string;
+  readonly titleEn: string | null;
+  readonly kind?: ItemKind | undefined;
+  readonly post?: string | null | undefined;
+  /** Null if it is no number. It is checked only for an election or an appointment: the form hides it otherwise. */
+  readonly posts?: number | null | undefined;
+  readonly object: string;
+  readonly rapporteur: string | null;
+  readonly subject: string | null;
+  readonly matterCode: string | null;
+  readonly nature?: (typeof itemNatures)[number] | null | undefined;
+  readonly budgetSentOn?: string | null | undefined;
+  /** The first version of the note of a new item. */
+  readonly note?: string | null;
+}
 
 const subjectPattern = /(?:^|\/)([a-z]+\/[a-z-]+\/[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})\/?$/;
 
-function optional(max: number) {
-  return z.string().trim().max(max, 'TOO_LONG').default('').transform(orNull);
+/** The subject that ends the address of a file's page, or its reference. */
+export function subjectIn(text: string): string | null {
+  return subjectPattern.exec(text)?.[1] ?? null;
 }
-
-function orNull(text: string): string | null {
-  return text === '' ? null : text;
-}
-
-export const planForm = z
-  .object({
-    titleFr: z.string().trim().min(1, 'TITLE_REQUIRED').max(300, 'TOO_LONG'),
-    titleEn: optional(300),
-    day: z
-      .string()
-      .trim()
-      .min(1, 'DAY_REQUIRED')
-      .refine((day) => day === '' || momentOf(day, '12:00') !== null, 'DAY_INVALID'),
-    hour: z
-      .string()
-      .trim()
-      .regex(/^([01]?\d|2[0-3])[:hH]\s?[0-5]\d$/, 'HOUR_INVALID'),
-    venue: z.enum(['hall', 'video'], { error: 'VENUE_REQUIRED' }),
-    place: z.string().trim().min(1, 'PLACE_REQUIRED').max(300, 'TOO_LONG'),
-    notice: z.enum(['first', 'urgent', 'second'], { error: 'NOTICE_REQUIRED' }),
-    urgencyReason: optional(2000),
-  })
-  .transform(({ day, hour, ...plan }, check) => {
-    const plannedAt = momentOf(day, hour.replace(/[hH]\s?/, ':').padStart(5, '0'));
-    if (plannedAt !== null) return { ...plan, plannedAt };
-    // The hour that is skipped when clocks go forward.
-    check.addIssue({ code: 'custom', message: 'HOUR_INVALID', path: ['hour'] });
-    return z.NEVER;
-  });
-
-export type PlanTyped = z.output<typeof planForm>;
-
-export const itemForm = z.object({
-  titleFr: z.string().trim().min(1, 'TITLE_REQUIRED').max(300, 'TOO_LONG'),
-  titleEn: optional(300),
-  object: z.string().trim().min(1, 'OBJECT_REQUIRED').max(2000, 'TOO_LONG'),
-  rapporteur: optional(200),
-  /** The first version of the note of a new item. */
-  note: z.string().trim().max(50_000, 'TOO_LONG').optional(),
-  // The address of a file's page or its reference: both end alike.
-  subject: z
-    .string()
-    .trim()
-    .default('')
-    .refine((text) => text === '' || subjectPattern.test(text), 'SUBJECT_INVALID')
-    .transform((text) => subjectPattern.exec(text)?.[1] ?? null),
-  matterCode: z
-    .string()
-    .default('')
-    .refine((code) => code === '' || actsMatterOf(code) !== null, 'MATTER_UNKNOWN')
-    .transform(orNull),
-  kind: z
-    .enum(['', ...itemKinds], { error: 'NATURE_UNKNOWN' })
-    .transform((one) => one || undefined)
-    .optional(),
-  post: z
-    .string()
-    .max(2000, 'TOO_LONG')
-    .transform((text) => orNull(text.replace(/\s+/g, ' ').trim()))
-    .optional(),
-  /** Checked by the action, and only for an election or an appointment: the form hides it otherwise. */
-  posts: z
-    .string()
-    .trim()
-    .transform((text) => (/^\d{0,3}$/.test(text) ? Number(text || 1) : null))
-    .optional(),
-  // Optional like the three above: a form that does not send them leaves them as they are.
-  nature: z
-    .enum(['', ...itemNatures], { error: 'NATURE_UNKNOWN' })
-    .transform((one) => one || null)
-    .optional(),
-  budgetSentOn: z
-    .string()
-    .trim()
-    .refine((day) => day === '' || (isPlainDate(day) && day >= '1990'), 'DAY_INVALID')
-    .transform(orNull)
-    .optional(),
-});
-
-export type ItemTyped = z.output<typeof itemForm>;
-
-export const noteForm = z.object({
-  text: z.string().trim().min(1, 'NOTE_REQUIRED').max(50_000, 'TOO_LONG'),
-  /** The version that the page showed: 0 before the first. */
-  basedOn: z.coerce.number().int().min(0),
-});
 
 export type DraftCode =
   | 'AGENDA_FROZEN'

@@ -1,15 +1,15 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
-import { refuse } from '#kit/base/result.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldForm } from '#kit/fields/field-form.ts';
 import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
-import { declareForm } from '#kit/forms/declare-form.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { TypedText } from '#kit/ui/typed-text.tsx';
-import { readFields, refusalsIn } from '../core/form.rules.ts';
+import { refusalsIn } from '../core/form.rules.ts';
 import { type Draft, type DraftItem, type NoteVersion, noteOf } from '../model/draft.rules.ts';
-import { noteForm } from './form.rules.ts';
 import { NoteText, PieceLine } from './item.component.tsx';
+import { noteField } from './item-fields.component.ts';
 import { attachItemPiece, withdrawItemPiece, writeNote } from './items.actions.ts';
 import { preparationWords } from './messages.ts';
 import { draftOf, itemOf, preparationPath } from './request.page.ts';
@@ -32,8 +32,12 @@ export function itemPath({ draft, item }: DraftedItem, rest = ''): string {
 
 const refusals = refusalsIn(preparationWords);
 
-export const itemNoteForm: DeclaredForm<DraftedItem> = declareForm({
+export const itemNoteForm: DeclaredForm<DraftedItem> = fieldForm({
   load: loadItem,
+  fields: {
+    text: noteField(preparationWords.noteText, { lines: 12 }).codes({ REQUIRED: 'NOTE_REQUIRED' }),
+    basedOn: ask.version(),
+  },
   form: (visit, drafted) => {
     const w = inLang(preparationWords, visit.lang);
     const last = noteOf(drafted.item);
@@ -41,46 +45,40 @@ export const itemNoteForm: DeclaredForm<DraftedItem> = declareForm({
       path: itemPath(drafted, '/note'),
       hidden: { basedOn: String(last?.version ?? 0) },
       values: { text: last?.text },
-      questions: [
-        { kind: 'long', name: 'text', label: w.noteText, lines: 12, maxlength: 50_000, markdown: true },
-      ],
       button: { label: w.saveNote, kind: 'secondary' },
       beside: last && <p class="muted">{versionLine(visit, last)}</p>,
     };
   },
-  act: async ({ ctx, viewer }, { draft, item }, { form, once }) => {
-    const read = readFields(form, noteForm, refusals);
-    if (!read.ok) return read;
-    return await writeNote(ctx, viewer, { slug: draft.slug, itemId: item.id, ...read.value, once });
-  },
+  act: ({ ctx, viewer }, { draft, item }, { values, once }) =>
+    writeNote(ctx, viewer, { slug: draft.slug, itemId: item.id, ...values, once }),
   refusals,
   back: (_visit, drafted) => itemPath(drafted, '#note'),
 });
 
-export const pieceForm: DeclaredForm<DraftedItem> = declareForm({
+export const pieceForm: DeclaredForm<DraftedItem> = fieldForm({
   load: loadItem,
-  fileField: 'file',
   files: { maxBytes: 20_000_000, allowed: ['pdf', 'odt', 'docx', 'xlsx', 'ods', 'png', 'jpeg', 'csv'] },
-  form: ({ lang }, drafted) => {
-    const w = inLang(preparationWords, lang);
-    const accept = '.pdf,.odt,.docx,.ods,.xlsx,.csv,.png,.jpg,.jpeg';
-    return {
-      path: itemPath(drafted, '/pieces'),
-      // The browser shows the progress of a long upload.
-      data: { turbo: 'false' },
-      questions: [{ kind: 'files', name: 'file', label: w.file, hint: w.fileHint, accept }],
-      button: { label: w.attach, kind: 'secondary' },
-    };
+  fields: {
+    file: ask
+      .file(preparationWords.file, {
+        hint: preparationWords.fileHint,
+        accept: '.pdf,.odt,.docx,.ods,.xlsx,.csv,.png,.jpg,.jpeg',
+      })
+      .codes({ REQUIRED: 'FILE_MISSING' }),
   },
-  act: async ({ ctx, viewer }, { draft, item }, { files: [file], once }) =>
-    file
-      ? await attachItemPiece(ctx, viewer, { slug: draft.slug, itemId: item.id, file, once })
-      : refuse({ field: 'file', code: 'FILE_MISSING' as const }),
+  form: ({ lang }, drafted) => ({
+    path: itemPath(drafted, '/pieces'),
+    // The browser shows the progress of a long upload.
+    data: { turbo: 'false' },
+    button: { label: preparationWords.attach[lang], kind: 'secondary' },
+  }),
+  act: ({ ctx, viewer }, { draft, item }, { values: { file }, once }) =>
+    attachItemPiece(ctx, viewer, { slug: draft.slug, itemId: item.id, file, once }),
   refusals,
   back: (_visit, drafted) => itemPath(drafted, '#pieces'),
 });
 
-export const pieceRemovalForm: DeclaredForm<DraftedItem & { readonly pieceId: string }> = declareForm({
+export const pieceRemovalForm: DeclaredForm<DraftedItem & { readonly pieceId: string }> = fieldForm({
   load: async (visit) => ({ ...(await loadItem(visit)), pieceId: visit.params['piece'] ?? '' }),
   form: ({ lang }, drafted) => ({
     path: itemPath(drafted, `/pieces/${drafted.pieceId}/retrait`),

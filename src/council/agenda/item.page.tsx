@@ -1,21 +1,19 @@
 import { findPiece, pieceStream } from '#evidence/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import type { Result } from '#kit/base/result.ts';
-import { actScreens } from '#kit/forms/act-screens.tsx';
-import type { Sent } from '#kit/forms/declare-form.tsx';
-import { declareForm } from '#kit/forms/declare-form.tsx';
+import { fieldForm, fieldScreens } from '#kit/fields/field-form.ts';
+import type { Submitted } from '#kit/fields/submitted.ts';
 import type { Choice } from '#kit/forms/fields.tsx';
-import type { Fault } from '#kit/http/form.ts';
 import type { ActScreens } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { listAssemblies } from '../assemblies/queries.ts';
-import { readFields, refusalsIn } from '../core/form.rules.ts';
+import { refusalsIn } from '../core/form.rules.ts';
 import { titleSaid } from '../core/wording.rules.ts';
-import type { DraftFault } from './form.rules.ts';
-import { itemForm } from './form.rules.ts';
+import type { DraftFault, ItemTyped } from './form.rules.ts';
+import { itemFields } from './item-fields.component.ts';
 import {
   type DraftedItem,
   DraftNote,
@@ -26,7 +24,6 @@ import {
   pieceForm,
   pieceRemovalForm,
 } from './item-forms.page.tsx';
-import { itemQuestions } from './item-questions.component.ts';
 import { saveDraftItem } from './items.actions.ts';
 import { preparationWords } from './messages.ts';
 import {
@@ -40,41 +37,24 @@ import {
 
 const refusals = refusalsIn(preparationWords);
 
-async function saveItem(
-  { ctx, viewer, params }: Visit,
-  { form, once }: Sent,
-): Promise<Result<string, DraftFault | Fault<keyof typeof refusals>>> {
-  const read = readFields(form, itemForm, refusals);
-  if (!read.ok) return read;
-  const { slug = '', id = null } = params;
-  return await saveDraftItem(ctx, viewer, { slug, itemId: id, item: read.value, once });
+function saveItem(
+  { ctx, viewer, params: { slug = '', id } }: Visit,
+  { values: item, once }: Submitted<ItemTyped>,
+): Promise<Result<string, DraftFault>> {
+  return saveDraftItem(ctx, viewer, { slug, itemId: id ?? null, item, once });
 }
 
 /** …/preparation/points/nouveau: adds an item, then leads to its page. */
 export function newItemForm(dossiers: Dossiers): ActScreens {
-  return actScreens({
+  return fieldScreens({
     load: async (visit) => ({ draft: await draftOf(visit), choices: await dossierChoices(visit, dossiers) }),
-    page: (visit, { draft, choices }) => {
+    fields: (_, { draft, choices }) => itemFields(draft.assembly.profile, choices, { isNew: true }),
+    page: (visit, { draft }) => {
       const w = inLang(preparationWords, visit.lang);
-      const { profile } = draft.assembly;
-      const hint = profile === 'commune_under_3500' ? w.noteSmallCommune : w.noteLater;
       return {
         title: w.itemNew,
         lead: w.agendaEmptyHint,
         crumbs: draftCrumbs(visit, draft),
-        questions: [
-          ...itemQuestions(visit.lang, profile, choices),
-          {
-            kind: 'long',
-            name: 'note',
-            label: w.note,
-            hint,
-            optional: true,
-            lines: 6,
-            maxlength: 50_000,
-            markdown: true,
-          },
-        ],
         button: w.saveItem,
       };
     },
@@ -92,29 +72,14 @@ export function itemScreens(dossiers: Dossiers): ItemScreens {
     const drafted = await loadItem(visit);
     return { ...drafted, choices: await dossierChoices(visit, dossiers, drafted.item.subject) };
   };
-  const editForm = declareForm({
+  const editForm = fieldForm({
     load,
-    form: ({ lang }, { draft, item, choices }) => {
-      const { titleFr, titleEn, object, rapporteur, subject, matterCode, nature, budgetSentOn } = item;
-      return {
-        path: itemPath({ draft, item }),
-        saved: {
-          titleFr,
-          titleEn,
-          object,
-          rapporteur,
-          subject,
-          matterCode,
-          nature,
-          budgetSentOn,
-          kind: item.kind,
-          post: item.post,
-          posts: String(item.posts ?? 1),
-        },
-        questions: itemQuestions(lang, draft.assembly.profile, choices),
-        button: preparationWords.saveItem[lang],
-      };
-    },
+    fields: (_, { draft, choices }) => itemFields(draft.assembly.profile, choices, { isNew: false }),
+    form: ({ lang }, { draft, item }) => ({
+      path: itemPath({ draft, item }),
+      saved: { ...item, posts: item.posts ?? 1 },
+      button: preparationWords.saveItem[lang],
+    }),
     act: (visit, _thing, sent) => saveItem(visit, sent),
     refusals,
     back: (_visit, drafted) => itemPath(drafted),

@@ -3,24 +3,23 @@ import type { Result } from '#kit/base/result.ts';
 import { ok } from '#kit/base/result.ts';
 import { civilDay, formatHour } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { fieldScreens, type WithValues } from '#kit/fields/field-form.ts';
 import type { ActPage } from '#kit/forms/act-screens.tsx';
-import { actScreens } from '#kit/forms/act-screens.tsx';
-import type { Question } from '#kit/forms/questions.tsx';
-import { choicesOf } from '#kit/forms/questions.tsx';
 import type { ActScreens } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { assemblyOfOrganisation } from '../assemblies/queries.ts';
-import { readFields, refusalsIn } from '../core/form.rules.ts';
+import { refusalsIn } from '../core/form.rules.ts';
 import { convocationNotice } from '../law/notice.rules.ts';
 import type { NoticeType, ProfileName } from '../law/profile.rules.ts';
 import { type Draft, hasCarriedItem } from '../model/draft.rules.ts';
-import { type DraftFault, type PlanTyped, planForm } from './form.rules.ts';
+import { type DraftFault, type PlanTyped, plannedFor } from './form.rules.ts';
 import { preparationWords } from './messages.ts';
 import { draftCrumbs, draftOf, preparationPath } from './request.page.ts';
 import { draftSitting, replanSitting } from './sitting.actions.ts';
+import { type PlanAnswers, planFields } from './sitting-fields.component.ts';
 
-export interface PlanPage extends Omit<ActPage, 'questions'> {
+export interface PlanPage extends Omit<ActPage, 'questions' | 'saved' | 'values'> {
   readonly profile: ProfileName;
   /** What the form starts with; null for a new sitting. */
   readonly draft:
@@ -45,73 +44,41 @@ interface PlanAct {
 
 /** A form for the title, day, hour, place and kind of convocation of a sitting. It leads to the draft. */
 export function planScreens({ load, act, repeated }: PlanAct): ActScreens {
-  const refusals = refusalsIn(preparationWords);
-  return actScreens({
+  return fieldScreens({
     load,
-    page: planFields,
-    act: async (visit, _page, { form, once }) => {
-      const read = readFields(form, planForm, refusals);
-      if (!read.ok) return read;
-      const done = await act(visit, { slug: visit.params['slug'] ?? '', plan: read.value, once });
+    fields: (visit, { profile, kinds }) =>
+      planFields(kinds, preparationWords.dayHint[visit.lang](earliest(visit, profile, kinds))),
+    page: pageOf,
+    act: async (visit, _page, { values: { schedule, ...answers }, once }) => {
+      const plan = { ...answers, ...plannedFor(schedule) };
+      const done = await act(visit, { slug: visit.params['slug'] ?? '', plan, once });
       if (done.ok) return ok(preparationPath(done.value));
       return repeated && done.refusals.some((one) => one.code === 'ALREADY_DONE') ? ok(repeated) : done;
     },
-    refusals,
+    refusals: refusalsIn(preparationWords),
     next: (path: string) => path,
   });
 }
 
-function planFields(visit: Visit, { profile, draft, kinds, ...shown }: PlanPage): ActPage {
-  const w = inLang(preparationWords, visit.lang);
+function pageOf({ lang }: Visit, { draft, kinds, ...shown }: PlanPage): WithValues<ActPage, PlanAnswers> {
   const planned = draft?.plannedAt;
   const only = kinds.length === 1 ? kinds[0] : undefined;
-  const notice: Question[] = [
-    {
-      kind: 'choice',
-      name: 'notice',
-      label: w.notice,
-      choices: kinds.map((value) => ({ value, label: w[value] })),
-    },
-    {
-      kind: 'long',
-      name: 'urgencyReason',
-      when: { name: 'notice', is: ['urgent'] },
-      label: w.urgencyReason,
-      hint: w.urgencyReasonHint,
-      optional: true,
-      maxlength: 2000,
-    },
-  ];
   return {
-    button: w.create,
+    button: preparationWords.create[lang],
     ...shown,
     hidden: only && { notice: only },
     saved: {
-      titleFr: draft?.titleFr ?? '',
-      titleEn: draft?.titleEn ?? '',
-      day: planned ? civilDay(planned) : '',
-      hour: planned ? formatHour(planned, 'fr') : '',
-      venue: draft?.venue ?? 'hall',
-      place: draft?.place ?? '',
-      notice: kinds.find((kind) => kind === draft?.notice) ?? only ?? 'first',
-      urgencyReason: draft?.urgencyReason ?? '',
-    },
-    questions: [
-      { kind: 'text', name: 'titleFr', label: w.titleFr, maxlength: 300 },
-      {
-        kind: 'text',
-        name: 'titleEn',
-        label: w.titleEn,
-        hint: w.titleEnHint,
-        optional: true,
-        maxlength: 300,
+      titleFr: draft?.titleFr,
+      titleEn: draft?.titleEn,
+      schedule: {
+        day: planned ? civilDay(planned) : '',
+        hour: planned ? formatHour(planned, 'fr') : '',
+        venue: draft?.venue ?? 'hall',
+        place: draft?.place ?? '',
       },
-      { kind: 'day', name: 'day', label: w.day, hint: w.dayHint(earliest(visit, profile, kinds)) },
-      { kind: 'hour', name: 'hour', label: w.hour, hint: w.hourHint },
-      { kind: 'choice', name: 'venue', label: w.venue, choices: choicesOf({ hall: w.hall, video: w.video }) },
-      { kind: 'text', name: 'place', label: w.place, hint: w.placeHint, maxlength: 300 },
-      ...(only ? [] : notice),
-    ],
+      notice: kinds.find((kind) => kind === draft?.notice) ?? only ?? 'first',
+      urgencyReason: draft?.urgencyReason,
+    },
   };
 }
 

@@ -1,57 +1,66 @@
-import { z } from 'zod';
-import type { Lang } from '#kit/base/i18n.ts';
-import { inLang } from '#kit/base/i18n.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { may } from '#kit/context/viewer.ts';
-import { actScreens } from '#kit/forms/act-screens.tsx';
-import type { Question } from '#kit/forms/questions.tsx';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldScreens } from '#kit/fields/field-form.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
 import type { ActScreens } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { OwnAssembly } from '../assemblies/queries.ts';
 import { assemblyOfOrganisation } from '../assemblies/queries.ts';
-import { readFields, refusalsIn } from '../core/form.rules.ts';
+import { refusalsIn } from '../core/form.rules.ts';
 import { deliberationPermissions } from '../core/permissions.ts';
-import { actsMatters } from '../law/acts-matter.rules.ts';
-import type { Deliberation } from '../model/deliberation.rules.ts';
-import { countNames } from '../model/deliberation.rules.ts';
-import { sourceFields, sourceOf, sourceTogether } from '../model/source.component.tsx';
-import { completeDeliberation, numberDeliberation } from './complete.actions.ts';
+import { matterField } from '../law/acts-matter.component.ts';
+import { type CountName, countNames, type Deliberation } from '../model/deliberation.rules.ts';
+import { namedSourceField } from '../model/source.component.tsx';
+import {
+  type CompletionGiven,
+  completeDeliberation,
+  type Numbering,
+  numberDeliberation,
+} from './complete.actions.ts';
 import { blockWords, deliberationFormWords } from './messages.ts';
 import { isPublished } from './numbering.queries.ts';
 import { readDeliberation } from './queries.ts';
 import { enterSiret } from './siret.actions.ts';
 
-const refusals = refusalsIn(deliberationFormWords);
-const numberSchema = z
-  .object({
-    number: z.string().trim().max(60, 'NUMBER_OVER_15_CHARACTERS').default(''),
-    matterCode: z.string(),
-    matterRank: z.coerce.number().int().min(0),
-    ...sourceFields,
-  })
-  .check(sourceTogether);
+const words = deliberationFormWords;
+const refusals = refusalsIn(words);
+const sourceField = namedSourceField(words);
+
+/** Once the number is published, only the matter is asked. */
+function numberFields({
+  standing,
+  isFinal,
+}: Deliberation & { readonly isFinal: boolean }): FormField<Omit<Numbering, 'slug' | 'once'>> {
+  return ask.group({
+    number: ask
+      .text(words.number, { hint: words.numberHint, max: 60 })
+      .codes({ TOO_LONG: 'NUMBER_OVER_15_CHARACTERS' })
+      .ifBlank('')
+      .askedIf(!isFinal),
+    matterCode: matterField(words.matter, { hint: words.matterHint, prompt: words.matterNone }).asText(),
+    source: (standing === 'historical' ? sourceField.ifBlank(null) : sourceField.optional()).askedIf(
+      !isFinal,
+    ),
+    matterRank: ask.version(),
+    keepPublished: ask.hidden().map((text) => text !== ''),
+  });
+}
 
 /** Stores the corrected extracts of a sitting, which the publication feature draws. */
 export type IssueExtracts = (visit: Visit, sittingSlug: string) => Promise<void>;
 
 /** /conseil/deliberations/:slug/numero: the form of the secretariat of that assembly, « introuvable » for others. */
 export const numberForm = (issue: IssueExtracts): ActScreens =>
-  actScreens({
+  fieldScreens({
     load: async (visit) => {
       const act = await ownDeliberation(visit);
       return { ...act, isFinal: act.number !== null && (await isPublished(visit.ctx.db, act.id)) };
     },
-    page: ({ lang }, { slug, title, number, matter, matterRank, standing, isFinal }) => {
-      const w = inLang(deliberationFormWords, lang);
-      const choices = actsMatters.map(({ code, name }) => ({ value: code, label: `${code} ${name[lang]}` }));
-      const matterCode: Question = {
-        kind: 'choice',
-        name: 'matterCode',
-        label: w.matter,
-        hint: w.matterHint,
-        prompt: w.matterNone,
-        choices,
-      };
+    fields: (_, act) => numberFields(act),
+    page: ({ lang }, { slug, title, number, matter, matterRank, isFinal }) => {
+      const w = inLang(words, lang);
       return {
         title: w.numberTitle,
         lead: w.numberLead,
@@ -69,30 +78,10 @@ export const numberForm = (issue: IssueExtracts): ActScreens =>
         hidden: { matterRank: String(matterRank), keepPublished: 'yes' },
         values: { matterCode: matter?.code ?? '' },
         saved: isFinal || number === null ? undefined : { number: number.text },
-        questions: !isFinal
-          ? [
-              { kind: 'text', name: 'number', label: w.number, hint: w.numberHint },
-              matterCode,
-              ...documentQuestions(lang, standing !== 'historical'),
-            ]
-          : [matterCode],
       };
     },
-    act: async (visit, { slug }, { form, once }) => {
-      const read = readFields(form, numberSchema, refusals);
-      if (!read.ok) return read;
-      const { number, matterCode, matterRank } = read.value;
-      const keepPublished = form.text('keepPublished') !== '';
-      const given = {
-        slug,
-        number,
-        matterCode,
-        matterRank,
-        keepPublished,
-        once,
-        source: sourceOf(read.value),
-      };
-      const done = await numberDeliberation(visit.ctx, visit.viewer, given);
+    act: async (visit, { slug }, { values, once }) => {
+      const done = await numberDeliberation(visit.ctx, visit.viewer, { ...values, slug, once });
       for (const sitting of done.ok ? done.value.corrected : []) await issue(visit, sitting);
       return done;
     },
@@ -106,35 +95,42 @@ async function ownDeliberation(visit: Visit): Promise<Deliberation> {
   return one;
 }
 
-const count = z
-  .string()
-  .trim()
-  .regex(/^\d{0,3}$/, 'COUNT_INVALID')
-  .transform((text) => (text === '' ? null : Number(text)));
-const completeSchema = z.object({
-  date: z
-    .string()
-    .trim()
-    .transform((text) => (text === '' ? null : text)),
-  inOffice: count,
-  present: count,
-  represented: count,
-  for: count,
-  against: count,
-  abstain: count,
-  wordingFr: z.string().trim().min(1, 'WORDING_REQUIRED').max(300, 'TOO_LONG'),
-  wordingEn: z.string().trim().max(300, 'TOO_LONG').default(''),
-  reason: z.string().trim().min(1, 'REASON_REQUIRED').max(300, 'TOO_LONG'),
-  sourceTitle: z.string().trim().min(1, 'SOURCE_TITLE_REQUIRED').max(200, 'TOO_LONG'),
-  sourceUrl: sourceFields.sourceUrl,
-  version: z.coerce.number().int().min(1),
-});
+/** A blank count becomes unknown, so a post that leaves one out is refused. */
+function completionFields(
+  { date, counts }: Deliberation,
+  lang: Lang,
+): FormField<Omit<CompletionGiven, 'slug' | 'once'>> {
+  const w = inLang(words, lang);
+  const count = (name: CountName): FormField<number | null> =>
+    ask
+      .integer(blockWords[name], { hint: w.onRecord(`${counts[name].value ?? w.unknown}`), max: 999 })
+      .ifBlank(null)
+      .mustBeSent();
+  return ask.group({
+    date: ask
+      .day(w.date, { hint: `${w.dateHint} ${w.onRecord(date ?? w.unknown)}` })
+      .asText()
+      .ifBlank(null)
+      .mustBeSent(),
+    counts: ask.group(byCountName(count)),
+    wordingFr: ask.text(w.wordingFr, { max: 300 }).codes({ REQUIRED: 'WORDING_REQUIRED' }),
+    wordingEn: ask.text(w.wordingEn, { max: 300 }).or(''),
+    reason: ask.text(w.reason, { hint: w.reasonHint, max: 300 }).codes({ REQUIRED: 'REASON_REQUIRED' }),
+    source: sourceField,
+    version: ask.version(),
+  });
+}
+
+function byCountName<Value>(make: (name: CountName) => Value): Record<CountName, Value> {
+  return Object.fromEntries(countNames.map((name) => [name, make(name)])) as Record<CountName, Value>;
+}
 
 /** /conseil/deliberations/:slug/complement: for the secretariat, and only where the vote was not held here. */
-export const completionForm: ActScreens = actScreens({
+export const completionForm: ActScreens = fieldScreens({
   load: historicalHere,
+  fields: ({ lang }, deliberation) => completionFields(deliberation, lang),
   page: ({ lang }, { slug, title, date, counts, wording, versions }) => {
-    const w = inLang(deliberationFormWords, lang);
+    const w = inLang(words, lang);
     return {
       title: w.completeTitle,
       lead: w.completeLead,
@@ -145,48 +141,20 @@ export const completionForm: ActScreens = actScreens({
       ],
       hidden: { version: String(versions.length) },
       values: {
-        date: date ?? '',
-        ...Object.fromEntries(countNames.map((name) => [name, `${counts[name].value ?? ''}`])),
+        date,
+        counts: byCountName((name) => counts[name].value),
         wordingFr: wording.fr,
         wordingEn: wording.en,
       },
-      questions: [
-        { kind: 'day', name: 'date', label: w.date, hint: `${w.dateHint} ${w.onRecord(date ?? w.unknown)}` },
-        ...countNames.map(
-          (name): Question => ({
-            kind: 'number',
-            name,
-            label: blockWords[name][lang],
-            hint: w.onRecord(`${counts[name].value ?? w.unknown}`),
-          }),
-        ),
-        { kind: 'text', name: 'wordingFr', label: w.wordingFr },
-        { kind: 'text', name: 'wordingEn', label: w.wordingEn, optional: true },
-        { kind: 'text', name: 'reason', label: w.reason, hint: w.reasonHint },
-        ...documentQuestions(lang),
-      ],
     };
   },
-  act: async (visit, { slug }, { form, once }) => {
-    const read = readFields(form, completeSchema, refusals);
-    if (!read.ok) return read;
-    const { sourceTitle, sourceUrl, inOffice, present, represented, for: inFavour, ...typed } = read.value;
-    return await completeDeliberation(visit.ctx, visit.viewer, {
-      ...typed,
-      once,
+  act: ({ ctx, viewer }, { slug }, { values, once }) =>
+    completeDeliberation(ctx, viewer, {
+      ...values,
+      wordingEn: values.wordingEn || values.wordingFr,
       slug,
-      wordingEn: typed.wordingEn || typed.wordingFr,
-      counts: {
-        inOffice,
-        present,
-        represented,
-        for: inFavour,
-        against: typed.against,
-        abstain: typed.abstain,
-      },
-      source: { title: sourceTitle, url: sourceUrl },
-    });
-  },
+      once,
+    }),
   refusals,
 });
 
@@ -201,49 +169,30 @@ async function historicalHere(visit: Visit): Promise<Deliberation> {
   return one;
 }
 
-const siretSchema = z.object({
-  siret: z.string().trim().min(1, 'SIRET_REQUIRED').max(40, 'SIRET_PATTERN'),
-  sourceTitle: z.string().trim().min(1, 'SOURCE_TITLE_REQUIRED').max(200, 'TOO_LONG'),
-  sourceUrl: sourceFields.sourceUrl,
-});
-
 /** /conseil/siret: the SIRET of the assembly this person keeps the secretariat of. */
-export const siretForm: ActScreens = actScreens({
+export const siretForm: ActScreens = fieldScreens({
   load: ownAssembly,
+  fields: {
+    siret: ask
+      .text(words.siret, { max: 40 })
+      .codes({ REQUIRED: 'SIRET_REQUIRED', TOO_LONG: 'SIRET_PATTERN' }),
+    source: sourceField,
+  },
   page: ({ lang }, { name, siret, siretSource }) => {
-    const w = inLang(deliberationFormWords, lang);
+    const w = inLang(words, lang);
     return {
       kicker: name,
       title: w.siretTitle,
       lead: w.siretLead,
       button: w.save,
       crumbs: [{ path: '/conseil', label: w.council }],
-      saved: {
-        siret: siret ?? '',
-        sourceTitle: siretSource?.title ?? '',
-        sourceUrl: siretSource?.url ?? '',
-      },
-      questions: [{ kind: 'text', name: 'siret', label: w.siret }, ...documentQuestions(lang)],
+      saved: { siret, source: siretSource },
     };
   },
-  act: async (visit, _assembly, { form, once }) => {
-    const read = readFields(form, siretSchema, refusals);
-    if (!read.ok) return read;
-    const { siret, sourceTitle: title, sourceUrl: url } = read.value;
-    return await enterSiret(visit.ctx, visit.viewer, { siret, source: { title, url }, once });
-  },
+  act: ({ ctx, viewer }, _assembly, { values, once }) => enterSiret(ctx, viewer, { ...values, once }),
   refusals,
 });
 
 async function ownAssembly(visit: Visit): Promise<OwnAssembly> {
   return found(await assemblyOfOrganisation(visit.ctx, visit.viewer.acting?.organisationId ?? ''));
-}
-
-/** The document that a fact comes from. */
-function documentQuestions(lang: Lang, optional = false): Question[] {
-  const w = inLang(deliberationFormWords, lang);
-  return [
-    { kind: 'text', name: 'sourceTitle', label: w.sourceTitle, hint: w.sourceTitleHint, optional },
-    { kind: 'url', name: 'sourceUrl', label: w.sourceUrl, optional: true },
-  ];
 }

@@ -1,8 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { draftKindOf, itemForm } from '../agenda/form.rules.ts';
 import { ballotLawOf, fillsPosts, type ItemKind, itemKinds, needsVote } from '../law/item-kind.rules.ts';
-import type { ProfileName } from '../law/profile.rules.ts';
 import { commonRules } from '../law/profiles.rules.ts';
 import { electionRecord } from '../model/election.rules.ts';
 import { isUncontested, nextRound, running } from '../model/nomination-round.rules.ts';
@@ -98,30 +96,6 @@ test('no election or appointment is voted by show of hands, and the executive ne
     itemKinds.filter((kind) => !needsVote(kind)),
     ['deliberation', 'nomination', 'information', 'other_business'],
   );
-});
-
-test('the agenda form keeps what it does not send, and refuses posts that the kind cannot fill', () => {
-  const stored = { kind: 'election_bureau', post: 'Vice-président', posts: 4, nature: null } as const;
-  const saved = (fields: Record<string, string>, profile: ProfileName = 'common') => {
-    const done = draftKindOf(
-      itemForm.parse({ titleFr: 'Titre', object: 'Objet', ...fields }),
-      stored,
-      profile,
-    );
-    return done.ok ? done.value : done.refusals.map((one) => one.code);
-  };
-  assert.deepEqual(saved({}), stored);
-  assert.deepEqual(saved({ kind: 'information', posts: 'x' }), {
-    kind: 'information',
-    post: null,
-    posts: 1,
-    nature: null,
-  });
-  assert.deepEqual(saved({ posts: '' }), { ...stored, posts: 1 });
-  for (const posts of ['0', '100', 'trois', '-1']) assert.deepEqual(saved({ posts }), ['POSTS_INVALID']);
-  assert.deepEqual(saved({ kind: 'election_president' }), ['ONE_PRESIDENT']);
-  assert.deepEqual(saved({}, 'commune'), ['DEPUTIES_BY_LIST']);
-  assert.deepEqual(saved({ nature: 'initial_budget' }), ['DELIBERATION_ONLY']);
 });
 
 test('a stored election that was voted for or against keeps its result; one still to be voted takes candidates', () => {

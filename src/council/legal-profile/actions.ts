@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { sql } from 'kysely';
-import type { UntypedCorrectionRequest } from '#evidence/public.ts';
-import { type CorrectionResult, untypedCorrectRecord } from '#evidence/writes.ts';
+import type { CorrectionRequest } from '#evidence/public.ts';
+import { type CorrectionResult, correctRecord } from '#evidence/writes.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -9,7 +9,7 @@ import { readOnly, type Tx } from '#kit/db/database.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { those } from '#kit/http/route-line.ts';
 import { lockAssembly } from '../assemblies/lock.actions.ts';
-import { type AssemblyFault, type NewAssembly, readNewAssembly } from '../assemblies/new-assembly.rules.ts';
+import type { LegalProfile } from '../assemblies/new-assembly.rules.ts';
 import { readLegalProfile } from '../assemblies/profile.queries.ts';
 import { memberPermissions } from '../core/permissions.ts';
 import { profiles } from '../law/profiles.rules.ts';
@@ -18,30 +18,23 @@ import type { ProfileTables } from '../model/member.tables.ts';
 import type { SittingState } from '../model/sitting-state.rules.ts';
 import type { legalProfileRefusals } from './messages.ts';
 
-type Refusal = keyof typeof legalProfileRefusals | AssemblyFault['code'];
+type Refusal = keyof typeof legalProfileRefusals;
 
 /** Corrects what was entered at the creation of the viewer's assembly. A meeting reads its rules from the assembly, so none may have used them. */
-export async function correctLegalProfile(
+export function correctLegalProfile(
   ctx: Ctx,
   viewer: Viewer,
-  { saved, isRenewed }: { readonly saved: NewAssembly; readonly isRenewed: boolean },
-  request: UntypedCorrectionRequest,
+  request: CorrectionRequest<LegalProfile>,
 ): CorrectionResult<Refusal> {
-  const { form, record } = request;
-  const typed = readNewAssembly((field) => {
-    if (field === 'name') return saved.name;
-    if (field === 'seats' && isRenewed) return `${saved.seats}`;
-    return field.startsWith('statutes') && form.text('profile') !== 'association' ? '' : form.text(field);
-  });
-  if (!typed.ok) return typed;
-  const { seats, profile, statutes, source } = typed.value;
-  return untypedCorrectRecord<Refusal>(ctx, request, {
+  const { record } = request;
+  return correctRecord<Refusal, LegalProfile>(ctx, request, {
     allowed: those(memberPermissions, 'members.keep'),
     subject: `council/assembly/${record.id}`,
-    read: () => ({ seats, profile, statutes, source }),
-    apply: async (tx) => {
-      const refusal = await obstacle(tx, await lockAssembly(tx, viewer), typed.value, civilDay(ctx.now()));
+    apply: async (tx, { content }) => {
+      if (!content) return undefined;
+      const refusal = await obstacle(tx, await lockAssembly(tx, viewer), content, civilDay(ctx.now()));
       if (refusal) return refusal;
+      const { seats, profile, source } = content;
       await sql`update council.assembly set seats = ${seats}, profile = ${profile}, source = ${JSON.stringify(source)}::jsonb
         where id = ${record.id}`.execute(tx);
       return undefined;
@@ -52,7 +45,7 @@ export async function correctLegalProfile(
 async function obstacle(
   tx: Tx,
   assembly: AssemblyNow,
-  wanted: NewAssembly,
+  wanted: LegalProfile,
   today: string,
 ): Promise<Objection<Refusal> | null> {
   const saved = await readLegalProfile(readOnly(tx).withTables<ProfileTables>(), assembly.id);

@@ -1,17 +1,24 @@
 import { inLang } from '#kit/base/i18n.ts';
-import { actScreens } from '#kit/forms/act-screens.tsx';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldScreens } from '#kit/fields/field-form.ts';
 import { redirect } from '#kit/http/answers.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import { createAssembly } from '../assemblies/create.actions.ts';
-import { readNewAssembly } from '../assemblies/new-assembly.rules.ts';
 import { assemblyOfOrganisation } from '../assemblies/queries.ts';
 import { acceptRepeat, refusalsIn } from '../core/form.rules.ts';
-import { lawQuestions, seatsQuestion } from './assembly-questions.component.tsx';
+import { legalProfileField } from './assembly-fields.component.tsx';
 import { memberFormWords, memberWords } from './messages.ts';
 import { membersPath } from './request.page.ts';
 
-const { show, post } = actScreens({
+const { show, post } = fieldScreens({
   load: ({ viewer }) => viewer.acting?.organisationName ?? '',
+  fields: ({ lang }) => ({
+    name: ask
+      .text(memberFormWords.assemblyName, { max: 200 })
+      .check((name) => !/[a-z0-9]/i.test(name) && 'REQUIRED')
+      .codes({ default: 'ASSEMBLY_NAME_REQUIRED' }),
+    profile: legalProfileField(lang),
+  }),
   page: ({ lang }, name) => {
     const w = inLang(memberFormWords, lang);
     return {
@@ -20,18 +27,11 @@ const { show, post } = actScreens({
       lead: w.assemblyLead,
       crumbs: [{ path: '/conseil', label: memberWords.council[lang] }],
       values: { name },
-      questions: [
-        { kind: 'text', name: 'name', label: w.assemblyName },
-        seatsQuestion(lang),
-        ...lawQuestions(lang),
-      ],
       button: w.create,
     };
   },
-  act: async ({ ctx, viewer }, _name, { form, once }) => {
-    const read = readNewAssembly((field) => form.text(field));
-    return read.ok ? acceptRepeat(await createAssembly(ctx, viewer, { ...read.value, once })) : read;
-  },
+  act: async ({ ctx, viewer }, _name, { values: { name, profile }, once }) =>
+    acceptRepeat(await createAssembly(ctx, viewer, { name, ...profile, once })),
   refusals: refusalsIn(memberFormWords),
   next: () => membersPath,
 });

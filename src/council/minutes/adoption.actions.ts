@@ -1,19 +1,17 @@
-import type { UntypedCorrectionRequest } from '#evidence/public.ts';
-import { type CorrectionResult, untypedCorrectRecord } from '#evidence/writes.ts';
+import type { CorrectionRequest } from '#evidence/public.ts';
+import { type CorrectionResult, correctRecord } from '#evidence/writes.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { isPlainDate } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
-import type { FormReader } from '#kit/forms/form-reader.ts';
-import type { Form } from '#kit/http/form.ts';
 import { those } from '#kit/http/route-line.ts';
 import { recordPermissions } from '../core/permissions.ts';
 import type { RecordTables } from '../model/deliberation.tables.ts';
 import type { SittingNow } from '../model/sitting.rules.ts';
 import { lockSitting, sittingEvent } from '../sittings/transaction.actions.ts';
-import { type AdoptionCorrection, signatureField, votesOf } from './adoption.rules.ts';
+import type { AdoptionCorrection } from './adoption.rules.ts';
 import { momentsOf, presidentSeatId } from './build.rules.ts';
 import {
   dueSignatures,
@@ -181,11 +179,16 @@ function* signMinutesRefusals(
 
 type AdoptionCorrectionRefusal = RecordRefusalCode | 'MINUTES_PUBLISHED';
 
-/** What the correction form offers. */
+/** What the correction form showed. */
 interface AdoptionShown {
   readonly sitting: SittingNow;
   readonly signatures: readonly MinutesSignature[];
-  readonly later: readonly LaterSitting[];
+}
+
+export interface CorrectedAdoption extends Pick<Adoption, 'corrections' | 'votes'> {
+  readonly adopting: LaterSitting;
+  /** By `signatureField`. */
+  readonly signedOn: Readonly<Record<string, string>>;
 }
 
 /** Corrects the adoption and the dates of the signatures together, since no signature may precede the adoption. */
@@ -193,48 +196,38 @@ export function correctAdoption(
   ctx: Ctx,
   viewer: Viewer,
   shown: AdoptionShown,
-  request: UntypedCorrectionRequest,
+  request: CorrectionRequest<CorrectedAdoption>,
 ): CorrectionResult<AdoptionCorrectionRefusal> {
   const { sitting } = shown;
   const at = ctx.now();
   const { subject, data } = sittingEvent(sitting, 'minutes-adoption.corrected');
-  return untypedCorrectRecord<AdoptionCorrectionRefusal, AdoptionCorrection>(ctx, request, {
-    allowed: those(recordPermissions, 'minutes.adopt'),
-    subject,
-    data,
-    read: (read) => readCorrection(read, request.form, shown, civilDay(at)),
-    apply: async (tx) => {
-      await lockSitting(tx, viewer, sitting.slug, at);
-      const { state, life } = await findMinutes({ db: tx, now: () => at }, sitting);
-      if (state === 'published') return { field: null, code: 'MINUTES_PUBLISHED' };
-      // A signature recorded meanwhile was not checked against the corrected sitting.
-      const isSignedSince = life.signatures.length !== shown.signatures.length;
-      return isSignedSince ? { field: null, code: 'CORRECTED_MEANWHILE' } : undefined;
+  const values = request.values && correctedColumns(request.values);
+  return correctRecord<AdoptionCorrectionRefusal, AdoptionCorrection>(
+    ctx,
+    { ...request, values },
+    {
+      allowed: those(recordPermissions, 'minutes.adopt'),
+      subject,
+      data,
+      apply: async (tx) => {
+        await lockSitting(tx, viewer, sitting.slug, at);
+        const { state, life } = await findMinutes({ db: tx, now: () => at }, sitting);
+        if (state === 'published') return { field: null, code: 'MINUTES_PUBLISHED' };
+        // A signature recorded meanwhile was not checked against the corrected sitting.
+        const isSignedSince = life.signatures.length !== shown.signatures.length;
+        return isSignedSince ? { field: null, code: 'CORRECTED_MEANWHILE' } : undefined;
+      },
     },
-  });
+  );
 }
 
-function readCorrection(
-  read: FormReader<AdoptionCorrectionRefusal>,
-  form: Form,
-  { signatures, later }: AdoptionShown,
-  today: string,
-): AdoptionCorrection {
-  const adopting = later.find((one) => one.slug === form.text('adopting'));
-  if (!adopting) read.object('adopting', 'ADOPTING_SITTING_UNKNOWN');
-  const typed = votesOf(form);
-  if (!typed.ok) for (const { field, code } of typed.refusals) read.object(field, code);
-  const votes = typed.ok ? typed.value : null;
-  if (votes !== null && votes.for <= votes.against) read.object('for', 'NOT_ADOPTED_BY_VOTE');
-  const dates = signatures.map(signatureField).map((field) => [field, read.day(field, today)] as const);
-  for (const [field, day] of dates)
-    if (adopting && day < civilDay(adopting.openedAt)) read.object(field, 'SIGNED_BEFORE_ADOPTION');
+function correctedColumns({ adopting, corrections, votes, signedOn }: CorrectedAdoption): AdoptionCorrection {
   return {
-    adopting_sitting_id: adopting?.id ?? '',
-    corrections: form.text('corrections') || null,
+    adopting_sitting_id: adopting.id,
+    corrections,
     votes_for: votes?.for ?? null,
     votes_against: votes?.against ?? null,
     abstentions: votes?.abstain ?? null,
-    signed_on: Object.fromEntries(dates),
+    signed_on: signedOn,
   };
 }

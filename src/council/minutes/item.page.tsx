@@ -1,13 +1,12 @@
 import type { VNode } from 'preact';
-import { z } from 'zod';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
-import { declareForm } from '#kit/forms/declare-form.tsx';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldForm } from '#kit/fields/field-form.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
-import { readFields } from '../core/form.rules.ts';
 import type { ItemNow, SittingNow } from '../model/sitting.rules.ts';
 import { addressOf, rankOf, sittingCrumbs } from '../sittings/request.page.ts';
 import { saveItemRecord } from './draft.actions.ts';
@@ -73,12 +72,6 @@ function Texts({ visit, texts }: { visit: Visit; texts: MyRecord }) {
   );
 }
 
-const schema = z.object({
-  report: z.string().max(2000, 'TOO_LONG').default(''),
-  summary: z.string().max(100_000, 'TOO_LONG').default(''),
-  version: z.coerce.number().int().min(0),
-});
-
 const blank: MyRecord = { report: '', summary: '' };
 
 interface Shown {
@@ -115,31 +108,23 @@ const refusals = {
   TOO_LONG: recordWords.tooLong,
 };
 
-const recordForm = declareForm({
+const recordForm = fieldForm({
   load,
-  form: ({ lang }, shown) => {
-    const w = inLang(recordWords, lang);
-    return {
-      path: pathOf(shown),
-      hidden: { version: String(shown.saved?.version ?? 0) },
-      values: { report: shown.texts.report, summary: shown.texts.summary },
-      questions: [
-        { kind: 'long', name: 'report', label: w.report, hint: w.reportHint },
-        { kind: 'long', name: 'summary', label: w.summary, hint: w.summaryHint, lines: 14 },
-      ],
-      button: w.save,
-    };
+  fields: {
+    report: ask.long(recordWords.report, { hint: recordWords.reportHint, max: 2000 }).ifBlank(''),
+    summary: ask
+      .long(recordWords.summary, { hint: recordWords.summaryHint, lines: 14, max: 100_000 })
+      .ifBlank(''),
+    version: ask.version(),
   },
-  act: async ({ ctx, viewer }, { sitting, item, texts }, { form }) => {
-    const read = readFields(form, schema, refusals);
-    if (!read.ok) return read;
-    return await saveItemRecord(ctx, viewer, {
-      slug: sitting.slug,
-      rank: item.rank,
-      ...texts,
-      version: read.value.version,
-    });
-  },
+  form: ({ lang }, shown) => ({
+    path: pathOf(shown),
+    hidden: { version: String(shown.saved?.version ?? 0) },
+    values: shown.texts,
+    button: recordWords.save[lang],
+  }),
+  act: ({ ctx, viewer }, { sitting, item }, { values }) =>
+    saveItemRecord(ctx, viewer, { ...values, slug: sitting.slug, rank: item.rank }),
   refusals,
   back: (_visit, { sitting }) => addressOf(sitting, '/proces-verbal'),
 });

@@ -1,35 +1,27 @@
 import type { JSX } from 'preact';
-import { z } from 'zod';
+import { ask } from '#kit/fields/ask.ts';
+import type { FormField, Label } from '#kit/fields/form-field.ts';
 import type { NamedSource } from './deliberation.rules.ts';
 
-/** The two fields of a source, whose address is optional: an internal document has none. */
-export const sourceFields = {
-  sourceTitle: z.string().trim().max(200, 'TOO_LONG').default(''),
-  sourceUrl: z
-    .union([z.literal(''), z.url({ protocol: /^https?$/, error: 'URL_INVALID' })], { error: 'URL_INVALID' })
-    .default(''),
-};
-
-interface Typed {
-  readonly sourceTitle: string;
-  readonly sourceUrl: string;
+export interface SourceWords {
+  readonly sourceTitle: Label;
+  readonly sourceTitleHint?: Label;
+  readonly sourceUrl: Label;
 }
 
-/** An address needs a title. */
-export function sourceTogether(check: { value: Typed; issues: z.core.$ZodRawIssue[] }): void {
-  const { sourceTitle, sourceUrl } = check.value;
-  if (sourceTitle !== '' || sourceUrl === '') return;
-  check.issues.push({
-    code: 'custom',
-    message: 'SOURCE_TITLE_REQUIRED',
-    path: ['sourceTitle'],
-    input: check.value,
+/** The document that a fact comes from. Its address is optional: an internal document has none. */
+export function namedSourceField(w: SourceWords): FormField<NamedSource> {
+  return ask.group<NamedSource>({
+    title: ask
+      .text(w.sourceTitle, { hint: w.sourceTitleHint, max: 200 })
+      .codes({ REQUIRED: 'SOURCE_TITLE_REQUIRED' })
+      .named('sourceTitle'),
+    url: ask
+      .text(w.sourceUrl, { max: Infinity })
+      .check((url) => !(/^https?:\/\//i.test(url) && URL.canParse(url)) && 'URL_INVALID')
+      .or('')
+      .named('sourceUrl'),
   });
-}
-
-/** The source as it was typed, or null when it was left blank. */
-export function sourceOf({ sourceTitle, sourceUrl }: Typed): NamedSource | null {
-  return sourceTitle === '' ? null : { title: sourceTitle, url: sourceUrl };
 }
 
 /** The title of a source, as a link where the document is online. */

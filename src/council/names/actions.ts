@@ -1,34 +1,28 @@
 import { sql } from 'kysely';
-import type { UntypedCorrectionRequest } from '#evidence/public.ts';
-import { type CorrectionResult, untypedCorrectRecord } from '#evidence/writes.ts';
+import type { CorrectionRequest } from '#evidence/public.ts';
+import { type CorrectionResult, correctRecord } from '#evidence/writes.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { those } from '#kit/http/route-line.ts';
 import { lockAssembly } from '../assemblies/lock.actions.ts';
 import { memberPermissions } from '../core/permissions.ts';
-import { groupNameFault, isGroupNameTaken } from '../members/faults.rules.ts';
+import { isGroupNameTaken } from '../members/faults.rules.ts';
 import type { AssemblyNow } from '../model/assembly.rules.ts';
 
-type Refusal = NonNullable<ReturnType<typeof groupNameFault>> | 'GROUP_NAME_TAKEN';
+type Refusal = 'GROUP_NAME_TAKEN';
 
 /** Corrects the name of the viewer's assembly, or of one of its groups. */
 export function correctName(
   ctx: Ctx,
   viewer: Viewer,
   assembly: AssemblyNow,
-  request: UntypedCorrectionRequest,
+  request: CorrectionRequest<{ name: string }>,
 ): CorrectionResult<Refusal> {
   const { id } = request.record;
   const isGroup = id !== assembly.id;
-  return untypedCorrectRecord<Refusal, { name: string }>(ctx, request, {
+  return correctRecord<Refusal, { name: string }>(ctx, request, {
     allowed: those(memberPermissions, 'members.keep'),
     subject: `council/assembly/${assembly.id}`,
-    read: (read) => {
-      const name = read.text('name', 200).replace(/\s+/g, ' ');
-      const fault = isGroup && groupNameFault(name, assembly.standing);
-      if (fault) read.object('name', fault);
-      return { name };
-    },
     apply: async (tx, { content }) => {
       const { groups } = await lockAssembly(tx, viewer);
       const others = groups.filter((group) => group.id !== id);

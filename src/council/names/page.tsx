@@ -1,10 +1,12 @@
-import { CorrectionLink, untypedCorrectionScreens } from '#evidence/parts.tsx';
+import { CorrectionLink, correctionScreens } from '#evidence/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
+import { ask } from '#kit/fields/ask.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { refusalsIn } from '../core/form.rules.ts';
+import { groupNameFault } from '../members/faults.rules.ts';
 import { memberFormWords, memberWords } from '../members/messages.ts';
 import { membersPath, ownMembersOf } from '../members/request.page.ts';
 import { correctName } from './actions.ts';
@@ -45,12 +47,18 @@ export const showNames: Screen = async (visit) => {
   });
 };
 
-export const nameCorrection = untypedCorrectionScreens({
+export const nameCorrection = correctionScreens({
   load: async (visit) => {
     const { assembly } = await ownMembersOf(visit);
     const { id, name } = found([assembly, ...assembly.groups].find((one) => one.id === visit.params['id']));
     return { assembly, id, name };
   },
+  fields: (_, { assembly, id }) => ({
+    name: ask
+      .text(words.name, { max: 200 })
+      .map((name) => name.replace(/\s+/g, ' '), String)
+      .check((name) => id !== assembly.id && groupNameFault(name, assembly.standing)),
+  }),
   page: ({ lang, path }, { assembly, id, name }) => ({
     record: {
       kind: id === assembly.id ? 'council/assembly' : 'council/group',
@@ -60,7 +68,6 @@ export const nameCorrection = untypedCorrectionScreens({
     },
     crumbs: [{ path: namesPath, label: memberWords.correctNames[lang] }],
     lead: words.lead[lang],
-    questions: [{ kind: 'text', name: 'name', label: words.name[lang] }],
     saved: { name },
     withdrawable: false,
     isPrivate: true,

@@ -1,5 +1,5 @@
-import type { UntypedCorrectionRequest } from '#evidence/public.ts';
-import { type CorrectionResult, untypedCorrectRecord } from '#evidence/writes.ts';
+import type { CorrectionRequest } from '#evidence/public.ts';
+import { type CorrectionResult, correctRecord } from '#evidence/writes.ts';
 import { runAction } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
@@ -86,9 +86,9 @@ export async function describeGroups(
 export function withdrawDescription(
   ctx: Ctx,
   assemblyId: string,
-  request: UntypedCorrectionRequest,
+  request: CorrectionRequest<object>,
 ): CorrectionResult {
-  return untypedCorrectRecord(ctx, request, {
+  return correctRecord(ctx, request, {
     allowed: those(deliberationPermissions, 'assembly.identify'),
     subject: `council/assembly/${assemblyId}`,
   });
@@ -206,9 +206,9 @@ export async function recordPastDeliberation(
 export function withdrawPastDeliberation(
   ctx: Ctx,
   { id, assembly }: Deliberation,
-  request: UntypedCorrectionRequest,
+  request: CorrectionRequest<object>,
 ): CorrectionResult<'NUMBER_TAKEN'> {
-  return untypedCorrectRecord<'NUMBER_TAKEN'>(ctx, request, {
+  return correctRecord<'NUMBER_TAKEN'>(ctx, request, {
     allowed: those(deliberationPermissions, 'deliberation.complete'),
     subject: `council/deliberation/${id}`,
     apply: async (tx, { action }) => {

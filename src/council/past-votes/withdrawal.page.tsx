@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { CorrectionLink, untypedCorrectionScreens } from '#evidence/parts.tsx';
+import { CorrectionLink, correctionScreens } from '#evidence/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import { may } from '#kit/context/viewer.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
@@ -50,7 +50,7 @@ export function descriptionList(visit: Visit, descriptions: readonly Description
 }
 
 /** /conseil/groupes/description/:id */
-export const descriptionWithdrawal: ActScreens = untypedCorrectionScreens({
+export const descriptionWithdrawal: ActScreens = correctionScreens({
   load: async (visit) => {
     const assembly = await ownPublicAssembly(visit);
     const all = await listDescriptions(visit.ctx, assembly.id);
@@ -67,7 +67,7 @@ export const descriptionWithdrawal: ActScreens = untypedCorrectionScreens({
 });
 
 /** /conseil/deliberations/:slug/retrait: only for a resolution that was voted outside Totem. */
-export const pastDeliberationWithdrawal: ActScreens = untypedCorrectionScreens({
+export const pastDeliberationWithdrawal: ActScreens = correctionScreens({
   load: async ({ ctx, viewer, params }) => {
     const [one] = await readDeliberations(ctx, {
       column: 'slug',

@@ -1,8 +1,5 @@
 // Who is named as the author of each act that is published (R2131-1 CGCT), and what the clerk must confirm first.
-import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { plainWords } from '#kit/base/text.ts';
-import type { Form } from '#kit/http/form.ts';
-import type { Objection } from '#kit/http/objection.ts';
 import { adoptedAmendments, type MinutesAmendment } from '../minutes/minutes.rules.ts';
 import type { Deliberation } from '../model/deliberation.rules.ts';
 import type { Member } from '../model/member-list.rules.ts';
@@ -25,16 +22,15 @@ export interface AuthorGroup {
   readonly capacityField: string;
 }
 
-interface AuthoredAct {
-  readonly act: Deliberation;
+export interface Author {
   readonly author: string;
   readonly capacity: string;
-  readonly textVersion: number | null;
 }
 
-export type AuthorRefusal = Objection<
-  'AUTHOR_REQUIRED' | 'CAPACITY_REQUIRED' | 'AUTHOR_WITHDREW' | 'AMENDMENTS_UNCHECKED' | 'CHAIRS_CHANGED'
->;
+export interface AuthoredAct extends Author {
+  readonly act: Deliberation;
+  readonly textVersion: number | null;
+}
 
 /** Printed in French on both extracts, and right for a woman or a man. */
 export const replacementCapacity = 'présidence de séance';
@@ -73,67 +69,20 @@ export function amendmentField({ act, details }: ActToPublish): string {
   return actField(`amended-${details?.text?.version ?? 0}-${details?.corrections ?? 0}`, act);
 }
 
-/** Each act with its author, in the order given, or every refusal. */
-export function readAuthors(acts: readonly ActToPublish[], form: Form): Result<AuthoredAct[], AuthorRefusal> {
-  if (acts.length === 0) return ok([]);
-  if (!(chairField in form.values)) return readSingleAuthor(acts, form);
-  const groups = authorGroups(acts);
-  if (form.text(chairField) !== groups[0]?.key) return refuse({ field: null, code: 'CHAIRS_CHANGED' });
-  const refusals = [
-    ...acts.flatMap((one) => amendmentRefusals(one, form)),
-    ...groups.flatMap((group) => [...blankRefusals(group, form), ...withdrawalRefusals(group, form)]),
-  ];
-  if (refusals.length > 0) return refuse(...refusals);
-  return ok(
-    acts.flatMap((one) =>
-      groups
-        .filter((group) => group.acts.includes(one))
-        .map((group) => ({
-          act: one.act,
-          author: form.text(group.authorField),
-          capacity: form.text(group.capacityField),
-          textVersion: amendmentsToCheck(one).length > 0 ? (one.details?.text?.version ?? 0) : null,
-        })),
-    ),
-  );
+/** An act under the author that the page asked for, with the version of the text that was checked. */
+export function withAuthor(one: ActToPublish, author: Author): AuthoredAct {
+  const textVersion = amendmentsToCheck(one).length > 0 ? (one.details?.text?.version ?? 0) : null;
+  return { act: one.act, ...author, textVersion };
 }
 
 /** A program names one author for all the acts. Where that person withdrew, the item's chair is named instead. */
-function readSingleAuthor(acts: readonly ActToPublish[], form: Form): Result<AuthoredAct[], AuthorRefusal> {
-  const refusals = blankRefusals({ authorField: 'author', capacityField: 'capacity' }, form);
-  if (refusals.length > 0) return refuse(...refusals);
-  const given = { author: form.text('author'), capacity: form.text('capacity') };
-  return ok(
-    acts.map((one) => {
-      const chair = hasWithdrawn(given.author, one) ? one.details?.chair?.name : null;
-      const author = chair ? { author: chair, capacity: replacementCapacity } : given;
-      return { act: one.act, ...author, textVersion: null };
-    }),
-  );
+export function withSingleAuthor(one: ActToPublish, given: Author): AuthoredAct {
+  const chair = hasWithdrawn(given.author, one) ? one.details?.chair?.name : null;
+  const author = chair ? { author: chair, capacity: replacementCapacity } : given;
+  return { act: one.act, ...author, textVersion: null };
 }
 
-function blankRefusals(
-  { authorField, capacityField }: Pick<AuthorGroup, 'authorField' | 'capacityField'>,
-  form: Form,
-): AuthorRefusal[] {
-  const refusals: AuthorRefusal[] = [];
-  if (form.text(authorField) === '') refusals.push({ field: authorField, code: 'AUTHOR_REQUIRED' });
-  if (form.text(capacityField) === '') refusals.push({ field: capacityField, code: 'CAPACITY_REQUIRED' });
-  return refusals;
-}
-
-function withdrawalRefusals({ acts, authorField }: AuthorGroup, form: Form): AuthorRefusal[] {
-  const left = acts.find((one) => hasWithdrawn(form.text(authorField), one));
-  return left ? [{ field: authorField, code: 'AUTHOR_WITHDREW', text: `${left.details?.item.rank}` }] : [];
-}
-
-function amendmentRefusals(one: ActToPublish, form: Form): AuthorRefusal[] {
-  const field = amendmentField(one);
-  if (amendmentsToCheck(one).length === 0 || form.text(field) === 'yes') return [];
-  return [{ field, code: 'AMENDMENTS_UNCHECKED', text: `${one.details?.item.rank}` }];
-}
-
-function hasWithdrawn(author: string, { details }: ActToPublish): boolean {
+export function hasWithdrawn(author: string, { details }: ActToPublish): boolean {
   const isAuthor = (member: Member | null): boolean =>
     Boolean(member?.name && comparableName(member.name) === comparableName(author));
   if (details === null) return false;

@@ -2,7 +2,9 @@ import { currentCheckpoint, withCheckpoint } from '#journal/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { ok, type Result } from '#kit/base/result.ts';
 import { may } from '#kit/context/viewer.ts';
-import { declareForm, type Sent } from '#kit/forms/declare-form.tsx';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldForm } from '#kit/fields/field-form.ts';
+import type { Submitted } from '#kit/fields/submitted.ts';
 import { Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
@@ -13,14 +15,19 @@ import { recordPermissions } from '../core/permissions.ts';
 import { readDeliberation } from '../deliberations/queries.ts';
 import { recordRefusals } from '../minutes/messages.ts';
 import type { Deliberation } from '../model/deliberation.rules.ts';
-import { type ActToPublish, type AuthorRefusal, readAuthors } from './authors.rules.ts';
+import type { ActToPublish } from './authors.rules.ts';
 import { extractCheckpoint } from './checkpoint.queries.ts';
 import { storeCorrectedExtracts } from './corrected-extract.actions.ts';
 import { type HeldRecord, readExtractDetails } from './extract.queries.ts';
 import { lacksOf } from './extract.rules.ts';
 import { Lacks } from './lacks.component.tsx';
 import { deadlineWords } from './messages.ts';
-import { publicationFields } from './publication-fields.component.tsx';
+import {
+  authoredActs,
+  type PublicationAnswers,
+  publicationContent,
+  publicationFields,
+} from './publication-fields.component.tsx';
 import { type PreparedExtract, type PublicationRefusal, publishAct } from './publish.actions.ts';
 import { findPublicity, readPublishedExtract } from './queries.ts';
 import { extractContent, registerExtract } from './register.component.ts';
@@ -29,10 +36,17 @@ import { PublicityStamp, PublishedFile } from './stamp.component.tsx';
 import { extractsPath } from './text.rules.ts';
 import { recordTransmission } from './transmission.actions.ts';
 
-const transmissionForm = declareForm({
+const transmissionForm = fieldForm({
   load: async (visit) => {
     const act = await ownAct(visit);
     return { act, publicity: await findPublicity(visit.ctx, act.id) };
+  },
+  // The action checks the dates.
+  fields: {
+    sentOn: ask.day(deadlineWords.sentOn).asText(),
+    receivedOn: ask.day(deadlineWords.receivedOn).optional().asText(),
+    receipt: ask.text(deadlineWords.receipt, { hint: deadlineWords.receiptHint }).optional().asText(),
+    rank: ask.hidden().map((text) => (/^\d{1,4}$/.test(text) ? Number(text) : 0)),
   },
   form: ({ lang }, { act, publicity: { transmissions, sentOn, receivedOn, receipt } }) => {
     const w = inLang(deadlineWords, lang);
@@ -41,23 +55,11 @@ const transmissionForm = declareForm({
       intro: w.transmitHint,
       hidden: { rank: String(transmissions) },
       values: { sentOn, receivedOn, receipt },
-      questions: [
-        { kind: 'day', name: 'sentOn', label: w.sentOn },
-        { kind: 'day', name: 'receivedOn', label: w.receivedOn, optional: true },
-        { kind: 'text', name: 'receipt', label: w.receipt, hint: w.receiptHint, optional: true },
-      ],
       button: { label: w.recordTransmission, kind: 'secondary' },
     };
   },
-  act: ({ ctx, viewer }, { act }, { form, once }) =>
-    recordTransmission(ctx, viewer, {
-      slug: act.slug,
-      sentOn: form.text('sentOn'),
-      receivedOn: form.text('receivedOn'),
-      receipt: form.text('receipt'),
-      rank: /^\d{1,4}$/.test(form.text('rank')) ? Number(form.text('rank')) : 0,
-      once,
-    }),
+  act: ({ ctx, viewer }, { act }, { values, once }) =>
+    recordTransmission(ctx, viewer, { ...values, slug: act.slug, once }),
   refusals: recordRefusals,
   back: (_visit, { act }) => addressOf(act),
 });
@@ -83,16 +85,14 @@ async function prepareExtract(
   };
 }
 
-/** Checks every answer, then publishes each act in its own transaction: after a crash, the same button publishes the rest. */
+/** Publishes each act in its own transaction: after a crash, the same button publishes the rest. */
 export async function publishExtracts(
   visit: Visit,
   acts: readonly ActToPublish[],
-  { form, once }: Sent,
+  { values, once }: Submitted<PublicationAnswers>,
   held?: HeldRecord,
-): Promise<Result<null, PublicationRefusal | AuthorRefusal>> {
-  const authors = readAuthors(acts, form);
-  if (!authors.ok) return authors;
-  for (const { act, author, capacity, textVersion } of authors.value) {
+): Promise<Result<null, PublicationRefusal>> {
+  for (const { act, author, capacity, textVersion } of authoredActs(acts, values)) {
     const given = { slug: act.slug, author, capacity, textVersion, once: held ? `${once}/${act.id}` : once };
     const done = await publishAct(visit.ctx, visit.viewer, given, (one) => prepareExtract(visit, one, held));
     if (!done.ok) return done;
@@ -106,13 +106,14 @@ export function issueCorrectedExtracts(visit: Visit, sittingSlug: string): Promi
   );
 }
 
-const publicationForm = declareForm({
+const publicationForm = fieldForm({
   load: async (visit) => {
     const act = await ownAct(visit);
     return { act, details: await readExtractDetails(visit.ctx, act) };
   },
+  fields: (visit, one) => publicationFields(visit, [one]),
   form: (visit, one) => ({
-    ...publicationFields(visit, [one]),
+    ...publicationContent([one]),
     path: `${addressOf(one.act)}/publication`,
     intro: deadlineWords.publishHint[visit.lang],
     button: deadlineWords.publish[visit.lang],

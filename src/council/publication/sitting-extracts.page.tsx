@@ -2,8 +2,9 @@ import type { VNode } from 'preact';
 import { pieceStream } from '#evidence/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
+import { fieldForm } from '#kit/fields/field-form.ts';
 import { type ZipEntry, zipStream } from '#kit/files/zip-stream.ts';
-import { byField, declareForm } from '#kit/forms/declare-form.tsx';
+import { byField } from '#kit/forms/declare-form.tsx';
 import { download } from '#kit/http/answers.ts';
 import { followsSave } from '#kit/http/just-saved.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -19,7 +20,7 @@ import { completeActsForm } from './complete-acts.page.tsx';
 import { extractBytes } from './extract.page.tsx';
 import { Lacks } from './lacks.component.tsx';
 import { deadlineWords, extractWords } from './messages.ts';
-import { publicationFields } from './publication-fields.component.tsx';
+import { publicationContent, publicationFields } from './publication-fields.component.tsx';
 import { extractFilename } from './publicity.rules.ts';
 import { publicationRefusals, publishExtracts } from './publish.page.tsx';
 import { readPublishedExtract } from './queries.ts';
@@ -28,10 +29,11 @@ import { loadExtracts, type Made } from './sitting-acts.page.ts';
 import { followsTransmission, SittingTransmission, transmitAllForm } from './sitting-transmission.page.tsx';
 import { extractsPath, textPath } from './text.rules.ts';
 
-const publishAllForm = declareForm({
+const publishAllForm = fieldForm({
   load: loadExtracts,
+  fields: (visit, { unpublished }) => publicationFields(visit, unpublished),
   form: (visit, { sitting, unpublished }) => ({
-    ...publicationFields(visit, unpublished),
+    ...publicationContent(unpublished),
     path: extractsPath(sitting.slug),
     intro: preparingWords.publishAllHint[visit.lang](unpublished.length),
     button: preparingWords.publishAll[visit.lang],

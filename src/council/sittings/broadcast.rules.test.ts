@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import type { ProfileName } from '../law/profile.rules.ts';
 import { profiles } from '../law/profiles.rules.ts';
 import type { BroadcastNow, SittingNow } from '../model/sitting.rules.ts';
-import { broadcastFaults, broadcastForm, broadcastShown, mustBroadcast } from './broadcast.rules.ts';
+import { broadcastFaults, broadcastShown, mustBroadcast, publicAddress } from './broadcast.rules.ts';
 
 const live = 'https://direct.exemple.invalid/seance';
 const nothing: BroadcastNow = { live: null, recording: null };
@@ -14,9 +14,8 @@ function sitting(given: Partial<SittingNow> = {}, profile: ProfileName = 'common
 }
 
 test('an address is one that anybody may open: https, a whole domain, no secret in it', () => {
-  const read = (text: string) => broadcastForm.safeParse({ live: text });
-  for (const text of [live, ' https://exemple.invalid ', 'HTTPS://Exemple.invalid/é?a=b#c', ''])
-    assert.equal(read(text).success, true, text);
+  for (const text of [live, 'https://exemple.invalid', 'HTTPS://Exemple.invalid/é?a=b#c'])
+    assert.equal(publicAddress(text), new URL(text).href);
   const refused = [
     'http://exemple.invalid',
     'exemple.invalid',
@@ -27,9 +26,7 @@ test('an address is one that anybody may open: https, a whole domain, no secret 
     'à venir',
     `https://exemple.invalid/${'a'.repeat(500)}`,
   ];
-  for (const text of refused) assert.equal(read(text).success, false, text);
-  assert.deepEqual(read('').data, { live: null }, 'blank withdraws');
-  assert.deepEqual(broadcastForm.parse({}), {}, 'what was not asked stays');
+  for (const text of refused) assert.equal(publicAddress(text), null, text);
 });
 
 test('a sitting by video must be broadcast where the law of its assembly says so', () => {

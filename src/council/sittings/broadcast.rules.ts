@@ -1,30 +1,22 @@
-import { z } from 'zod';
 import type { Fault } from '#kit/http/form.ts';
 import { type BroadcastNow, closedSessionNow, type SittingNow } from '../model/sitting.rules.ts';
 
-const longest = 500;
+export const addressLengthMax = 500;
 
-function address() {
-  return z
-    .string()
-    .trim()
-    .refine((text) => text === '' || isPublicAddress(text), 'ADDRESS_INVALID')
-    .transform((text) => (text === '' ? null : new URL(text).href))
-    .optional();
+/** The https address, if anybody may open it: no name or password in it, a full domain. */
+export function publicAddress(text: string): string | null {
+  if (!URL.canParse(text)) return null;
+  const { protocol, hostname, username, password, href } = new URL(text);
+  const secret = username !== '' || password !== '';
+  const isPublic = protocol === 'https:' && hostname.includes('.') && !secret;
+  return isPublic && href.length <= addressLengthMax ? href : null;
 }
-
-/** An https address that anybody may open: no name or password in it, a full domain. */
-function isPublicAddress(text: string): boolean {
-  if (!URL.canParse(text)) return false;
-  const url = new URL(text);
-  const secret = url.username !== '' || url.password !== '';
-  return url.protocol === 'https:' && url.hostname.includes('.') && !secret && url.href.length <= longest;
-}
-
-export const broadcastForm = z.object({ live: address(), recording: address() });
 
 /** Blank is null: withdrawn. What the form did not ask is absent, and stays. */
-export type BroadcastTyped = z.output<typeof broadcastForm>;
+export interface BroadcastTyped {
+  readonly live?: string | null | undefined;
+  readonly recording?: string | null | undefined;
+}
 
 export type BroadcastCode =
   | 'ALREADY_DONE'

@@ -1,18 +1,17 @@
-import { untypedCorrectionScreens } from '#evidence/parts.tsx';
-import { saidFields } from '#evidence/public.ts';
-import { inLang } from '#kit/base/i18n.ts';
-import { formatAmount } from '#kit/base/money.ts';
+import { correctionScreens } from '#evidence/parts.tsx';
+import { identifierDigits, isSiren, isSiret } from '#kit/base/siren.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
-import { choicesOf } from '#kit/forms/questions.tsx';
+import { ask } from '#kit/fields/ask.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
 import { found } from '#kit/http/stop.ts';
 import { fundingCrumb } from '../core/layout.component.tsx';
 import { axisNames, fundingWords } from '../core/messages.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
-import { entryQuestions } from '../ledger/entries.component.tsx';
 import { findEnvelope } from '../ledger/envelopes.queries.ts';
 import { envelopeFormWords } from '../ledger/messages.ts';
+import { axes, type Envelope } from '../model/envelope.rules.ts';
 import { envelopePath } from '../model/paths.rules.ts';
-import { correctEnvelope } from './correction.actions.ts';
+import { correctEnvelope, type EnvelopeCorrection } from './correction.actions.ts';
 
 const lead = {
   fr: 'Pour corriger un montant du grand livre, ouvrez son écriture et contrepassez-la.',
@@ -27,38 +26,53 @@ const refusals = {
   },
 };
 
+function siretFault(typed: string): string | null {
+  const digits = identifierDigits(typed);
+  if (isSiret(digits)) return null;
+  if (typed === '') return 'SIRET_REQUIRED';
+  return isSiren(digits) ? 'SIREN_ALONE' : 'SIRET_INVALID';
+}
+
+function envelopeFields({ funder }: Envelope): FormField<EnvelopeCorrection> {
+  const w = envelopeFormWords;
+  return ask.group<EnvelopeCorrection>({
+    name: ask.said(w.name),
+    axis: ask.choice(fundingWords.axis, axisNames, { among: axes }),
+    year: ask.year(fundingWords.year, { hint: w.yearHint, min: 1990, max: 2200 }).optional(),
+    funder_name: ask.text(w.funder, { max: 140 }).named('funder'),
+    funder_siret: ask
+      .text('SIRET')
+      .asText()
+      .check((typed) => typed !== funder.siret && siretFault(typed))
+      .map(identifierDigits, String)
+      .named('siret'),
+    promised_cents: ask.amount(w.promised).optional().named('promised'),
+    promised_for: ask
+      .day(w.promisedFor)
+      .check((day) => day < '1990' && 'DAY_INVALID')
+      .optional()
+      .named('promisedFor'),
+  });
+}
+
 /** /financements/enveloppes/:slug/correction */
-export const envelopeCorrection = untypedCorrectionScreens({
+export const envelopeCorrection = correctionScreens({
   load: async ({ ctx, params }) => found(await findEnvelope(ctx, params['slug'])),
+  fields: (_, envelope) => envelopeFields(envelope),
   page: ({ lang }, envelope) => {
     const { id, name, axis, year, funder, promised } = envelope;
-    const [w, ask] = [inLang(envelopeFormWords, lang), entryQuestions(lang)];
     return {
       record: { kind: 'funding/envelope', id, title: name, listedOn: envelopePath(envelope) },
       crumbs: [fundingCrumb(lang), { path: envelopePath(envelope), label: name[lang] }],
       lead: lead[lang],
-      questions: [
-        { kind: 'said', name: 'name', label: w.name },
-        {
-          kind: 'choice',
-          name: 'axis',
-          label: fundingWords.axis[lang],
-          choices: choicesOf(inLang(axisNames, lang)),
-        },
-        { kind: 'number', name: 'year', label: fundingWords.year[lang], hint: w.yearHint, optional: true },
-        { kind: 'text', name: 'funder', label: w.funder },
-        ask.siret,
-        { kind: 'amount', name: 'promised', label: w.promised, optional: true },
-        { kind: 'day', name: 'promisedFor', label: w.promisedFor, optional: true },
-      ],
       saved: {
-        ...saidFields('name', name),
+        name,
         axis,
-        year: `${year ?? ''}`,
-        funder: funder.name,
-        siret: funder.siret,
-        promised: promised.cents === null ? '' : formatAmount(promised.cents, lang),
-        promisedFor: promised.day,
+        year,
+        funder_name: funder.name,
+        funder_siret: funder.siret,
+        promised_cents: promised.cents,
+        promised_for: promised.day,
       },
       withdrawable: false,
     };

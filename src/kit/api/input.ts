@@ -53,7 +53,7 @@ function readField(read: Read, name: string, shape: z.ZodType, given: unknown, l
 }
 
 /** `readOnly`: the names that a record has, so that they are not called unknown. */
-export function readFields(
+export function readJsonFields(
   { shape }: z.ZodObject,
   given: Readonly<Record<string, unknown>>,
   readOnly: readonly string[],

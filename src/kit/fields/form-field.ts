@@ -22,7 +22,7 @@ export interface Reading {
   /** Of the row that is read, from 1; 0 outside rows. */
   readonly rank: number;
   files(name: string): readonly IncomingFile[];
-  /** A field keeps its first fault. Null is the whole form. */
+  /** A field keeps its first fault, and those that have their own sentence. Null is the whole form. */
   fault(name: string | null, code: string, particulars?: FaultDetails): void;
 }
 

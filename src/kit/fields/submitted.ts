@@ -40,7 +40,8 @@ export async function readValues<F extends FieldOrFields>(
   const faults: Objection[] = [];
   const faulty = new Set<string | null>();
   const fault: Reading['fault'] = (field, code, particulars) => {
-    if (field === null || !faulty.has(field)) faults.push({ ...particulars, field, code });
+    if (field === null || particulars?.sentence || !faulty.has(field))
+      faults.push({ ...particulars, field, code });
     faulty.add(field);
   };
   const read = await unlessInvalid(() =>

@@ -6,7 +6,7 @@ import { callFile, readCallFile } from '../calls/call-file.rules.ts';
 import { callDifferences } from '../calls/difference.rules.ts';
 import type { JsonObject } from '../model/draft-field.rules.ts';
 import { blankFile, readDraftFile } from './draft-file.rules.ts';
-import { readFields } from './draft-form.rules.ts';
+import { readDraftFields } from './draft-form.rules.ts';
 import {
   actOnPart,
   criteriaKeys,
@@ -29,23 +29,23 @@ const numbers: readonly [typed: string, read: unknown][] = [
 ];
 for (const [text, read] of numbers)
   test(`a weight typed « ${text} » is kept as ${JSON.stringify(read)}`, () =>
-    assert.equal(readFields(criterionFields, typed({ weight: text }))['weight'], read));
+    assert.equal(readDraftFields(criterionFields, typed({ weight: text }))['weight'], read));
 
 test('a scale left blank is none; one begun says what it lacks', () => {
-  assert.equal(readFields(frameFields, typed({ 'scale.min': '0' }))['scale'], null);
-  const scale = readFields(frameFields, typed({ 'scale.max': '5' }))['scale'];
+  assert.equal(readDraftFields(frameFields, typed({ 'scale.min': '0' }))['scale'], null);
+  const scale = readDraftFields(frameFields, typed({ 'scale.max': '5' }))['scale'];
   assert.deepEqual(scale, { min: null, max: 5, step: null });
 });
 
 test('rows are those that the form drew, and never more than a call can have', () => {
-  const rows = readFields(
+  const rows = readDraftFields(
     criterionFields,
     typed({ 'questions.count': '2', 'questions.1.ask.fr': 'Et après ?' }),
   );
   assert.equal((rows['questions'] as unknown[]).length, 2);
-  const many = readFields(criterionFields, typed({ 'questions.count': '1e9' }));
+  const many = readDraftFields(criterionFields, typed({ 'questions.count': '1e9' }));
   assert.equal((many['questions'] as unknown[]).length, 200);
-  assert.deepEqual(readFields(criterionFields, typed({ 'questions.count': '-1' }))['questions'], []);
+  assert.deepEqual(readDraftFields(criterionFields, typed({ 'questions.count': '-1' }))['questions'], []);
 });
 
 test('a new item gets a key of its own criterion, cites the regulation, and keeps its key when it moves', () => {
@@ -118,6 +118,6 @@ test('a draft file may lack anything, and holds nothing of another shape', () =>
 });
 
 test('the frame holds every parameter of a call: saving it drops none, and an erratum hides none', () => {
-  const saved = readFields(frameFields, typed({}))['parameters'] as JsonObject;
+  const saved = readDraftFields(frameFields, typed({}))['parameters'] as JsonObject;
   assert.deepEqual(Object.keys(saved).sort(), Object.keys(callFile.shape.parameters.shape).sort());
 });

@@ -16,7 +16,7 @@ const rowsMax = 200;
  * What a form says, field by field: its controls are named by their path (`questions.0.ask.fr`). Nothing is refused here: what does not
  * suit is kept as it was typed, and named among what is missing to publish.
  */
-export function readFields(fields: readonly DraftField[], form: Form, within = ''): JsonObject {
+export function readDraftFields(fields: readonly DraftField[], form: Form, within = ''): JsonObject {
   return Object.fromEntries(
     fields.map((field) => [field.name, readField(field, form, within + field.name)] as const),
   );
@@ -55,13 +55,13 @@ function readField(field: DraftField, form: Form, at: string): Json {
         }),
       );
     case 'group': {
-      const group = readFields(field.fields, form, `${at}.`);
+      const group = readDraftFields(field.fields, form, `${at}.`);
       return field.unless !== undefined && group[field.unless] === null ? null : group;
     }
     case 'list':
       return rows(form, at).map((row) => ({
         ...(field.key && { [field.key]: form.text(`${row}.${field.key}`) }),
-        ...readFields(field.fields, form, `${row}.`),
+        ...readDraftFields(field.fields, form, `${row}.`),
       }));
   }
 }

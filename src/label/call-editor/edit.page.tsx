@@ -17,7 +17,7 @@ import { dossierWords } from '../core/dossier.messages.ts';
 import { type DraftField, type JsonObject, listUnder, textIn, under } from '../model/draft-field.rules.ts';
 import { saveEditionDraft } from './draft.actions.ts';
 import { DraftFaults, draftCrumbs, draftName, openDraft, placeOf } from './draft.component.tsx';
-import { announcesTooManyRows, type ItemAct, readFields, readItemAct } from './draft-form.rules.ts';
+import { announcesTooManyRows, type ItemAct, readDraftFields, readItemAct } from './draft-form.rules.ts';
 import { actOnPart, isCriterion, isDraftPage, pageFields, partOf, withPart } from './draft-parts.rules.ts';
 import { DraftFields } from './fields.component.tsx';
 import type { EditionDraft } from './queries.ts';
@@ -98,7 +98,7 @@ export const postDraftPage: Screen = async (visit) => {
   const dates = Object.keys(posted.values)
     .filter(isDateField)
     .map((name) => ({ kind: 'date', name, label: name }) as const);
-  const typed = readFields(fields, withStandardDates(posted, dates, visit.lang));
+  const typed = readDraftFields(fields, withStandardDates(posted, dates, visit.lang));
   const act = readItemAct(posted.text('act'));
   const part = act ? actOnPart(draft.file, at, typed, act) : typed;
   const done = await saveEditionDraft(visit.ctx, visit.viewer, {

@@ -152,7 +152,7 @@ type Props = {
   readonly within?: string;
 };
 
-/** The controls of a part of a draft, drawn from the tree of `calls/call-fields.rules.ts`; `readFields` reads them back. */
+/** The controls of a part of a draft, drawn from the tree of `calls/call-fields.rules.ts`; `readDraftFields` reads them back. */
 export function DraftFields({ drawn, fields, value, within = '' }: Props) {
   return (
     <>

@@ -1,7 +1,6 @@
-import { untypedCorrectionScreens } from '#evidence/parts.tsx';
+import { correctionScreens } from '#evidence/parts.tsx';
 import { findCommitment } from '#evidence/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
-import { formatAmount } from '#kit/base/money.ts';
 import type { ActScreens } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import { dossierFrame } from '../candidatures/navigation.component.tsx';
@@ -10,11 +9,12 @@ import { candidatureFor } from '../core/permissions.ts';
 import { correctCommitment } from './correction.actions.ts';
 import { commitmentStage } from './correction.queries.ts';
 import { commitmentRecordKind, correctionListOf, mayCorrectCommitment } from './correction.rules.ts';
-import { commitmentQuestions, commitmentsPath } from './forms.page.ts';
+import { commitmentFields } from './fields.component.ts';
+import { commitmentsPath } from './forms.page.ts';
 import { commitmentCorrectionWords, commitmentRefusals, commitmentWords } from './messages.ts';
 
 /** /candidatures/:slug/dossier/engagements/:id/correction */
-export const commitmentCorrection: ActScreens = untypedCorrectionScreens({
+export const commitmentCorrection: ActScreens = correctionScreens({
   load: async ({ ctx, viewer, params: { slug = '', id = '' } }) => {
     const own = await candidatureFor(ctx, viewer, 'commitment.manage', slug);
     const asked = await findCommitment(ctx, id, { withdrawn: true });
@@ -26,6 +26,7 @@ export const commitmentCorrection: ActScreens = untypedCorrectionScreens({
       stage: await commitmentStage(ctx, own.id, commitment),
     };
   },
+  fields: commitmentFields,
   page: ({ lang }, { candidature, commitment, stage }) => {
     const { id, wording, owner, kind, now } = commitment;
     const list = { path: commitmentsPath(candidature.slug), label: commitmentWords.title[lang] };
@@ -38,15 +39,7 @@ export const commitmentCorrection: ActScreens = untypedCorrectionScreens({
       },
       crumbs: [...dossierFrame(lang, candidature).crumbs, list],
       lead: inLang(commitmentCorrectionWords, lang)[stage],
-      questions: commitmentQuestions(lang),
-      saved: {
-        wording: wording.fr,
-        wording_en: wording.en,
-        owner,
-        kind,
-        amount: now.amountCents === null ? '' : formatAmount(now.amountCents, lang),
-        due: now.due,
-      },
+      saved: { wording, owner, kind, amountCents: now.amountCents, due: now.due },
       isPrivate: stage !== 'published',
       isDraft: stage === 'draft',
       closed: mayCorrectCommitment(candidature) ? null : commitmentCorrectionWords.closed[lang],

@@ -1,4 +1,4 @@
-import { readNewAssembly } from '#council/public.ts';
+import type { LegalProfile } from '#council/public.ts';
 import { seatMembers, storeAssembly } from '#council/writes.ts';
 import { runAction } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
@@ -20,8 +20,8 @@ export interface CommitteeTyped {
   readonly session: string;
   /** The organisation whose experts sit, by its address. */
   readonly organisation: string;
-  /** The form: president, seats, quorum, casting vote, the text that says them. */
-  readonly text: (field: string) => string;
+  readonly president: string;
+  readonly rules: LegalProfile;
   readonly once: string;
 }
 
@@ -38,13 +38,13 @@ export async function constituteCommittee(
   const { organisation, experts } = found(
     await findSessionCommittee(ctx, session.id, [], typed.organisation),
   );
-  const read = readNewAssembly((field) => given(organisation.name)[field] ?? typed.text(field));
-  const president = experts.find((one) => one.personId === typed.text('president'));
-  const faults: Fault[] = read.ok ? [] : [...read.refusals];
+  const { rules } = typed;
+  const president = experts.find((one) => one.personId === typed.president);
+  const faults: Fault[] = [];
   if (experts.length === 0) faults.push({ field: null, code: 'NO_EXPERT' });
   else if (!president) faults.push({ field: 'president', code: 'PRESIDENT_REQUIRED' });
-  if (read.ok && read.value.seats < experts.length) faults.push({ field: 'seats', code: 'SEATS_TOO_FEW' });
-  if (!read.ok || !president || faults.length > 0) return refuse(...faults);
+  if (rules.seats < experts.length) faults.push({ field: 'seats', code: 'SEATS_TOO_FEW' });
+  if (!president || faults.length > 0) return refuse(...faults);
   const at = ctx.now();
   const id = newId(at);
   const startsOn = civilDay(at);
@@ -53,7 +53,7 @@ export async function constituteCommittee(
     once: typed.once,
     events: (events) => events,
     work: async (tx) => {
-      await storeAssembly(tx, { ...read.value, id, organisation, openTo: 'members' });
+      await storeAssembly(tx, { ...rules, name: organisation.name, id, organisation, openTo: 'members' });
       const standing = session.standing === 'rehearsal' ? 'fictitious' : 'real';
       const personIds = [...new Set(experts.map((one) => one.personId))];
       const group = { name: committeeWords.group.fr, standing } as const;
@@ -69,7 +69,7 @@ export async function constituteCommittee(
       const grantedBy = present(viewer.acting, 'the office acts under a mandate').id;
       for (const one of mandates)
         await openMandate(tx, { ...one, organisationId: organisation.id, startsOn, grantedBy }, at);
-      const { seats, profile, source } = read.value;
+      const { seats, profile, source } = rules;
       const data = { organisation: organisation.id, seats, profile, source: { ...source } };
       return ok([{ event: 'assembly.created', subject: `council/assembly/${id}`, data }, ...seated]);
     },
@@ -78,11 +78,6 @@ export async function constituteCommittee(
       assembly_slug_key: { field: null, code: 'COMMITTEE_EXISTS' },
     },
   });
-}
-
-/** What the form does not ask: the committee has the name of its organisation, one college, and everybody's majority. */
-function given(name: string): Readonly<Record<string, string>> {
-  return { name, profile: 'association', statutesMajority: 'all' };
 }
 
 export interface CommitteeKept {

@@ -1,11 +1,11 @@
-import { planForm, statutesSay } from '#council/public.ts';
-import type { Said } from '#kit/base/i18n.ts';
-import { inLang } from '#kit/base/i18n.ts';
-import { ok } from '#kit/base/result.ts';
-import { declareForm } from '#kit/forms/declare-form.tsx';
+import { articleField, clauseField, scheduleField, seatsField, seatsSourceField } from '#council/parts.tsx';
+import { type LegalProfile, plannedFor, type Schedule, statutesSay } from '#council/public.ts';
+import { inLang, type Said } from '#kit/base/i18n.ts';
+import { present } from '#kit/base/result.ts';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldForm, hiddenField } from '#kit/fields/field-form.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
 import { formWords } from '#kit/forms/messages.ts';
-import type { Question } from '#kit/forms/questions.tsx';
-import { readForm } from '#kit/http/form.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import {
@@ -20,6 +20,8 @@ import { constituteCommittee, keepCommittee } from './members.actions.ts';
 import { committeeRefusals, committeeWords } from './messages.ts';
 import { draftOf, type PlannedSession, planOf } from './session.queries.ts';
 import { noteConflicts, putOnSitting } from './sitting.actions.ts';
+
+const refusals: Readonly<Record<string, Said>> = committeeRefusals;
 
 interface Sitting {
   readonly session: JurySession;
@@ -69,135 +71,177 @@ export function newcomersOf({ assembly, experts }: SessionCommittee): number {
     .length;
 }
 
+function capitals<Code extends string>(names: Readonly<Record<Code, Said>>): Record<Code, Said> {
+  const entries = Object.entries<Said>(names).map(([code, { fr, en }]) => [
+    code,
+    { fr: capital(fr), en: capital(en) },
+  ]);
+  return Object.fromEntries(entries);
+}
+
+/** The committee is an association whose statutes are its own rules, and whose majority is everybody's. */
+function rulesField(): FormField<LegalProfile> {
+  const w = committeeWords;
+  const { quorum, castingVote } = statutesSay;
+  return ask
+    .group({
+      seats: seatsField(w.seats),
+      quorum: clauseField(w.quorum, capitals(quorum), false).named('statutesQuorum'),
+      castingVote: clauseField(w.castingVote, capitals(castingVote), false).named('statutesCastingVote'),
+      source: seatsSourceField({ sourceTitle: w.source, sourceUrl: w.sourceUrl }),
+      article: articleField(w.article, w.articleHint).named('statutesArticle'),
+    })
+    .map<LegalProfile>(
+      ({ seats, source, ...clauses }) => ({
+        seats,
+        source,
+        profile: 'association',
+        statutes: { ...clauses, majority: 'all' },
+      }),
+      ({ seats, source, statutes }) => ({ seats, source, ...present(statutes, 'a committee has rules') }),
+    );
+}
+
+function suggestedRules(experts: number): LegalProfile {
+  return {
+    seats: Math.max(12, experts),
+    profile: 'association',
+    statutes: { quorum: 'more_than_half', majority: 'all', castingVote: 'no', article: '' },
+    source: { title: '', url: '' },
+  };
+}
+
+function presidentField({ experts, president }: SessionCommittee): FormField<string> {
+  const w = committeeWords;
+  return ask
+    .one(w.president, experts, ({ personId, name }) => ({ value: personId, label: name ?? personId }), {
+      kind: 'picker',
+      hint: w.presidentHint,
+      prompt: president ? false : formWords.choose,
+    })
+    .asText()
+    .check((id) => experts.length > 0 && !experts.some((one) => one.personId === id) && 'PRESIDENT_REQUIRED');
+}
+
 /** Creates the committee, or seats new experts and says who chairs. */
-export const committeeForm = declareForm<SessionCommittee, string, unknown>({
-  load: async (visit) => {
+export const committeeForm = fieldForm({
+  load: async (visit): Promise<SessionCommittee> => {
     const session = found(await findSession(visit.ctx, visit.params['session'] ?? ''));
-    return found(await findSessionCommittee(visit.ctx, session.id, [], (await visit.form()).text('comite')));
+    return found(await findSessionCommittee(visit.ctx, session.id, [], await hiddenField(visit, 'comite')));
   },
+  fields: (_, committee) =>
+    ask.group<{ organisation: string; president: string; rules: LegalProfile | null }>({
+      organisation: ask.hidden().named('comite'),
+      president: presidentField(committee),
+      rules: committee.assembly === null ? rulesField() : ask.fixed(null),
+    }),
   form: (visit, committee) => {
-    const { lang } = visit;
-    const w = inLang(committeeWords, lang);
+    const w = inLang(committeeWords, visit.lang);
     const { assembly, experts, president, organisation } = committee;
     const shared = { path: `${sittingPath(visit)}/comite`, hidden: { comite: organisation.slug } };
-    const chair: Question = {
-      kind: 'picker',
-      name: 'president',
-      label: w.president,
-      hint: w.presidentHint,
-      prompt: president ? false : formWords.choose[lang],
-      choices: experts.map((one) => ({ value: one.personId, label: one.name ?? one.personId })),
-    };
-    if (assembly !== null)
+    if (assembly === null)
       return {
         ...shared,
-        folded: president && newcomersOf(committee) === 0 ? w.change : undefined,
-        saved: { president: president?.personId },
-        questions: [chair],
-        button: { label: w.keep, kind: 'secondary' },
+        intro: w.notYet,
+        values: { rules: suggestedRules(experts.length) },
+        button: w.constitute,
       };
-    const clause = (name: string, label: string, among: Readonly<Record<string, Said>>): Question => {
-      const choices = Object.entries(among).map(([value, text]) => ({ value, label: capital(text[lang]) }));
-      return { kind: 'choice', name, label, choices, prompt: false };
-    };
     return {
       ...shared,
-      intro: w.notYet,
-      values: {
-        seats: String(Math.max(12, experts.length)),
-        statutesQuorum: 'more_than_half',
-        statutesCastingVote: 'no',
-      },
-      questions: [
-        chair,
-        { kind: 'number', name: 'seats', label: w.seats },
-        clause('statutesQuorum', w.quorum, statutesSay.quorum),
-        clause('statutesCastingVote', w.castingVote, statutesSay.castingVote),
-        { kind: 'text', name: 'sourceTitle', label: w.source, maxlength: 200 },
-        { kind: 'url', name: 'sourceUrl', label: w.sourceUrl },
-        { kind: 'text', name: 'statutesArticle', label: w.article, hint: w.articleHint, maxlength: 200 },
-      ],
-      button: w.constitute,
+      folded: president && newcomersOf(committee) === 0 ? w.change : undefined,
+      saved: { president: president?.personId },
+      button: { label: w.keep, kind: 'secondary' },
     };
   },
-  act: ({ ctx, viewer, params }, { assembly }, { form, once }) => {
-    const given = { session: params['session'] ?? '', organisation: form.text('comite'), once };
-    if (assembly === null) return constituteCommittee(ctx, viewer, { ...given, text: form.text });
-    return keepCommittee(ctx, viewer, { ...given, president: form.text('president') });
+  act: ({ ctx, viewer, params }, _, { values: { rules, ...values }, once }) => {
+    const given = { ...values, session: params['session'] ?? '', once };
+    return rules ? constituteCommittee(ctx, viewer, { ...given, rules }) : keepCommittee(ctx, viewer, given);
   },
-  refusals: committeeRefusals,
+  refusals,
   back: (visit, { organisation }) => pathAbout(visit, organisation.slug),
 });
 
+/** When the sitting that is being prepared was planned for, if there is one. */
+function draftedFor(dossiers: readonly CommitteeDossier[]): Date | null {
+  return dossiers.find((one) => one.agenda?.sitting.state === 'drafted')?.agenda?.sitting.plannedAt ?? null;
+}
+
+interface AgendaAnswers {
+  readonly organisation: string;
+  /** By posted name: see `pinsOf`. */
+  readonly pins: Readonly<Record<string, string>>;
+  readonly reorder: null;
+  /** Null where the sitting is already planned. */
+  readonly schedule: Schedule | null;
+}
+
+function agendaFields({ lang }: Visit, { dossiers, planned }: Sitting): FormField<AgendaAnswers> {
+  const w = inLang(committeeWords, lang);
+  const hasOrder = planned.plan.items.length > 1;
+  const pins = planned.toPlace.map(
+    ({ slug, title }) => [`pin-${slug}`, ask.integer(title).asText()] as const,
+  );
+  // The same form, sent as a query: nothing is written.
+  const reorder = (
+    <button class="button" data-kind="secondary" type="submit" formmethod="get">
+      {w.reorder}
+    </button>
+  );
+  const schedule = draftedFor(dossiers)
+    ? ask.fixed(null)
+    : scheduleField(w).askedIf(draftOf(dossiers) === null);
+  return ask.group<AgendaAnswers>({
+    organisation: ask.hidden().named('comite'),
+    ...ask.section(
+      w.pins,
+      {
+        pins: ask.group<AgendaAnswers['pins']>(Object.fromEntries(pins)).askedIf(hasOrder),
+        reorder: ask.note(w.reorder, reorder).askedIf(hasOrder),
+      },
+      { kind: 'group', hint: w.pinsHint, folded: true },
+    ),
+    ...ask.section(w.whenWhere, { schedule }),
+  });
+}
+
 /** Puts the applications on a meeting's agenda, in the order shown. */
-export const agendaForm = declareForm<Sitting, string, unknown>({
+export const agendaForm = fieldForm({
   load: sittingOf,
+  fields: agendaFields,
   form: (visit, { session, dossiers, committee, planned, asked }) => {
-    const w = inLang(committeeWords, visit.lang);
-    const isNew = draftOf(dossiers) === null;
-    // The same form, sent as a query: nothing is written.
-    const reorder = (
-      <button class="button" data-kind="secondary" type="submit" formmethod="get">
-        {w.reorder}
-      </button>
-    );
-    const pins: Question[] = [
-      ...planned.toPlace.map(
-        (one): Question => ({ kind: 'number', name: `pin-${one.slug}`, label: one.title[visit.lang] }),
-      ),
-      { kind: 'note', name: 'reorder', label: w.reorder, content: reorder },
-    ];
-    const venues = [
-      { value: 'hall', label: w.hall },
-      { value: 'video', label: w.video },
-    ];
-    const plan: Question[] = [
-      { kind: 'day', name: 'day', label: w.day },
-      { kind: 'hour', name: 'hour', label: w.hour, hint: w.hourHint },
-      { kind: 'choice', name: 'venue', label: w.venue, width: 'medium', choices: venues, prompt: false },
-      { kind: 'text', name: 'place', label: w.place, maxlength: 300 },
-    ];
-    const questions: Question[] = [];
-    if (planned.plan.items.length > 1)
-      questions.push({
-        kind: 'group',
-        name: 'pins',
-        label: w.pins,
-        hint: w.pinsHint,
-        folded: true,
-        questions: pins,
-      });
-    if (isNew) questions.push({ kind: 'section', name: 'plan', label: w.whenWhere, questions: plan });
     // The day of the session is that of its first sitting.
-    const day = planned.toPlace.some((one) => one.agenda !== null) ? null : session.sitsOn;
+    const firstDay = planned.toPlace.some((one) => one.agenda !== null) ? null : session.sitsOn;
+    const { day = firstDay ?? '', hour = '', place = '' } = asked;
+    const venue: Schedule['venue'] = asked['venue'] === 'video' ? 'video' : 'hall';
     return {
       path: sittingPath(visit),
       hidden: { comite: committee?.organisation.slug ?? '' },
-      values: { day, ...asked },
-      questions,
-      button: isNew ? w.put : w.putAgain,
+      values: { pins: asked, schedule: { day, hour, venue, place } },
+      button: committeeWords[draftOf(dossiers) === null ? 'put' : 'putAgain'][visit.lang],
     };
   },
-  act: async ({ ctx, viewer }, { session, dossiers }, { form, once }) => {
-    const drafted = dossiers.find((one) => one.agenda?.sitting.state === 'drafted')?.agenda?.sitting;
-    const read = drafted?.plannedAt
-      ? ok({ plannedAt: drafted.plannedAt, venue: 'hall' as const, place: '' })
-      : readForm({ ...form, values: { ...form.values, titleFr: '-', notice: 'first' } }, planForm);
-    if (!read.ok) return read;
-    const { plannedAt, venue, place } = read.value;
+  act: async ({ ctx, viewer }, { session, dossiers }, { values: { organisation, pins, schedule }, once }) => {
+    const planned = schedule
+      ? plannedFor(schedule)
+      : { plannedAt: present(draftedFor(dossiers), 'or it is asked'), venue: 'hall' as const, place: '' };
     await recomputeConflicts(ctx);
-    const given = { session: session.slug, organisation: form.text('comite'), once };
-    return putOnSitting(ctx, viewer, { ...given, plannedAt, venue, place, pinned: pinsOf(form.values) });
+    return putOnSitting(ctx, viewer, {
+      ...planned,
+      session: session.slug,
+      organisation,
+      pinned: pinsOf(pins),
+      once,
+    });
   },
-  refusals: committeeRefusals,
+  refusals,
   back: (visit, { asked }) => pathAbout(visit, asked['comite']),
 });
 
 /** Tells the meeting of the conflicts found since it was drafted. */
-export const conflictNoting = declareForm<null, string, unknown>({
+export const conflictNoting = fieldForm({
   load: () => null,
   form: (visit) => ({ path: `${sittingPath(visit)}/deports`, button: committeeWords.noteThem[visit.lang] }),
   act: ({ ctx, params }, _none, { once }) => noteConflicts(ctx, { session: params['session'] ?? '', once }),
-  refusals: committeeRefusals,
+  refusals,
   back: sittingPath,
 });

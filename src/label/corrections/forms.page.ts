@@ -1,11 +1,9 @@
-import { untypedCorrectionScreens } from '#evidence/parts.tsx';
-import { saidFields } from '#evidence/public.ts';
-import type { Said } from '#kit/base/i18n.ts';
-import { inLang } from '#kit/base/i18n.ts';
-import { refuse } from '#kit/base/result.ts';
+import { correctionScreens } from '#evidence/parts.tsx';
+import { inLang, type Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may } from '#kit/context/viewer.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { ask } from '#kit/fields/ask.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { perimeterText } from '#register/public.ts';
@@ -20,13 +18,14 @@ import { instructionWords } from '../core/office.messages.ts';
 import { pastWords } from '../core/past.messages.ts';
 import { followedCandidature, labelPermissions } from '../core/permissions.ts';
 import { readAudit } from '../decisions/audit.queries.ts';
+import { meetingFields } from '../follow-up/fields.component.ts';
 import { followUpWords } from '../follow-up/messages.ts';
 import { listMeetings } from '../follow-up/queries.ts';
 import { findSession } from '../jury/sessions.queries.ts';
 import { callItems } from '../model/call-items.rules.ts';
 import { readTerritories } from '../model/territory.rules.ts';
-import { readAim } from '../opening/form.rules.ts';
-import { aimQuestions, wordedFault } from '../opening/new.page.tsx';
+import { aimField, openingRefusals } from '../opening/fields.component.ts';
+import { changesAim, checkedAim } from '../opening/form.rules.ts';
 import { whatIfWords } from '../scoring/results.messages.ts';
 import { keptWhatIfs } from '../scoring/results.queries.ts';
 import {
@@ -60,53 +59,55 @@ async function savedAim(ctx: Ctx, id: string): Promise<{ variant: string; territ
   return { variant: variant ?? '', territory: city === null ? places : `${city}, ${country}` };
 }
 
-// The faults of a place come with their own sentence.
-const titleRefusals: Readonly<Record<string, Said>> = refusals;
+const { VARIANT_REQUIRED, CITY_REQUIRED, TERRITORY_REQUIRED } = openingRefusals;
 
-export const titleCorrection = untypedCorrectionScreens({
+export const titleCorrection = correctionScreens({
   load: async ({ ctx, viewer, params: { slug = '' } }) => {
     const one = found(await findCandidature(ctx, slug));
     const isLead = may(viewer, labelPermissions, 'candidature.file', one.organisationId);
     found(isLead && one.standing !== 'historical' && !one.isExternal ? one : null);
     return { ...one, aim: await savedAim(ctx, one.id) };
   },
-  page: ({ lang, path }, { id, slug, title, about, carrier, call, aim }) => ({
+  fields: ({ lang }, { call, aim }) => {
+    const typedAim = aimField(call.content, lang, aim);
+    return {
+      title: ask.said(words.title, { max: 150 }),
+      carrier: ask.text(pastWords.carrier, { max: 150 }),
+      aim: aim.territory === '' ? typedAim.or(aim) : typedAim,
+      about: ask.said(pastWords.about, { lines: 4, max: 2000 }).or({ fr: '', en: '' }),
+    };
+  },
+  page: ({ lang, path }, { id, slug, title, about, carrier, aim }) => ({
     // A draft is the team's own, so its earlier titles are listed nowhere else.
     record: { kind: 'label/candidature', id, title, listedOn: path },
     crumbs: publicCrumbs(lang, slug, title),
-    questions: [
-      { kind: 'said', name: 'title', label: words.title[lang] },
-      { kind: 'text', name: 'carrier', label: pastWords.carrier[lang] },
-      ...aimQuestions(lang, call).map((one) => ({ ...one, optional: aim.territory === '' })),
-      { kind: 'said', name: 'about', label: pastWords.about[lang], lines: 4, optional: true },
-    ],
-    saved: { ...saidFields('title', title), ...saidFields('about', about), carrier, ...aim },
+    saved: { title, carrier, aim, about },
     withdrawable: false,
     isPrivate: true,
   }),
-  act: async ({ ctx, lang }, { id, call, aim }, request) => {
-    const { values, text } = request.form;
-    // A program written before these fields existed sends neither.
-    const isChanged = Object.entries(aim).some(
-      ([name, saved]) => name in values && text(name).replaceAll('\r', '') !== saved,
-    );
-    if (!isChanged) {
-      const { variant: _, territory: __, ...former } = request.former;
-      return correctTitle(ctx, id, { ...request, former }, null);
-    }
-    const read = readAim(request.form, call.content);
-    return read.ok
-      ? correctTitle(ctx, id, request, read.value)
-      : refuse(...read.refusals.map((fault) => wordedFault(fault, lang)));
+  act: ({ ctx }, { id, call, aim }, request) => {
+    const typed = request.values?.aim;
+    if (typed && changesAim(typed, aim))
+      return correctTitle(ctx, id, request, checkedAim(typed, call.content));
+    const { variant: _, territory: __, ...former } = request.former;
+    return correctTitle(ctx, id, { ...request, former }, null);
   },
-  refusals: titleRefusals,
+  refusals: { ...refusals, VARIANT_REQUIRED, CITY_REQUIRED, TERRITORY_REQUIRED },
 });
 
-export const waiverCorrection = untypedCorrectionScreens({
+export const waiverCorrection = correctionScreens({
   load: async (visit) => {
     const file = await onDesk(visit);
     const waivers = await listWaivers(visit.ctx, file.id, all);
     return { file, waiver: found(waivers.find((one) => one.item === visit.params['key'])) };
+  },
+  fields: (_, { waiver }) => {
+    const basis = ask.text(instructionWords.basis, { hint: instructionWords.basisHint, max: 500 });
+    return ask.group<{ why: Said; basis: string | null }>({
+      why: ask.said(instructionWords.why, { lines: 3, max: 2000 }),
+      // A waiver taken over from a past application cites sources, and no act.
+      basis: waiver.basis === null ? basis.optional() : basis,
+    });
   },
   page: ({ lang }, { file, waiver: { item, reason, basis } }) => {
     const w = inLang(instructionWords, lang);
@@ -121,18 +122,14 @@ export const waiverCorrection = untypedCorrectionScreens({
       },
       crumbs: [{ path: `/instruction/${file.slug}/dispenses`, label: w.waivers }],
       lead: words.waiverLead[lang],
-      questions: [
-        { kind: 'said', name: 'why', label: w.why, lines: 3 },
-        { kind: 'text', name: 'basis', label: w.basis, hint: w.basisHint, optional: basis === null },
-      ],
-      saved: { ...saidFields('why', reason), basis },
+      saved: { why: reason, basis },
     };
   },
   act: ({ ctx }, { file }, request) => correctWaiver(ctx, file.id, request),
   refusals,
 });
 
-export const meetingCorrection = untypedCorrectionScreens({
+export const meetingCorrection = correctionScreens({
   load: async (visit) => {
     const { slug } = await knownCandidature(visit);
     const { id } = await followedCandidature(visit.ctx, visit.viewer, slug);
@@ -142,6 +139,7 @@ export const meetingCorrection = untypedCorrectionScreens({
       meeting: named(visit, await listMeetings(visit.ctx, id, all)),
     };
   },
+  fields: meetingFields,
   page: ({ lang }, { path, meeting: { id, heldOn, present, said } }) => {
     const w = inLang(followUpWords, lang);
     const title = {
@@ -151,23 +149,19 @@ export const meetingCorrection = untypedCorrectionScreens({
     return {
       record: { kind: 'label/meeting', id, title, listedOn: path },
       crumbs: [{ path, label: w.title }],
-      questions: [
-        { kind: 'day', name: 'held_on', label: w.heldOn },
-        { kind: 'text', name: 'present', label: w.present, hint: w.presentHint, maxlength: 1000 },
-        { kind: 'long', name: 'said', label: w.saidThen, lines: 6, maxlength: 5000 },
-      ],
-      saved: { held_on: heldOn, present, said },
+      saved: { heldOn, present, said },
     };
   },
   act: ({ ctx }, { id }, request) => correctMeeting(ctx, id, request),
   refusals,
 });
 
-export const findingCorrection = untypedCorrectionScreens({
+export const findingCorrection = correctionScreens({
   load: async (visit) => {
     const file = await onDesk(visit);
     return { file, finding: named(visit, (await readAudit(visit.ctx, file.id, all))?.findings) };
   },
+  fields: { said: ask.long(words.text, { lines: 6, max: 5000 }) },
   page: ({ lang }, { file, finding }) => ({
     record: {
       kind: 'label/finding',
@@ -176,7 +170,6 @@ export const findingCorrection = untypedCorrectionScreens({
       listedOn: `/instruction/${file.slug}/audit`,
     },
     crumbs: [{ path: `/instruction/${file.slug}/audit`, label: auditWords.title[lang] }],
-    questions: [{ kind: 'long', name: 'said', label: words.text[lang], lines: 6 }],
     saved: { said: finding.said },
     isPrivate: true,
   }),
@@ -184,16 +177,19 @@ export const findingCorrection = untypedCorrectionScreens({
   refusals,
 });
 
-export const sessionCorrection = untypedCorrectionScreens({
+export const sessionCorrection = correctionScreens({
   load: async ({ ctx, params }) => found(await findSession(ctx, params['session'] ?? '')),
+  fields: {
+    title: ask.said(words.title, { max: 150 }),
+    sitsOn: ask
+      .day(words.day, { hint: words.dayHint })
+      .check((day) => day < '1990' && 'DAY_INVALID')
+      .optional(),
+  },
   page: ({ lang }, { id, slug, title, sitsOn }) => ({
     record: { kind: 'label/session', id, title, listedOn: `/jury/${slug}` },
     crumbs: [{ path: `/jury/${slug}`, label: title[lang] }],
-    questions: [
-      { kind: 'said', name: 'title', label: words.title[lang] },
-      { kind: 'day', name: 'sitsOn', label: words.day[lang], hint: words.dayHint[lang], optional: true },
-    ],
-    saved: { ...saidFields('title', title), sitsOn },
+    saved: { title, sitsOn },
     withdrawable: false,
     isPrivate: true,
   }),
@@ -201,11 +197,12 @@ export const sessionCorrection = untypedCorrectionScreens({
   refusals,
 });
 
-export const whatIfCorrection = untypedCorrectionScreens({
+export const whatIfCorrection = correctionScreens({
   load: async (visit) => {
     const session = found(await findSession(visit.ctx, visit.params['session'] ?? ''));
     return { session, kept: named(visit, await keptWhatIfs(visit.ctx, session.id, all)) };
   },
+  fields: { name: ask.text(words.name, { max: 120 }) },
   page: ({ lang }, { session, kept: { id, name } }) => ({
     record: {
       kind: 'label/what_if',
@@ -214,7 +211,6 @@ export const whatIfCorrection = untypedCorrectionScreens({
       listedOn: `/jury/${session.slug}/hypotheses`,
     },
     crumbs: [{ path: `/jury/${session.slug}/hypotheses`, label: whatIfWords.title[lang] }],
-    questions: [{ kind: 'text', name: 'name', label: words.name[lang] }],
     saved: { name },
     isPrivate: true,
   }),

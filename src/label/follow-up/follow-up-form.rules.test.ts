@@ -1,26 +1,26 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { formOf, readForm } from '#kit/http/form.ts';
-import { followUpForm, isFollowed, meetingForm } from './follow-up-form.rules.ts';
+import { answersOf, faultsOf, today } from '../../../test/harness/read-fields.ts';
+import { followUpFields, newMeetingFields } from './fields.component.ts';
+import { isFollowed } from './follow-up-form.rules.ts';
 
-const today = '2027-06-15';
-const follow = (fields: Record<string, string>, piece: 'given' | 'none' = 'none') => {
-  const read = readForm(formOf(new URLSearchParams(fields)), followUpForm(today, piece));
-  return read.ok ? read.value : read.refusals.map((one) => one.code).sort();
-};
+async function follow(answers: Record<string, string>, fileField?: 'file') {
+  const codes = Object.values(await faultsOf(followUpFields, answers, fileField)).sort();
+  return codes.length > 0 ? codes : (await answersOf(followUpFields, answers, fileField)).followUp;
+}
 const kept = { what: 'kept', said: 'Ouvert', happened_month: '6', happened_year: '2027' };
 
-test('kept is shown by a piece or a dated address, never by both nor by nothing', () => {
-  assert.deepEqual(follow(kept), ['EVIDENCE_REQUIRED']);
-  assert.deepEqual(follow(kept, 'given'), {
+test('kept is shown by a piece or a dated address, never by both nor by nothing', async () => {
+  assert.deepEqual(await follow(kept), ['EVIDENCE_REQUIRED']);
+  assert.deepEqual(await follow(kept, 'file'), {
     what: 'kept',
     said: 'Ouvert',
     happened: '2027-06',
     address: null,
   });
   const address = { url: 'https://exemple.invalid/', seen_on: today };
-  assert.deepEqual(follow({ ...kept, ...address }, 'given'), ['EVIDENCE_TWICE']);
-  assert.deepEqual(follow({ ...kept, ...address }), {
+  assert.deepEqual(await follow({ ...kept, ...address }, 'file'), ['EVIDENCE_TWICE']);
+  assert.deepEqual(await follow({ ...kept, ...address }), {
     what: 'kept',
     said: 'Ouvert',
     happened: '2027-06',
@@ -28,42 +28,41 @@ test('kept is shown by a piece or a dated address, never by both nor by nothing'
   });
 });
 
-test('every fault at once', () => {
-  assert.deepEqual(follow({}), ['SAID_REQUIRED', 'WHAT_REQUIRED']);
-  assert.deepEqual(follow({ what: 'partly_kept', url: 'ftp://x', seen_on: '2027-06-16' }), [
+test('every fault at once', async () => {
+  assert.deepEqual(await follow({}), ['SAID_REQUIRED', 'WHAT_REQUIRED']);
+  assert.deepEqual(await follow({ what: 'partly_kept', url: 'ftp://x', seen_on: '2027-06-16' }), [
     'HAPPENED_REQUIRED',
     'SAID_REQUIRED',
     'SEEN_FUTURE',
     'URL_INVALID',
   ]);
-  assert.deepEqual(follow({ ...kept, happened_month: '7', url: 'javascript:alert(1)', seen_on: 'x' }), [
+  assert.deepEqual(await follow({ ...kept, happened_month: '7', url: 'javascript:alert(1)', seen_on: 'x' }), [
     'HAPPENED_FUTURE',
     'SEEN_REQUIRED',
     'URL_INVALID',
   ]);
 });
 
-test('not kept or void needs a reason and no proof; a new date is today at the earliest', () => {
-  assert.deepEqual(follow({ what: 'void', said: 'Sans objet', happened_year: '2027' }), {
+test('not kept or void needs a reason and no proof; a new date is today at the earliest', async () => {
+  assert.deepEqual(await follow({ what: 'void', said: 'Sans objet', happened_year: '2027' }), {
     what: 'void',
     said: 'Sans objet',
     happened: '2027',
     address: null,
   });
   const later = { what: 'due_changed', said: 'Travaux', due_month: '6', due_year: '2027' };
-  assert.deepEqual(follow(later), { what: 'due_changed', said: 'Travaux', due: '2027-06' });
-  assert.deepEqual(follow({ ...later, due_month: '5' }), ['DUE_PAST']);
-  assert.deepEqual(follow({ what: 'due_changed', said: 'Travaux' }), ['DUE_REQUIRED']);
+  assert.deepEqual(await follow(later), { what: 'due_changed', said: 'Travaux', due: '2027-06' });
+  assert.deepEqual(await follow({ ...later, due_month: '5' }), ['DUE_PAST']);
+  assert.deepEqual(await follow({ what: 'due_changed', said: 'Travaux' }), ['DUE_REQUIRED']);
 });
 
-test('a meeting has a day that has come, who was there, and what was said', () => {
-  const meeting = (fields: Record<string, string>) => {
-    const read = readForm(formOf(new URLSearchParams(fields)), meetingForm(today));
-    return read.ok ? read.value : read.refusals.map((one) => one.code).sort();
-  };
-  assert.deepEqual(meeting({}), ['HELD_ON_REQUIRED', 'PRESENT_REQUIRED', 'SAID_REQUIRED']);
-  assert.deepEqual(meeting({ held_on: '2027-06-16', present: 'La Mission', said: 'x' }), ['HELD_ON_FUTURE']);
-  assert.deepEqual(meeting({ held_on: today, present: 'La Mission', said: 'x' }), {
+test('a meeting has a day that has come, who was there, and what was said', async () => {
+  const meeting = async (answers) => Object.values(await faultsOf(newMeetingFields, answers));
+  assert.deepEqual(await meeting({}), ['HELD_ON_REQUIRED', 'PRESENT_REQUIRED', 'SAID_REQUIRED']);
+  assert.deepEqual(await meeting({ held_on: '2027-06-16', present: 'La Mission', said: 'x' }), [
+    'HELD_ON_FUTURE',
+  ]);
+  assert.deepEqual(await answersOf(newMeetingFields, { held_on: today, present: 'La Mission', said: 'x' }), {
     heldOn: today,
     present: 'La Mission',
     said: 'x',

@@ -4,8 +4,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { may } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { declareForm } from '#kit/forms/declare-form.tsx';
-import { readForm } from '#kit/http/form.ts';
+import { fieldForm } from '#kit/fields/field-form.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
@@ -23,7 +22,8 @@ import { commitmentStandings } from '../model/commitment-standing.rules.ts';
 import { isMember } from '../model/label-on.rules.ts';
 import { noteMeeting } from './actions.ts';
 import { FollowedCard, StandingOf } from './commitment.component.tsx';
-import { isFollowed, type Meeting, meetingForm, meetingOverdue } from './follow-up-form.rules.ts';
+import { newMeetingFields } from './fields.component.ts';
+import { isFollowed, type Meeting, meetingOverdue } from './follow-up-form.rules.ts';
 import { engagementWords, followUpRefusals, followUpWords } from './messages.ts';
 import { type Followed, listMeetings, readFollowUp } from './queries.ts';
 
@@ -69,27 +69,15 @@ export function Meetings({
 
 export const followUpPath = (slug: string) => `/candidatures/${slug}/suivi`;
 
-export const newMeeting = declareForm({
+export const newMeeting = fieldForm({
   load: async ({ ctx, viewer, params: { slug = '' } }) => {
     await followedCandidature(ctx, viewer, slug);
     return slug;
   },
-  form: ({ lang }, slug) => {
-    const w = inLang(followUpWords, lang);
-    return {
-      path: followUpPath(slug),
-      questions: [
-        { kind: 'day', name: 'held_on', label: w.heldOn },
-        { kind: 'text', name: 'present', label: w.present, hint: w.presentHint, maxlength: 1000 },
-        { kind: 'long', name: 'said', label: w.saidThen, lines: 6, maxlength: 5000 },
-      ],
-      button: w.saveMeeting,
-    };
-  },
-  act: async ({ ctx, viewer }, slug, { form, once }) => {
-    const read = readForm(form, meetingForm(civilDay(ctx.now())));
-    return read.ok ? noteMeeting(ctx, viewer, { slug, meeting: read.value, once }) : read;
-  },
+  fields: newMeetingFields,
+  form: ({ lang }, slug) => ({ path: followUpPath(slug), button: followUpWords.saveMeeting[lang] }),
+  act: ({ ctx, viewer }, slug, { values: meeting, once }) =>
+    noteMeeting(ctx, viewer, { slug, meeting, once }),
   refusals: followUpRefusals,
   back: (_, slug) => followUpPath(slug),
 });

@@ -3,10 +3,8 @@ import { isId } from '#kit/base/ids.ts';
 import { ok } from '#kit/base/result.ts';
 import { scopedPath } from '#kit/context/scope.ts';
 import { formatDay } from '#kit/dates/instant.ts';
-import { declareForm } from '#kit/forms/declare-form.tsx';
-import { choicesOf } from '#kit/forms/questions.tsx';
+import { fieldForm } from '#kit/fields/field-form.ts';
 import { redirect } from '#kit/http/answers.ts';
-import { formOf, readForm } from '#kit/http/form.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
@@ -21,10 +19,10 @@ import { findCandidature } from '../candidatures/queries.ts';
 import { Empty } from '../core/empty.component.tsx';
 import { candidatureFor } from '../core/permissions.ts';
 import { mayStillChange } from '../model/support-window.rules.ts';
+import { invitationFields } from './fields.component.ts';
 import { inviteLetter, remindLetter, revokeLetter } from './invitation.actions.ts';
 import { AlsoSupports } from './letter.component.tsx';
 import type { LetterState } from './letter.rules.ts';
-import { invitationForm } from './letter-form.rules.ts';
 import { carryLetterLink, letterAddress, takeLetterLink } from './link-cookie.page.ts';
 import { letterRefusals, letterWords } from './messages.ts';
 import { type TeamLetter, teamLetters } from './queries.ts';
@@ -32,52 +30,27 @@ import { type TeamLetter, teamLetters } from './queries.ts';
 export const lettersPath = (slug: string) => `/candidatures/${slug}/dossier/lettres`;
 
 /** Invites a signatory; each personal datum says what it is for. */
-export const invitation = declareForm({
+export const invitation = fieldForm({
   load: async ({ ctx, viewer, params: { slug = '' } }) => {
     await candidatureFor(ctx, viewer, 'letter.manage', slug);
     return slug;
   },
-  form: ({ lang, href, viewer: { acting } }, slug) => {
+  fields: (visit: Visit) => {
+    const {
+      lang,
+      href,
+      viewer: { acting },
+    } = visit;
     const territory = acting && { slug: acting.organisationSlug, main: false };
-    const w = inLang(letterWords, lang);
-    return {
-      path: lettersPath(slug),
-      questions: [
-        {
-          kind: 'text',
-          name: 'structure',
-          label: w.inviteStructure,
-          maxlength: 200,
-          autocomplete: 'organization',
-        },
-        { kind: 'email', name: 'email', label: w.email, hint: w.emailPurpose, autocomplete: 'off' },
-        {
-          kind: 'choice',
-          name: 'lang',
-          label: w.lang,
-          width: 'medium',
-          prompt: false,
-          choices: choicesOf({ fr: w.langFr, en: w.langEn }),
-        },
-        {
-          kind: 'text',
-          name: 'actor',
-          label: w.inviteActor,
-          hint: w.inviteActorHint,
-          optional: true,
-          data: actorSuggestions({ lang, href: (path) => href(scopedPath('territory', territory, path)) }),
-        },
-      ],
-      values: { lang },
-      button: w.invite,
-    };
+    return invitationFields({
+      suggestions: actorSuggestions({ lang, href: (path) => href(scopedPath('territory', territory, path)) }),
+      slugOf: (typed) => slugOfTyped(visit, typed),
+    });
   },
-  act: async (visit, slug, { form, once }) => {
-    const actor = await slugOfTyped(visit, form.text('actor'));
-    const read = readForm(formOf(new URLSearchParams({ ...form.values, actor })), invitationForm);
-    if (!read.ok) return read;
-    const linkTo = (secret: string): string => letterAddress(visit, secret, read.value.lang);
-    return inviteLetter(visit.ctx, visit.viewer, { ...read.value, slug, once, linkTo });
+  form: ({ lang }, slug) => ({ path: lettersPath(slug), values: { lang }, button: letterWords.invite[lang] }),
+  act: (visit, slug, { values, once }) => {
+    const linkTo = (secret: string): string => letterAddress(visit, secret, values.lang);
+    return inviteLetter(visit.ctx, visit.viewer, { ...values, slug, once, linkTo });
   },
   refusals: letterRefusals,
   next: ({ secret }, visit, slug) =>
@@ -87,7 +60,7 @@ export const invitation = declareForm({
 
 /** The profile that a link or a name of the team's directory means. Any other text is left for the form to judge as a slug. */
 async function slugOfTyped({ ctx, viewer: { acting } }: Visit, typed: string): Promise<string> {
-  if (typed === '' || !acting) return typed;
+  if (!acting) return typed;
   const territory = (await findScope(ctx, 'territory', acting.organisationId)) ?? undefined;
   const [named, namesake] = await namedActors({ ...ctx, territory }, typed);
   return slugInLink(typed) ?? (named && !namesake ? named.slug : typed);
@@ -104,7 +77,7 @@ function invitationOf({ params: { slug = '', id = '' } }: Visit): InvitationRow 
 }
 
 /** Writes again, with a new link. */
-export const reminder = declareForm({
+export const reminder = fieldForm({
   load: invitationOf,
   form: ({ lang }, { slug, invitationId }) => ({
     path: `${lettersPath(slug)}/${invitationId}/rappel`,
@@ -128,7 +101,7 @@ export const reminder = declareForm({
 });
 
 /** Withdraws an invitation, with its letter if there is one. */
-const revocation = declareForm({
+const revocation = fieldForm({
   load: invitationOf,
   form: ({ lang }, { slug, invitationId }) => ({
     path: `${lettersPath(slug)}/${invitationId}/revocation`,

@@ -1,22 +1,20 @@
 import type { ComponentChildren } from 'preact';
-import type { Lang } from '#kit/base/i18n.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { ok, type Result } from '#kit/base/result.ts';
 import { formatDay } from '#kit/dates/instant.ts';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldForm, formContent, hiddenField, type Shown } from '#kit/fields/field-form.ts';
 import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
-import { declareForm } from '#kit/forms/declare-form.tsx';
 import type { FormRefusal } from '#kit/forms/faults.ts';
-import type { Question } from '#kit/forms/questions.tsx';
-import { choicesOf } from '#kit/forms/questions.tsx';
+import { asTexts } from '#kit/forms/form-spec.ts';
 import { redirect } from '#kit/http/answers.ts';
-import { readForm } from '#kit/http/form.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { commitmentWords } from '../commitments/messages.ts';
+import { letterFields } from './fields.component.ts';
 import { LetterProof, LetterSheet } from './letter.component.tsx';
-import { type LetterDraft, letterBodyMax, letterForm, typedLetter } from './letter-form.rules.ts';
+import type { LetterDraft } from './letter-form.rules.ts';
 import { findLetterLink, type LetterLink, type OpenLetterLink } from './link.queries.ts';
 import { letterWords } from './messages.ts';
 import { openLetter, signLetter } from './signing.actions.ts';
@@ -47,51 +45,12 @@ export function LetterAsk({ visit, link }: { visit: Visit; link: OpenLetterLink 
   );
 }
 
-/** Who signs, each datum with what becomes of it; the text; what is promised, if anything; whether the text is published. */
-function letterQuestions(lang: Lang, isExternal: boolean): Question[] {
-  const w = inLang(letterSigningWords, lang);
-  const line = { kind: 'text', maxlength: 200 } as const;
-  const promises = choicesOf({ none: w.promiseNone, cash: w.cash, in_kind: w.in_kind, result: w.result });
-  const publish: Question = { kind: 'tick', name: 'publish', label: w.publish, hint: w.publishHint };
-  return [
-    { ...line, name: 'structure', label: w.structure, hint: w.structureHint, autocomplete: 'organization' },
-    {
-      ...line,
-      name: 'capacity',
-      label: w.capacity,
-      hint: isExternal ? undefined : w.capacityHint,
-      autocomplete: 'organization-title',
-    },
-    { ...line, name: 'name', label: w.name, hint: isExternal ? undefined : w.nameHint, autocomplete: 'name' },
-    { kind: 'long', name: 'body', label: w.body, hint: w.bodyHint, lines: 14, maxlength: letterBodyMax },
-    {
-      kind: 'choice',
-      name: 'promise',
-      label: w.promise,
-      hint: w.promiseHint,
-      width: 'medium',
-      prompt: false,
-      choices: promises,
-    },
-    { kind: 'text', name: 'promise_wording', label: w.promiseWording, optional: true, maxlength: 1000 },
-    {
-      kind: 'amount',
-      name: 'promise_amount',
-      label: w.promiseAmount,
-      hint: w.promiseAmountHint,
-      optional: true,
-    },
-    { kind: 'date', name: 'due', label: w.due, hint: commitmentWords.dateHint[lang], optional: true },
-    ...(isExternal ? [] : [publish]),
-  ];
-}
-
 /** A letter being written. Nothing is stored before it is signed: what was typed travels in the form. */
 interface Writing {
   readonly link: OpenLetterLink;
   /** The signed version that the signatory has read; 0 for none. */
   readonly version: number;
-  readonly values: Readonly<Record<string, string>>;
+  readonly values: Shown<LetterDraft>;
   /** `stale` when another version was signed meanwhile. */
   readonly stage: 'form' | 'stale' | 'preview';
 }
@@ -101,17 +60,23 @@ function sentVersion(text: string): number {
 }
 
 /** Shows the letter as it will read, goes back to the form, or signs, by the button pressed. */
-const letter: DeclaredForm<Writing> = declareForm({
+const letter: DeclaredForm<Writing> = fieldForm({
   load: async (visit): Promise<Writing> => {
     const opened = await linkOf(visit);
     const link = found(opened.door === 'open' ? opened : null);
-    const { text } = await visit.form();
-    const [version, current] = [sentVersion(text('version')), link.letters[0]?.version ?? 0];
+    const [version, current] = [
+      sentVersion(await hiddenField(visit, 'version')),
+      link.letters[0]?.version ?? 0,
+    ];
     // Once both versions were shown, signing again replaces the other one.
-    if (text('step') === 'sign' && version !== current)
+    if ((await hiddenField(visit, 'step')) === 'sign' && version !== current)
       return { link, version: current, values: {}, stage: 'stale' };
     return { link, version, values: {}, stage: 'form' };
   },
+  fields: (_, { link, stage }) =>
+    ask
+      .group({ ...letterFields(link.candidature.isExternal), step: ask.hidden(), version: ask.hidden() })
+      .askedIf(stage !== 'preview'),
   form: ({ lang, path }, { link, version, values, stage }) => {
     const w = inLang(letterSigningWords, lang);
     // A POST that answers with a page is left to the browser.
@@ -120,27 +85,24 @@ const letter: DeclaredForm<Writing> = declareForm({
       return {
         ...shared,
         hidden: { version: String(version) },
-        questions: letterQuestions(lang, link.candidature.isExternal),
         button: { label: w.preview, name: 'step', value: 'preview' },
       };
-    const typed = Object.entries(values).filter(([name]) => name !== 'step' && name !== 'once');
+    const typed = formContent(ask.group(letterFields(link.candidature.isExternal)), { values }, lang).values;
     return {
       ...shared,
-      hidden: { ...Object.fromEntries(typed), version: String(version) },
+      hidden: { ...asTexts(typed), version: String(version) },
       button: [
         { label: w.sign, name: 'step', value: 'sign' },
         { label: w.edit, name: 'step', value: 'edit', kind: 'secondary' },
       ],
     };
   },
-  act: async (visit, writing, { form, once }): Promise<Result<Response, FormRefusal<string>>> => {
-    const step = form.text('step');
-    const typed = { ...writing, values: form.values };
+  act: async (visit, writing, { values, once }): Promise<Result<Response, FormRefusal<string>>> => {
+    const { step, version, ...draft } = values;
+    const typed = { ...writing, values: draft };
     if (step === 'edit') return ok(letterFormPage(visit, typed));
-    const read = readForm(form, letterForm);
-    if (!read.ok) return read;
-    if (step !== 'sign') return ok(letterPreviewPage(visit, typed, read.value));
-    const input = { draft: read.value, basedOn: sentVersion(form.text('version')), once, lang: visit.lang };
+    if (step !== 'sign') return ok(letterPreviewPage(visit, typed, draft));
+    const input = { draft, basedOn: sentVersion(version), once, lang: visit.lang };
     const done = await signLetter(visit.ctx, visit.params['token'] ?? '', input);
     if (done.ok) return ok(redirect(visit, visit.path));
     return done.refusals.includes('LINK_GONE') ? ok(await showLetterLink(visit)) : done;
@@ -246,7 +208,7 @@ export const showLetterLink: Screen = async (visit) => {
     return letterFormPage(visit, {
       link,
       version: 0,
-      values: { structure: invitation.structureName },
+      values: { structureName: invitation.structureName },
       stage: 'form',
     });
   const correcting = window === 'may_correct' && visit.url.searchParams.get('corriger') === '1';
@@ -254,7 +216,7 @@ export const showLetterLink: Screen = async (visit) => {
   return letterFormPage(visit, {
     link,
     version: current.version,
-    values: typedLetter(current),
+    values: current,
     stage: 'form',
   });
 };

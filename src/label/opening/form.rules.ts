@@ -1,8 +1,7 @@
-import { z } from 'zod';
 import type { Said } from '#kit/base/i18n.ts';
-import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import { slugWords } from '#kit/base/slug-of.ts';
-import type { Fault, Form } from '#kit/http/form.ts';
+import type { Fault } from '#kit/http/form.ts';
 import type { NamedTerritory } from '#register/public.ts';
 import type { CallContent } from '../model/call-content.rules.ts';
 import {
@@ -33,78 +32,44 @@ export interface Opening {
   readonly summary: { readonly text: string; readonly figures: readonly SummaryFigure[] } | null;
 }
 
-export type OpeningFault = Fault & { readonly territory?: TerritoryFault };
+type OpeningFault = Fault & { readonly territory?: TerritoryFault };
 
 /** The longest summary, in characters: about two pages. */
 export const summaryMax = 8_000;
 
-const line = z.string().trim().min(1, 'REQUIRED').max(150, 'TOO_LONG');
-const about = z.string().trim().max(2000, 'ABOUT_TOO_LONG').prefault('');
-const named = z.object({
-  titleFr: line.prefault(''),
-  titleEn: z.string().trim().max(150, 'TOO_LONG').prefault(''),
-  aboutFr: about,
-  aboutEn: about,
-  carrier: line.prefault(''),
-});
-
-/** Reads the form of an opening: every fault at once, each at its field. */
-export function readOpening(form: Form, call: CallContent): Result<Opening, OpeningFault> {
-  const names = named.safeParse(form.values);
-  const aim = readAim(form, call);
-  const summary = call.parameters.summaryFirst ? readSummary(form, call) : null;
-  const faults: OpeningFault[] = [
-    ...(names.success
-      ? []
-      : names.error.issues.map((one) => ({ field: String(one.path[0]), code: one.message }))),
-    ...(aim.ok ? [] : aim.refusals),
-    ...(summary === null || summary.ok ? [] : summary.refusals),
-  ];
-  if (faults.length > 0 || !names.success || !aim.ok) return { ok: false, refusals: faults };
-  const { titleFr, titleEn, carrier, aboutFr, aboutEn } = names.data;
-  return ok({
-    ...{ title: { fr: titleFr, en: titleEn || titleFr }, carrier, ...aim.value },
-    ...((aboutFr || aboutEn) && { about: { fr: aboutFr, en: aboutEn || aboutFr } }),
-    summary: summary?.ok ? summary.value : null,
-  });
-}
-
 export type Aim = Pick<Opening, 'variant' | 'territories' | 'abroad'>;
 
+/** As they were typed. Null for a field that was not sent. */
+export type TypedAim = Readonly<Record<'variant' | 'territory', string | null>>;
+
 /** What is asked for and where: the variant says how the place is read. */
-export function readAim(form: Form, { variants }: CallContent): Result<Aim, OpeningFault> {
-  const chosen =
-    variants.length === 1 ? variants[0] : variants.find((one) => one.key === form.text('variant'));
+export function readAim(typed: TypedAim, { variants }: CallContent): Result<Aim, OpeningFault> {
+  const chosen = variants.length === 1 ? variants[0] : variants.find((one) => one.key === typed.variant);
   if (!chosen && variants.length > 0) return refuse({ field: 'variant', code: 'VARIANT_REQUIRED' });
   const variant = chosen?.key ?? null;
   const field = 'territory';
   if (chosen?.abroad) {
-    const abroad = readPlaceAbroad(form.text(field));
+    const abroad = readPlaceAbroad(typed.territory ?? '');
     return abroad ? ok({ variant, territories: [], abroad }) : refuse({ field, code: 'CITY_REQUIRED' });
   }
-  const read = readTerritories(form.text(field));
+  const read = readTerritories(typed.territory ?? '');
   if (!read.ok)
     return refuse(...read.refusals.map((territory) => ({ field, code: 'TERRITORY_UNKNOWN', territory })));
   if (read.value.length === 0) return refuse({ field, code: 'TERRITORY_REQUIRED' });
   return ok({ variant, territories: read.value, abroad: null });
 }
 
-function readSummary(form: Form, call: CallContent): Result<NonNullable<Opening['summary']>, OpeningFault> {
-  const text = form.text('summary');
-  const faults: OpeningFault[] = [];
-  if (text === '') faults.push({ field: 'summary', code: 'SUMMARY_REQUIRED' });
-  if (text.length > summaryMax) faults.push({ field: 'summary', code: 'SUMMARY_TOO_LONG' });
-  const figures = call.indicators.map(({ key }) => {
-    const figureId = form.text(`figure-${key}`);
-    const reason = form.text(`reason-${key}`);
-    if (figureId === '' && reason === '') faults.push({ field: `reason-${key}`, code: 'FIGURE_OR_REASON' });
-    return {
-      indicator: key,
-      figureId: figureId === '' ? null : figureId,
-      blankReason: figureId === '' ? reason.slice(0, 2_000) : null,
-    };
-  });
-  return faults.length > 0 ? { ok: false, refusals: faults } : ok({ text, figures });
+/** The aim of a form that was read without a fault. */
+export function checkedAim(typed: TypedAim, call: CallContent): Aim {
+  const read = readAim(typed, call);
+  return present(read.ok ? read.value : null, 'the form checks the aim');
+}
+
+/** A program written before the aim could be corrected sends neither field. */
+export function changesAim(typed: TypedAim, saved: TypedAim): boolean {
+  return (['variant', 'territory'] as const).some(
+    (name) => typed[name] !== null && typed[name].replaceAll('\r', '') !== saved[name],
+  );
 }
 
 /**

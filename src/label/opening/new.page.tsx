@@ -1,11 +1,7 @@
-import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { inLang } from '#kit/base/i18n.ts';
 import { ok, present, refuse } from '#kit/base/result.ts';
 import { may } from '#kit/context/viewer.ts';
-import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { declareForm } from '#kit/forms/declare-form.tsx';
-import type { FormRefusal } from '#kit/forms/faults.ts';
-import { sentenceOf } from '#kit/forms/fields.tsx';
-import type { Question } from '#kit/forms/questions.tsx';
+import { fieldForm, hiddenField } from '#kit/fields/field-form.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { withMandate } from '#kit/http/with-mandate.ts';
@@ -18,18 +14,17 @@ import { openingWords } from '../candidatures/messages.ts';
 import { doorSaid } from '../candidatures/status.component.tsx';
 import { labelWords } from '../core/messages.ts';
 import { labelPermissions } from '../core/permissions.ts';
-import { figureText, saidFigure } from '../dossier/figures/figure.component.tsx';
 import { type OfferedFigure, rivalFigures } from '../dossier/figures/queries.ts';
 import { openCandidature } from './actions.ts';
-import { type OpeningFault, readOpening, summaryMax } from './form.rules.ts';
+import { type OfferedFigures, openingFields, openingRefusals } from './fields.component.ts';
+import { checkedAim } from './form.rules.ts';
 
 interface Opening {
   /** The visit under the role of the territory that applies. */
   readonly acting: Visit;
   readonly call: Call;
   readonly territory: string;
-  /** For each indicator of the summary, the figures of evidence. */
-  readonly offered: ReadonlyMap<string, readonly OfferedFigure[]>;
+  readonly offered: OfferedFigures;
 }
 
 async function openingOf(acting: Visit, call: Call): Promise<Opening> {
@@ -42,13 +37,16 @@ async function openingOf(acting: Visit, call: Call): Promise<Opening> {
 }
 
 /** Opens the draft, or submits the summary where the call wants one first. */
-const openingForm = declareForm<Opening, string, string>({
+const openingForm = fieldForm({
   load: async (visit) => {
-    const { text } = await visit.form();
-    const version = /^\d{1,6}$/.test(text('version')) ? Number(text('version')) : undefined;
-    const { call } = found(await findCall(visit.ctx, text('call'), version));
-    return openingOf(forTerritory(visit, text('organisation')), call);
+    const version = await hiddenField(visit, 'version');
+    const slug = await hiddenField(visit, 'call');
+    const { call } = found(
+      await findCall(visit.ctx, slug, /^\d{1,6}$/.test(version) ? Number(version) : undefined),
+    );
+    return openingOf(forTerritory(visit, await hiddenField(visit, 'organisation')), call);
   },
+  fields: ({ lang }, { call, offered }) => openingFields(call.content, offered, lang),
   form: ({ lang }, opening) => {
     const w = inLang(openingWords, lang);
     const { acting, call, territory } = opening;
@@ -57,112 +55,29 @@ const openingForm = declareForm<Opening, string, string>({
     return {
       path: '/candidatures/nouvelle',
       hidden: { organisation: organisationSlug, call: call.slug, version: String(call.version) },
-      values: { carrier: organisationName, territory },
-      questions: [
-        { kind: 'text', name: 'titleFr', label: w.titleFr, hint: w.titleFrHint, maxlength: 150 },
-        { kind: 'text', name: 'titleEn', label: w.titleEn, optional: true, maxlength: 150 },
-        { kind: 'text', name: 'carrier', label: w.carrier, hint: w.carrierHint, maxlength: 150 },
-        ...aimQuestions(lang, call),
-        { kind: 'long', name: 'aboutFr', label: w.aboutFr, optional: true, maxlength: 2000 },
-        { kind: 'long', name: 'aboutEn', label: w.aboutEn, optional: true, maxlength: 2000 },
-        ...(summaryFirst ? summaryQuestions(lang, opening) : []),
-      ],
+      values: { carrier: organisationName, aim: { variant: null, territory } },
       button: summaryFirst ? w.fileSummary : w.openDraft,
     };
   },
-  act: async ({ lang, site }, { acting, call }, { form, once }) => {
-    const read = readOpening(form, call.content);
-    if (!read.ok) return refuse(...read.refusals.map((fault) => wordedFault(fault, lang)));
+  act: async ({ site }, { acting, call }, { values, once }) => {
+    const { titleFr, titleEn, carrier, aim, aboutFr, aboutEn, summary } = values;
+    const opening = {
+      title: { fr: titleFr, en: titleEn ?? titleFr },
+      carrier,
+      ...checkedAim(aim, call.content),
+      ...((aboutFr || aboutEn) && { about: { fr: aboutFr, en: aboutEn || aboutFr } }),
+      summary,
+    };
     const linkTo = (path: string): string => `${site.publicUrl}${path}`;
-    const done = await openCandidature(acting.ctx, acting.viewer, {
-      call,
-      opening: read.value,
-      once,
-      linkTo,
-    });
-    if (done.ok)
-      return ok(`/candidatures/${done.value.slug}/${read.value.summary === null ? 'dossier' : 'synthese'}`);
-    return refuse(
-      ...done.refusals.map(({ code }) =>
-        wordedFault({ field: code === 'TITLE_TAKEN' ? 'titleFr' : null, code }, lang),
-      ),
-    );
+    const done = await openCandidature(acting.ctx, acting.viewer, { call, opening, once, linkTo });
+    if (!done.ok) return refuse(...done.refusals.map(({ code }) => code));
+    return ok(`/candidatures/${done.value.slug}/${summary === null ? 'dossier' : 'synthese'}`);
   },
-  refusals: {},
+  refusals: openingRefusals,
+  faultFields: { TITLE_TAKEN: 'titleFr' },
   next: (path) => path,
   back: () => '/candidatures',
 });
-
-/** What is asked for, where the call gives several things, and where. */
-export function aimQuestions(lang: Lang, { content: { variants } }: Call): Question[] {
-  const w = inLang(openingWords, lang);
-  const choices = variants.map((one) => ({ value: one.key, label: one.name[lang] }));
-  const hint = [...new Set(variants.map((one) => (one.abroad ? w.abroadHint : w.territoryHint)))].join(' ');
-  const variant: Question = {
-    kind: 'choice',
-    name: 'variant',
-    label: w.variant,
-    prompt: w.noVariant,
-    choices,
-  };
-  return [
-    ...(variants.length > 1 ? [variant] : []),
-    { kind: 'long', name: 'territory', label: w.territory, hint: hint || w.territoryHint, lines: 2 },
-  ];
-}
-
-function summaryQuestions(lang: Lang, { call, offered }: Opening): Question[] {
-  const w = inLang(openingWords, lang);
-  const indicators = call.content.indicators.map(({ key, name }): Question => {
-    const choices = choicesOf(offered.get(key) ?? [], lang);
-    const figure: Question = {
-      kind: 'choice',
-      name: `figure-${key}`,
-      label: w.figure,
-      prompt: w.noFigure,
-      choices,
-    };
-    const reason: Question = { kind: 'text', name: `reason-${key}`, label: w.reason, maxlength: 2000 };
-    const questions = choices.length > 0 ? [figure, reason] : [{ ...reason, label: w.reasonAlone }];
-    return { kind: 'group', name: key, label: name[lang], questions };
-  });
-  return [
-    {
-      kind: 'section',
-      name: 'indicators',
-      label: w.indicators,
-      hint: w.indicatorsLead,
-      questions: indicators,
-    },
-    {
-      kind: 'long',
-      name: 'summary',
-      label: w.summary,
-      hint: w.summaryHint,
-      lines: 14,
-      maxlength: summaryMax,
-    },
-  ];
-}
-
-/** A value is never offered without who said it and when. */
-function choicesOf(figures: readonly OfferedFigure[], lang: Lang) {
-  return figures.map((one) => ({
-    value: one.id,
-    label: `${figureText(saidFigure(one), lang)} (${one.source?.publisher ?? '?'}, ${formatPartialDate(one.asOf, lang)})`,
-  }));
-}
-
-/** A territory that is not understood is named in its own sentence. */
-export function wordedFault({ field, code, territory }: OpeningFault, lang: Lang): FormRefusal<string> {
-  const w = inLang(openingWords, lang);
-  if (territory === undefined) return { field, code, sentence: sentenceOf({ field, code }, w) };
-  const { typed, choices } = territory;
-  const codes = choices.slice(0, 6).map((one) => `${one.code} (${one.name})`);
-  const sentence =
-    choices.length === 0 ? w.territoryUnknown(typed) : w.territorySeveral(typed, codes.join(', '));
-  return { field, code, sentence };
-}
 
 /** GET /candidatures/nouvelle?appel=french-tech-2014: the calls to choose from, then the form of the chosen one. */
 export const showOpening: Screen = async (visit) => {

@@ -3,48 +3,35 @@ import { addCommitment, type NewCommitment, publishCommitments } from '#evidence
 import { runAction } from '#journal/action.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
-import { present, type Result } from '#kit/base/result.ts';
+import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import { slugOf } from '#kit/base/slug-of.ts';
 import { conflictOfInterest } from '#kit/context/conflict.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { lastDay } from '#kit/dates/calendar.ts';
-import { civilDay } from '#kit/dates/instant.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
-import type { Sent } from '#kit/forms/act-screens.tsx';
-import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
+import type { Submitted } from '#kit/fields/submitted.ts';
+import type { FieldRefusal } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
-import type { Organisation } from '#people/public.ts';
-import { type Call, listCalls } from '../calls/queries.ts';
 import { holdCandidature } from '../candidatures/locks.queries.ts';
 import { candidatureConflicts } from '../candidatures/membership.queries.ts';
 import {
   type Candidature,
   findCandidature,
   findKnownCandidature,
-  pastSources,
   publicEyes,
 } from '../candidatures/queries.ts';
-import { commitmentKinds } from '../commitments/commitment-form.rules.ts';
 import { actorNames } from '../core/messages.ts';
 import { officePermissions, onlyOffice } from '../core/office.permissions.ts';
-import { callItems } from '../model/call-items.rules.ts';
 import type { LifeTables } from '../model/label-life.tables.ts';
 import { emptyCall, noCallName, noCallSlug } from '../model/no-call.rules.ts';
-import {
-  departmentsIn,
-  optionalDate,
-  optionalSaid,
-  type PastFault,
-  type PastStep,
-  readPastStep,
-  sourceMarks,
-} from '../model/past-step.rules.ts';
+import type { PastFault, PastStep } from '../model/past-step.rules.ts';
 import type { LabelTables } from '../model/tables.ts';
+import { type CommitmentFacts, type IdentityAnswers, type NewStep, stepAfter } from './answers.rules.ts';
 import { freeSlug } from './paths.rules.ts';
-import { listTerritories, readSteps, withdrawnSlugs } from './queries.ts';
+import { readSteps, withdrawnSlugs } from './queries.ts';
 
 export interface PastCandidature
   extends Pick<Candidature, 'id' | 'slug' | 'organisationId' | 'carrier' | 'title' | 'about'> {
@@ -188,43 +175,16 @@ export interface PastIdentity extends Omit<PastCandidature, 'id' | 'slug' | 'edi
   readonly callId: string | null;
 }
 
-export interface IdentityChoices {
-  readonly calls: readonly Call[];
-  readonly territories: readonly Organisation[];
-}
-
-export async function identityChoices(ctx: Ctx): Promise<IdentityChoices> {
-  return { calls: await listCalls(ctx), territories: await listTerritories(ctx) };
-}
-
 /** Without a territory it has no team: the office keeps the record. */
-export function readIdentity(
-  read: FormReader<PastFault>,
-  viewer: Viewer,
-  { calls, territories }: IdentityChoices,
-): PastIdentity {
-  const title = read.said('title', 150);
-  const call = read.has('call')
-    ? read.choice(
-        'call',
-        calls.map((one) => one.slug),
-      )
-    : null;
-  const organisationId = read.has('territory')
-    ? read.choice(
-        'territory',
-        territories.map((one) => one.id),
-      )
-    : present(viewer.acting, 'the office has a mandate').organisationId;
-  const departments = departmentsIn(read.has('departments') ? read.text('departments', 2000) : '');
-  if (departments === null) read.object('departments', 'DEPARTMENT_INVALID');
+export function identityOf(answers: IdentityAnswers, viewer: Viewer): PastIdentity {
+  const { title, about, carrier, departments, call, territory } = answers;
   return {
     title,
-    callId: calls.find((one) => one.slug === call)?.id ?? null,
-    organisationId,
-    departments: departments ?? [],
-    carrier: read.optional('text', 'carrier') ?? '',
-    about: optionalSaid(read, 'about') ?? { fr: '', en: '' },
+    about,
+    carrier,
+    departments,
+    callId: call?.id ?? null,
+    organisationId: territory?.id ?? present(viewer.acting, 'the office has a mandate').organisationId,
   };
 }
 
@@ -241,17 +201,18 @@ export async function stopIfInTeam(
 }
 
 /** Records a candidature or a label from before this instance, with its first known step. */
-export async function recordPastCandidature(ctx: Ctx, viewer: Viewer, { form, once }: Sent): Recorded {
+export async function recordPastCandidature(
+  ctx: Ctx,
+  viewer: Viewer,
+  { values, once }: Submitted<IdentityAnswers & NewStep>,
+): Recorded {
   onlyOffice(viewer);
   const at = ctx.now();
   const id = newId(at);
-  const read = new FormReader<PastFault>(form);
-  const identity = readIdentity(read, viewer, await identityChoices(ctx));
+  const identity = identityOf(values, viewer);
   const slug = freeSlug(slugOf(identity.title.fr), await withdrawnSlugs(ctx));
-  if (slug === '' || slug === 'nouvelle') read.object('titleFr', 'TITLE_TAKEN');
-  const step = readPastStep(read, null, civilDay(at), []);
-  const checked = read.result(slug);
-  if (!checked.ok || !step) return checked;
+  if (slug === '' || slug === 'nouvelle') return refuse({ field: 'titleFr', code: 'TITLE_TAKEN' });
+  const step = present(stepAfter(null, values), 'the form offers only first steps');
   return runAction<string, Refusal>(ctx, {
     allowed: those(officePermissions, 'instruction.keep'),
     once,
@@ -261,7 +222,7 @@ export async function recordPastCandidature(ctx: Ctx, viewer: Viewer, { form, on
       await storePastCandidature(tx, at, { ...identity, id, slug, editionId });
       await stopIfInTeam(ctx, tx, viewer, [slug]);
       await storePastStep(tx, { id: newId(at), candidatureId: id, number: 1 }, step);
-      return checked;
+      return ok(slug);
     },
     constraints,
   });
@@ -282,8 +243,13 @@ export async function pastCandidature(
 }
 
 /** Adds the next known step of a past candidature. */
-export async function recordPastStep(ctx: Ctx, viewer: Viewer, slug: string, { form, once }: Sent): Recorded {
-  const { id: candidatureId, call } = await pastCandidature(ctx, viewer, slug);
+export async function recordPastStep(
+  ctx: Ctx,
+  viewer: Viewer,
+  slug: string,
+  { values, once }: Submitted<NewStep>,
+): Recorded {
+  const { id: candidatureId } = await pastCandidature(ctx, viewer, slug);
   const at = ctx.now();
   return runAction<string, Refusal>(ctx, {
     allowed: those(officePermissions, 'instruction.keep'),
@@ -293,17 +259,11 @@ export async function recordPastStep(ctx: Ctx, viewer: Viewer, slug: string, { f
       const { state } = await holdCandidature(tx, candidatureId);
       const before = await readSteps({ db: readOnly(tx) }, candidatureId);
       const number = (await readSteps({ db: readOnly(tx) }, candidatureId, { withdrawn: true })).length + 1;
-      const read = new FormReader<PastFault>(form);
-      const step = readPastStep(
-        read,
-        state,
-        civilDay(at),
-        callItems(call.content).map((one) => one.key),
-      );
-      const day = step?.knownDate && lastDay(step.knownDate);
-      if (day && before.some((one) => (one.known_date ?? '') > day)) read.object('date', 'DATE_ORDER');
-      const checked = read.result(slug);
-      if (!checked.ok || !step) return checked;
+      const step = stepAfter(state, values);
+      if (!step) return refuse({ field: 'event', code: 'NOT_OFFERED' });
+      const day = step.knownDate && lastDay(step.knownDate);
+      if (day && before.some((one) => (one.known_date ?? '') > day))
+        return refuse({ field: 'date', code: 'DATE_ORDER' });
       await storePastStep(tx, { id: newId(at), candidatureId, number }, step);
       const { waiver: item, by: grantedBy = actorNames.mission } = step.details;
       if (item)
@@ -312,7 +272,7 @@ export async function recordPastStep(ctx: Ctx, viewer: Viewer, slug: string, { f
           { id: newId(at), candidatureId, at },
           { ...step, item, grantedBy, reason: step.basis },
         );
-      return checked;
+      return ok(slug);
     },
     constraints,
   });
@@ -323,25 +283,19 @@ export async function recordPastCommitment(
   ctx: Ctx,
   viewer: Viewer,
   slug: string,
-  { form, once }: Sent,
+  { values, once }: Submitted<CommitmentFacts>,
 ): Recorded {
   const candidature = await pastCandidature(ctx, viewer, slug);
   const subject = `label/candidature/${candidature.id}`;
   const at = ctx.now();
-  const read = new FormReader<PastFault>(form);
   const commitment: NewCommitment = {
     id: newId(at),
     subject,
     at,
     addedBy: `person/${viewer.personId}`,
     rank: (await commitmentsOf(ctx, subject)).length + 1,
-    ...readCommitment(
-      read,
-      (await pastSources(ctx, candidature)).map((one) => one.id),
-    ),
+    ...values,
   };
-  const checked = read.result(slug);
-  if (!checked.ok) return checked;
   return runAction<string, Refusal>(ctx, {
     allowed: those(officePermissions, 'instruction.keep'),
     once,
@@ -353,31 +307,8 @@ export async function recordPastCommitment(
     work: async (tx) => {
       await addCommitment(tx, commitment);
       await publishCommitments(tx, { subject, at, by: commitment.addedBy });
-      return checked;
+      return ok(slug);
     },
     constraints,
   });
-}
-
-type CommitmentFacts = Required<
-  Omit<NewCommitment, 'id' | 'subject' | 'at' | 'addedBy' | 'rank' | 'key' | 'dueMark'>
->;
-
-export function readCommitment(read: FormReader<PastFault>, sourceIds: readonly string[]): CommitmentFacts {
-  const commitment = {
-    wording: read.said('wording', 1000),
-    owner: read.text('owner', 200),
-    kind: read.choice('kind', commitmentKinds),
-    amountCents: read.optional('amount', 'amount'),
-    amountReason: optionalSaid(read, 'amountReason'),
-    due: optionalDate(read, 'due'),
-    dueWords: optionalSaid(read, 'dueWords'),
-    asOf: optionalDate(read, 'date'),
-    note: optionalSaid(read, 'note'),
-    sourceId: read.choice('source', sourceIds),
-    mark: read.choice('mark', sourceMarks),
-  };
-  if (commitment.amountCents !== null && commitment.kind !== 'cash' && commitment.kind !== 'in_kind')
-    read.object('amount', 'AMOUNT_NOT_FOR_KIND');
-  return { ...commitment, amountReason: commitment.amountCents === null ? commitment.amountReason : null };
 }

@@ -1,55 +1,54 @@
-import type { UntypedCorrectionRequest } from '#evidence/public.ts';
-import { addCorrection, type CorrectionResult, untypedCorrectRecord } from '#evidence/writes.ts';
+import type { CorrectionRequest } from '#evidence/public.ts';
+import { addCorrection, type CorrectionResult, correctRecord } from '#evidence/writes.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { lastDay } from '#kit/dates/calendar.ts';
-import { civilDay } from '#kit/dates/instant.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
-import type { FormReader } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { those } from '#kit/http/route-line.ts';
 import { holdCandidature } from '../candidatures/locks.queries.ts';
-import { type Candidature, pastSources } from '../candidatures/queries.ts';
+import type { Candidature } from '../candidatures/queries.ts';
 import { officePermissions } from '../core/office.permissions.ts';
 import type { LifeTables } from '../model/label-life.tables.ts';
-import { type PastFault, readStepFacts } from '../model/past-step.rules.ts';
+import type { PastFault } from '../model/past-step.rules.ts';
 import type { LabelTables } from '../model/tables.ts';
+import { editionFor, identityOf, type PastIdentity, sourcedColumns, stopIfInTeam } from './actions.ts';
 import {
-  editionFor,
-  identityChoices,
-  type PastIdentity,
-  readCommitment,
-  readIdentity,
-  sourcedColumns,
-  stopIfInTeam,
-} from './actions.ts';
+  type CommitmentFacts,
+  type IdentityAnswers,
+  type StepAnswers,
+  stepFactsOf,
+} from './answers.rules.ts';
 import { departmentsOf, readSteps, type StepRow } from './queries.ts';
 
 const allowed = those(officePermissions, 'instruction.keep');
 
 /** Corrects what a past label is and where, or withdraws it. Its address stays. */
-export async function correctPastLabel(
+export function correctPastLabel(
   ctx: Ctx,
   viewer: Viewer,
   past: Candidature,
-  request: UntypedCorrectionRequest,
+  request: CorrectionRequest<IdentityAnswers>,
 ): CorrectionResult<PastFault> {
-  const choices = await identityChoices(ctx);
-  return untypedCorrectRecord<PastFault, PastIdentity>(ctx, request, {
-    allowed,
-    subject: `label/candidature/${past.id}`,
-    read: (read) => readIdentity(read, viewer, choices),
-    apply: async (tx, { content }) => {
-      await holdCandidature(tx, past.id);
-      if (!content) return undefined;
-      // It keeps the version of the call that it cited.
-      const isSameCall = request.form.text('call') === past.call.slug;
-      const editionId = isSameCall ? past.call.id : await editionFor(tx, ctx.now(), content.callId);
-      await storeIdentity(tx, past.id, editionId, content);
-      await stopIfInTeam(ctx, tx, viewer, [past.slug]);
-      return undefined;
+  const values = request.values && identityOf(request.values, viewer);
+  return correctRecord<PastFault, PastIdentity>(
+    ctx,
+    { ...request, values },
+    {
+      allowed,
+      subject: `label/candidature/${past.id}`,
+      apply: async (tx, { content }) => {
+        await holdCandidature(tx, past.id);
+        if (!content) return undefined;
+        // It keeps the version of the call that it cited.
+        const isSameCall = request.values?.call?.slug === past.call.slug;
+        const editionId = isSameCall ? past.call.id : await editionFor(tx, ctx.now(), content.callId);
+        await storeIdentity(tx, past.id, editionId, content);
+        await stopIfInTeam(ctx, tx, viewer, [past.slug]);
+        return undefined;
+      },
     },
-  });
+  );
 }
 
 async function storeIdentity(tx: Tx, id: string, editionId: string, identity: PastIdentity): Promise<void> {
@@ -84,8 +83,8 @@ type StepColumns = Pick<
   'known_date' | 'date_fr' | 'date_en' | 'basis_fr' | 'basis_en' | 'mark' | 'sources' | 'details'
 >;
 
-function readStep(read: FormReader<PastFault>, step: StepRow, today: string): StepColumns {
-  const facts = readStepFacts(read, today);
+function stepColumns(answers: StepAnswers, step: StepRow): StepColumns {
+  const facts = stepFactsOf(answers);
   const { waiver, deposit, notes: formerNotes = [] } = step.details;
   // A note that was not changed keeps its own sources.
   const notes = facts.details.notes?.map(
@@ -118,77 +117,78 @@ function orderFault(
 export function correctPastStep(
   ctx: Ctx,
   step: StepRow,
-  request: UntypedCorrectionRequest,
+  request: CorrectionRequest<StepAnswers>,
 ): CorrectionResult<PastFault> {
   const { candidature_id: id, number } = step;
-  return untypedCorrectRecord<PastFault, StepColumns>(ctx, request, {
-    allowed,
-    subject: `label/candidature/${id}`,
-    read: (read) => readStep(read, step, civilDay(ctx.now())),
-    apply: async (tx, { action, content, reason }) => {
-      await holdCandidature(tx, id);
-      const others = (await readSteps({ db: readOnly(tx) }, id)).filter((one) => one.number !== number);
-      const fault = action !== 'withdrawn' && orderFault((content ?? step).known_date, number, others);
-      if (fault) return fault;
-      if (action !== 'corrected') {
-        if (others.some((one) => one.number > number)) return { field: null, code: 'NOT_LAST_STEP' };
-        const last = action === 'restored' ? step : others.at(-1);
-        if (!last) return { field: null, code: 'ONLY_STEP' };
-        const db = tx.withTables<LabelTables>();
-        await db
-          .updateTable('label.candidature')
-          .set({ state: last.to_state })
-          .where('id', '=', id)
-          .execute();
-      }
-      // The waiver that a step granted repeats its date, reason and sources.
-      if (step.details.waiver)
-        await addCorrection(tx, {
-          record: {
-            ...request.record,
-            kind: 'label/waiver',
-            id: `${id}/${step.details.waiver}`,
-            listedOn: request.formPath,
-          },
-          action,
-          content: content && { ...content, reason_fr: content.basis_fr, reason_en: content.basis_en },
-          reason,
-          formPath: request.formPath,
-          at: ctx.now(),
-        });
-      return undefined;
+  const values = request.values && stepColumns(request.values, step);
+  return correctRecord<PastFault, StepColumns>(
+    ctx,
+    { ...request, values },
+    {
+      allowed,
+      subject: `label/candidature/${id}`,
+      apply: async (tx, { action, content, reason }) => {
+        await holdCandidature(tx, id);
+        const others = (await readSteps({ db: readOnly(tx) }, id)).filter((one) => one.number !== number);
+        const fault = action !== 'withdrawn' && orderFault((content ?? step).known_date, number, others);
+        if (fault) return fault;
+        if (action !== 'corrected') {
+          if (others.some((one) => one.number > number)) return { field: null, code: 'NOT_LAST_STEP' };
+          const last = action === 'restored' ? step : others.at(-1);
+          if (!last) return { field: null, code: 'ONLY_STEP' };
+          const db = tx.withTables<LabelTables>();
+          await db
+            .updateTable('label.candidature')
+            .set({ state: last.to_state })
+            .where('id', '=', id)
+            .execute();
+        }
+        // The waiver that a step granted repeats its date, reason and sources.
+        if (step.details.waiver)
+          await addCorrection(tx, {
+            record: {
+              ...request.record,
+              kind: 'label/waiver',
+              id: `${id}/${step.details.waiver}`,
+              listedOn: request.formPath,
+            },
+            action,
+            content: content && { ...content, reason_fr: content.basis_fr, reason_en: content.basis_en },
+            reason,
+            formPath: request.formPath,
+            at: ctx.now(),
+          });
+        return undefined;
+      },
     },
-  });
+  );
 }
 
-export async function correctPastCommitment(
+export function correctPastCommitment(
   ctx: Ctx,
   past: Candidature,
-  request: UntypedCorrectionRequest,
-): CorrectionResult<PastFault> {
-  const sourceIds = (await pastSources(ctx, past)).map((one) => one.id);
-  return untypedCorrectRecord<PastFault>(ctx, request, {
-    allowed,
-    subject: `label/candidature/${past.id}`,
-    read: (read) => {
-      const { wording, amountReason, dueWords, note, ...made } = readCommitment(read, sourceIds);
-      return {
-        wording_fr: wording.fr,
-        wording_en: wording.en,
-        owner: made.owner,
-        kind: made.kind,
-        amount_cents: made.amountCents,
-        amount_reason_fr: amountReason?.fr ?? null,
-        amount_reason_en: amountReason?.en ?? null,
-        due: made.due,
-        due_words_fr: dueWords?.fr ?? null,
-        due_words_en: dueWords?.en ?? null,
-        as_of: made.asOf,
-        source_id: made.sourceId,
-        mark: made.mark,
-        note_fr: note?.fr ?? null,
-        note_en: note?.en ?? null,
-      };
-    },
-  });
+  request: CorrectionRequest<CommitmentFacts>,
+): CorrectionResult {
+  const values = request.values && commitmentColumns(request.values);
+  return correctRecord(ctx, { ...request, values }, { allowed, subject: `label/candidature/${past.id}` });
+}
+
+function commitmentColumns({ wording, amountReason, dueWords, note, ...made }: CommitmentFacts): object {
+  return {
+    wording_fr: wording.fr,
+    wording_en: wording.en,
+    owner: made.owner,
+    kind: made.kind,
+    amount_cents: made.amountCents,
+    amount_reason_fr: amountReason?.fr ?? null,
+    amount_reason_en: amountReason?.en ?? null,
+    due: made.due,
+    due_words_fr: dueWords?.fr ?? null,
+    due_words_en: dueWords?.en ?? null,
+    as_of: made.asOf,
+    source_id: made.sourceId,
+    mark: made.mark,
+    note_fr: note?.fr ?? null,
+    note_en: note?.en ?? null,
+  };
 }

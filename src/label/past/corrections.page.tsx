@@ -1,16 +1,10 @@
 import type { VNode } from 'preact';
-import { CorrectionLink, Corrections, untypedCorrectionScreens } from '#evidence/parts.tsx';
-import {
-  type Commitment,
-  commitmentsOf,
-  correctionsOn,
-  findCommitment,
-  saidFields,
-} from '#evidence/public.ts';
+import { CorrectionLink, Corrections, correctionScreens } from '#evidence/parts.tsx';
+import { type Commitment, commitmentsOf, correctionsOn, findCommitment } from '#evidence/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
-import { formatAmount } from '#kit/base/money.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import type { FormValues } from '#kit/forms/form-spec.ts';
+import { ask } from '#kit/fields/ask.ts';
+import type { Shown } from '#kit/fields/field-form.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
@@ -18,28 +12,28 @@ import { publicCrumbs } from '../candidatures/navigation.component.tsx';
 import { pastSources } from '../candidatures/queries.ts';
 import { eventNames } from '../core/messages.ts';
 import { pastRefusals, pastWords } from '../core/past.messages.ts';
-import type { SourceRef } from '../model/call-content.rules.ts';
-import { noCallSlug } from '../model/no-call.rules.ts';
 import { pastCandidature } from './actions.ts';
+import type { StepAnswers } from './answers.rules.ts';
 import { correctPastCommitment, correctPastLabel, correctPastStep } from './corrections.actions.ts';
+import { commitmentFields, identityFields, stepFields } from './fields.component.ts';
 import { pastPath } from './paths.rules.ts';
 import { departmentsOf, readSteps, type StepRow, stepId } from './queries.ts';
-import { commitmentQuestions, identityQuestions, offeredChoices, stepQuestions } from './record.page.tsx';
+import { identityChoices } from './record.page.tsx';
 
 /** /labels/anterieurs/:slug/correction */
-export const pastLabelCorrection = untypedCorrectionScreens({
-  load: async (visit) => {
-    const { ctx, viewer, params } = visit;
+export const pastLabelCorrection = correctionScreens({
+  load: async ({ ctx, viewer, params }) => {
     const past = await pastCandidature(ctx, viewer, params['slug'] ?? '', { withdrawn: true });
     return {
       past,
-      choices: await offeredChoices(visit),
+      choices: await identityChoices(ctx),
       departments: await departmentsOf(ctx, past.id),
       steps: await readSteps(ctx, past.id),
       commitments: await commitmentsOf(ctx, `label/candidature/${past.id}`),
       ofParts: (await correctionsOn(ctx, `/candidatures/${past.slug}`)).filter((one) => one.id !== past.id),
     };
   },
+  fields: ({ viewer }, { choices }) => ask.group(identityFields(viewer, choices)),
   page: (visit, { past, choices, departments, steps, commitments, ofParts }) => ({
     record: {
       kind: 'label/candidature',
@@ -50,14 +44,13 @@ export const pastLabelCorrection = untypedCorrectionScreens({
     crumbs: publicCrumbs(visit.lang, past.slug, past.title),
     ownsPage: true,
     lead: pastWords.correctLead[visit.lang],
-    questions: identityQuestions(visit.lang, choices),
     saved: {
-      ...saidFields('title', past.title),
-      ...saidFields('about', past.about),
-      call: past.call.slug === noCallSlug ? '' : past.call.slug,
-      territory: choices.territories.find((one) => one.id === past.organisationId)?.id,
+      title: past.title,
+      call: choices.calls.find((one) => one.slug === past.call.slug),
+      territory: choices.territories.find((one) => one.id === past.organisationId),
       carrier: past.carrier,
-      departments: departments.join(', '),
+      departments,
+      about: past.about,
     },
     after: (
       <>
@@ -111,49 +104,27 @@ function Parts({ visit, slug, steps, commitments }: PartsProps): VNode {
   );
 }
 
-/** The fields of a `rows` question. */
-function rowFields<Row>(
-  name: string,
-  rows: readonly Row[] | undefined,
-  fields: (row: Row) => FormValues,
-): FormValues {
-  return Object.fromEntries(
-    (rows ?? []).flatMap((row, index) =>
-      Object.entries(fields(row)).map(([field, value]) => [`${name}-${index + 1}-${field}`, value]),
-    ),
-  );
-}
-
-function stepFields(step: StepRow): FormValues {
+function savedStep(step: StepRow): Shown<StepAnswers> {
   const { details, date_fr: fr, date_en: en } = step;
-  const source = ({ name, url, mark }: SourceRef): FormValues => ({ name, url, mark });
   return {
-    date: step.known_date,
-    until: details.until,
-    outsideCall: details.outsideCall ? 'yes' : '',
-    thematic: details.thematic ? 'yes' : '',
-    ...saidFields('basis', { fr: step.basis_fr, en: step.basis_en }),
-    ...saidFields('dateWords', fr === null ? null : { fr, en: en ?? fr }),
-    ...saidFields('by', details.by),
-    ...rowFields('source', step.sources, source),
-    ...rowFields('participant', details.participants, (role) => saidFields('role', role)),
-    ...rowFields('note', details.notes, ({ said }) => saidFields('text', said)),
-    ...rowFields('quote', details.quotes, (one) => ({
-      text: one.text,
-      ...saidFields('by', one.by),
-      ...source(one.source),
-    })),
-    ...rowFields('rival', details.rivalDates, (one) => ({ date: one.date, ...source(one.source) })),
+    ...details,
+    knownDate: step.known_date,
+    basis: { fr: step.basis_fr, en: step.basis_en },
+    sources: step.sources,
+    dateWords: fr === null ? null : { fr, en: en ?? fr },
+    participants: details.participants?.map((role) => ({ role })),
+    notes: details.notes?.map(({ said }) => ({ text: said })),
   };
 }
 
 /** /labels/anterieurs/:slug/etapes/:number */
-export const pastStepCorrection = untypedCorrectionScreens({
+export const pastStepCorrection = correctionScreens({
   load: async ({ ctx, viewer, params }) => {
     const past = await pastCandidature(ctx, viewer, params['slug'] ?? '');
     const steps = await readSteps(ctx, past.id, { withdrawn: true });
     return { past, step: found(steps.find((one) => `${one.number}` === params['number'])) };
   },
+  fields: stepFields(),
   page: ({ lang }, { past, step }) => ({
     record: {
       kind: 'label/step',
@@ -162,22 +133,22 @@ export const pastStepCorrection = untypedCorrectionScreens({
       listedOn: `/candidatures/${past.slug}`,
     },
     crumbs: publicCrumbs(lang, past.slug, past.title),
-    questions: stepQuestions(lang, null).filter(({ name }) => name !== 'event'),
-    saved: stepFields(step),
+    saved: savedStep(step),
   }),
   act: ({ ctx }, { step }, request) => correctPastStep(ctx, step, request),
   refusals: pastRefusals,
 });
 
 /** /labels/anterieurs/:slug/engagements/:id */
-export const pastCommitmentCorrection = untypedCorrectionScreens({
+export const pastCommitmentCorrection = correctionScreens({
   load: async ({ ctx, viewer, params }) => {
     const past = await pastCandidature(ctx, viewer, params['slug'] ?? '');
     const commitment = await findCommitment(ctx, params['id'] ?? '', { withdrawn: true });
     const made = found(commitment?.subject === `label/candidature/${past.id}` ? commitment : null);
     return { past, made, sources: await pastSources(ctx, past) };
   },
-  page: ({ lang }, { past, made, sources }) => {
+  fields: (_, { sources }) => commitmentFields(sources),
+  page: ({ lang }, { past, made }) => {
     const wording = { fr: made.wording.fr, en: made.wording.en ?? made.wording.fr };
     return {
       record: {
@@ -187,20 +158,7 @@ export const pastCommitmentCorrection = untypedCorrectionScreens({
         listedOn: `/candidatures/${past.slug}`,
       },
       crumbs: publicCrumbs(lang, past.slug, past.title),
-      questions: commitmentQuestions(lang, sources),
-      saved: {
-        ...saidFields('wording', wording),
-        ...saidFields('amountReason', made.amountReason),
-        ...saidFields('dueWords', made.dueWords),
-        ...saidFields('note', made.note),
-        owner: made.owner,
-        kind: made.kind,
-        date: made.asOf,
-        amount: made.amountCents === null ? '' : formatAmount(made.amountCents, lang),
-        due: made.due,
-        source: made.source?.id,
-        mark: made.mark,
-      },
+      saved: { ...made, wording, sourceId: made.source?.id },
     };
   },
   act: ({ ctx }, { past }, request) => correctPastCommitment(ctx, past, request),

@@ -6,9 +6,10 @@ import type { Visit } from '#kit/http/visit.ts';
 import type { StoredImport } from '#kit/imports/stored.ts';
 import type { StoredImportSpec } from '#kit/imports/stored-routes.tsx';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { markField } from '../commitments/fields.component.ts';
 import { pastRefusals, pastWords } from '../core/past.messages.ts';
 import type { SourceRef } from '../model/call-content.rules.ts';
-import { type PastFault, readSource } from '../model/past-step.rules.ts';
+import { type PastFault, sourceMarks } from '../model/past-step.rules.ts';
 import { labelsWords } from '../network/messages.ts';
 import { applyImport, undoImport, writeImport } from './import.actions.ts';
 import { importWords } from './import.messages.ts';
@@ -16,7 +17,6 @@ import { importContext, standingLabels } from './import.queries.ts';
 import { labelsTarget, type PlannedLabel } from './import.rules.ts';
 import { planImport } from './import-plan.actions.ts';
 import { importsPath, pastPath } from './paths.rules.ts';
-import { markQuestion } from './record.page.tsx';
 
 const texts = { ...pastWords, ...importWords };
 
@@ -41,14 +41,16 @@ export const labelsImport: StoredImportSpec<null, SourceRef, PlannedLabel, never
       questions: [
         { kind: 'text', name: 'name', label: w.sourceName, hint: w.sourceHint },
         { kind: 'text', name: 'url', label: w.url, optional: true },
-        markQuestion(lang),
+        ...markField().parts.questions('mark', lang),
       ],
       values: { mark: 'S' },
     };
   },
   readSource: (form) => {
     const read = new FormReader<PastFault>(form);
-    return read.result(readSource(read, ''));
+    const url = read.has('url') ? read.text('url', 2000) : null;
+    if (url !== null && !(/^https?:\/\//.test(url) && URL.canParse(url))) read.object('url', 'URL_INVALID');
+    return read.result({ name: read.text('name'), url, mark: read.choice('mark', sourceMarks) });
   },
   target: async ({ ctx, viewer }) => labelsTarget(await importContext(ctx, viewer)),
   plan: async ({ ctx, viewer }, { stored }, file) =>

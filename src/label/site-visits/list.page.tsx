@@ -1,6 +1,6 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
-import { declareForm } from '#kit/forms/declare-form.tsx';
+import { fieldForm } from '#kit/fields/field-form.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
@@ -12,26 +12,20 @@ import { deskFrame } from '../examination/desk.component.tsx';
 import { eventsFor } from '../model/candidature-steps.rules.ts';
 import { visitFormRefusals, visitRefusals, visitWords } from './messages.ts';
 import { VisitBadge } from './plan.component.tsx';
-import { planFaultFields, planQuestions, readPlan } from './plan-form.page.ts';
+import { planFaultFields, planField } from './plan-form.page.ts';
 import { planSiteVisit } from './planning.actions.ts';
 import { siteVisitsOf } from './queries.ts';
 
-export const planning = declareForm({
+export const planning = fieldForm({
   load: async (visit) => {
     const { slug } = await deskOf(visit);
     const { call } = found(await findCandidature(visit.ctx, slug));
     return { path: `/instruction/${slug}/visites`, call: call.content };
   },
-  form: ({ lang }, { path, call }) => ({
-    path,
-    questions: planQuestions(lang, call),
-    button: visitWords.planNow[lang],
-  }),
-  act: async (visit, _, { form, once }) => {
-    const read = readPlan(form);
-    if (!read.ok) return read;
-    return planSiteVisit(visit.ctx, visit.viewer, { ...actionInput(visit, once), draft: read.value });
-  },
+  fields: (_, { call }) => planField(call),
+  form: ({ lang }, { path }) => ({ path, button: visitWords.planNow[lang] }),
+  act: (visit, _, { values: draft, once }) =>
+    planSiteVisit(visit.ctx, visit.viewer, { ...actionInput(visit, once), draft }),
   refusals: visitFormRefusals,
   faultFields: planFaultFields,
   next: ({ id }, _, { path }) => `${path}/${id}`,

@@ -1,7 +1,11 @@
-import { z } from 'zod';
 import { daysBetween } from '#kit/dates/calendar.ts';
-import { isPartialDate } from '#kit/dates/partial-date.ts';
-import { type Attendee, type SiteVisitState, type VisitSide, visitSides } from '../model/site-visit.rules.ts';
+import {
+  type Attendee,
+  type SiteVisitState,
+  type VisitPlan,
+  type VisitSide,
+  visitSides,
+} from '../model/site-visit.rules.ts';
 
 /** One role a line, its English after « | »; without it the French stands in both languages. */
 export function attendeesOf(typed: Readonly<Record<VisitSide, string>>): Attendee[] {
@@ -61,40 +65,15 @@ export function replyRefusals(visit: {
   return today > replyUntil ? ['REPLY_LATE'] : [];
 }
 
-const text = (most = 2000) => z.string().trim().max(most, 'TOO_LONG').prefault('');
-const day = (code: string) => text(10).refine((typed) => typed.length === 10 && isPartialDate(typed), code);
-
-/** The plan of a visit as it is typed; `criteria` are the boxes ticked, joined by spaces. The hour is checked with the day. */
-export const visitPlanForm = z
-  .object({
-    day: day('DAY_REQUIRED'),
-    hour: text(5).refine((typed) => /^([01]\d|2[0-3]):[0-5]\d$/.test(typed), 'HOUR_REQUIRED'),
-    places: text().refine((typed) => linesOf(typed).length > 0, 'PLACES_REQUIRED'),
-    mission: text().refine((typed) => linesOf(typed).length > 0, 'MISSION_REQUIRED'),
-    team: text().refine((typed) => linesOf(typed).length > 0, 'TEAM_REQUIRED'),
-    others: text(),
-    names: text(),
-    criteria: text().refine((typed) => typed !== '', 'CRITERIA_REQUIRED'),
-  })
-  .transform(({ places, mission, team, others, criteria, ...rest }) => ({
-    ...rest,
-    plan: {
-      places: linesOf(places),
-      attendees: attendeesOf({ mission, team, others }),
-      criteria: criteria.split(' '),
-    },
-  }));
-export type PlanDraft = z.output<typeof visitPlanForm>;
+export interface PlanDraft {
+  readonly day: string;
+  readonly hour: string;
+  readonly names: string;
+  readonly plan: VisitPlan;
+}
 
 /** What goes with a photograph: the day it was taken, a caption in one language at least. */
-export const photoForm = z
-  .object({ taken: day('TAKEN_REQUIRED'), caption: text(300), caption_en: text(300) })
-  .superRefine((typed, check) => {
-    if (typed.caption === '' && typed.caption_en === '')
-      check.addIssue({ code: 'custom', path: ['caption'], message: 'CAPTION_REQUIRED' });
-  })
-  .transform(({ taken, caption, caption_en }) => ({
-    takenOn: taken,
-    caption: { fr: caption || null, en: caption_en || null },
-  }));
-export type PhotoDraft = z.output<typeof photoForm>;
+export interface PhotoDraft {
+  readonly takenOn: string;
+  readonly caption: { readonly fr: string | null; readonly en: string | null };
+}

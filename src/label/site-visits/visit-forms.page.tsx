@@ -1,9 +1,8 @@
 import { Mark } from '#evidence/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
-import { refuse } from '#kit/base/result.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import { declareForm } from '#kit/forms/declare-form.tsx';
-import { readForm } from '#kit/http/form.ts';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldForm, hiddenField } from '#kit/fields/field-form.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { FileNow } from '../candidatures/progress.queries.ts';
@@ -13,9 +12,8 @@ import type { CallContent } from '../model/call-content.rules.ts';
 import { replyDaysElse } from '../model/reply-period.rules.ts';
 import { visitFormRefusals, visitWords } from './messages.ts';
 import { addVisitPhoto, withdrawVisitPhoto } from './photos.actions.ts';
-import { planFaultFields, planQuestions, planValues, readPlan } from './plan-form.page.ts';
+import { planFaultFields, planField, savedPlan } from './plan-form.page.ts';
 import { cancelSiteVisit, changeSiteVisit } from './planning.actions.ts';
-import { photoForm } from './planning.rules.ts';
 import { findSiteVisit, type WholeVisit } from './queries.ts';
 import { closeSiteVisit, sendVisitReport } from './report.actions.ts';
 import { reportHash, reportOf } from './report.rules.ts';
@@ -42,30 +40,25 @@ const shared = {
   back: (_: Visit, { here }: VisitOnDesk): string => here,
 };
 
-export const planChange = declareForm({
+export const planChange = fieldForm({
   ...shared,
   reloads: true,
   checksVersion: true,
-  form: ({ lang }, { here, site, call }) => ({
+  fields: (_, { call }) => ({ draft: planField(call), version: ask.hidden().map(Number) }),
+  form: ({ lang }, { here, site }) => ({
     path: here,
     folded: visitWords.change[lang],
     intro: visitWords.changeUntil[lang],
     hidden: { version: String(site.plan.version) },
-    questions: planQuestions(lang, call),
-    saved: planValues(site),
+    saved: { draft: savedPlan(site) },
     button: visitWords.changeNow[lang],
   }),
-  act: async (visit, { site }, { form, once }) => {
-    const read = readPlan(form);
-    if (!read.ok) return read;
-    const version = Number(form.text('version'));
-    const input = { ...actionInput(visit, once), visitId: site.id, version, draft: read.value };
-    return changeSiteVisit(visit.ctx, visit.viewer, input);
-  },
+  act: (visit, { site }, { values, once }) =>
+    changeSiteVisit(visit.ctx, visit.viewer, { ...actionInput(visit, once), ...values, visitId: site.id }),
   faultFields: planFaultFields,
 });
 
-export const cancellation = declareForm({
+export const cancellation = fieldForm({
   ...shared,
   form: ({ lang }, { here }) => ({
     path: `${here}/annulation`,
@@ -77,8 +70,9 @@ export const cancellation = declareForm({
     cancelSiteVisit(visit.ctx, { ...actionInput(visit, once), visitId: site.id }),
 });
 
-export const sending = declareForm({
+export const sending = fieldForm({
   ...shared,
+  fields: { seen: ask.hidden() },
   form: (visit, { here, site, call }) => {
     const w = inLang(visitWords, visit.lang);
     const days = call.parameters.visitReplyDays ?? null;
@@ -93,72 +87,58 @@ export const sending = declareForm({
       button: { label: w.sendNow, kind: 'secondary' },
     };
   },
-  act: (visit, { site }, { form, once }) => {
-    const input = { ...actionInput(visit, once), visitId: site.id, seen: form.text('seen') };
-    return sendVisitReport(visit.ctx, visit.viewer, input);
-  },
+  act: (visit, { site }, { values, once }) =>
+    sendVisitReport(visit.ctx, visit.viewer, { ...actionInput(visit, once), ...values, visitId: site.id }),
 });
 
-export const closing = declareForm({
+export const closing = fieldForm({
   ...shared,
-  form: ({ lang }, { here }) => {
-    const w = inLang(visitWords, lang);
-    return {
-      path: `${here}/cloture`,
-      intro: w.closeHint,
-      questions: [
-        {
-          kind: 'long',
-          name: 'conclusion',
-          label: w.conclusion,
-          hint: w.conclusionHint,
-          optional: true,
-          maxlength: 5000,
-        },
-      ],
-      button: w.closeNow,
-    };
+  fields: {
+    conclusion: ask.long(visitWords.conclusion, { hint: visitWords.conclusionHint, max: 5000 }).or(''),
   },
-  act: async (visit, { site }, { form, once }) => {
-    const conclusion = form.text('conclusion');
-    if (conclusion.length > 5000) return refuse({ code: 'TOO_LONG', field: 'conclusion' });
-    const input = { ...actionInput(visit, once), visitId: site.id, conclusion };
-    return closeSiteVisit(visit.ctx, visit.viewer, input);
-  },
+  form: ({ lang }, { here }) => ({
+    path: `${here}/cloture`,
+    intro: visitWords.closeHint[lang],
+    button: visitWords.closeNow[lang],
+  }),
+  act: (visit, { site }, { values, once }) =>
+    closeSiteVisit(visit.ctx, visit.viewer, { ...actionInput(visit, once), ...values, visitId: site.id }),
 });
 
-export const newPhoto = declareForm({
+export const newPhoto = fieldForm({
   ...shared,
   files: { maxBytes: 10_000_000, allowed: ['png', 'jpeg'] },
-  fileField: 'photo',
-  form: ({ lang }, { here, site }) => {
-    const w = inLang(visitWords, lang);
-    return {
-      path: `${here}/photos`,
-      questions: [
-        { kind: 'files', name: 'photo', label: w.photo, hint: w.photoHint, accept: '.png,.jpg,.jpeg' },
-        { kind: 'day', name: 'taken', label: w.taken },
-        { kind: 'text', name: 'caption', label: w.caption, hint: w.captionHint, maxlength: 300 },
-        { kind: 'text', name: 'caption_en', label: w.captionEnglish, optional: true, maxlength: 300 },
-      ],
-      values: { taken: civilDay(site.plan.startsAt) },
-      // The browser shows the progress of a long upload.
-      data: { turbo: 'false' },
-      button: { label: w.addPhoto, kind: 'secondary' },
-    };
+  fields: {
+    file: ask
+      .file(visitWords.photo, { hint: visitWords.photoHint, accept: '.png,.jpg,.jpeg' })
+      .codes({ REQUIRED: 'FILE_MISSING' })
+      .named('photo'),
+    takenOn: ask.day(visitWords.taken).codes({ default: 'TAKEN_REQUIRED' }).named('taken'),
+    caption: ask
+      .group({
+        fr: ask
+          .text(visitWords.caption, { hint: visitWords.captionHint, max: 300 })
+          .ifBlank(null)
+          .named('caption'),
+        en: ask.text(visitWords.captionEnglish, { max: 300 }).optional().named('caption_en'),
+      })
+      .check(({ fr, en }) => fr === null && en === null && { field: 'fr', code: 'CAPTION_REQUIRED' }),
   },
-  act: async ({ ctx, viewer }, { file: { slug }, site }, { form, files: [file], once }) => {
-    const read = readForm(form, photoForm);
-    if (!file) return refuse({ field: 'photo', code: 'FILE_MISSING' }, ...(read.ok ? [] : read.refusals));
-    if (!read.ok) return read;
-    return addVisitPhoto(ctx, viewer, { slug, visitId: site.id, file, photo: read.value, once });
-  },
+  form: ({ lang }, { here, site }) => ({
+    path: `${here}/photos`,
+    values: { takenOn: civilDay(site.plan.startsAt) },
+    // The browser shows the progress of a long upload.
+    data: { turbo: 'false' },
+    button: { label: visitWords.addPhoto[lang], kind: 'secondary' },
+  }),
+  act: ({ ctx, viewer }, { file: { slug }, site }, { values: { file, ...photo }, once }) =>
+    addVisitPhoto(ctx, viewer, { slug, visitId: site.id, file, photo, once }),
   faultFields: { TAKEN_LATER: 'taken' },
   back: (_, { here }) => `${here}#photos`,
 });
 
-export const photoRemoval = declareForm({
-  load: async (visit) => ({ ...(await loadVisit(visit)), photoId: (await visit.form()).text('photo') }),
+export const photoRemoval = fieldForm({
+  load: async (visit) => ({ ...(await loadVisit(visit)), photoId: await hiddenField(visit, 'photo') }),
   form: ({ lang }, { here, photoId }) => ({
     path: `${here}/photos/retrait`,
     hidden: { photo: photoId },

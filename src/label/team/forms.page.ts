@@ -1,7 +1,7 @@
-import { inLang } from '#kit/base/i18n.ts';
 import { ok, refuse } from '#kit/base/result.ts';
-import { declareForm } from '#kit/forms/declare-form.tsx';
-import { readForm } from '#kit/http/form.ts';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldForm, hiddenField } from '#kit/fields/field-form.ts';
+import type { FormField, Label } from '#kit/fields/form-field.ts';
 import { Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { hiddenFromDemo, mayInvite } from '#people/public.ts';
@@ -11,7 +11,7 @@ import { endEditor, inviteEditor } from './editors.actions.ts';
 import { teamRefusals, teamWords } from './messages.ts';
 import { readingAddress } from './reading.page.tsx';
 import { closeReading, lendDraft } from './reading-links.actions.ts';
-import { editorForm, readerForm, readingDays } from './rules.ts';
+import { readingDays } from './rules.ts';
 
 export const teamPath = ({ params }: Visit): string => `/candidatures/${params['slug']}/dossier/equipe`;
 
@@ -20,31 +20,32 @@ const onTeamPage = { refusals: teamRefusals, back: teamPath };
 /** The row that a button is about. */
 async function rowIn(visit: Visit, field: string): Promise<string> {
   await ownDossier(visit);
-  return (await visit.form()).text(field);
+  return hiddenField(visit, field);
+}
+
+function emailField(hint: Label): FormField<string> {
+  return ask.email(teamWords.email, { hint, autocomplete: 'off' }).codes({ default: 'EMAIL_INVALID' });
 }
 
 /** Invites an editor. Each personal detail says what it is used for. */
-export const editorInvitation = declareForm({
+export const editorInvitation = fieldForm({
   ...onTeamPage,
   load: ownDossier,
-  form: (visit) => {
-    const w = inLang(teamWords, visit.lang);
-    return {
-      path: teamPath(visit),
-      questions: [
-        { kind: 'text', name: 'name', label: w.name, hint: w.nameHint, maxlength: 200 },
-        { kind: 'email', name: 'email', label: w.email, hint: w.emailHint, autocomplete: 'off' },
-      ],
-      button: { label: w.invite, name: 'act', value: 'invite' },
-    };
+  fields: {
+    name: ask
+      .text(teamWords.name, { hint: teamWords.nameHint, max: 200 })
+      .codes({ default: 'NAME_REQUIRED' }),
+    email: emailField(teamWords.emailHint),
   },
-  act: async (visit, { slug }, { form, once }) => {
+  form: (visit) => ({
+    path: teamPath(visit),
+    button: { label: teamWords.invite[visit.lang], name: 'act', value: 'invite' },
+  }),
+  act: async (visit, { slug }, { values, once }) => {
     const { ctx, viewer, lang, site } = visit;
-    const read = readForm(form, editorForm);
-    if (!read.ok) return read;
-    if (!(await mayInvite(visit, read.value.email))) return refuse({ field: 'email', code: 'DEMO_ADDRESS' });
+    if (!(await mayInvite(visit, values.email))) return refuse({ field: 'email', code: 'DEMO_ADDRESS' });
     const done = await inviteEditor(ctx, viewer, {
-      ...read.value,
+      ...values,
       slug,
       lang,
       once,
@@ -56,7 +57,7 @@ export const editorInvitation = declareForm({
   },
 });
 
-export const editorRemoval = declareForm({
+export const editorRemoval = fieldForm({
   ...onTeamPage,
   load: (visit) => rowIn(visit, 'mandate'),
   form: (visit, mandate) => ({
@@ -71,33 +72,40 @@ export const editorRemoval = declareForm({
   },
 });
 
-export const readerInvitation = declareForm({
+export const readerInvitation = fieldForm({
   ...onTeamPage,
   load: ownDossier,
-  form: (visit) => {
-    const w = inLang(teamWords, visit.lang);
-    const choices = readingDays.map((one) => ({ value: String(one), label: w.daysOf(one) }));
-    return {
-      path: teamPath(visit),
-      values: { days: '14' },
-      questions: [
-        { kind: 'text', name: 'reader', label: w.reader, hint: w.readerHint, maxlength: 200 },
-        { kind: 'email', name: 'readerEmail', label: w.email, hint: w.readerEmailHint, autocomplete: 'off' },
-        { kind: 'choice', name: 'days', label: w.days, width: 'short', choices, prompt: false },
-      ],
-      button: { label: w.lend, kind: 'secondary', name: 'act', value: 'lend' },
-    };
+  fields: {
+    reader: ask
+      .text(teamWords.reader, { hint: teamWords.readerHint, max: 200 })
+      .codes({ default: 'READER_REQUIRED' }),
+    readerEmail: emailField(teamWords.readerEmailHint),
+    days: ask
+      .one(
+        teamWords.days,
+        readingDays,
+        (days, lang) => ({ value: String(days), label: teamWords.daysOf[lang](days) }),
+        {
+          width: 'short',
+          prompt: false,
+        },
+      )
+      .codes({ default: 'DAYS_UNKNOWN' })
+      .ifAbsent(14),
   },
-  act: async (visit, { slug }, { form, once }) => {
-    const read = readForm(form, readerForm);
-    if (!read.ok) return read;
+  form: (visit) => ({
+    path: teamPath(visit),
+    values: { days: 14 as const },
+    button: { label: teamWords.lend[visit.lang], kind: 'secondary', name: 'act', value: 'lend' },
+  }),
+  act: (visit, { slug }, { values, once }) => {
     const linkTo = (secret: string): string => readingAddress(visit, secret);
-    return lendDraft(visit.ctx, visit.viewer, { ...read.value, slug, lang: visit.lang, once, linkTo });
+    return lendDraft(visit.ctx, visit.viewer, { ...values, slug, lang: visit.lang, once, linkTo });
   },
   headers: (visit, secret: string) => carryLetterLink(visit, teamPath(visit), secret),
 });
 
-export const readerRemoval = declareForm({
+export const readerRemoval = fieldForm({
   ...onTeamPage,
   load: (visit) => rowIn(visit, 'link'),
   form: (visit, link) => ({

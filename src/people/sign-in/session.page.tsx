@@ -1,10 +1,10 @@
 import type { ComponentChildren } from 'preact';
-import { z } from 'zod';
 import { inLang } from '#kit/base/i18n.ts';
-import { ErrorSummary, TextField } from '#kit/forms/fields.tsx';
+import { ok } from '#kit/base/result.ts';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldForm, hiddenField } from '#kit/fields/field-form.ts';
 import { redirect } from '#kit/http/answers.ts';
 import { forgetKeptForm, keptForm } from '#kit/http/expired-sign-in.ts';
-import { type FormState, readForm, untouched } from '#kit/http/form.ts';
 import { markSaved } from '#kit/http/just-saved.ts';
 import { Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -25,72 +25,56 @@ import { deviceOf } from './device.rules.ts';
 import { findLink, findSession } from './queries.ts';
 import { chooseMandate, leaveSession, requestSignInLink, useSignInLink } from './session.actions.ts';
 
-const schema = z.object({
-  email: z.string().trim().toLowerCase().max(254, 'EMAIL_INVALID').pipe(z.email('EMAIL_INVALID')),
-});
-
 /** Another way to sign in, shown under the form. `goal` is the local path to go to afterwards, or empty. */
 export type OtherSignIn = (visit: Visit, goal: string) => ComponentChildren;
 
-/** GET /connexion?vers=…: asks for the e-mail address that receives the link. */
-export function showSignIn(others: readonly OtherSignIn[]): Screen {
-  return (visit) => draw(visit, untouched, visit.url.searchParams.get('vers') ?? '', others);
-}
-
-/** POST /connexion: sends the link, or nothing, and says the same in both cases. */
-export function postSignIn(others: readonly OtherSignIn[]): Screen {
-  return async (visit) => {
-    const form = await visit.form();
-    const goal = form.text('vers');
-    const read = readForm(form, schema);
-    if (!read.ok) return draw(visit, { values: form.values, faults: read.refusals }, goal, others);
+/** Sends the link, or nothing, and says the same in both cases. It is about the path to go to afterwards. */
+const signInForm = fieldForm({
+  load: (visit) => hiddenField(visit, 'vers'),
+  fields: {
+    email: ask.email(signInWords.email, { hint: signInWords.emailHint }).codes({ default: 'EMAIL_INVALID' }),
+  },
+  form: ({ lang }, goal) => ({
+    path: '/connexion',
+    hidden: { vers: localPath(goal) ?? '' },
+    button: signInWords.send[lang],
+  }),
+  act: async (visit, goal, { values: { email } }) => {
     await requestSignInLink(visit.ctx, {
-      email: read.value.email,
+      email,
       lang: visit.lang,
       demo: visit.site.demo,
       returnPath: localPath(goal) ?? '/mon-espace',
       linkHref: (token) => visit.site.publicUrl + visit.href(`/connexion/${token}`),
     });
-    return redirect(visit, '/connexion/envoi');
-  };
+    return ok(null);
+  },
+  refusals: { EMAIL_INVALID: signInWords.EMAIL_INVALID },
+  back: () => '/connexion/envoi',
+});
+
+/** GET /connexion?vers=…: asks for the e-mail address that receives the link. */
+export function showSignIn(others: readonly OtherSignIn[]): Screen {
+  return (visit) => draw(visit, visit.url.searchParams.get('vers') ?? '', others);
 }
 
-async function draw(
-  visit: Visit,
-  state: FormState,
-  goal: string,
-  others: readonly OtherSignIn[],
-): Promise<Response> {
+/** POST /connexion */
+export function postSignIn(others: readonly OtherSignIn[]): Screen {
+  return signInForm.postOn((visit, goal) => draw(visit, goal, others));
+}
+
+async function draw(visit: Visit, goal: string, others: readonly OtherSignIn[]): Promise<Response> {
   const isPaused = await isPausedForAll(visit.ctx);
   const w = inLang(signInWords, visit.lang);
   return page(visit, {
     title: w.title,
     description: w.lead,
-    status: state.faults.length > 0 ? 422 : 200,
     heading: { lead: w.lead },
     body: (
       <>
         {visit.site.mail === 'none' && <MailNotice visit={visit} />}
         {isPaused && <SignInPauseNotice lang={visit.lang} />}
-        <form class="form" method="post" action={visit.href('/connexion')} novalidate>
-          <ErrorSummary lang={visit.lang} state={state} sentences={w} />
-          <input type="hidden" name="vers" value={localPath(goal) ?? ''} />
-          <TextField
-            name="email"
-            label={w.email}
-            hint={w.emailHint}
-            type="email"
-            inputmode="email"
-            autocomplete="email"
-            state={state}
-            sentences={w}
-          />
-          <div class="form-actions">
-            <button type="submit" class="button">
-              {w.send}
-            </button>
-          </div>
-        </form>
+        <signInForm.Form visit={visit} thing={goal} />
         <ProviderNotice visit={visit} />
         {others.map((other) => other(visit, localPath(goal) ?? ''))}
         {visit.site.demo && (

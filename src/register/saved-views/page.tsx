@@ -1,12 +1,12 @@
 import type { VNode } from 'preact';
-import { z } from 'zod';
-import { inLang, type Said } from '#kit/base/i18n.ts';
+import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { may } from '#kit/context/viewer.ts';
 import { civilDay, formatDay } from '#kit/dates/instant.ts';
-import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
-import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
-import { readForm } from '#kit/http/form.ts';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldForm, fieldScreens, hiddenField } from '#kit/fields/field-form.ts';
+import type { ActScreens } from '#kit/forms/act-screens.tsx';
+import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { EmbedCode } from '#kit/ui/embed-code.tsx';
@@ -162,7 +162,7 @@ function ViewFooter({ visit, view }: { readonly visit: Visit; readonly view: Sav
 }
 
 /** POST /vues/:slug/retrait: withdraws it; sent twice, it is withdrawn once. */
-export const viewWithdrawal: DeclaredForm<{ readonly slug: string; readonly id: string }> = declareForm({
+export const viewWithdrawal: DeclaredForm<{ readonly slug: string; readonly id: string }> = fieldForm({
   load: async ({ ctx, params }: Visit): Promise<{ slug: string; id: string }> =>
     found(await findSavedView(ctx, params['slug'] ?? '')),
   form: ({ lang }, { slug }) => ({
@@ -174,25 +174,26 @@ export const viewWithdrawal: DeclaredForm<{ readonly slug: string; readonly id: 
   back: () => '/vues',
 });
 
-const name = z.string().trim().min(1, 'REQUIRED').max(100, 'TOO_LONG');
-const schema = z.object({
-  nameFr: name,
-  nameEn: z.string().trim().max(100, 'TOO_LONG').default(''),
-  picture: z.enum(codesOf(picturePaths)),
-  query: z.string().max(4000),
-});
-
 /** /vues/nouvelle?vue=map&…: names what the page before showed. */
-export const viewForm: ActScreens = actScreens({
+export const viewForm: ActScreens = fieldScreens({
   load: async (visit: Visit) => {
     const { ctx, lang, request, url } = visit;
-    const posted = request.method === 'POST' ? await visit.form() : null;
-    const asked = posted?.text('picture') ?? url.searchParams.get('vue') ?? 'list';
-    // A post with an unknown picture is refused by the schema, and keeps what was typed.
-    const picture: Picture = isPicture(asked) ? asked : found(posted && 'list');
-    const params = posted ? new URLSearchParams(posted.text('query')) : url.searchParams;
+    const isPosted = request.method === 'POST';
+    const asked = isPosted ? await hiddenField(visit, 'picture') : (url.searchParams.get('vue') ?? 'list');
+    // A post with an unknown picture is refused by its field, and keeps what was typed.
+    const picture: Picture = isPicture(asked) ? asked : found(isPosted ? 'list' : null);
+    const params = isPosted ? new URLSearchParams(await hiddenField(visit, 'query')) : url.searchParams;
     const { filters, query } = savedRequest(picture, params, civilDay(ctx.now()));
     return { picture, query, said: filtersSaid(filters, lang, await facetNames(ctx)) };
+  },
+  fields: {
+    nameFr: ask.text(viewWords.nameFr, { hint: viewWords.nameHint, max: 100 }),
+    nameEn: ask.text(viewWords.nameEn, { max: 100 }).or(''),
+    picture: ask.hidden().parse((text) => (isPicture(text) ? text : null), 'REQUIRED'),
+    query: ask
+      .hidden()
+      .mustBeSent()
+      .check((text) => text.length > 4000 && 'REQUIRED'),
   },
   page: ({ lang }, { picture, query, said }) => {
     const w = inLang(viewWords, lang);
@@ -206,17 +207,10 @@ export const viewForm: ActScreens = actScreens({
         </dl>
       ),
       hidden: { picture, query },
-      questions: [
-        { kind: 'text', name: 'nameFr', label: w.nameFr, hint: w.nameHint, maxlength: 100 },
-        { kind: 'text', name: 'nameEn', label: w.nameEn, optional: true, maxlength: 100 },
-      ],
       button: w.save,
     };
   },
-  act: async ({ ctx, viewer }, _, { form, once }) => {
-    const read = readForm(form, schema);
-    return read.ok ? saveView(ctx, viewer, { ...read.value, once }) : read;
-  },
-  refusals: viewRefusals as Readonly<Record<string, Said>>,
+  act: ({ ctx, viewer }, _, { values, once }) => saveView(ctx, viewer, { ...values, once }),
+  refusals: viewRefusals,
   next: (slug: string) => `/vues/${slug}`,
 });

@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { recordAsOne } from '#journal/record.ts';
-import { isObject, issueFaults, parseIn, readFields, readJson } from '#kit/api/input.ts';
+import { isObject, issueFaults, parseIn, readJson, readJsonFields } from '#kit/api/input.ts';
 import { apiLimits, problems } from '#kit/api/messages.ts';
 import { type ApiFault, apiFault, Problem } from '#kit/api/problem.ts';
 import type { ApiRecord, WriteRequest, Writes, Written } from '#kit/api/resource.ts';
@@ -181,7 +181,7 @@ async function applyChange(
   );
   if (current && given.length === 0) return { id: current.id, record: current };
   const { record: shape } = call.resource;
-  const { values, faults } = readFields(
+  const { values, faults } = readJsonFields(
     current ? writes.patch : writes.created,
     Object.fromEntries(given),
     shape instanceof z.ZodObject ? Object.keys(shape.shape) : [],

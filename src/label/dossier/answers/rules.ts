@@ -27,23 +27,6 @@ export const answerForm = z
     }
   });
 
-/** Reads a posted choice of figure: one of evidence, or none with a reason (LBL-07). */
-export const figureForm = z
-  .object({
-    figure: z.string().prefault(''),
-    reason: z.string().trim().max(reasonMax, 'REASON_TOO_LONG').prefault(''),
-    version: z
-      .string()
-      .regex(/^\d{1,9}$/, 'VERSION_REQUIRED')
-      .transform(Number),
-  })
-  .superRefine((typed, check) => {
-    if (typed.figure === '') check.addIssue({ code: 'custom', path: ['figure'], message: 'FIGURE_REQUIRED' });
-    if (typed.figure === 'none' && typed.reason === '') {
-      check.addIssue({ code: 'custom', path: ['reason'], message: 'REASON_REQUIRED' });
-    }
-  });
-
 /** A question with its criterion, its rank among all (from 1), and its neighbours. */
 export interface QuestionPlace {
   readonly question: CallQuestion;

@@ -4,9 +4,11 @@ import { formatNumber } from '#kit/base/numbers.ts';
 import { type Result, refuse } from '#kit/base/result.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { byField, declareForm } from '#kit/forms/declare-form.tsx';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldForm, hiddenField } from '#kit/fields/field-form.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
+import { byField } from '#kit/forms/declare-form.tsx';
 import type { FormRefusal, WordedRefusal } from '#kit/forms/faults.ts';
-import { type Form, readForm } from '#kit/http/form.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
@@ -20,7 +22,7 @@ import { Cited } from '../../core/citation.component.tsx';
 import { dossierWords } from '../../core/dossier.messages.ts';
 import type { CallIndicator } from '../../model/call-content.rules.ts';
 import { mayStillChange } from '../../model/support-window.rules.ts';
-import { figureForm, reasonMax } from '../answers/rules.ts';
+import { reasonMax } from '../answers/rules.ts';
 import { findFigureChoice, type SavedFigure } from '../draft.queries.ts';
 import { acceptCount, chooseFigure } from './actions.ts';
 import { figureEntry } from './entry.page.ts';
@@ -110,73 +112,88 @@ async function load(visit: Visit): Promise<Choices> {
   return { candidature, indicator, offered, others, saved, path: figurePath(visit) };
 }
 
-const figureChoice = declareForm({
+interface Chosen {
+  /** A figure's id, or `none`. */
+  readonly figure: string;
+  readonly reason: string;
+  readonly version: number;
+}
+
+function listedFigures({ url }: Visit, { offered, others }: Choices): readonly OfferedFigure[] {
+  return url.searchParams.has('autres') ? [...offered, ...others] : offered;
+}
+
+/** One of the figures, or none with a reason. The action checks that a figure is offered. */
+function choiceFields(visit: Visit, shown: Choices): FormField<Chosen> {
+  const { lang } = visit;
+  const w = inLang(dossierWords, lang);
+  const figures = listedFigures(visit, shown).map((one) => ({
+    value: one.id,
+    label: figureText(saidFigure(one), lang) + (one.recordedAs ? ` (${one.recordedAs[lang]})` : ''),
+    hint: (
+      <>
+        <FigureSource visit={visit} figure={saidFigure(one)} />{' '}
+        {one.isPrivate && (
+          <a href={visit.href(`${shown.path}?saisie=${one.id}`)}>
+            {privateFigureWords.correctFigure[lang]}
+            <span class="visually-hidden">, {figureText(saidFigure(one), lang)}</span>
+          </a>
+        )}
+      </>
+    ),
+  }));
+  return ask
+    .group<Chosen>({
+      figure: ask
+        .one(w.figureChoose, [...figures, { value: 'none', label: w.figureNone }], (one) => one, {
+          kind: 'radio',
+        })
+        .asText()
+        .check((figure) => figure === '' && 'FIGURE_REQUIRED'),
+      reason: ask
+        .long(w.blankReason, { max: reasonMax })
+        .codes({ TOO_LONG: 'REASON_TOO_LONG' })
+        .ifBlank('')
+        .shownWhen('figure', ['none']),
+      version: ask.version().codes({ REQUIRED: 'VERSION_REQUIRED' }),
+    })
+    .check(
+      ({ figure, reason }) =>
+        figure === 'none' && reason === '' && { field: 'reason', code: 'REASON_REQUIRED' },
+    );
+}
+
+const figureChoice = fieldForm({
   load,
-  form: (visit, { path, offered, others, saved }) => {
-    const { lang, url } = visit;
-    const w = inLang(dossierWords, lang);
-    const listed = url.searchParams.has('autres') ? [...offered, ...others] : offered;
+  fields: choiceFields,
+  form: (visit, choices) => {
+    const { path, saved } = choices;
+    const listed = listedFigures(visit, choices);
     const suggested = listed.length > 1 ? '' : (listed[0]?.id ?? 'none');
-    const kept = saved === null ? (url.searchParams.get('chiffre') ?? suggested) : (saved.figureId ?? 'none');
-    const choices = listed.map((one) => ({
-      value: one.id,
-      label: figureText(saidFigure(one), lang) + (one.recordedAs ? ` (${one.recordedAs[lang]})` : ''),
-      hint: (
-        <>
-          <FigureSource visit={visit} figure={saidFigure(one)} />{' '}
-          {one.isPrivate && (
-            <a href={visit.href(`${path}?saisie=${one.id}`)}>
-              {privateFigureWords.correctFigure[lang]}
-              <span class="visually-hidden">, {figureText(saidFigure(one), lang)}</span>
-            </a>
-          )}
-        </>
-      ),
-    }));
+    const kept =
+      saved === null ? (visit.url.searchParams.get('chiffre') ?? suggested) : (saved.figureId ?? 'none');
     return {
       path,
       hidden: { version: String(saved?.version ?? 0) },
       values: { figure: kept, reason: saved?.blankReason },
-      questions: [
-        {
-          kind: 'radio',
-          name: 'figure',
-          label: w.figureChoose,
-          choices: [...choices, { value: 'none', label: w.figureNone }],
-        },
-        {
-          kind: 'long',
-          name: 'reason',
-          label: w.blankReason,
-          maxlength: reasonMax,
-          when: { name: 'figure', is: ['none'] },
-        },
-      ],
-      button: w.save,
+      button: dossierWords.save[visit.lang],
     };
   },
-  act: (visit, choices, { form }) => choose(visit, choices, form),
+  act: (visit, choices, { values }) => choose(visit, choices, values),
   refusals: figureRefusals,
   back: (_, { candidature }) => `/candidatures/${candidature.slug}/dossier`,
 });
 
 async function choose(
   visit: Visit,
-  { candidature, indicator, offered, saved }: Choices,
-  form: Form,
+  { candidature, indicator, offered }: Choices,
+  { figure, reason, version }: Chosen,
 ): Promise<Result<unknown, FormRefusal<string>>> {
   const w = inLang(dossierWords, visit.lang);
   const stale = (theirs: SavedFigure | null): WordedRefusal => ({
     code: 'FIGURE_STALE',
     sentence: `${w.FIGURE_STALE} ${w.figureTheirs} ${choiceText(visit, offered, theirs)}`,
   });
-  const read = readForm(form, figureForm);
-  // The form comes back with the current version, so a colleague's change is reported with the other faults.
-  if (!read.ok)
-    return Number(form.text('version')) < (saved?.version ?? 0)
-      ? refuse<FormRefusal<string>>(...read.refusals, stale(saved))
-      : read;
-  const { figure, reason, version } = read.value;
   const choice = figure === 'none' ? { blankReason: reason } : { figureId: figure };
   const input = { slug: candidature.slug, indicator: indicator.key, choice, version };
   const done = await chooseFigure(visit.ctx, visit.viewer, input);
@@ -190,11 +207,12 @@ async function choose(
   );
 }
 
-const acceptance = declareForm({
-  load: async (visit) => {
-    const form = await visit.form();
-    return { path: figurePath(visit), seen: form.text('seen'), isPresented: form.text('present') !== '' };
-  },
+const acceptance = fieldForm({
+  load: async (visit) => ({
+    path: figurePath(visit),
+    seen: await hiddenField(visit, 'seen'),
+    isPresented: (await hiddenField(visit, 'present')) !== '',
+  }),
   form: ({ lang }, { path, seen, isPresented }) => ({
     path: `${path}/registre`,
     hidden: { seen, present: isPresented ? 'yes' : '' },
