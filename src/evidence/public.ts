@@ -47,8 +47,6 @@ export {
   type CorrectedRecord,
   type Correction,
   type CorrectionRequest,
-  saidFields,
-  type UntypedCorrectionRequest,
   withContent,
 } from './corrections/rules.ts';
 export { listEvents, type TimelineEvent } from './events/queries.ts';

@@ -10,7 +10,6 @@ export {
   addCorrection,
   type CorrectionResult,
   correctRecord,
-  untypedCorrectRecord,
 } from './corrections/writes.ts';
 export { enterIndicator, enterOwnIndicator, withdrawFigureIfInForce } from './figures/writes.ts';
 export { addSource } from './sources/writes.ts';

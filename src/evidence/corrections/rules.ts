@@ -1,5 +1,4 @@
 import type { Said } from '#kit/base/i18n.ts';
-import type { Form } from '#kit/http/form.ts';
 
 export type CorrectionAction = 'corrected' | 'withdrawn' | 'restored';
 export type CorrectionRefusal = 'NOTHING_CHANGED' | 'CORRECTED_MEANWHILE';
@@ -38,19 +37,6 @@ export interface CorrectionRequest<Values = unknown> {
   readonly key: string;
 }
 
-/** A correction form, as it was sent. */
-export interface UntypedCorrectionRequest {
-  readonly record: CorrectedRecord;
-  /** What the form offered. */
-  readonly offered: readonly CorrectionAction[];
-  readonly former: Correction['former'];
-  readonly formPath: string;
-  /** Stands for a reason left blank. Without it, a reason is required. */
-  readonly defaultReason?: string | undefined;
-  readonly form: Form;
-  readonly once: string;
-}
-
 export type StoredContent = Readonly<Record<string, unknown>>;
 
 /** JSON has no big integers: an amount is stored as `{ bigint: '1200' }`. */
@@ -66,9 +52,4 @@ export function withContent<Row>(row: Row, content: StoredContent | null | undef
     typeof value === 'object' && value !== null && 'bigint' in value ? BigInt(`${value.bigint}`) : value,
   ]);
   return { ...row, ...Object.fromEntries(values) };
-}
-
-/** A text in both languages, as the fields of a `said` question. */
-export function saidFields(name: string, said: Said | null | undefined): Record<string, string> {
-  return { [`${name}Fr`]: said?.fr ?? '', [`${name}En`]: said && said.en !== said.fr ? said.en : '' };
 }

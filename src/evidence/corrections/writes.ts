@@ -1,10 +1,10 @@
 import { sql } from 'kysely';
-import { keyWithContent, runAction } from '#journal/action.ts';
+import { runAction } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Tx } from '#kit/db/database.ts';
-import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
+import type { FieldRefusal } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import type { Gate } from '#kit/http/route.ts';
 import {
@@ -13,14 +13,13 @@ import {
   type CorrectionRefusal,
   type CorrectionRequest,
   storedContent,
-  type UntypedCorrectionRequest,
 } from './rules.ts';
 
-export interface NewCorrection extends Pick<UntypedCorrectionRequest, 'formPath'> {
+export interface NewCorrection extends Pick<CorrectionRequest, 'formPath'> {
   readonly record: CorrectedRecord;
   readonly action: CorrectionAction;
   readonly content?: object | null;
-  readonly former?: UntypedCorrectionRequest['former'];
+  readonly former?: CorrectionRequest['former'];
   readonly reason: string;
   readonly at: Date;
 }
@@ -90,27 +89,4 @@ export function correctRecord<Code extends string = never, Content extends objec
     }),
     constraints: { correction_number: meanwhile, ...rules.constraints },
   });
-}
-
-export async function untypedCorrectRecord<Code extends string = never, Content extends object = object>(
-  ctx: Ctx,
-  request: UntypedCorrectionRequest,
-  rules: CorrectionRules<Code, Content> & { read?(read: FormReader<Code>): Content },
-): CorrectionResult<Code> {
-  const { record, offered, form, formPath } = request;
-  const read = new FormReader<Code>(form);
-  const action = offered.find((one) => one === (form.text('act') || offered[0])) ?? null;
-  const values = action === 'corrected' ? (rules.read?.(read) ?? null) : null;
-  const reason = (!read.has('reason') && request.defaultReason) || read.text('reason', 500);
-  const key = keyWithContent({ once: request.once, form, files: [] });
-  const typed = read.result({
-    record,
-    action,
-    values,
-    former: values ? request.former : {},
-    reason,
-    formPath,
-    key,
-  });
-  return typed.ok ? correctRecord(ctx, typed.value, rules) : typed;
 }

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { correctionWords, draftCorrectionWords } from '#evidence/corrections/messages.ts';
+import { correctionRefusals, correctionWords, draftCorrectionWords } from '#evidence/corrections/messages.ts';
 import { commitmentsOf, findCommitment } from '#evidence/public.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { correct, linkWith } from '../../../test/harness/corrections.ts';
@@ -26,6 +26,8 @@ story(
     });
     await correct(team, form, 'save', { wording: 'Financer deux postes', amount: '50 000', reason: '' });
     await correct(team, form, 'save', { due: '12/2027', reason: 'Motif du brouillon' });
+    const same = await correct(team, form, 'save', { amount: '50 000 €', due: 'décembre 2027' });
+    assert.deepEqual(same.refusals(correctionRefusals), { _form: 'NOTHING_CHANGED' });
     const other = (await commitmentsOf(world.ctx, (await findCommitment(world.ctx, id)).subject))[1];
     await team.send((await team.get(`${list}/${other.id}/correction`)).form(draftCorrectionWords.withdraw));
 
