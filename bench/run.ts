@@ -22,6 +22,7 @@ import { benchLedger } from './ledger.ts';
 import { benchLedgerBalances, benchLedgerCrash, benchLedgerHistories } from './ledger-at-length.ts';
 import { benchLinkage } from './linkage.ts';
 import { benchMatching } from './matching.ts';
+import { benchNetwork } from './network.ts';
 import { benchPages } from './pages.ts';
 import { benchPagesBaseline } from './pages-baseline.ts';
 import { benchPeer } from './peer.ts';
@@ -61,6 +62,7 @@ const benches = {
   assignment: benchAssignment,
   calibration: benchCalibration,
   champions: benchChampions,
+  network: benchNetwork,
   'application-list': benchApplicationList,
   instruction: benchInstructionList,
   ledger: benchLedger,

@@ -31,6 +31,7 @@ import type { Live } from '#kit/live/live.ts';
 import { answerFailure, type Log, refuseVisit, visitOf } from '#kit/ui/handle.ts';
 import { rateLimitAnswer } from '#kit/ui/rate-limit-page.tsx';
 import { unavailableAnswer } from '#kit/ui/unavailable-page.tsx';
+import { labelFigures } from '#network/parts.tsx';
 import { isLocalRequest } from '#people/core/demo.rules.ts';
 import type { IdentityProvider } from '#people/oidc/provider.rules.ts';
 import { findViewers } from '#people/public.ts';
@@ -67,6 +68,8 @@ export interface AppParts {
   readonly smtp?: boolean;
   /** The private addresses and ranges that webhooks may go to. */
   readonly webhookAllow?: readonly string[] | undefined;
+  /** Those at which the sites of a network may be read. */
+  readonly networkAllow?: readonly string[] | undefined;
   readonly hostingProblems?: SiteFrame['hostingProblems'];
   /** Whether the Grenoble example is what this instance holds. */
   readonly example: boolean;
@@ -321,6 +324,7 @@ function visitWith(
     wasSubmitted,
     listViews: teamViews,
     publicationsNaming,
+    labelFigures,
     styleHref: parts.assets.styleHref,
     scriptHref: parts.assets.scriptHref,
     fontHref: parts.assets.fontHref,
@@ -328,6 +332,7 @@ function visitWith(
     basemap: parts.basemap?.style ?? null,
     onlineMaps: parts.onlineMaps,
     webhookAllow: parts.webhookAllow,
+    networkAllow: parts.networkAllow,
     hostingProblems: parts.hostingProblems,
   };
   return visitOf({ request, lang, params, ctx: contextOf(parts, viewer), viewer, site });

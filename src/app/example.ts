@@ -4,6 +4,7 @@ import { loadEvidenceExample } from '#evidence/example/example.ts';
 import { loadFundingExample, loadFundingFactsExample } from '#funding/example/example.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { loadLabelExample } from '#label/example/example.ts';
+import { loadNetworkExample } from '#network/example/example.ts';
 import { loadCallExample } from '#outreach/example/call.example.ts';
 import { loadOutreachExample } from '#outreach/example/example.ts';
 import { loadPeopleExample } from '#people/example/example.ts';
@@ -33,6 +34,7 @@ const parts: readonly { readonly name: string; readonly load: ExampleLoader }[] 
   { name: 'funding', load: loadFundingExample },
   { name: 'outreach', load: loadOutreachExample },
   { name: 'call', load: loadCallExample },
+  { name: 'network', load: loadNetworkExample },
   { name: 'site', load: loadSiteExample },
 ];
 

@@ -46,6 +46,8 @@ import { candidatureThread } from '#label/overview/thread.page.ts';
 import { agendaCandidatures } from '#label/public.ts';
 import { labelRoutes } from '#label/routes.ts';
 import { labelSignUps } from '#label/sign-up/actions.ts';
+import { pinnedIssuers } from '#network/public.ts';
+import { networkRoutes } from '#network/routes.ts';
 import { showOpenData } from '#opendata/datasets.page.tsx';
 import { acceleratorSection } from '#outreach/accelerators/section.page.tsx';
 import { placeSignUps } from '#outreach/applications/sign-up.actions.ts';
@@ -109,7 +111,8 @@ const fixedRoutes: readonly Route[] = [
   ...placeRoutes(addNamedActor),
   ...deskRoutes(placeDesk),
   ...reportRoutes,
-  ...proofRoutes,
+  ...proofRoutes(pinnedIssuers),
+  ...networkRoutes,
   ...threadRoutes(candidatureThread),
 ];
 

@@ -14,6 +14,8 @@ export interface Settings {
   readonly trustedProxies: readonly string[];
   /** The private addresses and ranges that webhooks may go to. */
   readonly webhookAllow?: readonly string[];
+  /** Those at which the sites of a network may be read. */
+  readonly networkAllow?: readonly string[];
   /** Where Prometheus metrics are served; null: nowhere. */
   readonly metrics: { readonly port: number; readonly host: string } | null;
   readonly logLevel: LogLevel;

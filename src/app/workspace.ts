@@ -12,6 +12,7 @@ import type { Mandate, Viewer } from '#kit/context/viewer.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Link, Task, Tool, WorkspaceSource } from '#kit/http/workspace.ts';
 import { workspace as label } from '#label/overview/workspace.page.ts';
+import { networkWorkspace } from '#network/workspace/workspace.page.ts';
 import { workspace as outreach } from '#outreach/overview/overview.page.tsx';
 import { placesWorkspace } from '#outreach/review/workspace.page.ts';
 import { endingsWorkspace } from '#people/endings/workspace.page.ts';
@@ -42,6 +43,7 @@ export const sources: readonly WorkspaceSource[] = [
   evidence,
   placesWorkspace,
   outreach,
+  networkWorkspace,
   people,
   mailWorkspace,
   ownMailWorkspace,

@@ -1,10 +1,10 @@
 import { sql } from 'kysely';
-import type { Database } from '#kit/db/database.ts';
+import type { Database, ReadDb } from '#kit/db/database.ts';
 
 export type InstanceContent = 'example' | 'own';
 
 /** What this instance was at its first start; null before it. */
-export async function instanceContent(database: Database): Promise<InstanceContent | null> {
+export async function instanceContent(database: ReadDb): Promise<InstanceContent | null> {
   const { rows } = await sql<{ content: InstanceContent }>`select content from totem.instance`.execute(
     database,
   );

@@ -185,6 +185,9 @@ Commandes
   sign-in-link ADRESSE  affiche le lien de connexion d'une personne et ses liens non distribués ; noté au journal
   token create ADRESSE --scope read|write  crée un jeton d'API et l'affiche : --name NOM, --days N (90)
   token list [ADRESSE], token revoke ID    liste les jetons, en révoque un
+  network add URL [--label LABEL]          ajoute un territoire au réseau et lit son site
+  network list, network remove URL         liste les territoires du réseau, en retire un
+  network refresh [URL]                    relit tous les sites, ou un seul
   migrate          met la base au niveau de cette version, sans servir
   backup           sauvegarde la base et les fichiers, même en service : --out FICHIER
   restore FICHIER  restaure une sauvegarde dans un nouveau dossier (--data) ou une base vide (DATABASE_URL)
@@ -228,6 +231,7 @@ Options communes
 
 Variables : DATABASE_URL (PostgreSQL 15 ou plus récent au lieu de la base embarquée), PORT, HOST, PUBLIC_URL,
   TOTEM_DATA, TOTEM_EMPTY, TOTEM_SIGNING_KEY, TOTEM_KEY_FILE, PGSSLMODE, TOTEM_TIMESTAMP_URL, TOTEM_WEBHOOK_ALLOW,
+  TOTEM_NETWORK_ALLOW,
   SMTP_URL, SMTP_OAUTH_*, MAIL_FROM, S3_ENDPOINT, S3_BUCKET, S3_REGION, S3_ACCESS_KEY_ID, S3_SECRET_ACCESS_KEY,
   DATABASE_LISTEN_URL, TRUSTED_PROXIES, METRICS_PORT, METRICS_HOST, TOTEM_LOG (error, warn ou info),
   TOTEM_API_RATE_LIMIT, TOTEM_BASEMAP (archive PMTiles posée sous les cartes),
@@ -249,6 +253,9 @@ Commands
   sign-in-link ADDRESS  prints a person's sign-in link and their undelivered links; recorded in the journal
   token create EMAIL --scope read|write  creates an API token and prints it: --name NAME, --days N (90)
   token list [EMAIL], token revoke ID    lists the tokens, revokes one
+  network add URL [--label LABEL]        adds a territory to the network and reads its site
+  network list, network remove URL       lists the network's territories, removes one
+  network refresh [URL]                  reads every site again, or one
   migrate          brings the database to this version, without serving
   backup           backs up the database and the files, even while serving: --out FILE
   restore FILE     restores a backup into a new folder (--data) or an empty database (DATABASE_URL)
@@ -292,6 +299,7 @@ Common options
 
 Variables: DATABASE_URL (PostgreSQL 15 or newer instead of the embedded database), PORT, HOST, PUBLIC_URL,
   TOTEM_DATA, TOTEM_EMPTY, TOTEM_SIGNING_KEY, TOTEM_KEY_FILE, PGSSLMODE, TOTEM_TIMESTAMP_URL, TOTEM_WEBHOOK_ALLOW,
+  TOTEM_NETWORK_ALLOW,
   SMTP_URL, SMTP_OAUTH_*, MAIL_FROM, S3_ENDPOINT, S3_BUCKET, S3_REGION, S3_ACCESS_KEY_ID, S3_SECRET_ACCESS_KEY,
   DATABASE_LISTEN_URL, TRUSTED_PROXIES, METRICS_PORT, METRICS_HOST, TOTEM_LOG (error, warn or info),
   TOTEM_API_RATE_LIMIT, TOTEM_BASEMAP (a PMTiles archive laid under the maps),

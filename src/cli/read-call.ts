@@ -50,6 +50,8 @@ export interface Call {
   /** The files that `register diff` compares. */
   readonly diff: DiffCall;
   readonly funding: FundingCall;
+  /** The slug of a label, for `network add`. */
+  readonly label: string | null;
   /** The options of `token create`, as typed. */
   readonly token: Readonly<Record<'scope' | 'name' | 'days', string | null>>;
   /** Who becomes administrator at this start; null for nobody new. */
@@ -110,6 +112,7 @@ const options = {
   year: { type: 'string' },
   scope: { type: 'string' },
   days: { type: 'string' },
+  label: { type: 'string' },
   all: { type: 'boolean' },
   lang: { type: 'string' },
   demo: { type: 'boolean' },
@@ -174,6 +177,7 @@ export function readCall(args: readonly string[], env: Environment): Call {
     lookup: { name: text('name'), commune: text('commune'), website: text('website') },
     diff: { before: text('before'), after: text('after'), key: text('key'), out },
     funding: { format: text('format'), books: text('books'), year: text('year'), all, out },
+    label: text('label'),
     token: { scope: text('scope'), name: text('name'), days: text('days') },
     administrator,
     faults,
@@ -259,6 +263,7 @@ function operationOf(
   Settings,
   | 'trustedProxies'
   | 'webhookAllow'
+  | 'networkAllow'
   | 'metrics'
   | 'logLevel'
   | 'timestampUrl'
@@ -270,6 +275,8 @@ function operationOf(
   for (const range of trustedProxies) if (!isProxyRange(range)) faults.push(`TRUSTED_PROXIES ${range}`);
   const webhookAllow = (env['TOTEM_WEBHOOK_ALLOW'] ?? '').split(/[\s,]+/).filter(Boolean);
   for (const range of webhookAllow) if (!isProxyRange(range)) faults.push(`TOTEM_WEBHOOK_ALLOW ${range}`);
+  const networkAllow = (env['TOTEM_NETWORK_ALLOW'] ?? '').split(/[\s,]+/).filter(Boolean);
+  for (const range of networkAllow) if (!isProxyRange(range)) faults.push(`TOTEM_NETWORK_ALLOW ${range}`);
   const port = env['METRICS_PORT'] || null;
   if (port !== null && (!/^\d+$/.test(port) || Number(port) > 65535)) faults.push(`METRICS_PORT ${port}`);
   const level = env['TOTEM_LOG'] || 'warn';
@@ -285,6 +292,7 @@ function operationOf(
     timestampUrl,
     trustedProxies,
     webhookAllow,
+    networkAllow,
     metrics: port === null ? null : { port: Number(port), host: env['METRICS_HOST'] || 'localhost' },
     logLevel: logLevel ?? 'warn',
     onlineMaps: readOnlineMaps(env, faults),

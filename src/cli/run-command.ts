@@ -22,6 +22,7 @@ const commands: Readonly<Record<string, Command>> = {
   'sign-in-link': async ({ settings, words }, { io }) =>
     (await import('./commands/sign-in-link.ts')).signInLinkCommand(settings, io, words.slice(1)),
   token: async (call, { io }) => (await import('./commands/token.ts')).tokenCommand(call, io),
+  network: async (call, { io }) => (await import('./commands/network.ts')).networkCommand(call, io),
   migrate: async ({ settings }, { io }) =>
     (await import('./commands/migrate.ts')).migrateCommand(settings, io),
   backup: async ({ settings, backupFile }, { io }) =>
@@ -126,7 +127,7 @@ function sayDiskFull({ shortage }: DiskFull, lang: Lang): string {
 /** The words that name a command: those that a file may follow are named by their first two. */
 function nameOf(words: readonly string[]): string {
   const [first = ''] = words;
-  if (['sign-in-link', 'restore', 'keys', 'token'].includes(first)) return first;
+  if (['sign-in-link', 'restore', 'keys', 'token', 'network'].includes(first)) return first;
   const two = words.slice(0, 2).join(' ');
   return words.length === 3 && two === 'register contours' ? two : words.join(' ');
 }

@@ -10,6 +10,7 @@ import { databaseAnswers as isAnswering } from '#kit/db/database.ts';
 import { gatherAssets } from '#kit/http/assets.ts';
 import type { Basemap } from '#kit/http/basemap.ts';
 import { connectLive } from '#kit/live/relay.ts';
+import { type NetworkOrder, runNetworkOrder } from '#network/members/orders.actions.ts';
 import { createIdentityProvider } from '#people/oidc/provider.gateway.ts';
 import { countMail } from '#people/outbox/failures.queries.ts';
 import { appointAdministrator, endDemo, issuePersonalLinks } from '#people/sign-in/operator.actions.ts';
@@ -31,6 +32,7 @@ import { declareInstance, instanceContent } from './instance.ts';
 import type { ExitCode, Io } from './io.ts';
 import { createLog } from './log.ts';
 import { commandWords } from './messages.ts';
+import { startNetwork } from './network-job.ts';
 import { type Home, oneAtATime } from './open-home.ts';
 import { startRetention } from './retention-job.ts';
 import { keysContext, prepareSigningKey } from './signing-key.ts';
@@ -78,15 +80,13 @@ export async function serve(
     publicDemo: settings.publicDemo,
     smtp: settings.smtpUrl !== null,
     webhookAllow: settings.webhookAllow,
+    networkAllow: settings.networkAllow,
     hostingProblems,
     example: content === 'example',
     tokenRateLimit: settings.tokenRateLimit,
     publicUrl: settings.publicUrl ?? `http://localhost:${settings.port}`,
   };
-  const ctx: Ctx = {
-    ...contextOf(parts, nobody),
-    author: { kind: 'system', id: 'command-line', mandateId: null },
-  };
+  const ctx = operatorContext(parts);
   const stopTimeZone = await followTimeZone(ctx);
   await settleData(ctx, parts, io);
   for (const warning of mailWarnings(settings)) io.err(warning[io.lang]);
@@ -98,7 +98,7 @@ export async function serve(
       ? await startControl(
           settings.dataFolder,
           siteUrlOn(settings.host, server.port),
-          commandHandlers(ctx, publicUrl),
+          commandHandlers(ctx, { ...parts, publicUrl }),
           home.source,
         )
       : null;
@@ -141,10 +141,16 @@ async function checkHosting(
   return check;
 }
 
-function commandHandlers(ctx: Ctx, publicUrl: string): Handlers {
+function operatorContext(parts: AppParts): Ctx {
+  return { ...contextOf(parts, nobody), author: { kind: 'system', id: 'command-line', mandateId: null } };
+}
+
+function commandHandlers(ctx: Ctx, parts: AppParts): Handlers {
+  const { publicUrl } = parts;
   return {
     '/': (email) => issuePersonalLinks(ctx, email, publicUrl),
     '/token': (order) => runTokenOrder(ctx, JSON.parse(order) as TokenOrder),
+    '/network': (order) => runNetworkOrder(ctx, parts, JSON.parse(order) as NetworkOrder),
   };
 }
 
@@ -156,6 +162,7 @@ function startJobs(settings: Settings, parts: AppParts, publicUrl: string): (() 
     startRetention(parts),
     startTimestamps(settings.timestampUrl, parts),
     startDiscovery(parts),
+    startNetwork({ ...parts, publicUrl }),
   ];
 }
 

@@ -37,6 +37,9 @@ const unsealed: Readonly<Record<string, string>> = {
     'register.actor_change',
   'an index that triggers derive from sealed rows': 'register.moved_link register.standing_unit_decision',
   'a lock, or a counter for caches': 'register.match_lease register.actor.changed_in council.sitting.version',
+  'a copy of what another site publishes, and the result of the last attempt to read it': `network.company network.logo
+    network.member.read_at network.member.tried_at network.member.version network.member.failure network.member.offered_key
+    network.office.read_at network.office.tried_at network.office.version network.office.failure network.office.offered_key`,
   'a job’s progress, and its copy of public registers; what the team accepts is sealed':
     'register.discovery_step register.finding',
   'a copy of an imported file, whose hash is sealed':

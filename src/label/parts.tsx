@@ -1,4 +1,7 @@
 // The door of markup: what higher screens show of the label.
 
 export { StandingNotice } from './candidatures/status.component.tsx';
+export { Cited } from './core/citation.component.tsx';
+export { Day } from './core/day.component.tsx';
 export { DayChoice, dayAsked } from './network/day-choice.component.tsx';
+export { labelTones, standingName } from './network/label-table.component.tsx';

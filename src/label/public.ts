@@ -10,6 +10,7 @@ export {
   type Standing,
 } from './candidatures/queries.ts';
 export { listWaivers, type Waiver } from './candidatures/waivers.queries.ts';
+export { examinerPermissions } from './core/permissions.ts';
 export { type GrantedLabel, grantedLabels, grantHashes } from './decisions/grants.queries.ts';
 export { type LabelGrant, labelHolder } from './decisions/grants.rules.ts';
 export { evidenceSlug } from './dossier/figures/queries.ts';
@@ -18,7 +19,16 @@ export { externalApplications } from './external/queries.ts';
 export type { CallContent, CallCriterion, CallIndicator, SourceRef } from './model/call-content.rules.ts';
 export type { Actor, CandidatureEvent, CandidatureState } from './model/candidature-states.rules.ts';
 export type { HistoryItem } from './model/known-history.rules.ts';
+export { isMember } from './model/label-on.rules.ts';
 export { isSameCity, type PlaceAbroad, placeSaid, readPlaceAbroad } from './model/territory.rules.ts';
-export { type LabelRow, labelsOn } from './network/labels.queries.ts';
+export { type ComparedCell, type Unlike, unlikeness } from './network/compare-territories.rules.ts';
+export { type ComparedRow, compareLabels } from './network/comparison.queries.ts';
+export {
+  type LabelRow,
+  labelsOn,
+  listNetwork,
+  type NetworkRow,
+  openingDay,
+} from './network/labels.queries.ts';
 export type { CandidatureThread, ThreadFigure } from './overview/thread.queries.ts';
 export { agendaCandidatures } from './team/council-request.queries.ts';

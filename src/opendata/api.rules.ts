@@ -6,6 +6,7 @@ import { present } from '#kit/base/result.ts';
 export const apiTags = {
   v1: { fr: 'Lire et écrire, page par page : /api/v1', en: 'Read and write, with pagination: /api/v1' },
   register: { fr: 'Le registre', en: 'The directory' },
+  network: { fr: 'Le réseau des territoires', en: 'The network of territories' },
   reconciliation: {
     fr: 'Réconciliation (W3C, version 0.2)',
     en: 'Reconciliation (W3C, version 0.2)',

@@ -1,2 +1,2 @@
-export { callsTopic } from './calls/call.rules.ts';
-export { publicCallOwners } from './calls/queries.ts';
+export { callsTopic, phaseOf } from './calls/call.rules.ts';
+export { listCalls as listPlaceCalls, publicCallOwners } from './calls/queries.ts';

@@ -55,6 +55,7 @@ export {
   layers,
 } from './core/vocabulary.rules.ts';
 export { websiteStanding } from './core/website.rules.ts';
+export { type DirectoryRow, publicDirectory } from './dashboards/directory.queries.ts';
 export { figureTotals, latestTotals } from './dashboards/numbers.queries.ts';
 export { listedTerms } from './dashboards/terms.queries.ts';
 export { type RegisterTotal, type RegisterYear, registerYear } from './dashboards/year.queries.ts';
@@ -66,6 +67,7 @@ export type { YearBracket } from './figure-data/bracket.rules.ts';
 export {
   type Company,
   type CompanyFact,
+  companyKinds,
   type FactsByType,
   type FactType,
   factKinds,

@@ -303,6 +303,13 @@ export const samplePaths: Readonly<Record<string, string | null>> = {
   '/candidatures/:slug/renouvellement': `${rehearsal}/renouvellement`,
   '/instruction/:slug/audit': '/instruction/digital-grenoble-repetition/audit',
   '/instruction/:slug/label': '/instruction/digital-grenoble-repetition/label',
+  '/.well-known/totem.json': null,
+  '/reseau.json': null,
+  '/reseau.csv': null,
+  '/reseau/territoires.csv': null,
+  '/reseau/territoires.xlsx': null,
+  '/reseau/logos/:hash': null,
+  '/reseau/territoires/selection': '/reseau/territoires/selection?act=add',
   '/labels/reseau': '/labels/reseau?au=2015-06-25',
   '/labels/reseau/comparaison':
     '/labels/reseau/comparaison?au=2015-06-25&avec=digital-grenoble-2014&avec=rennes-2014',

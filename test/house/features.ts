@@ -262,6 +262,17 @@ export const features: Readonly<Record<string, readonly string[]>> = {
 
   proof: ['format', 'verifier', 'credentials', 'thread'],
 
+  network: [
+    'model',
+    'summary',
+    'reading',
+    'members',
+    'spreadsheet',
+    'national',
+    'territory',
+    'workspace',
+    'example',
+  ],
   site: [
     'core',
     'settings',

@@ -11,6 +11,7 @@ export const floors: readonly (readonly string[])[] = [
   ['label', 'funding'],
   ['outreach', 'reports'],
   ['proof'],
+  ['network'],
   ['site', 'opendata', 'company'],
 ];
 

@@ -82,8 +82,7 @@ story('every untranslated text on a public English page is marked as French', as
     }
     return response;
   };
-  // The network's map shortens the titles of applications to names of places, which have no language.
-  const isEnglishPage = (path: string) => path !== '/en/labels/reseau' && /^\/en(\/[^.?]*)?$/.test(path);
+  const isEnglishPage = (path: string) => /^\/en(\/[^.?]*)?$/.test(path);
   await crawl('visitor', (path) => (isEnglishPage(path) ? read(path) : Promise.resolve(new Response())), {
     perShape: 1,
   });

@@ -9,6 +9,7 @@ export const readOnlyRoutes: Readonly<Record<string, string>> = {
   '/conseil/membres/renouvellement': 'previews a file',
   '/territoire/adherents/import': 'previews a file',
   '/territoire/evenements/:id/import': 'previews a file',
+  '/reseau/territoires/import': 'previews a file',
   '/journal/point-de-controle': 'checks a saved checkpoint',
   '/mon-compte/identites': 'leads to the identity provider',
   '/api/reconciliation/acteurs': 'a search',
@@ -50,7 +51,7 @@ export const openRoutes: Readonly<Record<string, string>> = {
 export const instanceWideRoles: Readonly<Partial<Record<Role, RegExp>>> = {
   administrator: /^\/(mandats|courriels|donnees-personnelles|site|territoire\/(pages|identite))\b/,
   programme_office:
-    /^\/(site\/pages|appels|labels|mandats\/(fonctions|roles-publics)|instruction|decisions|jury|jurys\/:kind\/:call\/reunion|international|financements\/faits|candidatures\/:slug\/(synthese|suivi))\b/,
+    /^\/(site\/pages|appels|labels|mandats\/(fonctions|roles-publics)|instruction|decisions|reseau|jury|jurys\/:kind\/:call\/reunion|international|financements\/faits|candidatures\/:slug\/(synthese|suivi))\b/,
   deciding_authority: /^\/(decisions|instruction\/(:slug\/label|selection\/etapes))\b/,
   operator:
     /^\/financements\/(enveloppes|ecritures|paiements|de-minimis|releves|nature|faits|(dossiers|aides)\/selection)\b/,

@@ -13,6 +13,7 @@ import { councilOperations } from './council.ts';
 import { withCommonErrors } from './errors.ts';
 import { fundingOperations } from './funding.ts';
 import { labelOperations } from './label.ts';
+import { networkOperations } from './network.ts';
 import { proofOperations } from './proof.ts';
 import { batchAnswerShape, reconciliationOperations, serviceAnswerShape } from './reconciliation.ts';
 import { registerOperations, searchOperations } from './register.ts';
@@ -76,6 +77,7 @@ const siteOperations: readonly ApiOperation[] = [
   ...councilOperations,
   ...fundingOperations,
   ...proofOperations,
+  ...networkOperations,
   oembedOperation,
   otherFiles,
   itself,

@@ -40,6 +40,10 @@ export interface Champion {
 
 const fictitiousMark = /\s*\((?:entreprise )?(?:fictif|fictive|fictitious)\)/i;
 
+export function isFictitiousName(name: string): boolean {
+  return fictitiousMark.test(name);
+}
+
 /** `facts` must hold no confidential one. */
 export function championOf(
   actor: Actor,

@@ -6,7 +6,7 @@ import type { Tx } from '#kit/db/database.ts';
 import { type JournalEvent, record } from '../record.ts';
 import { printedRows, signaturesSubject } from './checkpoint.queries.ts';
 import { signCheckpoint } from './checkpoint.rules.ts';
-import { keyRing, keysInJournal, keysSubject } from './keys.queries.ts';
+import { keyRing, keysInJournal, keysSubject, rotationsSubject } from './keys.queries.ts';
 import {
   type KeyProblem,
   type KeyRing,
@@ -19,6 +19,7 @@ import {
   supersedes,
   withNewKey,
 } from './keys.rules.ts';
+import { signRotation } from './signed-document.rules.ts';
 
 export type KeyChange =
   | { readonly kind: 'rotate' | 'replace-lost' }
@@ -67,6 +68,10 @@ export async function changeKey(ctx: Ctx, change: KeyChange): Promise<Result<Key
     };
     const events = await eventsFor(locked, stored.keys);
     if (ring.signer && !keepsKey) events.unshift(...(await keptSignatures(locked, ring.signer)));
+    if (ring.signer && change.kind === 'rotate') {
+      const data = signRotation(ring.signer, present(stored.keys.at(-1), 'a rotation adds a key'));
+      events.unshift({ event: 'rotation.signed', subject: rotationsSubject, data });
+    }
     await file.replace(keyFileText(stored));
     return ok(events);
   });

@@ -9,19 +9,26 @@ import {
   secretsKeyOf,
 } from './keys.rules.ts';
 
+import { rotationShape, type Signed, signDocument } from './signed-document.rules.ts';
+
 export const keysSubject = 'journal/keys';
+export const rotationsSubject = 'journal/rotations';
 
 export type KeysCtx = Pick<Ctx, 'db' | 'keyFile'>;
 
-export async function keysInJournal({ db }: Pick<Ctx, 'db'>): Promise<PublicKey[]> {
+async function dataUnder({ db }: Pick<Ctx, 'db'>, subject: string): Promise<unknown[]> {
   const rows = await db
     .withTables<JournalTables>()
     .selectFrom('journal.entry')
     .select('data')
-    .where('subject', '=', keysSubject)
+    .where('subject', '=', subject)
     .orderBy('seq')
     .execute();
-  return journalledKeys(rows.map((row) => row.data));
+  return rows.map((row) => row.data);
+}
+
+export async function keysInJournal(ctx: Pick<Ctx, 'db'>): Promise<PublicKey[]> {
+  return journalledKeys(await dataUnder(ctx, keysSubject));
 }
 
 /** Read at each use, so that a rotation reaches every process. Inside a transaction, pass `{ ...ctx, db: tx }`. */
@@ -35,4 +42,14 @@ export async function keyRing(ctx: KeysCtx): Promise<KeyRing> {
 export async function secretsKey({ keyFile }: Pick<Ctx, 'keyFile'>): Promise<string | null> {
   const stored = parseKeyFile((await keyFile?.read().catch(() => null)) ?? '');
   return stored === 'KEY_UNREADABLE' ? null : secretsKeyOf(stored);
+}
+
+/** The content with the instance's keys, their rotations and a signature. Equal contents give equal documents. */
+export async function signedDocument<Content extends object>(
+  ctx: KeysCtx,
+  content: Content,
+): Promise<Content & Signed> {
+  const rows = await dataUnder(ctx, rotationsSubject);
+  const rotations = rows.flatMap((row) => rotationShape.safeParse(row).data ?? []);
+  return signDocument(content, await keyRing(ctx), rotations);
 }

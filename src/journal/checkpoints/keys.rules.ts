@@ -5,7 +5,7 @@ import { sha256 } from '#kit/base/ids.ts';
 /** In the order that a key goes through them. Only the active key signs. */
 const keyStates = ['active', 'retired', 'compromised'] as const;
 
-const publicKeySchema = z.object({
+export const publicKeySchema = z.object({
   /** The first 16 hexadecimal digits of the public key's SHA-256. */
   id: z.string().regex(/^[0-9a-f]{16}$/),
   /** The 32 bytes of the Ed25519 key in base64url: the `x` of a JWK. */

@@ -46,6 +46,7 @@ export const areas: Readonly<Record<Area, AreaDeclaration>> = {
       '/mandats/fonctions',
       '/mandats/roles-publics',
       '/mandats/passation',
+      '/reseau/territoires',
     ],
     roles: ['programme_office'],
   },

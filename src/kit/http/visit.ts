@@ -1,5 +1,5 @@
 import type { ComponentChildren, VNode } from 'preact';
-import type { Lang } from '../base/i18n.ts';
+import type { Lang, Said } from '../base/i18n.ts';
 import type { Area } from '../context/areas.ts';
 import type { Ctx } from '../context/ctx.ts';
 import type { Viewer } from '../context/viewer.ts';
@@ -78,6 +78,8 @@ export interface SiteFrame {
     visit: Visit,
     actors: readonly { readonly slug: string; readonly name: string }[],
   ) => Promise<readonly Publication[]>;
+  /** What the network has read of the territory that holds this label: each measure's latest figure first. */
+  readonly labelFigures?: (visit: Visit, slug: string) => Promise<readonly ReportedFigure[]>;
   /** The reader's team and its saved views of the list at this path; null for a reader without a team. */
   readonly listViews?: (
     visit: Visit,
@@ -94,6 +96,8 @@ export interface SiteFrame {
   readonly onlineMaps?: OnlineMaps | undefined;
   /** The private addresses and ranges that webhooks may go to. */
   readonly webhookAllow?: readonly string[] | undefined;
+  /** Those at which the sites of a network may be read. */
+  readonly networkAllow?: readonly string[] | undefined;
   /** Absent where the application runs without a server, as in tests. */
   readonly hostingProblems?: (() => Promise<readonly HostingProblem[]>) | undefined;
 }
@@ -128,4 +132,20 @@ export type Screen = (visit: Visit) => Promise<Response> | Response;
 export interface Publication {
   readonly path: string;
   readonly label: string;
+}
+
+/** A figure that a territory publishes, with where it was read. */
+export interface ReportedFigure {
+  readonly measure: 'organisations' | 'companies' | 'jobs' | 'raised' | 'champions';
+  readonly name: Said;
+  readonly value: number;
+  readonly text: Said;
+  /** Some organisations have no figure. */
+  readonly isMinimum: boolean;
+  readonly definition: Said;
+  readonly coverage: Said;
+  /** A year or a day. */
+  readonly asOf: string;
+  readonly readOn: string;
+  readonly source: { readonly name: string; readonly url: string | null };
 }

@@ -8,6 +8,7 @@ import { readOnly } from '#kit/db/database.ts';
 import type { Sent } from '#kit/forms/declare-form.tsx';
 import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
+import type { ReportedFigure } from '#kit/http/visit.ts';
 import { addressesOfRole } from '#people/public.ts';
 import { addMessage } from '#people/writes.ts';
 import { holdCandidature } from '../candidatures/locks.queries.ts';
@@ -23,7 +24,8 @@ import { auditDelays, lastReplacement } from '../model/reply-period.rules.ts';
 import { type FindingDraft, type FindingRefusal, findingRefusals } from './audit.rules.ts';
 import { noticeMessage } from './messages.ts';
 import { tellTerritory } from './notices.actions.ts';
-import { citableIn, copyAfter, copyBefore, openDeadlineOf } from './queries.ts';
+import { answeredBy, citableIn, copyAfter, copyBefore, openDeadlineOf } from './queries.ts';
+import { withReportedFigures } from './reported-figures.rules.ts';
 
 export type OpenAuditRefusal =
   | { readonly code: 'NOT_FROM_THIS_STATE' | 'AUDIT_OPEN' }
@@ -37,6 +39,7 @@ export async function openAudit(
   ctx: Ctx,
   viewer: Viewer,
   slug: string,
+  reported: readonly ReportedFigure[] = [],
 ): Promise<Result<null, OpenAuditRefusal>> {
   const { id } = found(await findCandidature(ctx, slug));
   const at = ctx.now();
@@ -56,7 +59,8 @@ export async function openAudit(
         refusals.push({ code: 'PERIOD_RUNNING', until: firstAuditDay(end) });
       if (refusals.length > 0) return refuse(...refusals);
       const candidature = found(await findCandidature(held, slug));
-      const [before, after] = [await copyBefore(held, id), await copyAfter(held, candidature)];
+      const [before, typed] = [await copyBefore(held, id), await copyAfter(held, candidature)];
+      const after = withReportedFigures(typed, before, answeredBy(candidature, reported));
       await tx
         .withTables<LifeTables>()
         .insertInto('label.audit')

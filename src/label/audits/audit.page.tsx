@@ -42,8 +42,8 @@ async function loadAudit(visit: Visit): Promise<AuditOnDesk> {
 export const opening = declareForm({
   load: ({ params }) => params['slug'] ?? '',
   form: ({ lang }, slug) => ({ path: auditPath(slug), button: auditWords.open[lang] }),
-  act: async ({ ctx, viewer }, slug) => {
-    const done = await openAudit(ctx, viewer, slug);
+  act: async (visit, slug) => {
+    const done = await openAudit(visit.ctx, visit.viewer, slug, await visit.site.labelFigures?.(visit, slug));
     return done.ok
       ? done
       : refuse(...done.refusals.map((one) => ('until' in one ? { ...one, day: one.until } : one)));

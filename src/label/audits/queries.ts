@@ -1,6 +1,8 @@
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import type { ReportedFigure } from '#kit/http/visit.ts';
 import type { Candidature } from '../candidatures/queries.ts';
+import { countedAs, evidenceSlug } from '../dossier/figures/queries.ts';
 import { readFiling } from '../filing/queries.ts';
 import { commitmentFacts, copiedFact, type Delivery } from '../follow-up/commitment-facts.rules.ts';
 import { type Followed, readFollowUp } from '../follow-up/queries.ts';
@@ -9,6 +11,7 @@ import { frozenPart } from '../model/deposit-content.rules.ts';
 import type { DeadlineKind } from '../model/label-deadlines.rules.ts';
 import type { LifeTables } from '../model/label-life.tables.ts';
 import type { LabelTables } from '../model/tables.ts';
+import type { Answered } from './reported-figures.rules.ts';
 
 /**
  * The version that was filed when the label was given: what the territory promised then. Null when none is kept here, as for a label
@@ -94,4 +97,13 @@ export async function openDeadlineOf(
     .where('ended_at', 'is', null)
     .executeTakeFirst();
   return row ?? null;
+}
+
+/** The call's indicators that these figures answer: those that a register can count. */
+export function answeredBy({ call }: Candidature, reported: readonly ReportedFigure[]): Answered[] {
+  return call.content.indicators.flatMap((indicator) => {
+    const counted = countedAs[evidenceSlug(indicator)];
+    const figure = reported.find((one) => one.measure === (counted === 'actors' ? 'organisations' : counted));
+    return figure ? { indicator, figure } : [];
+  });
 }

@@ -26,6 +26,7 @@ import { newMeetingFields } from './fields.component.ts';
 import { isFollowed, type Meeting, meetingOverdue } from './follow-up-form.rules.ts';
 import { engagementWords, followUpRefusals, followUpWords } from './messages.ts';
 import { type Followed, listMeetings, readFollowUp } from './queries.ts';
+import { reportedFigures } from './reported-figures.component.tsx';
 
 /** The meetings of a label: when, who by role, what was said. */
 export function Meetings({
@@ -122,6 +123,7 @@ export async function showFollowUp(visit: Visit): Promise<Response> {
           <h2 id="engagements">{w.commitments}</h2>
           <Commitments visit={visit} candidature={candidature} followed={followed} writes={writes} />
         </section>
+        {await reportedFigures(visit, candidature.slug)}
         <section aria-labelledby="reunions">
           <h2 id="reunions">{w.meetings}</h2>
           {meetsMonthly && <p class="muted">{w.meetingsHint}</p>}

@@ -34,7 +34,3 @@ export function unlikeness(cells: readonly ComparedCell[]): Unlike[] {
   if (several((one) => one.asOf?.slice(0, 4) ?? null)) reasons.push('DATES_DIFFER');
   return reasons;
 }
-
-/** Two to four territories: fewer compare nothing, more are read in the table. */
-export const comparedMin = 2;
-export const comparedMax = 4;

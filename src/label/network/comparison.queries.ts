@@ -15,18 +15,18 @@ export interface ComparedRow {
 }
 
 /**
- * What can be counted of these territories. `reader`: the figures of a file are for those who examine it, so the public is not told which
- * ones a territory chose.
+ * What the labels' files count, with one cell for each entry of `network`; those of a territory without a label are unknown. The figures
+ * of a file are for those who examine it, so the public is not told which ones a territory chose.
  */
-export async function compareNetwork(
+export async function compareLabels(
   ctx: Ctx,
-  network: readonly NetworkRow[],
+  network: readonly (NetworkRow | null)[],
   reader: 'examiner' | 'public',
 ): Promise<ComparedRow[]> {
   const sides: Side[] = [];
   for (const row of network) {
-    const candidature = await findCandidature(ctx, row.slug);
-    if (candidature) sides.push(await sideOf(ctx, row, candidature, reader));
+    const candidature = row && (await findCandidature(ctx, row.slug));
+    sides.push(row && candidature ? await sideOf(ctx, row, candidature, reader) : withoutLabel);
   }
   const keys = [...new Set(sides.flatMap((one) => [...one.figures.keys()]))];
   const rows = [
@@ -46,6 +46,13 @@ type Counted = Readonly<Record<'population' | 'communes' | 'promised' | 'kept' |
 type Side = Counted & {
   readonly figures: ReadonlyMap<string, ComparedCell>;
   readonly names: ReadonlyMap<string, Said>;
+};
+
+const unknown: ComparedCell = { value: null, unit: '', perimeter: 'label', asOf: null, edition: null };
+const withoutLabel: Side = {
+  ...{ population: unknown, communes: unknown, promised: unknown, kept: unknown, late: unknown },
+  figures: new Map(),
+  names: new Map(),
 };
 
 async function sideOf(

@@ -7,7 +7,7 @@ import { page } from '#kit/ui/page.tsx';
 import { DayChoice, dayAsked } from './day-choice.component.tsx';
 import { LabelTable, RenewalTable } from './label-table.component.tsx';
 import { type LabelRow, labelsOn, mayHoldLabel } from './labels.queries.ts';
-import { labelsWords, networkWords } from './messages.ts';
+import { labelsWords } from './messages.ts';
 
 /** GET /labels?au=2015-06-30: who held the label on a day. */
 export const showLabels: Screen = async (visit) => {
@@ -59,7 +59,7 @@ export const showLabels: Screen = async (visit) => {
               visit.url.searchParams.has('au') ? `/labels/reseau?au=${day}` : '/labels/reseau',
             )}
           >
-            {networkWords.title[lang]}
+            {w.network}
           </a>
         </p>
         <p class="no-print">

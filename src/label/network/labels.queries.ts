@@ -140,6 +140,8 @@ export function mayHoldLabel({ standing, historical }: LabelRow): boolean {
 
 /** A territory of the network on a day, and where it is: unknown when neither a record nor its carrier's name says it. */
 export interface NetworkRow extends LabelRow {
+  /** The organisation that applied. */
+  readonly organisationId: string | null;
   readonly epci: CarrierEpci | null;
   readonly departments: readonly string[];
 }
@@ -148,12 +150,11 @@ export interface NetworkRow extends LabelRow {
 export async function listNetwork(ctx: Pick<Ctx, 'db'>, day: string): Promise<NetworkRow[]> {
   const rows = (await labelsOn(ctx, day)).filter(mayHoldLabel);
   const db = ctx.db.withTables<LabelTables & LifeTables & CandidatureTables>();
-  const carriers = new Map(
-    (await db.selectFrom('label.candidature').select(['slug', 'carrier']).execute()).map((one) => [
-      one.slug,
-      one.carrier,
-    ]),
-  );
+  const files = await db
+    .selectFrom('label.candidature')
+    .select(['slug', 'carrier', 'organisation_id'])
+    .execute();
+  const bySlug = new Map(files.map((one) => [one.slug, one]));
   const places = await db
     .selectFrom('label.place as place')
     .innerJoin('label.candidature as candidature', 'candidature.id', 'place.candidature_id')
@@ -166,10 +167,11 @@ export async function listNetwork(ctx: Pick<Ctx, 'db'>, day: string): Promise<Ne
     .select(['candidature.slug', 'territory.code'])
     .execute();
   return rows.map((row) => {
-    const epci = carrierEpci(carriers.get(row.slug) ?? '');
+    const { carrier = '', organisation_id: organisationId = null } = bySlug.get(row.slug) ?? {};
+    const epci = carrierEpci(carrier ?? '');
     const recorded = places.filter((one) => one.slug === row.slug).map((one) => one.department);
     const codes = declared.filter((one) => one.slug === row.slug).map((one) => one.code);
     const own = [...new Set([...recorded, ...communesOf(codes).map(departmentOf)])].sort();
-    return { ...row, epci, departments: own.length > 0 ? own : (epci?.departments ?? []) };
+    return { ...row, organisationId, epci, departments: own.length > 0 ? own : (epci?.departments ?? []) };
   });
 }

@@ -73,12 +73,12 @@ story(
 story(
   'what a call declares « not a label » is not in the registry or the network (LBL-18)',
   async (world) => {
-    // Signed in: a visitor's pages are remembered until the next act, and this story writes without one.
+    // Signed in, and on another day each time: a visitor's pages and a day's network are remembered until the next act, and this story writes without one.
     const reader = await world.enter('mandate/territory-lead');
-    for (const [call, rank, isLabel] of [
-      ['french-tech-2019', 0, true],
-      ['french-tech-reseaux-2016', 0, false],
-      ['french-tech-reseaux-2016', null, false],
+    for (const [call, rank, isLabel, day] of [
+      ['french-tech-2019', 0, true, 25],
+      ['french-tech-reseaux-2016', 0, false, 26],
+      ['french-tech-reseaux-2016', null, false, 27],
     ] as const) {
       await sqlOn(
         world,
@@ -87,7 +87,7 @@ story(
         [call, rank],
       );
       for (const path of ['/labels', '/labels.json', '/labels/reseau']) {
-        const text = await (await reader.raw(`${path}?au=2014-12-25`)).text();
+        const text = await (await reader.raw(`${path}?au=2014-12-${day}`)).text();
         assert.equal(text.includes('bordeaux-2014'), isLabel, `${call} ${path}`);
       }
     }

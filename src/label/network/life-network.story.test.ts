@@ -11,7 +11,7 @@ story(
   async ({ visitor }) => {
     const first = await visitor().get('/labels/reseau?au=2014-11-12');
     const map = first.root.querySelector('svg[role=img]');
-    assert.match(map?.getAttribute('aria-label') ?? '', /9 départements avec un territoire labellisé/);
+    assert.match(map?.getAttribute('aria-label') ?? '', /9 départements avec un territoire du réseau/);
     assert.match(first.text, /Digital Grenoble, 2014.*Isère \(38\) labellisé/s);
     const later = await visitor().get('/en/labels/reseau?au=2015-06-25');
     assert.match(later.text, /Not on the map because their département is not known: Lor’nTech, 2015\./);
@@ -25,7 +25,7 @@ story(
 );
 
 story(
-  'two to four territories, of the network; what is unlike says why, what is unknown stays so',
+  'two territories or more, of the network; what is unlike says why, what is unknown stays so',
   async (world) => {
     world.at('2026-11-23T09:00:00Z');
     const carriers = { a: 'Grenoble-Alpes Métropole', b: 'Rennes Métropole', c: 'Une association (fictive)' };
@@ -36,7 +36,7 @@ story(
     }
     const anybody = world.visitor();
     for (const address of [compared('a'), compared('a', 'aucun'), compared('a', 'b', 'c', 'd', 'e')])
-      assert.match((await anybody.get(address)).text, /Choisissez de deux à quatre territoires/);
+      assert.match((await anybody.get(address)).text, /Choisissez au moins deux territoires/);
     const { text } = await anybody.get(compared('a', 'b', 'c'));
     assert.match(text, /Habitants de l’intercommunalité [\d ]+ [\d ]+ non connu oui/);
     assert.match(text, /Engagements tenus non connu non connu non connu non moins de deux valeurs/);

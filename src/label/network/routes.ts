@@ -1,12 +1,8 @@
 import type { Route } from '#kit/http/route.ts';
 import { at, everybody } from '#kit/http/route-line.ts';
-import { showNetworkComparison } from './comparison.page.tsx';
 import { showLabels, showLabelsJson } from './labels.page.tsx';
-import { showNetwork } from './network.page.tsx';
 
 export const networkRoutes: readonly Route[] = [
   at('GET', '/labels', everybody(), showLabels, { steady: true } as const),
   at('GET', '/labels.json', everybody(), showLabelsJson, { steady: true } as const),
-  at('GET', '/labels/reseau', everybody(), showNetwork, { steady: true } as const),
-  at('GET', '/labels/reseau/comparaison', everybody(), showNetworkComparison, { steady: true } as const),
 ];

@@ -48,7 +48,7 @@ async function ownsRecords(tx: Tx, id: string): Promise<boolean> {
     select relnamespace::regnamespace || '.' || relname as "table", attname::text as "column"
     from pg_attribute join pg_class on pg_class.oid = attrelid
     where relkind = 'r' and atttypid = 'uuid'::regtype and attname in ('territory_id', 'organisation_id', 'owner_id')
-      and relnamespace::regnamespace::text in ('register', 'council', 'label', 'evidence', 'champions', 'events', 'reports', 'outreach', 'site')`.execute(
+      and relnamespace::regnamespace::text in ('register', 'council', 'label', 'evidence', 'champions', 'events', 'reports', 'outreach', 'network', 'site')`.execute(
     tx,
   );
   const uses = columns.map(

@@ -1,20 +1,11 @@
 import { createHmac } from 'node:crypto';
+import type { RequestFailure } from '#kit/http/guarded-client.ts';
 import { nextAttempt } from '../outbox/delivery.rules.ts';
 
 export type DeliveryState = 'waiting' | 'sending' | 'sent' | 'given_up';
 
 /** Why an attempt got no HTTP status. */
-export type Failure =
-  | 'address'
-  | 'dns'
-  | 'connection'
-  | 'tls'
-  | 'certificate'
-  | 'certificate_untrusted'
-  | 'certificate_name'
-  | 'certificate_dates'
-  | 'timeout'
-  | 'secret';
+export type Failure = RequestFailure | 'secret';
 
 export type Outcome =
   | { readonly status: number; readonly failure: null; readonly retryAfter: string | null }

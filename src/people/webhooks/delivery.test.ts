@@ -1,8 +1,8 @@
 // Requests go to this file's own loopback server only. Other ranges are tested without connecting.
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
+import { isListed, isPublicAddress, urlFault } from '#kit/http/outside-address.ts';
 import { startReceiver } from '../../../test/harness/webhook-receiver.ts';
-import { isListed, isPublicAddress, urlFault } from './address.rules.ts';
 import { failedWith, holdTime, type Outcome, retryTime } from './delivery.rules.ts';
 import { webhookPoster } from './post.gateway.ts';
 

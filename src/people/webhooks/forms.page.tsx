@@ -6,10 +6,10 @@ import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import type { Question } from '#kit/forms/questions.tsx';
 import type { Form } from '#kit/http/form.ts';
+import { urlFault } from '#kit/http/outside-address.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { type Crumb, page } from '#kit/ui/page.tsx';
 import { isDemoVisitor } from '../core/demo.queries.ts';
-import { urlFault } from './address.rules.ts';
 import {
   addEndpoint,
   deleteEndpoint,

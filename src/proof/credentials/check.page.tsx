@@ -5,7 +5,7 @@ import { ErrorSummary, sentenceOf, TextArea } from '#kit/forms/fields.tsx';
 import { type Fault, type FormState, untouched } from '#kit/http/form.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
-import { issuerOrigin } from '../format/issuer.rules.ts';
+import { type IssuerDocument, issuerOrigin } from '../format/issuer.rules.ts';
 import { type Report, reportOf } from '../verifier/report.rules.ts';
 import { readSubmission, submissionBytes } from '../verifier/submission.rules.ts';
 import { documentBytes } from '../verifier/verify.rules.ts';
@@ -24,8 +24,11 @@ type FileField = keyof typeof fileFields;
 
 export const showCheck: Screen = (visit) => checkPage(visit, untouched, null);
 
+/** The other sites whose keys this one has pinned. */
+export type PinnedIssuers = (ctx: Visit['ctx']) => Promise<IssuerDocument[]>;
+
 /** Writes nothing. */
-export const postCheck: Screen = async (visit) => {
+export async function postCheck(visit: Visit, pinnedIssuers: PinnedIssuers): Promise<Response> {
   const texts = new URLSearchParams();
   const upload = await readUpload(visit.request, fileFields, texts);
   const text = texts.get('text')?.trim() ?? '';
@@ -43,8 +46,9 @@ export const postCheck: Screen = async (visit) => {
   if (!file === !text) return answer([{ field: 'text', code: file ? 'BOTH_SENT' : 'NOTHING_SENT' }], null);
   const sent = readSubmission(file ?? Buffer.from(text));
   if (!sent.ok) return answer([], reportOf({ format: sent.refusals[0] }));
-  return answer([], await checkHere(visit.ctx, issuerOrigin(visit.site.publicUrl), sent.value, documents));
-};
+  const [origin, pinned] = [issuerOrigin(visit.site.publicUrl), await pinnedIssuers(visit.ctx)];
+  return answer([], await checkHere(visit.ctx, origin, sent.value, documents, pinned));
+}
 
 function faultOf({ field, code }: UploadRefusal): Fault {
   return {

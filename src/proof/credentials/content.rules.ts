@@ -114,7 +114,7 @@ export function signerAt(origin: string, { key, sign }: RingSigner): Signer {
   return { verificationMethod: `${didOf(origin)}#${multikey(key)}`, sign };
 }
 
-export function issuerAt(origin: string, { keys }: KeyRing): IssuerDocument {
+export function issuerAt(origin: string, { keys }: Pick<KeyRing, 'keys'>): IssuerDocument {
   return issuerDocument(
     didOf(origin),
     keys.map((key) => ({

@@ -10,7 +10,7 @@ import {
   statusPurposes,
 } from '../format/credential.rules.ts';
 import { withProof } from '../format/data-integrity.rules.ts';
-import { didOf } from '../format/issuer.rules.ts';
+import { didOf, type IssuerDocument } from '../format/issuer.rules.ts';
 import { encodeList, type StatusList, unsignedList } from '../format/status-list.rules.ts';
 import type { Report } from '../verifier/report.rules.ts';
 import type { Bundle } from '../verifier/submission.rules.ts';
@@ -32,6 +32,20 @@ const parsed = (row: CredentialRow): Issued => ({ ...row, credential: JSON.parse
 export async function credentialsOf(ctx: Ctx, holder: string): Promise<Issued[]> {
   const query = table(ctx).selectAll().where('holder', '=', holder);
   return (await query.orderBy('step').orderBy('number').execute()).map(parsed);
+}
+
+/** By holder, the number and hash of its current credential. */
+export async function latestCredentials(
+  ctx: Pick<Ctx, 'db'>,
+  holders: readonly string[],
+): Promise<Map<string, Pick<CredentialRow, 'number' | 'sha256'>>> {
+  const rows = await table(ctx)
+    .select(['holder', 'number', 'sha256'])
+    .where(sql<boolean>`holder = any(${holders}::text[])`)
+    .orderBy('step')
+    .orderBy('number')
+    .execute();
+  return new Map(rows.map(({ holder, ...credential }) => [holder, credential]));
 }
 
 export function listIssued(
@@ -131,18 +145,26 @@ async function journalledAt(ctx: Ctx, hash: string): Promise<Date | null> {
 
 /**
  * A credential that names this instance is checked against its keys and today's status, whatever came with it.
- * Another issuer's is checked against its own bundle. No address in it is fetched.
+ * Another issuer's is checked against its keys among `pinned`, or else against its own bundle. No address in it is fetched.
  */
 export async function checkHere(
   ctx: Ctx,
   currentOrigin: string,
   sent: Bundle,
   documents: Documents = {},
+  pinned: readonly IssuerDocument[] = [],
 ): Promise<Report> {
   const { credential } = sent;
   const options = { ...documents, now: ctx.now() };
   const hash = credentialHash(credential);
   const row = await table(ctx).selectAll().where('sha256', '=', hash).executeTakeFirst();
+  const named = row ? [] : pinned.filter((one) => one.id === credential.issuer);
+  const { verificationMethod } = credential.proof;
+  // Sites without a public address all have one name, this one included: their keys tell them apart.
+  const issuer =
+    named.find((one) => one.verificationMethod.some(({ id }) => id === verificationMethod)) ??
+    named.find((one) => one.id !== didOf(currentOrigin));
+  if (issuer) return checkBundle({ ...sent, issuer }, { ...options, trust: 'ISSUER_NETWORK' });
   const origin =
     row?.origin ??
     [currentOrigin, ...(await usedOrigins(ctx))].find((one) => didOf(one) === credential.issuer);

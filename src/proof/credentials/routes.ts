@@ -2,7 +2,7 @@ import { createQueue } from '#kit/http/in-turn.ts';
 import type { Route } from '#kit/http/route.ts';
 import { at, everybody } from '#kit/http/route-line.ts';
 import { statusPurposes } from '../format/credential.rules.ts';
-import { postCheck, showCheck } from './check.page.tsx';
+import { type PinnedIssuers, postCheck, showCheck } from './check.page.tsx';
 import { showBadge, showBundle, showCredential, showIssuer, showStatusList } from './files.page.ts';
 import { showCohortHolders, showHolder } from './holder.page.tsx';
 
@@ -10,10 +10,10 @@ const open = { open: 'called' } as const;
 // These sign and verify at each request. The form is not queued: a slow upload would hold the others back.
 const queued = createQueue();
 
-export const credentialRoutes: readonly Route[] = [
+export const credentialRoutes = (pinned: PinnedIssuers): Route[] => [
   at('GET', '/.well-known/did.json', everybody(), showIssuer, open),
   at('GET', '/attestations', everybody(), showCheck),
-  at('POST', '/attestations', everybody(), postCheck, { upload: true }),
+  at('POST', '/attestations', everybody(), (visit) => postCheck(visit, pinned), { upload: true }),
   at('GET', '/attestations/cohortes/:slug', everybody(), showCohortHolders, { steady: true }),
   ...statusPurposes.map((purpose) =>
     at(

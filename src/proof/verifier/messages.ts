@@ -111,6 +111,10 @@ const reasons: Readonly<Record<Reason, Said>> = {
     fr: 'La clé figure dans le document de {detail} que vous avez fourni.',
     en: 'The key is in the document of {detail} that you supplied.',
   },
+  ISSUER_NETWORK: {
+    fr: 'La clé est celle que ce site a enregistrée pour {detail}, qui fait partie de son réseau.',
+    en: 'The key is the one that this site has recorded for {detail}, which is in its network.',
+  },
   ISSUER_BUNDLED: {
     fr: 'La clé de {detail} provient du lot lui-même : elle ne prouve pas l’identité de l’émetteur.',
     en: 'The bundle itself supplies the key of {detail}: anybody can make such a bundle.',

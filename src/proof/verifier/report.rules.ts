@@ -32,6 +32,7 @@ export const answers = {
   KEY_COMPROMISED_NO_JOURNAL: 'unverifiable',
   ISSUER_OWN: 'yes',
   ISSUER_PINNED: 'yes',
+  ISSUER_NETWORK: 'yes',
   ISSUER_BUNDLED: 'unverifiable',
   ISSUER_UNKNOWN: 'unverifiable',
   ISSUER_OTHER: 'no',

@@ -17,8 +17,8 @@ export interface Documents {
 
 export interface CheckOptions extends Documents {
   readonly now: Date;
-  /** Where the issuer document comes from: this instance, a file that the reader trusts, or the bundle. */
-  readonly trust: 'ISSUER_OWN' | 'ISSUER_PINNED' | 'ISSUER_BUNDLED';
+  /** Where the issuer document comes from: this instance, a file that the reader trusts, a site of its network, or the bundle. */
+  readonly trust: 'ISSUER_OWN' | 'ISSUER_PINNED' | 'ISSUER_NETWORK' | 'ISSUER_BUNDLED';
   /** When the issuer's journal recorded the credential; null if it did not. Absent away from the journal. */
   readonly journalledAt?: () => Promise<Date | null>;
 }

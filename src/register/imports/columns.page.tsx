@@ -13,10 +13,12 @@ import type { ChosenRow } from '#kit/imports/rows.ts';
 import type { Choices, ImportTarget } from '#kit/imports/target.ts';
 import { actorFinder, actorIndex } from '../actors/finder.queries.ts';
 import { inAMoment } from '../core/progress.page.ts';
+import { territoryUrl } from '../core/territory.page.ts';
 import { codesOf } from '../core/vocabulary.rules.ts';
 import { mayImport } from '../model/import-row.rules.ts';
 import { inclusionContent, inclusionReasons } from '../model/inclusion.rules.ts';
 import { importWords } from '../sources/messages.ts';
+import { isPublicFile, withOwnSlugsOnly } from './changes/other-site.rules.ts';
 import { faultsOf } from './choice-faults.messages.ts';
 import { actorsTargetOf, rowsOfFile, thisYear } from './choices.actions.ts';
 import { draftChoices, type EarlierChoices, earlierChoices } from './choices.queries.ts';
@@ -103,7 +105,13 @@ async function firstReview(
   const hasLinks = file.choices.columns.some(({ field }) => field?.startsWith('link_'));
   const index = hasLinks ? await actorIndex(visit.ctx) : null;
   const isListed = (name: string): boolean => Boolean(index?.named(name).length);
-  const choices = withPrivateColumns(file.choices, rows, { target, follows, isListed });
+  const suggested = withPrivateColumns(file.choices, rows, { target, follows, isListed });
+  const choices = isPublicFile(suggested)
+    ? withOwnSlugsOnly(suggested, rows, {
+        url: territoryUrl(visit),
+        slugs: (await actorIndex(visit.ctx)).slugs(),
+      })
+    : suggested;
   return reviewOf(visit, one, { ...file, choices }, { made: choices, earlier }, reading);
 }
 

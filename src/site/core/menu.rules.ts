@@ -38,6 +38,15 @@ const callsSection: MenuEntry = {
   },
 };
 
+const networkSection: MenuEntry = {
+  path: '/reseau',
+  label: { fr: 'Le réseau', en: 'Network' },
+  about: {
+    fr: 'Tous les territoires, leurs entreprises et leurs champions.',
+    en: 'Every territory, with its companies and its champions.',
+  },
+};
+
 /** Every section of a site: only those of what is run. */
 export function sectionsOf(
   runs: readonly Activity[],
@@ -68,6 +77,7 @@ export function sectionsOf(
       },
       also: ['/appels', '/labels'],
     },
+    programme && networkSection,
     territory && {
       path: '/territoire',
       label: { fr: 'Le territoire', en: 'Territory' },
@@ -144,6 +154,7 @@ const leaveFirst = [
   '/places',
   '/candidatures',
   '/chiffres',
+  '/reseau',
   '/financements',
   '/rapports-annuels',
   '/territoires',

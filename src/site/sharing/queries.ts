@@ -22,6 +22,7 @@ const subpages: Readonly<Record<string, readonly string[]>> = {
   '/': ['/donnees', '/accessibilite', '/mentions-legales', '/confidentialite'],
   '/acteurs': ['/acteurs/carte', '/acteurs/paysage', '/acteurs/tableau'],
   '/programme': ['/appels', '/labels', '/labels/reseau'],
+  '/reseau': ['/reseau/champions'],
   '/conseil': ['/conseil/membres', '/conseil/seances', '/conseil/deliberations'],
   '/financements': ['/financements/appels', '/international'],
 };

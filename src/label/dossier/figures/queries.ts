@@ -141,7 +141,7 @@ export type RegisterCount = {
 );
 
 /** The indicators of evidence for which the register counts something of the same unit. */
-const countedAs: Readonly<Record<string, RegisterCount['counted']>> = {
+export const countedAs: Readonly<Record<string, RegisterCount['counted']>> = {
   acteurs: 'actors',
   entreprises: 'companies',
   emplois: 'jobs',

@@ -1,4 +1,4 @@
-// Where a webhook may go. Without this, a user could make Totem call the services of the operator's own network.
+// Where a request to an address that a user gave may go. Without this, a user could make Totem call the services of the operator's own network.
 import { isIP } from 'node:net';
 import ipaddr from 'ipaddr.js';
 import proxyAddress from 'proxy-addr';

@@ -1,0 +1,93 @@
+import { readFile } from 'node:fs/promises';
+import type { Said } from '#kit/base/i18n.ts';
+import { exampleId, sha256 } from '#kit/base/ids.ts';
+import { slugKey } from '#kit/base/slug-of.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { everyMember } from '../members/queries.ts';
+import type { StoredReading } from '../members/writes.ts';
+import { type Champion, yearOf } from '../model/member.rules.ts';
+import type { Entry } from '../model/summary.rules.ts';
+import { addFictitious } from './actions.ts';
+
+interface Fictitious {
+  readonly name: string;
+  readonly departments: string[];
+  readonly town: string;
+  /** How many companies it lists beside its champions. They are numbered. */
+  readonly others: number;
+  readonly champions: readonly {
+    readonly name: string;
+    readonly sector: string;
+    readonly pitch: Said;
+    readonly jobs: number;
+    readonly raisedEuros: number;
+    /** A PNG in base64. */
+    readonly logo: string;
+  }[];
+}
+
+function readingOf({ name, departments, town, others, champions }: Fictitious, today: string): StoredReading {
+  const year = yearOf(today) - 1;
+  const entry = (company: string, sectors: string[], jobs: number, raised: Entry['raised']): Entry => ({
+    slug: slugKey(company),
+    name: `${company} (fictive)`,
+    isCompany: true,
+    siren: null,
+    commune: town,
+    sectors,
+    closedIn: null,
+    jobs: { [year]: jobs },
+    raised,
+  });
+  const logos = new Map<string, Buffer>();
+  const bySlug = new Map<string, Champion>();
+  for (const one of champions) {
+    const png = Buffer.from(one.logo, 'base64');
+    const hash = sha256(png);
+    logos.set(hash, png);
+    bySlug.set(slugKey(one.name), { pitch: one.pitch, logo: { announced: hash, hash }, credential: null });
+  }
+  const indicator = { code: null, date: today };
+  return {
+    outline: {
+      example: true,
+      territory: { id: null, name, url: 'http://localhost', departments },
+      indicators: { jobs: indicator, raised: indicator },
+      cohorts: [
+        { slug: 'fictive', title: { fr: 'Promotion fictive', en: 'Fictitious cohort' }, asOf: today },
+      ],
+      champions: [...bySlug].map(([slug, { pitch }]) => ({ slug, pitch, logo: null, credential: null })),
+      calls: [],
+    },
+    entries: [
+      ...champions.map((one) => entry(one.name, [one.sector], one.jobs, { [year]: one.raisedEuros * 100 })),
+      ...Array.from({ length: others }, (_, rank) =>
+        entry(
+          `Entreprise ${rank + 1}`,
+          [],
+          2 + ((rank * 7) % 31),
+          rank % 5 === 0 ? { [year - (rank % 2)]: 90_000_000 } : {},
+        ),
+      ),
+    ],
+    publicKey: null,
+    issuer: null,
+    version: null,
+    champions: { bySlug, logos },
+  };
+}
+
+/** A small fictitious network, from `example/network.json`. Answers how many territories were added; 0 when loaded before. */
+export async function loadNetworkExample(ctx: Ctx): Promise<number> {
+  if ((await everyMember(ctx)).length > 0) return 0;
+  const { territories }: { territories: Fictitious[] } = JSON.parse(
+    await readFile(new URL('../../../example/network.json', import.meta.url), 'utf8'),
+  );
+  const today = civilDay(ctx.now());
+  await addFictitious(
+    ctx,
+    new Map(territories.map((one) => [exampleId(`network/${one.name}`), readingOf(one, today)])),
+  );
+  return territories.length;
+}

@@ -1,0 +1,46 @@
+import type { Lang, Said } from '#kit/base/i18n.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import type { ReportedFigure, Visit } from '#kit/http/visit.ts';
+import { fullAddress } from '../model/member.rules.ts';
+import { definitionTexts, measureNames, totalDetail, valueText } from '../model/messages.ts';
+import { measures } from '../model/summary.rules.ts';
+import { sourceNames } from './messages.ts';
+import { memberOfLabel } from './queries.ts';
+import { sourceOf } from './status.rules.ts';
+
+const yearsShown = 4;
+
+const inBoth = (text: (lang: Lang) => string): Said => ({ fr: text('fr'), en: text('en') });
+
+/** The figures of the territory that is linked to this label, for its follow-up and its audit. */
+export async function labelFigures({ ctx, site, lang }: Visit, slug: string): Promise<ReportedFigure[]> {
+  const member = await memberOfLabel(ctx, slug);
+  if (!member?.content || !member.readAt) return [];
+  const [url, readOn] = [fullAddress(member.url, site.publicUrl), civilDay(member.readAt)];
+  // A year whose jobs are all carried over from earlier ones adds nothing.
+  const totals = member.content.totals.filter(
+    ({ year, figureYears }) => year === null || figureYears?.last === year,
+  );
+  return measures
+    .flatMap((measure) =>
+      totals
+        .filter((one) => one.measure === measure)
+        .slice(-yearsShown)
+        .reverse(),
+    )
+    .map((total) => ({
+      measure: total.measure,
+      name: measureNames[total.measure],
+      value: total.value,
+      text: inBoth((one) => valueText(total.measure, total.value, one)),
+      isMinimum: (total.known ?? 0) < (total.of ?? 0),
+      definition: definitionTexts[total.definition],
+      coverage: inBoth((one) => totalDetail(total, one)),
+      asOf: String(total.year ?? total.date ?? readOn),
+      readOn,
+      source: {
+        name: `${member.name}, ${sourceNames[sourceOf(member)][lang].toLowerCase()}`,
+        url: url !== null && total.path !== null ? url + total.path : null,
+      },
+    }));
+}

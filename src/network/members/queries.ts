@@ -1,0 +1,54 @@
+import { type RawBuilder, sql } from 'kysely';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { type LabelRow, labelsOn } from '#label/public.ts';
+import type { Champion, Member } from '../model/member.rules.ts';
+
+type Reader = Pick<Ctx, 'db'>;
+
+async function membersWhere({ db }: Reader, condition: RawBuilder<unknown>): Promise<Member[]> {
+  const { rows } = await sql<Member>`
+    select id, kind, state, name, url, territory_id as "territoryId", label_slug as "labelSlug", public_key as "publicKey",
+      remote_id as "remoteId", content, added_at as "addedAt", read_at as "readAt", tried_at as "triedAt", version, failure,
+      offered_key as "offeredKey"
+    from network.member where ${condition}`.execute(db);
+  return rows;
+}
+
+/** The members and the requests, by name. The example's fictitious territories leave as soon as there is a real one. */
+export async function listMembers(ctx: Reader): Promise<Member[]> {
+  const members = await membersWhere(ctx, sql`state <> 'removed' order by name_key collate "C", id`);
+  const hasReal = members.some((one) => one.state === 'active' && one.kind !== 'example');
+  return hasReal ? members.filter((one) => one.kind !== 'example') : members;
+}
+
+export async function activeMembers(ctx: Reader): Promise<Member[]> {
+  return (await listMembers(ctx)).filter((one) => one.state === 'active');
+}
+
+export async function lockMember(ctx: Reader, id: string): Promise<Member | undefined> {
+  return (await membersWhere(ctx, sql`id = ${id} for no key update`))[0];
+}
+
+export async function memberOfLabel(ctx: Reader, slug: string): Promise<Member | undefined> {
+  return (await membersWhere(ctx, sql`state = 'active' and label_slug = ${slug}`))[0];
+}
+
+/** Those that the office removed included. */
+export function everyMember(ctx: Reader): Promise<Member[]> {
+  return membersWhere(ctx, sql`true`);
+}
+
+export async function championsOfMember({ db }: Reader, id: string): Promise<Map<string, Champion>> {
+  const { rows } = await sql<{ slug: string; champion: Champion }>`
+    select slug, champion from network.company where member_id = ${id} and champion is not null`.execute(db);
+  return new Map(rows.map((row) => [row.slug, row.champion]));
+}
+
+/** The labels that a territory can be linked to: those that were given, whether or not they have ended. */
+export async function givenLabels(ctx: Pick<Ctx, 'db' | 'now'>): Promise<LabelRow[]> {
+  const labels = await labelsOn(ctx, civilDay(ctx.now()));
+  return labels.filter(
+    (one) => one.renewal === null && (one.standing.kind !== 'without' || one.ended !== null),
+  );
+}

@@ -1,0 +1,162 @@
+import type { VNode } from 'preact';
+import { inLang } from '#kit/base/i18n.ts';
+import { found } from '#kit/http/stop.ts';
+import type { Screen, Visit } from '#kit/http/visit.ts';
+import { DataTable } from '#kit/ui/data-table.tsx';
+import { type Crumb, page } from '#kit/ui/page.tsx';
+import { paged } from '#kit/ui/paged.tsx';
+import { championsPath, networkPath } from '../model/member.rules.ts';
+import { networkWords } from '../model/messages.ts';
+import { oneLine } from '../model/summary.rules.ts';
+import { ChampionCard, CompanySearch, ProfileLink, sectorName } from './companies.component.tsx';
+import { type ChampionFilters, type Company, matching } from './companies.rules.ts';
+import { companyWords } from './messages.ts';
+import { findLogo, readChampions, readNetwork, searchCompanies } from './queries.ts';
+
+export function askedText({ url }: Visit, name: string): string {
+  return oneLine(url.searchParams.get(name) ?? '', name === 'q' ? 100 : 300);
+}
+
+function crumbs({ lang }: Visit): Crumb[] {
+  return [{ path: networkPath, label: networkWords.network[lang] }];
+}
+
+/** /reseau?q=…: one search through every territory's directory. */
+export const showSearch: Screen = async (visit) => {
+  const { ctx, lang } = visit;
+  const w = inLang(companyWords, lang);
+  const text = askedText(visit, 'q');
+  const { companies, isCut } = await searchCompanies(ctx, await readNetwork(ctx), text);
+  const { rows, links } = paged(visit, companies, { label: w.results });
+  return page(visit, {
+    title: w.results,
+    crumbs: crumbs(visit),
+    heading: {},
+    body: (
+      <>
+        <CompanySearch visit={visit} text={text} />
+        <DataTable
+          caption={w.resultCount(companies.length)}
+          note={isCut && w.tooMany}
+          empty={w.noResult}
+          rows={rows}
+          columns={[
+            {
+              head: w.name,
+              cell: ({ main, listings }) => (
+                <>
+                  <ProfileLink lang={lang} row={main} text={main.name} />{' '}
+                  {listings.some((one) => one.champion) && <span class="tag">{w.champion}</span>}
+                </>
+              ),
+            },
+            { head: w.town, cell: ({ main }) => main.commune },
+            {
+              head: w.sector,
+              cell: ({ main }) => main.sectors.flatMap((one) => sectorName(one, lang) ?? []).join(', '),
+            },
+            {
+              head: networkWords.territory[lang],
+              text: true,
+              cell: ({ listings }) =>
+                listings.map((row, rank) => [
+                  rank > 0 && ', ',
+                  <ProfileLink key={rank} lang={lang} row={row} text={row.member.name} />,
+                ]),
+            },
+          ]}
+        />
+        {links}
+      </>
+    ),
+  });
+};
+
+interface FiltersProps {
+  readonly visit: Visit;
+  readonly champions: readonly Company[];
+  readonly filters: ChampionFilters;
+}
+
+function Filters({ visit, champions, filters }: FiltersProps): VNode {
+  const { lang } = visit;
+  const w = inLang(companyWords, lang);
+  const rows = champions.flatMap((one) => one.listings);
+  const { compare } = new Intl.Collator(lang);
+  const select = (
+    name: keyof ChampionFilters,
+    label: string,
+    choices: (readonly [string, string | null])[],
+  ): VNode => (
+    <div class="field">
+      <label for={`f-${name}`}>{label}</label>
+      <select id={`f-${name}`} name={name}>
+        <option value="">{name === 'commune' ? w.allTowns : w.all}</option>
+        {[...new Map(choices)]
+          .flatMap(([value, text]) => (text ? { value, text } : []))
+          .sort((a, b) => compare(a.text, b.text))
+          .map(({ value, text }) => (
+            <option key={value} value={value} selected={value === filters[name]}>
+              {text}
+            </option>
+          ))}
+      </select>
+    </div>
+  );
+  const sectors = rows.flatMap((row) => row.sectors.map((code) => [code, sectorName(code, lang)] as const));
+  const territories = rows.map((row) => [row.memberId, row.member.name] as const);
+  const towns = rows.map((row) => [row.commune ?? '', row.commune] as const);
+  return (
+    <form class="showcase-filters no-print" method="get" action={visit.href(championsPath)}>
+      <div class="field">
+        <label for="f-q">{w.name}</label>
+        <input id="f-q" type="search" name="q" value={filters.q} maxlength={100} />
+      </div>
+      {select('domain', w.sector, sectors)}
+      {select('territory', networkWords.territory[lang], territories)}
+      {select('commune', w.town, towns)}
+      <button class="button" type="submit">
+        {w.filter}
+      </button>
+    </form>
+  );
+}
+
+/** GET /reseau/champions */
+export const showChampions: Screen = async (visit) => {
+  const { ctx, lang } = visit;
+  const w = inLang(companyWords, lang);
+  const network = await readNetwork(ctx);
+  const champions = await readChampions(ctx, network);
+  const [q = '', domain = '', territory = '', commune = ''] = ['q', 'domain', 'territory', 'commune'].map(
+    (name) => askedText(visit, name),
+  );
+  const filters = { q, domain, territory, commune };
+  const kept = matching(champions, filters);
+  const { rows, links } = paged(visit, kept, { label: w.champions, size: 24 });
+  return page(visit, {
+    title: w.champions,
+    description: w.championsLead,
+    crumbs: crumbs(visit),
+    heading: { lead: w.championsLead },
+    body: (
+      <section class="showcase-list" aria-labelledby="champions">
+        {champions.length > 0 && <Filters visit={visit} champions={champions} filters={filters} />}
+        <h2 id="champions">{kept.length > 0 ? w.championCount(kept.length) : w.noChampion}</h2>
+        <ul class="champions">
+          {rows.map((company, rank) => (
+            <ChampionCard key={rank} lang={lang} company={company} year={network.years.latest} />
+          ))}
+        </ul>
+        {links}
+      </section>
+    ),
+  });
+};
+
+/** GET /reseau/logos/:hash */
+export const showLogo: Screen = async ({ ctx, params }) => {
+  const png = found(await findLogo(ctx, params['hash'] ?? ''));
+  const headers = { 'content-type': 'image/png', 'cache-control': 'public, max-age=86400' };
+  return new Response(new Uint8Array(png), { headers });
+};

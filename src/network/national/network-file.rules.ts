@@ -1,0 +1,139 @@
+// /reseau.json: for other programs, and for the territories that compare themselves with the network.
+import { z } from 'zod';
+import { signedShape } from '#journal/public.ts';
+import { fullAddress } from '../model/member.rules.ts';
+import {
+  definitions,
+  lineShape,
+  measures,
+  saidShape,
+  slugShape,
+  summaryFormat,
+  totalShape,
+} from '../model/summary.rules.ts';
+import type { Network, Territory } from './network.rules.ts';
+
+const figure = z.number().nullable();
+
+const labelShape = z.object({
+  slug: slugShape,
+  title: saidShape,
+  standing: lineShape.describe('As `standing.kind` in /labels.json'),
+  credential: z.int().min(1).nullable().describe('The number of its current credential'),
+});
+
+const territoryShape = z.object({
+  id: z.uuid(),
+  name: lineShape,
+  url: z.string().nullable().describe('Null for a territory that sends a spreadsheet'),
+  territoryId: z.uuid().nullable().describe('As in its summary'),
+  source: z.enum(['instance', 'hosted', 'spreadsheet', 'example']),
+  signed: z.boolean(),
+  label: labelShape.nullable(),
+  departments: z.array(z.string()),
+  organisations: figure.describe('Those in its public directory'),
+  companies: figure,
+  jobs: figure,
+  raisedCents: figure.describe('In `raisedYear`'),
+  champions: figure,
+  figures: z
+    .array(totalShape)
+    .describe('The same figures, with their definitions, coverage, dates and pages'),
+  readAt: z.iso.datetime().nullable().describe('The last good reading'),
+  stale: z
+    .boolean()
+    .describe('The last attempt failed, or the reading is over two days old; a year for a spreadsheet'),
+});
+
+const nationalShape = z.object({
+  value: figure.describe('A company counts once, by SIREN. In cents for `raised`'),
+  territories: z.int().describe('How many territories have the figure'),
+  duplicates: z.int().describe('How many further listings of a SIREN were left out'),
+  known: z.int().nullable().describe('How many organisations have a figure'),
+  figureYears: totalShape.shape.figureYears,
+  definitions: z.array(z.enum(definitions)),
+  median: figure,
+});
+
+const byMeasure = <Shape extends z.ZodType>(shape: Shape) =>
+  z.object(
+    Object.fromEntries(measures.map((one) => [one, shape])) as Record<(typeof measures)[number], Shape>,
+  );
+
+const contentShape = z.object({
+  format: z.literal(summaryFormat),
+  name: lineShape,
+  url: z.url({ protocol: /^https?$/ }).max(500),
+  example: z.boolean(),
+  day: z.iso.date(),
+  raisedYear: z.int(),
+  territories: z.array(territoryShape),
+  labelsWithoutFigures: z.array(labelShape).describe('The labels that no territory above is linked to'),
+  totals: byMeasure(nationalShape),
+  companiesWithoutSiren: z.int(),
+});
+
+export const networkFileShape = contentShape.extend(signedShape.shape);
+
+/** As much of it as a territory reads. */
+export const readNetworkFileShape = contentShape
+  .pick({ name: true, url: true, example: true, raisedYear: true })
+  .extend({
+    territories: z.array(territoryShape.pick({ territoryId: true, label: true })),
+    totals: byMeasure(nationalShape.pick({ median: true, territories: true })),
+  });
+
+export type NetworkFile = z.output<typeof readNetworkFileShape>;
+
+interface Publisher {
+  readonly name: string;
+  readonly url: string;
+  readonly example: boolean;
+  /** By label's slug. */
+  readonly credentials: ReadonlyMap<string, number>;
+}
+
+export function networkFile(
+  network: Network,
+  { credentials, ...publisher }: Publisher,
+): z.output<typeof contentShape> {
+  const labelOf = ({ label }: Territory): z.output<typeof labelShape> | null =>
+    label && {
+      slug: label.slug,
+      title: label.title,
+      standing: label.standing.kind,
+      credential: credentials.get(label.slug) ?? null,
+    };
+  const territories = network.territories.flatMap((territory) => {
+    const { member, figures } = territory;
+    if (!member) return [];
+    return {
+      id: member.id,
+      name: member.name,
+      url: fullAddress(member.url, publisher.url),
+      territoryId: member.remoteId,
+      source: member.kind,
+      signed: member.publicKey !== null,
+      label: labelOf(territory),
+      departments: [...territory.departments],
+      organisations: figures.organisations?.value ?? null,
+      companies: figures.companies?.value ?? null,
+      jobs: figures.jobs?.value ?? null,
+      raisedCents: figures.raised?.value ?? null,
+      champions: figures.champions?.value ?? null,
+      figures: measures.flatMap((measure) => figures[measure] ?? []),
+      readAt: member.readAt?.toISOString() ?? null,
+      stale: territory.isStale,
+    };
+  });
+  return {
+    format: summaryFormat,
+    ...publisher,
+    day: network.day,
+    raisedYear: network.years.raised,
+    territories,
+    labelsWithoutFigures: network.territories.flatMap((one) => (!one.member && labelOf(one)) || []),
+    totals: network.totals,
+    companiesWithoutSiren: network.withoutSiren,
+  };
+}

@@ -1,0 +1,197 @@
+// The network on one day: its territories, its totals and its medians. The page, the JSON and the CSV all show this.
+import type { Said } from '#kit/base/i18n.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { isMember, type NetworkRow } from '#label/public.ts';
+import { isStale, type Member, yearOf } from '../model/member.rules.ts';
+import { type Definition, type Entry, type Measure, measures, type Total } from '../model/summary.rules.ts';
+import { type Figures, figuresFor, latestJobs, sumOf, type Years } from '../model/totals.rules.ts';
+
+/** A member, a label that no member is linked to, or both. */
+export interface Territory {
+  /** Its label's slug, or else its member's id. */
+  readonly key: string;
+  readonly name: Said;
+  readonly member: Member | null;
+  readonly label: NetworkRow | null;
+  readonly departments: readonly string[];
+  readonly figures: Figures;
+  readonly isStale: boolean;
+}
+
+/** One listing of a company whose SIREN is listed more than once. */
+export interface Listing extends Pick<Entry, 'jobs' | 'raised' | 'closedIn'> {
+  readonly memberId: string;
+  readonly isChampion: boolean;
+}
+
+export interface NationalTotal {
+  /** Null when no territory has the figure. */
+  readonly value: number | null;
+  /** How many territories have it. */
+  readonly territories: number;
+  /** How many further listings of one SIREN were left out. */
+  readonly duplicates: number;
+  /** How many organisations have a figure, where their territories say. */
+  readonly known: number | null;
+  readonly figureYears: Total['figureYears'];
+  readonly definitions: Definition[];
+  /** Among the territories that have it. */
+  readonly median: number | null;
+}
+
+export interface Network {
+  readonly day: string;
+  readonly years: Years;
+  /** Those that have funds raised, latest first. */
+  readonly raisedYears: readonly number[];
+  readonly territories: readonly Territory[];
+  readonly totals: Readonly<Record<Measure, NationalTotal>>;
+  /** Companies that cannot be told from another territory's: those without a SIREN, and those that a spreadsheet counts. */
+  readonly withoutSiren: number;
+}
+
+export interface Question {
+  readonly day: string;
+  readonly today: string;
+  /** The year of the figures, if one was asked for. */
+  readonly year: number | null;
+  /** `labels`: every label that may have been held that day, even past its term, and no territory without one. */
+  readonly scope: 'network' | 'labels';
+}
+
+/** As on a dashboard: the latest year known for at least half as many organisations as the best of the last three. */
+function usualYear(raised: readonly Total[], latest: number): number {
+  const weights = [...Map.groupBy(raised, (one) => one.year ?? 0)]
+    .filter(([year]) => year <= latest)
+    .map(([year, totals]) => ({ year, weight: sumOf(totals.map((one) => one.known ?? 1)) }))
+    .sort((a, b) => b.year - a.year)
+    .slice(0, 3);
+  const best = Math.max(0, ...weights.map((one) => one.weight));
+  return weights.find((one) => one.weight * 2 >= best)?.year ?? latest;
+}
+
+function median(values: readonly number[]): number | null {
+  const sorted = values.toSorted((a, b) => a - b);
+  const [low, high] = [sorted[Math.ceil(sorted.length / 2) - 1], sorted[Math.floor(sorted.length / 2)]];
+  return low === undefined || high === undefined ? null : (low + high) / 2;
+}
+
+/** What a listing brought to its territory's total. */
+function shareOf(listing: Listing, total: Total): { readonly year: number; readonly value: number } | null {
+  const year = total.year ?? 0;
+  if (total.measure === 'jobs') return latestJobs(listing, year);
+  if (total.measure === 'champions' && !listing.isChampion) return null;
+  const value = total.measure === 'raised' ? listing.raised[year] : 1;
+  return value === undefined ? null : { year, value };
+}
+
+/** A company counts once, with its most recent figure, and the higher of two for one year. */
+function nationalTotal(
+  territories: readonly Territory[],
+  measure: Measure,
+  shared: readonly (readonly Listing[])[],
+): NationalTotal {
+  const byMember = new Map(
+    territories.flatMap(({ member, figures }) =>
+      member && figures[measure] ? [[member.id, figures[measure]]] : [],
+    ),
+  );
+  const totals = [...byMember.values()];
+  const repeated = shared.flatMap((listings) =>
+    listings
+      .flatMap((listing) => {
+        const total = byMember.get(listing.memberId);
+        return (total && shareOf(listing, total)) ?? [];
+      })
+      .sort((a, b) => b.year - a.year || b.value - a.value)
+      .slice(1),
+  );
+  const values = totals.map((one) => one.value);
+  const known = totals.flatMap((one) => one.known ?? []);
+  const years = totals.flatMap(({ figureYears }) =>
+    figureYears ? [figureYears.first, figureYears.last] : [],
+  );
+  return {
+    value: totals.length === 0 ? null : sumOf([...values, ...repeated.map((one) => -one.value)]),
+    territories: totals.length,
+    duplicates: repeated.length,
+    known: known.length === 0 ? null : sumOf(known) - repeated.length,
+    figureYears: years.length === 0 ? null : { first: Math.min(...years), last: Math.max(...years) },
+    definitions: [...new Set(totals.map((one) => one.definition))].sort(),
+    median: median(values),
+  };
+}
+
+type Pair = Pick<Territory, 'member' | 'label'>;
+
+/** A member that is linked to a label is there while the label is. Any other is there from the day it was added. */
+function pairsOf(
+  members: readonly Member[],
+  labels: readonly NetworkRow[],
+  { day, scope }: Question,
+): Pair[] {
+  const byLabel = new Map(members.map((one) => [one.labelSlug, one]));
+  const labelled = labels
+    .map((label) => ({ label, member: byLabel.get(label.slug) ?? null }))
+    .filter(
+      ({ label: { standing }, member }) =>
+        scope === 'labels' || (member ? standing.kind !== 'past_term' : isMember(standing)),
+    );
+  const others = members.filter(
+    (one) =>
+      scope === 'network' &&
+      one.labelSlug === null &&
+      (one.kind === 'example' || civilDay(one.addedAt) <= day),
+  );
+  return [...labelled, ...others.map((member) => ({ member, label: null }))];
+}
+
+const collator = new Intl.Collator('fr');
+
+/** `labels` are those that may be held on the question's day; `shared` has the listings of each repeated SIREN. */
+export function networkOf(
+  members: readonly Member[],
+  labels: readonly NetworkRow[],
+  shared: readonly (readonly Listing[])[],
+  question: Question,
+): Network {
+  const pairs = pairsOf(members, labels, question);
+  const raised = pairs
+    .flatMap(({ member }) => member?.content?.totals ?? [])
+    .filter((one) => one.measure === 'raised');
+  const latest = question.year ?? yearOf(question.day);
+  const years = { latest, raised: question.year ?? usualYear(raised, latest) };
+  const territories = pairs
+    .map(
+      ({ member, label }): Territory => ({
+        key: label?.slug ?? member?.id ?? '',
+        name:
+          label && (!member || question.scope === 'labels')
+            ? label.title
+            : { fr: member?.name ?? '', en: member?.name ?? '' },
+        member,
+        label,
+        departments: label?.departments.length ? label.departments : (member?.content?.departments ?? []),
+        figures: figuresFor(member?.content?.totals ?? [], years),
+        isStale: member !== null && isStale(member, question.today),
+      }),
+    )
+    .sort((a, b) => collator.compare(a.name.fr, b.name.fr));
+  const totals = measures.map((measure) => [measure, nationalTotal(territories, measure, shared)] as const);
+  return {
+    day: question.day,
+    years,
+    raisedYears: [...new Set(raised.flatMap((one) => one.year ?? []))].sort((a, b) => b - a),
+    territories,
+    totals: Object.fromEntries(totals) as Network['totals'],
+    withoutSiren: sumOf(
+      territories.map(
+        ({ member, figures }) => member?.content?.withoutSiren ?? figures.companies?.value ?? 0,
+      ),
+    ),
+  };
+}
+
+export function membersIn({ territories }: Network): Member[] {
+  return territories.flatMap((one) => one.member ?? []);
+}

@@ -1,0 +1,114 @@
+import assert from 'node:assert/strict';
+import { parse } from 'csv-parse/sync';
+import {
+  allowLoopback,
+  company,
+  networkJson,
+  order,
+  SimulatedTerritory,
+  startSite,
+} from '../../../test/harness/network-site.ts';
+import { filled } from '../../../test/harness/wording.ts';
+import { onEmpty, story } from '../../../test/harness/world.ts';
+import { loadNetworkExample } from '../example/example.ts';
+import { measureNames, networkWords } from '../model/messages.ts';
+import { companyWords, comparisonWords, nationalWords } from './messages.ts';
+
+onEmpty(
+  'a company counts once, unknown is not zero, and the page, the JSON and the CSV agree',
+  async (world) => {
+    allowLoopback(world);
+    const shared = {
+      siren: '732829320',
+      sectors: ['health'],
+      commune: 'Brest',
+      raised: { 2025: 300_000_000 },
+    };
+    const armor = new SimulatedTerritory('Armor', [
+      company('Alpha', { ...shared, jobs: { 2024: 50 } }),
+      company('Beta', { jobs: { 2025: 7 }, raised: { 2024: 900, 2025: 100_000_000 }, sectors: ['energy'] }),
+      company('Labo', { isCompany: false, jobs: { 2023: 100 }, closedIn: 2024 }),
+    ]);
+    const iroise = new SimulatedTerritory(
+      'Iroise',
+      [company('Alpha Ouest', { ...shared, jobs: { 2025: 40 } })],
+      '29',
+    );
+    iroise.outline.indicators.jobs.code = 'emplois-salaries';
+    armor.select(['alpha', 'beta']);
+    iroise.select(['alpha-ouest']);
+    armor.outline.calls = [{ slug: 'salon', title: { fr: 'Salon', en: 'Show' }, closesOn: '2026-12-01' }];
+    const others = ['Léon', 'Trégor', 'Penthièvre'].map(
+      (name) => new SimulatedTerritory(name, [company(name)]),
+    );
+    const sites = await Promise.all([armor, iroise, ...others].map((one) => startSite(() => one.files())));
+    for (const { url } of sites) await order(world, 'add', url);
+
+    const network = await networkJson(world);
+    assert.partialDeepStrictEqual(network, {
+      raisedYear: 2025,
+      companiesWithoutSiren: 4,
+      totals: {
+        companies: { value: 5, territories: 5, duplicates: 1, median: 1 },
+        jobs: { value: 47, territories: 2, known: 2, median: 48.5, definitions: ['headcount', 'local_jobs'] },
+        raised: { value: 400_000_000, territories: 2 },
+        champions: { value: 2 },
+      },
+      territories: [
+        { name: 'Armor', url: sites[0].url, organisations: 3, companies: 2, jobs: 57, stale: false },
+        { name: 'Léon', jobs: null, raisedCents: null, champions: null },
+      ],
+    });
+    assert.equal((await networkJson(world, '?annee=2024')).totals.raised.value, 900);
+    assert.equal((await world.visitor().raw('/reseau.json?annee=hier')).status, 400);
+
+    const visitor = world.visitor();
+    const page = await visitor.get('/en/reseau');
+    page.shows(filled(networkWords.years, 2024, 2025), nationalWords.mixed);
+    const row = page.row(nationalWords.territories, 'Armor');
+    assert.equal(row.link('57'), `${sites[0].url}/en/acteurs/tableau/effectif?annee=2026&derniers=oui`);
+    assert.equal(page.link('Show'), `${sites[0].url}/en/places/salon`);
+    page.row(nationalWords.territories, 'Léon').cell(measureNames.jobs).is(networkWords.unknown);
+    const ascending = await visitor.follow(await visitor.follow(page, measureNames.jobs), measureNames.jobs);
+    const names = ascending.root.querySelectorAll('tbody th').map((cell) => cell.text);
+    assert.deepEqual(names.slice(0, 2), ['Iroise', 'Armor']);
+    const csv = parse(await (await visitor.raw(ascending.link(nationalWords.asCsv))).text(), {
+      columns: true,
+      bom: true,
+    });
+    assert.deepEqual(
+      csv.map((one) => [one.Territory, one.Jobs]),
+      names.map((name, rank) => [name, ['40', '57'][rank] ?? '']),
+    );
+
+    const found = await visitor.get('/reseau?q=732+829+320');
+    found.row(filled(companyWords.resultCount, 1), 'Alpha').shows('Armor', 'Iroise');
+    const cards = async (query) =>
+      (await visitor.get(`/reseau/champions${query}`)).root.querySelectorAll('h3').map((one) => one.text);
+    assert.deepEqual(await cards(''), ['Alpha', 'Beta']);
+    assert.deepEqual(await cards('?domain=energy'), ['Beta']);
+    assert.deepEqual(await cards(`?commune=Brest&territory=${network.territories[1].id}`), ['Alpha']);
+
+    const all = network.territories.map((one) => `avec=${one.id}`).join('&');
+    const compared = (await visitor.get(`/labels/reseau/comparaison?${all}`)).row(
+      comparisonWords.comparison,
+      measureNames.jobs,
+    );
+    compared.cell('Iroise').shows('40');
+    compared.cell(comparisonWords.like).shows(comparisonWords.PERIMETERS_DIFFER);
+  },
+);
+
+story('the example shows a fictitious network, which has no address to read', async (world) => {
+  await loadNetworkExample(world.ctx);
+  assert.equal(await loadNetworkExample(world.ctx), 0);
+  const page = await world.visitor().get('/reseau');
+  page.shows(nationalWords.fictitious);
+  assert.equal(page.root.querySelectorAll('.network-logos img').length, 8);
+  const { territories, example } = await networkJson(world);
+  assert.deepEqual(
+    [example, territories.length, territories.filter((one) => one.url || one.stale)],
+    [true, 6, []],
+  );
+  assert.deepEqual(await order(world, 'refresh'), { territories: [] });
+});

@@ -1,0 +1,215 @@
+// The table of territories. One list gives its order on the page and its CSV file.
+import type { VNode } from 'preact';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { isOffered } from '#kit/context/areas.ts';
+import { civilDay, formatDay } from '#kit/dates/instant.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import type { DataColumn, List } from '#kit/lists/list.ts';
+import { matchingRows } from '#kit/lists/rows.ts';
+import { type Column, DataTable } from '#kit/ui/data-table.tsx';
+import { Cited, Day, labelTones, standingName } from '#label/parts.tsx';
+import { departmentNames } from '#sirene/public.ts';
+import { sourceOf } from '../members/status.rules.ts';
+import { fullAddress, networkPath, siteLink } from '../model/member.rules.ts';
+import { measureName, measureNames, networkWords } from '../model/messages.ts';
+import type { Measure } from '../model/summary.rules.ts';
+import { FigureLink } from './figure.component.tsx';
+import { nationalWords, tableExportNames } from './messages.ts';
+import type { Network, Territory } from './network.rules.ts';
+
+export const comparisonPath = '/labels/reseau/comparaison';
+export const shownMeasures = ['companies', 'jobs', 'raised', 'champions'] as const;
+
+type ColumnId = keyof typeof tableExportNames;
+
+export function territoryList({ lang, site }: Visit, network: Network): List<Territory> {
+  const named = (id: ColumnId): { id: string; head: string } => ({ id, head: tableExportNames[id][lang] });
+  const text = (id: ColumnId, value: (row: Territory) => string | null): DataColumn<Territory> => ({
+    ...named(id),
+    type: 'text',
+    value,
+  });
+  const number = (
+    id: ColumnId,
+    value: (row: Territory) => number | null | undefined,
+  ): DataColumn<Territory> => ({
+    ...named(id),
+    type: 'number',
+    value: (row) => value(row) ?? null,
+  });
+  const count = (id: Measure): DataColumn<Territory> => number(id, (row) => row.figures[id]?.value);
+  return {
+    path: networkPath,
+    title: nationalWords.territories[lang],
+    fileName: 'reseau',
+    exportNames: tableExportNames,
+    count: nationalWords.territoryCount[lang],
+    rows: network.territories,
+    key: (row) => row.key,
+    name: (row) => row.name[lang],
+    keptParameters: ['au', 'annee'],
+    empty: { title: nationalWords.none[lang], text: '' },
+    columns: [
+      text('name', (row) => row.name[lang]),
+      text('url', ({ member }) => member && fullAddress(member.url, site.publicUrl)),
+      text('department', (row) => row.departments.join(' ; ') || null),
+      {
+        ...text('label', ({ label }) => label && standingName(label, lang)),
+        exported: ({ label }) => label?.standing.kind ?? null,
+      },
+      count('organisations'),
+      count('companies'),
+      count('jobs'),
+      {
+        ...named('raised'),
+        type: 'money',
+        value: ({ figures }) => figures.raised && BigInt(figures.raised.value),
+      },
+      count('champions'),
+      number('raisedYear', (row) => row.figures.raised?.year),
+      text('jobsDefinition', (row) => row.figures.jobs?.definition ?? null),
+      text('jobsYears', ({ figures: { jobs } }) =>
+        jobs?.figureYears ? `${jobs.figureYears.first}/${jobs.figureYears.last}` : null,
+      ),
+      number('jobsKnown', (row) => row.figures.jobs?.known),
+      {
+        ...named('readAt'),
+        type: 'date',
+        value: ({ member }) => (member?.readAt ? civilDay(member.readAt) : null),
+      },
+      text('stale', (row) => row.member && String(row.isStale)),
+      text('source', ({ member }) => member && sourceOf(member)),
+    ],
+  };
+}
+
+function Update({ lang, row: { member, isStale } }: { lang: Lang; row: Territory }): VNode | null {
+  if (!member?.readAt) return null;
+  const source = sourceOf(member);
+  return (
+    <>
+      {formatDay(member.readAt, lang)}
+      {(source === 'unsigned' || source === 'spreadsheet') && ` · ${networkWords[source][lang]}`}{' '}
+      {isStale && (
+        <span class="badge" data-tone="warning">
+          {networkWords.stale[lang]}
+        </span>
+      )}
+    </>
+  );
+}
+
+/** The columns that only the view of the labels has. */
+function labelColumns(visit: Visit): Record<'place' | 'since' | 'until', Column<Territory>> {
+  const w = inLang(nationalWords, visit.lang);
+  const day = (end: 'since' | 'until'): Column<Territory> => ({
+    head: w[end],
+    cell: ({ label }) => (
+      <Day visit={visit} date={label && 'since' in label.standing ? label.standing[end] : null} />
+    ),
+  });
+  const cell = ({ departments }: Territory): VNode | string =>
+    departments.map((code) => `${departmentNames().get(code) ?? code} (${code})`).join(', ') || (
+      <span class="unknown">{networkWords.unknown[visit.lang]}</span>
+    );
+  return { place: { head: w.where, cell }, since: day('since'), until: day('until') };
+}
+
+/** The heading's link: figures sort from the largest first. */
+function sortLink(visit: Visit, id: ColumnId): NonNullable<Column<Territory>['sort']> {
+  const query = new URLSearchParams(visit.url.searchParams);
+  const current = query.get('tri') ?? 'name';
+  const first = id in measureNames ? `-${id}` : id;
+  query.set('tri', current !== first ? first : first === id ? `-${id}` : id);
+  const direction = current === id ? 'ascending' : current === `-${id}` ? 'descending' : undefined;
+  return { href: visit.href(`${visit.path}?${query}#liste`), direction };
+}
+
+function columnsOf(
+  visit: Visit,
+  { territories, years }: Network,
+  ofLabels: boolean,
+): (Column<Territory> | false)[] {
+  const { lang } = visit;
+  const w = inLang(networkWords, lang);
+  const own = labelColumns(visit);
+  const hasLabelPages = isOffered(visit.site, { path: '/labels' });
+  const nameOf = ({ name, member, label }: Territory): VNode | string => {
+    if (member?.url && !ofLabels) return <a href={siteLink(member.url, '', lang)}>{name[lang]}</a>;
+    return label && hasLabelPages ? (
+      <a href={visit.href(`/candidatures/${label.slug}/suivi`)}>{name[lang]}</a>
+    ) : (
+      name[lang]
+    );
+  };
+  const labelOf = ({ label }: Territory): VNode | null =>
+    label && (
+      <>
+        <span class="badge" data-tone={labelTones[label.standing.kind]}>
+          {standingName(label, lang)}
+        </span>
+        {ofLabels && <Cited visit={visit} sources={label.sources} />}
+      </>
+    );
+  const figure = (measure: Measure): Column<Territory> => ({
+    head: measureName(measure, years.raised, lang),
+    num: true,
+    sort: sortLink(visit, measure),
+    cell: ({ member, figures }) => (
+      <FigureLink lang={lang} url={member?.url ?? null} total={figures[measure]} />
+    ),
+  });
+  const hasMembers = territories.some((one) => one.member);
+  return [
+    { head: w.territory, sort: sortLink(visit, 'name'), cell: nameOf },
+    ofLabels && own.place,
+    territories.some((one) => one.label) && { head: w.label, sort: sortLink(visit, 'label'), cell: labelOf },
+    ofLabels && own.since,
+    ofLabels && own.until,
+    ...(hasMembers ? shownMeasures.map(figure) : []),
+    hasMembers && {
+      head: w.updated,
+      sort: sortLink(visit, 'readAt'),
+      cell: (row) => <Update lang={lang} row={row} />,
+    },
+  ];
+}
+
+export async function territoryTable(visit: Visit, network: Network, ofLabels: boolean): Promise<VNode> {
+  const { lang } = visit;
+  const w = inLang(nationalWords, lang);
+  // The page has no filters: only the order is taken from its address.
+  const order = new URLSearchParams({ tri: visit.url.searchParams.get('tri') ?? '' });
+  const rows = await matchingRows(
+    { ...visit, url: new URL(`?${order}`, visit.url) },
+    territoryList(visit, network),
+  );
+  const mayCompare = rows.length > 1 && isOffered(visit.site, { path: comparisonPath });
+  return (
+    <form class="stack network-table" data-gap="small" method="get" action={visit.href(comparisonPath)}>
+      <DataTable<Territory>
+        caption={w.territories}
+        hideCaption
+        scroll
+        rows={rows}
+        columns={columnsOf(visit, network, ofLabels)}
+        selection={
+          mayCompare && {
+            head: w.compareColumn,
+            cell: (row: Territory) => (
+              <input type="checkbox" name="avec" value={row.key} aria-label={w.compareThis(row.name[lang])} />
+            ),
+          }
+        }
+      />
+      <input type="hidden" name="au" value={network.day} />
+      {mayCompare && (
+        <p class="no-print">
+          <button class="button" data-kind="secondary" type="submit">
+            {w.compare}
+          </button>
+        </p>
+      )}
+    </form>
+  );
+}

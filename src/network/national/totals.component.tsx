@@ -1,0 +1,73 @@
+import type { VNode } from 'preact';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { formatNumber } from '#kit/base/numbers.ts';
+import { Fact } from '#kit/ui/fact.tsx';
+import { definitionTexts, measureName, networkWords, valueText } from '../model/messages.ts';
+import { nationalWords } from './messages.ts';
+import type { Network } from './network.rules.ts';
+import { shownMeasures } from './table.component.tsx';
+
+interface Props {
+  readonly lang: Lang;
+  readonly network: Network;
+}
+
+/** The large figures. Each says how many territories it covers, and whether it adds unlike years or definitions. */
+export function Totals({ lang, network: { territories, totals, years } }: Props): VNode | null {
+  if (territories.length === 0) return null;
+  const w = inLang(nationalWords, lang);
+  return (
+    <ul class="network-totals" aria-label={w.totals}>
+      <li>
+        <strong>{formatNumber(territories.length, lang)}</strong> <span>{w.territories}</span>
+      </li>
+      {shownMeasures.map((measure) => {
+        const { value, figureYears, definitions, territories: covered } = totals[measure];
+        if (value === null) return null;
+        const notes = [
+          w.covers(covered, territories.length),
+          measure !== 'raised' &&
+            figureYears &&
+            networkWords.years[lang](figureYears.first, figureYears.last),
+          definitions.length > 1 && w.mixed,
+        ];
+        return (
+          <li key={measure}>
+            <strong>{valueText(measure, value, lang)}</strong>{' '}
+            <span>{measureName(measure, years.raised, lang)}</span>{' '}
+            <a href="#definitions">{notes.filter(Boolean).join(', ')}</a>
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
+
+export function Definitions({ lang, network: { totals, years, withoutSiren } }: Props): VNode | null {
+  const w = inLang(nationalWords, lang);
+  const known = shownMeasures.filter((measure) => totals[measure].value !== null);
+  if (known.length === 0) return null;
+  return (
+    <>
+      <dl class="facts">
+        {known.map((measure) => {
+          const { definitions, known: count } = totals[measure];
+          const sentences = [
+            ...definitions.map((one) => definitionTexts[one][lang]),
+            ...(count === null ? [] : [w.knownFor(formatNumber(count, lang))]),
+          ];
+          return (
+            <Fact key={measure} term={measureName(measure, years.raised, lang)}>
+              {sentences.join(' ')}
+            </Fact>
+          );
+        })}
+      </dl>
+      <p>
+        {w.once(formatNumber(totals.companies.duplicates, lang))}{' '}
+        {w.withoutSiren(formatNumber(withoutSiren, lang))}
+      </p>
+      <p>{w.sources}</p>
+    </>
+  );
+}

@@ -1,0 +1,1 @@
+export { labelFigures } from './members/label-figures.component.ts';

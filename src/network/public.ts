@@ -1,0 +1,3 @@
+export { directoryPageShape, summaryShape } from './model/summary.rules.ts';
+export { networkFileShape } from './national/network-file.rules.ts';
+export { pinnedIssuers } from './territory/queries.ts';

@@ -1,0 +1,39 @@
+import { counted } from '#kit/base/grammar.ts';
+
+export const spreadsheetWords = {
+  title: { fr: 'Importer des chiffres', en: 'Import figures' },
+  lead: {
+    fr: 'Pour les territoires qui n’utilisent pas Totem. Une ligne par territoire et par année, avec les colonnes Territoire, Année, Organisations, Entreprises, Emplois, Fonds levés, Champions, Département et Source. Ces chiffres seront publics.',
+    en: 'For territories that do not use Totem. One row for each territory and year, with the columns Territory, Year, Organisations, Companies, Jobs, Funds raised, Champions, Département and Source. These figures will be public.',
+  },
+  target: { fr: 'Les chiffres de territoires', en: 'Figures for territories' },
+  year: { fr: 'Année', en: 'Year' },
+  department: { fr: 'Département', en: 'Département' },
+  source: { fr: 'Source', en: 'Source' },
+  apply: {
+    fr: (count: number) => `Importer les chiffres de ${counted(count, 'fr', 'territoire')}`,
+    en: (count: number) => `Import figures for ${counted(count, 'en', 'territory', 'territories')}`,
+  },
+  noName: { fr: 'Le nom du territoire manque.', en: 'The territory’s name is missing.' },
+  badYear: {
+    fr: 'Saisissez une année passée ou en cours, par exemple 2025.',
+    en: 'Enter a past or current year, for example 2025.',
+  },
+  badCell: {
+    fr: (column: string, text: string) => `${column} : « ${text} » n’est pas compris.`,
+    en: (column: string, text: string) => `${column}: “${text}” was not understood.`,
+  },
+  repeated: {
+    fr: 'Une autre ligne a le même territoire et la même année.',
+    en: 'Another row has the same territory and year.',
+  },
+  hasSite: {
+    fr: 'Les chiffres de ce territoire sont lus sur son site.',
+    en: 'This territory’s figures are read from its site.',
+  },
+  fictitious: {
+    fr: 'Un territoire fictif ne rejoint pas un vrai réseau.',
+    en: 'A fictitious territory cannot join a real network.',
+  },
+  noFigure: { fr: 'La ligne n’a aucun chiffre.', en: 'The row has no figures.' },
+} as const;

@@ -1,0 +1,148 @@
+// The figures that a territory without Totem sends: one row for each year.
+import { isFictitiousName } from '#champions/public.ts';
+import { parseDecimal } from '#kit/base/decimal.ts';
+import type { ImportRow } from '#kit/imports/cells.ts';
+import type { ImportFile } from '#kit/imports/spec.ts';
+import { departmentNames } from '#sirene/public.ts';
+import { type Member, nameKey } from '../model/member.rules.ts';
+import { limits, type Measure, measures, oneLine, type Total } from '../model/summary.rules.ts';
+
+/** A territory with all its figures, once the file is applied. */
+export interface Declared {
+  /** Null for a new one. */
+  readonly id: string | null;
+  readonly name: string;
+  readonly departments: readonly string[];
+  readonly totals: readonly Total[];
+}
+
+export type RowFault =
+  | { readonly code: 'noName' | 'badYear' | 'repeated' | 'hasSite' | 'fictitious' | 'noFigure' }
+  | { readonly code: 'badCell'; readonly field: Measure | 'department'; readonly text: string };
+
+export interface PlannedRow {
+  readonly line: number;
+  readonly name: string;
+  readonly outcome: 'added' | 'updated' | 'unchanged' | RowFault;
+  readonly totals: readonly Total[];
+}
+
+interface Setting {
+  readonly members: readonly Member[];
+  readonly thisYear: number;
+  readonly isExample: boolean;
+}
+
+/** Null for a blank, false for what cannot be read. */
+function valueIn(row: ImportRow, measure: Measure): number | null | false {
+  if (measure === 'raised') {
+    const cents = row.amount(measure);
+    return cents === null || cents === false ? cents : cents <= limits.cents && Number(cents);
+  }
+  const [cell] = row.all(measure);
+  if (!cell?.text) return null;
+  const read = parseDecimal(cell.text);
+  if (!read.ok) return false;
+  const value = Number(`${read.value.digits}e${(cell.column.power ?? 0) - read.value.scale}`);
+  return (
+    !/[-−]/.test(cell.text) &&
+    value <= limits.people &&
+    (measure === 'jobs' || Number.isInteger(value)) &&
+    value
+  );
+}
+
+/** By code or by name. False when one of them is neither. */
+function departmentsIn(text: string): string[] | false {
+  const known = [...departmentNames()];
+  const parts = text.split(/[;,|]/).flatMap((part) => part.trim() || []);
+  const codes = parts.flatMap((part) => {
+    const code = part.toUpperCase().padStart(2, '0');
+    return known.find((one) => one[0] === code || nameKey(one[1]) === nameKey(part))?.[0] ?? [];
+  });
+  return codes.length === parts.length && [...new Set(codes)];
+}
+
+function totalsIn(row: ImportRow, year: number): Total[] | RowFault {
+  const source = oneLine(row.cell('source'), 300);
+  const totals: Total[] = [];
+  for (const measure of measures) {
+    const value = valueIn(row, measure);
+    if (value === false) return { code: 'badCell', field: measure, text: row.cell(measure) };
+    if (value === null) continue;
+    totals.push({
+      measure,
+      definition: 'declared',
+      year,
+      value,
+      known: null,
+      of: null,
+      figureYears: { first: year, last: year },
+      date: null,
+      path: null,
+      ...(source && { source }),
+    });
+  }
+  return totals;
+}
+
+function fingerprint(totals: readonly Total[]): string {
+  return JSON.stringify(
+    totals.map(({ year, measure, value, source }) => `${year} ${measure} ${value} ${source}`).sort(),
+  );
+}
+
+function rowFault(name: string, year: number, member: Member | undefined, setting: Setting): RowFault | null {
+  if (name === '') return { code: 'noName' };
+  if (!(year >= 1990 && year <= setting.thisYear)) return { code: 'badYear' };
+  if (member && member.kind !== 'spreadsheet') return { code: 'hasSite' };
+  return !setting.isExample && isFictitiousName(name) ? { code: 'fictitious' } : null;
+}
+
+/** A row replaces its year's figures in the file's columns, so a blank cell takes a wrong figure away. */
+export function planFigures(
+  file: Pick<ImportFile, 'rows' | 'has'>,
+  setting: Setting,
+): { items: Declared[]; rows: PlannedRow[] } {
+  const nameOf = (row: ImportRow): string => oneLine(row.cell('territory'), 300);
+  const keyOf = (row: ImportRow): string => `${nameKey(nameOf(row))} ${row.cell('year')}`;
+  const twins = Map.groupBy(file.rows, keyOf);
+  const members = new Map(setting.members.map((one) => [nameKey(one.name), one]));
+  const items = new Map<string, Declared>();
+  const rows = file.rows.map((row): PlannedRow => {
+    const [name, year] = [nameOf(row), /^\d{4}$/.test(row.cell('year')) ? Number(row.cell('year')) : 0];
+    const skipped = (outcome: RowFault): PlannedRow => ({ line: row.line, name, outcome, totals: [] });
+    const member = members.get(nameKey(name));
+    const fault = rowFault(name, year, member, setting);
+    if (fault) return skipped(fault);
+    if (twins.get(keyOf(row))?.length !== 1) return skipped({ code: 'repeated' });
+    const [totals, departments] = [totalsIn(row, year), departmentsIn(row.cell('department'))];
+    if (!Array.isArray(totals)) return skipped(totals);
+    if (!departments) return skipped({ code: 'badCell', field: 'department', text: row.cell('department') });
+    const before = items.get(nameKey(name)) ?? {
+      id: member?.id ?? null,
+      name,
+      departments: member?.content?.departments ?? [],
+      totals: member?.content?.totals ?? [],
+    };
+    const replaced = before.totals.filter((one) => one.year === year && file.has(one.measure));
+    if (totals.length === 0 && replaced.length === 0) return skipped({ code: 'noFigure' });
+    const after: Declared = {
+      ...before,
+      departments: departments.length > 0 ? departments : before.departments,
+      totals: [...before.totals.filter((one) => !replaced.includes(one)), ...totals].sort(
+        (a, b) => (a.year ?? 0) - (b.year ?? 0),
+      ),
+    };
+    const isSame =
+      fingerprint(replaced) === fingerprint(totals) && after.departments.join() === before.departments.join();
+    if (!isSame) items.set(nameKey(name), after);
+    return {
+      line: row.line,
+      name,
+      totals,
+      outcome: isSame ? 'unchanged' : replaced.length > 0 ? 'updated' : 'added',
+    };
+  });
+  return { items: [...items.values()], rows };
+}

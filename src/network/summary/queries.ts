@@ -1,0 +1,148 @@
+// This territory's own summary. It is read as a visitor would: no team-only organisation and no confidential figure is in it.
+import { type Cohort, listCohorts, membersOf } from '#champions/public.ts';
+import { cached } from '#journal/public.ts';
+import type { Said } from '#kit/base/i18n.ts';
+import { sha256 } from '#kit/base/ids.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { type Scope, scopedPath } from '#kit/context/scope.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { listPlaceCalls, phaseOf } from '#outreach/public.ts';
+import { findOrganisation } from '#people/public.ts';
+import { cohortHolder, latestCredentials } from '#proof/public.ts';
+import {
+  actorLogos,
+  companyKinds,
+  type DirectoryRow,
+  departmentOf,
+  everyActor,
+  figureTotals,
+  listedActors,
+  publicDirectory,
+  territoryPerimeter,
+  totalledIndicators,
+} from '#register/public.ts';
+import { yearOf } from '../model/member.rules.ts';
+import {
+  type AnnouncedChampion,
+  type Directory,
+  type Entry,
+  limits,
+  type Outline,
+  oneLine,
+  type Total,
+} from '../model/summary.rules.ts';
+import { mainDepartment, totalsOf, withListedChampions, withoutFictitious } from '../model/totals.rules.ts';
+
+export interface OwnSite {
+  readonly publicUrl: string;
+  readonly example: boolean;
+}
+
+export interface OwnSummary extends Directory {
+  readonly totals: Total[];
+  /** The text of each page of the directory. */
+  readonly pages: readonly string[];
+  readonly hashes: string[];
+}
+
+type TerritoryCtx = Ctx & { readonly territory: Scope };
+
+function within(values: Record<string, number>, most: number): Record<string, number> {
+  return Object.fromEntries(
+    Object.entries(values).filter(([year, value]) => year.length === 4 && value >= 0 && value <= most),
+  );
+}
+
+function entryOf(row: DirectoryRow): Entry {
+  return {
+    slug: row.slug,
+    name: oneLine(row.name, 300),
+    isCompany: companyKinds.includes(row.kind),
+    siren: row.siren,
+    commune: row.commune,
+    sectors: [...row.domains],
+    closedIn: row.activeUntil === null ? null : yearOf(row.activeUntil),
+    jobs: within(row.headcounts, limits.people),
+    raised: within(row.raised, limits.cents),
+  };
+}
+
+async function indicatorsOf(ctx: TerritoryCtx): Promise<Outline['indicators']> {
+  const [indicators, totals] = [await totalledIndicators(ctx), await figureTotals(ctx, everyActor)];
+  const of = (type: string): Outline['indicators']['jobs'] => {
+    const code = indicators.find((one) => one.type === type)?.code ?? null;
+    const dates = totals.flatMap((one) => (one.code === code && one.readOn) || []);
+    return { code, date: dates.sort().at(-1) ?? null };
+  };
+  return { jobs: of('headcount'), raised: of('round') };
+}
+
+function pitchOf({ fr, en }: Said<string | null>): Said | null {
+  const first = fr ?? en;
+  return first === null ? null : { fr: oneLine(first, 300), en: oneLine(en ?? first, 300) };
+}
+
+async function championsOf(ctx: TerritoryCtx, cohort: Cohort): Promise<AnnouncedChampion[]> {
+  const members = (await membersOf(ctx, cohort)).filter((one) => one.status === 'listed');
+  const slugs = members.slice(0, limits.champions).map((one) => one.slug);
+  const holderOf = (slug: string): string => cohortHolder(cohort.slug, slug);
+  const [logos, credentials] = [
+    await actorLogos(ctx, slugs),
+    await latestCredentials(ctx, slugs.map(holderOf)),
+  ];
+  return (await listedActors(ctx, slugs)).map(({ slug, summary }) => ({
+    slug,
+    pitch: pitchOf(summary),
+    logo: logos.get(slug)?.sha256 ?? null,
+    credential: credentials.get(holderOf(slug)) ?? null,
+  }));
+}
+
+async function outlineOf(
+  ctx: TerritoryCtx,
+  site: OwnSite,
+  today: string,
+  rows: readonly DirectoryRow[],
+): Promise<Outline> {
+  const { id, slug } = ctx.territory;
+  const communes = (await territoryPerimeter(ctx, id)).flatMap((one) => one.communes);
+  const main = mainDepartment(communes.length > 0 ? communes : rows.map((row) => row.communeCode));
+  // A selection of champions comes before the winners of a call.
+  const cohorts = (await listCohorts(ctx))
+    .filter((one) => one.owner.id === id)
+    .sort((a, b) => Number(Boolean(a.callPath)) - Number(Boolean(b.callPath)));
+  const calls = (await listPlaceCalls(ctx)).filter(
+    (one) => one.owner.id === id && phaseOf(one, today) === 'open',
+  );
+  return {
+    example: site.example,
+    territory: {
+      id,
+      name: (await findOrganisation(ctx, slug))?.name ?? slug,
+      url: site.publicUrl + scopedPath('territory', ctx.territory, '/').replace(/\/$/, ''),
+      departments: [...new Set([...main, ...communes.map(departmentOf)])],
+    },
+    indicators: await indicatorsOf(ctx),
+    cohorts: cohorts.slice(0, limits.cohorts).map(({ slug, title, asOf }) => ({ slug, title, asOf })),
+    champions: cohorts[0] ? await championsOf(ctx, cohorts[0]) : [],
+    calls: calls.slice(0, limits.calls).map(({ slug, title, closesOn }) => ({ slug, title, closesOn })),
+  };
+}
+
+async function readSummary(ctx: TerritoryCtx, site: OwnSite): Promise<OwnSummary> {
+  const today = civilDay(ctx.now());
+  const rows = await publicDirectory(ctx);
+  const whole = { outline: await outlineOf(ctx, site, today, rows), entries: rows.map(entryOf) };
+  const directory = withListedChampions(site.example ? whole : withoutFictitious(whole));
+  const size = limits.entriesPerPage;
+  const pages = Array.from({ length: Math.ceil(directory.entries.length / size) }, (_, rank) =>
+    JSON.stringify({ organisations: directory.entries.slice(rank * size, (rank + 1) * size) }),
+  );
+  return { ...directory, totals: totalsOf(directory, yearOf(today)), pages, hashes: pages.map(sha256) };
+}
+
+export const ownSummary: (ctx: TerritoryCtx, site: OwnSite) => Promise<OwnSummary> = cached({
+  limit: 2,
+  key: (ctx, { publicUrl, example }) => `${ctx.territory.id} ${civilDay(ctx.now())} ${publicUrl} ${example}`,
+  load: readSummary,
+});

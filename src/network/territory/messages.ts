@@ -1,0 +1,56 @@
+export const territoryWords = {
+  title: { fr: 'Dans le réseau', en: 'In the network' },
+  lead: {
+    fr: 'Les chiffres publics du territoire, à côté de ceux du territoire médian du réseau.',
+    en: 'The territory’s public figures, beside the network’s median.',
+  },
+  none: { fr: 'Ce territoire ne suit aucun réseau.', en: 'This territory does not follow a network.' },
+  figure: { fr: 'Chiffre', en: 'Figure' },
+  own: { fr: 'Ce territoire', en: 'This territory' },
+  median: { fr: 'Médiane du réseau', en: 'Network median' },
+  among: { fr: 'Territoires comptés', en: 'Territories counted' },
+  caption: { fr: 'Le territoire et le réseau', en: 'The territory and the network' },
+  medianNote: {
+    fr: 'La moitié des territoires qui donnent un chiffre sont au-dessus de sa médiane.',
+    en: 'Half of the territories that give a figure are above its median.',
+  },
+  readOn: {
+    fr: (name: string, day: string) => `Source : ${name}, lu le ${day}.`,
+    en: (name: string, day: string) => `Source: ${name}, read on ${day}.`,
+  },
+  open: { fr: 'Voir tout le réseau', en: 'See the whole network' },
+  labelChecked: { fr: 'Label vérifié', en: 'Label checked' },
+  labelUnchecked: { fr: 'Label non vérifié', en: 'Label not verified' },
+  checkedWith: {
+    fr: (name: string, day: string) => `Son attestation, signée par ${name}, était en vigueur le ${day}.`,
+    en: (name: string, day: string) => `Its credential, signed by ${name}, was in force on ${day}.`,
+  },
+  notInForce: {
+    fr: 'Aucune attestation en vigueur n’a pu être vérifiée pour ce label.',
+    en: 'No credential in force could be verified for this label.',
+  },
+  credential: { fr: 'Voir l’attestation', en: 'View the credential' },
+  settings: { fr: 'Lien avec le réseau', en: 'Network connection' },
+  notListed: {
+    fr: (url: string) =>
+      `Pour figurer dans un réseau, envoyez cette adresse à la Mission du programme : ${url}`,
+    en: (url: string) => `To appear in a network, send this address to the programme office: ${url}`,
+  },
+  officeAddress: { fr: 'Adresse du site du programme', en: 'Address of the programme’s site' },
+  officeHint: {
+    fr: 'Totem y lit chaque nuit la page publique du réseau, et n’y envoie rien. La comparaison et le label sont publics sur cette page.',
+    en: 'Totem reads the network’s public page there every night, and sends it nothing. The comparison and the label are public on this page.',
+  },
+  follow: { fr: 'Suivre ce réseau', en: 'Follow this network' },
+  leave: { fr: 'Ne plus suivre ce réseau', en: 'Stop following this network' },
+  ownAddress: { fr: 'Adresse de votre propre site Totem', en: 'Address of your own Totem site' },
+  askHint: {
+    fr: 'Si votre annuaire est sur un autre site que celui-ci. La Mission le lira une fois la demande acceptée.',
+    en: 'If your directory is on a different site from this one. The programme office will read it once it accepts the request.',
+  },
+  ask: { fr: 'Demander à rejoindre le réseau', en: 'Ask to join the network' },
+  asked: {
+    fr: (url: string) => `Votre demande pour ${url} attend la réponse de la Mission du programme.`,
+    en: (url: string) => `Your request for ${url} is waiting for the programme office.`,
+  },
+} as const;

@@ -1,0 +1,69 @@
+import { sql } from 'kysely';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { labelHolder } from '#label/public.ts';
+import { type IssuerDocument, issuerAt, issuerOrigin } from '#proof/public.ts';
+import { activeMembers } from '../members/queries.ts';
+import { networkPath } from '../model/member.rules.ts';
+import { readNetworkFileShape } from '../national/network-file.rules.ts';
+import { fetchBundle, isValidCredential } from '../reading/credentials.queries.ts';
+import { checkClaims, type Reach, ReadError, SiteClient, verified } from '../reading/site-client.queries.ts';
+import type { Office } from './rules.ts';
+
+type Reader = Pick<Ctx, 'db'>;
+
+export async function listOffices({ db }: Reader): Promise<Office[]> {
+  const { rows } = await sql<Office>`
+    select territory_id as "territoryId", url, public_key as "publicKey", content, read_at as "readAt", tried_at as "triedAt",
+      version, failure, offered_key as "offeredKey"
+    from network.office order by territory_id`.execute(db);
+  return rows;
+}
+
+export async function findOffice(ctx: Reader, territoryId: string | undefined): Promise<Office | undefined> {
+  return (await listOffices(ctx)).find((one) => one.territoryId === territoryId);
+}
+
+/** The other sites whose credentials this one can check: its territories' and its offices'. */
+export async function pinnedIssuers(ctx: Reader): Promise<IssuerDocument[]> {
+  const sites = [...(await activeMembers(ctx)).filter((one) => one.publicKey), ...(await listOffices(ctx))];
+  return sites.flatMap(({ content }) =>
+    content?.issuer ? issuerAt(content.issuer.origin, content.issuer) : [],
+  );
+}
+
+export type OfficeReading = Pick<Office, 'publicKey' | 'content' | 'version'>;
+
+export interface OfficeTarget {
+  readonly territoryId: string;
+  readonly url: string;
+  readonly publicKey: string | null;
+  readonly version: string | null;
+}
+
+/** Reads the office's network, and checks this territory's label there. Throws a `ReadError`. */
+export async function readOffice(
+  target: OfficeTarget,
+  reach: Reach,
+  now: Date,
+): Promise<OfficeReading | 'unchanged'> {
+  const client = new SiteClient(target.url, reach);
+  const answer = await client.getChanged(`${networkPath}.json`, target.version);
+  if (answer === 'unchanged') return answer;
+  if (answer === null) throw new ReadError('NOT_TOTEM');
+  const { document, publicKey, keys } = verified(answer.body, readNetworkFileShape, target.publicKey);
+  checkClaims(target.url, document, reach);
+  const { name, raisedYear, totals } = document;
+  const issuer = { origin: issuerOrigin(document.url), keys };
+  const own = document.territories.find((one) => one.territoryId === target.territoryId);
+  let label = null;
+  if (own?.label) {
+    const { slug, title, credential } = own.label;
+    const bundle = credential === null ? null : await fetchBundle(client, labelHolder(slug), credential);
+    label = { slug, title, isValid: await isValidCredential(bundle, labelHolder(slug), issuer, now) };
+  }
+  return {
+    publicKey,
+    version: answer.etag,
+    content: { name, raisedYear, totals, issuer, isListed: Boolean(own), label },
+  };
+}

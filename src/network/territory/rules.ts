@@ -1,0 +1,28 @@
+import type { Said } from '#kit/base/i18n.ts';
+import type { Failure, Issuer } from '../model/member.rules.ts';
+import type { NetworkFile } from '../national/network-file.rules.ts';
+
+/** What a territory is compared with. */
+export type Medians = Pick<NetworkFile, 'raisedYear' | 'totals'>;
+
+/** What a territory keeps of its office's network. */
+export interface OfficeContent extends Medians {
+  readonly name: string;
+  readonly issuer: Issuer;
+  /** Whether the office has added this territory. */
+  readonly isListed: boolean;
+  /** `isValid`: its credential is in force, and signed with the office's pinned key. */
+  readonly label: { readonly slug: string; readonly title: Said; readonly isValid: boolean } | null;
+}
+
+export interface Office {
+  readonly territoryId: string;
+  readonly url: string;
+  readonly publicKey: string;
+  readonly content: OfficeContent;
+  readonly readAt: Date;
+  readonly triedAt: Date;
+  readonly version: string | null;
+  readonly failure: Failure | null;
+  readonly offeredKey: string | null;
+}

@@ -1,0 +1,38 @@
+import type { Said } from '#kit/base/i18n.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { may } from '#kit/context/viewer.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { type Task, tab, type WorkspaceSource } from '#kit/http/workspace.ts';
+import { memberWords } from '../members/messages.ts';
+import { listMembers } from '../members/queries.ts';
+import { statusOf } from '../members/status.rules.ts';
+import { membersPath, ownNetworkPath } from '../model/member.rules.ts';
+import { networkPermissions } from '../model/permissions.ts';
+import { territoryWords } from '../territory/messages.ts';
+import { findOffice } from '../territory/queries.ts';
+import { taskWords } from './messages.ts';
+
+async function officeTasks(ctx: Ctx): Promise<Task[]> {
+  const statuses = (await listMembers(ctx)).map((one) => statusOf(one, civilDay(ctx.now())));
+  return (['asked', 'key', 'stale'] as const).flatMap((status) => {
+    const count = statuses.filter((one) => one === status).length;
+    const label: Said = { fr: taskWords[status].fr(count), en: taskWords[status].en(count) };
+    return count === 0 ? [] : { path: `${membersPath}?etat=${status}`, label, count, due: null };
+  });
+}
+
+export const networkWorkspace: WorkspaceSource = {
+  dependsOn: ['network'],
+  tools: (viewer) => {
+    if (may(viewer, networkPermissions, 'network.manage'))
+      return [tab('labels', membersPath, memberWords.title)];
+    const isLead = may(viewer, networkPermissions, 'network.join');
+    return isLead ? [tab('figures', ownNetworkPath, territoryWords.title, [ownNetworkPath])] : [];
+  },
+  tasks: async (ctx, viewer) => {
+    if (may(viewer, networkPermissions, 'network.manage')) return officeTasks(ctx);
+    if (!may(viewer, networkPermissions, 'network.join')) return [];
+    const office = await findOffice(ctx, viewer.acting?.organisationId);
+    return office?.offeredKey ? [{ path: ownNetworkPath, label: taskWords.officeKey, due: null }] : [];
+  },
+};

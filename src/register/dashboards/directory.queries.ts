@@ -1,0 +1,42 @@
+import { actorSirens } from '../actors/lookup.queries.ts';
+import { type ListedRow, listedRows } from '../core/listed.queries.ts';
+import type { Reader } from '../core/territory.queries.ts';
+import { publicReader } from '../core/visibility.queries.ts';
+import { publicFigureRows } from '../figure-data/cache.queries.ts';
+import type { TotalledType, YearFigures } from '../figure-data/figures.rules.ts';
+import { sumText, yearQuantity } from '../figures/totals.rules.ts';
+
+export interface DirectoryRow extends ListedRow {
+  readonly siren: string | null;
+  /** By year. */
+  readonly headcounts: Record<string, number>;
+  /** By year, in cents. */
+  readonly raised: Record<string, number>;
+}
+
+function valuesByYear(years: readonly YearFigures[], type: TotalledType): Record<string, number> {
+  const values = years.flatMap((one): [number, number][] => {
+    const quantity = one.type === type ? yearQuantity(one) : null;
+    return quantity === null
+      ? []
+      : [[one.year, Number(sumText(quantity, type === 'round' ? 'money' : 'number'))]];
+  });
+  return Object.fromEntries(values);
+}
+
+/** The directory as a visitor reads it, with what each organisation brings to the dashboard's totals. */
+export async function publicDirectory(reader: Reader): Promise<DirectoryRow[]> {
+  const ctx = publicReader(reader);
+  const rows = await listedRows(ctx);
+  const figures = new Map((await publicFigureRows(ctx)).map((one) => [one.id, one.years]));
+  const sirens = await actorSirens(
+    ctx,
+    rows.map((row) => row.slug),
+  );
+  return rows.map((row) => ({
+    ...row,
+    siren: sirens.get(row.slug) ?? null,
+    headcounts: valuesByYear(figures.get(row.id) ?? [], 'headcount'),
+    raised: valuesByYear(figures.get(row.id) ?? [], 'round'),
+  }));
+}

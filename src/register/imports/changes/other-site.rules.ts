@@ -1,0 +1,33 @@
+import { samplesOf } from '#kit/imports/column-values.ts';
+import type { ChosenRow } from '#kit/imports/rows.ts';
+import type { Choices } from '#kit/imports/target.ts';
+
+interface Site {
+  /** The territory's address, as its public files give it. */
+  readonly url: string;
+  readonly slugs: ReadonlySet<string>;
+}
+
+/** Whether these are the columns of a directory's public file, `acteurs.csv`. */
+export function isPublicFile({ columns }: Choices): boolean {
+  return ['slug', 'profile'].every((name) => columns.some(({ heading }) => heading === name));
+}
+
+/**
+ * A public file's slugs identify its rows only on the site that wrote it. Elsewhere they name nobody, or somebody else: the column
+ * is then left out, and the rows are found by SIREN and name.
+ */
+export function withOwnSlugsOnly(choices: Choices, rows: readonly ChosenRow[], site: Site): Choices {
+  const cells = (name: string): readonly string[] =>
+    samplesOf(
+      rows,
+      choices.columns.findIndex(({ heading }) => heading === name),
+    );
+  const isOwn =
+    cells('profile').some((address) => address.startsWith(`${site.url}/acteurs/`)) &&
+    cells('slug').some((slug) => site.slugs.has(slug));
+  const columns = choices.columns.map((column) =>
+    column.heading === 'slug' ? { ...column, field: isOwn ? 'slug' : null } : column,
+  );
+  return { ...choices, columns };
+}
