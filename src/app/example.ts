@@ -1,4 +1,5 @@
 import { loadChampionsExample } from '#champions/example/example.ts';
+import { loadCompanyExample } from '#company/example/example.ts';
 import { loadCouncilExample, loadDeliberationExample } from '#council/example/council.example.ts';
 import { loadEvidenceExample } from '#evidence/example/example.ts';
 import { loadFundingExample, loadFundingFactsExample } from '#funding/example/example.ts';
@@ -35,6 +36,7 @@ const parts: readonly { readonly name: string; readonly load: ExampleLoader }[] 
   { name: 'outreach', load: loadOutreachExample },
   { name: 'call', load: loadCallExample },
   { name: 'network', load: loadNetworkExample },
+  { name: 'company', load: loadCompanyExample },
   { name: 'site', load: loadSiteExample },
 ];
 

@@ -92,7 +92,7 @@ const fixedRoutes: readonly Route[] = [
   at('GET', '/reglages', signedIn(), showSettings),
   ...webhookRoutes(webhookSources),
   ...siteRoutes,
-  ...companyRoutes(companySources, historySources),
+  ...withActorChecks(companyRoutes(companySources, historySources)),
   ...withActorChecks(championsRoutes),
   ...showcaseRoutes(credentialLink),
   ...labelRoutes,

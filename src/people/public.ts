@@ -62,4 +62,5 @@ export { unsubscribedAmong } from './outbox/unsubscribe.queries.ts';
 export { takenAddresses, withCorrectableAddress } from './privacy/correction.queries.ts';
 export { findRetention } from './privacy/retention.queries.ts';
 export { contactRetentionYears, undoDays } from './privacy/retention.rules.ts';
+export { stopUnlessRecentSignIn } from './sign-in/landing.queries.ts';
 export { findViewers, mandatesInForce } from './sign-in/queries.ts';

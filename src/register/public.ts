@@ -16,6 +16,7 @@ export {
   companiesById,
   companiesOf,
   companiesOfApplicants,
+  findCompany,
 } from './companies/company.queries.ts';
 export {
   type CompanyItem,
@@ -31,6 +32,7 @@ export {
 export { companyAddressees, readPeople } from './companies/people.queries.ts';
 export { type CompanyPerson, personName } from './companies/people.rules.ts';
 export { companyVisit, companyVisits } from './companies/reader.queries.ts';
+export { accessRequestsOf, findLinkHolder, type LinkHolder } from './companies/requests.queries.ts';
 export {
   type Confidentiality,
   companiesWithPublicFacts,
@@ -44,6 +46,7 @@ export {
 export type { Actor, ActorName, ActorRelation, FactSource, Mark } from './core/actor.rules.ts';
 export { cachedForActors } from './core/cache.queries.ts';
 export { closureWords, isClosedOn } from './core/closure.rules.ts';
+export { registerPermissions } from './core/permissions.ts';
 export { actorOwner } from './core/territory.queries.ts';
 export {
   codesOf,
@@ -137,6 +140,7 @@ export { stemOf } from './search-index/french-stem.rules.ts';
 export { searchWords, wordsOf } from './search-index/words.rules.ts';
 export { sourceName } from './sources/name.rules.ts';
 export { campaignPath, surveysPath } from './survey/campaign.rules.ts';
+export { openSurveysOf } from './survey/company.queries.ts';
 export { readCampaigns } from './survey/queries.ts';
 export type { Campaign } from './survey/questions.rules.ts';
 export { type SurveyResults, surveyResults } from './survey/results.queries.ts';

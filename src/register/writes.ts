@@ -5,7 +5,21 @@ import type { Tx } from '#kit/db/database.ts';
 import type { NamedTerritory } from './places/territory-codes.rules.ts';
 
 export { invitePeople } from './companies/access.writes.ts';
-export { linkApplicant, openCompanyApplicant, proposeApplicant } from './companies/applicants.writes.ts';
+export {
+  linkApplicant,
+  openCompanyApplicant,
+  proposeApplicant,
+  unlinkApplicant,
+} from './companies/applicants.writes.ts';
+export {
+  clearMemberAddress,
+  closeAddress,
+  contactIdOf,
+  lockCompany,
+  removeContact,
+  updateContact,
+} from './companies/people.writes.ts';
+export { addAccessRequest, answerAccessRequest } from './companies/requests.writes.ts';
 
 /** Replaces a territory's perimeter. The caller records the returned event, which keeps the history. */
 export async function storePerimeter(

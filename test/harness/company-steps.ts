@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { peopleWords } from '#company/people/messages.ts';
 import { signInWords } from '#people/core/messages.ts';
 import { invitationWords } from '#register/access/messages.ts';
 import { saveForm } from './actor-steps.ts';
@@ -80,4 +81,18 @@ export async function companyWithManager(world: World, options: Options = {}): P
   await inviteCompany(world, team, name);
   const { visitor: manager, home } = await followSignInLink(world, email);
   return { id, slug, name, email, manager, home, team };
+}
+
+/** Opens the form of the person with this name, from a list of people. */
+export function openPerson(visitor: Visitor, list: SeenPage, name: string): Promise<SeenPage> {
+  return visitor.follow(list, (lang) => `${peopleWords.edit[lang]} (${name})`);
+}
+
+/** A manager adds somebody to their only company: as a member, unless `access` says otherwise. */
+export async function addColleague(
+  manager: Visitor,
+  answers: Record<string, string | boolean>,
+): Promise<SeenPage> {
+  const form = await manager.follow(await manager.get('/mon-entreprise/equipe'), peopleWords.add);
+  return manager.send(form.form(peopleWords.add), answers);
 }

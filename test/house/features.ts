@@ -288,5 +288,5 @@ export const features: Readonly<Record<string, readonly string[]>> = {
 
   opendata: [],
 
-  company: ['core', 'home'],
+  company: ['core', 'home', 'people', 'requests', 'example'],
 };

@@ -39,6 +39,7 @@ export const openRoutes: Readonly<Record<string, string>> = {
   '/evaluation': 'asks for a juror’s link, sent to its owner only',
   '/evaluation/:token': 'the secret link is the right',
   '/evaluation/:token/:application': 'the secret link is the right',
+  '/mon-entreprise/demande/:token': 'the secret link is the right',
   '/lettres/:token': 'the secret link is the right',
   '/acteurs/:slug/correction/:token': 'the secret link is the right',
   '/acteurs/:slug/correction/:token/logo': 'the secret link is the right',

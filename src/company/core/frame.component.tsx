@@ -10,6 +10,7 @@ import { companyWords } from './messages.ts';
 /** By their address under /mon-entreprise. */
 const tabs: readonly (readonly [page: string, label: Said])[] = [
   ['', companyWords.home],
+  ['/equipe', companyWords.people],
   ['/historique', companyWords.history],
 ];
 
@@ -54,6 +55,9 @@ export async function companyPage(visit: CompanyVisit, options: CompanyPageOptio
           }))}
         />
         {options.body}
+        <p class="company-row-details">
+          <a href={visit.href('/mon-espace?guide=company')}>{companyWords.guide[lang]}</a>
+        </p>
       </>
     ),
   });

@@ -1,6 +1,8 @@
 export const companyWords = {
   title: { fr: 'Mon entreprise', en: 'My company' },
   home: { fr: 'Accueil', en: 'Home' },
+  people: { fr: 'Notre équipe', en: 'Our team' },
+  guide: { fr: 'Guide de l’entreprise', en: 'Guide for a company' },
   history: { fr: 'Historique', en: 'History' },
   others: { fr: 'Vos autres entreprises :', en: 'Your other companies:' },
 } as const;

@@ -18,6 +18,7 @@ import {
 import { companyPage } from '../core/frame.component.tsx';
 import { companyWords } from '../core/messages.ts';
 import { homeWords } from './messages.ts';
+import { surveyForm } from './survey.page.ts';
 
 /** GET /mon-entreprise: what to do next, what is under way, and what is on offer. */
 export function showHome(sources: readonly CompanySource[]): Screen {
@@ -99,7 +100,7 @@ interface RowProps {
 }
 
 function Row({ visit, item, isFirst }: RowProps): VNode {
-  const { title, details = [], due, path, action } = item;
+  const { title, details = [], due, path, action, surveyId } = item;
   const href = path?.startsWith('/') ? visit.href(path) : path;
   const facts = details.filter(Boolean).join(' · ');
   return (
@@ -109,6 +110,14 @@ function Row({ visit, item, isFirst }: RowProps): VNode {
         {facts && <p class="company-row-details">{facts}</p>}
         {due && <Deadline visit={visit} day={due} />}
       </div>
+      {surveyId && action && (
+        <surveyForm.Form
+          visit={visit}
+          thing={{ own: visit, id: surveyId }}
+          about={title}
+          button={{ label: action, kind: isFirst ? undefined : 'secondary' }}
+        />
+      )}
       {href && action && (
         <a class="button" data-kind={isFirst ? undefined : 'secondary'} href={href}>
           {action}

@@ -24,3 +24,10 @@ export const homeWords = {
   },
   older: { fr: 'Afficher la suite', en: 'Show more' },
 } as const;
+
+export const homeRefusals = {
+  SURVEY_CLOSED: {
+    fr: 'Cette enquête est close, ou un collègue y a déjà répondu.',
+    en: 'This survey is closed, or a colleague has already answered it.',
+  },
+} as const;

@@ -19,6 +19,7 @@ export const applicantWords = {
     fr: 'Ces personnes voient et modifient toutes les demandes de financement de votre structure.',
     en: 'These people can see and edit all your organisation’s funding applications.',
   },
+  companyTeam: { fr: 'Retirer une personne ou passer la main', en: 'Remove somebody or hand over' },
   members: { fr: 'Membres et invitations', en: 'Members and invitations' },
   pending: { fr: 'Invitation en attente', en: 'Invitation pending' },
   action: { fr: 'Action', en: 'Action' },

@@ -13,6 +13,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { hiddenFromDemo, invitedTeam } from '#people/public.ts';
+import { companyPath, companyVisits } from '#register/public.ts';
 import { draftWords } from '../applications/drafts.messages.ts';
 import { deadlineFor, findDraft } from '../applications/drafts.queries.ts';
 import { callCrumbs } from '../calls/call.component.tsx';
@@ -85,12 +86,16 @@ export const showTeam: Screen = async (visit) => {
   const members = (await invitedTeam(ctx, organisationId)).filter(
     (one) => ['beneficiary', 'territory_lead'].includes(one.role) && !hidden.has(one.mandateId),
   );
+  // In a company's own list, one action also ends a person's links and mail.
+  const { company } =
+    (await companyVisits(visit)).find((one) => one.company.reader.applicantIds.includes(organisationId)) ??
+    {};
   const rows = [
     ...members.map((one) => ({
       ...one,
       id: one.mandateId,
       isPending: false,
-      isRemovable: one.role === 'beneficiary' && one.mandateId !== team.acting.id,
+      isRemovable: !company && one.role === 'beneficiary' && one.mandateId !== team.acting.id,
     })),
     ...(await pendingSignUps(ctx, 'organisation_id', organisationId)).map((one) => ({
       ...one,
@@ -138,6 +143,11 @@ export const showTeam: Screen = async (visit) => {
             },
           ]}
         />
+        {company && (
+          <p>
+            <a href={visit.href(companyPath(company, '/equipe'))}>{w.companyTeam}</a>
+          </p>
+        )}
         <section>
           <h2>{w.inviteColleague}</h2>
           <invitation.Form visit={visit} thing={team} />

@@ -4,6 +4,7 @@ import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
 import { fileFields } from '#kit/questionnaire/files.ts';
 import { MailNotice } from '#people/parts.tsx';
+import { stopUnlessRecentSignIn } from '#people/public.ts';
 import { incompleteAgreementNotice, partiesParts } from '../agreements/parties.component.tsx';
 import { letterParties, withOwnDetails } from '../agreements/parties.queries.ts';
 import { agreementLang, documentsOf, offeredTemplates } from '../agreements/queries.ts';
@@ -92,6 +93,9 @@ export function stepForm(
       const reading = await readingOf(visit);
       const hand = actionContextOf(visit);
       stopUnlessMayTake(hand, reading.application, step);
+      // Both steps give the account to which money goes.
+      if (step === 'agree' || step === 'changeAccount')
+        await stopUnlessRecentSignIn(visit, { isStrict: step === 'changeAccount' });
       return {
         ...reading,
         ...(partySteps.includes(step) && {

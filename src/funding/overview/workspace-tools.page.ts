@@ -87,7 +87,12 @@ export async function fundingFigures(ctx: Ctx, viewer: Viewer): Promise<KeyFigur
   const count = (...wanted: readonly string[]): number => states.filter((one) => wanted.includes(one)).length;
   const paid = sumCents(applications.map((one) => awardTotals(one).paid));
   return [
-    { path: applicationsPath, label: w.pending, value: count('filed', 'proposed') },
+    {
+      path: applicationsPath,
+      label: w.pending,
+      value: count('filed', 'proposed'),
+      partOf: acting.role === 'beneficiary' ? 'own pending applications' : undefined,
+    },
     { path: applicationsPath, label: w.running, value: count('awarded', 'running') },
     {
       path: applicationsPath,

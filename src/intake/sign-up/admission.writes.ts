@@ -10,6 +10,7 @@ import type { Submitted } from '#kit/fields/submitted.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import type { Gate } from '#kit/http/route.ts';
 import { enterOrganisation, enterPerson, entrustMandate } from '#people/writes.ts';
+import { proposeApplicant } from '#register/writes.ts';
 import {
   admissionConstraints,
   type SignUp,
@@ -101,6 +102,7 @@ export async function admit(
   const personId = await enterPerson(tx, { name, email, standing: 'user' }, at, admission.personId);
   const { role } = call.applicant;
   await entrustMandate(tx, { personId, organisationId, role, startsOn: today, grantedBy }, at, mandateId);
+  if (signUp.siret) await proposeApplicant(tx, { organisationId, personId, siret: signUp.siret }, at);
   return ok({ personId, events });
 }
 

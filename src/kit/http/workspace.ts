@@ -83,6 +83,8 @@ export interface FirstStep extends Link {
 /** A number on the first page, with a link to what it counts. */
 export interface KeyFigure extends Link {
   readonly value: number | Said;
+  /** Counts with the same name are shown as one, whatever their module and mandate. */
+  readonly partOf?: 'own pending applications' | undefined;
 }
 
 /** A recent decision on an application of the reader's organisation. `day` is YYYY-MM-DD. */

@@ -182,6 +182,8 @@ export interface Recipient {
   readonly actorId?: string | null;
   /** By column id: what a mail quotes, where the cell shows something else in place of a missing value. */
   readonly mergeValues?: Readonly<Record<string, string | null>>;
+  /** A message whose recipients all owe dues is a reminder, from which nobody can unsubscribe. */
+  readonly owesDues?: boolean;
   /** Their language, if the row knows it. That of an account comes first. */
   readonly lang?: Lang;
   /** Why the sender may not write to this row. */

@@ -4,6 +4,7 @@ import { inLang, type Said } from '../base/i18n.ts';
 import { assert } from '../base/result.ts';
 import { isOffered } from '../context/areas.ts';
 import { splitScope } from '../context/scope.ts';
+import { isCompanyRole } from '../context/viewer.ts';
 import { frameScriptPath } from '../http/embeds.ts';
 import { markFrench } from '../http/french-texts.ts';
 import { type Confirmation, confirmationOf, savedCookieRemoval } from '../http/just-saved.ts';
@@ -11,6 +12,7 @@ import { frameWords } from '../http/messages.ts';
 import { drawnVersion, isAnnounced } from '../http/stream.ts';
 import { frenchSpaces, wholeArticles } from '../http/typography.ts';
 import type { NavLink, Visit } from '../http/visit.ts';
+import { sections } from '../http/workspace-sections.ts';
 import { hasConfirmation, withConfirmationFocused, withErrorsFocused } from './form-outcome.ts';
 import { ActingAs, Brand, DemoBanner, LanguageSwitch, SignOut } from './frame-parts.tsx';
 import { type ListHead, ListPageHead, leadsFromTop, listLead, takeListPart } from './list-page.tsx';
@@ -35,6 +37,9 @@ function SignInTools({ visit }: { visit: Visit }) {
   }
   return (
     <>
+      {visit.viewer.mandates.some((one) => isCompanyRole(one.role)) && (
+        <a href={visit.href('/mon-entreprise')}>{sections.company.label[visit.lang]}</a>
+      )}
       <a href={visit.href('/mon-espace')}>{w.workspace}</a>
       <SignOut visit={visit} />
     </>

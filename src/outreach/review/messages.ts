@@ -38,6 +38,7 @@ export const reviewWords = {
 
 /** Each is followed by the call's title. */
 export const taskWords = {
+  pending: { fr: 'Demandes sans décision', en: 'Applications awaiting a decision' },
   publish: { fr: 'Publier l’appel', en: 'Publish the call' },
   approve: { fr: 'Valider les inscriptions', en: 'Approve the sign-ups' },
   readAnswers: { fr: 'Lire les réponses des candidats', en: 'Read the applicants’ replies' },

@@ -4,9 +4,9 @@ import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, mayWithAny, type Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import { type Task, tab, type WorkspaceSource } from '#kit/http/workspace.ts';
+import { type KeyFigure, type Task, tab, type WorkspaceSource } from '#kit/http/workspace.ts';
 import { juryCallOf, openRequests } from '../applications/queries.ts';
-import type { Application } from '../calls/application.rules.ts';
+import { type Application, isUndecided } from '../calls/application.rules.ts';
 import {
   applicationPath,
   applicationsPath,
@@ -49,6 +49,22 @@ export const placesWorkspace: WorkspaceSource = {
     return (await ownApplications(ctx, viewer)).length > 0
       ? [tab('places', callsPath, callWords.calls, [callsPath])]
       : [];
+  },
+  figures: async (ctx, viewer) => {
+    const own = (await ownApplications(ctx, viewer)).filter(isUndecided);
+    const calls = own.length > 0 ? (await listCalls(ctx)).filter((one) => one.state === 'published') : [];
+    return own.flatMap(({ id, callId }): KeyFigure[] => {
+      const call = calls.find((one) => one.id === callId);
+      if (!call) return [];
+      return [
+        {
+          path: applicationPath(call, id),
+          label: taskWords.pending,
+          value: 1,
+          partOf: 'own pending applications',
+        },
+      ];
+    });
   },
   tasks: async (ctx, viewer) => {
     if (may(viewer, outreachPermissions, 'call.manage')) return teamTasks(ctx, viewer);

@@ -187,6 +187,12 @@ export const signInWords = {
     fr: 'Ce lien est valable. Il ne sert qu’une fois.',
     en: 'This link is valid. It works only once.',
   },
+  stay: { fr: 'Garder ma connexion 30 jours', en: 'Stay signed in for 30 days' },
+  stayHint: { fr: 'Décochez sur un appareil partagé.', en: 'Untick this on a shared device.' },
+  again: {
+    fr: 'Par sécurité, reconnectez-vous avant de continuer. Le lien vous ramènera à la page demandée.',
+    en: 'For security, sign in again before you continue. The link will bring you back to the page you asked for.',
+  },
   use: { fr: 'Me connecter', en: 'Sign me in' },
   LINK_USED: { fr: 'Ce lien a déjà été utilisé', en: 'This link has already been used' },
   LINK_EXPIRED: { fr: 'Ce lien a expiré', en: 'This link has expired' },

@@ -1,8 +1,22 @@
+import { isCompanyRole, type Mandate } from '#kit/context/viewer.ts';
+
 /** The name under which `app.ts` looks for the session. */
 export const sessionCookieName = 'totem_session';
 
 /** How long a session lasts: a working day and the evening sitting that follows it. */
 export const sessionHours = 12;
+
+/** How long a company's people may stay signed in. */
+export const extendedHours = 30 * 24;
+
+/** A change of bank account needs a sign-in this recent. */
+export const freshMinutes = 30;
+
+/** Whether these mandates are a company's, and none does more than apply. */
+export function isCompanyOnly(mandates: readonly Pick<Mandate, 'role'>[]): boolean {
+  const others = mandates.filter(({ role }) => !isCompanyRole(role));
+  return others.length < mandates.length && others.every(({ role }) => role === 'beneficiary');
+}
 
 export const sessionsPath = '/mon-compte/connexions';
 
@@ -14,8 +28,8 @@ const attributes = 'HttpOnly; SameSite=Lax; Path=/';
  * The Set-Cookie header that opens a session. Out of reach of scripts, never sent by another site's form (OWASP Session
  * Management), and only over TLS where the public address is https.
  */
-export function openingCookie(token: string, publicUrl: string): string {
-  return privateCookie(sessionCookieName, token, sessionHours * 3600, publicUrl);
+export function openingCookie(token: string, publicUrl: string, hours: number = sessionHours): string {
+  return privateCookie(sessionCookieName, token, hours * 3600, publicUrl);
 }
 
 /** The Set-Cookie header that makes the browser forget the session. */
@@ -29,8 +43,8 @@ export function privateCookie(name: string, value: string, seconds: number, publ
 }
 
 /** The moment a session opened at `at` ends. */
-export function sessionEnd(at: Date): Date {
-  return new Date(at.getTime() + sessionHours * 3_600_000);
+export function sessionEnd(at: Date, hours: number = sessionHours): Date {
+  return new Date(at.getTime() + hours * 3_600_000);
 }
 
 function secure(publicUrl: string): string {

@@ -54,6 +54,7 @@ export type PeopleTables = {
     method: SignInMethod | null;
     device: string | null;
     passkey_id: string | null;
+    extended: Defaulted<boolean>;
     demo: boolean;
     created_at: Date;
     expires_at: Date;

@@ -15,6 +15,7 @@ import {
   sessionsPath,
 } from '../core/session.rules.ts';
 import { deviceOf } from '../sign-in/device.rules.ts';
+import { landingPath } from '../sign-in/landing.queries.ts';
 import { findSession } from '../sign-in/queries.ts';
 import type { OtherSignIn } from '../sign-in/session.page.tsx';
 import { linkIdentity, signInWithIdentity, unlinkIdentity } from './actions.ts';
@@ -108,6 +109,7 @@ export const finish: ProviderScreen = async (asked, provider) => {
     deviceOf(visit.request.headers.get('user-agent')),
   );
   if (!opened.ok) return refused(visit, provider, opened.refusals[0]);
+  done.headers.set('location', visit.href(await landingPath(visit, opened.value, attempt.returnPath)));
   done.headers.append('set-cookie', openingCookie(opened.value, visit.site.publicUrl));
   const { idToken } = identified.value;
   const kept = idToken.length > idTokenLengthMax ? noIdToken : idToken;

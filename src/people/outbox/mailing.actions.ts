@@ -1,7 +1,7 @@
 import { runAction } from '#journal/action.ts';
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { newId, sha256 } from '#kit/base/ids.ts';
-import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Tx } from '#kit/db/database.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
@@ -16,6 +16,7 @@ import type { BulkOrigin } from './bulk.rules.ts';
 import { type mailingRefusals, mailingWords } from './mailing.messages.ts';
 import {
   type Addressee,
+  isReminder,
   type Mailing,
   type MailingObstacle,
   recipientsMax,
@@ -126,7 +127,14 @@ export async function sendMailing(
         at,
       }));
       if (!bulk) return ok((await addMessages(tx, messages)).length);
-      const queued = await addBulkMessages(tx, messages, { ...bulk, at });
+      const queued = isReminder(audience.recipients)
+        ? new Map(
+            (await addMessages(tx, messages)).map((id, rank) => [
+              present(messages[rank], 'a queued message'),
+              id,
+            ]),
+          )
+        : await addBulkMessages(tx, messages, { ...bulk, at });
       const aboutActors = [...queued].flatMap(([{ ranks }, messageId]) => {
         const actorIds = new Set(ranks.flatMap((rank) => audience.recipients[rank]?.actorId ?? []));
         return [...actorIds].map((actorId) => ({ actorId, messageId }));

@@ -126,8 +126,8 @@ export const mailingRefusals = {
 export const unsubscribeWords = {
   title: { fr: 'Se désabonner', en: 'Unsubscribe' },
   lead: {
-    fr: 'Vous ne recevrez plus les enquêtes, les rappels ni les autres envois groupés de ce site.',
-    en: 'You will no longer get surveys, reminders or other mailings from this site.',
+    fr: 'Vous ne recevrez plus les enquêtes, leurs rappels ni les autres envois groupés de ce site. Les rappels de cotisation continuent.',
+    en: 'You will no longer get surveys, their reminders or other mailings from this site. Dues reminders continue.',
   },
   done: { fr: 'Désabonnement enregistré', en: 'You are unsubscribed' },
   doneLead: {

@@ -24,7 +24,13 @@ import {
 } from './mailing.actions.ts';
 import { fieldsNote, gapsQuestion, Preview, Recipients } from './mailing.component.tsx';
 import { closedWords, mailingRefusals, mailingWords, unsubscribeWords } from './mailing.messages.ts';
-import { type Mailing, type MailingObstacle, mailingObstacle, mailingTo } from './mailing.rules.ts';
+import {
+  isReminder,
+  type Mailing,
+  type MailingObstacle,
+  mailingObstacle,
+  mailingTo,
+} from './mailing.rules.ts';
 import { otherLang, recipientFields } from './merge.rules.ts';
 import { PauseNotice } from './pause.component.tsx';
 import { languagesOf } from './queries.ts';
@@ -122,7 +128,10 @@ async function load(visit: Visit, list: MailedList, isBulk: boolean, directory: 
   const selection = await withSelection(visit);
   const listed = await list.audience(selection);
   const audience = { ...listed, fields: [...recipientFields(listed.recipients, lang), ...listed.fields] };
-  const recipients = isBulk ? await withoutUnsubscribed(visit, audience.recipients) : audience.recipients;
+  const recipients =
+    isBulk && !isReminder(audience.recipients)
+      ? await withoutUnsubscribed(visit, audience.recipients)
+      : audience.recipients;
   const { mailing, obstacle, closed } = await chooseRecipients(visit, recipients, directory);
   const known = await languagesOf(ctx, obstacle ? [] : mailing.addresses);
   const addressees = obstacle

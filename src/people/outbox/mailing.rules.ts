@@ -65,3 +65,8 @@ export interface SentMailing {
   readonly address: string;
   readonly messages: readonly { readonly actorId: string; readonly messageId: string }[];
 }
+
+/** Dues are owed under a membership, so a reminder also reaches those who refuse the team's other mail. */
+export function isReminder(recipients: readonly Recipient[]): boolean {
+  return recipients.every((one) => one.owesDues);
+}

@@ -40,6 +40,8 @@ test('a value stays text, and a missing one is reported unless the author gave a
     skipped.messages.map((one) => one.name),
     ['A', 'Y'],
   );
+  const blank = merge(draft('Bonjour {nom|},\nMerci.'), addressees, fields);
+  assert.ok(blank.messages.some((one) => one.body.startsWith('Bonjour,\n')));
   const replaced = merge(draft('Bonjour {nom|à vous}'), addressees, fields);
   assert.deepEqual([replaced.gaps, replaced.messages[1]?.body], [[], 'Bonjour à vous']);
 });

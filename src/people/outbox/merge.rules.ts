@@ -96,6 +96,11 @@ export function unknownFields(text: string, fields: readonly MergeField[]): stri
   return unknown.map((inside) => `{${inside}}`);
 }
 
+/** « Bonjour {nom}, » without a name reads « Bonjour, ». */
+function tidyGreeting(body: string): string {
+  return body.replace(/^(\s{0,5}[\p{L} ]{0,30}\p{L}) {1,5},/u, '$1,');
+}
+
 /** An address that stands on several rows gets one message for each different text. */
 export function merge(draft: Draft, addressees: readonly Addressee[], fields: readonly MergeField[]): Merged {
   const texts = [draft.main, draft.other].flatMap((one) => (one ? [one.subject, one.body] : []));
@@ -116,7 +121,7 @@ export function merge(draft: Draft, addressees: readonly Addressee[], fields: re
         return value ?? '';
       });
     const subject = tidyValue(fill((other ?? draft.main).subject));
-    const body = withGreeting(fill((other ?? draft.main).body), written);
+    const body = withGreeting(tidyGreeting(fill((other ?? draft.main).body)), written);
     for (const field of lacking) gaps.set(field, (gaps.get(field) ?? new Set<string>()).add(name));
     if (lacking.size > 0 && draft.missing === 'skip') continue;
     const key = JSON.stringify([address, subject, body]);

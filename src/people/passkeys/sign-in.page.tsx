@@ -6,6 +6,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { localPath, openingCookie } from '../core/session.rules.ts';
 import { deviceOf } from '../sign-in/device.rules.ts';
+import { landingPath } from '../sign-in/landing.queries.ts';
 import type { OtherSignIn } from '../sign-in/session.page.tsx';
 import { signInWithPasskey } from './challenge.actions.ts';
 import { passkeyRefusals, passkeyWords } from './messages.ts';
@@ -37,7 +38,10 @@ export const postPasskeySignIn: Screen = async (visit) => {
   const goal = localPath(form.text('vers')) ?? '/mon-espace';
   const device = deviceOf(visit.request.headers.get('user-agent'));
   const opened = await signInWithPasskey(ctx, site, form.text(answerField), device, lang);
-  if (opened.ok) return redirect(visit, goal, { 'set-cookie': openingCookie(opened.value, site.publicUrl) });
+  if (opened.ok)
+    return redirect(visit, await landingPath(visit, opened.value, goal), {
+      'set-cookie': openingCookie(opened.value, site.publicUrl),
+    });
   const w = inLang(passkeyWords, lang);
   const state = { values: {}, faults: opened.refusals.map((code) => ({ field: null, code })) };
   const body = (

@@ -11,6 +11,7 @@ import { peopleWords } from '../core/messages.ts';
 import { roleDeeds, roleGroups, roleTitle } from '../core/roles.messages.ts';
 import { openingCookie } from '../core/session.rules.ts';
 import { enterAs } from './demo.actions.ts';
+import { landingPath } from './landing.queries.ts';
 
 /** The people of the example gathered by role; council members, too many for a list, behind a seat number; substitutes by name. */
 export function PlayerGroups({
@@ -120,7 +121,7 @@ export const postEnterAs: Screen = async (visit) => {
   const entered = await enterAs(visit.ctx, seat === '' ? form.text('mandate') : await holderOf(visit, seat));
   if (entered.ok) {
     const cookie = openingCookie(entered.value, visit.site.publicUrl);
-    return redirect(visit, '/mon-espace', { 'set-cookie': cookie });
+    return redirect(visit, await landingPath(visit, entered.value, '/mon-espace'), { 'set-cookie': cookie });
   }
   if ('seat' in form.values) {
     return draw(visit, { values: form.values, faults: [{ field: 'seat', code: 'SEAT_UNKNOWN' }] });

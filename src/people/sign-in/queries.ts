@@ -6,7 +6,7 @@ import { civilDay } from '#kit/dates/instant.ts';
 import { prepared } from '#kit/db/connection.ts';
 import { isDemoAccount } from '../core/demo.queries.ts';
 import { inForceOn } from '../core/in-force.queries.ts';
-import type { SignInMethod } from '../core/session.rules.ts';
+import { isCompanyOnly, type SignInMethod, sessionEnd } from '../core/session.rules.ts';
 import type { PeopleTables } from '../core/tables.ts';
 import { hasSecret, type StoredLink } from '../links/queries.ts';
 import { linkState } from '../links/rules.ts';
@@ -31,6 +31,7 @@ export async function findViewers(
   // Plain SQL: the query builder took longer than the database.
   const { rows } = await sql<SessionRow>`${prepared}
     select session.token_hash, session.mandate_id as "actingId", session.demo, person.id as "personId", person.name, person.standing,
+      case when session.extended then session.created_at end as "extendedFrom",
       mandate.id, mandate.role, o.id as "organisationId", o.slug as "organisationSlug", o.name as "organisationName"
     from people.session as session join people.person as person on person.id = session.person_id
     left join people.mandate as mandate on mandate.person_id = person.id and mandate.starts_on <= ${today}
@@ -44,6 +45,12 @@ export async function findViewers(
   for (const [hash, [row]] of bySession)
     if (row?.demo && row.standing !== 'fictitious' && !(await isDemoAccount(ctx, row.personId)))
       bySession.delete(hash);
+  // A 30-day session ends like any other once its holder has more than a company's roles, or none.
+  for (const [hash, own] of bySession) {
+    const from = own[0]?.extendedFrom;
+    if (from && sessionEnd(from) <= ctx.now() && !isCompanyOnly(viewerOf(own).mandates))
+      bySession.delete(hash);
+  }
   const viewers = [...bySession].map(([hash, own]) => [tokens.get(hash) ?? '', viewerOf(own)] as const);
   return new Map(viewers);
 }
@@ -52,6 +59,8 @@ interface SessionRow {
   readonly token_hash: string;
   readonly demo: boolean;
   readonly standing: string;
+  /** When a 30-day session was opened; null for another. */
+  readonly extendedFrom: Date | null;
   readonly personId: string;
   readonly name: string | null;
   readonly actingId: string | null;
@@ -162,6 +171,7 @@ export interface OpenSession {
   readonly method: SignInMethod | null;
   readonly device: string | null;
   readonly demo: boolean;
+  readonly extended: boolean;
   readonly openedAt: Date;
   readonly expiresAt: Date;
   /** The one with this token. */
@@ -177,7 +187,15 @@ export async function listSessions(
   return ctx.db
     .withTables<PeopleTables>()
     .selectFrom('people.session')
-    .select(['id', 'method', 'device', 'demo', 'created_at as openedAt', 'expires_at as expiresAt'])
+    .select([
+      'id',
+      'method',
+      'device',
+      'demo',
+      'extended',
+      'created_at as openedAt',
+      'expires_at as expiresAt',
+    ])
     .select(sql<boolean>`token_hash = ${sha256(sessionToken)}`.as('current'))
     .where('person_id', '=', personId)
     .where('expires_at', '>', ctx.now())

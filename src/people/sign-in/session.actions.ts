@@ -10,13 +10,13 @@ import { readOnly, type Tx } from '#kit/db/database.ts';
 import { everybody, signedIn } from '#kit/http/route-line.ts';
 import { demoAccount } from '../core/demo.queries.ts';
 import { mailWords } from '../core/messages.ts';
-import { linkMinutes } from '../core/session.rules.ts';
+import { isCompanyOnly, linkMinutes } from '../core/session.rules.ts';
 import type { PeopleTables } from '../core/tables.ts';
 import { newLink } from '../links/rules.ts';
 import { storeLinks } from '../links/writes.ts';
 import { addMessage, openSession } from '../writes.ts';
 import { dayBefore, nextLinkMinutes, type UnusedLink } from './link-limit.rules.ts';
-import { creationOrder, findLink, mustUseProvider } from './queries.ts';
+import { creationOrder, findLink, mandatesInForce, mustUseProvider } from './queries.ts';
 import type { NewSession } from './writes.ts';
 
 /** `linkHref` gives the public address of a token's page, in the reader's language. */
@@ -107,14 +107,16 @@ export async function useSignInLink(
   demoMode = false,
   device: string | null = null,
   lang?: Lang,
-): Promise<Result<{ sessionToken: string; returnPath: string }, LinkRefusal>> {
+  asksToStay = false,
+): Promise<Result<{ sessionToken: string; returnPath: string; extended: boolean }, LinkRefusal>> {
   const link = await findLink(ctx, linkToken, demoMode);
   if (!link) return refuse('LINK_UNKNOWN');
   if (link.state !== 'open') return refuse(refusalOf[link.state]);
   const { hash, personId, demo, returnPath } = link;
+  const extended = asksToStay && isCompanyOnly(await mandatesInForce(ctx, personId));
   const opened = await signIn<LinkRefusal>(
     ctx,
-    { personId, demo, device, lang, method: link.administrator ? 'administrator_link' : 'link' },
+    { personId, demo, device, lang, extended, method: link.administrator ? 'administrator_link' : 'link' },
     async (tx) => {
       await tx
         .withTables<PeopleTables>()
@@ -125,7 +127,7 @@ export async function useSignInLink(
     },
     { sign_in_link_used_once: 'LINK_USED' },
   );
-  return opened.ok ? ok({ sessionToken: opened.value, returnPath }) : opened;
+  return opened.ok ? ok({ sessionToken: opened.value, returnPath, extended }) : opened;
 }
 
 /**

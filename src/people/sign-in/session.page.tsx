@@ -1,8 +1,11 @@
 import type { ComponentChildren } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { ok } from '#kit/base/result.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldForm, hiddenField } from '#kit/fields/field-form.ts';
+import { readValues } from '#kit/fields/submitted.ts';
+import { TickField } from '#kit/forms/boxes.tsx';
 import { redirect } from '#kit/http/answers.ts';
 import { forgetKeptForm, keptForm } from '#kit/http/expired-sign-in.ts';
 import { markSaved } from '#kit/http/just-saved.ts';
@@ -11,8 +14,11 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { signInWords } from '../core/messages.ts';
+import { addressesOf } from '../core/persons.queries.ts';
 import {
   closingCookie,
+  extendedHours,
+  isCompanyOnly,
   linkMinutes,
   localPath,
   openingCookie,
@@ -22,24 +28,33 @@ import { isPausedForAll } from '../outbox/failures.queries.ts';
 import { MailNotice } from '../outbox/mail-notice.component.tsx';
 import { SignInPauseNotice } from '../outbox/pause.component.tsx';
 import { deviceOf } from './device.rules.ts';
-import { findLink, findSession } from './queries.ts';
+import { landingPath } from './landing.queries.ts';
+import { findLink, findSession, mandatesInForce } from './queries.ts';
 import { chooseMandate, leaveSession, requestSignInLink, useSignInLink } from './session.actions.ts';
 
 /** Another way to sign in, shown under the form. `goal` is the local path to go to afterwards, or empty. */
 export type OtherSignIn = (visit: Visit, goal: string) => ComponentChildren;
 
-/** Sends the link, or nothing, and says the same in both cases. It is about the path to go to afterwards. */
+interface Asked {
+  /** The path to go to afterwards. */
+  readonly goal: string;
+  /** Of somebody who must sign in again. */
+  readonly email?: string | null | undefined;
+}
+
+/** Sends the link, or nothing, and says the same in both cases. */
 const signInForm = fieldForm({
-  load: (visit) => hiddenField(visit, 'vers'),
+  load: async (visit): Promise<Asked> => ({ goal: await hiddenField(visit, 'vers') }),
   fields: {
     email: ask.email(signInWords.email, { hint: signInWords.emailHint }).codes({ default: 'EMAIL_INVALID' }),
   },
-  form: ({ lang }, goal) => ({
+  form: ({ lang }, { goal, email }) => ({
     path: '/connexion',
+    values: { email },
     hidden: { vers: localPath(goal) ?? '' },
     button: signInWords.send[lang],
   }),
-  act: async (visit, goal, { values: { email } }) => {
+  act: async (visit, { goal }, { values: { email } }) => {
     await requestSignInLink(visit.ctx, {
       email,
       lang: visit.lang,
@@ -60,11 +75,13 @@ export function showSignIn(others: readonly OtherSignIn[]): Screen {
 
 /** POST /connexion */
 export function postSignIn(others: readonly OtherSignIn[]): Screen {
-  return signInForm.postOn((visit, goal) => draw(visit, goal, others));
+  return signInForm.postOn((visit, { goal }) => draw(visit, goal, others));
 }
 
 async function draw(visit: Visit, goal: string, others: readonly OtherSignIn[]): Promise<Response> {
   const isPaused = await isPausedForAll(visit.ctx);
+  const { personId } = visit.viewer;
+  const email = personId === null ? undefined : (await addressesOf(visit.ctx, [personId])).get(personId);
   const w = inLang(signInWords, visit.lang);
   return page(visit, {
     title: w.title,
@@ -74,7 +91,8 @@ async function draw(visit: Visit, goal: string, others: readonly OtherSignIn[]):
       <>
         {visit.site.mail === 'none' && <MailNotice visit={visit} />}
         {isPaused && <SignInPauseNotice lang={visit.lang} />}
-        <signInForm.Form visit={visit} thing={goal} />
+        {email && goal !== '' && <Notice kind="info" text={w.again} />}
+        <signInForm.Form visit={visit} thing={{ goal, email }} />
         <ProviderNotice visit={visit} />
         {others.map((other) => other(visit, localPath(goal) ?? ''))}
         {visit.site.demo && (
@@ -141,12 +159,24 @@ export const showUseLink: Screen = async (visit) => {
   if (link.state === 'used') return drawRefused(visit, 'LINK_USED');
   if (link.state === 'expired') return drawRefused(visit, 'LINK_EXPIRED');
   const w = inLang(signInWords, visit.lang);
+  const mayStay = isCompanyOnly(await mandatesInForce(visit.ctx, link.personId));
   return page(visit, {
     title: w.useTitle,
     headers,
     heading: { lead: w.useLead },
     body: (
       <form class="form" method="post" action={visit.href(visit.path)}>
+        {mayStay && (
+          <TickField
+            name="stay"
+            label={w.stay}
+            hint={w.stayHint}
+            id="stay"
+            value="yes"
+            meets={undefined}
+            state={{ faults: [], values: { stay: 'yes' } }}
+          />
+        )}
         <button type="submit" class="button">
           {w.use}
         </button>
@@ -154,6 +184,18 @@ export const showUseLink: Screen = async (visit) => {
     ),
   });
 };
+
+async function asksToStay({ form, lang, ctx }: Visit): Promise<boolean> {
+  // Programs post this without a body.
+  const posted = await form().catch(() => null);
+  const read =
+    posted &&
+    (await readValues(
+      { stay: ask.tick(signInWords.stay) },
+      { form: posted, lang, today: civilDay(ctx.now()) },
+    ));
+  return read?.ok === true && read.value.stay;
+}
 
 /** POST /connexion/:token: consumes the link and opens the session. */
 export const postUseLink: Screen = async (visit) => {
@@ -164,13 +206,16 @@ export const postUseLink: Screen = async (visit) => {
     visit.site.demo,
     device,
     visit.lang,
+    await asksToStay(visit),
   );
   if (!used.ok) return drawRefused(visit, used.refusals[0] ?? 'LINK_UNKNOWN');
-  const cookie = openingCookie(used.value.sessionToken, visit.site.publicUrl);
-  const { returnPath } = used.value;
+  const { sessionToken, returnPath, extended } = used.value;
+  const cookie = openingCookie(sessionToken, visit.site.publicUrl, extended ? extendedHours : undefined);
   // A link from the server's operator does not know which form was interrupted.
   const resumed = returnPath === '/mon-espace' ? localPath(keptForm(visit)?.back ?? '') : null;
-  return redirect(visit, resumed ?? returnPath, { 'set-cookie': cookie });
+  return redirect(visit, resumed ?? (await landingPath(visit, sessionToken, returnPath)), {
+    'set-cookie': cookie,
+  });
 };
 
 type LinkRefusal = 'LINK_UNKNOWN' | 'LINK_EXPIRED' | 'LINK_USED';

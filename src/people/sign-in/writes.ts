@@ -1,7 +1,7 @@
 import type { Lang } from '#kit/base/i18n.ts';
 import { newSecret, sha256 } from '#kit/base/ids.ts';
 import type { Tx } from '#kit/db/database.ts';
-import { type SignInMethod, sessionEnd } from '../core/session.rules.ts';
+import { extendedHours, type SignInMethod, sessionEnd } from '../core/session.rules.ts';
 import type { PeopleTables } from '../core/tables.ts';
 
 export interface NewSession {
@@ -11,6 +11,8 @@ export interface NewSession {
   readonly method?: SignInMethod;
   readonly device?: string | null;
   readonly passkeyId?: string;
+  /** It lasts 30 days. */
+  readonly extended?: boolean;
   /** Of the page on which they signed in. Their mail is written in it, unless they chose a language. */
   readonly lang?: Lang | undefined;
 }
@@ -30,7 +32,8 @@ export async function openSession(tx: Tx, session: NewSession, at: Date): Promis
       device: session.device ?? null,
       passkey_id: session.passkeyId ?? null,
       created_at: at,
-      expires_at: sessionEnd(at),
+      extended: session.extended ?? false,
+      expires_at: sessionEnd(at, session.extended ? extendedHours : undefined),
     })
     .execute();
   if (session.lang)

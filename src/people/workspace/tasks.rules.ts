@@ -1,4 +1,4 @@
-import type { Link, MandateWorkspace, Task } from '#kit/http/workspace.ts';
+import type { KeyFigure, Link, MandateWorkspace, Task } from '#kit/http/workspace.ts';
 
 export interface ListedTask extends Task {
   readonly organisationName: string;
@@ -16,4 +16,17 @@ export function tasksByDueDate(workspaces: readonly MandateWorkspace[]): ListedT
     tasks.map((task) => ({ ...task, organisationName: mandate.organisationName })),
   );
   return distinctLinks(all.sort((a, b) => (a.due ?? '9999').localeCompare(b.due ?? '9999')));
+}
+
+/** Adds up the figures that are parts of one count. The total leads where its first non-zero part does. */
+export function withTotals<Figure extends KeyFigure & { readonly owner: string }>(
+  figures: readonly Figure[],
+): Figure[] {
+  return [...Map.groupBy(figures, (one) => one.partOf ?? one).values()].flatMap((parts) => {
+    const counted = parts.filter((one) => one.value !== 0);
+    const [first] = counted.length > 0 ? counted : parts;
+    if (!first?.partOf) return parts;
+    const owner = [...new Set((counted.length > 0 ? counted : parts).map((one) => one.owner))].join(', ');
+    return { ...first, owner, value: counted.reduce((sum, one) => sum + Number(one.value), 0) };
+  });
 }

@@ -20,7 +20,7 @@ import { roleDeeds, roleTitle } from '../core/roles.messages.ts';
 import { type Change, changesShown } from './changes.queries.ts';
 import { HostingWarning } from './hosting-warning.component.tsx';
 import { workspaceWords } from './messages.ts';
-import { distinctLinks, type ListedTask, tasksByDueDate } from './tasks.rules.ts';
+import { distinctLinks, type ListedTask, tasksByDueDate, withTotals } from './tasks.rules.ts';
 
 /** What the first page shows for one mandate. */
 export interface MandateHome extends MandateWorkspace {
@@ -127,8 +127,10 @@ function Links({ visit, links }: { visit: Visit; links: readonly Link[] }): VNod
 function Figures({ visit, homes }: Props): VNode | null {
   const { lang } = visit;
   const figures = distinctLinks(
-    homes.flatMap(({ mandate, figures }) =>
-      figures.map((one) => ({ ...one, owner: mandate.organisationName })),
+    withTotals(
+      homes.flatMap(({ mandate, figures }) =>
+        figures.map((one) => ({ ...one, owner: mandate.organisationName })),
+      ),
     ),
   ).slice(0, figuresShown);
   if (figures.length === 0) return null;

@@ -1,5 +1,5 @@
 import type { CompanyRole } from '#kit/context/viewer.ts';
-import type { CompanyPerson } from '../companies/people.rules.ts';
+import { type CompanyPerson, roleForNewcomer } from '../companies/people.rules.ts';
 
 export const invitedMax = 2000;
 
@@ -13,11 +13,6 @@ export interface Invited {
   readonly name: string | null;
   readonly email: string;
   readonly role: CompanyRole;
-}
-
-/** The first person invited to a company that has no manager becomes one. */
-export function roleForNewcomer(people: readonly CompanyPerson[]): CompanyRole {
-  return people.some((one) => one.role === 'company_manager') ? 'company_member' : 'company_manager';
 }
 
 /** Whom the team's invitation reaches among one company's people. `barred` are addresses that must not be invited. */

@@ -42,3 +42,38 @@ export const invitationRefusals = {
     en: 'Invite at most 2,000 people at a time.',
   },
 } as const;
+
+export const proposalWords = {
+  request: { fr: 'Accès à son espace', en: 'Access to its pages' },
+  link: { fr: 'Compte de candidat à rattacher', en: 'Applicant account to link' },
+  requestEffect: {
+    fr: 'Si vous acceptez, cette personne voit aussitôt les cotisations, les enquêtes, les contacts et l’historique de l’organisation.',
+    en: 'If you accept, this person can see the organisation’s dues, surveys, contacts and history at once.',
+  },
+  linkEffect: {
+    fr: 'Quelqu’un a créé un compte de candidat avec le SIRET de cette organisation. Le rattacher n’ouvre ses dossiers à personne d’autre.',
+    en: 'Somebody created an applicant account with this organisation’s SIRET. Linking it opens its applications to nobody else.',
+  },
+  check: {
+    fr: 'Une adresse ou un SIRET saisi ne prouve rien : vérifiez que cette personne représente bien l’organisation.',
+    en: 'An address or a typed SIRET proves nothing: check that this person does represent the organisation.',
+  },
+  invites: {
+    fr: 'Inviter aussi ces personnes dans l’espace de l’organisation',
+    en: 'Also invite these people to the organisation’s pages',
+  },
+  typedName: { fr: 'Nom saisi', en: 'Name given' },
+  people: { fr: 'Personnes', en: 'People' },
+  website: { fr: 'Site web de l’organisation', en: 'The organisation’s website' },
+  origin: { fr: 'Origine', en: 'Came from' },
+  claim: { fr: 'Un lien de correction', en: 'A correction link' },
+  survey: { fr: 'Un lien d’enquête', en: 'A survey link' },
+  sign_up: { fr: 'Une inscription à un appel', en: 'A sign-up for a call' },
+} as const;
+
+export const proposalRefusals = {
+  NO_LONGER_WAITING: {
+    fr: 'Cette demande a déjà reçu une réponse.',
+    en: 'This request has already been answered.',
+  },
+} as const;

@@ -22,6 +22,16 @@ export async function linkApplicant(
   return { event: 'applicant_link.saved', subject: `register/applicant/${newId(at)}` };
 }
 
+/** Refuses the organisation's links to any of the company's profiles. */
+export async function unlinkApplicant(
+  tx: Tx,
+  organisationId: string,
+  { ids }: Pick<OwnCompany, 'ids'>,
+): Promise<void> {
+  await sql`update register.applicant_link set state = 'refused'
+    where organisation_id = ${organisationId} and actor_id = any(${ids}::uuid[])`.execute(tx);
+}
+
 /**
  * For a SIRET or a SIREN that this person typed: proposes the link in the inbox of each territory that lists that legal unit, which
  * gives nobody more to read. It is confirmed at once if the person already has a role in that company.

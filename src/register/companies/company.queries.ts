@@ -1,10 +1,8 @@
 import { type RawBuilder, sql } from 'kysely';
-import type { Ctx } from '#kit/context/ctx.ts';
 import { isCompanyRole, type Viewer } from '#kit/context/viewer.ts';
 import { formerNamesOf } from '../actors/former-names.queries.ts';
+import { owned, type Reader } from '../core/territory.queries.ts';
 import type { ListedCompany } from './company.rules.ts';
-
-type Reader = Pick<Ctx, 'db'>;
 
 /** The listed organisations `a` that meet the condition, by name, in every territory. */
 export async function companiesWhere(
@@ -24,6 +22,11 @@ export async function companiesWhere(
       from register.actor where survivor_id = a.id) as merged
     where ${condition} and a.state = 'listed' order by a.sort_name, a.id`.execute(db);
   return rows;
+}
+
+/** The territory's company with this slug. Checks no right. */
+export async function findCompany(ctx: Reader, slug: string): Promise<ListedCompany | null> {
+  return (await companiesWhere(ctx, sql`a.slug = ${slug} and ${owned(ctx, 'a')}`))[0] ?? null;
 }
 
 /** The companies that these profiles stand for today. Checks no right. */

@@ -122,3 +122,17 @@ export function duesAddressees(
 export function personName({ name, email, phone }: Pick<CompanyPerson, 'name' | 'email' | 'phone'>): string {
   return name ?? email ?? phone ?? '';
 }
+
+/** The first person invited to a company that has no manager becomes one. */
+export function roleForNewcomer(people: readonly CompanyPerson[]): CompanyRole {
+  return people.some((one) => one.role === 'company_manager') ? 'company_member' : 'company_manager';
+}
+
+/** Somebody who holds a claim link or a survey link asks to see a company's pages. */
+export interface AccessRequest extends Addressee {
+  readonly id: string;
+  readonly actorId: string;
+  readonly name: string;
+  readonly origin: 'claim' | 'survey';
+  readonly at: Date;
+}

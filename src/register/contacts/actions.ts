@@ -12,13 +12,14 @@ import { columnsOf, insertRow, updateRow } from '#kit/fields/sql.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
-import { contactRetentionYears } from '#people/public.ts';
+import { contactRetentionYears, undoDays } from '#people/public.ts';
 import { discardUploadsWith, removeDiscardedUploads } from '#people/writes.ts';
 import { holdValues } from '../actors/values.queries.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { plainText } from '../core/plain-text.rules.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import { markUndone, storeOwnChange } from '../fields/history.actions.ts';
+import { endUnlistedAccess } from './access.writes.ts';
 import type { ContactValues } from './fields.rules.ts';
 import { changedContact, contactFields } from './fields.rules.ts';
 import { moveToBin, takeFromBin, withHistory } from './history.actions.ts';
@@ -91,6 +92,8 @@ export async function saveContact(
     changeId = await withHistory(tx, ctx, { kind: 'contact', id, actorId, replaced }, () =>
       writeContact(tx, { ...changed.value, id, actorId }, before === null),
     );
+    if (before?.email && before.email !== changed.value.email)
+      await endUnlistedAccess(tx, [id], ctx.now(), before.email);
     return null;
   });
   return done.ok ? ok({ id, changeId }) : done;
@@ -235,7 +238,7 @@ export async function undoContacts(tx: Tx, changes: readonly ContactChange[]): P
     ).execute(tx);
 }
 
-/** Removes the contacts and notes that were deleted a month ago, and the contacts, notes and mail history of organisations that left the directory long ago. */
+/** Removes the contacts and notes that were deleted a month ago, old requests for access, and the contacts, notes and mail history of organisations that left the directory long ago. */
 export async function eraseExpiredContacts(ctx: Ctx): Promise<void> {
   const leftLongAgo = sql`register.survivor(actor_id) in (select id from register.actor where state <> 'listed'
     and withdrawn_at < ${ctx.now()}::timestamptz - make_interval(years => ${contactRetentionYears}))`;
@@ -247,6 +250,8 @@ export async function eraseExpiredContacts(ctx: Ctx): Promise<void> {
       count === 0 ? [] : { event: 'contacts.erased', subject: 'people/retention', data: { count } },
     work: async (tx) => {
       const mail = await sql`delete from register.sent_mail where ${leftLongAgo} returning id`.execute(tx);
+      const requests = await sql`delete from register.access_request
+        where at < ${ctx.now()}::timestamptz - make_interval(days => ${undoDays}) returning id`.execute(tx);
       const notes = await sql`delete from register.note where ${expired} returning id`.execute(tx);
       const contacts = await sql<{
         email: string | null;
@@ -256,7 +261,7 @@ export async function eraseExpiredContacts(ctx: Ctx): Promise<void> {
         ctx,
         contacts.rows.flatMap(({ email }) => email ?? []),
       );
-      return ok(mail.rows.length + notes.rows.length + contacts.rows.length);
+      return ok(mail.rows.length + requests.rows.length + notes.rows.length + contacts.rows.length);
     },
   });
   // Since the beginning, to finish any removal that a crash interrupted.

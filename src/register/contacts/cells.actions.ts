@@ -7,6 +7,7 @@ import { revokeLinksWhere } from '#people/writes.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import type { ChangedCell } from '../fields/change.rules.ts';
 import type { FieldEdit } from '../fields/queries.ts';
+import { endUnlistedAccess } from './access.writes.ts';
 import { writeContact } from './actions.ts';
 import { contactKeys, isContactKey } from './cells.rules.ts';
 import type { ContactValues } from './fields.rules.ts';
@@ -72,6 +73,8 @@ export async function writeContactCells(
       await revokeLinksWhere(tx, 'survey', sql`contact_id = ${before.id}`, at);
     } else if (!isEmpty && (before || !(await restoreDeleted(tx, actorId, after))))
       await writeContact(tx, { ...after, id: before?.id ?? newId(at), actorId }, before === undefined);
+    if (before?.email && before.email !== after.email)
+      await endUnlistedAccess(tx, [before.id], at, before.email);
     const about = [before?.email, after.email].filter(Boolean).join(' ');
     written.push(...possible.map((cell) => ({ ...cell, about })));
   }

@@ -7,6 +7,7 @@ import type { Tx } from '#kit/db/database.ts';
 import { revokeLinksWhere } from '#people/writes.ts';
 import type { ChangedCell } from '../fields/change.rules.ts';
 import { storeOwnChange } from '../fields/history.actions.ts';
+import { endUnlistedAccess } from './access.writes.ts';
 
 export type RecordKind = 'contact' | 'note';
 
@@ -62,6 +63,7 @@ export async function moveToBin(
     tx,
   );
   await revokeLinksWhere(tx, 'survey', sql`contact_id = any(${ids}::uuid[])`, at);
+  if (kind === 'contact') await endUnlistedAccess(tx, ids, at);
   return rows.map((row) => ({ ...row, key: `${kind}Deleted`, before: null, value: deletionId }));
 }
 
@@ -127,6 +129,8 @@ async function undoSave(
         email = earlier.email, phone = earlier.phone, main = earlier.main and not exists (${others} and main)
       from ${earlier} where r.id = ${id} and not exists (${others} and email = earlier.email)`.execute(tx);
     if (!numAffectedRows) return false;
+    const { email } = JSON.parse(String(value)) as { email: string | null };
+    if (email) await endUnlistedAccess(tx, [id], at, email);
   }
   await sql`update register.contact as r set main = true
     where id = any(${replaced}::uuid[]) and deleted_at is null and not exists (${others} and main)`.execute(

@@ -15,6 +15,7 @@ export const contactWords = {
   email: contactFields.email.label,
   phone: contactFields.phone.label,
   main: contactFields.main.label,
+  accessAndMail: { fr: 'Accès et courriels', en: 'Access and mail' },
   inviteToPage: { fr: 'Inviter dans leur espace', en: 'Invite to their company page' },
   yes: { fr: 'Oui', en: 'Yes' },
   no: { fr: 'Non', en: 'No' },

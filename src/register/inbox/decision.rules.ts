@@ -6,6 +6,7 @@ export const inboxPath = '/territoire/a-traiter';
 export const originIds = [
   'corrections',
   'personnes',
+  'acces',
   'ajouts',
   'mises-en-relation',
   'enquetes',

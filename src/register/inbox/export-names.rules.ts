@@ -9,6 +9,7 @@ export const inboxExportNames = {
     values: {
       corrections: { fr: 'Correction', en: 'Correction' },
       personnes: { fr: 'Personne à confirmer', en: 'Person to confirm' },
+      acces: { fr: 'Accès d’une entreprise', en: 'Company access' },
       ajouts: { fr: 'Demande d’ajout', en: 'Request to be listed' },
       'mises-en-relation': { fr: 'Mise en relation', en: 'Introduction' },
       enquetes: { fr: 'Réponse à l’enquête', en: 'Survey answer' },

@@ -2,6 +2,7 @@ import type { Lang } from '#kit/base/i18n.ts';
 import { hasArea } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Task } from '#kit/http/workspace.ts';
+import { access } from './access.page.ts';
 import { answers } from './answers.page.tsx';
 import { claimants } from './claimants.page.tsx';
 import { corrections } from './corrections.page.tsx';
@@ -19,6 +20,7 @@ import { submissions } from './submissions.page.tsx';
 export const origins: Readonly<Record<OriginId, Origin>> = {
   corrections,
   personnes: claimants,
+  acces: access,
   ajouts: submissions,
   'mises-en-relation': introductions,
   enquetes: answers,

@@ -6,6 +6,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { fieldColumns } from '#kit/lists/field-column.ts';
 import type { List, ListColumn, Recipient } from '#kit/lists/list.ts';
 import type { NoticeProps } from '#kit/ui/notice.tsx';
+import { duesAddressees } from '../companies/people.rules.ts';
 import { isTeam } from '../contacts/forms.page.tsx';
 import { readContacts } from '../contacts/queries.ts';
 import { undoChange } from './actions.ts';
@@ -13,7 +14,7 @@ import { memberExportNames } from './export-names.rules.ts';
 import { memberFields } from './fields.rules.ts';
 import { memberRefusals, memberWords } from './messages.ts';
 import { countChanged } from './queries.ts';
-import { isYear, type Membership, membersOfYear, membersPath, openingYear } from './rules.ts';
+import { isYear, type Membership, membersOfYear, membersPath, openingYear, owesDues } from './rules.ts';
 
 export function thisYear({ ctx }: Visit): number {
   return Number(civilDay(ctx.now()).slice(0, 4));
@@ -67,22 +68,19 @@ function columns(visit: Visit, rows: readonly Membership[]): ListColumn<Membersh
   ];
 }
 
-/** The membership's own address, or else the organisation's first contact that has one. */
 async function recipientsOf({ ctx, lang }: Visit, rows: readonly Membership[]): Promise<Recipient[]> {
   const contacts = await readContacts(
     ctx,
     rows.flatMap((row) => row.actorId ?? []),
   );
-  const byActor = Map.groupBy(
-    contacts.filter((one) => one.email !== null),
-    (one) => one.actorId,
-  );
+  const byActor = Map.groupBy(contacts, (one) => one.actorId);
   return rows.map((row) => {
-    const person = row.email === null ? byActor.get(row.actorId ?? '')?.[0] : row;
+    const people = duesAddressees(byActor.get(row.actorId ?? '') ?? [], row);
     return {
       name: memberName(row, lang),
-      addresses: person?.email ? [person.email] : [],
-      personName: () => person?.name ?? null,
+      addresses: people.map((one) => one.email),
+      personName: (address) => people.find((one) => one.email === address)?.name ?? null,
+      owesDues: owesDues(row),
       organisation: row.organisation,
       actorId: row.actorId,
       showAddresses: true,

@@ -156,3 +156,8 @@ export function additions(
     return [row];
   });
 }
+
+/** An unknown amount may be owed; a free membership is not. */
+export function owesDues({ paid, duesCents }: Terms): boolean {
+  return !paid && duesCents !== 0n;
+}

@@ -35,6 +35,9 @@ export function ContactsBlock({ visit, record, level }: BlockProps): VNode {
           folded={w.add}
         />
       </div>
+      <p class="record-links">
+        <a href={visit.href(`/acteurs/${record.slug}/equipe`)}>{w.accessAndMail}</a>
+      </p>
     </Block>
   );
 }

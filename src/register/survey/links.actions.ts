@@ -15,6 +15,7 @@ import { codeOf } from '#kit/forms/faults.ts';
 import { found } from '#kit/http/stop.ts';
 import { unsubscribedAmong } from '#people/public.ts';
 import { addBulkMessages, newLink, revokeLinksWhere, storeLinks } from '#people/writes.ts';
+import { endUnlistedAccess } from '../contacts/access.writes.ts';
 import { upsertContacts } from '../contacts/actions.ts';
 import { readContacts } from '../contacts/queries.ts';
 import { recordSentMail } from '../contacts/sent-mail.actions.ts';
@@ -208,7 +209,7 @@ export function reissue(ctx: Ctx, sending: Sending, id: string, email: string | 
   return issueLinks(ctx, sending, 'survey.link_reissued', async (tx) => {
     const read = async (): Promise<Invitation> =>
       found((await readInvitations({ db: tx }, sending.campaignId)).find((one) => one.id === id));
-    const { actorId, contactId } = await read();
+    const { actorId, contactId, email: former } = await read();
     if (email !== null && (await unsubscribedAmong({ db: tx }, [email])).size > 0)
       return refuse('UNSUBSCRIBED');
     if (email !== null && contactId !== null)
@@ -221,6 +222,7 @@ export function reissue(ctx: Ctx, sending: Sending, id: string, email: string | 
         tx,
       );
     }
+    if (email !== null && contactId !== null) await endUnlistedAccess(tx, [contactId], ctx.now(), former);
     await revokeLinksWhere(tx, 'survey', sql`invitation_id = ${id}`, ctx.now());
     await sql`update register.survey_invitation set mailed = false where id = ${id}`.execute(tx);
     return ok([await read()]);

@@ -153,6 +153,8 @@ export interface SurveyLink extends Invited {
   readonly campaignId: string;
   readonly team: string;
   readonly isAccepted: boolean;
+  /** False for a link that was downloaded for an organisation without one. */
+  readonly hasContact: boolean;
   /** The last answer sent through this invitation. */
   readonly last:
     | (Pick<Answer, 'answers' | 'confidential' | 'logo' | 'state'> & {
@@ -166,6 +168,7 @@ export interface SurveyLink extends Invited {
 export async function findLink(ctx: Reader, token: string): Promise<SurveyLink | null> {
   const { rows } = await sql<SurveyLink>`
     select i.id as "invitationId", i.campaign_id as "campaignId", ${invited}, l.decision_id is not null as "isAccepted",
+      l.contact_id is not null as "hasContact",
       (select name from people.organisation where id = a.territory_id) as team,
       (select to_jsonb(r) from (select answers, confidential, logo, state, at, original is not null as "isCorrected" from register.survey_answer
         where invitation_id = i.id order by rank desc limit 1) as r) as last

@@ -17,6 +17,7 @@ import { evaluateFilling, type Filling, openFilling } from '#kit/questionnaire/f
 import { fillingQuestion } from '#kit/questionnaire/filling-view.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { contactRefusals } from '../contacts/messages.ts';
+import { AccessOffer } from '../core/access-offer.component.tsx';
 import type { Field } from '../fields/field.rules.ts';
 import { editFaults } from '../fields/queries.ts';
 import { storeLogo } from '../logos/actions.ts';
@@ -174,7 +175,8 @@ function questionsOf(
   ];
 }
 
-function questionnairePage({ lang }: Visit, thing: Questionnaire): ActPage {
+function questionnairePage(visit: Visit, thing: Questionnaire): ActPage {
+  const { lang } = visit;
   const { campaign, profile, shown, closed, link } = thing;
   const { last } = link;
   const w = inLang(questionnaireWords, lang);
@@ -185,6 +187,7 @@ function questionnairePage({ lang }: Visit, thing: Questionnaire): ActPage {
     headers: { 'cache-control': 'private, no-store', 'x-robots-tag': 'noindex' },
     questions: questionsOf(lang, thing),
     button: w.send,
+    after: link.hasContact && visit.viewer.personId === null && <AccessOffer visit={visit} />,
   };
   if (closed) return { ...frame, closed: surveyRefusals[closed][lang] };
   // A turnover that is not public yet is confidential unless the company says otherwise.

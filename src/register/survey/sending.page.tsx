@@ -14,6 +14,7 @@ import { listWords } from '#kit/lists/messages.ts';
 import { selectedRows, withSelection } from '#kit/lists/rows.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { closedQuestion, signatureOf, skipsClosed } from '#people/parts.tsx';
+import { generalAddressees } from '../companies/people.rules.ts';
 import { contactList } from '../contacts/list.page.tsx';
 import { contactRefusals, contactWords } from '../contacts/messages.ts';
 import { readContacts } from '../contacts/queries.ts';
@@ -127,7 +128,7 @@ async function guestsOfTable(visit: Visit): Promise<(Guest & Addressed)[]> {
   return ids.flatMap((actorId): (Guest & Addressed)[] => {
     const own = byActor.get(actorId);
     if (!own) return [{ actorId, contactId: null, email: null }];
-    return (own[0]?.main ? own.slice(0, 1) : own).map(({ id, email }) => ({ actorId, contactId: id, email }));
+    return generalAddressees(own).map(({ id, email }) => ({ actorId, contactId: id, email }));
   });
 }
 

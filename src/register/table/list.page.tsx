@@ -8,6 +8,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import type { ChoiceFilter, Group, List, Panel, RowReader } from '#kit/lists/list.ts';
 import { type ListQuery, queryParameters, readQuery, withParameters } from '#kit/lists/query.ts';
 import { contactWords } from '../contacts/messages.ts';
+import { isDuesReminder } from '../contacts/sent-mail.rules.ts';
 import { ClosedTag } from '../core/closed-tag.component.tsx';
 import { teamReader } from '../core/visibility.queries.ts';
 import { visibilities, visibilityKey } from '../core/visibility.rules.ts';
@@ -140,7 +141,8 @@ export async function actorTable(visit: Visit): Promise<ActorTable> {
       { path: `${tablePath}/selection/invitation`, label: contactWords.inviteToPage[lang] },
       { path: `${tablePath}/selection/archivage`, label: w.archive },
     ],
-    recipients: (actors) => actorRecipients(ctx, actors),
+    recipients: (actors) =>
+      actorRecipients(ctx, actors, isDuesReminder({ path: tablePath, query: visit.url.searchParams })),
   };
   const query = readQuery(list, visit.url.searchParams);
   const exported = fields.filter(({ key }) => query.columns?.includes(key) ?? true);

@@ -7,6 +7,7 @@ import { civilDay } from '#kit/dates/instant.ts';
 import { idList } from '#kit/db/parameters.ts';
 import type { CellValue } from '#kit/fields/field.ts';
 import type { Recipient } from '#kit/lists/list.ts';
+import { duesAddressees, generalAddressees } from '../companies/people.rules.ts';
 import { contactKeys, isContactKey } from '../contacts/cells.rules.ts';
 import { readContacts } from '../contacts/queries.ts';
 import { lastReminders } from '../contacts/sent-mail.queries.ts';
@@ -17,7 +18,8 @@ import type { Field, StoredActor } from '../fields/field.rules.ts';
 import { actorFields, someStoredValues, storedActors } from '../fields/queries.ts';
 import { figureDependencies } from '../figure-data/cache.queries.ts';
 import { isMembershipKey, membershipKeyYear, reminderColumn } from '../memberships/cells.rules.ts';
-import { membershipRows, membershipYears, withMemberships } from '../memberships/queries.ts';
+import { membershipRows, membershipYears, readMemberships, withMemberships } from '../memberships/queries.ts';
+import { owesDues } from '../memberships/rules.ts';
 import { isShippedKey } from '../model/shipped-fields.rules.ts';
 import { listClaimants } from '../updates/claimants.queries.ts';
 import { isFigure, tableFields } from './columns.rules.ts';
@@ -232,11 +234,23 @@ export const memberValues: Values = cachedValues(['membership'], hasRowIn('membe
 export const contactValues: Values = cachedValues([], hasRowIn('contact'));
 export const reminderValues: Values = cachedValues([], hasRowIn('sent_mail'));
 
-/** Whom a message to these actors goes to: the main contact, or else all contacts, or else the confirmed holders of a personal link. */
+/**
+ * Whom a message to these actors goes to: the main contact, or else all contacts, or else the confirmed holders of a personal link.
+ * From a table that is filtered on dues, a message to those who all owe them goes where dues mail does.
+ */
 export async function actorRecipients(
   ctx: TableReader,
   actors: readonly StoredActor[],
+  isAboutDues: boolean,
 ): Promise<Recipient[]> {
+  const memberships = isAboutDues
+    ? await readMemberships(
+        ctx,
+        actors.map((one) => one.id),
+      )
+    : [];
+  const owed = new Map(memberships.filter(owesDues).map((one) => [one.actorId, one]));
+  const isReminder = actors.every((one) => owed.has(one.id));
   const claimants = await listClaimants(ctx, ctx.now());
   const confirmed = Map.groupBy(
     claimants.filter((one) => one.state === 'by_domain' || one.state === 'by_team'),
@@ -253,12 +267,14 @@ export async function actorRecipients(
   const mainNames = new Map(contacts.filter((one) => one.main).map((one) => [one.slug, one.name]));
   return actors.map(({ id, slug, values }) => {
     const own = reachable.get(slug);
-    const people: readonly { email: string | null }[] =
-      (own?.[0]?.main ? own.slice(0, 1) : own) ?? confirmed.get(slug) ?? [];
+    const billed = isReminder ? duesAddressees(own ?? [], owed.get(id) ?? null) : [];
+    const general = own ? generalAddressees(own) : (confirmed.get(slug) ?? []);
+    const people: readonly { email: string | null }[] = billed.length > 0 ? billed : general;
     return {
       name: String(values['name']),
       addresses: [...new Set(people.flatMap((one) => one.email ?? []))],
-      personName: (address) => own?.find((one) => one.email?.toLowerCase() === address)?.name ?? null,
+      personName: (address) => [...billed, ...(own ?? [])].find((one) => one.email === address)?.name ?? null,
+      owesDues: isReminder,
       organisation: String(values['name']),
       actorId: id,
       mergeValues: { contact: mainNames.get(slug) ?? null },

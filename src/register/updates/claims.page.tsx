@@ -15,6 +15,7 @@ import { actorFieldNames } from '../actors/fields.messages.ts';
 import { contentText } from '../actors/values.component.tsx';
 import { type ShownActor, shownActor } from '../actors/values.queries.ts';
 import { addsUp } from '../actors/values.rules.ts';
+import { AccessOffer } from '../core/access-offer.component.tsx';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { domains, kinds, layers } from '../core/vocabulary.rules.ts';
 import { movedNotice } from '../duplicates/redirect.page.tsx';
@@ -50,6 +51,7 @@ export const claimForm: ActScreens = actScreens<ClaimPage, ClaimRefusal['code'],
       before: (
         <>
           {moved}
+          <AccessOffer visit={visit} />
           {visit.site.mail === 'none' && <MailNotice visit={visit} forCompany />}
           {own === null && <h2>{w.noneTitle}</h2>}
           <p>{own === null ? w.none : w.own(own.domain)}</p>
@@ -275,6 +277,7 @@ function noticePage(visit: Visit, claim: ClaimFound | null): Response {
     headers: discreet,
     body: (
       <Notice kind={why === 'used' ? 'success' : 'warning'} text={text}>
+        {why === 'used' && <AccessOffer visit={visit} />}
         {fresh && (
           <p>
             <a href={visit.href(`/acteurs/${claim.slug}/revendication`)}>{w.again}</a>

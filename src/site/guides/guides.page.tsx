@@ -42,6 +42,11 @@ const guides: readonly Guide[] = [
     roles: ['fund_manager', 'operator'],
     area: 'funding',
   },
+  {
+    name: 'company',
+    title: { fr: 'Guide de l’entreprise', en: 'Guide for a company' },
+    roles: ['company_manager', 'company_member'],
+  },
 ];
 
 export const workspace: WorkspaceSource = {

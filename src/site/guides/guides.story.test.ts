@@ -41,10 +41,10 @@ function composedLabels(): string[] {
   ];
 }
 
-onEmpty('the four guides open from the workspace in both languages and quote real labels', async (world) => {
+onEmpty('the guides open from the workspace in both languages and quote real labels', async (world) => {
   const anna = await setUpWith(world, { 'Un territoire': true, 'Un programme': true, 'Un conseil': true });
   const titles = textsOf(anna, guideLinks);
-  assert.equal(titles.length, 4);
+  assert.equal(titles.length, 5);
   const quoted: string[] = [];
   const readGuide = (): string[] => {
     assert.deepEqual(textsOf(anna, 'h1'), textsOf(anna, '.breadcrumb [aria-current]'));

@@ -34,6 +34,8 @@ export const registerSamples: Readonly<Record<string, string | null>> = {
   '/territoire/enquetes/:id/reponses/correction/:answer': null,
   '/territoire/enquetes/:id/reponses/decision': null,
   '/territoire/questionnaire/:token': null,
+  '/mon-entreprise/demande/:token': null,
+  '/acteurs/:slug/equipe': '/acteurs/lumivane-fictive/equipe',
   '/territoire/demandes/:id': null,
   '/territoire/a-traiter.xlsx': null,
   '/territoire/a-traiter.csv': null,

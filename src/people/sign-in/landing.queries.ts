@@ -1,0 +1,28 @@
+// What differs for a company's people when they sign in: where they land, and how recent a sign-in must be.
+import { Stop } from '#kit/http/stop.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { freshMinutes, isCompanyOnly, sessionCookieName, sessionEnd } from '../core/session.rules.ts';
+import { findSession, findViewers } from './queries.ts';
+
+/** Where a new session leads. Somebody who asked for no page, and acts only for companies, gets their company's. */
+export async function landingPath({ ctx }: Visit, sessionToken: string, asked: string): Promise<string> {
+  if (asked !== '/mon-espace') return asked;
+  const viewer = (await findViewers(ctx, [sessionToken])).get(sessionToken);
+  return isCompanyOnly(viewer?.mandates ?? []) ? '/mon-entreprise' : asked;
+}
+
+/**
+ * Leads to the sign-in page when a 30-day session is older than an ordinary one can be. With `isStrict`, a page also does so after
+ * half an hour, in any session; a post does not, since programs rely on it.
+ */
+export async function stopUnlessRecentSignIn(
+  visit: Visit,
+  { isStrict }: { readonly isStrict: boolean },
+): Promise<void> {
+  const { ctx, viewer, request } = visit;
+  const session = await findSession(ctx, viewer.personId, visit.cookie(sessionCookieName) ?? '');
+  if (!session) return;
+  const isStale = ctx.now().getTime() - session.openedAt.getTime() > freshMinutes * 60_000;
+  const isExtended = session.extended && sessionEnd(session.openedAt) <= ctx.now();
+  if (isExtended || (isStrict && isStale && request.method === 'GET')) throw new Stop('SIGN_IN_FIRST');
+}

@@ -1,0 +1,85 @@
+// Changes to a company's list of people. The caller has checked the right, and holds `lockCompany`.
+import { sql } from 'kysely';
+import { newId } from '#kit/base/ids.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import type { Tx } from '#kit/db/database.ts';
+import { revokeLinksWhere } from '#people/writes.ts';
+import type { ListedCompany } from './company.rules.ts';
+import type { CompanyPerson, ListedContact } from './people.rules.ts';
+
+type Profiles = Pick<ListedCompany, 'id' | 'ids'>;
+
+/** Two changes to one company's people then happen one after the other. */
+export async function lockCompany(tx: Tx, { id }: Profiles): Promise<void> {
+  await sql`select pg_advisory_xact_lock(hashtext('register.company'), hashtext(${id}))`.execute(tx);
+}
+
+/** The id of this person's contact, which is made if they have none. */
+export async function contactIdOf(
+  tx: Tx,
+  company: Profiles,
+  { contactId, name, email }: Pick<CompanyPerson, 'contactId' | 'name' | 'email'>,
+  at: Date,
+): Promise<string> {
+  if (contactId !== null) return contactId;
+  const id = newId(at);
+  await sql`insert into register.contact (id, actor_id, name, email, main, edited)
+    values (${id}, ${company.id}, ${name}, ${email}, false, true)`.execute(tx);
+  return id;
+}
+
+/** A new main or billing contact replaces the former one. A taken address violates `contact_address_once`. */
+export async function updateContact(tx: Tx, { ids }: Profiles, contact: ListedContact): Promise<void> {
+  const { id, name, jobTitle, email, phone, main, billing } = contact;
+  await sql`update register.contact set main = main and not ${main}, billing = billing and not ${billing}
+    where actor_id = any(${ids}::uuid[]) and id <> ${id} and (main and ${main} or billing and ${billing})`.execute(
+    tx,
+  );
+  await sql`update register.contact set name = ${name}, job_title = ${jobTitle}, email = ${email}, phone = ${phone},
+    main = ${main}, billing = ${billing}, edited = true where id = ${id}`.execute(tx);
+}
+
+/** The company's memberships no longer name this address, so mail about them goes to its contacts. */
+export async function clearMemberAddress(tx: Tx, { ids }: Profiles, email: string): Promise<void> {
+  await sql`update register.membership set name = null, email = null
+    where actor_id = any(${ids}::uuid[]) and email = ${email}`.execute(tx);
+}
+
+/** Closes the company's survey, claim and invitation links that went to this address, and its mail that has not left. */
+export async function closeAddress(tx: Tx, { ids }: Profiles, email: string, at: Date): Promise<void> {
+  const own = sql`actor_id = any(${ids}::uuid[])`;
+  const contacts = sql`select id from register.contact where ${own} and email = ${email}`;
+  const applicants = sql`select organisation_id from register.applicant_link where ${own} and state = 'confirmed'`;
+  const claims = sql`select claim_id from register.claim_contact where email = ${email}`;
+  await revokeLinksWhere(tx, 'survey', sql`contact_id in (${contacts})`, at);
+  await revokeLinksWhere(tx, 'claim', sql`${own} and id in (${claims})`, at);
+  await revokeLinksWhere(tx, 'signUp', sql`email = ${email} and organisation_id in (${applicants})`, at);
+  await sql`delete from register.access_request where ${own} and email = ${email}`.execute(tx);
+  await sql`update people.outbox_message set useful_until = ${at} where state = 'waiting' and lower(recipient) = ${email}
+    and id in (select message_id from register.sent_mail where ${own})`.execute(tx);
+}
+
+/** Takes a person off the list. The successor gets their open surveys, and the mail about applications that the team filed. */
+export async function removeContact(
+  tx: Tx,
+  company: Profiles,
+  { contactId, email }: CompanyPerson,
+  successor: { readonly contactId: string; readonly email: string } | null,
+  at: Date,
+): Promise<void> {
+  const own = sql`actor_id = any(${company.ids}::uuid[])`;
+  const theirs = sql`select id from register.contact where ${own} and (id = ${contactId} or email = ${email})`;
+  if (email !== null) {
+    await closeAddress(tx, company, email, at);
+    await clearMemberAddress(tx, company, email);
+    await sql`update outreach.application set contact_email = ${successor?.email ?? null}
+      where ${own} and contact_email = ${email}`.execute(tx);
+  }
+  if (successor)
+    await sql`update register.survey_invitation as i set contact_id = ${successor.contactId}, mailed = false
+      where contact_id = ${contactId} and campaign_id in (select id from register.campaign where closes_on >= ${civilDay(at)})
+        and not exists (select from register.survey_invitation
+          where campaign_id = i.campaign_id and contact_id = ${successor.contactId})`.execute(tx);
+  await sql`update register.contact set deletion_id = ${newId(at)}, deleted_at = ${at}, billing = false
+    where id in (${theirs}) and deleted_at is null`.execute(tx);
+}

@@ -1,0 +1,27 @@
+import { inLang } from '#kit/base/i18n.ts';
+import type { CompanySource } from '../companies/company.rules.ts';
+import { openSurveysOf } from './company.queries.ts';
+
+const words = {
+  survey: { fr: 'Enquête', en: 'Survey' },
+  answer: { fr: 'Répondre', en: 'Answer' },
+  answered: { fr: 'Réponse envoyée', en: 'Answer sent' },
+} as const;
+
+/** For a company's first page: the open surveys to which it was invited. */
+export const surveyItems: CompanySource = async ({ ctx, lang, company }) => {
+  const w = inLang(words, lang);
+  return (await openSurveysOf(ctx, company)).map(({ campaign: { id, title, closesOn }, hasAnswered }) =>
+    hasAnswered
+      ? { section: 'ongoing', area: 'surveys', title, details: [w.survey, w.answered] }
+      : {
+          section: 'todo',
+          area: 'surveys',
+          title,
+          details: [w.survey],
+          due: closesOn,
+          action: w.answer,
+          surveyId: id,
+        },
+  );
+};
