@@ -1,6 +1,7 @@
 export { completenessRefusals, completenessWords, missingField } from './completeness/form.component.ts';
 export { deskList, deskWarnings, ownerColumns } from './desk/list.component.ts';
 export { deskPanel, Examination } from './desk/panel.component.tsx';
+export { draftFilesField } from './documents/draft-files.component.ts';
 export {
   type Documents,
   documentForms,

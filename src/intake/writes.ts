@@ -1,6 +1,7 @@
 export { recordCompleteness } from './completeness/writes.ts';
 export { attachFiles, storeFiles } from './core/attachments.writes.ts';
 export { mailTeams } from './core/mail.writes.ts';
+export { attachChosenFiles } from './documents/draft-files.writes.ts';
 export { attachDocuments, withdrawDocuments } from './documents/writes.ts';
 export { recordLateFiling } from './late-filing/writes.ts';
 export { requestWrites } from './requests/writes.ts';

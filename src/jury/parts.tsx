@@ -12,4 +12,11 @@ export {
   scoreColumns,
 } from './ranking/columns.component.tsx';
 export { ReviewFacts, scoreText } from './ranking/reviews.component.tsx';
-export { gridValues, reasonQuestion, ScoringGrid, scoreQuestion } from './scoring/grid.component.tsx';
+export {
+  autosavedGrid,
+  gridField,
+  gridVersions,
+  reasonQuestion,
+  ScoringGrid,
+  scoreQuestion,
+} from './scoring/grid.component.tsx';

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import type { Page } from 'playwright-core';
 import { exampleId } from '#kit/base/ids.ts';
+import { autosaveWords } from '#kit/forms/autosave.messages.ts';
 import { axeViolations, launchChromium } from './chromium.ts';
 import { startApp } from './start-app.ts';
 
@@ -38,7 +39,7 @@ test('a field saves itself after a pause, and a colleague sees the text', async 
   await second.getByLabel('Votre réponse').fill('Texte de la seconde.');
   await second.getByRole('button', { name: 'Enregistrer', exact: true }).click();
   await first.getByLabel('Votre réponse').fill('Texte du premier.');
-  await first.getByText('Un collègue vient d’enregistrer').waitFor({ timeout: 8_000 });
+  await first.getByText(autosaveWords.conflict.fr).waitFor({ timeout: 8_000 });
   await first.getByRole('button', { name: 'Enregistrer', exact: true }).click();
   await first.getByRole('heading', { name: 'Deux versions de cette réponse' }).waitFor();
   assert.deepEqual(await axeViolations(first), []);

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
+import { autosaveWords } from '#kit/forms/autosave.messages.ts';
 import { type Street, smallPdf, type Walker, wordsOf } from './walk.ts';
 
 // Part 5 of the journey: a candidature written by several people, supported from outside, checked and filed.
@@ -24,7 +25,7 @@ export async function twoWriteOneFile(street: Street): Promise<void> {
   await editor.writes('Votre réponse', 'Les entrepreneurs président le comité.');
   await editor.reads('Enregistré à');
   await lead.writes('Votre réponse', 'Les startups mènent la démarche.');
-  await lead.reads('Un collègue vient d’enregistrer cette réponse.');
+  await lead.reads(autosaveWords.conflict);
   await lead.presses('Enregistrer');
   await lead.heading('Deux versions de cette réponse');
   const version = (whose: string) => lead.page.getByRole('article').filter({ hasText: whose });

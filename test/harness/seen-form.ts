@@ -66,7 +66,8 @@ export class SeenForm {
       entries.push(...this.#entriesOf(fields, name, answer));
     const pressed = this.#button.getAttribute('name');
     if (pressed) entries.push([pressed, this.#button.getAttribute('value') ?? '']);
-    if (this.#form.getAttribute('enctype') !== 'multipart/form-data')
+    const encoding = this.#button.getAttribute('formenctype') ?? this.#form.getAttribute('enctype');
+    if (encoding !== 'multipart/form-data')
       return new URLSearchParams(entries.map(([name, value]): [string, string] => [name, String(value)]));
     const body = new FormData();
     for (const [name, value] of entries) body.append(name, value);

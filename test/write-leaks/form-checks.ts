@@ -51,9 +51,12 @@ async function read(app: App, url: URL, cookie: string): Promise<SeenPage> {
 }
 
 function formsAt(page: SeenPage, { url }: SentForm): HTMLElement[] {
-  return page.root
-    .querySelectorAll('main form[method=post]')
-    .filter((one) => new URL(one.getAttribute('action') ?? page.path, url).pathname === url.pathname);
+  const leadsThere = (form: HTMLElement): boolean =>
+    [
+      form.getAttribute('action') ?? page.path,
+      ...form.querySelectorAll('button[formenctype]').map((one) => one.getAttribute('formaction') ?? ''),
+    ].some((address) => new URL(address, url).pathname === url.pathname);
+  return page.root.querySelectorAll('main form[method=post]').filter(leadsThere);
 }
 
 /** The page that shows this form, if the story came through it. */

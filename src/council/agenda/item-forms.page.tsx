@@ -3,6 +3,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldForm } from '#kit/fields/field-form.ts';
+import { documentExtensions, documentTypes } from '#kit/files/file-types.ts';
 import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { TypedText } from '#kit/ui/typed-text.tsx';
@@ -57,12 +58,12 @@ export const itemNoteForm: DeclaredForm<DraftedItem> = fieldForm({
 
 export const pieceForm: DeclaredForm<DraftedItem> = fieldForm({
   load: loadItem,
-  files: { maxBytes: 20_000_000, allowed: ['pdf', 'odt', 'docx', 'xlsx', 'ods', 'png', 'jpeg', 'csv'] },
+  files: { maxBytes: 20_000_000, allowed: documentTypes },
   fields: {
     file: ask
       .file(preparationWords.file, {
         hint: preparationWords.fileHint,
-        accept: '.pdf,.odt,.docx,.ods,.xlsx,.csv,.png,.jpg,.jpeg',
+        accept: documentExtensions,
       })
       .codes({ REQUIRED: 'FILE_MISSING' }),
   },

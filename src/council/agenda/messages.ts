@@ -159,8 +159,8 @@ export const preparationWords = {
   piecesNone: { fr: 'Aucune pièce jointe.', en: 'No attachments.' },
   file: { fr: 'Fichier à joindre', en: 'File to attach' },
   fileHint: {
-    fr: 'PDF, ODT, DOCX, ODS, XLSX, CSV, PNG ou JPEG, 20 Mo au plus.',
-    en: 'PDF, ODT, DOCX, ODS, XLSX, CSV, PNG or JPEG, 20 MB at most.',
+    fr: 'PDF, ODT, DOCX, ODS, XLSX, ODP, PPTX, CSV, PNG ou JPEG, 20 Mo au plus.',
+    en: 'PDF, ODT, DOCX, ODS, XLSX, ODP, PPTX, CSV, PNG or JPEG, 20 MB at most.',
   },
   attach: { fr: 'Joindre le fichier', en: 'Attach the file' },
   frozen: {

@@ -14,7 +14,7 @@ import { countriesAbroad } from '../model/beneficiary.rules.ts';
 import type { ForeignReceipt } from '../model/receipt.rules.ts';
 import { abroadWords } from './abroad.messages.ts';
 
-/** What `readIdentity` reads. */
+/** What `identityOf` reads. */
 export function identityQuestions(lang: Lang): Question[] {
   const w = inLang(abroadWords, lang);
   const { compare } = new Intl.Collator(lang);

@@ -1,37 +1,44 @@
 import type { Piece } from '#evidence/public.ts';
-import { inLang, type Lang } from '#kit/base/i18n.ts';
-import { ok, present, refuse } from '#kit/base/result.ts';
-import { actionContextOf } from '#kit/context/action-context.ts';
+import { documentWords, draftFilesField } from '#intake/parts.tsx';
+import { documentFiles } from '#intake/public.ts';
+import { inLang } from '#kit/base/i18n.ts';
+import { ok, present, type Result, refuse } from '#kit/base/result.ts';
+import { type ActionContext, actionContextOf } from '#kit/context/action-context.ts';
 import { may } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import { actScreens } from '#kit/forms/act-screens.tsx';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldScreens, hiddenField } from '#kit/fields/field-form.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
+import type { Submitted } from '#kit/fields/submitted.ts';
+import type { FormScreens } from '#kit/forms/act-screens.tsx';
 import type { Button } from '#kit/forms/form-spec.ts';
-import { choicesOf, fieldsOf, type Question } from '#kit/forms/questions.tsx';
-import { worded } from '#kit/http/objection.ts';
+import { fieldsOf } from '#kit/forms/questions.tsx';
+import { type Objection, worded } from '#kit/http/objection.ts';
 import { found } from '#kit/http/stop.ts';
-import type { Visit } from '#kit/http/visit.ts';
+import type { Screen, Visit } from '#kit/http/visit.ts';
 import { withMandate, withViewer } from '#kit/http/with-mandate.ts';
-import { draftTexts, type Filling, openFilling } from '#kit/questionnaire/filling.ts';
-import { FillingNotices, fillingQuestion, siretNote } from '#kit/questionnaire/filling-view.tsx';
+import type { Texts } from '#kit/questionnaire/answers.ts';
+import { attachmentRefusals } from '#kit/questionnaire/attachments.messages.ts';
+import { type Attachments, draftTexts, type Filling, openFilling } from '#kit/questionnaire/filling.ts';
+import { FillingNotices } from '#kit/questionnaire/filling-view.tsx';
+import type { ChosenFiles } from '#kit/questionnaire/form-fields.ts';
 import { callCrumbs, Tracks } from '../calls/call.component.tsx';
-import { deMinimisOn } from '../calls/ceilings.rules.ts';
 import { callWords } from '../calls/messages.ts';
-import { fundingWords, instrumentNames } from '../core/messages.ts';
-import { fundingRefusals as refusals } from '../core/refusals.messages.ts';
+import { fundingRefusals } from '../core/refusals.messages.ts';
 import { findCall } from '../ledger/envelopes.queries.ts';
+import type { Request as Statements } from '../model/application.rules.ts';
 import type { Call } from '../model/call.rules.ts';
-import { applicationPath, applyPath, draftPath, teamPath } from '../model/paths.rules.ts';
+import { applicationPath, applyPath, callPath, draftPath, teamPath } from '../model/paths.rules.ts';
 import { questionnaireOf } from '../model/questionnaire.rules.ts';
 import { applicantMandates, fundingPermissions, isApplicant } from '../model/rights.rules.ts';
-import { identityQuestions } from './abroad.component.tsx';
 import { saveDraft } from './drafts.actions.ts';
 import { DraftSaved, OtherDocuments } from './drafts.component.tsx';
 import { draftWords } from './drafts.messages.ts';
 import { attachedFiles, type Draft, deadlineFor, findDraft } from './drafts.queries.ts';
 import { draftSetup, fillingSetup } from './filling.component.ts';
-import { applicantKinds } from './forms.rules.ts';
 import { ownApplications } from './queries.ts';
 import { fileApplication } from './request.actions.ts';
+import { requestField } from './request-fields.component.ts';
 
 interface Applying {
   readonly call: Call;
@@ -44,6 +51,10 @@ interface Applying {
   readonly draft: Draft | null;
   readonly files: readonly Piece[];
   readonly deadline: string | null | false;
+  /** What a button that saves the draft does next. Null when the application is filed. */
+  readonly saving: { readonly next: string; readonly question: string } | null;
+  /** The person has just chosen another of their organisations, which has no draft: the form's version is the first one's. */
+  readonly isMoved: boolean;
 }
 
 /** When each form arrived. The form is handled again if a colleague saves at the same moment, which must not make it late. */
@@ -55,9 +66,29 @@ function arrivalOf({ request, ctx }: Visit): Date {
   return at;
 }
 
+const formPath = (call: Call): string => `${callPath(call)}/demande`;
+
+async function savingOf(visit: Visit): Promise<Applying['saving']> {
+  const [act = '', question = ''] = (await hiddenField(visit, 'act')).split(' ');
+  if (visit.path.endsWith('/demande/pieces')) return { next: 'question', question };
+  return ['save', 'attach', 'invite'].includes(act) ? { next: act, question } : null;
+}
+
+function attachmentsOf(visit: Visit, call: Call, organisationId: string, draft: Draft | null): Attachments {
+  const path = draft && visit.href(draftPath(draft.id));
+  return {
+    hint: documentWords.filesHint[visit.lang],
+    formUpload: visit.href(`${formPath(call)}/pieces?pour=${organisationId}`),
+    ...(path && {
+      upload: `${path}/pieces`,
+      removal: `${path}/retrait`,
+      fileAddress: (id) => `${path}/pieces/${id}`,
+    }),
+  };
+}
+
 async function load(visit: Visit): Promise<Applying> {
-  const isPost = visit.request.method === 'POST';
-  const chosen = isPost ? (await visit.form()).text('organisation') : visit.url.searchParams.get('pour');
+  const chosen = await hiddenField(visit, 'organisation', 'pour');
   const today = civilDay(arrivalOf(visit));
   const applicant = chosen
     ? withMandate(visit, (viewer) => may(viewer, fundingPermissions, 'funding.apply', chosen))
@@ -68,7 +99,7 @@ async function load(visit: Visit): Promise<Applying> {
   const draft = await findDraft(visit.ctx, call, organisationId);
   const files = await attachedFiles(visit.ctx, draft?.id);
   const last = (await ownApplications(hand)).findLast((one) => isApplicant(hand, one));
-  const drawn = (isPost && call.versions[Number((await visit.form()).text('callVersion')) - 1]) || call;
+  const drawn = call.versions[Number(await hiddenField(visit, 'callVersion')) - 1] ?? call;
   const filling = await openFilling(visit, {
     ...fillingSetup(visit, call, files),
     ...(draft && draftSetup(call, draft)),
@@ -81,7 +112,8 @@ async function load(visit: Visit): Promise<Applying> {
       territory: last?.territory ?? '',
       organisation: organisationId,
     },
-    attach: (key) => ({ label: draftWords.attachOne[visit.lang], name: 'act', value: `attach ${key}` }),
+    attachments: attachmentsOf(visit, call, organisationId, draft),
+    path: formPath(call),
   });
   return {
     call,
@@ -92,37 +124,116 @@ async function load(visit: Visit): Promise<Applying> {
     draft,
     files,
     deadline: await deadlineFor(hand, call, organisationId),
+    saving: await savingOf(visit),
+    isMoved: !draft && !['', organisationId].includes(await hiddenField(visit, 'draftOf')),
   };
 }
 
+/** What may answer a call for accelerators: the fund never invests in a startup itself. */
+const applicantKinds = ['company', 'fund', 'startup'] as const;
+
+/** A call for accelerators first asks what the applicant is. The answer is checked, and only the draft keeps it. */
+function statementsField(visit: Visit, call: Call, filling: Filling | null): FormField<Statements> {
+  const { company, fund, startup } = callWords;
+  const kind = ask
+    .choice(callWords.kind, { company, fund, startup }, { among: applicantKinds })
+    .check((chosen) => chosen === 'startup' && 'DIRECT_INVESTMENT');
+  const request = requestField(call, { lang: visit.lang, today: civilDay(arrivalOf(visit)), filling });
+  if (call.purpose !== 'accelerator') return request;
+  return ask.group({ kind, request }).map((values) => values.request);
+}
+
+interface ApplyValues {
+  /** Null when the draft is saved, unchecked. */
+  readonly statements: Statements | null;
+  readonly chosenFiles: ChosenFiles;
+}
+
+function applyFields(visit: Visit, applying: Applying): FormField<ApplyValues> {
+  const { call, organisationId, filling, files, deadline, saving } = applying;
+  const mandates = applicantMandates(visit.viewer);
+  const onBehalf = ask.one(callWords.onBehalf, mandates, (one) => ({
+    value: one.organisationId,
+    label: one.organisationName,
+  }));
+  const documents = <OtherDocuments visit={visit} filling={filling} call={call} files={files} />;
+  const filing = ask.group({
+    callVersion: ask
+      .hidden()
+      .check((version) => [
+        ...(deadline === false ? [{ field: null, code: 'CALL_NOT_OPEN' }] : []),
+        ...(['', String(call.version)].includes(version) ? [] : [{ field: null, code: 'CALL_CHANGED' }]),
+      ]),
+    statements: statementsField(visit, call, filling),
+    documents: ask.note(draftWords.documents, documents),
+    attests: ask.tick(callWords.attests).check((isTicked) => !isTicked && 'NOT_ATTESTED'),
+  });
+  return ask
+    .group({
+      organisation: onBehalf
+        .asText()
+        .check((id) => !['', organisationId].includes(id) && 'NOT_OFFERED')
+        .askedIf(mandates.length > 1),
+      filing: filing.onlyIf(() => saving === null),
+      chosenFiles: draftFilesField(filling, files, saving?.next === 'question' ? saving.question : null),
+    })
+    .map((values) => ({ statements: values.filing?.statements ?? null, chosenFiles: values.chosenFiles }));
+}
+
+/** `visit.ctx` carries the check against a colleague's save. */
+function contextOf(visit: Visit, { applicant }: Applying): ActionContext {
+  return { ...actionContextOf(withViewer(visit, applicant.viewer)), today: civilDay(arrivalOf(visit)) };
+}
+
+function draftFields(visit: Visit, { call, filling, version }: Applying, texts: Texts): Texts {
+  const own = fieldsOf(statementsField(visit, call, null).parts.questions('', visit.lang), visit.lang);
+  return {
+    ...Object.fromEntries(own.map(({ name }) => [name, texts[name]?.trim() ?? ''])),
+    ...draftTexts(filling, texts),
+    callVersion: String(version),
+  };
+}
+
+/** Answers where to go next. */
+async function send(
+  visit: Visit,
+  applying: Applying,
+  sent: Submitted<ApplyValues>,
+): Promise<Result<string, Objection>> {
+  const { call, organisationId, filling, saving } = applying;
+  const { statements, chosenFiles: files } = sent.values;
+  const hand = contextOf(visit, applying);
+  if (statements) {
+    const request = { ...sent, values: statements };
+    const filed = await fileApplication(hand, call, request, undefined, arrivalOf(visit), visit.lang);
+    return filed.ok ? ok(applicationPath(filed.value)) : filed;
+  }
+  const fields = draftFields(visit, applying, filling.texts);
+  const saved = await saveDraft(hand, call, { fields, files }, `${sent.once}/${sent.content}`);
+  if (!saved.ok) return saved;
+  const { next, question = '' } = saving ?? {};
+  if (next === 'question')
+    return ok(`${applyPath(call, organisationId)}#item-${encodeURIComponent(question)}`);
+  if (next === 'attach')
+    return ok(`${draftPath(saved.value)}${question ? `?${new URLSearchParams({ question })}` : ''}`);
+  return ok(
+    next === 'invite' ? teamPath(call, organisationId) : `${applyPath(call, organisationId)}&fait=brouillon`,
+  );
+}
+
 /** /financements/appels/:slug/demande: submits at once, or saves a draft. Who has applied before does not type again who they are. */
-export const requestForm = actScreens<Applying, string, string>({
-  refusals,
+export const requestForm: FormScreens = fieldScreens<Applying, string, string, FormField<ApplyValues>>({
+  refusals: { ...attachmentRefusals, ...fundingRefusals },
   load,
   reloads: true,
   revise: ({ filling }) => filling.revision,
-  page: (visit, { call, filling, draft, files, deadline }) => {
+  fields: applyFields,
+  page: (visit, { call, organisationId, filling, draft, deadline, isMoved }) => {
     const { lang, viewer } = visit;
     const w = inLang(draftWords, lang);
-    const choices = applicantMandates(viewer).map((one) => ({
-      value: one.organisationId,
-      label: one.organisationName,
-    }));
-    const onBehalf: Question = {
-      kind: 'choice',
-      name: 'organisation',
-      label: callWords.onBehalf[lang],
-      choices,
-    };
-    const questions = filingQuestions(lang, call, actionContextOf(visit).today, filling);
-    const documents: Question = {
-      kind: 'note',
-      name: 'documents',
-      label: w.documents,
-      content: <OtherDocuments visit={visit} filling={filling} call={call} files={files} />,
-    };
     const save = (label: string, value: string): Button => ({ label, kind: 'secondary', name: 'act', value });
     return {
+      path: formPath(call),
       kicker: call.title[lang],
       title: callWords.apply[lang],
       lead: callWords.applyLead[lang],
@@ -130,23 +241,23 @@ export const requestForm = actScreens<Applying, string, string>({
       before: (
         <>
           {draft && visit.url.searchParams.has('fait') && (
-            <DraftSaved visit={visit} filling={filling} questions={questions} />
+            <DraftSaved
+              visit={visit}
+              filling={filling}
+              questions={statementsField(visit, call, filling).parts.questions('', lang)}
+            />
           )}
           <FillingNotices filling={filling} />
           {deadline && <p>{worded(draftWords.deadline, { day: deadline }, lang)}</p>}
           <Tracks lang={lang} call={call} />
         </>
       ),
-      closed: deadline === false ? refusals.CALL_NOT_OPEN[lang] : null,
-      hidden: { callVersion: String(call.version) },
-      values: filling.values,
-      saved: filling.saved,
-      questions: [
-        ...(choices.length > 1 ? [onBehalf] : []),
-        ...questions,
-        documents,
-        { kind: 'tick', name: 'attests', label: callWords.attests[lang] },
-      ],
+      closed: deadline === false ? fundingRefusals.CALL_NOT_OPEN[lang] : null,
+      hidden: {
+        callVersion: String(call.version),
+        ...(applicantMandates(viewer).length > 1 && { draftOf: organisationId }),
+      },
+      texts: isMoved ? { values: filling.values } : filling,
       button: [
         { label: callWords.apply[lang] },
         save(w.save, 'save'),
@@ -155,109 +266,27 @@ export const requestForm = actScreens<Applying, string, string>({
       ],
     };
   },
-  act: async (visit, { call, applicant, organisationId, filling, version }, sent) => {
-    const { lang } = visit;
-    if (!['', organisationId].includes(sent.form.text('organisation')))
-      return refuse({ field: 'organisation', code: 'NOT_OFFERED' });
-    const received = arrivalOf(visit);
-    // `visit.ctx` carries the check against a colleague's save.
-    const hand = { ...actionContextOf(withViewer(visit, applicant.viewer)), today: civilDay(received) };
-    const [act = '', question] = sent.form.text('act').split(' ');
-    if (!['save', 'attach', 'invite'].includes(act)) {
-      const filed = await fileApplication(hand, call, sent, undefined, received, lang);
-      return filed.ok ? ok(applicationPath(filed.value)) : filed;
-    }
-    const own = fieldsOf(filingQuestions(lang, call, hand.today, null), lang).map(({ name }) => [
-      name,
-      filling.texts[name] ?? '',
-    ]);
-    const fields = { ...Object.fromEntries(own), ...draftTexts(filling), callVersion: String(version) };
-    const saved = await saveDraft(hand, call, fields, sent);
-    if (!saved.ok) return saved;
-    if (act === 'attach')
-      return ok(`${draftPath(saved.value)}${question ? `?${new URLSearchParams({ question })}` : ''}`);
-    return ok(
-      act === 'invite' ? teamPath(call, organisationId) : `${applyPath(call, organisationId)}&fait=brouillon`,
-    );
+  act: send,
+  autosave: {
+    save: async (visit, applying, typed) => {
+      const { call, organisationId, deadline } = applying;
+      if (!['', organisationId].includes(typed['organisation'] ?? ''))
+        return refuse({ field: 'organisation', code: 'NOT_OFFERED' });
+      const stored = draftFields(visit, applying, typed);
+      const saved = await saveDraft(contextOf(visit, applying), call, { fields: stored }, null);
+      if (!saved.ok) return saved;
+      return ok({
+        stored,
+        ...(typed['draftOf'] && {
+          hidden: { draftOf: organisationId },
+          address: applyPath(call, organisationId),
+        }),
+        warning: deadline === false ? draftWords.savedTooLate[visit.lang] : undefined,
+      });
+    },
   },
   next: (path) => path,
 });
 
-/** A call for accelerators first asks what the applicant is. The answer is checked, and not stored. */
-function filingQuestions(lang: Lang, call: Call, today: string, filling: Filling | null): Question[] {
-  const w = inLang(callWords, lang);
-  const kind: Question = {
-    kind: 'choice',
-    name: 'kind',
-    label: w.kind,
-    choices: choicesOf(w, applicantKinds),
-  };
-  return [
-    ...(call.purpose === 'accelerator' ? [kind] : []),
-    ...applicationQuestions(lang, call, today, filling),
-  ];
-}
-
-/** What an application stores. Without `filling`, the call's questionnaire is left out. */
-export function applicationQuestions(
-  lang: Lang,
-  { rules }: Call,
-  today: string,
-  filling: Filling | null,
-): Question[] {
-  const [w, names] = [inLang(callWords, lang), inLang(fundingWords, lang)];
-  const hint = worded(
-    callWords.deMinimisHint,
-    { ...deMinimisOn(today), day: deMinimisOn(today).since },
-    lang,
-  );
-  const deMinimis: Question = { kind: 'amount', name: 'deMinimis', label: w.deMinimis, hint };
-  return [
-    {
-      kind: 'group',
-      name: 'who',
-      label: w.organisation,
-      questions: [
-        ...identityQuestions(lang).toSpliced(1, 0, ...(filling ? [siretNote(filling, 'siret')] : [])),
-        { kind: 'text', name: 'beneficiary', label: w.legalName },
-        { kind: 'text', name: 'territory', label: names.territory, hint: w.territoryHint },
-      ],
-    },
-    {
-      kind: 'group',
-      name: 'what',
-      label: names.project,
-      questions: [
-        { kind: 'text', name: 'title', label: w.title },
-        { kind: 'long', name: 'description', label: w.description },
-        {
-          kind: 'choice',
-          name: 'track',
-          label: w.track,
-          choices: rules.tracks.map((one, rank) => ({ value: `${rank}`, label: one.name })),
-        },
-        {
-          kind: 'choice',
-          name: 'instrument',
-          label: names.instrument,
-          choices: choicesOf(inLang(instrumentNames, lang), rules.instruments),
-        },
-        { kind: 'amount', name: 'cost', label: w.cost, hint: w.inEuros },
-        { kind: 'amount', name: 'asked', label: w.asked, hint: w.inEuros },
-      ],
-    },
-    ...(rules.checklist.length > 0 ? [checksQuestion(rules.checklist, lang)] : []),
-    ...(rules.demands.includes('de_minimis') ? [deMinimis] : []),
-    ...(filling ? [fillingQuestion(filling)] : []),
-  ];
-}
-
-function checksQuestion(checklist: Call['rules']['checklist'], lang: Lang): Question {
-  return {
-    kind: 'group',
-    name: 'checks',
-    label: callWords.checklist[lang],
-    hint: callWords.answerHint[lang],
-    questions: checklist.map((one, rank) => ({ kind: 'long', name: `answer${rank}`, label: one[lang] })),
-  };
-}
+/** POST /financements/appels/:slug/demande/pieces: saves the draft with the files chosen at its questions, and never files it. */
+export const postRequestWithFiles: Screen = requestForm.postWithFiles(documentFiles);

@@ -1,7 +1,7 @@
 import { sql } from 'kysely';
 import type { Upload } from '#intake/public.ts';
-import { attachDocuments, storeFiles, withdrawDocuments } from '#intake/writes.ts';
-import { keyWithContent, runAction } from '#journal/action.ts';
+import { attachChosenFiles, attachDocuments, storeFiles, withdrawDocuments } from '#intake/writes.ts';
+import { runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
@@ -12,6 +12,7 @@ import type { Sent } from '#kit/forms/act-screens.tsx';
 import type { Objection } from '#kit/http/objection.ts';
 import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
+import type { ChosenFiles } from '#kit/questionnaire/form-fields.ts';
 import type { FundingAnswer, FundingRefusal } from '../core/refusals.messages.ts';
 import { recordAct } from '../ledger/record.actions.ts';
 import { type Call, callState } from '../model/call.rules.ts';
@@ -29,24 +30,40 @@ export async function storeDraft(tx: Tx, draft: Omit<Draft, 'id' | 'savedAt'>, a
   return present(rows[0], 'the draft was stored').id;
 }
 
+interface DraftContent {
+  readonly fields: Draft['fields'];
+  /** Those that came with the form. */
+  readonly files?: ChosenFiles;
+}
+
 /** Keeps these fields as they were typed, unchecked. It works after the closing date too, so that no text is lost. */
 export async function saveDraft(
-  { ctx, viewer, today }: ActionContext,
+  hand: ActionContext,
   call: Call,
-  fields: Draft['fields'],
-  sent: Sent,
+  { fields, files = new Map() }: DraftContent,
+  once: string | null,
 ): Promise<Result<string, Objection<FundingRefusal>>> {
+  const { ctx, viewer, today } = hand;
   if (callState(call, today) === 'to_come') return refuse({ field: null, code: 'CALL_NOT_OPEN' });
   const draft = {
     callId: call.id,
     organisationId: present(viewer.acting, 'an applicant has a mandate').organisationId,
     fields,
   };
+  await storeFiles(ctx, [...files.values()].flat());
   return runAction<string, Objection<FundingRefusal>>(ctx, {
     allowed: those(fundingPermissions, 'funding.apply'),
-    once: keyWithContent(sent),
-    work: async (tx) => ok(await storeDraft(tx, draft, ctx.now())),
-    events: (id) => ({ event: 'application.drafted', subject: applicationSubject(id) }),
+    once,
+    work: async (tx) => {
+      const id = await storeDraft(tx, draft, ctx.now());
+      await attachChosenFiles(tx, hand, applicationSubject(id), files);
+      return ok(id);
+    },
+    events: (id) =>
+      ['application.drafted', ...(files.size > 0 ? ['piece.added'] : [])].map((event) => ({
+        event,
+        subject: applicationSubject(id),
+      })),
   });
 }
 

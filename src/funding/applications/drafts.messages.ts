@@ -4,9 +4,12 @@ export const draftWords = {
   callClosed: { fr: 'Appel clos', en: 'Call closed' },
   save: { fr: 'Enregistrer le brouillon', en: 'Save the draft' },
   saveAndAttach: { fr: 'Enregistrer et joindre des documents', en: 'Save and attach documents' },
-  attachOne: { fr: 'Joindre un fichier', en: 'Attach a file' },
   saveAndInvite: { fr: 'Enregistrer et inviter un collègue', en: 'Save and invite a colleague' },
   saved: { fr: 'Brouillon enregistré, pas encore déposé', en: 'Draft saved, not submitted yet' },
+  savedTooLate: {
+    fr: 'L’appel est clos : ce brouillon ne peut plus être déposé.',
+    en: 'The call is closed, so this draft can no longer be submitted.',
+  },
   stillMissing: { fr: 'Il reste à compléter :', en: 'Still to complete:' },
   ready: {
     fr: 'Tout est rempli. Cochez l’attestation en bas de page, puis déposez la demande.',

@@ -10,14 +10,14 @@ import type { Application } from '../model/application.rules.ts';
 import type { Call } from '../model/call.rules.ts';
 import { questionnaireOf } from '../model/questionnaire.rules.ts';
 import type { Draft } from './drafts.queries.ts';
-import { filedRequest } from './files.rules.ts';
+import { filedRequest } from './forms.rules.ts';
 
 export function fillingSetup({ ctx }: Visit, { rules }: Call, files: readonly Piece[]): FillingSetup {
   return {
     questionnaire: questionnaireOf(rules),
     ownFields: ownFieldsOf(rules),
     lookUp: (siret, lang) => unitFacts(ctx, siret, lang),
-    files: (key) => filesIn(files, slotOf(key)).map((one) => one.filename),
+    files: (key) => filesIn(files, slotOf(key)),
   };
 }
 

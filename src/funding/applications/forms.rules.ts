@@ -1,17 +1,14 @@
 import { sumCents } from '#kit/base/money.ts';
-import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { FormReader } from '#kit/forms/form-reader.ts';
-import { type Form, formOf } from '#kit/http/form.ts';
-import type { Objection } from '#kit/http/objection.ts';
-import { textsOf } from '#kit/questionnaire/answers.ts';
-import { type AnswerContext, evaluate } from '#kit/questionnaire/evaluate.ts';
-import { type CeilingRefusal, ceilingsPassed, deMinimisOn, shareOf } from '../calls/ceilings.rules.ts';
+import type { Form } from '#kit/http/form.ts';
+import type { Filed } from '#kit/questionnaire/files.ts';
+import { type CeilingRefusal, ceilingsPassed } from '../calls/ceilings.rules.ts';
 import { hundredthsText } from '../calls/form.rules.ts';
 import { checkBases, type ScheduleRefusal, scheduleOf, splitBySchedule } from '../calls/schedule.rules.ts';
 import type { Application, Award, Report, Request, StoredStatements } from '../model/application.rules.ts';
 import { storedStatements } from '../model/application.rules.ts';
 import { acceptedReports, nextTranche } from '../model/application-state.rules.ts';
-import { type IdentityRefusal, legalUnitOf, readIdentity } from '../model/beneficiary.rules.ts';
+import { legalUnitOf } from '../model/beneficiary.rules.ts';
 import { type Call, callAt, callState, type Instrument, trancheBases } from '../model/call.rules.ts';
 import { costShare } from '../model/costs.rules.ts';
 import type { Posting } from '../model/entry.rules.ts';
@@ -66,92 +63,11 @@ export function readReport(form: Form, application: Application, fileCount: numb
   return read.result({ kind, trancheId, said, spentCents, costs, results, foreignReceipts });
 }
 
-type RequestRefusal =
-  | IdentityRefusal
-  | 'OVER_CAP'
-  | 'UNDER_FLOOR'
-  | 'OVER_COST_SHARE'
-  | 'OVER_DE_MINIMIS'
-  | 'NOT_ATTESTED'
-  | 'DIRECT_INVESTMENT';
-
-/** What may answer a call for accelerators: the fund never invests in a startup itself (F3.6, FND-03). */
-export const applicantKinds = ['company', 'fund', 'startup'] as const;
-
-/** An application from its form, held to the caps of its call with the amount and the rule named (FND-06). */
-export function readRequest(
-  form: Form,
-  call: Call,
-  today: string,
-  context: AnswerContext,
-): Result<Request, Objection> {
-  const read = new FormReader<RequestRefusal>(form);
-  if (call.purpose === 'accelerator' && read.choice('kind', applicantKinds) === 'startup')
-    read.object('kind', 'DIRECT_INVESTMENT');
-  const request = readStatements(read, form, call, today, context);
-  if (read.has('attests')) return request;
-  return refuse(...(request.ok ? [] : request.refusals), { field: 'attests', code: 'NOT_ATTESTED' });
-}
-
-function readStatements(
-  read: FormReader<RequestRefusal>,
-  form: Form,
-  call: Call,
-  today: string,
-  context: AnswerContext,
-): Result<Request, Objection> {
-  const { rules } = call;
-  const { answers: replies, faults } = evaluate(questionnaireOf(rules), textsOf(form), context);
-  const request: Request = {
-    beneficiary: read.text('beneficiary', 140),
-    ...readIdentity(read),
-    territory: read.text('territory', 100),
-    title: read.text('title'),
-    description: read.text('description', 5000),
-    track: Number(read.choice('track', Object.keys(rules.tracks))),
-    instrument: read.choice('instrument', rules.instruments),
-    costCents: read.amount('cost'),
-    askedCents: read.amount('asked'),
-    answers: rules.checklist.map((_, rank) => read.text(`answer${rank}`, 5000)),
-    replies,
-    deMinimisCents: rules.demands.includes('de_minimis') ? read.amountOrZero('deMinimis') : null,
-  };
-  if (read.sound('asked')) holdToCaps(read, request, call, today);
-  const own = read.result(request);
-  return own.ok && faults.length === 0
-    ? ok(request)
-    : { ok: false, refusals: [...(own.ok ? [] : own.refusals), ...faults] };
-}
-
 /** Before the decision: when the manager asks for it, or while the call is open and no terms are proposed. */
 export function mayCorrect({ decision, proposal, openRequests, call }: Application, today: string): boolean {
   if (decision !== null) return false;
   if (openRequests.some((one) => one.reason === 'incorrect')) return true;
   return proposal === null && callState(callAt(call, call.versions.length), today) === 'open';
-}
-
-const identityNames = ['siret', 'country', 'registration'];
-
-/** A correction from its form, held to the same caps as the application. A form without its identity, track, instrument or amount keeps them. */
-export function readCorrection(
-  form: Form,
-  application: Application,
-  today: string,
-  context: AnswerContext,
-): Result<Request, Objection> {
-  const held = statementValues(storedStatements(application));
-  const isSent = (name: string): boolean => name in form.values;
-  const kept = [
-    ...['track', 'instrument', 'asked'].filter((name) => !isSent(name)),
-    ...(identityNames.some(isSent) ? [] : identityNames),
-  ];
-  const whole = formOf(
-    new URLSearchParams([
-      ...Object.keys(form.values).flatMap((name) => form.all(name).map((text) => [name, text])),
-      ...kept.map((name) => [name, held[name] ?? '']),
-    ]),
-  );
-  return readStatements(new FormReader(whole), whole, application.call, today, context);
 }
 
 /** Terms are proposed to one legal unit, for one amount, track and instrument. A correction of any of these ends them. */
@@ -161,7 +77,7 @@ export function endsTerms(was: Request, now: Request): boolean {
   return basis(was) !== basis(now);
 }
 
-/** The fields that `readCorrection` reads as these statements, the questionnaire's aside. */
+/** What the form holds for these statements, the questionnaire's aside. */
 export function statementValues(statements: StoredStatements): Record<string, string> {
   const { beneficiary, territory, title, description, answers, costCents, deMinimisCents } = statements;
   return {
@@ -178,24 +94,13 @@ export function statementValues(statements: StoredStatements): Record<string, st
   };
 }
 
-function holdToCaps(
-  read: FormReader<RequestRefusal>,
-  request: Request,
-  { rules }: Call,
-  today: string,
-): void {
-  const amount = request.askedCents;
-  const track = read.sound('track') ? rules.tracks[request.track] : undefined;
-  if (track?.maxCents && amount > track.maxCents)
-    read.object('asked', 'OVER_CAP', { amount, limit: BigInt(track.maxCents), text: track.name });
-  if (track?.minCents && amount < track.minCents)
-    read.object('asked', 'UNDER_FLOOR', { amount, limit: BigInt(track.minCents), text: track.name });
-  const share = rules.costShareMax ?? 10_000;
-  const limit = shareOf(request.costCents, share);
-  if (amount > limit) read.object('cost', 'OVER_COST_SHARE', { amount, limit, share });
-  const ceiling = deMinimisOn(today);
-  if (request.deMinimisCents !== null && amount + request.deMinimisCents > ceiling.limit)
-    read.object('deMinimis', 'OVER_DE_MINIMIS', { ...ceiling, amount: amount + request.deMinimisCents });
+/** What decides which file questions a request shows. */
+export function filedRequest({ rules }: Call, request: Request): Filed {
+  return {
+    questionnaire: questionnaireOf(rules),
+    answers: request.replies,
+    ownTexts: statementValues(storedStatements(request)),
+  };
 }
 
 export type ReturnKind = 'repayment' | 'interest' | 'sale' | 'write_off';

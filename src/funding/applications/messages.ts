@@ -409,8 +409,8 @@ export const stepWords = {
     en: 'Required if your grants for the year total {text}.',
   },
   fileHint: {
-    fr: 'PDF, image ou tableur ; 20 fichiers de 20 Mo au plus.',
-    en: 'PDF, image or spreadsheet. Up to 20 files of up to 20 MB each.',
+    fr: 'PDF, image, traitement de texte, tableur ou présentation ; 20 fichiers de 20 Mo au plus.',
+    en: 'PDF, image, text document, spreadsheet or slides. Up to 20 files of up to 20 MB each.',
   },
   about: { fr: 'Objet', en: 'Subject' },
   said: { fr: 'Actions réalisées', en: 'Work completed' },

@@ -5,23 +5,22 @@ import { ok, refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import { may } from '#kit/context/viewer.ts';
 import { readOnly } from '#kit/db/database.ts';
-import type { Sent } from '#kit/forms/act-screens.tsx';
+import type { Submitted } from '#kit/fields/submitted.ts';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { Stop } from '#kit/http/stop.ts';
-import { filedFiles } from '#kit/questionnaire/files.ts';
-import { answerContext, ownFieldsOf } from '../calls/own-fields.messages.ts';
+import { filedFiles, missingFiles } from '#kit/questionnaire/files.ts';
+import { ownFieldsOf } from '../calls/own-fields.messages.ts';
 import { holdCall } from '../calls/versions.queries.ts';
 import { mailWords } from '../core/mail.messages.ts';
 import { recordAct } from '../ledger/record.actions.ts';
-import { decisionRound } from '../model/application.rules.ts';
+import { decisionRound, type Request } from '../model/application.rules.ts';
 import type { Call } from '../model/call.rules.ts';
 import { applicationSubject } from '../model/paths.rules.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
 import type { FundingTables } from '../model/tables.ts';
 import { attachedFiles, deadlineFor } from './drafts.queries.ts';
-import { filedRequest } from './files.rules.ts';
-import { readRequest, readTerms } from './forms.rules.ts';
+import { filedRequest, readTerms } from './forms.rules.ts';
 import { assignToJury } from './jury.actions.ts';
 import { tell } from './notify.actions.ts';
 import { type StepResult, type StepScene, stepAction } from './step.actions.ts';
@@ -33,7 +32,7 @@ import { type StepResult, type StepScene, stepAction } from './step.actions.ts';
 export async function fileApplication(
   hand: ActionContext,
   call: Call,
-  sent: Sent,
+  sent: Submitted<Request>,
   freshId = newId(hand.ctx.now()),
   received = hand.ctx.now(),
   lang: Lang = 'fr',
@@ -55,13 +54,12 @@ export async function fileApplication(
     const faults: Objection[] = [];
     if ((await deadlineFor({ ctx, today: hand.today }, call, organisationId)) === false)
       faults.push({ field: null, code: 'CALL_NOT_OPEN' });
-    if (!isCurrent || !['', String(call.version)].includes(sent.form.text('callVersion')))
-      faults.push({ field: null, code: 'CALL_CHANGED' });
+    if (!isCurrent) faults.push({ field: null, code: 'CALL_CHANGED' });
     const files = await attachedFiles(ctx, draft?.id);
-    const typed = readRequest(sent.form, call, hand.today, answerContext(call.rules, files, lang));
-    if (!typed.ok) return { ok: false, refusals: [...faults, ...typed.refusals] };
+    const [request, ownFields] = [filedRequest(call, sent.values), ownFieldsOf(call.rules)];
+    faults.push(...missingFiles(request, ownFields, files, lang));
     if (faults.length > 0) return refuse(...faults);
-    const { askedCents, costCents, deMinimisCents, answers, replies, ...said } = typed.value;
+    const { askedCents, costCents, deMinimisCents, answers, replies, ...said } = sent.values;
     await tx
       .withTables<FundingTables>()
       .insertInto('funding.application')
@@ -80,7 +78,7 @@ export async function fileApplication(
         at: received,
       })
       .execute();
-    const filed = filedFiles(filedRequest(call, typed.value), ownFieldsOf(call.rules), files);
+    const filed = filedFiles(request, ownFields, files);
     for (const file of files.filter((one) => !filed.includes(one)))
       await withdrawDocuments(tx, hand, applicationSubject(id), file.id);
     const application = { id, call, organisationId, title: said.title };

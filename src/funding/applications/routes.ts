@@ -2,7 +2,7 @@ import type { Route } from '#kit/http/route.ts';
 import { at, everybody, form, those } from '#kit/http/route-line.ts';
 import { listRoutes } from '#kit/lists/routes.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
-import { requestForm } from './apply.page.tsx';
+import { postRequestWithFiles, requestForm } from './apply.page.tsx';
 import { deletion, downloadDocument, postDocumentRemoval, postDocuments, showDraft } from './draft.page.tsx';
 import { showCall, showCalls } from './list.page.tsx';
 import { applicationsList, awardsList, showAwards } from './lists.page.tsx';
@@ -16,6 +16,7 @@ export const applicationRoutes: readonly Route[] = [
   at('GET', '/financements/appels', everybody(), showCalls, steady),
   at('GET', '/financements/appels/:slug', everybody(), showCall, steady),
   ...form('/financements/appels/:slug/demande', applicant, requestForm),
+  at('POST', '/financements/appels/:slug/demande/pieces', applicant, postRequestWithFiles, { upload: true }),
   at('GET', '/financements/brouillons/:id', applicant, showDraft),
   at('POST', '/financements/brouillons/:id/pieces', applicant, postDocuments, { upload: true }),
   at('GET', '/financements/brouillons/:id/pieces/:piece', applicant, downloadDocument),

@@ -27,7 +27,6 @@ export async function reportFilling(visit: Visit, { call, reports }: Application
   const returned = last?.review?.outcome === 'returned' ? last.replies : null;
   return openFilling(visit, {
     questionnaire,
-    isUpload: true,
     fileHint: stepWords.fileHint[visit.lang],
     lookUp: (siret, lang) => unitFacts(visit.ctx, siret, lang),
     ...(returned && {

@@ -1,5 +1,6 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { type ActionContext, actionContextOf } from '#kit/context/action-context.ts';
+import { documentTypes } from '#kit/files/file-types.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
 import { fileFields } from '#kit/questionnaire/files.ts';
@@ -39,7 +40,7 @@ function wordsIn(lang: Lang) {
 const files = {
   maxBytes: 20_000_000,
   maxCount: 20,
-  allowed: ['pdf', 'png', 'jpeg', 'xlsx', 'ods', 'csv'],
+  allowed: documentTypes,
 } as const;
 
 const issuingSteps: readonly Step[] = ['award', 'refuse', 'reissue'];

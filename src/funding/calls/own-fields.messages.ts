@@ -1,9 +1,6 @@
-import type { Lang } from '#kit/base/i18n.ts';
 import { memoize } from '#kit/base/memoize.ts';
 import { describeField } from '#kit/fields/describe.ts';
 import type { OwnField } from '#kit/questionnaire/conditions.ts';
-import type { AnswerContext } from '#kit/questionnaire/evaluate.ts';
-import { filesIn, slotOf } from '#kit/questionnaire/files.ts';
 import { fundingWords, instrumentNames } from '../core/messages.ts';
 import type { CallRules } from '../model/call.rules.ts';
 import { callWords } from './messages.ts';
@@ -34,11 +31,3 @@ export const ownFieldsOf: (rules: CallRules) => OwnField[] = memoize(({ tracks, 
   describeField({ key: 'cost', type: 'amount', label: callWords.cost }),
   describeField({ key: 'asked', type: 'amount', label: callWords.asked }),
 ]);
-
-export function answerContext(
-  rules: CallRules,
-  files: readonly { readonly slot: string }[],
-  lang: Lang,
-): AnswerContext {
-  return { lang, ownFields: ownFieldsOf(rules), hasFile: (key) => filesIn(files, slotOf(key)).length > 0 };
-}

@@ -1,10 +1,12 @@
 import { readFile } from 'node:fs/promises';
 import { exampleId, newId, sha256 } from '#kit/base/ids.ts';
+import { type Cents, readAmount } from '#kit/base/money.ts';
 import { present, type Result } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { addDays } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import { submitted } from '#kit/fields/submitted.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import { type Fault, formOf } from '#kit/http/form.ts';
 import { mandatesInForce } from '#people/public.ts';
@@ -24,8 +26,10 @@ import { listFactSheets } from '../facts/queries.ts';
 import { readFactSheets } from '../facts/rules.ts';
 import { recordInKind } from '../in-kind/actions.ts';
 import { findCall, findEnvelope } from '../ledger/envelopes.queries.ts';
-import type { Application } from '../model/application.rules.ts';
+import type { Application, Request } from '../model/application.rules.ts';
 import { tranchesNow, waitingReport } from '../model/application-state.rules.ts';
+import { identityOf } from '../model/beneficiary.rules.ts';
+import type { Call } from '../model/call.rules.ts';
 import { accountInForce } from '../model/order.rules.ts';
 import { copyVersion } from '../model/signed-copy.rules.ts';
 import { approveOrder, confirmPayment, prepareOrder } from '../payments/orders.actions.ts';
@@ -290,7 +294,9 @@ export async function rehearseProject(stage: Stage, project: Project): Promise<s
     ),
     ...project.says,
   };
-  played(await fileApplication(applicant, call, stage.sent({ ...fields, kind: 'company' }), id));
+  played(
+    await fileApplication(applicant, call, submitted(requestOf(call, fields), newId(stage.ctx.now())), id),
+  );
   for (const [from, action, hand, later] of [
     ['filed', proposeTerms, manager, 5],
     ['proposed', awardApplication, manager, 10],
@@ -322,4 +328,31 @@ export async function loadFundingFactsExample(ctx: Ctx): Promise<number> {
   const stage = new Stage(ctx);
   played(await addFactSheets(await stage.hand('operator'), stage.sent({}), sheets));
   return sheets.length;
+}
+
+/** The application that these fields of a project describe. */
+function requestOf({ rules }: Call, fields: Fields): Request {
+  const text = (name: string): string => fields[name]?.trim() ?? '';
+  const cents = (name: string): Cents => {
+    const read = readAmount(text(name));
+    return present(read.ok ? read.value : null, `a project has its ${name}`);
+  };
+  const typed = { siret: text('siret'), country: text('country'), registration: text('registration') };
+  return {
+    ...played(identityOf(typed)),
+    beneficiary: text('beneficiary'),
+    territory: text('territory'),
+    title: text('title'),
+    description: text('description'),
+    track: Number(text('track')),
+    instrument: present(
+      rules.instruments.find((one) => one === text('instrument')),
+      'the call offers this instrument',
+    ),
+    costCents: cents('cost'),
+    askedCents: cents('asked'),
+    answers: rules.checklist.map((_, rank) => text(`answer${rank}`)),
+    replies: {},
+    deMinimisCents: rules.demands.includes('de_minimis') ? cents('deMinimis') : null,
+  };
 }

@@ -20,15 +20,15 @@ import type { Sent } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { found, Stop } from '#kit/http/stop.ts';
-import { afterFiling } from '#kit/questionnaire/files.ts';
+import { afterFiling, missingFiles } from '#kit/questionnaire/files.ts';
 import { attachedFiles } from '../applications/drafts.queries.ts';
-import { endsTerms, mayCorrect, readCorrection } from '../applications/forms.rules.ts';
+import { endsTerms, filedRequest, mayCorrect } from '../applications/forms.rules.ts';
 import { type News, tell } from '../applications/notify.actions.ts';
 import { applicationsById } from '../applications/queries.ts';
-import { answerContext } from '../calls/own-fields.messages.ts';
+import { ownFieldsOf } from '../calls/own-fields.messages.ts';
 import { holdEnvelopes } from '../ledger/locking.queries.ts';
 import { recordAct } from '../ledger/record.actions.ts';
-import { type Application, storedStatements } from '../model/application.rules.ts';
+import { type Application, type Request, storedStatements } from '../model/application.rules.ts';
 import { takesRequests } from '../model/application-state.rules.ts';
 import { legalUnitOf } from '../model/beneficiary.rules.ts';
 import { applicationSubject } from '../model/paths.rules.ts';
@@ -193,21 +193,22 @@ export async function answerRequest(hand: ActionContext, seen: Application, sent
 }
 
 /** Adds a version of the application, which answers the open requests for a correction. */
-export function correctApplication(hand: ActionContext, seen: Application, sent: Sent, lang: Lang): Answer {
+export function correctApplication(
+  hand: ActionContext,
+  seen: Application,
+  sent: Submitted<Request>,
+  lang: Lang,
+): Answer {
   return exchange(hand, 'applicant', seen, sent, async ({ tx, at, application, requests }) => {
     if (!mayCorrect(application, hand.today)) return refuse({ field: null, code: 'NO_CORRECTION_ASKED' });
     const files = await attachedFiles({ db: readOnly(tx) }, seen.id);
-    const typed = readCorrection(
-      sent.form,
-      application,
-      hand.today,
-      answerContext(application.call.rules, files, lang),
-    );
-    if (!typed.ok) return typed;
-    const [previous, content] = [storedStatements(application), storedStatements(typed.value)];
+    const { call } = application;
+    const missing = missingFiles(filedRequest(call, sent.values), ownFieldsOf(call.rules), files, lang);
+    if (missing.length > 0) return refuse(...missing);
+    const [previous, content] = [storedStatements(application), storedStatements(sent.values)];
     if (isDeepStrictEqual(previous, content)) return refuse({ field: null, code: 'NOTHING_CHANGED' });
     const version = application.version + 1;
-    const lapsedTerms = endsTerms(application, typed.value) ? application.proposal?.version : undefined;
+    const lapsedTerms = endsTerms(application, sent.values) ? application.proposal?.version : undefined;
     await tx
       .withTables<FundingTables>()
       .insertInto('funding.application_version')
@@ -215,7 +216,7 @@ export function correctApplication(hand: ActionContext, seen: Application, sent:
         application_id: seen.id,
         version,
         previous: JSON.stringify(previous),
-        content: JSON.stringify({ ...content, legalUnit: legalUnitOf(typed.value), lapsedTerms }),
+        content: JSON.stringify({ ...content, legalUnit: legalUnitOf(sent.values), lapsedTerms }),
         at,
       })
       .execute();

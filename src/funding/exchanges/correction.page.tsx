@@ -3,22 +3,22 @@ import { documentWords, uploadField } from '#intake/parts.tsx';
 import { documentFiles, type Upload } from '#intake/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
-import { fieldForm } from '#kit/fields/field-form.ts';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldForm, fieldScreens } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
-import { actScreens } from '#kit/forms/act-screens.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { answerTexts } from '#kit/questionnaire/answers.ts';
 import { type Filling, openFilling } from '#kit/questionnaire/filling.ts';
 import { Notice } from '#kit/ui/notice.tsx';
-import { applicationQuestions } from '../applications/apply.page.tsx';
 import { filingWords } from '../applications/drafts.messages.ts';
 import { attachedFiles } from '../applications/drafts.queries.ts';
 import { fillingSetup } from '../applications/filling.component.ts';
 import { mayCorrect, statementValues } from '../applications/forms.rules.ts';
 import { findApplication } from '../applications/queries.ts';
+import { requestField } from '../applications/request-fields.component.ts';
 import { callCrumbs } from '../calls/call.component.tsx';
-import { type Application, storedStatements } from '../model/application.rules.ts';
+import { type Application, type Request, storedStatements } from '../model/application.rules.ts';
 import { applicationPath, exchangesPath } from '../model/paths.rules.ts';
 import { questionnaireOf } from '../model/questionnaire.rules.ts';
 import { attachLater, correctApplication, stopUnlessSide } from './actions.ts';
@@ -65,16 +65,28 @@ async function load(visit: Visit): Promise<Correcting> {
       ...answerTexts(setup.questionnaire, application.replies, visit.lang),
     },
     isFiled: true,
-    attach: () => exchangeWords.attachBelow[visit.lang],
+    attachNote: exchangeWords.attachBelow[visit.lang],
+    attachments: {
+      hint: documentWords.filesHint[visit.lang],
+      upload: visit.href(`${applicationPath(application.id)}/correction/pieces`),
+    },
   });
   return { application, files, filling };
 }
 
 /** /financements/dossiers/:id/correction */
-export const correctionForm = actScreens<Correcting, string, unknown>({
+export const correctionForm = fieldScreens<Correcting, string, unknown, FormField<Request>>({
   refusals,
   load,
   revise: ({ filling }) => filling.revision,
+  fields: (visit, { application, filling }) => {
+    const { today } = actionContextOf(visit);
+    const request = requestField(application.call, { lang: visit.lang, today, filling, filed: application });
+    const isOpen = ask
+      .fixed(null)
+      .check(() => !mayCorrect(application, today) && { field: null, code: 'NO_CORRECTION_ASKED' });
+    return ask.group({ isOpen, request }).map((values) => values.request);
+  },
   page: (visit, { application, files, filling }) => {
     const { lang } = visit;
     const w = inLang(exchangeWords, lang);
@@ -89,8 +101,7 @@ export const correctionForm = actScreens<Correcting, string, unknown>({
       notice: visit.url.searchParams.has('fait') && { kind: 'success', text: documentWords.attached[lang] },
       before: isOpen && application.proposal && <Notice kind="warning" text={w.termsWouldLapse} />,
       closed: isOpen ? null : refusals.NO_CORRECTION_ASKED[lang],
-      saved: filling.saved,
-      questions: applicationQuestions(lang, application.call, application.filedOn, filling),
+      texts: { saved: filling.saved },
       button: w.sendCorrection,
       after: isOpen && <upload.Form visit={visit} thing={{ application, files }} />,
     };

@@ -5,10 +5,10 @@ import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { juryAnswers } from '#kit/questionnaire/reading/for-jury.ts';
 import { answerDifferences } from '#kit/questionnaire/reading/shown.ts';
-import { applicationQuestions } from '../applications/apply.page.tsx';
 import { statementValues } from '../applications/forms.rules.ts';
 import type { Reading } from '../applications/list.component.tsx';
 import { applicationsById } from '../applications/queries.ts';
+import { requestField } from '../applications/request-fields.component.ts';
 import { versionWords } from '../calls/messages.ts';
 import { juryQuestions } from '../jury/application.component.tsx';
 import { questionnaireOf } from '../model/questionnaire.rules.ts';
@@ -22,7 +22,8 @@ export function Corrections({
 }: Pick<Reading, 'visit' | 'application'> & { readonly corrections: readonly Correction[] }): VNode | null {
   if (corrections.length === 0) return null;
   const { lang } = visit;
-  const questions = applicationQuestions(lang, application.call, application.filedOn, null);
+  const statements = requestField(application.call, { lang, today: application.filedOn, filling: null });
+  const questions = statements.parts.questions('', lang);
   return (
     <section id="corrections" class="stack">
       <h2>{exchangeWords.corrections[lang]}</h2>

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { documentWords } from '#intake/parts.tsx';
+import { attachmentWords } from '#kit/questionnaire/attachments.messages.ts';
 import { editorRefusals, editorWords } from '#kit/questionnaire/editor/messages.ts';
 import { answerRefusals, fillingWords } from '#kit/questionnaire/messages.ts';
 import { smallPdf } from '../../../test/browser/walk.ts';
@@ -139,11 +140,11 @@ async function applies(world: World, lea: Visitor, manager: Visitor): Promise<st
     Object.keys(page.refusals({ ...answerRefusals, RULE: { fr: 'Moins de 50 salariés.', en: '' } })),
     ['eligibility.26', 'reply22', 'reply25'],
   );
-  page = await lea.send(page.form(draftWords.attachOne), {
+  await lea.send(page.form(attachmentWords.attach), {
     reply14: '12',
     'reply22.resources.l24': '400 000',
+    'attachment.25': pdf('devis.pdf'),
   });
-  await lea.send(page.form(documentWords.attach), { files: pdf('devis.pdf') });
   assert.partialDeepStrictEqual(await storedRow(world, 'funding.draft'), {
     fields: { reply18: 'Texte masqué', 'former.1': 'Qui sont vos clients ?\nLes ports.' },
   });

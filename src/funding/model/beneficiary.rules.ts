@@ -1,10 +1,12 @@
 import { countryCodes, countryName } from '#kit/base/countries.ts';
 import type { Lang } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
-import { formatSiren, formatSiret } from '#kit/base/siren.ts';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { formatSiren, formatSiret, identifierDigits } from '#kit/base/siren.ts';
 import { plainWords } from '#kit/base/text.ts';
-import type { FormReader } from '#kit/forms/form-reader.ts';
-import { readSiret } from '#kit/forms/read-siret.ts';
+import type { FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
+import { siretFault } from '#kit/forms/read-siret.ts';
+import type { Objection } from '#kit/http/objection.ts';
 import type { Request } from './application.rules.ts';
 import type { IdentifierRefusal } from './identifiers.rules.ts';
 
@@ -52,15 +54,35 @@ export function formatIdentity({ siret, country, registration }: Identity, lang:
     : `SIRET ${formatSiret(siret)}`;
 }
 
+export type TypedIdentity = Readonly<Record<keyof Identity, string>>;
+
+/** A SIRET, or else a country and a registration number. */
+export function identityOf(
+  typed: TypedIdentity,
+): Result<Identity, Objection<IdentityRefusal | FieldRefusal>> {
+  const { country, registration } = typed;
+  if (country === '' && registration === '') {
+    const siret = identifierDigits(typed.siret.slice(0, 256));
+    const code = typed.siret === '' ? 'SIRET_REQUIRED' : siretFault(siret);
+    return code ? refuse({ field: 'siret', code }) : ok({ siret, country: null, registration: null });
+  }
+  const faults: Objection<IdentityRefusal | FieldRefusal>[] = [];
+  if (typed.siret !== '') faults.push({ field: 'siret', code: 'SIRET_AND_COUNTRY' });
+  if (!countriesAbroad().includes(country))
+    faults.push({ field: 'country', code: country === '' ? 'REQUIRED' : 'NOT_OFFERED' });
+  if (registration === '') faults.push({ field: 'registration', code: 'REQUIRED' });
+  else if (registration.length > 40) faults.push({ field: 'registration', code: 'TOO_LONG', text: '40' });
+  else if (!/[A-Za-z0-9]/.test(registration))
+    faults.push({ field: 'registration', code: 'REGISTRATION_INVALID' });
+  return faults.length > 0 ? refuse(...faults) : ok({ siret: null, country, registration });
+}
+
 /** The field `siret`, or else `country` and `registration`. */
-export function readIdentity(
-  read: Pick<FormReader<IdentityRefusal>, 'text' | 'has' | 'object' | 'choice'>,
-): Identity {
-  if (!read.has('country') && !read.has('registration'))
-    return { siret: readSiret(read), country: null, registration: null };
-  if (read.has('siret')) read.object('siret', 'SIRET_AND_COUNTRY');
-  const country = read.choice('country', countriesAbroad());
-  const registration = read.text('registration', 40);
-  if (!/[A-Za-z0-9]/.test(registration)) read.object('registration', 'REGISTRATION_INVALID');
-  return { siret: null, country, registration };
+export function readIdentity(read: Pick<FormReader<IdentityRefusal>, 'text' | 'has' | 'object'>): Identity {
+  const text = (field: string): string => (read.has(field) ? read.text(field, Infinity) : '');
+  const typed = { siret: text('siret'), country: text('country'), registration: text('registration') };
+  const identity = identityOf(typed);
+  if (identity.ok) return identity.value;
+  for (const { field, code, ...particulars } of identity.refusals) read.object(field, code, particulars);
+  return { siret: '', country: null, registration: null };
 }

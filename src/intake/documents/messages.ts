@@ -3,8 +3,8 @@ export const documentWords = {
   document: { fr: 'Document', en: 'Document' },
   files: { fr: 'Fichiers', en: 'Files' },
   filesHint: {
-    fr: 'PDF, image, traitement de texte ou tableur ; 10 fichiers de 20 Mo au plus.',
-    en: 'PDF, image, text document or spreadsheet. Up to 10 files of up to 20 MB each.',
+    fr: 'PDF, image, traitement de texte, tableur ou présentation ; 10 fichiers de 20 Mo au plus.',
+    en: 'PDF, image, text document, spreadsheet or slides. Up to 10 files of up to 20 MB each.',
   },
   attach: { fr: 'Joindre', en: 'Attach' },
   toAttach: { fr: 'À joindre', en: 'Not attached yet' },

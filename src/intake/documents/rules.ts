@@ -1,10 +1,11 @@
+import { documentTypes } from '#kit/files/file-types.ts';
 import type { IncomingFile } from '#kit/files/incoming-file.ts';
 
 /** What one upload takes. */
 export const documentFiles = {
   maxBytes: 20_000_000,
   maxCount: 10,
-  allowed: ['pdf', 'png', 'jpeg', 'docx', 'odt', 'xlsx', 'ods', 'csv'],
+  allowed: documentTypes,
 } as const;
 
 /** For one application. */

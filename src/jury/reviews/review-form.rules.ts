@@ -22,21 +22,21 @@ export interface SentLine extends ReviewLine {
 export type ReviewFault = 'OUT_OF_SCALE' | 'REASON_TOO_LONG';
 
 /**
- * The lines that a form carries, of the criteria named here: the whole grid, or the one that saves itself. Every fault at once.
+ * The lines that a form carries, of the criteria named here: the whole grid, or part of it. Every fault at once.
  * Fields are `score-C1`, `reason-C1`, `version-C1`; a score is in points, « none » for an expert who does not pronounce.
  */
 export function readReview(
-  form: Pick<Form, 'values'>,
+  { values: texts }: Pick<Form, 'values'>,
   criteria: readonly string[],
   scale: ScoreScale,
 ): Result<SentLine[], Fault<ReviewFault>> {
   const faults: Fault<ReviewFault>[] = [];
   const lines = [...criteria, wholeKey].flatMap((criterion): SentLine[] => {
-    const version = form.values[`version-${criterion}`];
+    const version = texts[`version-${criterion}`];
     if (version === undefined) return [];
-    const said = criterion === wholeKey ? '' : (form.values[`score-${criterion}`] ?? '').trim();
+    const said = criterion === wholeKey ? '' : (texts[`score-${criterion}`] ?? '').trim();
     const score = /^\d+(\.\d+)?$/.test(said) ? keptScore(Number(said), scale) : null;
-    const reason = form.values[`reason-${criterion}`] ?? '';
+    const reason = texts[`reason-${criterion}`] ?? '';
     if (score === null && said !== '' && said !== 'none')
       faults.push({ field: `score-${criterion}`, code: 'OUT_OF_SCALE' });
     if (reason.length > reasonMost) faults.push({ field: `reason-${criterion}`, code: 'REASON_TOO_LONG' });

@@ -4,34 +4,22 @@ import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import type { Submitted } from '#kit/fields/submitted.ts';
-import type { Form } from '#kit/http/form.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { everybody } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { countMailboxRequest } from '#people/writes.ts';
 import type { CallKind } from '../model/call.rules.ts';
-import {
-  criteriaOf,
-  currentAssignments,
-  type JurorDetails,
-  type Jury,
-  predatesCorrection,
-  seatedJurors,
-  unanswered,
-} from '../model/jury.rules.ts';
+import { type JurorDetails, type Jury, seatedJurors } from '../model/jury.rules.ts';
 import { linkDays } from '../panels/mail.rules.ts';
 import { lockJury, readJury } from '../panels/queries.ts';
 import { mailJurors, updateAssignments } from '../panels/writes.ts';
 import { recordConflicts } from '../reviews/pairs.writes.ts';
-import { readReview } from '../reviews/review-form.rules.ts';
-import { reviewChanges } from '../reviews/store.rules.ts';
-import { saveReviewLines } from '../reviews/writes.ts';
 import { type Seat, seatsOfAddress } from './queries.ts';
 
 type Done<T = null> = Promise<Result<T, Objection>>;
 
 /** An action signed by a juror's link, on the locked jury as that juror sees it. The public journal withholds its author. */
-function asJuror<T>(
+export function asJuror<T>(
   { ctx }: ActionContext,
   { jurorId, call }: Seat,
   event: string,
@@ -68,45 +56,6 @@ export function promise(context: ActionContext, seat: Seat, { values }: Submitte
       organisation = coalesce(organisation, ${organisation}), siren = coalesce(siren, ${siren})
       where id = ${seat.jurorId}`.execute(tx);
     return organisation === null && siren === null ? ok(null) : reassign(tx, context, seat);
-  });
-}
-
-export const scaleField = ({ panel }: Jury): string => `${panel.grid.scale.min}-${panel.grid.scale.max}`;
-
-/** Saves a review, whole or in part. Answers whether every criterion is answered. */
-export function saveScores(
-  context: ActionContext,
-  seat: Seat,
-  applicationId: string,
-  form: Form,
-): Done<boolean> {
-  return asJuror<boolean>(context, seat, 'review.saved', async (tx, own) => {
-    const at = context.ctx.now();
-    const assignment = currentAssignments(own).find((one) => one.applicationId === applicationId);
-    const fault = (code: string): Result<never, Objection> => refuse({ field: null, code });
-    if (!assignment) return fault('NO_LONGER_ASSIGNED');
-    if (own.panel.closedAt) return fault('SCORING_CLOSED');
-    const application = own.applications.find((one) => one.id === applicationId);
-    if (!application?.isOpen) return fault('ALREADY_DECIDED');
-    if (!['', scaleField(own)].includes(form.text('scale'))) return fault('SCALE_CHANGED');
-    const criteria = criteriaOf(own.panel);
-    const sent = readReview(
-      form,
-      criteria.map((one) => one.key),
-      own.panel.grid.scale,
-    );
-    if (!sent.ok) return sent;
-    const { fresh, theirs } = reviewChanges(assignment.lines, sent.value);
-    if (theirs.length > 0) return fault('REVIEW_CHANGED');
-    const unchanged = assignment.lines.filter(
-      (line) => !fresh.some((one) => one.criterion === line.criterion),
-    );
-    const isComplete = unanswered(criteria, [...unchanged, ...fresh]).length === 0;
-    await saveReviewLines(tx, 'jury', assignment.id, fresh, at);
-    // Saving again after a correction confirms the scores, even unchanged.
-    if (isComplete && (assignment.givenAt === null || predatesCorrection(assignment, application)))
-      await sql`update jury.assignment set given_at = ${at} where id = ${assignment.id}`.execute(tx);
-    return ok(isComplete);
   });
 }
 

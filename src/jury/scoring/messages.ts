@@ -51,6 +51,10 @@ export const scoringWords = {
     en: (min: number, max: number) =>
       `From ${min} (weak) to ${max} (excellent). “Not applicable” is left out of the mean. Neither the applicant nor the other jurors see your scores.`,
   },
+  countsWhenSaved: {
+    fr: 'Vos notes ne comptent qu’après un clic sur « Enregistrer ».',
+    en: 'Your scores count only once you select “Save”.',
+  },
   weight: { fr: (weight: string) => `Poids : ${weight}.`, en: (weight: string) => `Weight: ${weight}.` },
   perCriterion: { fr: 'Commenter chaque critère', en: 'Comment on each criterion' },
   commentOn: { fr: (name: string) => `Commentaire : ${name}`, en: (name: string) => `Comment: ${name}` },

@@ -1,14 +1,15 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
+import { ok, type Result } from '#kit/base/result.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldForm } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
-import { byField, type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
+import type { Autosaved } from '#kit/forms/autosave.ts';
+import { byField, type DeclaredForm } from '#kit/forms/declare-form.tsx';
 import { hasRefusedForm } from '#kit/forms/page-forms.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
-import { redirect } from '#kit/http/answers.ts';
-import { worded } from '#kit/http/objection.ts';
+import { type Objection, worded } from '#kit/http/objection.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice, type NoticeProps } from '#kit/ui/notice.tsx';
@@ -25,11 +26,19 @@ import {
 } from '../model/jury.rules.ts';
 import { juryWords } from '../panels/messages.ts';
 import { ReviewFacts } from '../ranking/reviews.component.tsx';
-import { wholeKey } from '../reviews/review-form.rules.ts';
-import { declareConflict, saveScores, scaleField } from './actions.ts';
-import { gridValues, reasonQuestion, ScoringGrid, scoreQuestion } from './grid.component.tsx';
+import { readReview, type SentLine, wholeKey } from '../reviews/review-form.rules.ts';
+import { declareConflict } from './actions.ts';
+import {
+  autosavedGrid,
+  gridField,
+  gridVersions,
+  reasonQuestion,
+  ScoringGrid,
+  scoreQuestion,
+} from './grid.component.tsx';
 import { doneNotice, type JurorDesk, jurorDesk, Progress, personalHeaders } from './juror.page.tsx';
 import { scoringRefusals, scoringWords } from './messages.ts';
+import { reviewToWrite, saveDraftScores, saveScores, scaleField } from './scores.actions.ts';
 
 interface ReviewFile {
   readonly desk: JurorDesk;
@@ -79,32 +88,78 @@ function nextPath({ desk, assignment }: ReviewFile): string {
 
 type ReviewForms = Record<'grid' | 'conflict', DeclaredForm<ReviewFile>>;
 
+function keysOf(panel: Panel): string[] {
+  return criteriaOf(panel).map((one) => one.key);
+}
+
+interface GridValues {
+  readonly scale: string;
+  readonly lines: readonly SentLine[];
+  /** The button that was pressed. */
+  readonly after: string;
+}
+
+function gridFields({ lang }: Visit, { desk: { jury }, assignment }: ReviewFile): FormField<GridValues> {
+  const { panel } = jury;
+  const obstacles = (scale: string): readonly Objection[] => {
+    const open = reviewToWrite(jury, { applicationId: assignment.applicationId, scale });
+    return open.ok ? [] : open.refusals;
+  };
+  return ask.group<GridValues>({
+    scale: ask.hidden().check(obstacles),
+    // Scores on another scale would all be refused, for a reason that is not theirs.
+    lines: gridField(gridQuestions(lang, panel), keysOf(panel), panel.grid.scale)
+      .onlyIf((answers) => obstacles(answers('scale')).length === 0)
+      .map(
+        (lines) => lines ?? [],
+        (lines) => lines,
+      ),
+    after: ask.hidden(),
+  });
+}
+
+async function autosave(
+  visit: Visit,
+  { desk, assignment: { applicationId } }: ReviewFile,
+  typed: Readonly<Record<string, string>>,
+): Promise<Result<Autosaved, Objection>> {
+  const { panel } = desk.jury;
+  const open = reviewToWrite(desk.jury, { applicationId, scale: typed['scale'] ?? '' });
+  if (!open.ok) return open;
+  const lines = readReview({ values: typed }, keysOf(panel), panel.grid.scale);
+  if (!lines.ok) return lines;
+  const scores = { applicationId, scale: scaleField(desk.jury), lines: lines.value };
+  const done = await saveDraftScores(actionContextOf(visit), desk, scores);
+  if (!done.ok) return done;
+  return ok(
+    autosavedGrid(done.value.lines, done.value.theirs, { scale: panel.grid.scale, lang: visit.lang }),
+  );
+}
+
 function reviewForms(load: (visit: Visit) => Promise<ReviewFile>): ReviewForms {
-  const grid = declareForm<ReviewFile, string, boolean>({
+  const grid = fieldForm<ReviewFile, string, string, FormField<GridValues>>({
     load,
-    form: ({ lang }, { desk: { jury }, path, assignment: { lines } }) => {
-      const keys = [...criteriaOf(jury.panel).map((one) => one.key), wholeKey];
-      const versions = keys.map((key) => [
-        `version-${key}`,
-        String(lines.find((one) => one.criterion === key)?.version ?? 0),
-      ]);
-      return {
-        path,
-        hidden: { act: 'score', scale: scaleField(jury), ...Object.fromEntries(versions) },
-        questions: gridQuestions(lang, jury.panel),
-        values: gridValues(lines, jury.panel.grid.scale),
-        button: [
-          { label: scoringWords.saveAndNext[lang], name: 'after', value: 'next' },
-          { label: juryWords.save[lang], name: 'after', value: 'stay', kind: 'secondary' },
-        ],
-      };
+    fields: gridFields,
+    // A review that was given counts in the ranking: only its button changes it.
+    autosave: { isOn: ({ assignment }) => assignment.givenAt === null, save: autosave },
+    form: ({ lang }, { desk: { jury }, path, assignment: { lines, givenAt } }) => ({
+      path,
+      hidden: { act: 'score', scale: scaleField(jury), ...gridVersions(keysOf(jury.panel), lines) },
+      values: { lines },
+      intro: givenAt === null && <p class="field-hint">{scoringWords.countsWhenSaved[lang]}</p>,
+      button: [
+        { label: scoringWords.saveAndNext[lang], name: 'after', value: 'next' },
+        { label: juryWords.save[lang], name: 'after', value: 'stay', kind: 'secondary' },
+      ],
+    }),
+    act: async (visit, file, { values: { lines, after } }) => {
+      const { applicationId } = file.assignment;
+      const scores = { applicationId, scale: scaleField(file.desk.jury), lines };
+      const done = await saveScores(actionContextOf(visit), file.desk, scores);
+      if (!done.ok) return done;
+      return ok(`${done.value && after !== 'stay' ? nextPath(file) : file.path}?note=${applicationId}`);
     },
-    act: (visit, { desk, assignment }, { form }) =>
-      saveScores(actionContextOf(visit), desk, assignment.applicationId, form),
-    next: async (isComplete, visit, file) => {
-      const stays = !isComplete || (await visit.form()).text('after') === 'stay';
-      return redirect(visit, `${stays ? file.path : nextPath(file)}?note=${file.assignment.applicationId}`);
-    },
+    next: (path) => path,
     refusals: scoringRefusals,
     reloads: true,
     back: (_visit, { path }) => path,

@@ -7,12 +7,15 @@ export interface FieldCondition {
   readonly value: CellValue;
 }
 
+/** What a comparison needs to know of a field. */
+export type Comparable = Pick<Field, 'type' | 'long' | 'isSame'>;
+
 export function isOrdered(field: Pick<Field, 'type'>): boolean {
   return isNumeric(field) || ['date', 'day', 'hour', 'instant'].includes(field.type);
 }
 
 /** Whether a value meets a condition, or any of the condition's values if it has several. Null when the value is unknown. */
-export function meets(field: Field, value: CellValue, condition: FieldCondition): boolean | null {
+export function meets(field: Comparable, value: CellValue, condition: FieldCondition): boolean | null {
   if (value === null) return null;
   const { op } = condition;
   return valueList(condition.value).some((wanted) =>
@@ -23,7 +26,7 @@ export function meets(field: Field, value: CellValue, condition: FieldCondition)
   );
 }
 
-function compare(field: Field, held: string, wanted: string): number {
+function compare(field: Comparable, held: string, wanted: string): number {
   if (isNumeric(field)) return Number(held) - Number(wanted);
   // A day is within its month and its year.
   if (isOrdered(field)) return held.slice(0, wanted.length).localeCompare(wanted.slice(0, held.length));

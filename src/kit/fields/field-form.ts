@@ -3,7 +3,7 @@ import type { Lang } from '../base/i18n.ts';
 import { ok, type Result, refuse } from '../base/result.ts';
 import { civilDay } from '../dates/instant.ts';
 import type { IncomingFile } from '../files/incoming-file.ts';
-import { type Act, type ActPage, type ActScreens, actScreens } from '../forms/act-screens.tsx';
+import { type Act, type ActPage, actScreens, type FormScreens } from '../forms/act-screens.tsx';
 import {
   type DeclaredForm,
   declareForm,
@@ -13,9 +13,10 @@ import {
 } from '../forms/declare-form.tsx';
 import type { FormRefusal } from '../forms/faults.ts';
 import type { FieldRefusal } from '../forms/form-reader.ts';
-import type { FormSpec, FormValues } from '../forms/form-spec.ts';
+import type { FormContent, FormSpec, FormValues } from '../forms/form-spec.ts';
 import { fieldsOf, type Question } from '../forms/questions.tsx';
 import { contentHash, keyWithContent } from '../forms/submission-keys.ts';
+import { postedForm } from '../forms/uploaded-form.ts';
 import type { Visit } from '../http/visit.ts';
 import { type FormField, postedName } from './form-field.ts';
 import { asField, type FieldOrFields, type ValueOf } from './grouped-fields.ts';
@@ -40,6 +41,8 @@ interface Held<Values> {
   readonly saved?: Shown<Values> | null | undefined;
   /** Suggestions, such as today's date. With `saved`, only those of the keys that it lacks are used. */
   readonly values?: Shown<Values> | null | undefined;
+  /** Both as the fields' texts, for a draft that is stored as it was typed. */
+  readonly texts?: Pick<FormContent, 'saved' | 'values'> | undefined;
 }
 
 export type WithValues<Look, Values> = Omit<Look, 'questions' | 'saved' | 'values'> & Held<Values>;
@@ -65,7 +68,7 @@ export function fieldScreens<Thing, Code extends string, Done, F extends FieldOr
     Handling<F, Thing, Code, Done> & {
       page(visit: Visit, thing: Thing): WithValues<ActPage, ValueOf<NoInfer<F>>>;
     },
-): ActScreens {
+): FormScreens {
   return actScreens<Thing, Code, Done>({
     ...declaration,
     ...handlingOf<F, Thing, Code, Done>(declaration),
@@ -95,7 +98,8 @@ export function fieldForm<Thing, Code extends string, Done, F extends FieldOrFie
 
 /** In `load`, the hidden field that says which row a posted form is about. Before it is posted, the address's `parameter` says so. */
 export async function hiddenField(visit: Visit, name: string, parameter?: string): Promise<string> {
-  if (visit.request.method === 'POST') return (await visit.form()).text(name);
+  const posted = await postedForm(visit);
+  if (posted) return posted.text(name);
   return (parameter && visit.url.searchParams.get(parameter)) ?? '';
 }
 
@@ -109,7 +113,7 @@ export function fieldFor<F extends FieldOrFields, Thing>(
 
 export function formContent<Values>(
   { parts }: FormField<Values>,
-  { saved, values }: Held<NoInfer<Values>>,
+  { saved, values, texts }: Held<NoInfer<Values>>,
   lang: Lang,
 ): { questions: readonly Question[]; saved: FormValues | undefined; values: FormValues | undefined } {
   const suggested =
@@ -119,8 +123,8 @@ export function formContent<Values>(
   const hasSuggestions = suggested && !(saved && Object.keys(suggested).length === 0);
   return {
     questions: parts.questions('', lang),
-    saved: saved ? parts.texts('', saved as Values, lang) : undefined,
-    values: hasSuggestions ? parts.texts('', suggested as Values, lang) : undefined,
+    saved: saved ? parts.texts('', saved as Values, lang) : texts?.saved,
+    values: hasSuggestions ? parts.texts('', suggested as Values, lang) : texts?.values,
   };
 }
 

@@ -295,6 +295,11 @@ function reportFaults<Value>(
   return own !== null && faults.some((one) => one.field === undefined);
 }
 
+/** Shows these questions or notes, and reads nothing. */
+export function showing(...questions: readonly Question[]): FormField<null> {
+  return new FormField({ questions: () => questions, read: () => null, texts: () => ({}) });
+}
+
 function cannotShow(): never {
   throw new Error('To show a stored value, `map`, `parse` and `resolve` need their argument `back`.');
 }

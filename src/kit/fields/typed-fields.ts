@@ -23,7 +23,12 @@ interface Bounds {
   readonly max?: number;
 }
 
-type TextOptions = Look & Pick<Bounds, 'max'>;
+interface TextOptions extends Look, Pick<Bounds, 'max'> {
+  /** The browser lets the text run over `max`, and does not cut what is pasted. For a draft, which keeps it. */
+  readonly mayOverrun?: boolean;
+  /** The action gets the spaces and blank lines around the text too. */
+  readonly isUntrimmed?: boolean;
+}
 
 /** With `past`, a date after today is refused. */
 type DateOptions = Look & { readonly past?: boolean };
@@ -40,11 +45,11 @@ export function withLook(question: Question, { hint, note, ...look }: Look, lang
 }
 
 /** Read by the parser that cells, imports and the API use for this type. Its value is the standard text. */
-function typed(type: FieldType, label: Label, options: Look & Bounds = {}): FormField<string> {
+function typed(type: FieldType, label: Label, options: TextOptions & Bounds = {}): FormField<string> {
   const { min, max } = options;
   const said = typeof label === 'string' ? { fr: label, en: label } : label;
   const field = describeField({ key: '', type, label: said, min, max, required: true });
-  const asked = max === Infinity ? { ...field, max: undefined } : field;
+  const asked = max === Infinity || options.mayOverrun ? { ...field, max: undefined } : field;
   return new FormField({
     questions: (name, lang) => withLook({ ...fieldQuestion(asked, lang), name }, options, lang),
     read: (name, reading) => {
@@ -54,7 +59,7 @@ function typed(type: FieldType, label: Label, options: Look & Bounds = {}): Form
         lang,
         dateOrder: lang === 'fr' ? 'day-first' : 'mixed',
       });
-      if (read.ok) return String(read.value);
+      if (read.ok) return options.isUntrimmed ? (reading.form.values[name] ?? '') : String(read.value);
       const code = read.refusals[0]?.code ?? 'REQUIRED';
       return refuseField(reading, name, code, { text: limitOf(field, code, lang) });
     },

@@ -5,8 +5,10 @@ export const mediaTypes = {
   jpeg: 'image/jpeg',
   odt: 'application/vnd.oasis.opendocument.text',
   ods: 'application/vnd.oasis.opendocument.spreadsheet',
+  odp: 'application/vnd.oasis.opendocument.presentation',
   docx: 'application/vnd.openxmlformats-officedocument.wordprocessingml.document',
   xlsx: 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet',
+  pptx: 'application/vnd.openxmlformats-officedocument.presentationml.presentation',
   csv: 'text/csv; charset=utf-8',
   tsv: 'text/tab-separated-values',
   zip: 'application/zip',
@@ -18,6 +20,23 @@ export const mediaTypes = {
 } as const;
 
 export type FileType = keyof typeof mediaTypes;
+
+/** What a field for any document takes: texts, workbooks, slides and pictures. */
+export const documentTypes = [
+  'pdf',
+  'odt',
+  'docx',
+  'ods',
+  'xlsx',
+  'odp',
+  'pptx',
+  'csv',
+  'png',
+  'jpeg',
+] as const satisfies readonly FileType[];
+
+/** The same, for a file field's `accept`. */
+export const documentExtensions: string = [...documentTypes, 'jpg'].map((type) => `.${type}`).join();
 
 /** `jpg` is the one second spelling in use. Null when the name ends in no known extension. */
 export function declaredType(name: string): FileType | null {

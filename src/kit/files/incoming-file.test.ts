@@ -48,7 +48,7 @@ test('a content that is another type than its name says is refused, for every pa
       const bothTexts = [named, actual].every((one) =>
         ['csv', 'tsv', 'txt', 'xml', 'svg', 'json', 'geojson'].includes(one),
       );
-      const isArchive = named === 'zip' && ['odt', 'ods', 'docx', 'xlsx'].includes(actual);
+      const isArchive = named === 'zip' && ['odt', 'ods', 'odp', 'docx', 'xlsx', 'pptx'].includes(actual);
       const expected = named === actual || bothTexts || isArchive ? [] : ['FILE_CONTENT_MISMATCH'];
       assert.deepEqual(
         await refusalsOf(sampleFiles[actual], `a.${named}`),
@@ -61,6 +61,10 @@ test('a content that is another type than its name says is refused, for every pa
 test('what hides behind a container or an encoding is refused', async () => {
   const hidden: [string, Buffer][] = [
     ['macro.docx', zipOf({ '[Content_Types].xml': '', 'word/document.xml': '', 'word/vbaProject.bin': '' })],
+    [
+      'macro.pptx',
+      zipOf({ '[Content_Types].xml': '', 'ppt/presentation.xml': '', 'ppt/vbaProject.bin': '' }),
+    ],
     ['macro.odt', zipOf({ mimetype: mediaTypes.odt, 'content.xml': '', 'Basic/script-lc.xml': '' })],
     ['template.odt', zipOf({ mimetype: `${mediaTypes.odt}-template`, 'content.xml': '' })],
     ['both.docx', zipOf({ '[Content_Types].xml': '', 'word/document.xml': '', 'xl/workbook.xml': '' })],

@@ -13,6 +13,8 @@ export interface UploadRefusal {
   /** The form field, or null when the whole body is refused. */
   readonly field: string | null;
   readonly code: FileRefusal | 'TOO_MANY_FILES' | 'FORM_UNREADABLE';
+  /** The type was refused, and the file is a zip or another archive. */
+  readonly isArchive?: true;
 }
 
 export interface UploadedForm {
@@ -181,7 +183,13 @@ class Reading {
       this.#files.set(field, files);
     } else if (received.refusals.includes('FILE_TOO_LARGE')) this.#stop(field, 'FILE_TOO_LARGE');
     else {
-      this.#refusals.push(...received.refusals.map((refusal) => ({ field, code: refusal })));
+      const isArchive = /\.(zip|7z|rar|tar|t?gz)$/i.test(name) || undefined;
+      for (const code of received.refusals)
+        this.#refusals.push({
+          field,
+          code,
+          ...(isArchive && code === 'FILE_TYPE_NOT_ALLOWED' && { isArchive }),
+        });
       bytes.resume();
     }
   }

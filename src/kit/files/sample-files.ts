@@ -9,6 +9,8 @@ export const sampleFiles = {
   ods: zipOf({ mimetype: mediaTypes.ods, 'content.xml': '<x/>' }),
   docx: zipOf({ '[Content_Types].xml': '<x/>', 'word/document.xml': '<x/>' }),
   xlsx: zipOf({ '[Content_Types].xml': '<x/>', 'xl/workbook.xml': '<x/>' }),
+  odp: zipOf({ mimetype: mediaTypes.odp, 'content.xml': '<x/>' }),
+  pptx: zipOf({ '[Content_Types].xml': '<x/>', 'ppt/presentation.xml': '<x/>' }),
   csv: Buffer.from('\ufeffnom;montant\nÉlan « numérique »;12 000 €\n'),
   tsv: Buffer.from('nom\tmontant\n'),
   zip: zipOf({ 'liste.csv': 'nom' }),

@@ -49,25 +49,27 @@ async function zipNames(path: string): Promise<string[]> {
 
 /**
  * OpenDocument 1.3 part 2 §3.3: the first entry is `mimetype`, stored, so the type stands at byte 38.
- * Office Open XML (ISO/IEC 29500-2): a list of content types, and the parts below `word/` or `xl/`. A document with
+ * Office Open XML (ISO/IEC 29500-2): a list of content types, and the parts below `word/`, `xl/` or `ppt/`. A document with
  * macros is another type under the same container, and is refused.
  */
 function officeType(head: Buffer, names: readonly string[]): FileType | null {
   if (names.some((name) => /vbaProject\.bin$|^Basic\/|^Scripts\//i.test(name))) return null;
-  for (const type of ['odt', 'ods'] as const) {
+  for (const type of ['odt', 'ods', 'odp'] as const) {
     const first = `mimetype${mediaTypes[type]}`;
     // What follows the type must be the next entry: `…text-master` begins like `…text`.
     if (head.toString('latin1', 30, 32 + first.length) === `${first}PK` && names.includes('content.xml'))
       return type;
   }
   if (!names.includes('[Content_Types].xml')) return null;
-  const [word, sheet] = [
-    names.some((name) => name.startsWith('word/')),
-    names.some((name) => name.startsWith('xl/')),
-  ];
-  if (word === sheet) return null;
-  return word ? 'docx' : 'xlsx';
+  const [only, other] = officeFolders.filter(([folder]) => names.some((name) => name.startsWith(folder)));
+  return only && !other ? only[1] : null;
 }
+
+const officeFolders = [
+  ['word/', 'docx'],
+  ['xl/', 'xlsx'],
+  ['ppt/', 'pptx'],
+] as const;
 
 /** Reads a text as it streams by: UTF-8 from end to end, without the control signs no text holds. */
 export class TextCheck {

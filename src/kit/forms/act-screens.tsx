@@ -1,6 +1,7 @@
 import type { ComponentChildren } from 'preact';
+import type { FileFields } from '../files/multipart.ts';
 import type { ActScreens } from '../http/route-line.ts';
-import type { Visit } from '../http/visit.ts';
+import type { Screen, Visit } from '../http/visit.ts';
 import { Notice } from '../ui/notice.tsx';
 import { type Crumb, type PageOptions, page } from '../ui/page.tsx';
 import { declareForm, type FormHandling, type Sent } from './declare-form.tsx';
@@ -13,6 +14,8 @@ export interface ActPage
   extends FormContent,
     Partial<FormLook>,
     Pick<PageOptions, 'tabs' | 'headers' | 'notice'> {
+  /** Where the form is sent, if the page is also drawn at another address. */
+  readonly path?: string;
   /** A line above the title: what the page is about. */
   readonly kicker?: string;
   /** Also the button's text, unless `button` is given. */
@@ -38,13 +41,18 @@ export interface Act<Thing, Code extends string, Done> extends FormHandling<Thin
 
 export type { ActScreens, Sent };
 
+export interface FormScreens extends ActScreens {
+  /** For a second route, an upload, to which a button sends the whole form with its files. */
+  postWithFiles(files: FileFields[string]): Screen;
+}
+
 /** The GET and the POST of a form: refused, it comes back with every fault and all that was typed; sent twice, it is done once. */
-export function actScreens<Thing, Code extends string, Done>(act: Act<Thing, Code, Done>): ActScreens {
-  const { Form, postOn } = declareForm<Thing, Code, Done>({
+export function actScreens<Thing, Code extends string, Done>(act: Act<Thing, Code, Done>): FormScreens {
+  const { Form, postOn, postWithFilesOn } = declareForm<Thing, Code, Done>({
     ...act,
     form: (visit, thing) => {
       const shown = act.page(visit, thing);
-      return { ...shown, path: visit.path, button: shown.button ?? shown.title };
+      return { ...shown, path: shown.path ?? visit.path, button: shown.button ?? shown.title };
     },
     back: (visit, thing) => backOf(act.page(visit, thing)),
   });
@@ -81,6 +89,7 @@ export function actScreens<Thing, Code extends string, Done>(act: Act<Thing, Cod
     upload: act.files !== undefined,
     show: async (visit) => draw(visit, await act.load(visit)),
     post: postOn(draw),
+    postWithFiles: (files) => postWithFilesOn(draw, files),
   };
 }
 

@@ -4,12 +4,14 @@ import { sha256 } from '../base/ids.ts';
 import type { Result } from '../base/result.ts';
 import type { IncomingFile } from '../files/incoming-file.ts';
 import { type FileFields, readPlainForm, readUpload } from '../files/multipart.ts';
-import { redirect } from '../http/answers.ts';
+import { json, redirect } from '../http/answers.ts';
 import { type Form, type FormState, formOf } from '../http/form.ts';
 import { markSaved } from '../http/just-saved.ts';
 import { retrySentence, secondsUntil } from '../http/retry.ts';
 import { Stop } from '../http/stop.ts';
 import type { Screen, Visit } from '../http/visit.ts';
+import { type Autosave, answerAutosave, autosaves, isAutosave, refusedInBackground } from './autosave.ts';
+import { backgroundHeader } from './background.ts';
 import { codeOf, conflictFaults, type FormRefusal, faultsOf, retryAtOf } from './faults.ts';
 import { beginEdit, EditedMeanwhile } from './form-edits.ts';
 import type { FieldRefusal } from './form-reader.ts';
@@ -66,6 +68,10 @@ export interface FormHandling<Thing, Code extends string, Done> {
   readonly checksVersion?: boolean;
   /** Replaces the posted form before anything else reads it. An upload's `load` runs again first, with its texts in `uploadedForms`. */
   readonly revise?: ((thing: Thing) => Revision | null) | undefined;
+  /** The form is a draft, which is stored while it is typed. */
+  readonly autosave?: Autosave<Thing> | undefined;
+  /** For a form that was released so: a post that accepts JSON is refused with `{ faults: [{ field, code }] }`. */
+  readonly refusesInJson?: boolean;
   /** What the file question takes. Its route is then an `upload`. */
   readonly files?: FileFields[string];
   /** The name of the file question; `files` unless said. */
@@ -90,44 +96,65 @@ export interface DeclaredForm<Thing> {
   Form(props: { readonly visit: Visit; readonly thing: Thing } & Partial<FormLook>): VNode;
   /** The POST handler. A refusal draws `page` again, with the faults on top and all that was typed in this form. */
   postOn(page: Draw<Thing>): Screen;
+  /** The same for a second route, an upload, to which a button sends the whole form with its files. */
+  postWithFilesOn(page: Draw<Thing>, files: FileFields[string]): Screen;
 }
 
 /** A form of a page that has several, or other content. For a page that is one form, see `actScreens`. */
 export function declareForm<Thing, Code extends string, Done>(
   declaration: FormDeclaration<Thing, Code, Done>,
 ): DeclaredForm<Thing> {
-  const { files, fileField = 'files' } = declaration;
   return {
     Form: ({ visit, thing, ...look }) => (
       <FormView
         visit={visit}
         declaration={declaration}
         spec={{ ...declaration.form(visit, thing), ...look }}
-        upload={files !== undefined}
+        upload={declaration.files !== undefined}
+        autosave={autosaves(declaration, thing)}
       />
     ),
-    postOn: (page) => async (visit) => {
-      const thing = await declaration.load(visit);
-      const submission = { declaration, page, visit, thing };
-      const revision = !files && declaration.revise?.(thing);
-      if (revision) return answerRevised({ ...submission, posted: await visit.form() }, revision, []);
-      if (!files) return answer({ ...submission, posted: await visit.form() }, []);
-      const texts = new URLSearchParams();
-      const others = declaration.otherFileFields?.(thing, visit) ?? [];
-      const fields = Object.fromEntries([fileField, ...others].map((name) => [name, files]));
-      const isPlain =
-        declaration.takesPlainPost && !/^multipart/i.test(visit.request.headers.get('content-type') ?? '');
-      const read = await (isPlain
-        ? readPlainForm(visit.request, texts)
-        : readUpload(visit.request, fields, texts));
-      const posted = formOf(texts);
-      if (!read.ok) return refuse({ ...submission, posted }, read.refusals, posted);
-      const otherFiles = new Map(others.map((name) => [name, read.value.files(name)]));
-      return answerUpload({ ...submission, posted, otherFiles }, read.value.files(fileField)).finally(
-        read.value.discard,
-      );
-    },
+    postOn: (page) => postHandler(declaration, page, declaration.files),
+    postWithFilesOn: (page, files) => postHandler(declaration, page, files),
   };
+}
+
+function postHandler<Thing, Done>(
+  declaration: FormDeclaration<Thing, string, Done>,
+  page: Draw<Thing>,
+  files: FileFields[string] | undefined,
+): Screen {
+  const { fileField = 'files' } = declaration;
+  return async (visit) => {
+    if (files) uploadedForms.set(visit.request, null);
+    const thing = await declaration.load(visit);
+    const submission = { declaration, page, visit, thing };
+    const revision = !files && declaration.revise?.(thing);
+    if (revision) return answerRevised({ ...submission, posted: await visit.form() }, revision, []);
+    if (!files) return answer({ ...submission, posted: await visit.form() }, []);
+    const texts = new URLSearchParams();
+    const others = declaration.otherFileFields?.(thing, visit) ?? [];
+    const fields = Object.fromEntries([fileField, ...others].map((name) => [name, files]));
+    const isPlain =
+      declaration.takesPlainPost && !/^multipart/i.test(visit.request.headers.get('content-type') ?? '');
+    const read = await (isPlain
+      ? readPlainForm(visit.request, texts)
+      : readUpload(visit.request, fields, texts));
+    const posted = formOf(texts);
+    if (!read.ok) return refuse({ ...submission, posted }, read.refusals, posted);
+    const otherFiles = new Map(others.map((name) => [name, read.value.files(name)]));
+    return answerUpload({ ...submission, posted, otherFiles }, read.value.files(fileField)).finally(
+      read.value.discard,
+    );
+  };
+}
+
+export function acceptsJson({ request }: Visit): boolean {
+  return request.headers.get('accept')?.startsWith('application/json') ?? false;
+}
+
+function isInBackground({ request }: Visit): boolean {
+  return request.headers.has(backgroundHeader);
 }
 
 /** One address for several forms, told apart by a field. The key `''` takes any other value. */
@@ -194,6 +221,7 @@ async function answer<Thing, Done>(
   files: readonly IncomingFile[],
 ): Promise<Response> {
   const { declaration, visit, posted, otherFiles } = submission;
+  if (isAutosave(posted)) return answerAutosave(declaration, visit, submission.thing, posted);
   const { lang } = visit;
   // Actions append a hash to the key, and the journal stores 200 characters.
   const key = idempotencyKey(visit, posted.text('once'));
@@ -224,6 +252,7 @@ async function answer<Thing, Done>(
     const latest = declaration.reloads ? await declaration.load(visit) : thing;
     return refuse({ ...current, thing: latest }, done.refusals, form);
   }
+  if (isInBackground(visit)) return json({});
   const next = (await declaration.next?.(done.value, visit, thing)) ?? declaration.back(visit, thing);
   if (typeof next !== 'string') return next;
   const redirection = redirect(visit, next, declaration.headers?.(visit, done.value));
@@ -248,7 +277,8 @@ async function refuse<Thing, Done>(
 ): Promise<Response> {
   const { declaration, visit, thing, posted } = submission;
   const codes = refusals.map(codeOf);
-  if (codes.includes('ALREADY_DONE')) return redirect(visit, declaration.back(visit, thing));
+  if (codes.includes('ALREADY_DONE'))
+    return isInBackground(visit) ? json({}) : redirect(visit, declaration.back(visit, thing));
   const spec = declaration.form(visit, thing);
   const fields = fieldsOf(spec.questions, visit.lang);
   const values = typedTexts(form, fields);
@@ -256,6 +286,8 @@ async function refuse<Thing, Done>(
     const refusal = typeof one === 'string' ? { code: one, field: null } : one;
     return { ...refusal, field: refusal.field ?? declaration.faultFields?.[refusal.code] };
   });
+  if (declaration.refusesInJson && acceptsJson(visit))
+    return json({ faults: placed.map(({ field = null, code }) => ({ field, code })) }, 422);
   const faults = faultsOf(placed, declaration.refusals, { lang: visit.lang, fields, values });
   // Saving tidies what was typed: a merge would show the person's own text as a colleague's.
   const merged =
@@ -296,6 +328,8 @@ async function drawAgain<Thing, Done>(
   status: number,
   codes: readonly string[] = [],
 ): Promise<Response> {
+  if (isInBackground(visit))
+    return refusedInBackground(state.faults.map((one) => one.code).join(' '), status);
   const refused = { declaration, spec, state, codes, mustWait: status === 429 };
   if (hasUnreportedChange(spec, posted, codes)) {
     const warning = { field: null, code: formWords.changedSinceOpened[visit.lang] };

@@ -53,6 +53,7 @@ export function faultsOf(
     if ('sentence' in refusal && refusal.isOfGroup)
       return { field: field?.name ?? null, code: refusal.sentence };
     if ('sentence' in refusal) return labelled(field, refusal.sentence);
+    if ('isArchive' in refusal) return labelled(field, formWords.unpackArchive[lang]);
     const sentence = known[refusal.code];
     return labelled(field, sentence ? worded(sentence, refusal, lang) : refusal.code);
   });

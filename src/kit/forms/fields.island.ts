@@ -1,5 +1,6 @@
-// Adds a search box to each long list of names, and fetches the Markdown editor where a page needs it.
+// Adds a search box to each long list of names, announces conditional questions, and fetches the Markdown editor where a page needs it.
 import { plainWords } from '../base/text.ts';
+import { announceQuestions } from './conditions.island.ts';
 import { pickerWords } from './messages.ts';
 
 declare const MARKDOWN_EDITOR_HREF: string;
@@ -19,6 +20,14 @@ export function startFields(): void {
     // Enter would send the form with whoever was chosen before.
     event.preventDefault();
     listOf(target)?.focus();
+  });
+  document.addEventListener('change', ({ target }) => {
+    const chosen = target instanceof HTMLSelectElement ? target.selectedOptions[0] : (target as HTMLElement);
+    const met = chosen?.matches(':checked') ? (chosen.dataset['meets']?.split(' ') ?? []) : [];
+    const form = chosen?.closest('form');
+    announceQuestions(
+      met.flatMap((number) => [...(form?.querySelectorAll(`[data-when="${number}"]`) ?? [])]),
+    );
   });
   enhance();
 }

@@ -27,6 +27,8 @@ export interface FormLook {
   readonly intro?: ComponentChildren;
   /** Shown beside the buttons. */
   readonly beside?: ComponentChildren;
+  /** For a draft: when it was last saved, and by whom. */
+  readonly savedNote?: string | undefined;
   /** Attributes for a script or a style, without their `data-` prefix. `turbo: 'false'` for a form that answers with a file. */
   readonly data?: Readonly<Record<string, string>> | undefined;
 }

@@ -2,12 +2,13 @@ import type { VNode } from 'preact';
 import { useContext, useId } from 'preact/hooks';
 import type { FormState } from '../http/form.ts';
 import type { Visit } from '../http/visit.ts';
+import { AutosaveStatus } from './autosave-status.tsx';
 import { conditionsOf } from './conditions.ts';
 import { asTexts, type Button, buttonsOf, type FormSpec } from './form-spec.ts';
 import { versionField, versionOf } from './form-version.ts';
 import { IdempotencyKey } from './idempotency-key.tsx';
 import { formsOfPage } from './page-forms.tsx';
-import { Asked, fieldsOf } from './questions.tsx';
+import { Asked, fieldsOf, type Question } from './questions.tsx';
 
 interface Props {
   readonly visit: Visit;
@@ -15,17 +16,25 @@ interface Props {
   readonly declaration: object;
   readonly spec: FormSpec;
   readonly upload: boolean;
+  readonly autosave?: boolean;
 }
 
 /** The markup of every declared form. */
-export function FormView({ visit, declaration, spec, upload }: Props): VNode {
+export function FormView({ visit, declaration, spec, upload, autosave }: Props): VNode {
   const { lang } = visit;
   const { questions = [], intro, beside, folded } = spec;
-  const { prefix = '', returned = null } = useContext(formsOfPage)?.place(declaration, spec) ?? {};
+  const {
+    prefix = '',
+    returned = null,
+    isConflict,
+  } = useContext(formsOfPage)?.place(declaration, spec) ?? {};
   const saved = spec.saved && asTexts(spec.saved);
   const state: FormState = returned ?? { values: { ...asTexts(spec.values), ...saved }, faults: [] };
-  const names = fieldsOf(questions, lang).map((one) => one.name);
-  const conditions = conditionsOf(questions);
+  const fields = fieldsOf(questions, lang);
+  const names = fields.map((one) => one.name);
+  const version = saved && { [versionField]: state.values[versionField] ?? versionOf(names, saved) };
+  const isUnsaved = returned !== null && differs(fields, returned.values, saved ?? asTexts(spec.values));
+  const asking = { lang, state, prefix, conditions: conditionsOf(questions) };
   const about = spec.about && <span class="visually-hidden">, {spec.about}</span>;
   const buttons = buttonsOf(spec).map((one) => <SubmitButton key={one.label} button={one} about={about} />);
   const isButtonsOnly = questions.length === 0 && !intro && !beside;
@@ -35,30 +44,25 @@ export function FormView({ visit, declaration, spec, upload }: Props): VNode {
       method="post"
       action={visit.href(spec.path)}
       enctype={upload ? 'multipart/form-data' : undefined}
+      data-autosave={autosave && !isConflict ? '' : undefined}
+      data-unsaved={isUnsaved ? '' : undefined}
       {...Object.fromEntries(Object.entries(spec.data ?? {}).map(([name, value]) => [`data-${name}`, value]))}
     >
-      {/* A refused form gets a new key, since the refusal may be that its key was used. */}
-      <IdempotencyKey visit={visit} state={state.faults.length > 0 ? undefined : state} />
-      {saved && (
-        <input
-          type="hidden"
-          name={versionField}
-          value={state.values[versionField] ?? versionOf(names, saved)}
+      {autosave && (
+        <AutosaveStatus
+          lang={lang}
+          state={isConflict ? 'paused' : isUnsaved ? 'unsaved' : 'saved'}
+          note={spec.savedNote}
         />
       )}
-      {Object.entries(spec.hidden ?? {}).map(([name, value]) => (
+      {/* A refused form gets a new key, since the refusal may be that its key was used. */}
+      <IdempotencyKey visit={visit} state={state.faults.length > 0 ? undefined : state} />
+      {Object.entries({ ...version, ...spec.hidden }).map(([name, value]) => (
         <input key={name} type="hidden" name={name} value={value} />
       ))}
       {typeof intro === 'string' ? <p>{intro}</p> : intro}
       {questions.map((one) => (
-        <Asked
-          key={one.name}
-          lang={lang}
-          state={state}
-          question={one}
-          prefix={prefix}
-          conditions={conditions}
-        />
+        <Asked key={one.name} {...asking} question={one} />
       ))}
       {isButtonsOnly ? (
         buttons
@@ -79,6 +83,18 @@ export function FormView({ visit, declaration, spec, upload }: Props): VNode {
       </summary>
       {form}
     </details>
+  );
+}
+
+/** A list is left out: it may send an option that nobody chose. */
+function differs(
+  fields: readonly Question[],
+  typed: FormState['values'],
+  held: FormState['values'],
+): boolean {
+  return fields.some(
+    ({ kind, name }) =>
+      kind !== 'choice' && kind !== 'picker' && (typed[name] ?? '').trim() !== (held[name] ?? '').trim(),
   );
 }
 

@@ -19,7 +19,8 @@ export function hasUnreportedChange(
 ): boolean {
   // A button alone holds no entry that could replace a change. With `SAVED_ONLY`, the new version is the person's own.
   if (questions.length === 0 || codes.includes('SAVED_ONLY') || codes.some(isConflictCode)) return false;
-  return versionNames.some(
-    (name) => name in hidden && name in posted.values && posted.text(name) !== hidden[name],
-  );
+  // A review has a version for each of its lines.
+  return Object.keys(hidden)
+    .filter((name) => versionNames.includes(name) || name.startsWith('version-'))
+    .some((name) => name in posted.values && posted.text(name) !== hidden[name]);
 }

@@ -62,6 +62,10 @@ export const formWords = {
     en: 'There is no unsaved form in this browser. If yours was not saved, return to the original tab and use the Back button.',
   },
   sendAgain: { fr: 'Envoyer cette saisie', en: 'Submit what you typed' },
+  unpackArchive: {
+    fr: 'Les archives (zip) ne sont pas acceptées ici. Décompressez la vôtre, puis joignez les fichiers qu’elle contient.',
+    en: 'Archives (zip) are not accepted here. Unzip yours, then attach the files that it contains.',
+  },
   filesAgain: {
     fr: 'Si vous aviez choisi des fichiers, sélectionnez-les de nouveau : le navigateur ne les a pas conservés.',
     en: 'If you had chosen files, select them again: the browser did not keep them.',
@@ -81,6 +85,15 @@ export const markdownWords = {
   'ordered-list': { fr: 'Liste numérotée', en: 'Numbered list' },
   link: { fr: 'Lien', en: 'Link' },
   preview: { fr: 'Aperçu', en: 'Preview' },
+} as const;
+
+export const conditionalWords = {
+  appeared: {
+    fr: (count: number, names: string) =>
+      count === 1 ? `Nouvelle question : ${names}` : `${count} nouvelles questions : ${names}`,
+    en: (count: number, names: string) =>
+      count === 1 ? `New question: ${names}` : `${count} new questions: ${names}`,
+  },
 } as const;
 
 export const pickerWords = {

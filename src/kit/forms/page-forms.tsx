@@ -61,6 +61,8 @@ export interface FormPlace {
   readonly prefix: string;
   /** What was typed, if this is the form that came back. */
   readonly returned: FormState | null;
+  /** It came back because of somebody else's change, which sending it again would replace. */
+  readonly isConflict?: boolean;
 }
 
 class FormsOfPage {
@@ -83,7 +85,7 @@ class FormsOfPage {
   place(declaration: object, spec: FormSpec): FormPlace {
     const returned = this.taken ? null : this.#returnedTo(declaration, spec);
     this.taken ||= returned !== null;
-    if (returned && this.#refused) return { prefix: '', returned };
+    if (returned && this.#refused) return { prefix: '', returned, isConflict: isConflict(this.#refused) };
     this.#count += 1;
     const names = namesOf(spec, this.#visit.lang);
     if (names.some((name) => this.#names.has(name))) return { prefix: `${this.#count}-`, returned };
@@ -104,6 +106,11 @@ class FormsOfPage {
 
 export const formsOfPage = createContext<FormsOfPage | null>(null);
 
+/** A merged form has faults and no code: its action did not run. */
+function isConflict({ codes = [], state }: RefusedForm): boolean {
+  return codes.length === 0 ? state.faults.length > 0 : codes.some(isConflictCode);
+}
+
 function namesOf(spec: FormSpec, lang: Lang): string[] {
   return fieldsOf(spec.questions, lang).map((one) => one.name);
 }
@@ -112,7 +119,8 @@ function identityOf({ path, hidden }: FormSpec): string {
   return JSON.stringify([path, hidden ?? {}]);
 }
 
-function wasSentFrom(visit: Visit, { address, form }: KeptForm, spec: FormSpec): boolean {
+function wasSentFrom(visit: Visit, { address, form, upload }: KeptForm, spec: FormSpec): boolean {
+  const [own = '', sentTo] = [visit.href(spec.path).split('#')[0], addressIn(visit.lang, address)];
   const hidden = Object.entries(spec.hidden ?? {});
   const known = new Set([
     'once',
@@ -122,7 +130,8 @@ function wasSentFrom(visit: Visit, { address, form }: KeptForm, spec: FormSpec):
     ...buttonsOf(spec).map((one) => one.name),
   ]);
   return (
-    visit.href(spec.path).split('#')[0] === addressIn(visit.lang, address) &&
+    // A draft's files go to a second route, below its own.
+    (sentTo === own || (upload && sentTo.startsWith(`${own}/`))) &&
     hidden.every(([name, value]) => form.values[name] === value) &&
     Object.keys(form.values).every((name) => known.has(name))
   );

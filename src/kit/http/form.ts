@@ -1,6 +1,3 @@
-import type { z } from 'zod';
-import { ok, type Result } from '../base/result.ts';
-
 /** What is wrong with one field (or with the whole form when `field` is null). `code` names the sentence in the module's words. */
 export interface Fault<Code extends string = string> {
   readonly field: string | null;
@@ -42,19 +39,4 @@ export function formOf(data: FormData | URLSearchParams): Form {
     text: (name) => values[name]?.trim() ?? '',
     all: (name) => lists.get(name) ?? [],
   };
-}
-
-/**
- * Reads a form through a zod schema whose messages are codes of the module's words
- * (`z.string().trim().min(1, 'REQUIRED')`). Every fault at once, each at its field.
- */
-export function readForm<S extends z.ZodType>(form: Form, schema: S): Result<z.output<S>, Fault> {
-  const parsed = schema.safeParse(form.values);
-  if (parsed.success) return ok(parsed.data);
-  const refusals = parsed.error.issues.map((issue) => ({
-    field: issue.path.length > 0 ? String(issue.path[0]) : null,
-    // A key that the schema wants and the form lacks altogether gets zod's own sentence: say « required » instead.
-    code: /^[A-Z][A-Z0-9_]+$/.test(issue.message) ? issue.message : 'REQUIRED',
-  }));
-  return { ok: false, refusals };
 }

@@ -1,4 +1,5 @@
 // The side panel loads in its frame: the address and the focus follow it.
+import { mayDiscard } from '../forms/leave-warning.island.ts';
 import { panelFrame } from './names.ts';
 
 /** The link that loaded the panel, and what had the focus before it opened. */
@@ -9,11 +10,7 @@ export function startPanel(): void {
   document.addEventListener('click', onClick, true);
   // On the window, so that a menu or a cell being edited takes Escape first.
   addEventListener('keydown', (event) => {
-    if (event.key !== 'Escape' || event.defaultPrevented) return;
-    const field = document.querySelector<HTMLInputElement>(
-      '.list-panel :is(textarea, input[type=text]):focus',
-    );
-    if (!field?.value) close();
+    if (event.key === 'Escape' && !event.defaultPrevented) close();
   });
   document.addEventListener('turbo:frame-load', ({ target }) => {
     if ((target as Element).id !== panelFrame) return;
@@ -32,10 +29,20 @@ function onClick(event: MouseEvent): void {
   if (target.closest('.list-panel-head [data-closes]')) {
     event.preventDefault();
     close();
-  } else if (link?.closest('.list-panel')) trigger = link.id;
+  } else if (link && !opensElsewhere(event) && !mayClose()) event.preventDefault();
+  else if (link?.closest('.list-panel')) trigger = link.id;
   else if (link) opener = document.activeElement as HTMLElement | null;
   else if (!target.closest('a, button, input, label, summary, .table-select') && getSelection()?.isCollapsed)
     target.closest('.list-rows tbody tr')?.querySelector<HTMLElement>('[data-panel-key]')?.click();
+}
+
+function opensElsewhere({ ctrlKey, metaKey, shiftKey }: MouseEvent): boolean {
+  return ctrlKey || metaKey || shiftKey;
+}
+
+function mayClose(): boolean {
+  const frame = document.getElementById(panelFrame);
+  return !frame || mayDiscard(frame);
 }
 
 function openKey(): string | undefined {
@@ -66,7 +73,7 @@ function showKey(key: string | undefined): void {
 /** A grid, whose rows may not be in the page, cancels `list:panel-closed` and moves the focus itself. */
 function close(): void {
   const [frame, key] = [document.getElementById(panelFrame), openKey()];
-  if (!frame || key === undefined) return;
+  if (!frame || key === undefined || !mayClose()) return;
   frame.removeAttribute('src');
   frame.replaceChildren();
   showKey(undefined);

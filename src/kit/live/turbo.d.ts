@@ -4,7 +4,7 @@ declare module '@hotwired/turbo' {
     address: string,
     options: { action: 'replace' | 'advance'; shouldCacheSnapshot?: boolean },
   ): void;
-  export const cache: { clear(): void };
+  export const cache: { clear(): void; exemptPageFromCache(): void };
   /** A visit marked as scrolled leaves the window where it is. */
   export const navigator: { readonly currentVisit?: { scrolled: boolean } };
   /** Changes the children of `current` into those of `fresh`, keeping the elements that are in both. */

@@ -1,7 +1,7 @@
-// Conditions on earlier answers: whether they are met, what they say, and which ones cannot work.
+// Conditions on earlier answers: what they say, and which ones cannot work.
 import { inLang, type Lang, type Said } from '../base/i18n.ts';
-import { isOrdered, meets } from '../fields/condition.ts';
-import type { CellValue, Field } from '../fields/field.ts';
+import { isOrdered } from '../fields/condition.ts';
+import type { Field } from '../fields/field.ts';
 import {
   type Condition,
   fieldOf,
@@ -16,21 +16,6 @@ import { conditionWords, dayOperatorNames, operatorNames } from './messages.ts';
 /** A field of the owner's own form, such as the amount requested. Its key is its name in the form. */
 export interface OwnField extends Field {
   readonly prefill?: { readonly from: string; readonly fact: UnitFact };
-}
-
-/** The answers so far, by key. A hidden, blank or unreadable one is not there. */
-export type Known = ReadonlyMap<string, { readonly field: Field; readonly value: CellValue }>;
-
-/** A test on an absent answer is not met, whatever its operator. */
-export function isMet({ match, tests }: Condition, known: Known): boolean {
-  const passes = ({ key, op, value = '' }: Test): boolean => {
-    const answer = known.get(key);
-    if (!answer || answer.value === null) return false;
-    if (op === 'answered') return true;
-    if (op === '!=') return meets(answer.field, answer.value, { op: '=', value }) === false;
-    return meets(answer.field, answer.value, { op, value }) === true;
-  };
-  return match === 'all' ? tests.every(passes) : tests.some(passes);
 }
 
 /** What a condition may refer to: these items' questions, then the owner's fields. Files and tables are left out. */

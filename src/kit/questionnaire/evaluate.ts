@@ -18,7 +18,6 @@ import {
   type StoredLine,
   type Texts,
 } from './answers.ts';
-import { isMet, type Known } from './conditions.ts';
 import {
   type BudgetItem,
   type BudgetSide,
@@ -32,6 +31,7 @@ import {
   type RowsItem,
 } from './definition.ts';
 import { answerRefusals } from './messages.ts';
+import { isMet, itemsInView, type Known } from './visibility.ts';
 
 /** A refusal that a declared form shows as it is. */
 export interface AnswerFault {
@@ -74,11 +74,7 @@ export function evaluate({ items, rules }: Questionnaire, texts: Texts, context:
   }
   const reader = new AnswerReader(texts, context, known);
   const [shown, answers] = [new Set<string>(), new Map<string, Answer>()];
-  let isSectionShown = true;
-  for (const item of items) {
-    const isWanted = !item.when || isMet(item.when, known);
-    if (item.kind === 'section') isSectionShown = isWanted;
-    if (!isWanted || !isSectionShown) continue;
+  for (const item of itemsInView(items, known)) {
     shown.add(item.key);
     const answer = reader.read(item);
     if (answer !== null) answers.set(item.key, answer);

@@ -1,9 +1,9 @@
 // Where the files of a questionnaire's file questions are kept: one slot of the owner's record for each question.
-import type { Said } from '../base/i18n.ts';
+import type { Lang, Said } from '../base/i18n.ts';
 import type { Field } from '../fields/field.ts';
 import { type Answers, answerName, answerTexts, type Texts } from './answers.ts';
 import { isFile, type Questionnaire } from './definition.ts';
-import { evaluate } from './evaluate.ts';
+import { type AnswerFault, evaluate } from './evaluate.ts';
 
 export interface DocumentSlot {
   readonly slot: string;
@@ -17,6 +17,11 @@ export const afterFiling = '-later';
 
 export function slotOf(key: string): string {
   return /^d\d+$/.test(key) ? `document-${key.slice(1)}` : `document-q${key}`;
+}
+
+/** The field, beside a file question, in which a file is chosen. */
+export function attachmentName(key: string): string {
+  return `attachment.${key}`;
 }
 
 type Attached = { readonly slot: string };
@@ -59,6 +64,19 @@ export function filedFiles<File extends Attached>(
   const { shown } = evaluate(questionnaire, texts, { lang: 'fr', ownFields });
   const hidden = attached.flatMap(({ key }) => (shown.has(key) ? [] : filesIn(files, slotOf(key))));
   return files.filter((file) => !hidden.includes(file));
+}
+
+/** The required file questions in view that have no file. For an action, which reads the files again under its lock. */
+export function missingFiles(
+  { questionnaire, answers, ownTexts }: Filed,
+  ownFields: readonly Field[],
+  files: readonly Attached[],
+  lang: Lang,
+): AnswerFault[] {
+  const texts = { ...ownTexts, ...answerTexts(questionnaire, answers, lang) };
+  const hasFile = (key: string): boolean => filesIn(files, slotOf(key)).length > 0;
+  const { faults } = evaluate(questionnaire, texts, { lang, ownFields, hasFile });
+  return faults.filter((one) => one.code === 'DOCUMENT_MISSING');
 }
 
 /** For a form whose file questions are its own fields: their names, for its `otherFileFields`. */

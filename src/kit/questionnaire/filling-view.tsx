@@ -3,23 +3,28 @@ import type { VNode } from 'preact';
 import { inLang, untranslated } from '../base/i18n.ts';
 import { sha256 } from '../base/ids.ts';
 import { memoize } from '../base/memoize.ts';
+import type { Field } from '../fields/field.ts';
 import type { Drawing, Question } from '../forms/questions.tsx';
 import { Notice } from '../ui/notice.tsx';
 import { TypedText } from '../ui/typed-text.tsx';
 import { answerName, type Texts } from './answers.ts';
+import { AttachedFiles } from './attachments.tsx';
 import {
   type EligibilityRule,
+  fieldOf,
   type Item,
   isFile,
   type QuestionItem,
   type Questionnaire,
 } from './definition.ts';
 import { ruleName } from './evaluate.ts';
+import { attachmentName } from './files.ts';
 import { evaluateFilling, type Filling, redrawField } from './filling.ts';
 import { namedFields, questionOf } from './filling-fields.ts';
-import { Budget, ItemFrame, type ItemProps, RedrawButton, Rows } from './filling-tables.tsx';
+import { Budget, type ItemProps, RedrawButton, Rows } from './filling-tables.tsx';
 import { fillingWords } from './messages.ts';
 import { formerKeys, formerName } from './versions.ts';
+import type { PageConditions, TestedField } from './visibility.ts';
 
 /** The whole questionnaire, as one of the form's `questions`. */
 export function fillingQuestion(filling: Filling): Question {
@@ -39,6 +44,9 @@ export function fillingQuestion(filling: Filling): Question {
       ...new Map(fields.map((one) => [one.name, one])).values(),
       ...questionnaire.rules.map((rule) => other(ruleName(rule), w.eligibility)),
       ...sources.map((one) => other(one.usedName, 'SIRET')),
+      ...(filling.attachments ? questionnaire.items.filter(isFile) : []).map(
+        ({ key, label }): Question => ({ kind: 'files', name: attachmentName(key), label: label[lang] }),
+      ),
     ],
     draw: (drawing) => <FillingView {...drawing} filling={filling} />,
   };
@@ -128,6 +136,9 @@ function FillingView({ filling, ...drawing }: Drawing & { readonly filling: Fill
       class="form questionnaire"
       id="item-start"
       data-questionnaire={fingerprint(questionnaire)}
+      data-conditions={
+        items.some((one) => one.when) ? JSON.stringify(pageConditions(filling, tested)) : undefined
+      }
       data-watched={watchedNames(filling, tested).join(' ')}
     >
       {/* Enter presses a form's first button, which must not be one that removes a row. */}
@@ -167,9 +178,29 @@ function FillingView({ filling, ...drawing }: Drawing & { readonly filling: Fill
   );
 }
 
-/** The fields, and the budgets, whose change may change something else on the page. */
-function watchedNames({ questionnaire, ownFields, sources }: Filling, tested: ReadonlySet<string>): string[] {
+function pageConditions({ questionnaire, ownFields }: Filling, tested: ReadonlySet<string>): PageConditions {
+  const described = ({ key, type, long }: Field, name: string): TestedField => ({ key, name, type, long });
+  return {
+    ownFields: ownFields.filter(({ key }) => tested.has(key)).map((one) => described(one, one.key)),
+    items: questionnaire.items.map((item) => ({
+      key: item.key,
+      kind: item.kind,
+      when: item.when,
+      field:
+        item.kind === 'question' && tested.has(item.key)
+          ? { ...described(fieldOf(item), answerName(item.key)), isIban: item.type === 'iban' }
+          : undefined,
+    })),
+  };
+}
+
+/** The fields, and the budgets, whose change needs the server: for a rule, a total or a SIRET. */
+function watchedNames(
+  { questionnaire, ownFields, sources }: Filling,
+  inTests: ReadonlySet<string>,
+): string[] {
   const budgets = questionnaire.items.filter((one) => one.kind === 'budget');
+  const tested = questionnaire.rules.length + budgets.length > 0 ? inTests : new Set<string>();
   const compared = new Set<string>(budgets.flatMap((one) => one.checks));
   return [
     ...ownFields.map(({ key }) => key).filter((key) => tested.has(key) || compared.has(key)),
@@ -268,27 +299,7 @@ function FileQuestion(props: ItemProps<QuestionItem>): VNode {
       </>
     );
   }
-  const [names = [], attach] = [filling.files?.(item.key), filling.attach?.(item.key)];
-  return (
-    <ItemFrame {...props}>
-      <p>
-        {names.join(', ') || (
-          <span class="badge" data-tone={item.required ? 'warning' : 'blank'}>
-            {fillingWords.noFile[lang]}
-          </span>
-        )}
-      </p>
-      {typeof attach === 'string' && <p class="field-hint">{attach}</p>}
-      {typeof attach === 'object' && (
-        <p>
-          <button type="submit" class="button" data-kind="secondary" name={attach.name} value={attach.value}>
-            {attach.label}
-            <span class="visually-hidden">, {item.label[lang]}</span>
-          </button>
-        </p>
-      )}
-    </ItemFrame>
-  );
+  return <AttachedFiles {...props} />;
 }
 
 function SiretNote({ filling, name, texts }: { filling: Filling; name: string; texts: Texts }): VNode {

@@ -2,9 +2,8 @@
 
 import type { Lang } from '../base/i18n.ts';
 import type { Revision } from '../forms/declare-form.tsx';
-import type { Button } from '../forms/form-spec.ts';
 import { hasRefusedForm } from '../forms/page-forms.tsx';
-import { uploadedForms } from '../forms/uploaded-form.ts';
+import { postedForm } from '../forms/uploaded-form.ts';
 import { type Form, formOf } from '../http/form.ts';
 import type { Visit } from '../http/visit.ts';
 import {
@@ -37,15 +36,29 @@ export interface FillingSetup {
   readonly postedUnder?: Questionnaire;
   /** What is stored was filed: only another SIRET fills anything in. */
   readonly isFiled?: boolean;
-  /** The owner's form takes files. */
-  readonly isUpload?: boolean;
   readonly lookUp?: SiretLookUp;
-  /** The names of the files of a file question. Without it, no file is required. */
-  readonly files?: (key: string) => readonly string[];
+  /** The files of a file question. Without it, no file is required. */
+  readonly files?: (key: string) => readonly { readonly id: string; readonly filename: string }[];
   /** The file questions are fields of the form itself, which names them with `fileFields`. This is their hint. */
   readonly fileHint?: string;
-  /** Beside each file question: the owner's button that leads to its upload page, or a sentence. */
-  readonly attach?: (key: string) => Button | string;
+  readonly attachments?: Attachments;
+  /** Says how to attach a file where it cannot be done at its question. */
+  readonly attachNote?: string;
+  /** Where the form is sent, if that is not the request's own path. */
+  readonly path?: string;
+}
+
+/** The addresses at which a file is attached from its question. The first three exist once the record does. */
+export interface Attachments {
+  /** Takes `slot` and `files`. */
+  readonly upload?: string;
+  /** Takes `act=remove-file` and `piece`. */
+  readonly removal?: string;
+  fileAddress?(id: string): string;
+  /** Takes the whole form with its files, for a browser without scripts. */
+  readonly formUpload?: string;
+  /** The types and sizes that are accepted. */
+  readonly hint: string;
 }
 
 export interface Filling extends FillingSetup {
@@ -65,7 +78,7 @@ export interface Filling extends FillingSetup {
   readonly prefill: Prefill;
 }
 
-/** Call it in the form's `load`. It reads the posted form, so an upload must say `isUpload`. */
+/** Call it in the form's `load`. It reads the posted form. */
 export async function openFilling(visit: Visit, setup: FillingSetup): Promise<Filling> {
   const { lang } = visit;
   const { questionnaire, ownFields = [], storedUnder = questionnaire, postedUnder = questionnaire } = setup;
@@ -74,8 +87,7 @@ export async function openFilling(visit: Visit, setup: FillingSetup): Promise<Fi
   const used = setup.isFiled ? sources.map((one) => [one.usedName, followed[one.name] ?? '']) : [];
   const stored: Texts = { ...followed, ...Object.fromEntries(used) };
   // Another form of the page may have been sent, and refused.
-  const posted =
-    visit.request.method === 'POST' && !hasRefusedForm(visit) ? await postedForm(visit, setup) : null;
+  const posted = hasRefusedForm(visit) ? null : await postedForm(visit);
   const typed = posted
     ? followVersion(postedUnder, questionnaire, textsOf(posted), lang)
     : { ...setup.suggested, ...stored };
@@ -87,7 +99,7 @@ export async function openFilling(visit: Visit, setup: FillingSetup): Promise<Fi
   return {
     ...setup,
     lang,
-    address: visit.href(visit.path),
+    address: visit.href(setup.path ?? visit.path),
     ownFields,
     texts,
     values: texts,
@@ -100,10 +112,6 @@ export async function openFilling(visit: Visit, setup: FillingSetup): Promise<Fi
     sources,
     prefill: found,
   };
-}
-
-async function postedForm(visit: Visit, { isUpload }: FillingSetup): Promise<Form | null> {
-  return isUpload ? (uploadedForms.get(visit.request) ?? null) : visit.form();
 }
 
 function formWith(posted: Form, texts: Texts): Form {
@@ -152,7 +160,8 @@ export function evaluateFilling(filling: Filling, texts: Texts = filling.texts):
 }
 
 /** What a draft keeps of the questionnaire, unchecked: hidden and former answers too. */
-export function draftTexts({ questionnaire, texts, sources }: Filling): Texts {
+export function draftTexts(filling: Filling, texts: Texts = filling.texts): Texts {
+  const { questionnaire, sources } = filling;
   const names = [
     ...questionnaire.items.flatMap((item) => namesOf(item, texts)),
     ...formerKeys(texts).map(formerName),

@@ -2,6 +2,8 @@ import { DifferenceTable } from '#intake/parts.tsx';
 import type { Difference } from '#intake/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
+import { autosaveConflict, autosaveDone, isAutosave } from '#kit/forms/autosave.ts';
+import { AutosaveStatus } from '#kit/forms/autosave-status.tsx';
 import { withStandardDates } from '#kit/forms/typed-answers.ts';
 import { json, redirect } from '#kit/http/answers.ts';
 import { found, Stop } from '#kit/http/stop.ts';
@@ -12,8 +14,7 @@ import { criterionFields, isDateField } from '../calls/call-fields.rules.ts';
 import { checkCallFile } from '../calls/call-file.queries.ts';
 import { callDifferences } from '../calls/difference.rules.ts';
 import { draftCallWords } from '../calls/editor.messages.ts';
-import { savedAnswer } from '../core/autosave.page.ts';
-import { dossierWords } from '../core/dossier.messages.ts';
+import { savedAnswer } from '../core/saved-answer.page.ts';
 import { type DraftField, type JsonObject, listUnder, textIn, under } from '../model/draft-field.rules.ts';
 import { saveEditionDraft } from './draft.actions.ts';
 import { DraftFaults, draftCrumbs, draftName, openDraft, placeOf } from './draft.component.tsx';
@@ -52,31 +53,6 @@ export function DraftConflict({
   );
 }
 
-/** Saves, and says how fresh the page is. First in its form, so that the Enter key saves rather than takes something away. */
-export function DraftSaveLine({ visit, draft, who, isStale }: Props & { readonly isStale: boolean }) {
-  const [w, said] = [inLang(draftCallWords, visit.lang), inLang(dossierWords, visit.lang)];
-  return (
-    <div class="form-actions">
-      <button type="submit" class="button" name="act" value="save">
-        {w.save}
-      </button>
-      <p
-        class="saved"
-        data-state={isStale ? 'unsaved' : 'saved'}
-        role="status"
-        data-saving={said.savingNow}
-        data-saved={said.savedAt}
-        data-unsaved={said.unsaved}
-        data-failed={said.saveFailed}
-        data-conflict={said.conflictNow}
-        data-refused={said.refusedNow}
-      >
-        {isStale ? said.unsaved : w.savedBy(formatInstant(draft.editedAt, visit.lang), who)}
-      </p>
-    </div>
-  );
-}
-
 /** GET /appels/brouillons/:slug/:page: one page of a draft, as a form that saves itself. */
 export const showDraftPage: Screen = async (visit) => {
   const draft = await openDraft(visit);
@@ -86,7 +62,7 @@ export const showDraftPage: Screen = async (visit) => {
 
 /**
  * POST of the same: saves, and adds, moves or takes away what a button names. A colleague's text is never written over: the page comes
- * back with both. A fetch that asks for JSON (autosave) gets `{version, savedAt, hour}` or 409.
+ * back with both. A program that asks for JSON gets `{version, savedAt, hour}` or 409.
  */
 export const postDraftPage: Screen = async (visit) => {
   const draft = await openDraft(visit);
@@ -107,6 +83,10 @@ export const postDraftPage: Screen = async (visit) => {
     looksAt: (file) => partOf(file, at),
     write: (file) => withPart(file, at, part),
   });
+  if (isAutosave(posted))
+    return done.ok
+      ? autosaveDone(visit, { hidden: { version: String(done.value.version) } })
+      : autosaveConflict(visit);
   const byFetch = visit.request.headers.get('accept')?.startsWith('application/json') ?? false;
   if (byFetch) return done.ok ? savedAnswer(visit.lang, done.value) : json({ code: 'STALE' }, 409);
   if (done.ok)
@@ -148,6 +128,13 @@ async function draw(visit: Visit, shown: Shown, status: number): Promise<Respons
   const who = await nameOf(visit, draft);
   const sides = { was: partOf(file, at), now: part, files: [file, file] as const };
   const differences = shown.isStale ? callDifferences(fields, sides) : [];
+  const saveButton = (
+    <div class="form-actions">
+      <button type="submit" class="button" name="act" value="save">
+        {w.save}
+      </button>
+    </div>
+  );
   return page(visit, {
     title,
     status,
@@ -170,16 +157,18 @@ async function draw(visit: Visit, shown: Shown, status: number): Promise<Respons
           class="form"
           method="post"
           action={visit.href(`/appels/brouillons/${slug}/${at}`)}
-          {...(!shown.isStale && { 'data-autosave': '', 'data-whole': '' })}
+          {...{ [shown.isStale ? 'data-unsaved' : 'data-autosave']: '' }}
         >
           <input type="hidden" name="version" value={String(draft.version)} />
-          <DraftSaveLine {...{ visit, draft, who, isStale: shown.isStale }} />
+          <AutosaveStatus
+            lang={lang}
+            state={shown.isStale ? 'paused' : 'saved'}
+            note={w.savedBy(formatInstant(draft.editedAt, lang), who)}
+          />
+          {/* First, so that the Enter key saves rather than takes something away. */}
+          {saveButton}
           <DraftFields drawn={{ visit, file }} fields={fields} value={part} />
-          <div class="form-actions">
-            <button type="submit" class="button" name="act" value="save">
-              {w.save}
-            </button>
-          </div>
+          {saveButton}
         </form>
       </>
     ),

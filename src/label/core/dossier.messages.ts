@@ -66,10 +66,6 @@ export const dossierWords = {
   waivedTask: { fr: 'Dispense accordée', en: 'Waived' },
   whyAsked: { fr: 'Pourquoi cette question est posée', en: 'Why we ask this' },
   answer: { fr: 'Votre réponse', en: 'Your answer' },
-  answerHint: {
-    fr: 'Votre réponse est enregistrée automatiquement, si votre navigateur le permet.',
-    en: 'Your answer is saved automatically, if your browser allows it.',
-  },
   ready: { fr: 'Cette réponse est prête', en: 'This answer is ready' },
   readyHint: {
     fr: 'Si cette case n’est pas cochée, la réponse est marquée « en cours ». Vous pouvez quand même déposer le dossier.',
@@ -88,23 +84,7 @@ export const dossierWords = {
     fr: (when: string, who: string) => `Enregistré le ${when} par ${who}`,
     en: (when: string, who: string) => `Saved on ${when} by ${who}`,
   },
-  notSaved: { fr: 'Rien d’enregistré pour l’instant', en: 'Nothing saved yet' },
   colleague: { fr: 'un membre de l’équipe', en: 'a team member' },
-  savingNow: { fr: 'Enregistrement…', en: 'Saving…' },
-  savedAt: { fr: 'Enregistré à', en: 'Saved at' },
-  unsaved: { fr: 'Modifications pas encore enregistrées', en: 'Changes not saved yet' },
-  saveFailed: {
-    fr: 'Non enregistré : connexion perdue. Gardez cette page ouverte, l’enregistrement va être relancé.',
-    en: 'Not saved: connection lost. Keep this page open and Totem will try again automatically.',
-  },
-  conflictNow: {
-    fr: 'Un collègue vient d’enregistrer cette réponse. Cliquez sur « Enregistrer » pour voir les deux textes : rien n’est perdu.',
-    en: 'A colleague has just saved this answer. Nothing has been lost. Select “Save” to see both versions.',
-  },
-  refusedNow: {
-    fr: 'Non enregistré : cliquez sur « Enregistrer » pour voir pourquoi.',
-    en: 'Not saved. Select “Save” to see why.',
-  },
   previous: { fr: 'Question précédente', en: 'Previous question' },
   next: { fr: 'Question suivante', en: 'Next question' },
   backToTasks: { fr: 'Revenir à la liste', en: 'Back to the list' },

@@ -4,6 +4,7 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { may } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { documentExtensions } from '#kit/files/file-types.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { byField, type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
@@ -128,7 +129,7 @@ export const decisionForm: ActScreens = actScreens({
           label: w.document,
           hint,
           optional: true,
-          accept: '.pdf,.odt,.docx,.png,.jpg,.jpeg',
+          accept: documentExtensions,
         },
         ...(external.document ? [remove] : []),
       ],

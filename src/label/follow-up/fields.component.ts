@@ -1,8 +1,10 @@
 // What is asked to follow a label: a meeting, and what became of a commitment.
+
 import { lastDay } from '#kit/dates/calendar.ts';
 import { earliestDay, type PartialDate } from '#kit/dates/partial-date.ts';
 import { ask } from '#kit/fields/ask.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
+import { documentExtensions } from '#kit/files/file-types.ts';
 import type { IncomingFile } from '#kit/files/incoming-file.ts';
 import { dateField } from '../commitments/fields.component.ts';
 import { pieceWords } from '../dossier/pieces/messages.ts';
@@ -52,9 +54,7 @@ const evidenceFields = {
     .onlyIf((answers) => answers('url') !== '')
     .onlyWith('what', outcomes)
     .named('seen_on'),
-  file: ask
-    .file(w.file, { hint: pieceWords.accepted, accept: '.pdf,.odt,.docx,.ods,.xlsx,.csv,.png,.jpg,.jpeg' })
-    .ifBlank(null),
+  file: ask.file(w.file, { hint: pieceWords.accepted, accept: documentExtensions }).ifBlank(null),
 } as const;
 
 /** Kept, wholly or in part, is shown by a file or an address, and never by both. */

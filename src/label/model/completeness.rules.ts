@@ -1,4 +1,5 @@
 import type { Said } from '#kit/base/i18n.ts';
+import { documentTypes } from '#kit/files/file-types.ts';
 import type { FileLimits } from '#kit/files/incoming-file.ts';
 import type { CallContent } from './call-content.rules.ts';
 import type { DraftQuestionnaire } from './questionnaire.rules.ts';
@@ -14,7 +15,7 @@ export function pieceSlots(call: Pick<CallContent, 'pieces'>): string[] {
 /** What a piece may be (20 MB, types an office reads without a special program). Enforced by `receiveFile`. */
 export const pieceLimits = {
   maxBytes: 20_000_000,
-  allowed: ['pdf', 'odt', 'docx', 'xlsx', 'ods', 'png', 'jpeg', 'csv'],
+  allowed: documentTypes,
 } as const satisfies FileLimits;
 
 /** An explanation for an empty slot, signed and dated; the latest one counts. */

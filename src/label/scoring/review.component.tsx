@@ -1,12 +1,11 @@
 import type { VNode } from 'preact';
-import { gridValues, ReviewFacts, reasonQuestion, ScoringGrid, scoreQuestion } from '#jury/parts.tsx';
-import { missingInReview, type ReviewLine, type SavedLine, wholeKey } from '#jury/public.ts';
+import { ReviewFacts, reasonQuestion, ScoringGrid, scoreQuestion } from '#jury/parts.tsx';
+import { missingInReview, type ReviewLine, wholeKey } from '#jury/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
-import { ErrorSummary } from '#kit/forms/fields.tsx';
-import { Asked } from '#kit/forms/questions.tsx';
-import type { Fault, FormState } from '#kit/http/form.ts';
+import { wasRefusedWith } from '#kit/forms/page-forms.tsx';
+import type { Drawing, Question } from '#kit/forms/questions.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import type { Heading } from '#kit/ui/page-head.tsx';
@@ -103,86 +102,35 @@ function ReviewHead({ visit, file }: { readonly visit: Visit; readonly file: Rev
   );
 }
 
-const ofOneLine = ['OUT_OF_SCALE', 'REASON_TOO_LONG', 'SCORE_MISSING', 'REASON_MISSING', 'STALE'] as const;
-const ofTheWhole = ['ALREADY_GIVEN', 'COMMITTEE_OVER', 'CHANGED_SINCE'] as const;
-
-/** The fault with its sentence, which names its criterion. */
-function worded(fault: Fault, lang: Lang): Fault {
-  const key = fault.field?.replace(/^\w+-/, '') ?? '';
-  const [ofLine, ofWhole] = [
-    ofOneLine.find((one) => one === fault.code),
-    ofTheWhole.find((one) => one === fault.code),
-  ];
-  if (ofLine)
-    return { ...fault, code: reviewWords[ofLine][lang](key === wholeKey ? reviewWords.whole[lang] : key) };
-  return ofWhole ? { ...fault, code: reviewWords[ofWhole][lang] } : fault;
-}
-
-type Props = {
+interface Props {
   readonly visit: Visit;
   readonly file: ReviewedFile;
-  readonly state: FormState;
-  /** Lines as another window of the expert left them, when both changed them. */
-  readonly theirs: readonly SavedLine[];
-  /** What came after the review was given: shown for copying. */
-  readonly lost: readonly ReviewLine[];
-};
+}
 
 const none: Pick<DepositContent, 'answers' | 'figures' | 'pieces' | 'letters' | 'commitments'> = {
   ...{ answers: [], figures: [], pieces: [], letters: [], commitments: [] },
 };
 
 /** The deposited dossier beside the grid; read only once the review is given or the committee has advised. */
-export function ReviewPage({ visit, file, theirs, lost, state: sent }: Props): VNode {
+export function ReviewPage({ visit, file, form }: Props & { readonly form: VNode }): VNode {
   const { lang } = visit;
-  const w = inLang(reviewWords, lang);
   const { jury, candidature, review } = file;
-  const call = jury.content;
-  const lines = everyLine(review);
-  const state = {
-    values: { ...gridValues(lines, scaleOf(call)), ...sent.values },
-    faults: sent.faults.map((fault) => worded(fault, lang)),
-  };
-  const unsaved = lost.filter((one) => one.reason.trim() !== '' || one.score !== null);
   return (
-    <>
-      <ErrorSummary lang={lang} state={state} sentences={{}} />
-      {unsaved.length > 0 && (
-        <section class="panel" aria-labelledby="lost">
-          <h2 id="lost">{w.lost}</h2>
-          <p>{w.lostHint}</p>
-          <ExpertReview lang={lang} call={call} lines={unsaved} isExcerpt />
-        </section>
+    <ScoringGrid
+      lang={lang}
+      progress={<ReviewHead visit={visit} file={file} />}
+      application={<Dossier visit={visit} file={file} />}
+    >
+      {review.state !== 'given' && takesReviews(candidature.state) ? (
+        form
+      ) : (
+        <ExpertReview lang={lang} call={jury.content} lines={everyLine(review)} />
       )}
-      <ScoringGrid
-        lang={lang}
-        progress={<ReviewHead visit={visit} file={file} />}
-        application={<Dossier visit={visit} file={file} />}
-      >
-        {review.state !== 'given' && takesReviews(candidature.state) ? (
-          <form class="stack" method="post" action={visit.href(`/expertise/${review.assignmentId}`)}>
-            {[...call.criteria.map((one) => one.key), wholeKey].map((criterion) => (
-              <Line key={criterion} {...{ visit, file, theirs, state, criterion }} />
-            ))}
-            <p class="muted">{w.giveMeans}</p>
-            <div class="form-actions">
-              <button type="submit" class="button" data-kind="secondary" name="act" value="save">
-                {w.save}
-              </button>{' '}
-              <button type="submit" class="button" name="act" value="give">
-                {w.give}
-              </button>
-            </div>
-          </form>
-        ) : (
-          <ExpertReview lang={lang} call={call} lines={lines} />
-        )}
-      </ScoringGrid>
-    </>
+    </ScoringGrid>
   );
 }
 
-function Dossier({ visit, file }: Pick<Props, 'visit' | 'file'>): VNode {
+function Dossier({ visit, file }: Props): VNode {
   const { lang } = visit;
   const { jury, candidature, deposit, review } = file;
   const address = `/expertise/${review.assignmentId}`;
@@ -214,20 +162,12 @@ function Dossier({ visit, file }: Pick<Props, 'visit' | 'file'>): VNode {
   );
 }
 
-/** A score and its reason, with the version that the expert was shown. It saves itself; see `core/autosave.island.ts`. */
-function Line({
-  visit: { lang },
-  file,
-  state,
-  criterion,
-  theirs: changed,
-}: Omit<Props, 'lost'> & { criterion: string }): VNode {
+/** A score and its reason. After a conflict, it also shows what another window saved. */
+export function lineQuestion(visit: Visit, file: ReviewedFile, criterion: string): Question {
+  const { lang } = visit;
   const w = inLang(reviewWords, lang);
   const call = file.jury.content;
   const scale = scaleOf(call);
-  const [saved, theirs] = [everyLine(file.review), changed].map((all) =>
-    all.find((one) => one.criterion === criterion),
-  );
   const isWhole = criterion === wholeKey;
   const score = {
     label: w.score(formatNumber(scale.min, lang), formatNumber(scale.max, lang)),
@@ -240,33 +180,27 @@ function Line({
         scoreQuestion(lang, criterion, scale, score),
         reasonQuestion(criterion, { label: w.reason, lines: 4 }),
       ];
-  // What was refused keeps the version it was written on: another window may have saved since.
-  const version = theirs?.version ?? state.values[`version-${criterion}`] ?? saved?.version ?? 0;
-  return (
-    <fieldset class="review-line" data-autosave="" data-fields={questions.map((one) => one.name).join(' ')}>
-      <legend>{isWhole ? w.whole : w.onCriterion(criterion)}</legend>
-      <input type="hidden" name={`version-${criterion}`} value={String(version)} />
-      {questions.map((question) => (
-        <Asked key={question.name} lang={lang} state={state} question={question} />
-      ))}
-      <p
-        class="saved"
-        data-state={saved && !theirs ? 'saved' : 'unsaved'}
-        role="status"
-        {...{ 'data-saving': w.savingNow, 'data-saved': w.savedAt, 'data-unsaved': w.unsaved }}
-        {...{ 'data-failed': w.saveFailed, 'data-conflict': w.conflictNow, 'data-refused': w.refusedNow }}
-      >
-        {theirs ? w.unsaved : saved ? w.savedOn(formatInstant(saved.editedAt, lang)) : w.notSaved}
-      </p>
-      {theirs && (
-        <Notice kind="warning" title={w.conflict(formatInstant(theirs.editedAt, lang))}>
-          <ExpertReview lang={lang} call={call} lines={[theirs]} isExcerpt />
-          <p>{w.conflictChoice}</p>
-          <button type="submit" class="button" data-kind="secondary" name="take" value={criterion}>
-            {w.takeTheirs}
-          </button>
-        </Notice>
-      )}
-    </fieldset>
-  );
+  const draw = ({ state, ask }: Drawing): VNode => {
+    const isStale =
+      wasRefusedWith(visit, 'STALE') && state.faults.some((one) => one.field === `reason-${criterion}`);
+    const theirs = isStale && everyLine(file.review).find((one) => one.criterion === criterion);
+    return (
+      <fieldset class="review-line">
+        <legend>{isWhole ? w.whole : w.onCriterion(criterion)}</legend>
+        {questions.map(ask)}
+        {theirs && (
+          <Notice kind="warning" title={w.conflict(formatInstant(theirs.editedAt, lang))}>
+            <ExpertReview lang={lang} call={call} lines={[theirs]} isExcerpt />
+            <p>{w.conflictChoice}</p>
+            <button type="submit" class="button" data-kind="secondary" name="take" value={criterion}>
+              {w.takeTheirs}
+            </button>
+          </Notice>
+        )}
+      </fieldset>
+    );
+  };
+  // A fault names its criterion, since every line has the same labels.
+  const named = questions.map((one) => (isWhole ? one : { ...one, label: `${criterion}, ${one.label}` }));
+  return { kind: 'custom', name: `line-${criterion}`, label: criterion, questions: named, draw };
 }

@@ -43,23 +43,7 @@ export const reviewWords = {
     en: 'Once submitted, the review is final. Only the programme office can reopen it, and must give a reason.',
   },
   save: { fr: 'Enregistrer', en: 'Save' },
-  savingNow: { fr: 'Enregistrement…', en: 'Saving…' },
-  savedAt: { fr: 'Enregistré à', en: 'Saved at' },
   savedOn: { fr: (when: string) => `Enregistré le ${when}`, en: (when: string) => `Saved on ${when}` },
-  notSaved: { fr: 'Rien d’enregistré pour l’instant', en: 'Nothing saved yet' },
-  unsaved: { fr: 'Pas encore enregistré', en: 'Not saved yet' },
-  saveFailed: {
-    fr: 'Non enregistré : connexion perdue. Gardez cette page ouverte, l’enregistrement sera relancé automatiquement.',
-    en: 'Not saved: connection lost. Keep this page open and Totem will try again automatically.',
-  },
-  conflictNow: {
-    fr: 'Cette ligne a été modifiée dans une autre fenêtre. Cliquez sur « Enregistrer » pour voir les deux textes : rien n’est perdu.',
-    en: 'This entry was changed in another window. Nothing has been lost. Select “Save” to see both versions.',
-  },
-  refusedNow: {
-    fr: 'Non enregistré : cliquez sur « Enregistrer » pour voir pourquoi.',
-    en: 'Not saved. Select “Save” to see why.',
-  },
   conflict: {
     fr: (when: string) => `Voici la version que vous avez enregistrée dans une autre fenêtre le ${when} :`,
     en: (when: string) => `You saved this entry in another window on ${when}:`,
@@ -86,34 +70,24 @@ export const reviewWords = {
     fr: 'Le comité n’attend plus d’avis sur ce dossier',
     en: 'The committee is no longer accepting reviews of this application',
   },
-  lost: {
-    fr: 'Votre dernière saisie n’est pas enregistrée',
-    en: 'Your latest changes were not saved',
-  },
-  lostHint: {
-    fr: 'Copiez ce texte si vous en avez besoin, et demandez à l’équipe du programme de rouvrir l’avis.',
-    en: 'Copy this text if you need it, and ask the programme office to reopen the review.',
-  },
   letter: { fr: 'Lettre de soutien', en: 'Letter of support' },
-  OUT_OF_SCALE: {
-    fr: (key: string) => `${key} : choisissez une note dans la liste`,
-    en: (key: string) => `${key}: choose a score from the list`,
-  },
-  REASON_TOO_LONG: {
-    fr: (key: string) => `${key} : 4 000 caractères au plus`,
-    en: (key: string) => `${key}: enter 4,000 characters or fewer`,
-  },
+} as const;
+
+export const reviewRefusals = {
+  OUT_OF_SCALE: { fr: 'Choisissez une note dans la liste.', en: 'Choose a score from the list.' },
+  REASON_TOO_LONG: { fr: 'Saisissez 4 000 caractères au plus.', en: 'Enter 4,000 characters or fewer.' },
   SCORE_MISSING: {
-    fr: (key: string) => `${key} : choisissez une note, ou « Je ne me prononce pas »`,
-    en: (key: string) => `${key}: choose a score or “No opinion”`,
+    fr: 'Choisissez une note, ou « Je ne me prononce pas ».',
+    en: 'Choose a score or “No opinion”.',
   },
-  REASON_MISSING: {
-    fr: (key: string) => `${key} : saisissez une justification`,
-    en: (key: string) => `${key}: enter your reasons`,
+  REASON_MISSING: { fr: 'Saisissez une justification.', en: 'Enter your reasons.' },
+  SAVED_ONLY: {
+    fr: 'Votre saisie est enregistrée, mais l’avis n’est pas encore rendu.',
+    en: 'Your entries are saved, but the review is not submitted yet.',
   },
   ALREADY_GIVEN: {
-    fr: 'Cet avis est déjà rendu et ne peut plus être modifié.',
-    en: 'This review has already been submitted and cannot be edited.',
+    fr: 'Cet avis est déjà rendu et ne peut plus être modifié. L’équipe du programme peut le rouvrir.',
+    en: 'This review has already been submitted and cannot be edited. The programme office can reopen it.',
   },
   COMMITTEE_OVER: {
     fr: 'Le comité n’attend plus d’avis sur ce dossier.',
@@ -124,8 +98,7 @@ export const reviewWords = {
     en: 'You changed this review in another window. Check the latest version, then submit it.',
   },
   STALE: {
-    fr: (key: string) =>
-      `${key} : cette ligne a été modifiée dans une autre fenêtre, comparez les deux textes`,
-    en: (key: string) => `${key}: this entry was changed in another window. Compare the two versions`,
+    fr: 'Cette ligne a été modifiée dans une autre fenêtre. Comparez les deux textes.',
+    en: 'This entry was changed in another window. Compare the two versions.',
   },
 } as const;

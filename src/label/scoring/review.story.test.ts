@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { exampleId } from '#kit/base/ids.ts';
 import { formatHour } from '#kit/dates/instant.ts';
 import { sampleFiles } from '#kit/files/sample-files.ts';
+import { formWords } from '#kit/forms/messages.ts';
 import { assertAbsent, assertNoJuryLeak } from '../../../test/harness/jury-leaks.ts';
 import { addJury, dossierSlug, expertMandate, gridOf, jurySlug } from '../../../test/harness/jury-rows.ts';
 import { inviteLetter, signLetter } from '../../../test/harness/letter-steps.ts';
@@ -10,6 +11,7 @@ import { attachFile } from '../../../test/harness/piece-steps.ts';
 import { storedRow } from '../../../test/harness/stored.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { story, type World } from '../../../test/harness/world.ts';
+import { reviewRefusals } from './review.messages.ts';
 
 const one = async (world: World) => {
   const jury = await addJury(world, [[1, 1]]);
@@ -46,19 +48,11 @@ story(
     const half = { 'score-C1': '3.5', 'score-C2': 'none', 'reason-C3': 'À moitié écrit' };
     const refused = await expert.post(address, { ...page.form('Rendre l’avis').fields, ...half });
     assert.equal(refused.status, 422);
-    const faults = refused.root.querySelectorAll('.error-summary li').map((item) => item.text);
-    assert.deepEqual(
-      faults.map((fault) => fault.replaceAll('\u00a0', ' ')),
-      [
-        'C1 : saisissez une justification',
-        'C2 : saisissez une justification',
-        'C3 : choisissez une note, ou « Je ne me prononce pas »',
-        ...['C4', 'C5'].flatMap((key) => [
-          `${key} : choisissez une note, ou « Je ne me prononce pas »`,
-          `${key} : saisissez une justification`,
-        ]),
-      ],
-    );
+    assert.deepEqual(refused.refusals(reviewRefusals), {
+      _form: 'SAVED_ONLY',
+      ...Object.fromEntries(['C3', 'C4', 'C5'].map((key) => [`score-${key}`, 'SCORE_MISSING'])),
+      ...Object.fromEntries(['C1', 'C2', 'C4', 'C5'].map((key) => [`reason-${key}`, 'REASON_MISSING'])),
+    });
     const kept = (await expert.get(address)).form('Enregistrer').fields;
     assert.deepEqual(
       [kept['score-C1'], kept['score-C2'], kept['reason-C3']],
@@ -93,7 +87,7 @@ story('a score off the scale is refused at its field, and nothing is saved of it
   const grid = gridOf(await expert.get(address), ['4']);
   const refused = await expert.post(address, { ...grid, 'score-C2': '7', act: 'save' });
   assert.equal(refused.status, 422);
-  assert.match(refused.text, /C2 : choisissez une note dans la liste/);
+  assert.deepEqual(refused.refusals(reviewRefusals), { 'score-C2': 'OUT_OF_SCALE' });
   assert.equal(refused.form('Enregistrer').fields['reason-C1'], 'Vu au dossier, C1');
   assert.deepEqual(await rowsOf(world, 'select 1 from label.review'), []);
 });
@@ -165,7 +159,7 @@ story('after it is given a second window saves nothing, and shows what it had to
   const late = await expert.post(address, { ...gridOf(open, ['1'], 'Remords'), act: 'save' });
   assert.equal(late.status, 422);
   assert.match(late.text, /Cet avis est déjà rendu/);
-  assert.match(late.text, /n’est pas enregistré/);
+  late.shows(formWords.formGone);
   assert.match(late.text, /Remords, C1/);
   assert.ok(!(await expert.get(address)).text.includes('Remords'));
 });

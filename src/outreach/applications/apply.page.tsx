@@ -1,21 +1,27 @@
 // The application form, for a company or for the team that files for one.
 import type { Piece } from '#evidence/public.ts';
+import { documentWords, draftFilesField } from '#intake/parts.tsx';
+import { documentFiles } from '#intake/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
-import { ok } from '#kit/base/result.ts';
+import { ok, type Result } from '#kit/base/result.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { may } from '#kit/context/viewer.ts';
-import { type ActPage, type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldScreens, hiddenField, type WithValues } from '#kit/fields/field-form.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
+import type { Submitted } from '#kit/fields/submitted.ts';
+import type { ActPage, FormScreens } from '#kit/forms/act-screens.tsx';
+import type { Autosaved } from '#kit/forms/autosave.ts';
 import type { Button } from '#kit/forms/form-spec.ts';
-import type { Question } from '#kit/forms/questions.tsx';
-import { worded } from '#kit/http/objection.ts';
+import { type Objection, worded } from '#kit/http/objection.ts';
 import { found } from '#kit/http/stop.ts';
-import type { Visit } from '#kit/http/visit.ts';
-import { answerTexts } from '#kit/questionnaire/answers.ts';
-import { isFile } from '#kit/questionnaire/definition.ts';
+import type { Screen, Visit } from '#kit/http/visit.ts';
+import { type Answers, answerTexts, type Texts } from '#kit/questionnaire/answers.ts';
+import { attachmentRefusals } from '#kit/questionnaire/attachments.messages.ts';
 import { filesIn, slotOf } from '#kit/questionnaire/files.ts';
-import { type FillingSetup, openFilling } from '#kit/questionnaire/filling.ts';
-import { FillingNotices, fillingQuestion, siretNote } from '#kit/questionnaire/filling-view.tsx';
-import { actorSuggestions } from '#register/parts.tsx';
+import { type Attachments, type FillingSetup, openFilling } from '#kit/questionnaire/filling.ts';
+import { FillingNotices } from '#kit/questionnaire/filling-view.tsx';
+import { type ChosenFiles, questionnaireField } from '#kit/questionnaire/form-fields.ts';
 import { unitFacts } from '#sirene/public.ts';
 import { callCrumbs, visibleCall } from '../calls/access.page.ts';
 import { type Application, isInPlay } from '../calls/application.rules.ts';
@@ -30,8 +36,10 @@ import { callWords, ownFields } from '../calls/messages.ts';
 import { applicationsOf } from '../calls/queries.ts';
 import { outreachPermissions } from '../core/access.rules.ts';
 import { readApplication } from './access.page.ts';
-import { type Entry, fileApplication, saveDraft } from './filing.actions.ts';
+import { filePath } from './answers.component.tsx';
+import { type Entry, fileApplication, type Identity, saveDraft } from './filing.actions.ts';
 import { deleteForm } from './forms.page.ts';
+import { identityField, uncheckedDraft } from './identity.page.ts';
 import { applicationRefusals, applicationWords } from './messages.ts';
 import { filesOf, requestsOf } from './queries.ts';
 import { filesPath, versionToFill, whyNotFiled } from './rules.ts';
@@ -44,44 +52,71 @@ export function fillingSetup(
   application: Application | null,
   files: readonly Piece[],
 ): FillingSetup {
-  const isDraft = !application || application.state === 'draft';
+  const isFiled = !isDraft({ application });
   const under = application && questionsOf(call, application.version);
   const stored = application &&
     under && {
-      ...(isDraft
+      ...(!isFiled
         ? application.draft
         : {
             name: application.name,
             siret: application.siret ?? '',
             ...answerTexts(under, application.answers, lang),
           }),
-      ...(application.organisationId === null && { contact: application.contactEmail ?? '' }),
+      ...(application.organisationId === null && {
+        contact: application.contactEmail ?? application.draft['contact'] ?? '',
+      }),
     };
   return {
     questionnaire: questionsOf(call, versionToFill(call, application)),
     ownFields,
-    ...(stored && under && { stored, storedUnder: under, isFiled: !isDraft }),
+    ...(stored && under && { stored, storedUnder: under, isFiled }),
     lookUp: (siret) => unitFacts(ctx, siret, lang),
-    files: (key) => filesIn(files, slotOf(key)).map((one) => one.filename),
-    attach: (key) =>
-      isDraft
-        ? { label: all.attachOne[lang], name: 'act', value: `attach ${key}` }
-        : all.attachElsewhere[lang],
+    files: (key) => filesIn(files, slotOf(key)),
   };
 }
 
 interface Applying extends Entry {
   readonly closed: ReturnType<typeof whyNotFiled>;
+  readonly files: readonly Piece[];
+  /** What a button that saves the draft does next. Null when the application is filed. */
+  readonly saving: { readonly next: string; readonly question: string } | null;
+}
+
+type Subject = Omit<Entry, 'version' | 'filling'>;
+
+function isDraft({ application }: Pick<Entry, 'application'>): boolean {
+  return !application || application.state === 'draft';
+}
+
+function hiddenSubject({ call, application, organisationId }: Subject): Record<string, string> {
+  return application ? { dossier: application.id } : { pour: organisationId ?? call.owner.id };
+}
+
+function attachmentsOf(visit: Visit, subject: Subject): Attachments {
+  const { call, application } = subject;
+  const query = new URLSearchParams(hiddenSubject(subject));
+  return {
+    hint: documentWords.filesHint[visit.lang],
+    ...(isDraft(subject) && { formUpload: visit.href(`${applyPath(call)}/pieces?${query}`) }),
+    ...(application && {
+      upload: visit.href(`${applicationPath(call, application.id)}/pieces`),
+      removal: visit.href(applicationPath(call, application.id)),
+      fileAddress: (id) => visit.href(filePath(call, application, id)),
+    }),
+  };
+}
+
+async function savingOf(visit: Visit): Promise<Applying['saving']> {
+  const [act = '', question = ''] = (await hiddenField(visit, 'act')).split(' ');
+  if (visit.path.endsWith('/candidature/pieces')) return { next: 'question', question };
+  return act === 'save' || act === 'attach' ? { next: act, question } : null;
 }
 
 /** `dossier` names an application. Without it, `pour` names the organisation under whose mandate the person acts. */
-async function subjectOf(
-  visit: Visit,
-): Promise<Omit<Entry, 'version' | 'filling'> & { last?: Application | undefined }> {
-  const isPost = visit.request.method === 'POST';
-  const asked = async (name: string): Promise<string> =>
-    isPost ? (await visit.form()).text(name) : (visit.url.searchParams.get(name) ?? '');
-  const [id, actingFor] = [await asked('dossier'), await asked('pour')];
+async function subjectOf(visit: Visit): Promise<Subject & { last?: Application | undefined }> {
+  const id = await hiddenField(visit, 'dossier', 'dossier');
+  const actingFor = await hiddenField(visit, 'pour', 'pour');
   if (id !== '') {
     const reading = await readApplication(visit, id);
     const { call, application } = found(reading.isAuthor ? reading : null);
@@ -105,9 +140,13 @@ async function load(visit: Visit): Promise<Applying> {
   const { last, ...subject } = await subjectOf(visit);
   const { call, application, organisationId } = subject;
   const version = versionToFill(call, application);
-  const posted = visit.request.method === 'POST' ? Number((await visit.form()).text('callVersion')) : version;
+  const posted = Number(await hiddenField(visit, 'callVersion'));
+  const files = application ? await filesOf(ctx, application) : [];
   const filling = await openFilling(visit, {
-    ...fillingSetup(visit, call, application, application ? await filesOf(ctx, application) : []),
+    ...fillingSetup(visit, call, application, files),
+    attachments: attachmentsOf(visit, subject),
+    ...(!isDraft(subject) && { attachNote: all.attachElsewhere[visit.lang] }),
+    path: applyPath(call),
     postedUnder: call.versions[posted - 1] ?? questionsOf(call, version),
     ...(organisationId && {
       suggested: { name: last?.name ?? viewer.acting?.organisationName ?? '', siret: last?.siret ?? '' },
@@ -119,93 +158,122 @@ async function load(visit: Visit): Promise<Applying> {
     ...subject,
     version,
     filling,
+    files,
+    saving: await savingOf(visit),
     closed: whyNotFiled(call, standing, asked, actionContextOf(visit).today),
   };
 }
 
-function identityQuestions(visit: Visit, { application, organisationId, filling }: Applying): Question[] {
-  const w = inLang(all, visit.lang);
-  const siret: Question[] = [
-    { kind: 'text', name: 'siret', label: 'SIRET', width: 'medium', optional: organisationId === null },
-    siretNote(filling, 'siret'),
-  ];
-  if (organisationId) return [...siret, { kind: 'text', name: 'name', label: w.companyName, maxlength: 140 }];
-  const actor: Question = {
-    kind: 'text',
-    name: 'actor',
-    label: w.actor,
-    hint: w.actorHint,
-    data: actorSuggestions(visit),
-  };
-  return [
-    ...(application ? [] : [actor]),
-    { kind: 'email', name: 'contact', label: w.contact, hint: w.contactHint, optional: true },
-    ...siret,
-  ];
+interface ApplyValues {
+  /** Null in a company's draft, which is not checked. */
+  readonly identity: Identity | null;
+  /** Null in any draft. */
+  readonly answers: Answers | null;
+  readonly chosenFiles: ChosenFiles;
 }
 
-function pageOf(visit: Visit, applying: Applying): ActPage {
+function applyFields(visit: Visit, applying: Applying): FormField<ApplyValues> {
+  const { organisationId, filling, files, saving, closed } = applying;
+  return ask
+    .group({
+      isOpen: ask.fixed(null).check(() => !saving && closed && { field: null, code: closed }),
+      identity: identityField(visit, applying).onlyIf(() => (saving ? !organisationId : !closed)),
+      answers: questionnaireField(filling).onlyIf(() => !saving && !closed),
+      chosenFiles: draftFilesField(filling, files, saving?.next === 'question' ? saving.question : null),
+    })
+    .map(({ identity, answers, chosenFiles }) => ({ identity, answers, chosenFiles }));
+}
+
+function pageOf(visit: Visit, applying: Applying): WithValues<ActPage, ApplyValues> {
   const { lang } = visit;
   const w = inLang(all, lang);
   const { call, application, organisationId, filling, closed } = applying;
-  const isDraft = !application || application.state === 'draft';
+  const isFiled = !isDraft(applying);
   const isCorrection = application !== null && isInPlay(application);
   const save = (label: string, value: string): Button => ({ label, kind: 'secondary', name: 'act', value });
   const own =
-    application && !isDraft ? [{ path: applicationPath(call, application.id), label: application.name }] : [];
-  const hasFileQuestion = filling.questionnaire.items.some(isFile);
+    application && isFiled ? [{ path: applicationPath(call, application.id), label: application.name }] : [];
   return {
+    path: applyPath(call),
     kicker: application?.name ?? call.title[lang],
     title: isCorrection ? w.correct : organisationId ? w.apply : w.fileFor,
-    ...(isDraft && { lead: organisationId ? w.applyLead : w.fileForLead }),
+    ...(!isFiled && { lead: organisationId ? w.applyLead : w.fileForLead }),
     crumbs: callCrumbs(lang, call, ...own),
     notice: visit.url.searchParams.has('fait') && { kind: 'success', text: w.draftSaved },
     before: (
       <>
         <FillingNotices filling={filling} />
-        {isDraft && !closed && <p>{worded(all.deadline, { day: call.closesOn }, lang)}</p>}
+        {!isFiled && !closed && <p>{worded(all.deadline, { day: call.closesOn }, lang)}</p>}
       </>
     ),
     closed: closed && applicationRefusals[closed][lang],
-    hidden: {
-      callVersion: String(applying.version),
-      ...(application ? { dossier: application.id } : { pour: organisationId ?? call.owner.id }),
-    },
-    values: filling.values,
-    saved: filling.saved,
-    questions: [...identityQuestions(visit, applying), fillingQuestion(filling)],
+    hidden: { callVersion: String(applying.version), ...hiddenSubject(applying) },
+    texts: filling,
     button: [
       { label: isCorrection ? w.saveCorrection : w.submit },
-      ...(isDraft ? [save(w.saveDraft, 'save')] : []),
-      ...(isDraft && !hasFileQuestion ? [save(w.saveAndAttach, 'attach')] : []),
+      ...(isFiled ? [] : [save(w.saveDraft, 'save'), save(w.saveAndAttach, 'attach')]),
     ],
-    after: application && isDraft && (
+    after: application && !isFiled && (
       <deleteForm.Form visit={visit} thing={{ call, application, isAuthor: true, isTeam: false }} />
     ),
   };
 }
 
+/** Answers where to go next. */
+async function send(
+  visit: Visit,
+  applying: Applying,
+  sent: Submitted<ApplyValues>,
+): Promise<Result<string, Objection>> {
+  const { call, filling, saving } = applying;
+  const { identity, answers, chosenFiles: files } = sent.values;
+  const hand = actionContextOf(visit);
+  if (identity && answers) {
+    const filed = await fileApplication(hand, applying, { ...sent, values: { ...identity, answers } });
+    return filed.ok ? ok(`${applicationPath(call, filed.value.id)}?fait=depot`) : filed;
+  }
+  const draft = { ...uncheckedDraft(visit, applying, filling.texts), ...(identity && { identity }), files };
+  const saved = await saveDraft(hand, applying, draft, `${sent.once}/${sent.content}`);
+  if (!saved.ok) return saved;
+  const { id } = saved.value;
+  const { next, question = '' } = saving ?? {};
+  if (next === 'attach')
+    return ok(`${filesPath(call, id)}${question ? `&${new URLSearchParams({ question })}` : ''}`);
+  const place = next === 'question' ? `#item-${encodeURIComponent(question)}` : '&fait=brouillon';
+  return ok(`${applyPath(call)}?dossier=${id}${place}`);
+}
+
+async function autosave(
+  visit: Visit,
+  applying: Applying,
+  typed: Texts,
+): Promise<Result<Autosaved, Objection>> {
+  const { call, closed } = applying;
+  const draft = uncheckedDraft(visit, applying, typed);
+  const saved = await saveDraft(actionContextOf(visit), applying, draft, null);
+  if (!saved.ok) return saved;
+  const { id } = saved.value;
+  const contact = draft.identity.contact_email;
+  return ok({
+    stored: { ...draft.texts, ...(contact && { contact }) },
+    hidden: { dossier: id, pour: null },
+    address: `${applyPath(call)}?dossier=${id}`,
+    warning: closed ? applicationRefusals[closed][visit.lang] : undefined,
+  });
+}
+
 /** /places/:slug/candidature */
-export const applyForm: ActScreens = actScreens<Applying, string, string>({
-  refusals: applicationRefusals,
+export const applyForm: FormScreens = fieldScreens<Applying, string, string, FormField<ApplyValues>>({
+  refusals: { ...attachmentRefusals, ...applicationRefusals },
   load,
   reloads: true,
   revise: ({ filling }) => filling.revision,
+  fields: applyFields,
   page: pageOf,
-  act: async (visit, applying, sent) => {
-    const { call } = applying;
-    const [act = '', question] = sent.form.text('act').split(' ');
-    const isSaving = act === 'save' || act === 'attach';
-    const done = await (isSaving ? saveDraft : fileApplication)(actionContextOf(visit), applying, sent);
-    if (!done.ok) return done;
-    const { id } = done.value;
-    if (act === 'attach')
-      return ok(`${filesPath(call, id)}${question ? `&${new URLSearchParams({ question })}` : ''}`);
-    return ok(
-      isSaving
-        ? `${applyPath(call)}?dossier=${id}&fait=brouillon`
-        : `${applicationPath(call, id)}?fait=depot`,
-    );
-  },
+  act: send,
+  autosave: { isOn: isDraft, save: autosave },
   next: (path) => path,
 });
+
+/** POST /places/:slug/candidature/pieces: saves the draft with the files chosen at its questions, and never files it. */
+export const postApplicationWithFiles: Screen = applyForm.postWithFiles(documentFiles);

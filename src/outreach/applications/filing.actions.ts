@@ -1,33 +1,31 @@
 // Saving a draft, filing it and correcting it. One form does all three.
 import { isDeepStrictEqual } from 'node:util';
 import { sql } from 'kysely';
-import { keyWithContent, runAction } from '#journal/action.ts';
+import { attachChosenFiles, storeFiles } from '#intake/writes.ts';
+import { runAction } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
-import { isEmail } from '#kit/base/email.ts';
 import { newId } from '#kit/base/ids.ts';
-import { ok, present, type Result, refuse } from '#kit/base/result.ts';
-import { parseSiret } from '#kit/base/siren.ts';
+import { ok, present, refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
 import { may } from '#kit/context/viewer.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import { insertRow, updateRow } from '#kit/fields/sql.ts';
-import type { Sent } from '#kit/forms/act-screens.tsx';
-import { FormReader } from '#kit/forms/form-reader.ts';
+import type { Submitted } from '#kit/fields/submitted.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
-import { textsOf } from '#kit/questionnaire/answers.ts';
-import { draftTexts, evaluateFilling, type Filling } from '#kit/questionnaire/filling.ts';
-import { actorSirens } from '#register/public.ts';
+import type { Texts } from '#kit/questionnaire/answers.ts';
+import type { Filling } from '#kit/questionnaire/filling.ts';
+import type { ChosenFiles } from '#kit/questionnaire/form-fields.ts';
 import type { Done } from '../calls/actions.ts';
 import { type Application, type Filing, isInPlay, sirenOf } from '../calls/application.rules.ts';
-import { type CallWithQuestions, manages, phaseOf } from '../calls/call.rules.ts';
+import { applicationSubject, type CallWithQuestions, manages, phaseOf } from '../calls/call.rules.ts';
 import { mailApplicants, wordedAbout } from '../calls/mail.actions.ts';
 import { applicationsOfActors, findApplication, lockCall } from '../calls/queries.ts';
 import { outreachPermissions } from '../core/access.rules.ts';
-import type { Candidate } from '../winners/links.rules.ts';
-import { namedCandidate, readMatcher } from '../winners/queries.ts';
+import { readMatcher } from '../winners/queries.ts';
 import { updateSeats } from '../winners/seats.actions.ts';
 import { applicationEvent, assignToJury, noteCorrection } from './actions.ts';
 import { applicationMails } from './messages.ts';
@@ -46,7 +44,7 @@ export interface Entry {
   readonly filling: Filling;
 }
 
-interface Identity {
+export interface Identity {
   readonly name: string;
   readonly siret: string | null;
   readonly actor_id: string | null;
@@ -58,7 +56,7 @@ type Saved = { readonly id: string; readonly events: readonly JournalEvent[] };
 function save(
   { ctx, viewer }: ActionContext,
   entry: Entry,
-  sent: Sent,
+  once: string | null,
   work: (tx: Tx, call: CallWithQuestions, application: Application | null) => Done<Saved>,
 ): Done<Saved> {
   const { organisationId } = entry;
@@ -70,7 +68,7 @@ function save(
     throw new Stop('NOT_FOUND');
   return runAction<Saved, Objection, CallWithQuestions>(ctx, {
     allowed: those(outreachPermissions, 'call.file'),
-    once: keyWithContent(sent),
+    once,
     lock: async (tx) => found(await lockCall(tx, entry.call.id)),
     work: async (tx, call) =>
       work(
@@ -100,104 +98,61 @@ async function store(
   return id;
 }
 
-function readSiret(read: FormReader<string>): string | null {
-  const siret = parseSiret(read.text('siret'));
-  if (siret === null) read.object('siret', 'SIRET_INVALID');
-  return siret;
-}
-
-/** Null after a fault. */
-async function readActor(
-  { ctx }: ActionContext,
-  call: CallWithQuestions,
-  read: FormReader<string>,
-): Promise<Candidate | null> {
-  const text = read.text('actor');
-  if (!read.sound('actor')) return null;
-  const named = await namedCandidate(ctx, call, text);
-  if (named.ok) return named.value;
-  for (const { code } of named.refusals) read.object('actor', code, { text });
-  return null;
-}
-
-/** The company is one of the register's, chosen once. */
-async function readTeamIdentity(
-  hand: ActionContext,
-  { call, application }: Entry,
-  read: FormReader<string>,
-): Promise<Identity> {
-  const actor = application ? application.actor : await readActor(hand, call, read);
-  const siret = read.has('siret') ? readSiret(read) : null;
-  const siren = actor && (await actorSirens(hand.ctx, [actor.slug])).get(actor.slug);
-  if (actor && siret && siren && !siret.startsWith(siren))
-    read.object('siret', 'SIRET_DIFFERS', { text: actor.name });
-  const email = read.optional('text', 'contact')?.toLowerCase() ?? null;
-  if (email !== null && !isEmail(email)) read.object('contact', 'EMAIL_INVALID');
-  return {
-    name: actor?.name ?? application?.name ?? '',
-    siret,
-    actor_id: actor?.id ?? null,
-    contact_email: email,
-  };
-}
-
 /** A link that the team settled holds until the SIREN changes. */
-async function readOwnIdentity(
-  { ctx }: ActionContext,
+export async function linkedActorId(
+  ctx: Ctx,
   entry: Entry,
-  read: FormReader<string>,
-): Promise<Identity> {
+  name: string,
+  siret: string,
+): Promise<string | null> {
   const { call, application, organisationId } = entry;
-  const [name, siret] = [read.text('name', 140), readSiret(read)];
-  const identity = { name, siret, contact_email: null };
-  const siren = siret?.slice(0, 9) ?? '';
+  const siren = siret.slice(0, 9);
   if (application && application.state !== 'draft' && sirenOf(application) === siren)
-    return { ...identity, actor_id: application.actor?.id ?? null };
+    return application.actor?.id ?? null;
   const earlier = await earlierLink(ctx, call, present(organisationId, 'a company files'), siren);
-  return {
-    ...identity,
-    actor_id: earlier ?? (await readMatcher(ctx, call))({ name, siren }).sure?.id ?? null,
-  };
+  return earlier ?? (await readMatcher(ctx, call))({ name, siren }).sure?.id ?? null;
+}
+
+export interface DraftContent {
+  readonly identity: Pick<Identity, 'name' | 'siret'> & Partial<Identity>;
+  readonly texts: Texts;
+  /** Those that came with the form. */
+  readonly files?: ChosenFiles;
 }
 
 /** Keeps the form as it was typed, unchecked. It works after the last day too, so that no text is lost. */
-export async function saveDraft(hand: ActionContext, entry: Entry, sent: Sent): Done<Saved> {
-  const read = new FormReader<string>(sent.form);
-  const { name = '', siret = '' } = entry.filling.texts;
-  const typed = { name: name.slice(0, 256).toWellFormed(), siret: siret.slice(0, 256).toWellFormed() };
-  const own = { name: typed.name || (hand.viewer.acting?.organisationName ?? ''), siret: parseSiret(siret) };
-  const identity = read.result(entry.organisationId ? own : await readTeamIdentity(hand, entry, read));
-  if (!identity.ok) return identity;
-  return save(hand, entry, sent, async (tx, call, held) => {
+export async function saveDraft(
+  hand: ActionContext,
+  entry: Entry,
+  { identity, texts, files = new Map() }: DraftContent,
+  once: string | null,
+): Done<Saved> {
+  await storeFiles(hand.ctx, [...files.values()].flat());
+  return save(hand, entry, once, async (tx, call, held) => {
     if (held && held.state !== 'draft') return refuse({ field: null, code: 'ALREADY_FILED' });
     if (!held && phaseOf(call, hand.today) === 'to_come')
       return refuse({ field: null, code: 'CALL_NOT_OPEN' });
-    const draft = JSON.stringify({ ...typed, ...draftTexts(entry.filling) });
-    const id = await store(tx, hand.ctx.now(), entry, held, { ...identity.value, state: 'draft', draft });
-    return ok({ id, events: [applicationEvent({ id }, 'drafted')] });
+    const standing = { state: 'draft', isByTeam: entry.organisationId === null } as const;
+    const frozen = files.size > 0 && whyNotFiled(call, standing, [], hand.today);
+    if (frozen) return refuse({ field: null, code: frozen });
+    const columns = { ...identity, state: 'draft', draft: JSON.stringify(texts) };
+    const id = await store(tx, hand.ctx.now(), entry, held, columns);
+    await attachChosenFiles(tx, hand, applicationSubject(id), files);
+    const added = files.size > 0 ? [applicationEvent({ id }, 'file_added')] : [];
+    return ok({ id, events: [applicationEvent({ id }, 'drafted'), ...added] });
   });
-}
-
-async function readFiling(
-  hand: ActionContext,
-  entry: Entry,
-  sent: Sent,
-): Promise<Result<Identity & Filing, Objection>> {
-  const read = new FormReader<string>(sent.form);
-  const identity = read.result(
-    await (entry.organisationId ? readOwnIdentity : readTeamIdentity)(hand, entry, read),
-  );
-  const { answers, faults } = evaluateFilling(entry.filling, textsOf(sent.form));
-  if (!identity.ok || faults.length > 0) return refuse(...(identity.ok ? [] : identity.refusals), ...faults);
-  return ok({ ...identity.value, answers, version: entry.version });
 }
 
 const filingOf = ({ name, siret, version, answers }: Filing): Filing => ({ name, siret, version, answers });
 
 /** Files an application, or a correction to it, and mails the receipt. */
-export async function fileApplication(hand: ActionContext, entry: Entry, sent: Sent): Done<Saved> {
-  const typed = await readFiling(hand, entry, sent);
-  return save(hand, entry, sent, async (tx, call, held) => {
+export function fileApplication(
+  hand: ActionContext,
+  entry: Entry,
+  { values, key }: Submitted<Identity & Pick<Filing, 'answers'>>,
+): Done<Saved> {
+  const { answers, ...identity } = values;
+  return save(hand, entry, key, async (tx, call, held) => {
     const [reader, at] = [{ db: readOnly(tx) }, hand.ctx.now()];
     if ((held?.state ?? 'draft') !== (entry.application?.state ?? 'draft'))
       return refuse({ field: null, code: 'CHANGED_MEANWHILE' });
@@ -205,14 +160,16 @@ export async function fileApplication(hand: ActionContext, entry: Entry, sent: S
     const isByTeam = entry.organisationId === null;
     const code = whyNotFiled(call, { state: held?.state ?? 'draft', isByTeam }, asked, hand.today);
     if (code) return refuse({ field: null, code });
-    if (!typed.ok) return typed;
-    const { answers, ...identity } = typed.value;
     const isCorrection = held !== null && isInPlay(held);
     const others =
       isByTeam && !isCorrection ? await applicationsOfActors(reader, [identity.actor_id ?? []].flat()) : [];
     const twin = others.find((one) => one.callId === call.id && isInPlay(one));
     if (twin) return refuse({ field: held ? null : 'actor', code: 'HAS_APPLIED', text: String(twin.number) });
-    if (held && held.state !== 'draft' && !isDeepStrictEqual(filingOf(held), filingOf(typed.value)))
+    if (
+      held &&
+      held.state !== 'draft' &&
+      !isDeepStrictEqual(filingOf(held), filingOf({ ...values, version: entry.version }))
+    )
       await sql`update outreach.application set earlier = earlier || ${JSON.stringify([{ ...filingOf(held), replacedAt: at }])}::jsonb
         where id = ${held.id}`.execute(tx);
     const id = await store(tx, at, entry, held, {

@@ -41,7 +41,6 @@ export const applicationWords = {
   filedByTeam: { fr: 'Déposée par l’équipe', en: 'Submitted by the team' },
   reason: { fr: 'Motif', en: 'Reason' },
   files: { fr: 'Documents', en: 'Documents' },
-  attachOne: { fr: 'Enregistrer et joindre un fichier', en: 'Save and attach a file' },
   saveAndAttach: { fr: 'Enregistrer et joindre un document', en: 'Save and attach a document' },
   attachElsewhere: {
     fr: 'Pour changer de fichier, ouvrez « Documents » sur la page de la candidature.',

@@ -251,7 +251,7 @@ onPeople(
     });
     await press(team, `${editor}?vue=publication`, editorWords.publish);
     assert.deepEqual(Object.keys(refusalsOf(await company.send(saved.form(w.submit)))), ['_form', 'reply2']);
-    const files = await company.send((await company.get(saved.path)).form(w.attachOne));
+    const files = await company.send((await company.get(saved.path)).form(w.saveAndAttach));
     const pdf = new File([new Uint8Array(smallPdf())], 'plaquette.pdf');
     const attached = await company.send(files.form(documentWords.attach), { files: pdf });
     const filed = await company.send((await company.follow(attached, w.backToForm)).form(w.submit));

@@ -5,7 +5,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { listRoutes } from '#kit/lists/routes.ts';
 import type { Reading } from '../applications/access.page.ts';
 import { drawApplication, showApplication } from '../applications/application.page.tsx';
-import { applyForm } from '../applications/apply.page.tsx';
+import { applyForm, postApplicationWithFiles } from '../applications/apply.page.tsx';
 import { postFileRemoval, postFiles } from '../applications/files.page.tsx';
 import {
   answerForm,
@@ -59,6 +59,7 @@ function applicationRoutes(addActor: AddActor): Route[] {
   const posts = Object.fromEntries(Object.entries(forms).map(([act, one]) => [act, one.postOn(draw)]));
   return [
     ...form(`${base}/candidature`, either, applyForm),
+    at('POST', `${base}/candidature/pieces`, either, postApplicationWithFiles, { upload: true }),
     at('GET', `${base}/dossiers`, managers, showApplications),
     ...listRoutes(`${base}/dossiers`, { readers: managers, writers: managers, load: applicationList }),
     at('GET', `${base}/dossiers/:id`, either, (visit) => showApplication(visit, link)),

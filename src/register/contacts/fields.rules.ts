@@ -1,5 +1,5 @@
 import { ok, type Result } from '#kit/base/result.ts';
-import { parser } from '#kit/fields/parse.ts';
+import { parser } from '#kit/fields/parse-basic.ts';
 import {
   applyChanges,
   type Changes,

@@ -71,7 +71,6 @@ async function load(visit: Visit): Promise<Questionnaire> {
     filling: await openFilling(visit, {
       questionnaire,
       stored: ownTexts(questionnaire, shown, lang),
-      isUpload: true,
     }),
     ...holdings,
     link: { ...link, token },

@@ -258,7 +258,7 @@ export async function withFilling<Thing extends Editing>(
     questionnaire: thing.questionnaire,
     ownFields: thing.ownFields,
     lookUp: async (siret) => (await owner.lookUp?.(visit, siret)) ?? null,
-    attach: () => editorWords.noFilesInPreview[visit.lang],
+    attachNote: editorWords.noFilesInPreview[visit.lang],
   });
   return { ...thing, filling };
 }

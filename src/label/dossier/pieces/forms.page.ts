@@ -1,5 +1,6 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { ok, refuse } from '#kit/base/result.ts';
+import { documentExtensions } from '#kit/files/file-types.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -36,7 +37,7 @@ export const pieceUpload = declareForm({
   fileField: 'file',
   form: ({ lang }, { slug, slot, name }) => {
     const w = inLang(pieceWords, lang);
-    const accept = '.pdf,.odt,.docx,.ods,.xlsx,.csv,.png,.jpg,.jpeg';
+    const accept = documentExtensions;
     return {
       path: `${piecesPath(slug)}?emplacement=${encodeURIComponent(slot)}`,
       questions: [{ kind: 'files', name: 'file', label: w.fileFor(name), hint: w.accepted, accept }],

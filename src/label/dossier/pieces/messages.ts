@@ -4,8 +4,8 @@ export const pieceRefusals = {
     en: 'This file is over 20 MB and was not saved. Make it smaller, or split it into several files.',
   },
   FILE_TYPE_NOT_ALLOWED: {
-    fr: 'Ce type de fichier n’est pas accepté. Formats acceptés : PDF, ODT, DOCX, ODS, XLSX, CSV, PNG, JPEG.',
-    en: 'This file type is not accepted. Use PDF, ODT, DOCX, ODS, XLSX, CSV, PNG or JPEG.',
+    fr: 'Ce type de fichier n’est pas accepté. Formats acceptés : PDF, ODT, DOCX, ODS, XLSX, ODP, PPTX, CSV, PNG, JPEG.',
+    en: 'This file type is not accepted. Use PDF, ODT, DOCX, ODS, XLSX, ODP, PPTX, CSV, PNG or JPEG.',
   },
   FILE_CONTENT_MISMATCH: {
     fr: 'Le contenu du fichier ne correspond pas à son extension, ou il contient des macros. Enregistrez-le à nouveau dans ce format.',
@@ -49,8 +49,8 @@ export const pieceWords = {
     en: 'Attach the documents required by the call and any other supporting documents. If a document is missing, explain why.',
   },
   accepted: {
-    fr: 'PDF, ODT, DOCX, ODS, XLSX, CSV, PNG ou JPEG, 20 Mo au plus par fichier.',
-    en: 'PDF, ODT, DOCX, ODS, XLSX, CSV, PNG or JPEG, at most 20 MB per file.',
+    fr: 'PDF, ODT, DOCX, ODS, XLSX, ODP, PPTX, CSV, PNG ou JPEG, 20 Mo au plus par fichier.',
+    en: 'PDF, ODT, DOCX, ODS, XLSX, ODP, PPTX, CSV, PNG or JPEG, at most 20 MB per file.',
   },
   annexes: { fr: 'Autres annexes', en: 'Other attachments' },
   annexesWhy: {

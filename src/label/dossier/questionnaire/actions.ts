@@ -1,8 +1,7 @@
-import { keyWithContent, type Repeated, runAction } from '#journal/action.ts';
+import { type Repeated, runAction } from '#journal/action.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
-import type { Sent } from '#kit/forms/declare-form.tsx';
 import { hidden } from '#kit/http/route-line.ts';
 import { holdCandidature } from '../../candidatures/locks.queries.ts';
 import { labelPermissions } from '../../core/permissions.ts';
@@ -16,11 +15,11 @@ export function saveTypedAnswers(
   viewer: Viewer,
   id: string,
   typed: TypedAnswers,
-  sent: Sent,
+  once: string | null,
 ): Promise<Result<null, 'DRAFT_CLOSED' | Repeated>> {
   return runAction<null, 'DRAFT_CLOSED'>(ctx, {
     allowed: hidden(labelPermissions, 'candidature.edit'),
-    once: keyWithContent(sent),
+    once,
     events: { event: 'questionnaire.saved', subject: `label/draft/${id}` },
     work: async (tx) => {
       if (!mayStillChange((await holdCandidature(tx, id)).state)) return refuse('DRAFT_CLOSED');

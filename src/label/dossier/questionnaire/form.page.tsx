@@ -1,8 +1,12 @@
-import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
+import { ok } from '#kit/base/result.ts';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldScreens, hiddenField } from '#kit/fields/field-form.ts';
+import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { draftTexts, type Filling, openFilling } from '#kit/questionnaire/filling.ts';
-import { FillingNotices, fillingQuestion, stillToDo } from '#kit/questionnaire/filling-view.tsx';
+import { FillingNotices, stillToDo } from '#kit/questionnaire/filling-view.tsx';
+import { questionnaireField } from '#kit/questionnaire/form-fields.ts';
 import { fillingWords } from '#kit/questionnaire/messages.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { unitFacts } from '#sirene/public.ts';
@@ -25,7 +29,7 @@ async function load(visit: Visit): Promise<Answering> {
   const { ctx } = visit;
   const candidature = await ownDossier(visit);
   const { version, asked, typed } = found(await findQuestionnaire(ctx, candidature.id));
-  const drawn = visit.request.method === 'POST' ? (await visit.form()).text('callVersion') : '';
+  const drawn = await hiddenField(visit, 'callVersion');
   const postedUnder =
     drawn && drawn !== String(version) ? await questionnaireAt(ctx, candidature.call.slug, drawn) : undefined;
   const filling = await openFilling(visit, {
@@ -38,8 +42,10 @@ async function load(visit: Visit): Promise<Answering> {
 }
 
 /** /candidatures/:slug/dossier/questionnaire */
-export const questionnaireForm: ActScreens = actScreens<Answering, 'DRAFT_CLOSED', null>({
+export const questionnaireForm: ActScreens = fieldScreens({
   load,
+  // The answers are checked when the dossier is deposited.
+  fields: (_, { filling }) => ask.fixed(null).askedAs(questionnaireField(filling)),
   revise: ({ filling }) => filling.revision,
   page: ({ lang, url }, { candidature, version, filling }) => {
     const toDo = url.searchParams.has('fait') ? stillToDo(filling) : null;
@@ -67,20 +73,26 @@ export const questionnaireForm: ActScreens = actScreens<Answering, 'DRAFT_CLOSED
       ),
       closed: mayStillChange(candidature.state) ? null : dossierWords.closed[lang],
       hidden: { callVersion: String(version) },
-      values: filling.values,
-      saved: filling.saved,
-      questions: [fillingQuestion(filling)],
+      texts: filling,
       button: dossierWords.save[lang],
     };
   },
-  act: ({ ctx, viewer, lang }, { candidature, filling }, sent) =>
+  act: ({ ctx, viewer, lang }, { candidature, filling }, { key }) =>
     saveTypedAnswers(
       ctx,
       viewer,
       candidature.id,
       { under: filling.questionnaire, texts: draftTexts(filling), lang },
-      sent,
+      key,
     ),
+  autosave: {
+    save: async ({ ctx, viewer, lang }, { candidature, filling }, typed) => {
+      const stored = draftTexts(filling, typed);
+      const content = { under: filling.questionnaire, texts: stored, lang };
+      const done = await saveTypedAnswers(ctx, viewer, candidature.id, content, null);
+      return done.ok ? ok({ stored }) : done;
+    },
+  },
   refusals: { DRAFT_CLOSED: dossierWords.DRAFT_CLOSED },
   next: (_, { path }) => `${path}?fait=brouillon`,
 });

@@ -5,11 +5,10 @@ import { json } from '#kit/http/answers.ts';
 interface Saved {
   readonly version: number;
   readonly savedAt: Date | null;
-  /** The new state of the page's `[data-autosave-progress]`. */
   readonly progress?: { readonly value: number; readonly text: string };
 }
 
-/** What `autosave.island.ts` reads after a save. The hour is written here, in the site's time zone and the page's language. */
+/** The released answer to a program that saves a text and accepts JSON. */
 export function savedAnswer(lang: Lang, { version, savedAt, progress }: Saved): Response {
   return json({
     version,

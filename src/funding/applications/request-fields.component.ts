@@ -1,0 +1,111 @@
+// What an application states, in its form and in a correction.
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import type { Cents } from '#kit/base/money.ts';
+import { ask } from '#kit/fields/ask.ts';
+import { type FormField, type RuleFault, showing } from '#kit/fields/form-field.ts';
+import type { FormFields } from '#kit/fields/grouped-fields.ts';
+import { worded } from '#kit/http/objection.ts';
+import type { Answers, Texts } from '#kit/questionnaire/answers.ts';
+import type { Filling } from '#kit/questionnaire/filling.ts';
+import { siretNote } from '#kit/questionnaire/filling-view.tsx';
+import { questionnaireField } from '#kit/questionnaire/form-fields.ts';
+import { deMinimisOn, shareOf } from '../calls/ceilings.rules.ts';
+import { callWords } from '../calls/messages.ts';
+import { fundingWords, instrumentNames } from '../core/messages.ts';
+import { type Request, storedStatements } from '../model/application.rules.ts';
+import { type Identity, identityOf } from '../model/beneficiary.rules.ts';
+import type { Call, CallRules } from '../model/call.rules.ts';
+import { identityQuestions } from './abroad.component.tsx';
+import { statementValues } from './forms.rules.ts';
+
+interface Asking {
+  readonly lang: Lang;
+  readonly today: string;
+  /** Without it, the call's questionnaire is left out. */
+  readonly filling: Filling | null;
+  /** For a correction: a post without the identity, the track, the instrument or the amount keeps these. */
+  readonly filed?: Request;
+}
+
+/** Held to the caps of the call, with the amount and the rule named. */
+export function requestField({ rules }: Call, asking: Asking): FormField<Request> {
+  const { lang, today, filling, filed } = asking;
+  const w = inLang(callWords, lang);
+  const orFiled = <Value>(field: FormField<Value>, held: (request: Request) => Value): FormField<Value> =>
+    filed ? field.ifAbsent(held(filed)) : field;
+  const ceiling = deMinimisOn(today);
+  const ranks = [...rules.tracks.keys()];
+  const track = ask.one(w.track, ranks, (rank) => ({
+    value: `${rank}`,
+    label: rules.tracks[rank]?.name ?? '',
+  }));
+  const instrument = ask.choice(fundingWords.instrument, instrumentNames, { among: rules.instruments });
+  const hint = worded(callWords.deMinimisHint, { ...ceiling, day: ceiling.since }, lang);
+  const who = {
+    identity: orFiled(identityField(asking), ({ siret, country, registration }) => ({
+      siret,
+      country,
+      registration,
+    })),
+    beneficiary: ask.text(w.legalName, { max: 140, mayOverrun: true }),
+    territory: ask.text(fundingWords.territory, { hint: w.territoryHint, max: 100, mayOverrun: true }),
+  };
+  const what = {
+    title: ask.text(w.title),
+    description: ask.long(w.description, { max: 5000, mayOverrun: true }),
+    track: orFiled(track, (one) => one.track),
+    instrument: orFiled(instrument, (one) => one.instrument),
+    costCents: ask.amount(w.cost, { hint: w.inEuros }).named('cost'),
+    askedCents: orFiled(ask.amount(w.asked, { hint: w.inEuros }).named('asked'), (one) => one.askedCents),
+  };
+  const answers = ask.each(rules.checklist, (label, rank) =>
+    ask.long(label, { max: 5000, mayOverrun: true }).named(`answer${rank}`),
+  );
+  const deMinimisCents: FormFields<Request>['deMinimisCents'] = rules.demands.includes('de_minimis')
+    ? ask.amount(w.deMinimis, { hint, min: 0 }).named('deMinimis')
+    : ask.fixed(null);
+  const replies = filling ? questionnaireField(filling, keptTexts(filed)) : ask.fixed<Answers>({});
+  return ask
+    .group({
+      ...ask.section(w.organisation, who, { kind: 'group' }),
+      ...ask.section(fundingWords.project, what, { kind: 'group' }),
+      ...ask.section(w.checklist, { answers }, { kind: 'group', hint: w.answerHint }),
+      deMinimisCents,
+      replies,
+    })
+    .check(({ askedCents, track: rank }) => outsideTrack(askedCents, rules.tracks[rank]))
+    .check(({ askedCents: amount, costCents }) => {
+      const share = rules.costShareMax ?? 10_000;
+      const limit = shareOf(costCents, share);
+      return amount > limit && { field: 'cost', code: 'OVER_COST_SHARE', amount, limit, share };
+    })
+    .check(({ askedCents, deMinimisCents: received }) => {
+      const amount = askedCents + (received ?? 0n);
+      const isOver = received !== null && amount > ceiling.limit;
+      return isOver && { ...ceiling, field: 'deMinimis', code: 'OVER_DE_MINIMIS', amount };
+    })
+    .map(({ identity, ...statements }): Request => ({ ...statements, ...identity }));
+}
+
+function identityField({ lang, filling }: Asking): FormField<Identity> {
+  const note = filling ? [siretNote(filling, 'siret')] : [];
+  return ask
+    .group({ siret: ask.hidden(), country: ask.hidden(), registration: ask.hidden() })
+    .resolve(identityOf)
+    .askedAs(showing(...identityQuestions(lang).toSpliced(1, 0, ...note)));
+}
+
+/** The questionnaire's conditions also test the statements that a correction leaves out. */
+function keptTexts(filed: Request | undefined): Texts {
+  if (!filed) return {};
+  const { siret = '', track = '', instrument = '', asked = '' } = statementValues(storedStatements(filed));
+  return { siret, track, instrument, asked };
+}
+
+function outsideTrack(amount: Cents, track: CallRules['tracks'][number] | undefined): RuleFault | null {
+  if (track?.maxCents && amount > track.maxCents)
+    return { field: 'asked', code: 'OVER_CAP', amount, limit: BigInt(track.maxCents), text: track.name };
+  if (track?.minCents && amount < track.minCents)
+    return { field: 'asked', code: 'UNDER_FLOOR', amount, limit: BigInt(track.minCents), text: track.name };
+  return null;
+}

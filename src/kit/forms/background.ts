@@ -1,0 +1,25 @@
+// What the server and the browser agree on, for a form that a script sends while its page stays on screen.
+
+/** The field that makes a post an autosave. In a header, a proxy could drop it, and the form would be filed. */
+export const autosaveField = '_autosave';
+
+/** With this header, a declared form answers in JSON: `{}`, or a `BackgroundRefusal` with the refusal's status. */
+export const backgroundHeader = 'totem-background';
+
+export interface BackgroundRefusal {
+  readonly message: string;
+}
+
+export interface AutosaveAnswer {
+  /** In the site's time zone and the page's language. */
+  readonly hour: string;
+  /** The hidden fields that the form must now send. Null removes one. */
+  readonly hidden: Readonly<Record<string, string | null>>;
+  /** The fields whose text was not stored. */
+  readonly unsaved: readonly string[];
+  readonly warning?: string | undefined;
+  /** The address that opens this draft again. */
+  readonly address?: string | undefined;
+  /** The new state of the page's `[data-autosave-progress]`. */
+  readonly progress?: { readonly value: number; readonly text: string } | undefined;
+}
