@@ -1,10 +1,17 @@
 import assert from 'node:assert/strict';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
-import { companyWithManager, inviteCompany, signInAs } from '../../../test/harness/company-steps.ts';
+import { publishEvent } from '../../../test/harness/community-steps.ts';
+import {
+  addColleague,
+  companyWithManager,
+  inviteCompany,
+  signInAs,
+} from '../../../test/harness/company-steps.ts';
 import { openPlaceCall } from '../../../test/harness/place-steps.ts';
 import { lastEntry, outbox, storedRow, storedRows } from '../../../test/harness/stored.ts';
-import { onPeople } from '../../../test/harness/world.ts';
+import { onPeople, story } from '../../../test/harness/world.ts';
 import { invitationRefusals } from '../../register/access/messages.ts';
+import { loadCompanyExample } from '../example/example.ts';
 import { homeWords } from './messages.ts';
 
 onPeople(
@@ -64,3 +71,41 @@ onPeople(
     (await team.get('/mon-entreprise')).shows(homeWords.noCompany);
   },
 );
+
+onPeople(
+  'listing an address as a colleague does not show where its holder goes for somebody else',
+  async (world) => {
+    const { name, manager, team } = await companyWithManager(world);
+    const email = 'leo@ailleurs.invalid';
+    await addColleague(manager, { name: 'Léo (fictif)', email, access: 'none' });
+    for (const [title, person, organisation] of [
+      ['Apéro', email, name],
+      ['Atelier', email, 'Ailleurs'],
+      ['Café', 'tiers@ailleurs.invalid', name],
+    ] as const) {
+      const event = await publishEvent(team, { title });
+      await world
+        .visitor()
+        .post(`/agenda/${event}`, { name: 'Inscrit (fictif)', email: person, organisation });
+    }
+    assert.equal((await storedRows(world, 'events.registration', { state: 'registered' })).length, 3);
+    const home = await manager.get('/mon-entreprise');
+    home.find('region', homeWords.open).shows('Atelier', 'Café');
+    for (const part of [
+      home.find('region', homeWords.ongoing),
+      await manager.get('/mon-entreprise/historique'),
+    ]) {
+      part.link('Apéro');
+      part.lacks('Atelier', 'Café');
+    }
+  },
+);
+
+story('the example has a company whose people open each of its pages', async (world) => {
+  await loadCompanyExample(world.ctx);
+  for (const role of ['manager', 'member']) {
+    const visitor = await world.enter(`mandate/company-${role}`);
+    for (const page of ['', '/equipe', '/historique'])
+      (await visitor.get(`/en/mon-entreprise${page}`)).find('heading', 'Lumivane (fictive)');
+  }
+});
