@@ -1,3 +1,11 @@
+export {
+  closingHourFault,
+  closingRefusals,
+  closingSentence,
+  closingText,
+  closingWords,
+  hasClosed,
+} from './closing/rules.ts';
 export { storedCompleteness } from './completeness/queries.ts';
 export {
   type Check,

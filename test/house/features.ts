@@ -149,6 +149,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
 
   intake: [
     'core',
+    'closing',
     'requests',
     'late-filing',
     'sign-up',

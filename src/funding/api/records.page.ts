@@ -1,16 +1,16 @@
 // Funding's share of /api/v1/calls and /api/v1/applications. A record holds only what its page shows to the same reader.
+
 import { z } from 'zod';
 import type { ApiRequest } from '#kit/api/resource.ts';
 import { saidShape } from '#kit/api/shapes.ts';
 import { memoize } from '#kit/base/memoize.ts';
 import { type ActionContext, actionContextOf } from '#kit/context/action-context.ts';
-import { civilDay } from '#kit/dates/instant.ts';
 import { answersShape, apiAnswers } from '#kit/questionnaire/reading/api.ts';
 import { findApplication, ownApplications, readAwards } from '../applications/queries.ts';
 import { publishedCalls } from '../ledger/envelopes.queries.ts';
 import { type Application, isImported } from '../model/application.rules.ts';
 import { applicationStates, stateOf } from '../model/application-state.rules.ts';
-import { type Call, callState, instruments, purposes } from '../model/call.rules.ts';
+import { type Call, callState, closingOf, instruments, purposes } from '../model/call.rules.ts';
 import { standings } from '../model/envelope.rules.ts';
 import { applicationPath, callPath } from '../model/paths.rules.ts';
 import { questionnaireOf } from '../model/questionnaire.rules.ts';
@@ -29,6 +29,7 @@ export const fundingCallRecord = z.object({
   state: z.enum(['to_come', 'open', 'closed']),
   opensOn: z.iso.date(),
   closesOn: z.iso.date().nullable().describe('Null: until the budget runs out'),
+  closesAt: z.string().nullable().describe('HH:MM in the site’s time zone. Null: the end of the last day'),
   purpose: z.enum(purposes),
   instruments: z.array(z.enum(instruments)),
   budget: saidShape,
@@ -46,9 +47,9 @@ export async function fundingCalls({
     slug: call.slug,
     version: call.version,
     title: call.title,
-    state: callState(call, civilDay(ctx.now())),
+    state: callState(call, ctx.now()),
     opensOn: call.opensOn,
-    closesOn: call.closesOn,
+    ...closingOf(call),
     purpose: call.purpose,
     instruments: [...call.rules.instruments],
     budget: call.envelope.name,

@@ -21,7 +21,7 @@ import { decideSignUp, signUpCallOf } from './sign-up.actions.ts';
 import { decideLateFiling, type InvitedApplicant, inviteApplicant } from './team.actions.ts';
 
 const approval = signUpApproval({
-  load: async (visit) => signUpCallOf(await managedCall(visit), actionContextOf(visit).today),
+  load: async (visit) => signUpCallOf(await managedCall(visit), visit.ctx.now()),
   answer: decideSignUp,
   next: ({ path }, isAccepted) => `${path}?${isAccepted ? 'invitation=validee' : 'fait=refus'}`,
   back: ({ path }) => `${path}/invitation`,
@@ -71,7 +71,7 @@ export const invitationForm = fieldScreens<Inviting, string, unknown, FormField<
     return {
       call,
       known: all.filter((one) => one.kind === 'applicant'),
-      signUps: await approval.table(visit, signUpCallOf(call, actionContextOf(visit).today)),
+      signUps: await approval.table(visit, signUpCallOf(call, visit.ctx.now())),
     };
   },
   fields: (visit, { known }) =>
@@ -99,6 +99,7 @@ export const lateFilingForm = lateFilingScreens(async (visit) => {
     path: callPath(call),
     applyPath: `${callPath(call)}/demande`,
     lastDay: call.closesOn,
+    closesAt: call.rules.closesAt,
     organisations: [
       ...known.filter((one) => one.kind !== 'territory').map(({ id, label }) => ({ id, name: label })),
       ...(await listOrganisations(visit.ctx)).filter((one) => one.kind === 'territory'),

@@ -1,9 +1,11 @@
 // What a grant call gives to the shared sign-up.
+
 import type { Applicant, Invitee, MailSite, SignUpAnswer, SignUpCall, SignUpKind } from '#intake/public.ts';
 import { answerSignUp, enterApplicant, requestSignUp } from '#intake/writes.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result } from '#kit/base/result.ts';
-import { type ActionContext, actionContextOf } from '#kit/context/action-context.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
 import type { Submitted } from '#kit/fields/submitted.ts';
 import type { Objection } from '#kit/http/objection.ts';
@@ -49,14 +51,14 @@ export async function openApplicant(
   return id;
 }
 
-export function signUpCallOf(call: Call, today: string): SignUpCall {
-  const manager = managerOn(call.envelope, today);
+export function signUpCallOf(call: Call, at: Date): SignUpCall {
+  const manager = managerOn(call.envelope, civilDay(at));
   return {
     key: callSubject(call.id),
     title: call.title,
     path: callPath(call),
     list: { path: callsPath, label: fundingWords.calls },
-    closed: callState(call, today) === 'open' ? null : fundingRefusals.CALL_NOT_OPEN,
+    closed: callState(call, at) === 'open' ? null : fundingRefusals.CALL_NOT_OPEN,
     contact: {
       name: manager?.name ?? null,
       organisationId: manager?.organisationId ?? null,
@@ -78,11 +80,11 @@ export const grantSignUps: SignUpKind = {
   area: 'funding',
   atAddress: async (visit) => {
     const call = await findCall(visit.ctx, visit.params['slug']);
-    return call ? signUpCallOf(call, actionContextOf(visit).today) : null;
+    return call ? signUpCallOf(call, visit.ctx.now()) : null;
   },
   withKey: async (visit, key) => {
     const call = (await readCalls(visit.ctx)).find((one) => callSubject(one.id) === key);
-    return call ? signUpCallOf(call, actionContextOf(visit).today) : null;
+    return call ? signUpCallOf(call, visit.ctx.now()) : null;
   },
 };
 
@@ -94,7 +96,7 @@ export function inviteColleague(
   sent: Submitted<Invitee>,
 ): Promise<Result<boolean, Objection>> {
   const team = present(hand.viewer.acting, 'an applicant has a mandate');
-  const request = { call: signUpCallOf(call, hand.today), mail: applicantMails.invitation, team };
+  const request = { call: signUpCallOf(call, hand.ctx.now()), mail: applicantMails.invitation, team };
   const values = { ...sent.values, organisation: team.organisationName, siret: null };
   return requestSignUp(hand, site, request, { ...sent, values });
 }

@@ -1,6 +1,6 @@
 import type { Piece } from '#evidence/public.ts';
 import { documentWords, draftFilesField } from '#intake/parts.tsx';
-import { documentFiles } from '#intake/public.ts';
+import { closingSentence, documentFiles } from '#intake/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import { type ActionContext, actionContextOf } from '#kit/context/action-context.ts';
@@ -27,7 +27,7 @@ import { callWords } from '../calls/messages.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
 import { findCall } from '../ledger/envelopes.queries.ts';
 import type { Request as Statements } from '../model/application.rules.ts';
-import type { Call } from '../model/call.rules.ts';
+import { type Call, callState, closingOf } from '../model/call.rules.ts';
 import { applicationPath, applyPath, callPath, draftPath, teamPath } from '../model/paths.rules.ts';
 import { questionnaireOf } from '../model/questionnaire.rules.ts';
 import { applicantMandates, fundingPermissions, isApplicant } from '../model/rights.rules.ts';
@@ -123,7 +123,7 @@ async function load(visit: Visit): Promise<Applying> {
     version: drawn.version,
     draft,
     files,
-    deadline: await deadlineFor(hand, call, organisationId),
+    deadline: await deadlineFor(hand, call, organisationId, arrivalOf(visit)),
     saving: await savingOf(visit),
     isMoved: !draft && !['', organisationId].includes(await hiddenField(visit, 'draftOf')),
   };
@@ -249,6 +249,9 @@ export const requestForm: FormScreens = fieldScreens<Applying, string, string, F
           )}
           <FillingNotices filling={filling} />
           {deadline && <p>{worded(draftWords.deadline, { day: deadline }, lang)}</p>}
+          {call.rules.closesAt && callState(call, visit.ctx.now()) === 'open' && (
+            <p>{closingSentence(closingOf(call), lang)}</p>
+          )}
           <Tracks lang={lang} call={call} />
         </>
       ),

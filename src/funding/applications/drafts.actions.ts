@@ -43,8 +43,8 @@ export async function saveDraft(
   { fields, files = new Map() }: DraftContent,
   once: string | null,
 ): Promise<Result<string, Objection<FundingRefusal>>> {
-  const { ctx, viewer, today } = hand;
-  if (callState(call, today) === 'to_come') return refuse({ field: null, code: 'CALL_NOT_OPEN' });
+  const { ctx, viewer } = hand;
+  if (callState(call, ctx.now()) === 'to_come') return refuse({ field: null, code: 'CALL_NOT_OPEN' });
   const draft = {
     callId: call.id,
     organisationId: present(viewer.acting, 'an applicant has a mandate').organisationId,

@@ -1,7 +1,7 @@
 import { type Piece, piecesOf } from '#evidence/public.ts';
 import { lateUntil } from '#intake/public.ts';
-import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import { among } from '#kit/db/parameters.ts';
 import { type Call, callState } from '../model/call.rules.ts';
 import { applicationSubject, callSubject } from '../model/paths.rules.ts';
@@ -38,13 +38,17 @@ export async function attachedFiles(ctx: Db, id: string | undefined): Promise<Pi
   return id ? (await piecesOf(ctx, applicationSubject(id))).filter((one) => !one.withdrawal) : [];
 }
 
-/** The last day for this organisation (null for a call without one), or false if it cannot submit today. */
+/** The last day for this organisation (null for a call without one), or false if it cannot submit at that moment. */
 export async function deadlineFor(
-  { ctx, today }: { readonly ctx: Db } & Pick<ActionContext, 'today'>,
+  { ctx }: { readonly ctx: Pick<Ctx, 'db' | 'now'> },
   call: Call,
   organisationId: string,
+  at: Date = ctx.now(),
 ): Promise<string | null | false> {
-  const state = callState(call, today);
+  const state = callState(call, at);
   if (state === 'open') return call.closesOn;
-  return state === 'closed' && ((await lateUntil(ctx, callSubject(call.id), organisationId, today)) ?? false);
+  return (
+    state === 'closed' &&
+    ((await lateUntil(ctx, callSubject(call.id), organisationId, civilDay(at))) ?? false)
+  );
 }

@@ -36,7 +36,7 @@ export function exchangeActions({ visit, application, reader }: Reading): [urgen
   const waits = (state: string): boolean =>
     takesRequests(application) && application.openRequests.some((one) => one.state === state);
   if (withAnyMandate(hand, (one) => isApplicant(one, application))) {
-    const correction = mayCorrect(application, hand.today)
+    const correction = mayCorrect(application, hand.ctx.now())
       ? [{ path: `${applicationPath(application.id)}/correction`, label: w.correct }]
       : [];
     return [waits('asked') ? [{ path, label: w.answer }] : [], correction];

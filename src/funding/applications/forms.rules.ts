@@ -64,10 +64,10 @@ export function readReport(form: Form, application: Application, fileCount: numb
 }
 
 /** Before the decision: when the manager asks for it, or while the call is open and no terms are proposed. */
-export function mayCorrect({ decision, proposal, openRequests, call }: Application, today: string): boolean {
+export function mayCorrect({ decision, proposal, openRequests, call }: Application, at: Date): boolean {
   if (decision !== null) return false;
   if (openRequests.some((one) => one.reason === 'incorrect')) return true;
-  return proposal === null && callState(callAt(call, call.versions.length), today) === 'open';
+  return proposal === null && callState(callAt(call, call.versions.length), at) === 'open';
 }
 
 /** Terms are proposed to one legal unit, for one amount, track and instrument. A correction of any of these ends them. */

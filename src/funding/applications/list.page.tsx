@@ -108,7 +108,7 @@ async function applicantActions(visit: Visit, call: Call): Promise<(Crumb & { ma
   const hand = actionContextOf(visit);
   const mandates = applicantMandates(visit.viewer);
   const button = { label: callWords.apply[visit.lang], main: true } as const;
-  if (callState(call, hand.today) === 'open') {
+  if (callState(call, hand.ctx.now()) === 'open') {
     if (mandates.length > 0) return [{ ...button, path: `${callPath(call)}/demande` }];
     return oversees(hand, call.envelope) ? [] : [{ ...button, path: `${callPath(call)}/inscription` }];
   }

@@ -1,8 +1,8 @@
+import { closingText } from '#intake/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatShare } from '#kit/base/numbers.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
-import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { formWords } from '#kit/forms/messages.ts';
 import { worded } from '#kit/http/objection.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -12,7 +12,7 @@ import { Fact } from '#kit/ui/fact.tsx';
 import type { Crumb } from '#kit/ui/page.tsx';
 import { fundingCrumb } from '../core/layout.component.tsx';
 import { fundingWords, instrumentNames } from '../core/messages.ts';
-import { type Call, callState, shareRules } from '../model/call.rules.ts';
+import { type Call, callState, closingOf, shareRules } from '../model/call.rules.ts';
 import { managerOn } from '../model/envelope.rules.ts';
 import { callPath, callsPath, envelopePath } from '../model/paths.rules.ts';
 import { questionnaireOf } from '../model/questionnaire.rules.ts';
@@ -45,7 +45,7 @@ export function callCrumbs(lang: Lang, call?: Call): Crumb[] {
 }
 
 export function CallBadge({ visit, call }: Props) {
-  const state = callState(call, actionContextOf(visit).today);
+  const state = callState(call, visit.ctx.now());
   return (
     <span class="badge" data-tone={state === 'open' ? 'success' : undefined}>
       {callWords[state][visit.lang]}
@@ -53,8 +53,8 @@ export function CallBadge({ visit, call }: Props) {
   );
 }
 
-export function lastDaySaid({ closesOn }: Call, lang: Lang, texts: RuleTexts = pageTexts): string {
-  return closesOn === null ? texts.terms.untilSpent[lang] : formatPartialDate(closesOn, lang);
+export function lastDaySaid(call: Call, lang: Lang): string {
+  return call.closesOn === null ? pageTexts.terms.untilSpent[lang] : closingText(closingOf(call), lang);
 }
 
 export function boundSaid(cents: number | null, lang: Lang, texts: RuleTexts = pageTexts): string {

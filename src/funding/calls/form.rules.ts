@@ -1,4 +1,6 @@
+import { closingHourFault, type closingRefusals } from '#intake/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
+import { parseHour } from '#kit/dates/parse-hour.ts';
 import { FormReader, rowsMax } from '#kit/forms/form-reader.ts';
 import type { Form } from '#kit/http/form.ts';
 import type { Item, Questionnaire } from '#kit/questionnaire/definition.ts';
@@ -39,24 +41,40 @@ function withRows(read: FormReader<string>, held: Questionnaire): Questionnaire 
   return { ...held, items: [...kept, ...sent.filter(({ key }) => !kept.some((one) => one.key === key))] };
 }
 
+type ClosingRefusal = keyof typeof closingRefusals;
+
+function readClosingHour(read: FormReader<string>, closesOn: string | null): string | null {
+  if (!read.has('closesAt')) return null;
+  const closesAt = parseHour(read.text('closesAt'));
+  const fault = closesAt === null ? 'HOUR_INVALID' : closingHourFault({ closesOn, closesAt });
+  if (fault) read.object('closesAt', fault);
+  return closesAt;
+}
+
 /** A call from its form, with everything that is wrong or contradictory in it (FND-01). */
 export function readCall(
   form: Form,
   held: Questionnaire = { items: [], rules: [], lastKey: rowsMax },
   heldSchedule: readonly ScheduleLine[] = [],
+  heldHour?: string,
 ) {
-  const read = new FormReader<'NO_INSTRUMENT' | 'DAY_BEFORE' | 'CAP_UNDER_FLOOR' | ScheduleRefusal>(form);
+  const read = new FormReader<
+    'NO_INSTRUMENT' | 'DAY_BEFORE' | 'CAP_UNDER_FLOOR' | ScheduleRefusal | ClosingRefusal
+  >(form);
   const title = read.said('title');
   const purpose = read.choice('purpose', purposes);
   const [opensOn, closesOn] = [read.day('opensOn'), read.optional('day', 'closesOn')];
   if (read.sound('opensOn') && closesOn !== null && closesOn < opensOn)
     read.object('closesOn', 'DAY_BEFORE', { day: opensOn });
+  // A program that knows nothing of closing hours does not remove one.
+  const closesAt = 'closesAt' in form.values ? readClosingHour(read, closesOn) : closesOn && heldHour;
   const bound = (field: string) => (read.has(field) ? Number(read.amount(field)) : null);
   // A program that knows nothing of schedules does not remove one.
   const sendsSchedule = Object.keys(form.values).some((name) => name.startsWith('schedule-'));
   const schedule = sendsSchedule ? readSchedule(read) : heldSchedule;
   const rules: CallRules = {
     ...(schedule.length > 0 && { schedule }),
+    ...(closesAt && { closesAt }),
     ...((read.has('descriptionFr') || read.has('descriptionEn')) && {
       description: read.said('description', 10_000),
     }),
@@ -101,6 +119,7 @@ export function callValues({
     purpose,
     opensOn,
     closesOn: closesOn ?? '',
+    closesAt: rules.closesAt ?? '',
     contact: rules.contact ?? '',
     acceptMonths: String(rules.acceptMonths ?? ''),
     threshold: hundredthsText(rules.threshold.cents),

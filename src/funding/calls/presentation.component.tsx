@@ -43,7 +43,7 @@ export function CallSummary({ visit, call }: Props): VNode {
         </Fact>
         <Fact term={w.closesOn}>
           {lastDaySaid(call, lang)}
-          {call.closesOn !== null && <p class="muted">{w.closingRule}</p>}
+          {call.closesOn !== null && !call.rules.closesAt && <p class="muted">{w.closingRule}</p>}
         </Fact>
         {contact && <Fact term={w.contact}>{contact}</Fact>}
         <Fact term={w.rulesFile}>

@@ -1,3 +1,4 @@
+import { closingWords } from '#intake/public.ts';
 import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
 import { choicesOf, type Question } from '#kit/forms/questions.tsx';
 import { instrumentNames } from '../core/messages.ts';
@@ -17,6 +18,13 @@ export function callQuestions(lang: Lang): Question[] {
     { kind: 'choice', name: 'purpose', label: w.purpose, choices: choicesOf(inLang(purposeNames, lang)) },
     { kind: 'day', name: 'opensOn', label: w.opensOn },
     { kind: 'day', name: 'closesOn', label: w.closesOn, optional: true },
+    {
+      kind: 'hour',
+      name: 'closesAt',
+      label: closingWords.hour[lang],
+      hint: closingWords.hourHint[lang],
+      optional: true,
+    },
     { kind: 'group', name: 'instruments', label: w.instruments, questions: ticks(instrumentNames) },
     {
       kind: 'rows',

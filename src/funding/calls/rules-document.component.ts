@@ -8,7 +8,7 @@ import type { PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
 import { letterheadAt } from '#people/public.ts';
 import type { Call } from '../model/call.rules.ts';
 import { managerOn } from '../model/envelope.rules.ts';
-import { boundSaid, callFacts, lastDaySaid, preparationOf } from './call.component.tsx';
+import { boundSaid, callFacts, preparationOf } from './call.component.tsx';
 import { rulesDocumentWords, documentRuleTexts as texts } from './rules-document.messages.ts';
 
 /** One version of a call, with the texts, the manager and the letterhead of its publication. */
@@ -27,7 +27,10 @@ export async function rulesPdf(ctx: Ctx, call: Call, lang: Lang): Promise<Uint8A
     at: publishedAt,
     meta: [
       { label: w.opensOn, value: formatPartialDate(call.opensOn, lang) },
-      { label: w.closesOn, value: lastDaySaid(call, lang, texts) },
+      {
+        label: w.closesOn,
+        value: call.closesOn === null ? texts.terms.untilSpent[lang] : formatPartialDate(call.closesOn, lang),
+      },
       ...(call.rules.contact ? [{ label: w.contact, value: call.rules.contact }] : []),
     ],
     blocks: [
@@ -43,13 +46,14 @@ export async function rulesPdf(ctx: Ctx, call: Call, lang: Lang): Promise<Uint8A
 
 function rulesBlocks(call: Call, lang: Lang): PdfBlock[] {
   const w = inLang(rulesDocumentWords, lang);
-  const { description, tracks } = call.rules;
+  const { description, tracks, closesAt } = call.rules;
   const bound = (cents: number | null): string => boundSaid(cents, lang, texts);
   const blocks: PdfBlock[] = [];
   if (call.envelope.standing === 'rehearsal') blocks.push({ kind: 'note', text: w.rehearsal });
   if (description)
     blocks.push({ kind: 'markdown', text: description[lang], lang: untranslated(description, lang) });
-  if (call.closesOn !== null) blocks.push({ kind: 'paragraph', text: w.closingRule });
+  if (call.closesOn !== null)
+    blocks.push({ kind: 'paragraph', text: closesAt ? w.closingHourRule(closesAt) : w.closingRule });
   return [
     ...blocks,
     {

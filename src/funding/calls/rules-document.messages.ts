@@ -9,6 +9,12 @@ export const rulesDocumentWords = {
     fr: 'Les demandes sont acceptées jusqu’à 23 h 59 min 59 s le dernier jour, dans le fuseau horaire du site. L’heure de réception fait foi.',
     en: 'Applications must be received by 23:59:59 on the last day, in this site’s time zone.',
   },
+  closingHourRule: {
+    fr: (hour: string): string =>
+      `Les demandes doivent être reçues avant ${hour} le dernier jour, dans le fuseau horaire du site. L’heure de réception fait foi.`,
+    en: (hour: string): string =>
+      `Applications must be received before ${hour} on the last day, in this site’s time zone.`,
+  },
   tracks: { fr: 'Volets', en: 'Tracks' },
   track: { fr: 'Volet', en: 'Track' },
   min: { fr: 'Plancher', en: 'Minimum' },

@@ -29,7 +29,7 @@ export async function correctCall(hand: ActionContext, call: Call, sent: Sent): 
     const read = new FormReader<FundingRefusal>(sent.form);
     const reason = read.text('reason', 2000);
     if (!(await holdCall(tx, call, 'no key update'))) read.object(null, 'CALL_CHANGED');
-    const typed = readCall(sent.form, questionnaireOf(call.rules), call.rules.schedule);
+    const typed = readCall(sent.form, questionnaireOf(call.rules), call.rules.schedule, call.rules.closesAt);
     if (!typed.ok) {
       const own = read.result(null);
       return refuse(...(own.ok ? [] : own.refusals), ...typed.refusals);
@@ -87,7 +87,8 @@ export async function addVersion(
   };
   const usual = callWords.questionnaireReason;
   const said = reason === usual.fr || reason === usual.en ? usual : { fr: reason, en: reason };
-  const change = { version, closedOn: call.closesOn, closesOn, reason: said, keepsFiled: true };
+  const hours = { closedAt: call.rules.closesAt, closesAt: rules.closesAt };
+  const change = { ...hours, version, closedOn: call.closesOn, closesOn, reason: said, keepsFiled: true };
   await mailTeams(tx, at, audience, versionMail(change));
   return { event: 'funding_call.corrected', subject: callSubject(call.id), data: { version } };
 }

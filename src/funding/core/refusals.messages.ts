@@ -1,3 +1,4 @@
+import { closingRefusals } from '#intake/public.ts';
 import type { Result } from '#kit/base/result.ts';
 import type { FieldRefusal } from '#kit/forms/form-reader.ts';
 import { siretRefusals } from '#kit/forms/read-siret.ts';
@@ -9,6 +10,7 @@ export type FundingRefusal = keyof typeof fundingRefusals | FieldRefusal;
 export type FundingAnswer = Promise<Result<unknown, Objection<FundingRefusal>>>;
 
 export const fundingRefusals = {
+  ...closingRefusals,
   OVER_ENVELOPE: {
     fr: 'Il faudrait {amount} d’autorisations d’engagement ; il en reste {limit} dans l’enveloppe.',
     en: 'This requires {amount} in commitment authorisations, but the budget has only {limit} left.',

@@ -200,7 +200,7 @@ export function correctApplication(
   lang: Lang,
 ): Answer {
   return exchange(hand, 'applicant', seen, sent, async ({ tx, at, application, requests }) => {
-    if (!mayCorrect(application, hand.today)) return refuse({ field: null, code: 'NO_CORRECTION_ASKED' });
+    if (!mayCorrect(application, hand.ctx.now())) return refuse({ field: null, code: 'NO_CORRECTION_ASKED' });
     const files = await attachedFiles({ db: readOnly(tx) }, seen.id);
     const { call } = application;
     const missing = missingFiles(filedRequest(call, sent.values), ownFieldsOf(call.rules), files, lang);
@@ -237,7 +237,7 @@ export async function attachLater(hand: ActionContext, seen: Application, sent: 
   const upload = sent.values;
   await storeFiles(hand.ctx, upload.files);
   return exchange(hand, 'applicant', seen, sent, async ({ tx, at, application }) => {
-    if (!mayCorrect(application, hand.today)) return refuse({ field: null, code: 'NO_CORRECTION_ASKED' });
+    if (!mayCorrect(application, hand.ctx.now())) return refuse({ field: null, code: 'NO_CORRECTION_ASKED' });
     const [slot, addedBy] = [upload.slot + afterFiling, `person/${hand.viewer.personId}`];
     await attachFiles(tx, upload.files, { subject: applicationSubject(seen.id), slot, at, addedBy });
     return ok({ event: 'piece.added', subject: 'attached', says: exchangeMails.attached });

@@ -84,13 +84,13 @@ export const correctionForm = fieldScreens<Correcting, string, unknown, FormFiel
     const request = requestField(application.call, { lang: visit.lang, today, filling, filed: application });
     const isOpen = ask
       .fixed(null)
-      .check(() => !mayCorrect(application, today) && { field: null, code: 'NO_CORRECTION_ASKED' });
+      .check(() => !mayCorrect(application, visit.ctx.now()) && { field: null, code: 'NO_CORRECTION_ASKED' });
     return ask.group({ isOpen, request }).map((values) => values.request);
   },
   page: (visit, { application, files, filling }) => {
     const { lang } = visit;
     const w = inLang(exchangeWords, lang);
-    const isOpen = mayCorrect(application, actionContextOf(visit).today);
+    const isOpen = mayCorrect(application, visit.ctx.now());
     return {
       title: filingWords.correct[lang],
       lead: w.correctionLead,

@@ -157,7 +157,7 @@ export const showExchanges: Screen = async (visit) => {
     ],
     notice: done ? { kind: 'success', text: done === 'correction' ? w.corrected : w.sent } : null,
     actions:
-      answers && mayCorrect(application, hand.today)
+      answers && mayCorrect(application, hand.ctx.now())
         ? [
             {
               path: `${applicationPath(application.id)}/correction`,

@@ -1,5 +1,7 @@
+import { hasClosed } from '#intake/public.ts';
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { memoize } from '#kit/base/memoize.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import type { Questionnaire } from '#kit/questionnaire/definition.ts';
 import type { Envelope } from './envelope.rules.ts';
 
@@ -66,6 +68,8 @@ export interface CallRules {
   /** In Markdown. This field and those below are absent from a call that has none. */
   readonly description?: Said;
   readonly contact?: string;
+  /** The closing hour on its last day. Read it with `closingOf`. */
+  readonly closesAt?: string;
   readonly schedule?: readonly ScheduleLine[];
   /** Read these three with `questionnaireOf`. Rows are no longer written. */
   readonly questionnaire?: Questionnaire;
@@ -120,9 +124,16 @@ export function callCitation({ versions, version, title }: Call, lang: Lang): st
   return lang === 'fr' ? `appel « ${name} », version ${version}` : `call “${name}”, version ${version}`;
 }
 
-export function callState({ opensOn, closesOn }: Call, today: string): 'to_come' | 'open' | 'closed' {
-  if (today < opensOn) return 'to_come';
-  return closesOn !== null && today > closesOn ? 'closed' : 'open';
+export function closingOf({ closesOn, rules }: CallContent): {
+  closesOn: string | null;
+  closesAt: string | null;
+} {
+  return { closesOn, closesAt: rules.closesAt ?? null };
+}
+
+export function callState(call: Call, at: Date): 'to_come' | 'open' | 'closed' {
+  if (civilDay(at) < call.opensOn) return 'to_come';
+  return hasClosed(closingOf(call), at) ? 'closed' : 'open';
 }
 
 export function isPublished({ rules }: Call): boolean {

@@ -45,7 +45,7 @@ export async function applyingTasks(
   const permissions = await latePermissions(ctx, { organisationId });
   const isNewlyInvited = role === 'beneficiary' && filed.length === 0 && drafts.length === 0;
   const toApply = calls.flatMap((call): Task[] => {
-    const state = callState(call, today);
+    const state = callState(call, ctx.now());
     const late = permissions.find((one) => one.call === callSubject(call.id) && one.until >= today);
     const hasDraft = drafts.some((one) => one.callId === call.id);
     const isOpen = state === 'open' || (state === 'closed' && late !== undefined);

@@ -52,7 +52,7 @@ export const fundingItems: CompanySource = async (visit) => {
   const own = await applicationsFiledBy(context, applicantIds);
   const drafts = applicantIds.length > 0 ? await draftsOf(ctx, applicantIds) : [];
   const calls = (await readCalls(ctx)).filter(
-    (one) => isPublished(one) && callState(one, context.today) === 'open',
+    (one) => isPublished(one) && callState(one, context.ctx.now()) === 'open',
   );
   const toDo = ({ path, label, due }: Task): CompanyItem => ({
     section: 'todo',

@@ -11,6 +11,8 @@ export interface LateFilingCall {
   readonly applyPath: string;
   /** Null for a call without a closing date. */
   readonly lastDay: string | null;
+  /** With a closing hour, the rest of the last day can be allowed too. */
+  readonly closesAt?: string | null | undefined;
   readonly organisations: readonly { readonly id: string; readonly name: string }[];
   /** Who gets the mail in the organisation. */
   readonly roles: readonly Role[];

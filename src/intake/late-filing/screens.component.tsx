@@ -32,13 +32,17 @@ function organisationField({ viewer }: Visit, { organisations }: LateFilingCall)
 
 function permissionFields(visit: Visit, call: LateFilingCall): FormField<LateFiling> {
   const w = lateFilingWords;
-  const { lastDay } = call;
+  const { lastDay, closesAt } = call;
+  const isTooEarly = (until: string): boolean =>
+    lastDay !== null && (closesAt ? until < lastDay : until <= lastDay);
   return ask
     .group<LateFiling>({
       organisationId: organisationField(visit, call),
       until: ask
         .day(w.until)
-        .check((until) => lastDay !== null && until <= lastDay && { code: 'NOT_AFTER_CLOSING', day: lastDay })
+        .check(
+          (until) => lastDay !== null && isTooEarly(until) && { code: 'NOT_AFTER_CLOSING', day: lastDay },
+        )
         .check((until, { today }) => until < today && 'DAY_PAST'),
       reason: ask.long(w.reason, { hint: w.reasonHint, max: 2000 }),
     })

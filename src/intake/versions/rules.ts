@@ -1,5 +1,6 @@
 import type { Said } from '#kit/base/i18n.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { closingSentence } from '../closing/rules.ts';
 
 /** One thing that differs between two versions. Null where a version does not have it. */
 export interface Difference {
@@ -13,6 +14,9 @@ export interface NewVersion {
   /** The last days of the previous version and of this one; null without a closing date. */
   readonly closedOn: string | null;
   readonly closesOn: string | null;
+  /** Their closing hours, if they have one. */
+  readonly closedAt?: string | null | undefined;
+  readonly closesAt?: string | null | undefined;
   readonly reason: Said | null;
   /** The mail also goes to those who have filed, and whose application keeps its version. */
   readonly keepsFiled?: boolean;
@@ -35,12 +39,14 @@ export function versionMail(change: NewVersion): Said {
   return { fr: lines.fr.filter(Boolean).join('\n'), en: lines.en.filter(Boolean).join('\n') };
 }
 
-function closingChange({ closedOn, closesOn }: NewVersion): Said | null {
-  if (closesOn === closedOn) return null;
+function closingChange(change: NewVersion): Said | null {
+  const { closedOn, closesOn, closedAt = null, closesAt = null } = change;
+  if (closesOn === closedOn && closesAt === closedAt) return null;
+  if (closesAt !== null) return { fr: closingSentence(change, 'fr'), en: closingSentence(change, 'en') };
   if (closesOn === null)
     return { fr: 'L’appel n’a plus de date de clôture.', en: 'The call no longer has a closing date.' };
   const [fr, en] = [formatPartialDate(closesOn, 'fr'), formatPartialDate(closesOn, 'en')];
-  return closedOn !== null && closesOn > closedOn
+  return closedOn !== null && closesOn >= closedOn
     ? {
         fr: `L’appel est prolongé jusqu’au ${fr} inclus.`,
         en: `The call is extended up to and including ${en}.`,

@@ -24,6 +24,7 @@ export const labelCallRecord = z.object({
   state: z.enum(['to_come', 'open', 'closed']).nullable(),
   opensOn: partialDate,
   closesOn: partialDate,
+  closesAt: z.string().nullable().describe('HH:MM in the site’s time zone. Null: the end of the last day'),
   permanent: z.boolean(),
   url: z.string(),
 });
@@ -44,6 +45,7 @@ export async function labelCalls({
       state: state === 'not_known' ? null : state,
       opensOn: call.opens,
       closesOn: call.closes,
+      closesAt: call.content.closesAt ?? null,
       permanent: call.kind === 'permanent',
       url: `${publicUrl}/appels/${call.slug}`,
     };

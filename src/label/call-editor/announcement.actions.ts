@@ -16,7 +16,7 @@ export async function announceEdition(
   const db = tx.withTables<LabelTables>();
   const previous = await db
     .selectFrom('label.edition')
-    .select('closes')
+    .select(['closes', 'content'])
     .where('slug', '=', slug)
     .where('version', '=', version - 1)
     .executeTakeFirst();
@@ -50,6 +50,8 @@ export async function announceEdition(
       version,
       closedOn: previous.closes && lastDay(previous.closes),
       closesOn: closes && lastDay(closes),
+      closedAt: previous.content.closesAt,
+      closesAt: edition.content.closesAt,
       reason: edition.content.effect ?? null,
     }),
   );

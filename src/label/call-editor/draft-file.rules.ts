@@ -41,6 +41,7 @@ export function nextEditionFile(edition: ReadEdition, { slug, name }: Started): 
   const variants = listUnder(file, 'variants').map((one): Json => ({ ...(one as JsonObject), given: null }));
   return {
     ...file,
+    ...('closesAt' in file && { closesAt: null }),
     ...{ slug, version: 1, name: { ...name }, opens: null, closes: null, variants },
     ...{ facts: [], conflicts: [], unknowns: [] },
   };

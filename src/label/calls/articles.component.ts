@@ -166,7 +166,10 @@ function frameRows({ call, lang, texts }: Composed): PdfFact[] {
       : []),
     {
       label: label.closesOn,
-      value: call.kind === 'permanent' ? label.noDeadline : formatPartialDate(call.closes, lang),
+      value:
+        call.kind === 'permanent'
+          ? label.noDeadline
+          : [formatPartialDate(call.closes, lang), call.content.closesAt].filter(Boolean).join(', '),
     },
     { label: label.ceiling, value: call.numerusClausus === null ? ceiling : String(call.numerusClausus) },
     { label: label.validity, value: durationSaid(parameters, lang, texts.call) ?? w.unknown },

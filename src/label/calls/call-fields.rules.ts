@@ -1,3 +1,4 @@
+import { closingWords } from '#intake/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { measureKeys, measures } from '../model/call-content.rules.ts';
 import type { DraftField, DraftList } from '../model/draft-field.rules.ts';
@@ -57,6 +58,14 @@ export const frameFields: readonly DraftField[] = [
     width: 'short',
     label: said('Ferme le', 'Closes on'),
     hint: dateHint,
+  },
+  {
+    kind: 'text',
+    name: 'closesAt',
+    optional: true,
+    width: 'short',
+    label: closingWords.hour,
+    hint: closingWords.hourHint,
   },
   {
     ...{ kind: 'number', name: 'numerusClausus' },

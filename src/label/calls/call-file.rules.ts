@@ -1,5 +1,8 @@
 import { z } from 'zod';
+import { closingHourFault } from '#intake/public.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { isPlainDate } from '#kit/dates/calendar.ts';
+import { parseHour } from '#kit/dates/parse-hour.ts';
 import { isPartialDate } from '#kit/dates/partial-date.ts';
 import { allItems, isFile, questionnaireShape } from '#kit/questionnaire/definition.ts';
 import { publishable } from '#kit/questionnaire/editor/edits.ts';
@@ -56,6 +59,7 @@ export const callFile = z.object({
   kind: z.enum(['permanent', 'dated']),
   opens: partialDate,
   closes: partialDate,
+  closesAt: z.string().transform(parseHour).pipe(z.string()).nullish(),
   numerusClausus: z.int().positive().nullable(),
   territory: said,
   regulation: said.nullable().default(null),
@@ -128,6 +132,7 @@ export interface CallFault {
     | 'KEY_TWICE'
     | 'PERMANENT_CLOSES'
     | 'CLOSES_BEFORE_OPENING'
+    | 'CLOSING_HOUR'
     | 'NO_EFFECT'
     | 'QUESTIONNAIRE'
     | RuleFault['code']
@@ -159,6 +164,9 @@ export function readCallFile(value: unknown): Result<ReadEdition, CallFault> {
     faults.push({ code: 'PERMANENT_CLOSES', at: 'closes' });
   if (file.opens !== null && file.closes !== null && latest(file.closes) < file.opens)
     faults.push({ code: 'CLOSES_BEFORE_OPENING', at: 'closes' });
+  const closesOn = file.closes !== null && isPlainDate(file.closes) ? file.closes : null;
+  if (closingHourFault({ closesOn, closesAt: file.closesAt }))
+    faults.push({ code: 'CLOSING_HOUR', at: 'closesAt' });
   if (file.version > 1 && file.effect === null) faults.push({ code: 'NO_EFFECT', at: 'effect' });
   const content = contentOf(file);
   faults.push(...questionnaireFaults(file));
@@ -197,6 +205,7 @@ function contentOf(file: CallFile): CallContent {
     })),
   });
   return {
+    ...(file.closesAt && { closesAt: file.closesAt }),
     territory: file.territory,
     regulation: file.regulation,
     scale: file.scale,
@@ -306,7 +315,7 @@ export function callFileOf({ content, ...edition }: ReadEdition): Readonly<Recor
 }
 
 const first =
-  'slug key slot criterion version name fr en kind opens closes numerusClausus territory regulation says ask looksAt weight threshold guidance scale expertises variants measure needs values value active effect parameters sources criteria rules cases'.split(
+  'slug key slot criterion version name fr en kind opens closes closesAt numerusClausus territory regulation says ask looksAt weight threshold guidance scale expertises variants measure needs values value active effect parameters sources criteria rules cases'.split(
     ' ',
   );
 

@@ -219,6 +219,10 @@ export const publishCallWords = {
     fr: () => 'La date de clôture est antérieure à la date d’ouverture.',
     en: () => 'The closing date is before the opening date.',
   },
+  CLOSING_HOUR: {
+    fr: () => 'Une heure de clôture demande un jour précis. Pour fermer à minuit, laissez-la vide.',
+    en: () => 'A closing time needs an exact day. To close at midnight, leave it blank.',
+  },
   NO_EFFECT: {
     fr: () => 'Indiquez ce que cette version change et qui est concerné.',
     en: () => 'State what this version changes and who is affected.',

@@ -17,6 +17,12 @@ test('a dated call closes at midnight in Paris, at the end of its last day (F2.3
   for (const [at, kind] of cases) assert.equal(callDoor(networks, new Date(at)).kind, kind, at);
 });
 
+test('a closing hour ends the last day earlier', () => {
+  const call = { ...dated('2027-01-01', '2027-02-02'), content: { closesAt: '12:00' } };
+  const kinds = ['10:59:59', '11:00:00'].map((time) => callDoor(call, new Date(`2027-02-02T${time}Z`)).kind);
+  assert.deepEqual(kinds, ['open', 'closed']);
+});
+
 test('a permanent call never closes; one without a known closing takes nothing', () => {
   const now = new Date('2026-11-23T09:00:00Z');
   assert.deepEqual(callDoor({ kind: 'permanent', opens: '2014-02-01', closes: null }, now), {

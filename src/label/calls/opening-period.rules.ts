@@ -1,3 +1,4 @@
+import { hasClosed } from '#intake/public.ts';
 import { lastDay } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { earliestDay, type PartialDate } from '#kit/dates/partial-date.ts';
@@ -5,9 +6,9 @@ import type { CandidatureState } from '../model/candidature-states.rules.ts';
 
 /** Whether a call takes candidatures. `until` is its last day, null for a call « sans date butoir » (F1.1). */
 export type CallDoor =
-  | { readonly kind: 'open'; readonly until: PartialDate | null }
+  | { readonly kind: 'open'; readonly until: PartialDate | null; readonly closesAt?: string }
   | { readonly kind: 'to_come'; readonly opens: PartialDate }
-  | { readonly kind: 'closed'; readonly closes: PartialDate }
+  | { readonly kind: 'closed'; readonly closes: PartialDate; readonly closesAt?: string }
   /** A dated call whose closing nobody knows: nothing can be received in time. */
   | { readonly kind: 'not_known' };
 
@@ -15,18 +16,23 @@ export interface CallDates {
   readonly kind: 'permanent' | 'dated';
   readonly opens: PartialDate | null;
   readonly closes: PartialDate | null;
+  readonly content?: { readonly closesAt?: string };
 }
 
 /**
  * Does a call take candidatures at this instant (LBL-02)? From the first instant of its first day to the last of its last one, on the
  * clock of Paris: « le 11 avril à minuit » (F2.3) is the end of the 11th. What arrives at 24:00:00 arrives on the 12th, too late.
+ * A closing hour ends the last day earlier.
  */
-export function callDoor({ kind, opens, closes }: CallDates, at: Date): CallDoor {
+export function callDoor({ kind, opens, closes, content }: CallDates, at: Date): CallDoor {
   const today = civilDay(at);
   if (opens !== null && today < earliestDay(opens)) return { kind: 'to_come', opens };
   if (kind === 'permanent') return { kind: 'open', until: null };
   if (closes === null) return { kind: 'not_known' };
-  return today > lastDay(closes) ? { kind: 'closed', closes } : { kind: 'open', until: closes };
+  const hour = content?.closesAt ? { closesAt: content.closesAt } : {};
+  return hasClosed({ closesOn: lastDay(closes), ...hour }, at)
+    ? { kind: 'closed', closes, ...hour }
+    : { kind: 'open', until: closes, ...hour };
 }
 
 /**

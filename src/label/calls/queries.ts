@@ -1,9 +1,9 @@
 import type { Selectable, SelectQueryBuilder } from 'kysely';
+import { hasClosed } from '#intake/public.ts';
 import { cached } from '#journal/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { lastDay } from '#kit/dates/calendar.ts';
-import { civilDay } from '#kit/dates/instant.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import { type CallContent, wholeContent } from '../model/call-content.rules.ts';
 import { noCallSlug } from '../model/no-call.rules.ts';
@@ -81,9 +81,11 @@ export async function openEditions(ctx: Pick<Ctx, 'db' | 'now'>): Promise<OpenEd
     .orderBy('slug')
     .orderBy('version', 'desc')
     .execute();
-  const today = civilDay(ctx.now());
   return rows
-    .filter(({ closes }) => closes === null || lastDay(closes) >= today)
+    .filter(
+      ({ closes, content: { closesAt } }) =>
+        !hasClosed({ closesOn: closes && lastDay(closes), closesAt }, ctx.now()),
+    )
     .map(({ id, slug, name_fr: fr, name_en: en, content }) => ({
       ...{ id, slug, name: { fr, en } },
       content: wholeContent(content),

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { readCallFile } from './call-file.rules.ts';
+import { callFileOf, readCallFile } from './call-file.rules.ts';
 
 const text = readFileSync(new URL('../../../example/call-2014.json', import.meta.url), 'utf8');
 type Loose = Record<string, unknown> & {
@@ -72,4 +72,17 @@ test('a file of another shape is refused with the places that differ', () => {
   const read = readCallFile({ slug: 'x' });
   assert.ok(!read.ok && read.refusals.every((one) => one.code === 'SHAPE'));
   assert.ok(!readCallFile(null).ok);
+});
+
+test('a closing hour is read as people write it, is kept by an erratum, and needs an exact day', () => {
+  const read = (closes: string, closesAt: string) =>
+    readCallFile({ ...shipped(), kind: 'dated', closes, closesAt });
+  const noon = read('2027-02-02', '12h');
+  assert.ok(noon.ok);
+  assert.equal(callFileOf(noon.value)['closesAt'], '12:00');
+  const faults = [read('2027-02', '12h'), read('2027-02-02', 'minuit'), read('2027-02-02', 'tard')];
+  assert.deepEqual(
+    faults.map((one) => !one.ok && one.refusals.map(({ code, at }) => `${at} ${code}`).join()),
+    ['closesAt CLOSING_HOUR', 'closesAt CLOSING_HOUR', 'closesAt SHAPE'],
+  );
 });

@@ -1,3 +1,4 @@
+import { closingText } from '#intake/public.ts';
 import { type InLang, inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { formatPartialDate, type PartialDate } from '#kit/dates/partial-date.ts';
@@ -66,7 +67,7 @@ export function CallTerms({ visit, call }: Props) {
 export function CallClosing({ visit, call }: Props) {
   const { lang } = visit;
   if (call.kind === 'permanent') return <>{labelWords.noDeadline[lang]}</>;
-  const said = formatPartialDate(call.closes, lang);
+  const said = closingText({ closesOn: call.closes, closesAt: call.content.closesAt }, lang);
   return call.closes === null ? <Unknown text={said} /> : <time datetime={call.closes}>{said}</time>;
 }
 

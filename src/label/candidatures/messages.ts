@@ -18,6 +18,9 @@ export const openingWords = {
         until === null
           ? 'Permanent, sans date limite.'
           : `Ouvert jusqu’au ${until} à minuit, ${timeZoneName('fr')}. Le dossier doit être déposé avant minuit.`,
+      openUntilHour: (moment: string) =>
+        `Ouvert jusqu’au ${moment}. Le dossier doit être déposé avant cette heure.`,
+      closedAtHour: (moment: string) => `Fermé depuis le ${moment}.`,
       to_come: (day: string) => `Ouvre le ${day}.`,
       closed: (day: string) => `Fermé depuis le ${day} à minuit, ${timeZoneName('fr')}.`,
       not_known: 'La date de clôture de cet appel n’est pas connue : il n’est pas possible de candidater.',
@@ -27,6 +30,8 @@ export const openingWords = {
         until === null
           ? 'Always open, with no deadline.'
           : `Open until the end of ${until} (midnight, ${timeZoneName('en')}). You must submit before midnight.`,
+      openUntilHour: (moment: string) => `Open until ${moment}. You must submit before that time.`,
+      closedAtHour: (moment: string) => `Closed on ${moment}.`,
       to_come: (day: string) => `Opens on ${day}.`,
       closed: (day: string) => `Closed at the end of ${day} (midnight, ${timeZoneName('en')}).`,
       not_known: 'Its closing date is not known, so you cannot apply.',

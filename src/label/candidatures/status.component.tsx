@@ -1,3 +1,4 @@
+import { closingText } from '#intake/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
@@ -56,6 +57,10 @@ export function StandingNotice({ visit, candidature }: CandidatureSignsProps) {
 /** Whether a call takes candidatures, with its dates and the rule of its last instant. */
 export function doorSaid(door: CallDoor, lang: Lang): string {
   const w = openingWords.door[lang];
+  if (door.kind === 'open' && door.closesAt)
+    return w.openUntilHour(closingText({ ...door, closesOn: door.until }, lang));
+  if (door.kind === 'closed' && door.closesAt)
+    return w.closedAtHour(closingText({ ...door, closesOn: door.closes }, lang));
   if (door.kind === 'open') return w.open(door.until === null ? null : formatPartialDate(door.until, lang));
   if (door.kind === 'to_come') return w.to_come(formatPartialDate(door.opens, lang));
   return door.kind === 'closed' ? w.closed(formatPartialDate(door.closes, lang)) : w.not_known;

@@ -238,6 +238,8 @@ export interface CallFact {
 
 /** The content of one edition, as `label.edition.content` keeps it. */
 export interface CallContent {
+  /** The closing hour on its last day. Absent from an edition that has none. */
+  readonly closesAt?: string;
   readonly territory: Said;
   /** The text of the regulation, paragraphs apart by an empty line; null where it is not known. */
   readonly regulation: Said | null;

@@ -101,7 +101,6 @@ async function championsOf(ctx: TerritoryCtx, cohort: Cohort): Promise<Announced
 async function outlineOf(
   ctx: TerritoryCtx,
   site: OwnSite,
-  today: string,
   rows: readonly DirectoryRow[],
 ): Promise<Outline> {
   const { id, slug } = ctx.territory;
@@ -112,7 +111,7 @@ async function outlineOf(
     .filter((one) => one.owner.id === id)
     .sort((a, b) => Number(Boolean(a.callPath)) - Number(Boolean(b.callPath)));
   const calls = (await listPlaceCalls(ctx)).filter(
-    (one) => one.owner.id === id && phaseOf(one, today) === 'open',
+    (one) => one.owner.id === id && phaseOf(one, ctx.now()) === 'open',
   );
   return {
     example: site.example,
@@ -132,7 +131,7 @@ async function outlineOf(
 async function readSummary(ctx: TerritoryCtx, site: OwnSite): Promise<OwnSummary> {
   const today = civilDay(ctx.now());
   const rows = await publicDirectory(ctx);
-  const whole = { outline: await outlineOf(ctx, site, today, rows), entries: rows.map(entryOf) };
+  const whole = { outline: await outlineOf(ctx, site, rows), entries: rows.map(entryOf) };
   const directory = withListedChampions(site.example ? whole : withoutFictitious(whole));
   const size = limits.entriesPerPage;
   const pages = Array.from({ length: Math.ceil(directory.entries.length / size) }, (_, rank) =>

@@ -4,7 +4,6 @@ import type { VNode } from 'preact';
 import { Examination, notesSection, RequestSigns, RequestTurns, threadWords } from '#intake/parts.tsx';
 import { type AskedRequest, storedCompleteness } from '#intake/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
-import { actionContextOf } from '#kit/context/action-context.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
 import { redirect } from '#kit/http/answers.ts';
@@ -129,7 +128,7 @@ export async function drawApplication(
   const { id, state, filedAt, reason } = application;
   const requests = await requestsOf(ctx, id);
   const isByTeam = application.organisationId === null;
-  const mayFile = isAuthor && !whyNotFiled(call, { state, isByTeam }, requests, actionContextOf(visit).today);
+  const mayFile = isAuthor && !whyNotFiled(call, { state, isByTeam }, requests, visit.ctx.now());
   const form = { visit, thing: reading };
   return page(visit, {
     title: presentName(application),

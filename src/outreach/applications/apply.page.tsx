@@ -1,7 +1,8 @@
 // The application form, for a company or for the team that files for one.
+
 import type { Piece } from '#evidence/public.ts';
 import { documentWords, draftFilesField } from '#intake/parts.tsx';
-import { documentFiles } from '#intake/public.ts';
+import { closingSentence, documentFiles } from '#intake/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { ok, type Result } from '#kit/base/result.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
@@ -160,7 +161,7 @@ async function load(visit: Visit): Promise<Applying> {
     filling,
     files,
     saving: await savingOf(visit),
-    closed: whyNotFiled(call, standing, asked, actionContextOf(visit).today),
+    closed: whyNotFiled(call, standing, asked, visit.ctx.now()),
   };
 }
 
@@ -203,7 +204,7 @@ function pageOf(visit: Visit, applying: Applying): WithValues<ActPage, ApplyValu
     before: (
       <>
         <FillingNotices filling={filling} />
-        {!isFiled && !closed && <p>{worded(all.deadline, { day: call.closesOn }, lang)}</p>}
+        {!isFiled && !closed && <p>{call.closesAt ? closingSentence(call, lang) : worded(all.deadline, { day: call.closesOn }, lang)}</p>}
       </>
     ),
     closed: closed && applicationRefusals[closed][lang],

@@ -18,12 +18,12 @@ import { filedOf, whyNotFiled } from './rules.ts';
 /** Files change on the same terms as answers. */
 async function whyFrozen(
   tx: Tx,
-  { today }: ActionContext,
+  { ctx }: ActionContext,
   { call, application }: Held,
 ): Promise<string | null> {
   const { id, state, organisationId } = application;
   const asked = await requestsOf({ db: readOnly(tx) }, id);
-  return whyNotFiled(call, { state, isByTeam: organisationId === null }, asked, today);
+  return whyNotFiled(call, { state, isByTeam: organisationId === null }, asked, ctx.now());
 }
 
 export async function attachFiles(hand: ActionContext, seen: Held, sent: Submitted<Upload>): Done {

@@ -130,10 +130,10 @@ export async function saveDraft(
   await storeFiles(hand.ctx, [...files.values()].flat());
   return save(hand, entry, once, async (tx, call, held) => {
     if (held && held.state !== 'draft') return refuse({ field: null, code: 'ALREADY_FILED' });
-    if (!held && phaseOf(call, hand.today) === 'to_come')
+    if (!held && phaseOf(call, hand.ctx.now()) === 'to_come')
       return refuse({ field: null, code: 'CALL_NOT_OPEN' });
     const standing = { state: 'draft', isByTeam: entry.organisationId === null } as const;
-    const frozen = files.size > 0 && whyNotFiled(call, standing, [], hand.today);
+    const frozen = files.size > 0 && whyNotFiled(call, standing, [], hand.ctx.now());
     if (frozen) return refuse({ field: null, code: frozen });
     const columns = { ...identity, state: 'draft', draft: JSON.stringify(texts) };
     const id = await store(tx, hand.ctx.now(), entry, held, columns);
@@ -152,13 +152,15 @@ export function fileApplication(
   { values, key }: Submitted<Identity & Pick<Filing, 'answers'>>,
 ): Done<Saved> {
   const { answers, ...identity } = values;
+  // Waiting for the call's lock does not make it late.
+  const received = hand.ctx.now();
   return save(hand, entry, key, async (tx, call, held) => {
     const [reader, at] = [{ db: readOnly(tx) }, hand.ctx.now()];
     if ((held?.state ?? 'draft') !== (entry.application?.state ?? 'draft'))
       return refuse({ field: null, code: 'CHANGED_MEANWHILE' });
     const asked = held ? await requestsOf(reader, held.id) : [];
     const isByTeam = entry.organisationId === null;
-    const code = whyNotFiled(call, { state: held?.state ?? 'draft', isByTeam }, asked, hand.today);
+    const code = whyNotFiled(call, { state: held?.state ?? 'draft', isByTeam }, asked, received);
     if (code) return refuse({ field: null, code });
     const isCorrection = held !== null && isInPlay(held);
     const others =

@@ -20,7 +20,7 @@ function why(
   day: number,
   { isByTeam = false, asked = [] as AskedRequest[], on = call } = {},
 ): string | null {
-  return whyNotFiled(on, { state, isByTeam }, asked, `2026-11-${String(day).padStart(2, '0')}`);
+  return whyNotFiled(on, { state, isByTeam }, asked, new Date(Date.UTC(2026, 10, day, 12)));
 }
 
 test('a company files from the first day to the last, and the team until the winners are public', () => {

@@ -33,16 +33,16 @@ export function asksCorrection({ reason, state }: AskedRequest): boolean {
 }
 
 /**
- * Why its author cannot submit it today, or null. A company files and corrects while the call is open, and later corrects on request.
+ * Why its author cannot submit it at this moment, or null. A company files and corrects while the call is open, and later corrects on request.
  * The team can also file a late application, until the winners are public.
  */
 export function whyNotFiled(
   call: PlaceCall,
   { state, isByTeam }: { readonly state: Application['state']; readonly isByTeam: boolean },
   requests: readonly AskedRequest[],
-  today: string,
+  at: Date,
 ): 'CALL_CANCELLED' | 'CALL_NOT_OPEN' | 'NO_CORRECTION' | null {
-  const phase = phaseOf(call, today);
+  const phase = phaseOf(call, at);
   if (phase === 'cancelled') return 'CALL_CANCELLED';
   const isOpen = phase === 'open' || (isByTeam && phase === 'closed');
   if (state === 'draft' || state === 'withdrawn') return isOpen ? null : 'CALL_NOT_OPEN';

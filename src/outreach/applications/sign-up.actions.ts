@@ -3,7 +3,7 @@ import type { Applicant, SignUpAnswer, SignUpCall, SignUpKind } from '#intake/pu
 import { answerSignUp, enterApplicant } from '#intake/writes.ts';
 import { isId, newId } from '#kit/base/ids.ts';
 import { ok } from '#kit/base/result.ts';
-import { type ActionContext, actionContextOf } from '#kit/context/action-context.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
 import { insertRow } from '#kit/fields/sql.ts';
 import type { Submitted } from '#kit/fields/submitted.ts';
 import { those } from '#kit/http/route-line.ts';
@@ -33,13 +33,13 @@ const applicant: Applicant = {
   recognise: (ctx, { siret }, ownIds) => applicantWithSiren(ctx, siret?.slice(0, 9) ?? '', ownIds),
 };
 
-export function signUpCallOf(call: CallWithQuestions, today: string): SignUpCall {
+export function signUpCallOf(call: CallWithQuestions, at: Date): SignUpCall {
   return {
     key: callSubject(call),
     title: call.title,
     path: callPath(call),
     list: { path: ownerCallsPath(call), label: callWords.calls },
-    closed: phaseOf(call, today) === 'open' ? null : callRefusals.CALL_NOT_OPEN,
+    closed: phaseOf(call, at) === 'open' ? null : callRefusals.CALL_NOT_OPEN,
     contact: { name: call.owner.name, organisationId: call.owner.id, details: null },
     applicant,
     createOrganisation: async (tx, { organisation: name, siret }, id, at) => {
@@ -66,12 +66,12 @@ export const placeSignUps: SignUpKind = {
   atAddress: async (visit) => {
     const call = await findCall(visit.ctx, visit.params['slug']);
     const isShown = call && call.state !== 'draft' && isOnSite(visit.ctx, call);
-    return isShown ? signUpCallOf(call, actionContextOf(visit).today) : null;
+    return isShown ? signUpCallOf(call, visit.ctx.now()) : null;
   },
   withKey: async (visit, key) => {
     const id = key.slice(callSubject({ id: '' }).length);
     const call = isId(id) && key === callSubject({ id }) ? await callById(visit.ctx, id) : null;
-    return call && signUpCallOf(call, actionContextOf(visit).today);
+    return call && signUpCallOf(call, visit.ctx.now());
   },
 };
 

@@ -1,5 +1,5 @@
 import { sql } from 'kysely';
-import { versionMail } from '#intake/public.ts';
+import { closingSentence, hasClosed, versionMail } from '#intake/public.ts';
 import { runAction } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
 import type { Lang } from '#kit/base/i18n.ts';
@@ -60,7 +60,15 @@ export function changeCall(
 export type Reward = Pick<CallDetails, 'prize' | 'mission'>;
 export type NewCall = Omit<CallDetails, keyof Reward> & { readonly reward: Reward };
 
-function columnsOf({ title, text, opensOn, closesOn, places, reward }: NewCall): Record<string, unknown> {
+function columnsOf({
+  title,
+  text,
+  opensOn,
+  closesOn,
+  closesAt,
+  places,
+  reward,
+}: NewCall): Record<string, unknown> {
   return {
     ...reward,
     places,
@@ -68,6 +76,7 @@ function columnsOf({ title, text, opensOn, closesOn, places, reward }: NewCall):
     text: JSON.stringify(text),
     opens_on: opensOn,
     closes_on: closesOn,
+    ...(closesAt !== undefined && { closes_at: closesAt }),
   };
 }
 
@@ -125,9 +134,13 @@ export function editCall(
     if (faults.length > 0) return refuse(...faults);
     await updateRow(tx, 'outreach.call', call.id, columnsOf(details));
     const undecided = applications.filter(({ state }) => state === 'draft' || state === 'filed');
-    if (details.closesOn !== call.closesOn && call.state === 'published' && !call.resultsAt)
+    const { closesOn, closesAt = call.closesAt } = details;
+    const isMoved = closesOn !== call.closesOn || closesAt !== call.closesAt;
+    if (isMoved && call.state === 'published' && !call.resultsAt)
       await mailApplicants(tx, hand, call, undecided, (_, lang) =>
-        worded(callMails.newDate, { day: details.closesOn }, lang),
+        closesAt
+          ? closingSentence({ closesOn, closesAt }, lang)
+          : worded(callMails.newDate, { day: closesOn }, lang),
       );
     return ok([callEvent(call, 'edited')]);
   });
@@ -173,7 +186,7 @@ export function publishQuestions(hand: ActionContext, loaded: PlaceCall, key: st
 export function publishCall(hand: ActionContext, loaded: PlaceCall, key: string, lang: Lang): Done {
   return changeCall(hand, loaded, key, async (tx, call) => {
     if (call.state !== 'draft') return refuse({ field: null, code: 'ALREADY_DONE' });
-    if (call.closesOn < hand.today)
+    if (hasClosed(call, hand.ctx.now()))
       return refuse({ field: null, code: 'CLOSED_ALREADY', day: call.closesOn });
     const questions = publishable(call.workingCopy, ownFields, lang);
     if (!questions.ok) return questions;

@@ -1,8 +1,11 @@
 // A call that gives a place. See docs/reference/place-calls.md.
+
 import type { Owner } from '#champions/public.ts';
+import { hasClosed } from '#intake/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { type Scope, scopedPath } from '#kit/context/scope.ts';
 import { may, type Role, type Viewer } from '#kit/context/viewer.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import { emptyQuestionnaire, type Questionnaire } from '#kit/questionnaire/definition.ts';
 import { outreachPermissions } from '../core/access.rules.ts';
 
@@ -18,6 +21,8 @@ export interface CallDetails {
   readonly text: Said;
   readonly opensOn: string;
   readonly closesOn: string;
+  /** The closing hour on that day. Undefined in a post that lacks it, which keeps the stored one. */
+  readonly closesAt?: string | null | undefined;
   readonly places: number;
   readonly prize: Prize;
   readonly mission: string | null;
@@ -45,12 +50,12 @@ export interface CallWithQuestions extends PlaceCall {
 
 export type CallPhase = 'draft' | 'to_come' | 'open' | 'closed' | 'decided' | 'cancelled';
 
-/** Both dates are included. Publishing the winners closes a call. */
-export function phaseOf({ state, resultsAt, opensOn, closesOn }: PlaceCall, today: string): CallPhase {
-  if (state !== 'published') return state;
-  if (resultsAt) return 'decided';
-  if (today < opensOn) return 'to_come';
-  return today <= closesOn ? 'open' : 'closed';
+/** Both dates are included, up to the closing hour. Publishing the winners closes a call. */
+export function phaseOf(call: PlaceCall, at: Date): CallPhase {
+  if (call.state !== 'published') return call.state;
+  if (call.resultsAt) return 'decided';
+  if (civilDay(at) < call.opensOn) return 'to_come';
+  return hasClosed(call, at) ? 'closed' : 'open';
 }
 
 export function hasPublicWinners({ state, resultsAt }: PlaceCall): boolean {

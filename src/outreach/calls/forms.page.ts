@@ -1,5 +1,6 @@
 // The form of a call, and the editor of its questionnaire.
 
+import { closingHourFault, closingRefusals, closingWords } from '#intake/public.ts';
 import { inLang, type Said } from '#kit/base/i18n.ts';
 import { present } from '#kit/base/result.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
@@ -31,7 +32,7 @@ import { earlierCalls } from './earlier.component.tsx';
 import { callRefusals, callWords, ownFields } from './messages.ts';
 import { copySources, findCall, listCalls } from './queries.ts';
 
-const refusals: Readonly<Record<string, Said>> = callRefusals;
+const refusals: Readonly<Record<string, Said>> = { ...callRefusals, ...closingRefusals };
 
 /** Their names, by `prizeKey`. */
 type Prizes = Readonly<Record<string, string>>;
@@ -76,11 +77,16 @@ function callFields(prizes: Prizes): FormField<NewCall> {
       places: ask.integer(w.places, { min: 1, max: placesMax }),
       opensOn: ask.day(w.opensOn),
       closesOn: ask.day(w.closesOn, { hint: w.closesHint }),
+      closesAt: ask.hour(closingWords.hour, { hint: closingWords.hourHint }).optional().ifAbsent(undefined),
       text: ask.said(w.text, { hint: w.textHint, lines: 8, markdown: true, max: 20_000 }),
     })
     .check(
       ({ opensOn, closesOn }) => closesOn < opensOn && { field: 'closesOn', code: 'TOO_EARLY', day: opensOn },
-    );
+    )
+    .check((call) => {
+      const code = closingHourFault(call);
+      return code && { field: 'closesAt', code };
+    });
 }
 
 function ownerOf({ ctx }: Visit, viewer: Viewer): PlaceCall['owner'] {

@@ -8,7 +8,8 @@ import type { CallWithQuestions, PlaceCall } from './call.rules.ts';
 
 type Reader = Pick<Ctx, 'db'>;
 
-const callColumns = sql`c.id, c.slug, c.title, c.text, c.opens_on as "opensOn", c.closes_on as "closesOn", c.places, c.prize,
+const callColumns = sql`c.id, c.slug, c.title, c.text, c.opens_on as "opensOn", c.closes_on as "closesOn",
+  c.closes_at as "closesAt", c.places, c.prize,
   c.mission, c.state, c.cancel_reason as "cancelReason", c.results_at as "resultsAt", c.added_kind as "addedKind",
   jsonb_build_object('id', o.id, 'slug', o.slug, 'name', o.name,
     'kind', case o.kind when 'territory' then 'territory' else 'programme' end,

@@ -113,7 +113,7 @@ export const showAbroad: Screen = async (visit) => {
           columns={[
             { head: w.call, cell: (one) => <a href={visit.href(callPath(one))}>{one.title[lang]}</a> },
             { head: w.tie, cell: (one) => one.envelope.name[lang] },
-            { head: w.state, cell: (one) => w[callState(one, hand.today)] },
+            { head: w.state, cell: (one) => w[callState(one, hand.ctx.now())] },
           ]}
         />
         <AwardTable visit={visit} awards={awards} names={measuresOf.event_abroad} />

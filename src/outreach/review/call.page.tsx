@@ -1,9 +1,9 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { cohortPath } from '#champions/public.ts';
 import { signUpApproval } from '#intake/parts.tsx';
+import { closingText } from '#intake/public.ts';
 import { decisionPath, juryPath } from '#jury/public.ts';
 import { inLang, untranslated } from '#kit/base/i18n.ts';
-import { actionContextOf } from '#kit/context/action-context.ts';
 import { isOffered } from '#kit/context/areas.ts';
 import { eachMandate, may } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -45,7 +45,7 @@ import { BackSteps, NextStep, type Steps, steered } from './steps.page.tsx';
 const all = { ...callWords, ...reviewWords };
 
 export const approval: ReturnType<typeof signUpApproval> = signUpApproval({
-  load: async (visit) => signUpCallOf(await managedCall(visit), actionContextOf(visit).today),
+  load: async (visit) => signUpCallOf(await managedCall(visit), visit.ctx.now()),
   answer: decideSignUp,
   next: (call) => call.path,
   back: (call) => call.path,
@@ -82,7 +82,7 @@ async function applicantLinks(visit: Visit, call: PlaceCall): Promise<PageAction
         main: true,
       };
     });
-  if (phaseOf(call, actionContextOf(visit).today) !== 'open') return [];
+  if (phaseOf(call, visit.ctx.now()) !== 'open') return [];
   const hasAccount = eachMandate(visit.viewer).some(
     (one) => may(one, outreachPermissions, 'call.apply') && one.acting?.organisationId !== call.owner.id,
   );
@@ -153,7 +153,7 @@ async function managerParts(visit: Visit, call: CallWithQuestions, steps: Steps)
           ))}
         </ul>
       )}
-      {await approval.table(visit, signUpCallOf(call, actionContextOf(visit).today))}
+      {await approval.table(visit, signUpCallOf(call, visit.ctx.now()))}
       <DataTable
         caption={reviewWords.teamDrafts[lang]}
         rows={await teamDrafts(ctx, call)}
@@ -175,7 +175,7 @@ export async function showCall(visit: Visit, steps: Steps): Promise<Response> {
   const { lang } = visit;
   const w = inLang(all, lang);
   const call = await visibleCall(visit);
-  const phase = phaseOf(call, actionContextOf(visit).today);
+  const phase = phaseOf(call, visit.ctx.now());
   const isManager = mayManage(visit, call);
   const [above, below] = isManager ? await managerParts(visit, call, steps) : [];
   return page(visit, {
@@ -193,7 +193,7 @@ export async function showCall(visit: Visit, steps: Steps): Promise<Response> {
           <Fact term={w.prize}>{await prizeOf(visit, call)}</Fact>
           <Fact term={w.places}>{call.places}</Fact>
           <Fact term={w.opensOn}>{formatPartialDate(call.opensOn, lang)}</Fact>
-          <Fact term={w.closesOn}>{formatPartialDate(call.closesOn, lang)}</Fact>
+          <Fact term={w.closesOn}>{closingText(call, lang)}</Fact>
         </dl>
         {await winnersTable(visit, call)}
         <div

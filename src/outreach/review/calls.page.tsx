@@ -1,7 +1,6 @@
+import { closingText } from '#intake/public.ts';
 import { addressIn, inLang } from '#kit/base/i18n.ts';
-import { actionContextOf } from '#kit/context/action-context.ts';
 import { eachMandate, may } from '#kit/context/viewer.ts';
-import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
@@ -56,7 +55,6 @@ function creationLinks({ ctx, lang, viewer }: Visit): PageAction[] {
 export const showCalls: Screen = async (visit) => {
   const { ctx, lang } = visit;
   const w = inLang({ ...callWords, ...reviewWords }, lang);
-  const { today } = actionContextOf(visit);
   const all = await listCalls(ctx);
   const calls = all.filter((one) => isOnSite(ctx, one) && (one.state !== 'draft' || mayManage(visit, one)));
   const managed = calls.filter((one) => one.state !== 'draft' && mayManage(visit, one));
@@ -99,8 +97,8 @@ export const showCalls: Screen = async (visit) => {
               head: w.organiser,
               cell: (one) => one.owner.name,
             },
-            { head: w.state, cell: (one) => phaseNames[phaseOf(one, today)][lang] },
-            { head: w.closesOn, cell: (one) => formatPartialDate(one.closesOn, lang) },
+            { head: w.state, cell: (one) => phaseNames[phaseOf(one, visit.ctx.now())][lang] },
+            { head: w.closesOn, cell: (one) => closingText(one, lang) },
             { head: w.places, num: true, cell: (one) => one.places },
             managed.length > 0 && {
               head: w.applications,

@@ -35,7 +35,7 @@ export const placeItems: CompanySource = async ({ ctx, lang, company }) => {
     const title = call.title[lang];
     const made = own.filter((one) => one.callId === call.id && (one.state === 'draft' || isInPlay(one)));
     const isOffered =
-      phaseOf(call, today) === 'open' && (call.owner.kind !== 'territory' || isOnSite(ctx, call));
+      phaseOf(call, ctx.now()) === 'open' && (call.owner.kind !== 'territory' || isOnSite(ctx, call));
     if (made.length === 0 && isOffered)
       return [{ section: 'open', title, details: [w.call], due: call.closesOn, path: callPath(call) }];
     return made

@@ -6,7 +6,6 @@ import { storedCompleteness } from '#intake/public.ts';
 import type { CallKind, Standing } from '#jury/public.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { civilDay } from '#kit/dates/instant.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Held } from '../applications/actions.ts';
 import { jurorAnswers, jurorFiles, lastCorrection } from '../applications/answers.component.tsx';
@@ -67,7 +66,7 @@ export const placeCalls = (addActor: AddActor): CallKind => ({
           deskWarnings(completeness(found(byId.get(id))), asked.get(id)?.length ?? 0, lang);
         return new Map(rows.map(({ id }) => [id, { warnings: warningsOf(id) }]));
       },
-      notices: decisionNotices(call, inState(all, 'chosen').length, civilDay(ctx.now()), lang),
+      notices: decisionNotices(call, inState(all, 'chosen').length, ctx.now(), lang),
       refusals: winnerRefusals,
       decide: (visit, round) => decideApplications(actionContextOf(visit), call, round, addActor),
     };

@@ -177,7 +177,7 @@ export const showApplications: Screen = async (visit) => {
   const w = inLang(all, visit.lang);
   const list = await applicationList(visit);
   const { call } = list;
-  const mayFile = !whyNotFiled(call, { state: 'draft', isByTeam: true }, [], actionContextOf(visit).today);
+  const mayFile = !whyNotFiled(call, { state: 'draft', isByTeam: true }, [], visit.ctx.now());
   return page(visit, {
     title: w.applications,
     crumbs: callCrumbs(visit.lang, call),

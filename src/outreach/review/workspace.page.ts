@@ -3,7 +3,6 @@ import { decisionPath, hasFreedRoom, waitingLists } from '#jury/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, mayWithAny, type Viewer } from '#kit/context/viewer.ts';
-import { civilDay } from '#kit/dates/instant.ts';
 import { type KeyFigure, type Task, tab, type WorkspaceSource } from '#kit/http/workspace.ts';
 import { juryCallOf, openRequests } from '../applications/queries.ts';
 import { type Application, isUndecided } from '../calls/application.rules.ts';
@@ -74,8 +73,8 @@ export const placesWorkspace: WorkspaceSource = {
 };
 
 /** The one step that moves the call on. */
-function nextStep(call: PlaceCall, { filed = 0, chosen = 0 }: StateCounts, today: string): Task[] {
-  const phase = phaseOf(call, today);
+function nextStep(call: PlaceCall, { filed = 0, chosen = 0 }: StateCounts, at: Date): Task[] {
+  const phase = phaseOf(call, at);
   if (phase === 'draft') return [task(call, taskWords.publish, callPath(call))];
   if (phase !== 'closed' && phase !== 'decided') return [];
   if (filed > 0) return [task(call, taskWords.decide, decisionPath(juryCallOf(call)), { count: filed })];
@@ -107,7 +106,7 @@ async function teamTasks(ctx: Ctx, viewer: Viewer): Promise<Task[]> {
       [taskWords.link, callPath(call), unseated.length],
     ] as const;
     tasks.push(
-      ...nextStep(call, count, civilDay(ctx.now())),
+      ...nextStep(call, count, ctx.now()),
       ...queues.flatMap(([what, path, count]) => (count > 0 ? task(call, what, path, { count }) : [])),
     );
     if (hasFreedRoom(waitingOf(callSubject(call)), left, () => (count.waiting ?? 0) > 0))
@@ -126,7 +125,7 @@ export async function applicantTasks(ctx: Ctx, own: readonly Application[]): Pro
     const call = calls.find((one) => one.id === callId);
     const asked = requests.find((one) => one.applicationId === id && one.state === 'asked');
     if (call && asked) return task(call, taskWords.answer, applicationPath(call, id), { due: asked.due });
-    if (!call || state !== 'draft' || phaseOf(call, civilDay(ctx.now())) !== 'open') return [];
+    if (!call || state !== 'draft' || phaseOf(call, ctx.now()) !== 'open') return [];
     return task(call, taskWords.finish, `${applyPath(call)}?pour=${organisationId}`, { due: call.closesOn });
   });
 }

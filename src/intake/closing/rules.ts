@@ -1,0 +1,59 @@
+// When a call closes, whatever its kind. See docs/reference/calls.md.
+import type { Lang } from '#kit/base/i18n.ts';
+import { momentOf } from '#kit/dates/calendar.ts';
+import { civilDay, timeZoneName } from '#kit/dates/instant.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
+
+export interface Closing {
+  /** The last day; null for a call without one. */
+  readonly closesOn: string | null;
+  /** `12:00`, in the instance's time zone. Without it, the call closes at the end of its last day. */
+  readonly closesAt?: string | null | undefined;
+}
+
+/** The closing hour itself is too late, as midnight is. An hour that the clocks skip closes the call when they go forward. */
+export function hasClosed({ closesOn, closesAt }: Closing, at: Date): boolean {
+  if (closesOn === null) return false;
+  const today = civilDay(at);
+  if (today !== closesOn || !closesAt) return today > closesOn;
+  const nextHour = `${String(Number(closesAt.slice(0, 2)) + 1).padStart(2, '0')}:00`;
+  const end = momentOf(closesOn, closesAt) ?? momentOf(closesOn, nextHour);
+  return end !== null && at >= end;
+}
+
+/** Midnight is refused: people mean the end of the last day, and it would close the call at its start. */
+export function closingHourFault({ closesOn, closesAt }: Closing): keyof typeof closingRefusals | null {
+  if (!closesAt) return null;
+  if (closesOn === null) return 'HOUR_WITHOUT_DAY';
+  return closesAt === '00:00' ? 'CLOSES_AT_MIDNIGHT' : null;
+}
+
+/** « 30 novembre 2026 à 12:00 (heure de Paris) », or the day alone. */
+export function closingText({ closesOn, closesAt }: Closing, lang: Lang): string {
+  const day = formatPartialDate(closesOn, lang);
+  return closesAt ? `${day} ${lang === 'fr' ? 'à' : 'at'} ${closesAt} (${timeZoneName(lang)})` : day;
+}
+
+export const closingWords = {
+  hour: { fr: 'Heure de clôture', en: 'Closing time' },
+  hourHint: {
+    fr: 'Par exemple 12:00, dans le fuseau horaire du site. Sans heure, l’appel ferme à la fin du dernier jour.',
+    en: 'For example 12:00, in this site’s time zone. Without one, the call closes at the end of its last day.',
+  },
+  closes: { fr: 'L’appel ferme le {text}.', en: 'The call closes on {text}.' },
+} as const;
+
+export const closingRefusals = {
+  HOUR_WITHOUT_DAY: {
+    fr: 'Saisissez aussi le dernier jour, ou effacez l’heure.',
+    en: 'Enter the last day too, or clear the time.',
+  },
+  CLOSES_AT_MIDNIGHT: {
+    fr: 'Pour fermer à minuit, à la fin du dernier jour, laissez l’heure vide.',
+    en: 'To close at midnight, at the end of the last day, leave the time blank.',
+  },
+} as const;
+
+export function closingSentence(closing: Closing, lang: Lang): string {
+  return closingWords.closes[lang].replace('{text}', closingText(closing, lang));
+}
