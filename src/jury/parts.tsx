@@ -1,3 +1,4 @@
+export { ConflictTable } from './conflicts/table.component.tsx';
 export {
   addressRefusals,
   InvitedNotice,
@@ -5,12 +6,15 @@ export {
   jurorsField,
   juryWords as sharedJuryWords,
 } from './panels/invitations.component.tsx';
+export { ReviewProgress } from './panels/progress.component.tsx';
 export {
+  abstentionsColumn,
   criterionColumns,
   numberColumn,
   rankingDefinition,
   scoreColumns,
 } from './ranking/columns.component.tsx';
+export { passMarkColumn } from './ranking/pass-mark.component.tsx';
 export { ReviewFacts, scoreText } from './ranking/reviews.component.tsx';
 export {
   autosavedGrid,

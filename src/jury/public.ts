@@ -9,11 +9,11 @@ export {
   type ExpertIdentity,
   type ExpertTie,
   findConflicts,
-  groundNames,
   originNames,
   speaksOfCandidature,
   speaksOfExpert,
 } from './conflicts/find-conflicts.rules.ts';
+export { sidesOf } from './deciding/line.rules.ts';
 export { waitingLists } from './deciding/queries.ts';
 export { hasFreedRoom, waitingPositions } from './deciding/rules.ts';
 export { meetingOf } from './meetings/queries.ts';
@@ -31,13 +31,16 @@ export type { Deciding, Round, RowCheck, Standing } from './model/deciding.rules
 export type { Invited, PastedAddresses } from './panels/addresses.rules.ts';
 export { ownApplicant } from './panels/interest.queries.ts';
 export { lockJury } from './panels/queries.ts';
-export { type Ranking, rankingOf } from './ranking/queries.ts';
+export { missedMarks, type PassMarks } from './ranking/pass-mark.rules.ts';
+export { rankingOf } from './ranking/queries.ts';
 export {
   hundredths,
   type Placing,
   type RankedApplication,
+  type Ranking,
   rankScored,
   type Scored,
+  scoresIn,
   shownFigures,
 } from './ranking/ranking.rules.ts';
 export {

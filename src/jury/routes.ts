@@ -20,6 +20,7 @@ import { reviewScreens } from './scoring/review.page.tsx';
 import { applicationScreens } from './setup/application.page.tsx';
 import { managerForms } from './setup/forms.page.tsx';
 import { showJury } from './setup/jury.page.tsx';
+import { shortlistScreens } from './shortlist/page.tsx';
 
 const base = '/jurys/:kind/:call';
 
@@ -29,6 +30,7 @@ function managerRoutes(kinds: readonly CallKind[]): Route[] {
   const draw = (visit: Visit, managed: Managed): Response => showJury(visit, managed, forms);
   const posts = Object.fromEntries(Object.entries(forms).map(([act, form]) => [act, form.postOn(draw)]));
   const application = applicationScreens(kinds);
+  const shortlist = shortlistScreens(kinds);
   const decision = decisionScreens(kinds);
   return [
     at('GET', base, signedIn(), async (visit) => draw(visit, await managedCall(kinds, visit))),
@@ -42,6 +44,8 @@ function managerRoutes(kinds: readonly CallKind[]): Route[] {
     }),
     at('GET', `${base}/dossiers/:application`, signedIn(), application.show),
     at('POST', `${base}/dossiers/:application`, signedIn(), application.post),
+    at('GET', `${base}/second-tour`, signedIn(), shortlist.show),
+    at('POST', `${base}/second-tour`, signedIn(), shortlist.post),
     at('GET', `${base}/decision`, signedIn(), decision.show),
     at('POST', `${base}/decision`, signedIn(), decision.post),
   ];

@@ -184,6 +184,7 @@ async function decide(manager: User, page: Page): Promise<void> {
   await look(page, 'decision');
   for (const number of [18, 19]) await page.getByLabel(`Décision, ${titleOf(number)}`).selectOption('chosen');
   await page.getByText(/Il manque\s:\s11\s200\s€/).waitFor();
+  for (const box of await page.locator('[name="lineOpen"]').all()) await box.check({ force: true });
   await manager.submit('Aperçu', {
     'Décision, Projet 19': 'Liste d’attente',
     'Montant, Projet 30': '12 345,67',

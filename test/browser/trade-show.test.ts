@@ -157,6 +157,7 @@ async function score(juror: Walker): Promise<void> {
 }
 
 async function confirmDecisions(team: Walker): Promise<void> {
+  if ((await team.page.locator('[name="lineOpen"]').count()) > 0) await team.fills({ lineOpen: true });
   await team.presses(decidingWords.preview);
   await team.heading(decidingWords.preview);
   await team.sends(decidingWords.confirm);

@@ -108,8 +108,10 @@ export async function decide(
 ): Promise<SeenPage> {
   const page = await team.get(`/jurys/places/${call.split('/').at(-1)}/decision`);
   const fields = Object.fromEntries(Object.entries(choices).map(([id, choice]) => [`choice-${id}`, choice]));
-  const preview = await team.send(page.form(decidingWords.preview), {
+  const form = page.form(decidingWords.preview);
+  const preview = await team.send(form, {
     ...fields,
+    ...('lineAsked' in form.fields && { lineOpen: true }),
     refusalReasons: 'Trop peu de places.',
   });
   return preview.status === 200 ? team.send(preview.form(decidingWords.confirm)) : preview;

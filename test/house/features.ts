@@ -169,6 +169,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'panels',
     'ranking',
     'meetings',
+    'shortlist',
     'deciding',
     'scoring',
     'setup',

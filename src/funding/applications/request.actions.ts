@@ -52,7 +52,7 @@ export async function fileApplication(
     id = draft?.id ?? freshId;
     const ctx = { db: readOnly(tx) };
     const faults: Objection[] = [];
-    if ((await deadlineFor({ ctx: { ...ctx, now: () => received } }, call, organisationId)) === false)
+    if ((await deadlineFor({ ctx: { ...ctx, now: hand.ctx.now } }, call, organisationId, received)) === false)
       faults.push({ field: null, code: 'CALL_NOT_OPEN' });
     if (!isCurrent) faults.push({ field: null, code: 'CALL_CHANGED' });
     const files = await attachedFiles(ctx, draft?.id);

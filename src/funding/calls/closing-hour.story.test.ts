@@ -1,6 +1,5 @@
 // The i-Lab competition closes at noon. The companies are fictitious.
 
-import { exchangeRefusals } from '../exchanges/messages.ts';
 import assert from 'node:assert/strict';
 import { closingRefusals, closingText } from '#intake/closing/rules.ts';
 import { lateFilingWords } from '#intake/late-filing/messages.ts';
@@ -10,6 +9,7 @@ import { applicant, apply } from '../../../test/harness/grant-jury-steps.ts';
 import { storedRow, storedRows } from '../../../test/harness/stored.ts';
 import { onEmpty } from '../../../test/harness/world.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
+import { exchangeRefusals } from '../exchanges/messages.ts';
 import { findCall } from '../ledger/envelopes.queries.ts';
 import { callValues } from './form.rules.ts';
 import { callWords } from './messages.ts';

@@ -2,7 +2,7 @@
 
 import type { VNode } from 'preact';
 import { deskWarnings } from '#intake/parts.tsx';
-import { storedCompleteness } from '#intake/public.ts';
+import { closingSentence, storedCompleteness } from '#intake/public.ts';
 import type { CallKind, Deciding, JuryCall, Round, RowCheck, Standing } from '#jury/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { ok, refuse } from '#kit/base/result.ts';
@@ -34,6 +34,7 @@ import { balancesOn } from '../ledger/entries.queries.ts';
 import { publishedCalls } from '../ledger/envelopes.queries.ts';
 import { type Application, isAward } from '../model/application.rules.ts';
 import { awardTotals, isOpenTo, stateOf, steps } from '../model/application-state.rules.ts';
+import { callState, closingOf } from '../model/call.rules.ts';
 import { partyFields, unknownParty } from '../model/parties.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
 import { formWith, previewBulk } from './bulk.actions.ts';
@@ -181,7 +182,10 @@ async function previewRound(
 async function deciding(visit: Visit, { slug }: JuryCall): Promise<Deciding<Form>> {
   const { ctx, lang } = visit;
   const hand = actionContextOf(visit);
-  const { id, envelope } = found((await publishedCalls(ctx)).find((one) => one.slug === slug));
+  const call = found((await publishedCalls(ctx)).find((one) => one.slug === slug));
+  const { id, envelope, closesOn } = call;
+  // A call without a last day is decided as applications arrive.
+  const isOpen = closesOn !== null && callState(call, ctx.now()) === 'open';
   const all = (await ownApplications(hand)).filter((one) => one.call.id === id);
   const open = await withKnownDetails(
     ctx,
@@ -195,6 +199,7 @@ async function deciding(visit: Visit, { slug }: JuryCall): Promise<Deciding<Form
     fields: lettersField(questionsOf(open, await offeredTemplates(ctx, hand), lang)),
     values: formWith({ onSignature: 'yes' }),
     refusals: bulkRefusals,
+    stillOpen: isOpen ? closingSentence(closingOf(call), lang) : null,
     notices: (
       <>
         {await selectionNotice(visit, open)}

@@ -82,11 +82,13 @@ onEmpty('a call is decided from its ranking, then from its waiting list', async 
     [`choice-${three}`]: 'UNSETTLED',
     [`choice-${four}`]: 'UNSETTLED',
     refusalReasons: 'REQUIRED',
+    lineOpen: 'CALL_STILL_OPEN',
   });
   const both = {
     [`choice-${three}`]: 'chosen',
     [`choice-${four}`]: 'chosen',
     refusalReasons: 'Budget épuisé.',
+    lineOpen: true,
   };
   const short = await manager.send(unsettled.form(w.preview), both);
   says(short, 422, 'Il manque 60 000 €');
@@ -143,7 +145,9 @@ onEmpty('a call is decided from its ranking, then from its waiting list', async 
   const offered = await manager.follow(await manager.get('/mon-espace'), task);
   assert.deepEqual(choicesOn(offered, [four]), ['chosen']);
   assert.match(offered.form(w.preview).fields[`amount-${four}`] ?? '', /^230.?000$/);
-  const kept = await manager.send(offered.form(w.preview), { [`choice-${four}`]: 'waiting' });
+  offered.shows(filled(w.preselected, 'Projet 4 (Société 4), 230 000 €')).lacks(w.nonePreselected);
+  const kept = await manager.send(offered.form(w.preview), { [`choice-${four}`]: 'waiting', lineOpen: true });
+  kept.shows(w.nonePreselected);
   await manager.send(kept.form(w.confirm));
   (await manager.get('/mon-espace')).lacks(task);
   assert.equal(await notices(), 1);
@@ -170,7 +174,11 @@ onEmpty('a call is decided from its ranking, then from its waiting list', async 
   await juror.score(four, scores('3'));
   (await manager.get(page)).lacks(juryWords.changed);
 
-  const next = await manager.send((await manager.get(page)).form(w.preview), { ...decision, ...terms });
+  const next = await manager.send((await manager.get(page)).form(w.preview), {
+    ...decision,
+    ...terms,
+    lineOpen: true,
+  });
   next.shows(rankingWords.noFunder);
   await manager.send(next.form(w.confirm));
   assert.deepEqual(await outcomes(world, [four]), [70_000]);

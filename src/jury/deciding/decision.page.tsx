@@ -12,6 +12,7 @@ import { page } from '#kit/ui/page.tsx';
 import { type CallKind, decisionPath, juryPath } from '../model/call.rules.ts';
 import { juryFrame } from '../panels/access.page.ts';
 import { juryWords } from '../panels/messages.ts';
+import { AbstentionNotice } from '../ranking/abstentions.component.tsx';
 import { balanceText, sizeText } from './balance.rules.ts';
 import { sheetFields } from './fields.component.tsx';
 import { choices } from './line.rules.ts';
@@ -33,13 +34,13 @@ function formOf({ lang }: Visit, sheet: Sheet): WithValues<FormSpec, SheetAnswer
   const w = inLang(decidingWords, lang);
   const {
     call,
-    deciding: { limit },
+    deciding: { limit, stillOpen },
     preview,
   } = sheet;
   const confirm: Button[] = preview ? [{ label: w.confirm, name: 'lineConfirm', value: preview.hash }] : [];
   return {
     path: decisionPath(call),
-    hidden: { seen: sheet.seen },
+    hidden: { seen: sheet.seen, ...(stillOpen && { lineAsked: 'open' }) },
     // Enter presses a form's first button: this one changes no choice and decides nothing.
     intro: (
       <p>
@@ -98,14 +99,30 @@ function PreviewSection({ lang, sheet, preview }: { lang: Lang; sheet: Sheet; pr
   );
 }
 
+/** Says what confirming the form would do, from the same rows as the table. */
+function FreedRoom({ lang, sheet: { rows, state, deciding } }: { lang: Lang; sheet: Sheet }): VNode | null {
+  const { limit } = deciding;
+  const open = new Set(rows.map((row) => row.id));
+  if (!hasFreedRoom(state.waiting, limit?.left ?? null, (id) => open.has(id))) return null;
+  const w = inLang(decidingWords, lang);
+  const chosen = rows
+    .filter((row) => row.choice === 'chosen')
+    .map((row) =>
+      limit?.unit === 'cents' ? `${nameOf(row)}, ${formatAmount(row.size, lang)}` : nameOf(row),
+    );
+  const outcome =
+    chosen.length === 0 ? w.nonePreselected : w.preselected(chosen.join(lang === 'fr' ? ' ; ' : '; '));
+  return <Notice kind="info" text={`${limit?.unit === 'places' ? w.placeFreed : w.freed} ${outcome}`} />;
+}
+
 function Notices({ visit, sheet }: { readonly visit: Visit; readonly sheet: Sheet }): VNode {
   const w = inLang(decidingWords, visit.lang);
   const { call, jury, rows, deciding, state } = sheet;
   const tied = rows.filter((row) => row.side === 'tied');
   const advised = rows.filter((row) => row.choice !== null && row.choice === advisedChoice(row));
-  const open = new Set(rows.map((row) => row.id));
   const isForPlaces = deciding.limit?.unit === 'places';
-  const isScoring = jury?.panel.closedAt === null && rows.some((row) => row.reviews < row.assigned);
+  const { round = call, isClosed = true } = state.ranking ?? {};
+  const isScoring = !isClosed && rows.some((row) => row.reviews + (row.abstained ?? 0) < row.assigned);
   return (
     <>
       {!jury && (
@@ -113,18 +130,21 @@ function Notices({ visit, sheet }: { readonly visit: Visit; readonly sheet: Shee
           {w.noJury} <a href={visit.href(juryPath(call))}>{w.setUpJury}</a>
         </p>
       )}
+      {round.firstRound && (
+        <p>
+          {w.secondRound} <a href={visit.href(juryPath(round))}>{juryWords.secondJury[visit.lang]}</a>
+        </p>
+      )}
       {isScoring && <Notice kind="warning" text={w.stillScoring} />}
-      {isForPlaces && !isScoring && jury?.panel.closedAt === null && (
-        <Notice kind="info" text={w.scoringOpen} />
-      )}
-      {hasFreedRoom(state.waiting, deciding.limit?.left ?? null, (id) => open.has(id)) && (
-        <Notice kind="info" text={isForPlaces ? w.placeFreed : w.freed} />
-      )}
+      {isForPlaces && !isScoring && !isClosed && <Notice kind="info" text={w.scoringOpen} />}
+      <AbstentionNotice visit={visit} call={round} rows={rows} />
+      <FreedRoom lang={visit.lang} sheet={sheet} />
       {tied.some((row) => row.choice === null) && (
         <Notice kind="warning" text={w.tie(tied.map(nameOf).join(', '))} />
       )}
       {advised.length > 0 && <Notice kind="info" text={w.adviceFirst(advised.map(nameOf).join(', '))} />}
       {deciding.notices}
+      {deciding.stillOpen && <Notice kind="warning" text={`${deciding.stillOpen} ${w.moreMayCome}`} />}
     </>
   );
 }

@@ -4,10 +4,11 @@ import { ask } from '#kit/fields/ask.ts';
 import { FormField, type Label } from '#kit/fields/form-field.ts';
 import type { FormFields } from '#kit/fields/grouped-fields.ts';
 import type { Deciding, Limit } from '../model/deciding.rules.ts';
-import type { Choice } from './line.rules.ts';
+import { type Choice, choices } from './line.rules.ts';
 import { choiceNamesFor, decidingWords as w } from './messages.ts';
 import {
   type CallState,
+  exclusionOf,
   type LineSettings,
   type OpenRow,
   type RowAnswer,
@@ -38,6 +39,11 @@ function amountField(label: Label, min?: 0): FormField<Cents> {
   });
 }
 
+/** Any choice is read, even one that the list does not offer, and another text counts as blank, as released. */
+function lenient(asked: FormField<Choice>, fallback: Choice): FormField<Choice> {
+  return asked.asText().map<Choice>((text) => choices.find((one) => one === text) ?? fallback, String);
+}
+
 function lineField(lang: Lang, { deciding, state, rows }: Subject): FormField<LineSettings> {
   const { limit } = deciding;
   const [names, hasAmounts] = [choiceNamesFor(limit), limit?.unit === 'cents'];
@@ -63,16 +69,15 @@ function lineField(lang: Lang, { deciding, state, rows }: Subject): FormField<Li
       .optional()
       .named('lineWaiting')
       .askedIf(hasRanked),
-    below: ask
-      .choice(w.below, names, { among: ['refused', 'waiting', 'later'], prompt: false })
-      .ifBlank(isFirstRound ? 'refused' : 'later')
+    below: lenient(
+      ask.choice<Choice>(w.below, names, { among: ['refused', 'waiting', 'later'], prompt: false }),
+      isFirstRound ? 'refused' : 'later',
+    )
       .named('lineBelow')
-      .askedIf(hasRanked),
-    unranked: ask
-      .choice(w.unranked, names, { prompt: false })
-      .ifBlank('later')
+      .askedIf(hasRanked || rows.some(exclusionOf)),
+    unranked: lenient(ask.choice(w.unranked, names, { prompt: false }), 'later')
       .named('lineUnranked')
-      .askedIf(rows.some((row) => row.order === null)),
+      .askedIf(rows.some((row) => row.order === null && !exclusionOf(row))),
     redraw: ask.note(w.redraw, redraw),
   };
   const hint = hasAmounts ? w.lineHint : w.placesLineHint;
@@ -106,6 +111,11 @@ export function rowFields(lang: Lang, row: Row, limit: Limit | null, rowCount: n
 export function sheetFields(lang: Lang, subject: Subject): FormFields<SheetAnswers> {
   const { deciding, state, rows } = subject;
   return {
+    acceptsOpenCall: ask
+      .tick(w.acceptOpen)
+      .onlyWith('lineAsked', ['open'])
+      .named('lineOpen')
+      .askedIf(Boolean(deciding.stillOpen)),
     settings: lineField(lang, subject),
     rows: ask.each(rows, (row) => rowFields(lang, row, deciding.limit, rows.length)),
     refusalReasons: ask.long(w.refusalReasons, { hint: w.refusalReasonsHint, max: reasonsMax }).ifBlank(''),

@@ -20,13 +20,31 @@ export const decidingWords = {
     fr: 'Des notes sont encore attendues : le classement peut changer.',
     en: 'Some scores are still awaited, so the ranking may change.',
   },
-  freed: {
-    fr: 'Un montant ou une place s’est libéré. La liste d’attente est proposée dans l’ordre. Pour ne retenir personne, confirmez-la telle quelle.',
-    en: 'Money or a place has been freed. The waiting list is offered in order. To choose nobody, confirm the list as it is.',
+  freed: { fr: 'Un montant s’est libéré.', en: 'Money has been freed.' },
+  placeFreed: { fr: 'Une place s’est libérée.', en: 'A place has been freed.' },
+  preselected: {
+    fr: (names: string) =>
+      `Si vous confirmez sans rien changer, vous retenez : ${names}. Pour ne retenir personne, choisissez « Liste d’attente » sur ces lignes, puis confirmez.`,
+    en: (names: string) =>
+      `If you confirm without a change, you choose: ${names}. To choose nobody, select “Waiting list” on those rows, then confirm.`,
   },
-  placeFreed: {
-    fr: 'Une place s’est libérée. La liste d’attente est proposée dans l’ordre. Pour ne retenir personne, confirmez-la telle quelle.',
-    en: 'A place has been freed. The waiting list is offered in order. To choose nobody, confirm the list as it is.',
+  nonePreselected: {
+    fr: 'Aucun dossier n’est présélectionné : confirmer sans rien changer ne retient personne.',
+    en: 'No application is preselected, so confirming without a change chooses nobody.',
+  },
+  moreMayCome: { fr: 'D’autres dossiers peuvent encore arriver.', en: 'More applications may still arrive.' },
+  acceptOpen: {
+    fr: 'Décider sans attendre la clôture de l’appel',
+    en: 'Decide without waiting for the call to close',
+  },
+  secondRound: {
+    fr: 'Les rangs et les moyennes sont ceux du second tour.',
+    en: 'The ranks and means are those of the second round.',
+  },
+  notShortlisted: { fr: 'Non admis au second tour', en: 'Not shortlisted' },
+  firstMean: {
+    fr: (mean: string) => `Moyenne du premier tour : ${mean}.`,
+    en: (mean: string) => `First-round mean: ${mean}.`,
   },
   scoringOpen: {
     fr: 'La notation n’est pas close : les jurés peuvent encore changer leurs notes.',
@@ -157,6 +175,18 @@ export const decidingRefusals = {
   UNSETTLED: {
     fr: 'Choisissez une décision. Totem ne départage pas les ex æquo.',
     en: 'Choose a decision. Totem does not settle ties.',
+  },
+  BELOW_PASS_MARK: {
+    fr: 'Ce dossier ne franchit pas un seuil : il ne peut être ni retenu ni mis en attente. Les seuils se modifient dans les critères du jury.',
+    en: 'This application misses a pass mark, so it cannot be chosen or waitlisted. You can change the marks in the jury’s criteria.',
+  },
+  NOT_SHORTLISTED: {
+    fr: 'Ce dossier n’est pas admis au second tour : il ne peut être ni retenu ni mis en attente. Vous pouvez l’admettre dans l’onglet « Second tour ».',
+    en: 'This application is not shortlisted, so it cannot be chosen or waitlisted. You can add it in the “Second round” tab.',
+  },
+  CALL_STILL_OPEN: {
+    fr: 'L’appel est encore ouvert. Cochez cette case pour décider dès maintenant, ou attendez sa clôture.',
+    en: 'The call is still open. Tick this box to decide now, or wait until it closes.',
   },
   SHORT_OF_CENTS: {
     fr: 'Il manque {amount} : le budget disponible est de {limit}. Rien n’est décidé. Réduisez des montants ou retenez moins de dossiers.',

@@ -1,9 +1,10 @@
 import { sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { meetingOf } from '../meetings/queries.ts';
+import type { Meeting } from '../meetings/rules.ts';
 import type { JuryCall, Reader } from '../model/call.rules.ts';
 import type { Jury } from '../model/jury.rules.ts';
-import { rank } from '../ranking/ranking.rules.ts';
+import { finalRanking } from '../ranking/queries.ts';
 import type { CallState, Scored, Waiting } from './rules.ts';
 
 /** The waiting list of each of these calls, in order. It may name applications that were decided elsewhere since. Checks no right. */
@@ -21,10 +22,20 @@ export async function waitingLists(
 
 /** Without a jury, no application has a rank. */
 export async function readCallState(ctx: Reader, call: JuryCall, jury: Jury | null): Promise<CallState> {
+  const ranking = jury && (await finalRanking(ctx, jury));
   const unscored = { rank: null, mean: null, reviews: 0, assigned: 0 };
-  const scored: Scored[] = jury
-    ? rank(jury).map((row) => ({ ...row, reviews: row.reviews.length }))
+  const scored: Scored[] = ranking
+    ? ranking.applications.map((row) => ({ ...row, reviews: row.scored }))
     : (await call.applications(ctx)).map((application) => ({ ...unscored, application }));
   const waitingOf = await waitingLists(ctx, [call.subject]);
-  return { scored, waiting: waitingOf(call.subject), meeting: await meetingOf(ctx, call.subject) };
+  const meeting = await lastMeeting(ctx, ranking?.round ?? call);
+  return { scored, waiting: waitingOf(call.subject), meeting, ranking };
+}
+
+/** Until a second round has met, decisions can cite the first meeting, whose advice no longer counts. */
+async function lastMeeting(ctx: Reader, { subject, firstRound }: JuryCall): Promise<Meeting | null> {
+  const own = await meetingOf(ctx, subject);
+  if (own || !firstRound) return own;
+  const first = await meetingOf(ctx, firstRound.subject);
+  return first && { ...first, items: [] };
 }

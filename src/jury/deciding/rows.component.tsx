@@ -7,10 +7,12 @@ import type { Drawing } from '#kit/forms/questions.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { callOutcomes } from '../meetings/messages.ts';
+import { applicationName } from '../model/call.rules.ts';
 import type { Deciding, Limit, RowCheck } from '../model/deciding.rules.ts';
 import { juryWords } from '../panels/messages.ts';
 import { ChangedLink } from '../ranking/changed.component.tsx';
 import { rankingWords } from '../ranking/messages.ts';
+import { BelowPassMark, missedText } from '../ranking/pass-mark.component.tsx';
 import { scoreText } from '../ranking/reviews.component.tsx';
 import { balanceText, shortfallOf, sizeText } from './balance.rules.ts';
 import { rowFields } from './fields.component.tsx';
@@ -27,8 +29,7 @@ interface Props {
 
 const adviceNames: Readonly<Record<string, Said>> = callOutcomes;
 
-export const nameOf = ({ application: { title, applicant } }: Scored): string =>
-  title === applicant ? title : `${title} (${applicant})`;
+export const nameOf = ({ application }: Scored): string => applicationName(application);
 
 function Name({ visit, row }: { readonly visit: Visit; readonly row: Scored }): VNode {
   const { path, title, applicant } = row.application;
@@ -44,12 +45,23 @@ function Name({ visit, row }: { readonly visit: Visit; readonly row: Scored }): 
 function Rank({ lang, row }: { readonly lang: Lang; readonly row: PlannedRow }): VNode {
   const w = inLang(decidingWords, lang);
   const advice = adviceNames[row.advice ?? '']?.[lang];
+  const { leftOut, missed = [], abstained = 0 } = row;
+  if (leftOut)
+    return (
+      <div>
+        <span class="badge">{w.notShortlisted}</span>
+        <p class="muted">{leftOut.mean === null ? w.unscored : w.firstMean(scoreText(leftOut.mean, lang))}</p>
+        {leftOut.missed.length > 0 && <p class="muted">{missedText(leftOut.missed, lang)}</p>}
+      </div>
+    );
   return (
     <div>
       <strong>{row.rank ?? w.unscored}</strong>
       {row.mean !== null && (
         <p class="muted">{w.scores(scoreText(row.mean, lang), row.reviews, row.assigned)}</p>
       )}
+      {abstained > 0 && <p class="muted">{rankingWords.abstentions[lang](abstained)}</p>}
+      {missed.length > 0 && <BelowPassMark lang={lang} missed={missed} />}
       {advice && <p>{w.advice(advice)}</p>}
     </div>
   );
@@ -127,7 +139,7 @@ function OpenRows({ visit, rows, limit, checks, ask }: Props & Pick<Drawing, 'as
         })}
         columns={[
           { head: juryWords.application[lang], text: true, cell: name },
-          rows.some((row) => row.assigned > 0) && {
+          rows.some((row) => row.assigned > 0 || row.leftOut) && {
             head: rankingWords.rank[lang],
             cell: (row) => <Rank lang={lang} row={row} />,
           },

@@ -22,6 +22,8 @@ interface Case {
   readonly rows: string;
   readonly limit: Limit | null;
   readonly typed?: Record<string, string>;
+  /** The ids of those below a pass mark. */
+  readonly failing?: readonly string[];
   readonly draws?: boolean;
   readonly waiting?: Record<string, number>;
   readonly advice?: Record<string, string>;
@@ -35,6 +37,7 @@ async function plan({
   rows,
   limit,
   typed = {},
+  failing = [],
   draws = true,
   waiting = {},
   advice = {},
@@ -53,6 +56,7 @@ async function plan({
     scored: given.map(({ id, rank }) => ({
       application: { id, title: id, applicant: id, path: '', identity, isOpen: true },
       ...{ rank, mean: rank, reviews: 1, assigned: 1 },
+      missed: failing.includes(id) ? [{ criterion: null, mean: 1, mark: 2, mustExceed: false }] : [],
     })),
     waiting: Object.entries(waiting).map(([applicationId, position]) => ({
       ...{ applicationId, position, cents: null, remainder: 0n },
@@ -183,4 +187,22 @@ test('room is freed only beyond what was left, and only for somebody who still w
     hasFreedRoom(list, 6n, () => false),
     false,
   );
+});
+
+test('a released post may choose those below the line, and an unknown setting is ignored', async () => {
+  const one = { rows: 'a1 b2 c', limit: places(1) };
+  assert.equal(await choices({ ...one, typed: { lineBelow: 'chosen' } }), 'a:chosen b:chosen c:later');
+  assert.equal(
+    await choices({ ...one, typed: { lineBelow: 'x', lineUnranked: 'x' } }),
+    'a:chosen b:refused c:later',
+  );
+});
+
+test('no setting preselects an application below a pass mark, and it takes no room', async () => {
+  const one = { rows: 'a1 b2 c3', limit: places(1), failing: ['a'] };
+  assert.equal(await choices(one), 'b:chosen c:refused a:refused');
+  const generous = { lineBelow: 'chosen', lineUnranked: 'chosen', 'choice-a': 'chosen' };
+  assert.equal(await choices({ ...one, typed: generous }), 'b:chosen c:chosen a:later');
+  assert.equal(await choices({ ...one, typed: { lineWaiting: '5' } }), 'b:chosen c:waiting a:refused');
+  assert.equal(await choices({ ...one, limit: places(3), waiting: { a: 1 } }), 'b:chosen c:chosen a:later');
 });

@@ -3,6 +3,7 @@ import type { Cents } from '#kit/base/money.ts';
 import type { Meeting } from '../meetings/rules.ts';
 import type { JuryApplication } from '../model/call.rules.ts';
 import type { Deciding, Limit, Standing } from '../model/deciding.rules.ts';
+import type { FinalPlacing, Ranking } from '../ranking/ranking.rules.ts';
 import { type Choice, type LineRow, lineLimit, type Side, sidesOf } from './line.rules.ts';
 
 export interface Waiting {
@@ -13,7 +14,8 @@ export interface Waiting {
   readonly remainder: bigint | null;
 }
 
-export interface Scored {
+export interface Scored
+  extends Partial<Pick<FinalPlacing, 'abstained' | 'lacksReader' | 'missed' | 'leftOut'>> {
   readonly application: JuryApplication;
   readonly rank: number | null;
   readonly mean: number | null;
@@ -29,6 +31,8 @@ export interface CallState {
   readonly scored: readonly Scored[];
   readonly waiting: readonly Waiting[];
   readonly meeting: Meeting | null;
+  /** Null without a jury. */
+  readonly ranking?: Pick<Ranking, 'round' | 'isClosed'> | null;
 }
 
 export interface OpenRow extends Scored {
@@ -60,8 +64,14 @@ export interface PlannedRow extends OpenRow, LineRow {
 export const rowField = (name: 'choice' | 'amount' | 'reasons' | 'position', id: string): string =>
   `${name}-${id}`;
 
+/** Why the jury's rules keep it from being chosen or put on the waiting list. */
+export function exclusionOf({ missed, leftOut }: Scored): 'NOT_SHORTLISTED' | 'BELOW_PASS_MARK' | null {
+  if (leftOut) return 'NOT_SHORTLISTED';
+  return missed?.length ? 'BELOW_PASS_MARK' : null;
+}
+
 export function stateHash({ scored, waiting, meeting }: CallState): string {
-  const rows = scored.map(({ application, mean }) => [application.id, application.isOpen, mean]);
+  const rows = scored.map((row) => [row.application.id, row.application.isOpen, row.mean, exclusionOf(row)]);
   const list = waiting.map((one) => [one.applicationId, one.position]);
   return sha256(JSON.stringify([rows, list, meeting?.version]));
 }
@@ -94,10 +104,10 @@ export function waitingPositions(
   return new Map([...positions].map(([one, position]) => [one.applicationId, position]));
 }
 
-/** In the order of the ranking. The waiting list stays together, in its own order, where its best rank is. */
+/** In the order of the ranking. The waiting list stays together, in its own order, where its best rank is. An excluded application comes last. */
 export function openRows({ scored, waiting, meeting }: CallState, deciding: Deciding): OpenRow[] {
   const open = scored.filter((one) => one.application.isOpen);
-  const ranks = new Map(open.map((one) => [one.application.id, one.rank]));
+  const ranks = new Map(open.map((one) => [one.application.id, exclusionOf(one) ? null : one.rank]));
   const listed = waiting.filter((one) => ranks.has(one.applicationId));
   const positions = waitingPositions(waiting, (id) => ranks.has(id));
   const entries = new Map(listed.map((one) => [one.applicationId, one]));
@@ -111,12 +121,13 @@ export function openRows({ scored, waiting, meeting }: CallState, deciding: Deci
       const { id } = row.application;
       const [entry, standing] = [entries.get(id), deciding.standing(id)];
       const position = positions.get(id) ?? null;
+      const order = position === null ? row.rank : best - 1 + position / (listed.length + 1);
       return {
         ...row,
         id,
         standing,
         position,
-        order: position === null ? row.rank : best - 1 + position / (listed.length + 1),
+        order: exclusionOf(row) ? null : order,
         suggestedCents:
           cappedAt(entry?.cents ?? null, standing.askedCents) ??
           standing.cents ??
@@ -149,6 +160,8 @@ export interface SheetAnswers {
   readonly step: string;
   readonly confirmed: string;
   readonly seen: string;
+  /** Whether to decide although the call is still open. Null if the page did not ask. */
+  readonly acceptsOpenCall: boolean | null;
 }
 
 const advisedChoices: Readonly<Record<string, Choice>> = { unfavourable: 'refused', waiting_list: 'waiting' };
@@ -156,6 +169,12 @@ const advisedChoices: Readonly<Record<string, Choice>> = { unfavourable: 'refuse
 /** What the jury's meeting advised instead of choosing it. One that already waits is offered in its turn. */
 export function advisedChoice({ advice, position }: OpenRow): Choice | null {
   return position === null ? (advisedChoices[advice ?? ''] ?? null) : null;
+}
+
+/** Never a place, or a place on the waiting list. One that no juror has scored is not refused unread. */
+function excludedChoice(row: OpenRow, { below }: LineSettings): Choice {
+  const isUnread = row.leftOut?.mean === null;
+  return (below === 'refused' && !isUnread) || advisedChoice(row) === 'refused' ? 'refused' : 'later';
 }
 
 /** A tie across the line gets no choice. The waiting list takes equals together, even beyond its size. */
@@ -189,6 +208,8 @@ export function planOf(
     const choice = answer.choice !== undefined ? answer.choice : draws ? advisedChoice(row) : unseen;
     const follows = draws && row.order === null && (choice === null || choice === 'later');
     const size = limit?.unit === 'cents' ? (answer.cents ?? row.suggestedCents ?? 0n) : 1n;
+    if (draws && exclusionOf(row))
+      return { ...row, typed: answer, size, choice: excludedChoice(row, settings) };
     return { ...row, typed: answer, size, choice: follows ? settings.unranked : choice };
   });
   const sides = sidesOf(typed, end);

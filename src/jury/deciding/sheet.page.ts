@@ -1,4 +1,5 @@
 // Reads the decision page's state and form, then previews or decides.
+
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
@@ -10,7 +11,7 @@ import { typedSoFar } from '#kit/fields/typed-so-far.ts';
 import type { FormRefusal } from '#kit/forms/faults.ts';
 import { asTexts } from '#kit/forms/form-spec.ts';
 import { worded } from '#kit/http/objection.ts';
-import { found } from '#kit/http/stop.ts';
+import { found, Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { CallKind } from '../model/call.rules.ts';
 import type { Chosen, Deciding, Round, RoundPreview, RowCheck } from '../model/deciding.rules.ts';
@@ -23,6 +24,7 @@ import { decidingWords } from './messages.ts';
 import { readCallState } from './queries.ts';
 import {
   type CallState,
+  exclusionOf,
   openRows,
   type PlannedRow,
   planOf,
@@ -64,6 +66,7 @@ function chosenOf({ limit }: Deciding, { id, size }: PlannedRow): Chosen {
 
 export async function loadSheet(kinds: readonly CallKind[], visit: Visit): Promise<Sheet> {
   const { call, jury } = await managedCall(kinds, visit);
+  if (call.firstRound) throw new Stop('NOT_FOUND');
   const deciding = found(await kinds.find((one) => one.key === call.kind)?.deciding?.(visit, call));
   const state = await readCallState(visit.ctx, call, jury);
   const open = openRows(state, deciding);
@@ -124,10 +127,16 @@ function roundOf({ rows, deciding, state }: Sheet, sent: Submitted<SheetAnswers>
 }
 
 /** What keeps the round from being decided, besides the kind's own questions. */
-function obstaclesOf({ rows, checks, deciding: { limit } }: Sheet, round: Round): Refusal[] {
-  const refusals = rows.flatMap(({ id, choice }): Refusal[] => {
+function obstaclesOf(
+  { rows, checks, answers, deciding: { limit, stillOpen } }: Sheet,
+  round: Round,
+): Refusal[] {
+  const refusals = rows.flatMap((row): Refusal[] => {
+    const { id, choice } = row;
     const [field, sentence] = [rowField('choice', id), checks.get(id)?.obstacle];
     if (choice === null) return [{ field, code: 'UNSETTLED' }];
+    const exclusion = exclusionOf(row);
+    if (exclusion && (choice === 'chosen' || choice === 'waiting')) return [{ field, code: exclusion }];
     return choice === 'chosen' && sentence ? [{ field, code: 'BLOCKED', sentence }] : [];
   });
   const short = shortfallOf(rows, limit);
@@ -138,6 +147,8 @@ function obstaclesOf({ rows, checks, deciding: { limit } }: Sheet, round: Round)
     refusals.push({ field: 'refusalReasons', code: 'REQUIRED' });
   if (rows.every((row) => row.choice === 'later' && row.position === null))
     refusals.push('NOTHING_TO_DECIDE');
+  if (stillOpen && answers.acceptsOpenCall === false)
+    refusals.push({ field: 'lineOpen', code: 'CALL_STILL_OPEN' });
   return refusals;
 }
 

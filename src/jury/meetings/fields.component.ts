@@ -1,5 +1,5 @@
 import { ask } from '#kit/fields/ask.ts';
-import type { FormField, Label } from '#kit/fields/form-field.ts';
+import { FormField, type Label } from '#kit/fields/form-field.ts';
 import { meetingWords as w } from './messages.ts';
 import {
   type Meeting,
@@ -11,17 +11,21 @@ import {
 } from './rules.ts';
 
 export function meetingFields(jury: MeetingJury, meeting: Meeting | null): FormField<NewMeeting> {
-  const names = Object.fromEntries(jury.jurors.map((one) => [one.id, one.name]));
   const offered = offeredJurors(jury, meeting);
-  // A juror who was removed since the page was shown is still read.
+  // A juror who was removed since the page was shown is still read. An unknown one is ignored, as released.
   const jurors = (label: Label, conflicts: readonly string[] = []): FormField<readonly string[]> =>
-    ask.choices(label, names).askedAs(
-      ask.several(label, offered, ({ id, name }, lang) => ({
+    new FormField<readonly string[]>({
+      questions: ask.several(label, offered, ({ id, name }, lang) => ({
         value: id,
         label: name,
         hint: conflicts.includes(id) ? w.inConflict[lang] : undefined,
-      })),
-    );
+      })).parts.questions,
+      read: (name, { form }) => {
+        const ticked = new Set(form.all(name));
+        return jury.jurors.map((one) => one.id).filter((id) => ticked.has(id));
+      },
+      texts: (name, ids) => ({ [name]: ids }),
+    });
   const items = ask.each(jury.applications, ({ id, name, conflicts }) => {
     const details = {
       withdrawn: jurors(w.withdrawn, conflicts).or([]).named(`withdrawn-${id}`),
@@ -40,7 +44,7 @@ export function meetingFields(jury: MeetingJury, meeting: Meeting | null): FormF
   return ask
     .group<NewMeeting>({
       heldOn: ask.day(w.heldOn, { past: true }),
-      present: jurors(w.present).codes({ REQUIRED: 'NOBODY_PRESENT' }),
+      present: jurors(w.present).check((ids) => ids.length === 0 && 'NOBODY_PRESENT'),
       guests: ask.text(w.guests, { max: 1000 }).or(''),
       notes: ask.long(w.notes, { max: 10_000 }).or(''),
       ...ask.section(w.advices, { items }),

@@ -48,9 +48,9 @@ function meetingJuryOf(jury: Jury): MeetingJury {
       name: jurorName(one),
       isSeated: one.removedAt === null,
     })),
-    applications: rank(jury).map(({ application: { id, title, applicant }, rank, mean, reviews }) => ({
+    applications: rank(jury).map(({ application: { id, title, applicant }, rank, mean, scored }) => ({
       id,
-      placing: rank === null ? null : { rank, mean, reviews: reviews.length },
+      placing: rank === null ? null : { rank, mean, reviews: scored },
       name: `${title} (${applicant})`,
       conflicts: (conflicts.get(id) ?? []).map((one) => one.jurorId),
     })),

@@ -38,6 +38,8 @@ export interface JuryCall {
   readonly office: { readonly role: Role; readonly organisationId: string | undefined };
   /** Set by the jury's pages: its kind has `deciding`. */
   readonly hasDecisionPage?: boolean;
+  /** Set by the jury on a second round: the call that it belongs to. */
+  readonly firstRound?: JuryCall;
   /** Whether the mandate under which this person acts manages the call. */
   isManagedBy(viewer: Viewer): boolean;
   /** Those that were filed and not withdrawn, in the order of filing. */
@@ -59,11 +61,18 @@ export interface CallKind {
   deciding?(visit: Visit, call: JuryCall): Promise<Deciding>;
 }
 
+export function applicationName({ title, applicant }: JuryApplication): string {
+  return title === applicant ? title : `${title} (${applicant})`;
+}
+
 type Addressed = Pick<JuryCall, 'kind' | 'slug'>;
 
 export const juryPath = ({ kind, slug }: Addressed): string => `/jurys/${kind}/${slug}`;
 export const rankingPath = (call: Addressed): string => `${juryPath(call)}/classement`;
 export const meetingPath = (call: Addressed): string => `${juryPath(call)}/reunion`;
+export const shortlistPath = (call: Addressed): string => `${juryPath(call)}/second-tour`;
+/** No call's own slug has an underscore. */
+export const secondRoundSlug = ({ slug }: Pick<JuryCall, 'slug'>): string => `${slug}_2`;
 export const decisionPath = (call: Addressed): string => `${juryPath(call)}/decision`;
 export const reviewsPath = (call: Addressed, applicationId: string): string =>
   `${juryPath(call)}/dossiers/${applicationId}`;

@@ -83,6 +83,8 @@ export interface Deciding<Answers = unknown> {
   readonly values?: Answers;
   /** The sentences of the codes that `preview` and `decide` refuse with. */
   readonly refusals?: Readonly<Record<string, Said>>;
+  /** While the call has a closing date and has not reached it, the sentence that says when it closes. */
+  readonly stillOpen?: string | null;
   /** Shown above the form. */
   readonly notices?: ComponentChildren;
   /** Gets every open application with its present amount; `isChosen` tells those that the form chooses. */

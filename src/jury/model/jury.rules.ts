@@ -6,6 +6,8 @@ import type { JuryApplication, JuryCall } from './call.rules.ts';
 
 export interface Criterion extends NamedCriterion {
   readonly guidance: string;
+  /** For the mean of its jurors' scores. */
+  readonly passMark?: number;
   /** Kept so that its key is never reused, and its scores count again if its name comes back. */
   readonly isRemoved: boolean;
 }
@@ -13,6 +15,10 @@ export interface Criterion extends NamedCriterion {
 export interface Grid {
   readonly criteria: readonly Criterion[];
   readonly scale: ScoreScale;
+  /** For an application's mean. */
+  readonly passMark?: number;
+  /** A mean must be above each pass mark, and not only reach it. */
+  readonly mustExceed?: boolean;
 }
 
 export interface Panel {
@@ -112,6 +118,12 @@ export function unanswered(
 ): Criterion[] {
   const answered = lines.filter((line) => line.stance === 'none' || line.score !== null);
   return criteria.filter(({ key }) => !answered.some((line) => line.criterion === key));
+}
+
+/** A review that is given, and scores no criterion that has a weight. */
+export function isAbstention(panel: Panel, { givenAt, lines }: JurorAssignment): boolean {
+  const weighted = new Set(criteriaOf(panel).flatMap((one) => (one.weight > 0 ? one.key : [])));
+  return givenAt !== null && !lines.some((line) => line.score !== null && weighted.has(line.criterion));
 }
 
 /** Whether the application was corrected after this review was given. */

@@ -1,3 +1,4 @@
+import { inLang } from '#kit/base/i18n.ts';
 import { conflictOfInterest } from '#kit/context/conflict.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -9,11 +10,13 @@ import {
   juryPath,
   meetingPath,
   rankingPath,
+  shortlistPath,
 } from '../model/call.rules.ts';
 import type { Jury } from '../model/jury.rules.ts';
 import { ownApplicant } from './interest.queries.ts';
 import { juryWords } from './messages.ts';
 import { readJury } from './queries.ts';
+import { shortlistOf, withSecondRounds } from './second-round.queries.ts';
 
 export interface Managed {
   readonly call: JuryCall;
@@ -21,16 +24,17 @@ export interface Managed {
   readonly jury: Jury | null;
 }
 
-/** The call at `/jurys/:kind/:call`, for its manager. One who is or was in an applicant's team may not read its jury. */
+/** The call or second round at `/jurys/:kind/:call`, for its manager. One who is or was in an applicant's team may not read its jury. */
 export async function managedCall(kinds: readonly CallKind[], visit: Visit): Promise<Managed> {
   const { ctx, params, viewer } = visit;
   const kind = found(kinds.find((one) => one.key === params['kind']));
-  const listed = (await kind.calls(ctx)).find(
-    (one) => one.slug === params['call'] && one.isManagedBy(viewer),
-  );
-  const call = { ...found(listed), hasDecisionPage: kind.deciding !== undefined };
+  const hasDecisionPage = kind.deciding !== undefined;
+  const calls = withSecondRounds((await kind.calls(ctx)).map((one) => ({ ...one, hasDecisionPage })));
+  const call = found(calls.find((one) => one.slug === params['call'] && one.isManagedBy(viewer)));
+  const { firstRound } = call;
+  if (firstRound && (await shortlistOf(ctx, firstRound)).size === 0) throw new Stop('NOT_FOUND');
   const jury = await readJury(ctx, call);
-  const applications = jury?.applications ?? (await call.applications(ctx));
+  const applications = jury && !firstRound ? jury.applications : await (firstRound ?? call).applications(ctx);
   const own = await ownApplicant(ctx, applications, found(viewer.personId));
   if (own !== null) throw new Stop('FORBIDDEN', conflictOfInterest(own));
   return { call, jury };
@@ -45,15 +49,28 @@ export function juryFrame(
   { lang }: Visit,
   { call, jury }: Managed,
 ): Pick<PageOptions, 'crumbs' | 'tabs' | 'heading'> {
+  const w = inLang(juryWords, lang);
+  const { firstRound } = call;
+  const whole = firstRound ?? call;
+  const own = [
+    { path: juryPath(call), label: firstRound ? w.secondJury : w.jury },
+    ...(jury
+      ? [
+          { path: rankingPath(call), label: firstRound ? w.secondRanking : w.ranking },
+          { path: meetingPath(call), label: w.meeting },
+        ]
+      : []),
+  ];
+  const shortlist = { path: shortlistPath(whole), label: w.secondRound };
   const tabs = [
-    { path: juryPath(call), label: juryWords.jury[lang] },
-    { path: rankingPath(call), label: juryWords.ranking[lang] },
-    { path: meetingPath(call), label: juryWords.meeting[lang] },
-    ...(call.hasDecisionPage ? [{ path: decisionPath(call), label: juryWords.deciding[lang] }] : []),
+    ...(firstRound
+      ? [{ path: juryPath(firstRound), label: w.firstRound }, { ...shortlist, label: w.shortlist }, ...own]
+      : [...own, shortlist]),
+    ...(call.hasDecisionPage ? [{ path: decisionPath(whole), label: w.deciding }] : []),
   ];
   return {
     crumbs: [{ path: call.path, label: call.title[lang] }],
     heading: {},
-    tabs: jury ? tabs : [],
+    tabs: jury || firstRound ? tabs : [],
   };
 }

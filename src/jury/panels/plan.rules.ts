@@ -3,6 +3,7 @@ import { spread } from '../assignment/spread.rules.ts';
 import {
   activeJurors,
   currentAssignments,
+  isAbstention,
   type JurorAssignment,
   type Jury,
   keyOf,
@@ -34,6 +35,10 @@ export function planOf(jury: Jury, mode: PlanMode): Plan {
     return one.endedAt === null && (mode === 'complete' || !open.has(one.applicationId));
   };
   const kept = jury.assignments.filter(stays).map(pairOf);
+  // A juror who abstained is not one of the application's readers, and is not asked again.
+  const abstained = new Set(
+    jury.assignments.filter((one) => stays(one) && isAbstention(jury.panel, one)).map(keyOf),
+  );
   const filed = new Set(jury.applications.map((one) => one.id));
   const wanted = [
     ...kept,
@@ -41,8 +46,8 @@ export function planOf(jury: Jury, mode: PlanMode): Plan {
       applications: [...open],
       jurors: [...active],
       readers: jury.panel.readers,
-      kept: kept.filter((one) => filed.has(one.dossier)),
-      barred,
+      kept: kept.filter((one) => filed.has(one.dossier) && !abstained.has(pairKey(one))),
+      barred: new Set([...barred, ...abstained]),
       preferred: current,
     }),
   ];

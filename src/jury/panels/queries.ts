@@ -5,6 +5,7 @@ import { servedBy } from '#people/public.ts';
 import { findConflicts } from '../conflicts/find-conflicts.rules.ts';
 import type { JuryApplication, JuryCall, Reader } from '../model/call.rules.ts';
 import type { Conflict, Juror, JurorAssignment, Jury, Panel } from '../model/jury.rules.ts';
+import { keyOf } from '../model/jury.rules.ts';
 import { reviewLines } from '../reviews/queries.ts';
 
 type Db = Pick<Ctx, 'db'>;
@@ -45,20 +46,51 @@ export async function readJury(
     assignments.rows.map((one) => one.id),
   );
   const applications = await call.applications(ctx);
+  const conflicts = [...stated.rows, ...(await computedConflicts(ctx, jurors.rows, applications))];
+  const earlier = await firstRoundConflicts(ctx, call, jurors.rows, applications);
+  const known = new Set(conflicts.map(keyOf));
   return {
     call,
     panel,
     applications,
     jurors: jurors.rows,
     assignments: assignments.rows.map((one) => ({ ...one, lines: linesOf(one.id) })),
-    conflicts: [...stated.rows, ...(await computedConflicts(ctx, jurors.rows, applications))],
+    conflicts: [...conflicts, ...earlier.filter((one) => !known.has(keyOf(one)))],
   };
 }
+
+/** A juror who sits in both rounds keeps the conflicts of the first, where the manager lifts them. */
+async function firstRoundConflicts(
+  ctx: Db,
+  { firstRound }: JuryCall,
+  jurors: readonly Juror[],
+  applications: readonly JuryApplication[],
+): Promise<Conflict[]> {
+  if (!firstRound) return [];
+  const both = sql`jury.juror as own join jury.juror as earlier on earlier.email = own.email
+    join jury.panel on panel.id = earlier.panel_id and panel.subject = ${firstRound.subject}`;
+  const isRead = sql`own.id = any (${jurors.map((one) => one.id)}::uuid[])`;
+  const stated = await sql<Conflict>`
+    select own.id as "jurorId", application_id as "applicationId", 'computed' as origin, 'other' as ground, reason
+    from ${both} join jury.conflict on conflict.juror_id = earlier.id where ${isRead} order by conflict.id`.execute(
+    ctx.db,
+  );
+  const employers = await sql<Identified>`
+    select own.id, earlier.name, earlier.organisation, earlier.siren, null as "personId" from ${both} where ${isRead}`.execute(
+    ctx.db,
+  );
+  const all = [...(await computedConflicts(ctx, employers.rows, applications)), ...stated.rows];
+  return [...new Map(all.map((one) => [keyOf(one), one])).values()];
+}
+
+type Identified = Pick<Juror, 'id' | 'name' | 'organisation' | 'siren'> & {
+  readonly personId: string | null;
+};
 
 /** From each juror's organisation, and from the mandates that the account with their address holds or held. */
 async function computedConflicts(
   ctx: Db,
-  jurors: readonly (Juror & { readonly personId: string | null })[],
+  jurors: readonly Identified[],
   applications: readonly JuryApplication[],
 ): Promise<Conflict[]> {
   const mandates = await servedBy(

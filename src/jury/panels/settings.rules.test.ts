@@ -25,7 +25,7 @@ const keys = ({ grid }: Settings): string =>
 test('weights are numbers or percentages, given for all criteria or for none', () => {
   assert.equal(keys(saved(['A:30 %', 'B:2,5'])), 'C1 A 30, C2 B 2.5');
   assert.equal(keys(saved(['A', 'B'])), 'C1 A 1, C2 B 1');
-  assert.deepEqual(faults(['Équipe:2', 'B', 'equipe:0']), [
+  assert.deepEqual(faults(['Équipe:2', 'B', 'equipe:-1']), [
     'criterion-2-weight WEIGHT_INVALID',
     'criterion-3-name CRITERION_TWICE',
     'criterion-3-weight WEIGHT_INVALID',
@@ -48,4 +48,9 @@ test('a jury keeps forty criteria, and its form offers rows for more', () => {
   const settings = saved(Array.from({ length: 40 }, (_, rank) => `Critère ${rank + 1}`));
   assert.partialDeepStrictEqual(settings.grid.criteria.at(-1), { key: 'C40', name: 'Critère 40' });
   assert.deepEqual([criterionRows(null), criterionRows(settings)], [30, 70]);
+});
+
+test('a weight may be zero, but not all of them', () => {
+  assert.equal(keys(saved(['A:3', 'B:0'])), 'C1 A 3, C2 B 0');
+  assert.deepEqual(faults(['A:0', 'B:0 %']), ['criterion-1-weight WEIGHT_INVALID']);
 });

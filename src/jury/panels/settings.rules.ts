@@ -1,8 +1,12 @@
 import { plainWords } from '#kit/base/text.ts';
 import type { RuleFault } from '#kit/fields/form-field.ts';
 import { type Criterion, criteriaOf, type Panel } from '../model/jury.rules.ts';
+import { type ScoreScale, shareOf } from '../reviews/scale.rules.ts';
 
 export type Settings = Pick<Panel, 'grid' | 'readers' | 'dueOn'>;
+
+/** Null for none. Undefined in a post that lacks the field, which keeps the stored mark. */
+type TypedMark = number | null | undefined;
 
 /** A row of the form, as it was typed. */
 export interface CriterionRow {
@@ -11,6 +15,7 @@ export interface CriterionRow {
   readonly name: string;
   readonly weight: string;
   readonly guidance: string;
+  readonly passMark?: TypedMark;
 }
 
 /** The settings as their form holds them. */
@@ -18,6 +23,8 @@ export interface TypedSettings extends Pick<Settings, 'readers' | 'dueOn'> {
   readonly criteria: readonly CriterionRow[];
   readonly scaleMin: number;
   readonly scaleMax: number;
+  readonly passMark?: TypedMark;
+  readonly passRule?: 'reach' | 'exceed' | undefined;
   readonly sharing: 'all' | 'spread';
 }
 
@@ -31,9 +38,10 @@ export function criterionRows(before: Settings | null): number {
 
 const comparable = (name: string): string => plainWords(name) || name;
 
-/** Zero if it cannot be read. */
-function weightOf(text: string): number {
-  return Number(/^(\d{1,3}(?:[.,]\d{1,2})?)\s?%?$/.exec(text)?.[1]?.replace(',', '.') ?? 0);
+/** Null if it cannot be read. */
+function weightOf(text: string): number | null {
+  const digits = /^(\d{1,3}(?:[.,]\d{1,2})?)\s?%?$/.exec(text)?.[1];
+  return digits === undefined ? null : Number(digits.replace(',', '.'));
 }
 
 /** Emptying its name removes a criterion that exists, but one must remain. `before` is null for a new jury. */
@@ -49,22 +57,58 @@ export function criteriaFaults(rows: readonly CriterionRow[], before: Settings |
     if (name === '') faults.push({ field, code: 'REQUIRED' });
     else if (names.has(comparable(name))) faults.push({ field, code: 'CRITERION_TWICE', text: name });
     names.add(comparable(name));
-    if (isWeighted && weightOf(weight) <= 0)
+    if (isWeighted && weightOf(weight) === null)
       faults.push({ field: `criterion-${rank}-weight`, code: 'WEIGHT_INVALID' });
   }
+  if (kept[0] && kept.every((row) => weightOf(row.weight) === 0))
+    faults.push({ field: `criterion-${kept[0].rank}-weight`, code: 'WEIGHT_INVALID' });
   return faults;
 }
 
+/** A pass mark is on the scale, to two decimals as means are, and can be passed. */
+export function passMarkFaults({
+  criteria,
+  passMark,
+  passRule,
+  scaleMin,
+  scaleMax,
+}: TypedSettings): RuleFault[] {
+  const marks = [
+    { field: 'passMark', mark: passMark },
+    ...criteria
+      .filter((row) => row.name !== '')
+      .map((row) => ({ field: `criterion-${row.rank}-passMark`, mark: row.passMark })),
+  ];
+  return marks.flatMap(({ field, mark }): RuleFault[] => {
+    if (mark === null || mark === undefined) return [];
+    if (mark < scaleMin || mark > scaleMax || Number(mark.toFixed(2)) !== mark)
+      return [{ field, code: 'PASS_MARK_INVALID', text: `${scaleMin}–${scaleMax}` }];
+    return passRule === 'exceed' && mark === scaleMax ? [{ field, code: 'PASS_MARK_UNREACHABLE' }] : [];
+  });
+}
+
+type MarkOf = (typed: TypedMark, stored: number | undefined) => { passMark?: number };
+
+/** A stored mark that the post lacks follows a change of scale, as scores do. */
+function marksOn({ min, max }: ScoreScale, former: ScoreScale | undefined): MarkOf {
+  return (typed, stored) => {
+    if (typed !== undefined) return typed === null ? {} : { passMark: typed };
+    if (stored === undefined || !former) return {};
+    return { passMark: Number((min + shareOf(stored, former) * (max - min)).toFixed(2)) };
+  };
+}
+
 /** A criterion keeps its key, and so its scores, when its name or its row is the same. A key is never given to another. */
-function withKeys(rows: readonly CriterionRow[], before: readonly Criterion[]): Criterion[] {
+function withKeys(rows: readonly CriterionRow[], before: readonly Criterion[], markOf: MarkOf): Criterion[] {
   const byName = new Map(before.toReversed().map((one) => [comparable(one.name), one.key]));
   const named = new Set(rows.flatMap((one) => byName.get(comparable(one.name)) ?? []));
   const shown = before.filter((one) => !one.isRemoved);
   let count = before.length;
-  const criteria = rows.map(({ rank, name, weight, guidance }): Criterion => {
+  const criteria = rows.map(({ rank, name, weight, guidance, passMark }): Criterion => {
     const onRow = shown[rank - 1]?.key;
     const key = byName.get(comparable(name)) ?? (onRow && !named.has(onRow) ? onRow : `C${++count}`);
-    return { name, weight: weightOf(weight) || 1, guidance, key, isRemoved: false };
+    const mark = markOf(passMark, shown.find((one) => one.key === key)?.passMark);
+    return { name, weight: weightOf(weight) ?? 1, guidance, key, isRemoved: false, ...mark };
   });
   const removed = before.filter(({ key }) => !criteria.some((one) => one.key === key));
   return [...criteria, ...removed.map((one) => ({ ...one, isRemoved: true }))];
@@ -73,8 +117,12 @@ function withKeys(rows: readonly CriterionRow[], before: readonly Criterion[]): 
 export function settingsOf(typed: TypedSettings, before: Settings | null): Settings {
   const { scaleMin: min, scaleMax: max, readers, dueOn } = typed;
   const rows = typed.criteria.filter((row) => row.name !== '');
-  const criteria = withKeys(rows, before?.grid.criteria ?? []);
-  return { grid: { criteria, scale: { min, max, step: 1 } }, readers, dueOn };
+  const scale = { min, max, step: 1 };
+  const markOf = marksOn(scale, before?.grid.scale);
+  const criteria = withKeys(rows, before?.grid.criteria ?? [], markOf);
+  const mustExceed = typed.passRule ? typed.passRule === 'exceed' : before?.grid.mustExceed;
+  const marks = { ...markOf(typed.passMark, before?.grid.passMark), ...(mustExceed && { mustExceed }) };
+  return { grid: { criteria, scale, ...marks }, readers, dueOn };
 }
 
 /** For a new jury, the suggested ones. */
@@ -84,6 +132,8 @@ export function typedSettings(settings: Settings | null): TypedSettings {
     criteria: criteria.map((one, index) => ({ ...one, rank: index + 1, weight: String(one.weight) })),
     scaleMin: settings?.grid.scale.min ?? 0,
     scaleMax: settings?.grid.scale.max ?? 5,
+    passMark: settings?.grid.passMark ?? null,
+    passRule: settings?.grid.mustExceed ? 'exceed' : 'reach',
     sharing: settings?.readers ? 'spread' : 'all',
     readers: settings?.readers ?? 2,
     dueOn: settings?.dueOn ?? null,

@@ -1,11 +1,18 @@
 // The columns of a ranking, for every kind of call.
+
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import type { ExportNames } from '#kit/fields/export-names.ts';
 import type { DataColumn, ListColumn } from '#kit/lists/list.ts';
 import { juryWords } from '../panels/messages.ts';
 import type { NamedCriterion, ScoreScale } from '../reviews/scale.rules.ts';
-import { criterionExportName, scoreExportNames, spreadExportName } from './export-names.rules.ts';
+import { reviewCountText } from './abstentions.component.tsx';
+import {
+  abstentionsExportName,
+  criterionExportName,
+  scoreExportNames,
+  spreadExportName,
+} from './export-names.rules.ts';
 import { rankingWords } from './messages.ts';
 import { hundredths, type Placing, type Scored, type Summary } from './ranking.rules.ts';
 import { scoreText } from './reviews.component.tsx';
@@ -50,8 +57,8 @@ export function scoreColumns(lang: Lang): Column[] {
       cell: (row) => <strong>{scoreText(row.mean, lang)}</strong>,
     },
     {
-      ...numberColumn<Ranked>('avis', w.reviews, (row) => row.reviews.length),
-      cell: (row) => w.outOf(row.reviews.length, row.assigned),
+      ...numberColumn<Ranked>('avis', w.reviews, (row) => row.scored),
+      cell: (row) => reviewCountText(row, lang),
     },
     { ...numberColumn<Ranked>('jures', w.assigned, (row) => row.assigned), exportOnly: true },
     {
@@ -68,6 +75,12 @@ export function scoreColumns(lang: Lang): Column[] {
   ];
   const names: ExportNames = scoreExportNames;
   return columns.map((one) => ({ ...one, exportName: names[one.id] }));
+}
+
+/** It comes last, so that the released columns of an export keep their places. */
+export function abstentionsColumn(lang: Lang): Column {
+  const column = numberColumn<Ranked>('abstentions', rankingWords.abstained[lang], (row) => row.abstained);
+  return { ...column, exportName: abstentionsExportName, exportOnly: true };
 }
 
 /** Each criterion's mean and spread. */

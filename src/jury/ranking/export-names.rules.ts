@@ -28,3 +28,12 @@ export function criterionExportName(name: string, weight: string): Said {
 export function spreadExportName(name: string): Said {
   return { fr: `Écart : ${name}`, en: `Spread: ${name}` };
 }
+
+export const abstentionsExportName: Said = { fr: 'Abstentions', en: 'Abstentions' };
+
+export const passMarkExportName: Said = { fr: 'Seuil', en: 'Pass mark' };
+
+export const passMarkExportValues = {
+  passes: { fr: 'franchi', en: 'passed' },
+  belowMark: { fr: 'non franchi', en: 'not passed' },
+} as const;

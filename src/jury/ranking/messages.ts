@@ -33,6 +33,34 @@ export const rankingWords = {
     fr: (low: string, high: string) => `${low} à ${high}`,
     en: (low: string, high: string) => `${low} to ${high}`,
   },
+  abstained: { fr: 'Abstentions', en: 'Abstentions' },
+  abstention: { fr: 'Abstention', en: 'Abstention' },
+  abstentions: {
+    fr: (count: number) => counted(count, 'fr', 'abstention'),
+    en: (count: number) => counted(count, 'en', 'abstention'),
+  },
+  lacksReader: {
+    fr: 'Après une abstention, il manque un lecteur à ces dossiers. Attribuez-les à un autre juré, ou ajoutez-en un.',
+    en: 'After an abstention, these applications lack a reader. Assign them to another juror, or add one.',
+  },
+  passMark: { fr: 'Seuil', en: 'Pass mark' },
+  passMarks: { fr: 'Seuils', en: 'Pass marks' },
+  passes: { fr: 'Seuil franchi', en: 'Passes' },
+  belowMark: { fr: 'Seuil non franchi', en: 'Does not pass' },
+  atLeast: { fr: (mark: string) => `au moins ${mark}`, en: (mark: string) => `at least ${mark}` },
+  moreThan: { fr: (mark: string) => `plus de ${mark}`, en: (mark: string) => `more than ${mark}` },
+  markOn: {
+    fr: (name: string, needed: string) => `${name} : ${needed}.`,
+    en: (name: string, needed: string) => `${name}: ${needed}.`,
+  },
+  missed: {
+    fr: (name: string, mean: string, needed: string) => `${name} : ${mean}, il faut ${needed}.`,
+    en: (name: string, mean: string, needed: string) => `${name}: ${mean}, needs ${needed}.`,
+  },
+  secondDecides: {
+    fr: 'Cet appel a un second tour : c’est son classement qui sert à décider.',
+    en: 'This call has a second round, whose ranking is used to decide.',
+  },
   spread: { fr: 'Écart', en: 'Spread' },
   spreadOf: { fr: (name: string) => `Écart : ${name}`, en: (name: string) => `Spread: ${name}` },
   weighted: {

@@ -4,15 +4,25 @@ import type { List } from '#kit/lists/list.ts';
 import { listView } from '#kit/lists/list-view.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { rankingPath, reviewsPath } from '../model/call.rules.ts';
+import { juryPath, rankingPath, reviewsPath } from '../model/call.rules.ts';
 import { criteriaOf, type Jury, jurorName } from '../model/jury.rules.ts';
 import { juryFrame } from '../panels/access.page.ts';
 import { juryWords } from '../panels/messages.ts';
+import { secondRoundOf, shortlistOf } from '../panels/second-round.queries.ts';
 import { wholeKey } from '../reviews/review-form.rules.ts';
+import { AbstentionNotice } from './abstentions.component.tsx';
 import { ChangedLink } from './changed.component.tsx';
-import { criterionColumns, numberColumn, rankingDefinition, scoreColumns } from './columns.component.tsx';
+import {
+  abstentionsColumn,
+  criterionColumns,
+  numberColumn,
+  rankingDefinition,
+  scoreColumns,
+} from './columns.component.tsx';
 import { rankingExportNames } from './export-names.rules.ts';
 import { rankingWords } from './messages.ts';
+import { passMarkColumn, passMarksText } from './pass-mark.component.tsx';
+import { hasPassMark, passMarksOf } from './pass-mark.rules.ts';
 import { type Calibrated, calibrated, type RankedApplication, rank } from './ranking.rules.ts';
 import { ApplicationReviews } from './reviews.component.tsx';
 
@@ -34,14 +44,17 @@ function commentsOf({ jurors, panel }: Jury): (row: RankedApplication) => string
       .join('\n') || null;
 }
 
-function listOf(visit: Visit, jury: Jury): { list: List<RankedApplication>; corrected: Calibrated | null } {
+function listOf(
+  visit: Visit,
+  jury: Jury,
+): { list: List<RankedApplication>; rows: RankedApplication[]; corrected: Calibrated | null } {
   const { lang } = visit;
   const [w, names] = [inLang(rankingWords, lang), inLang(juryWords, lang)];
   const rows = rank(jury);
   const corrected = isCalibrated(visit) ? calibrated(rows, jury.panel.grid.scale) : null;
   const list: List<RankedApplication> = {
     path: rankingPath(jury.call),
-    title: names.ranking,
+    title: jury.call.firstRound ? names.secondRanking : names.ranking,
     fileName: `classement-${jury.call.slug}`,
     exportNames: rankingExportNames,
     count: w.count,
@@ -64,6 +77,7 @@ function listOf(visit: Visit, jury: Jury): { list: List<RankedApplication>; corr
         ),
       },
       ...scoreColumns(lang),
+      passMarkColumn(lang, passMarksOf(jury.panel)),
       corrected !== null &&
         numberColumn<RankedApplication>(
           'corrigee',
@@ -79,6 +93,7 @@ function listOf(visit: Visit, jury: Jury): { list: List<RankedApplication>; corr
       ...criterionColumns(lang, criteriaOf(jury.panel)),
       { id: 'candidat', head: names.applicant, type: 'text', value: (row) => row.application.applicant },
       { id: 'commentaires', head: w.comments, type: 'text', value: commentsOf(jury), exportOnly: true },
+      abstentionsColumn(lang),
     ],
     panel: async (id) => {
       const application = jury.applications.find((one) => one.id === id);
@@ -87,7 +102,7 @@ function listOf(visit: Visit, jury: Jury): { list: List<RankedApplication>; corr
       return { title: application.title, path: reviewsPath(jury.call, id), body };
     },
   };
-  return { list, corrected };
+  return { list, rows, corrected };
 }
 
 export function rankingList(visit: Visit, jury: Jury): List<RankedApplication> {
@@ -97,8 +112,10 @@ export function rankingList(visit: Visit, jury: Jury): List<RankedApplication> {
 /** GET /jurys/:kind/:call/classement */
 export async function showRanking(visit: Visit, jury: Jury): Promise<Response> {
   const w = inLang(rankingWords, visit.lang);
-  const { list, corrected } = listOf(visit, jury);
+  const { list, rows, corrected } = listOf(visit, jury);
   const { call, panel } = jury;
+  const marks = passMarksOf(panel);
+  const hasSecondRound = !call.firstRound && (await shortlistOf(visit.ctx, call)).size > 0;
   return page(visit, {
     ...juryFrame(visit, { call, jury }),
     title: list.title,
@@ -110,6 +127,13 @@ export async function showRanking(visit: Visit, jury: Jury): Promise<Response> {
     notice: panel.closedAt === null && { kind: 'info', text: w.provisional },
     body: (
       <>
+        {hasSecondRound && (
+          <p>
+            {w.secondDecides}{' '}
+            <a href={visit.href(juryPath(secondRoundOf(call)))}>{juryWords.secondJury[visit.lang]}</a>
+          </p>
+        )}
+        <AbstentionNotice visit={visit} call={call} rows={rows} />
         {corrected && (
           <Notice kind="info" text={w.calibratedMeans}>
             {corrected.ranks.size === 0 && <p>{w.groupsApart}</p>}
@@ -117,6 +141,7 @@ export async function showRanking(visit: Visit, jury: Jury): Promise<Response> {
         )}
         {await listView(visit, list)}
         <p class="muted">{rankingDefinition(visit.lang, panel.grid.scale)}</p>
+        {hasPassMark(marks) && <p class="muted">{`${w.passMarks}. ${passMarksText(marks, visit.lang)}`}</p>}
       </>
     ),
   });

@@ -1,5 +1,5 @@
 import { calibrate, rankedWithin } from '../calibration/calibrate.rules.ts';
-import type { JuryApplication } from '../model/call.rules.ts';
+import type { JuryApplication, JuryCall } from '../model/call.rules.ts';
 import {
   criteriaOf,
   currentAssignments,
@@ -9,6 +9,7 @@ import {
 } from '../model/jury.rules.ts';
 import type { ReviewLine } from '../reviews/review-form.rules.ts';
 import { pointsOf, type ScoreScale, type WeighedCriterion } from '../reviews/scale.rules.ts';
+import { type MissedMark, missedMarks, passMarksOf } from './pass-mark.rules.ts';
 import {
   type CountedReview,
   type DossierFigures,
@@ -38,6 +39,10 @@ export interface Placing extends Summary {
   /** Shared by equal means; null without a score. */
   readonly rank: number | null;
   readonly isTied: boolean;
+  /** How many reviews give it a score. */
+  readonly scored: number;
+  /** How many score no criterion that has a weight: they are not reviews. */
+  readonly abstained: number;
   /** By criterion key. */
   readonly criteria: ReadonlyMap<string, Summary>;
 }
@@ -49,12 +54,28 @@ export interface Scored {
 
 export interface RankedApplication extends Placing {
   readonly application: JuryApplication;
-  /** The reviews that count. */
+  /** The reviews that are given, with the abstentions. */
   readonly reviews: readonly RankedReview[];
   /** How many jurors it is assigned to. */
   readonly assigned: number;
   /** It was corrected after one of these reviews. */
   readonly isChanged: boolean;
+  /** It is undecided, and nobody has replaced a juror who abstained. */
+  readonly lacksReader: boolean;
+  readonly missed: readonly MissedMark[];
+}
+
+export interface FinalPlacing extends RankedApplication {
+  /** Set on an application that is not in the second round, and so has no rank or mean: its figures in the first. */
+  readonly leftOut?: RankedApplication;
+}
+
+export interface Ranking {
+  /** The round whose ranking this is: the call, or its second round. */
+  readonly round: JuryCall;
+  /** Its jury can no longer change a score. */
+  readonly isClosed: boolean;
+  readonly applications: readonly FinalPlacing[];
 }
 
 /** Means are shown, exported and ranked to two decimals, so that two equal figures never have different ranks. */
@@ -85,13 +106,18 @@ export function rankScored<Row extends Scored>(
   rows: readonly Row[],
   criteria: readonly WeighedCriterion[],
 ): (Row & Placing)[] {
-  const summed = rows.map((row) => ({
-    ...row,
-    ...summaryOf(row.reviews.flatMap((one) => reviewScore(one.scores, criteria) ?? [])),
-    criteria: new Map(
-      criteria.map(({ key }) => [key, summaryOf(row.reviews.flatMap((one) => one.scores[key] ?? []))]),
-    ),
-  }));
+  const summed = rows.map((row) => {
+    const scores = row.reviews.flatMap((one) => reviewScore(one.scores, criteria) ?? []);
+    return {
+      ...row,
+      ...summaryOf(scores),
+      scored: scores.length,
+      abstained: row.reviews.length - scores.length,
+      criteria: new Map(
+        criteria.map(({ key }) => [key, summaryOf(row.reviews.flatMap((one) => one.scores[key] ?? []))]),
+      ),
+    };
+  });
   const ranks = sharedRanks(new Map(summed.map((one, index) => [String(index), one.mean])));
   return summed
     .map((row, index) => {
@@ -116,7 +142,12 @@ export function rank(jury: Jury): RankedApplication[] {
     const isChanged = reviews.some((one) => predatesCorrection(one.assignment, application));
     return { application, reviews, assigned: assignments.length, isChanged };
   });
-  return rankScored(rows, criteria);
+  const marks = passMarksOf(jury.panel);
+  return rankScored(rows, criteria).map((row) => {
+    const { application, assigned, abstained } = row;
+    const isShort = abstained > 0 && assigned - abstained < (jury.panel.readers ?? assigned);
+    return { ...row, lacksReader: application.isOpen && isShort, missed: missedMarks(row, marks) };
+  });
 }
 
 /** An adjusted score or a bound of its interval as a page shows it: the model's estimate can fall outside the scale. */

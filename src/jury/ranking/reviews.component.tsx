@@ -38,6 +38,8 @@ interface ReviewProps {
 export function ReviewFacts({ lang, criteria, scale, lines, abstention, isExcerpt }: ReviewProps): VNode {
   const scores = scoresIn({ lines }, scale);
   const lineOf = (key: string) => lines.find((one) => one.criterion === key);
+  const score = hundredths(reviewScore(scores, criteria));
+  const hasAbstained = score === null && lines.some((line) => line.stance === 'none');
   const comment = lineOf(wholeKey)?.reason;
   const outOf = (score: number | null): string =>
     score === null ? '–' : rankingWords.scoreOutOf[lang](scoreText(score, lang), scoreText(scale.max, lang));
@@ -45,7 +47,7 @@ export function ReviewFacts({ lang, criteria, scale, lines, abstention, isExcerp
     <dl class="facts">
       {!isExcerpt && (
         <Fact term={rankingWords.score[lang]}>
-          <strong>{outOf(hundredths(reviewScore(scores, criteria)))}</strong>
+          <strong>{hasAbstained ? rankingWords.abstention[lang] : outOf(score)}</strong>
         </Fact>
       )}
       {criteria

@@ -24,6 +24,7 @@ import {
 } from '../model/jury.rules.ts';
 import { employerFields } from '../panels/employer.component.ts';
 import { juryWords, taskStateNames } from '../panels/messages.ts';
+import { ReviewProgress } from '../panels/progress.component.tsx';
 import { readJury } from '../panels/queries.ts';
 import { hundredths, scoresIn } from '../ranking/ranking.rules.ts';
 import { reviewScore } from '../ranking/results.rules.ts';
@@ -63,12 +64,11 @@ export function Progress({
 }): VNode {
   const done = tasks.filter((one) => !isPending(one)).length;
   return (
-    <div class="progress">
-      <p class="progress-text" id="jury-progress">
-        {scoringWords.progress[visit.lang](done, tasks.length)}
-      </p>
-      <progress max={tasks.length} value={done} aria-labelledby="jury-progress" />
-    </div>
+    <ReviewProgress
+      text={scoringWords.progress[visit.lang](done, tasks.length)}
+      done={done}
+      total={tasks.length}
+    />
   );
 }
 

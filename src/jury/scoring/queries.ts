@@ -1,6 +1,7 @@
 import { sql } from 'kysely';
 import { readLink } from '#people/public.ts';
 import type { CallKind, JuryCall, Reader } from '../model/call.rules.ts';
+import { withSecondRounds } from '../panels/second-round.queries.ts';
 
 /** A juror's place on one jury. */
 export interface Seat {
@@ -20,7 +21,7 @@ const seated = sql`select juror.id as "jurorId", panel.subject from jury.juror
 async function withCalls(ctx: Reader, kinds: readonly CallKind[], rows: readonly SeatRow[]): Promise<Seat[]> {
   const seats: Seat[] = [];
   for (const kind of rows.length === 0 ? [] : kinds) {
-    const calls = new Map((await kind.calls(ctx)).map((call) => [call.subject, call]));
+    const calls = new Map(withSecondRounds(await kind.calls(ctx)).map((call) => [call.subject, call]));
     for (const { jurorId, subject } of rows) {
       const call = calls.get(subject);
       if (call) seats.push({ jurorId, kind, call });

@@ -1,8 +1,7 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { DataTable } from '#kit/ui/data-table.tsx';
-import { groundNames } from '../conflicts/find-conflicts.rules.ts';
+import { ConflictTable } from '../conflicts/table.component.tsx';
 import { reviewsPath } from '../model/call.rules.ts';
 import { type Conflict, type Jury, jurorName, seatedJurors } from '../model/jury.rules.ts';
 import { juryWords } from '../panels/messages.ts';
@@ -25,33 +24,22 @@ export function Conflicts({ visit, jury, applicationId, action }: Props): VNode 
   return (
     <section>
       <h2>{w.conflicts}</h2>
-      <DataTable
-        caption={w.conflicts}
-        hideCaption
+      <ConflictTable
+        lang={lang}
         empty={w.noConflict}
         rows={jury.conflicts.filter((one) => names.has(one.jurorId) && titles.has(one.applicationId))}
-        columns={[
-          { head: juryWords.juror[lang], cell: (one) => names.get(one.jurorId) },
-          !applicationId && {
-            head: juryWords.application[lang],
-            cell: (one) => (
-              <a href={visit.href(reviewsPath(jury.call, one.applicationId))}>
-                {titles.get(one.applicationId)}
-              </a>
-            ),
-          },
-          { head: w.origin, cell: (one) => w[one.origin] },
-          {
-            head: w.reason,
-            text: true,
-            cell: (one) =>
-              one.origin === 'computed' ? `${groundNames[one.ground][lang]}, ${one.reason}` : one.reason,
-          },
-          action !== undefined && {
-            head: w.actions,
-            cell: (one) => action(one, names.get(one.jurorId) ?? ''),
-          },
-        ]}
+        jurorHead={juryWords.juror[lang]}
+        juror={(one) => names.get(one.jurorId)}
+        application={
+          !applicationId &&
+          ((one) => (
+            <a href={visit.href(reviewsPath(jury.call, one.applicationId))}>
+              {titles.get(one.applicationId)}
+            </a>
+          ))
+        }
+        origin={(one) => w[one.origin]}
+        action={action && ((one) => action(one, names.get(one.jurorId) ?? ''))}
       />
     </section>
   );

@@ -6,6 +6,7 @@ import {
   criteriaFaults,
   criteriaMax,
   criterionRows,
+  passMarkFaults,
   type Settings,
   type TypedSettings,
 } from '../panels/settings.rules.ts';
@@ -16,6 +17,7 @@ function criteriaField(most: number): FormField<readonly CriterionRow[]> {
     rank: ask.rank(),
     name: ask.text(w.criterionName, { max: 120 }).ifBlank(''),
     weight: ask.number(w.weight).optional().asText(),
+    passMark: ask.number(w.criterionPassMark).optional().ifAbsent(undefined),
     guidance: ask.text(w.guidance, { max: 500 }).or(''),
   };
   return ask.rows(w.criterion, row, { more: w.addCriterion, most });
@@ -35,6 +37,10 @@ export function settingsField(before: Settings | null): FormField<TypedSettings>
           .integer(w.scaleMin, { max: 1 })
           .askedAs(ask.choice(w.scaleMin, { '0': '0', '1': '1' }, { prompt: false, width: 'short' })),
         scaleMax: ask.integer(w.scaleMax, { min: 1, max: 100 }),
+        passMark: ask.number(w.passMark, { hint: w.passMarkHint }).optional().ifAbsent(undefined),
+        passRule: ask
+          .choice(w.passRule, { reach: w.reach, exceed: w.exceed }, { prompt: false })
+          .ifBlank(undefined),
         sharing: ask.choice(w.sharing, { all: w.all, spread: w.spread }, { kind: 'radio' }),
         readers: ask.integer(w.readers, { min: 1, max: jurorsMax }).when('sharing', ['spread']),
         dueOn: ask
@@ -46,7 +52,8 @@ export function settingsField(before: Settings | null): FormField<TypedSettings>
     .check(
       ({ scaleMin, scaleMax }) =>
         scaleMax <= scaleMin && { field: 'scaleMax', code: 'COUNT_INVALID', text: `${scaleMin + 1}–100` },
-    );
+    )
+    .check(passMarkFaults);
 }
 
 export function readersFault({ readers }: TypedSettings, jurorCount: number): RuleFault | null {

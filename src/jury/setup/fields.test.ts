@@ -30,3 +30,25 @@ test('every fault of the settings comes at once, under its posted name', async (
     dueOn: 'DUE_PAST',
   });
 });
+
+test('pass marks are on the scale, and a post without them keeps them', async () => {
+  const name = { 'criterion-1-name': 'Impact' };
+  const marks = { ...name, passMark: '2,5', passRule: 'exceed', 'criterion-1-passMark': '2' };
+  const stored = settingsOf((await read(marks)).value, null);
+  const gridAfter = async (answers) => settingsOf((await read(answers, stored)).value, stored).grid;
+  assert.deepEqual(await gridAfter(name), stored.grid);
+  assert.partialDeepStrictEqual(await gridAfter({ ...name, scaleMax: '20' }), {
+    passMark: 10,
+    mustExceed: true,
+    criteria: [{ passMark: 8 }],
+  });
+  assert.doesNotMatch(
+    JSON.stringify(await gridAfter({ ...name, passMark: '', 'criterion-1-passMark': '' })),
+    /passMark/,
+  );
+  const { refusals } = await read({ ...marks, passMark: '5', 'criterion-1-passMark': '6' });
+  assert.deepEqual(Object.fromEntries(refusals.map(({ field, code }) => [field, code])), {
+    passMark: 'PASS_MARK_UNREACHABLE',
+    'criterion-1-passMark': 'PASS_MARK_INVALID',
+  });
+});

@@ -268,6 +268,7 @@ onEmpty('no juror, applicant or other manager reads what is not theirs', async (
       `/dossiers/${one}`,
       '/reunion',
       '/reunion.pdf',
+      '/second-tour',
     ],
     outsiders: [
       team,

@@ -12,6 +12,7 @@ import { page } from '#kit/ui/page.tsx';
 import {
   criteriaOf,
   currentAssignments,
+  isAbstention,
   isPending,
   type Juror,
   type Jury,
@@ -24,7 +25,11 @@ import { juryFrame, type Managed } from '../panels/access.page.ts';
 import { InvitedNotice } from '../panels/invitations.component.tsx';
 import { juryWords } from '../panels/messages.ts';
 import { planOf } from '../panels/plan.rules.ts';
+import { AbstentionNotice, reviewCountText } from '../ranking/abstentions.component.tsx';
 import { rankingWords } from '../ranking/messages.ts';
+import { passMarksText } from '../ranking/pass-mark.component.tsx';
+import { hasPassMark, passMarksOf } from '../ranking/pass-mark.rules.ts';
+import { rank } from '../ranking/ranking.rules.ts';
 import { Conflicts } from './conflicts.component.tsx';
 import type { ManagerForms } from './forms.page.tsx';
 import { setupWords } from './messages.ts';
@@ -43,8 +48,10 @@ function stateOf({ promisedAt }: Juror, tasks: readonly Task[]): keyof typeof to
   return tasks.some(isPending) ? 'scoringNow' : 'finished';
 }
 
-function progressOf({ lang }: Visit, tasks: readonly Task[]): string {
-  return rankingWords.outOf[lang](tasks.filter((one) => !isPending(one)).length, tasks.length);
+function progressOf({ lang }: Visit, { panel }: Jury, tasks: readonly Task[]): string {
+  const done = tasks.filter((one) => !isPending(one));
+  const abstained = done.filter((one) => isAbstention(panel, one.assignment)).length;
+  return reviewCountText({ scored: done.length - abstained, abstained, assigned: tasks.length }, lang);
 }
 
 /** Without mail, the manager downloads the links that a reminder would carry. */
@@ -99,7 +106,7 @@ function Jurors(props: Props): VNode {
               </>
             ),
           },
-          { head: w.given, cell: (one) => progressOf(visit, tasksOf(one.id)) },
+          { head: w.given, cell: (one) => progressOf(visit, jury, tasksOf(one.id)) },
           { head: w.actions, text: true, cell: (juror) => <JurorActions {...props} juror={juror} /> },
         ]}
       />
@@ -112,6 +119,7 @@ function GridSummary({ visit, jury, forms }: Props): VNode {
   const { lang } = visit;
   const w = inLang(setupWords, lang);
   const { grid, readers, dueOn } = jury.panel;
+  const marks = passMarksOf(jury.panel);
   return (
     <section>
       <h2>{w.settings}</h2>
@@ -122,6 +130,7 @@ function GridSummary({ visit, jury, forms }: Props): VNode {
           ))}
         </Fact>
         <Fact term={w.scale}>{rankingWords.range[lang](String(grid.scale.min), String(grid.scale.max))}</Fact>
+        {hasPassMark(marks) && <Fact term={rankingWords.passMarks[lang]}>{passMarksText(marks, lang)}</Fact>}
         <Fact term={readers === null ? w.sharing : w.readers}>{readers ?? w.all}</Fact>
         {dueOn && <Fact term={w.dueOn}>{formatPartialDate(dueOn, lang)}</Fact>}
       </dl>
@@ -153,6 +162,7 @@ function Notices({ visit, jury, forms }: Props): VNode {
       {closedAt && (
         <Notice kind="info" text={worded(setupWords.closedOn, { day: civilDay(closedAt) }, lang)} />
       )}
+      <AbstentionNotice visit={visit} call={jury.call} rows={rank(jury)} />
       {canAssign && (
         <Notice kind="warning" text={w.unassigned}>
           <forms.assign.Form visit={visit} thing={{ call: jury.call, jury }} />
@@ -173,7 +183,7 @@ export function showJury(visit: Visit, { call, jury }: Managed, forms: ManagerFo
     return page(visit, {
       ...frame,
       title: w.title,
-      heading: { ...frame.heading, lead: w.lead },
+      heading: { ...frame.heading, lead: call.firstRound ? w.secondLead : w.lead },
       body: (
         <>
           {visit.site.mail === 'none' && <Notice kind="info" text={w.noMail} />}
@@ -187,13 +197,13 @@ export function showJury(visit: Visit, { call, jury }: Managed, forms: ManagerFo
   const tasks = seatedJurors(jury).flatMap((one) => tasksOf(one.id));
   return page(visit, {
     ...frame,
-    title: juryWords.jury[lang],
+    title: juryWords[call.firstRound ? 'secondJury' : 'jury'][lang],
     body: (
       <>
         <Notices {...props} />
         <dl class="facts">
           <Fact term={w.applications}>{jury.applications.length}</Fact>
-          <Fact term={w.given}>{progressOf(visit, tasks)}</Fact>
+          <Fact term={w.given}>{progressOf(visit, jury, tasks)}</Fact>
         </dl>
         <div class="row">
           {jury.panel.closedAt ? (

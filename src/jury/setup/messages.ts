@@ -6,6 +6,10 @@ export const setupWords = {
     fr: 'Chaque juré reçoit un lien personnel, sans compte à créer. Les dossiers déposés plus tard sont attribués aussi. Vous pourrez tout corriger.',
     en: 'Each juror gets a personal link and needs no account. Applications submitted later are assigned too. You can correct everything afterwards.',
   },
+  secondLead: {
+    fr: 'Le second tour a ses propres jurés et ses propres critères. Ils ne lisent que les dossiers admis, sans les notes du premier tour.',
+    en: 'The second round has its own jurors and criteria. They read only the shortlist, without the first round’s scores.',
+  },
   jurors: { fr: 'Jurés', en: 'Jurors' },
   criteria: { fr: 'Critères', en: 'Criteria' },
   criterion: { fr: 'Critère', en: 'Criterion' },
@@ -13,13 +17,22 @@ export const setupWords = {
   criterionName: { fr: 'Intitulé', en: 'Name' },
   weight: { fr: 'Poids', en: 'Weight' },
   weightsHint: {
-    fr: 'Donnez des poids comme 1, 2 et 3, ou des pourcentages. Sans poids, tous les critères comptent autant.',
-    en: 'Use weights such as 1, 2 and 3, or percentages. Without weights, all criteria count equally.',
+    fr: 'Donnez des poids comme 1, 2 et 3, ou des pourcentages. Sans poids, tous les critères comptent autant. Un critère de poids 0 est noté, mais ne compte pas dans la moyenne.',
+    en: 'Use weights such as 1, 2 and 3, or percentages. Without weights, all criteria count equally. A criterion of weight 0 is scored, but left out of the mean.',
   },
   guidance: { fr: 'Consigne pour les jurés', en: 'Guidance for jurors' },
   scoring: { fr: 'Notation', en: 'Scoring' },
   scaleMin: { fr: 'Note la plus basse', en: 'Lowest score' },
   scaleMax: { fr: 'Note la plus haute', en: 'Highest score' },
+  passMark: { fr: 'Moyenne minimale', en: 'Pass mark' },
+  passMarkHint: {
+    fr: 'Un dossier sous cette moyenne, ou sous le seuil d’un critère, ne peut pas être retenu, même s’il reste de la place.',
+    en: 'An application below this mean, or below a criterion’s pass mark, cannot be chosen, even if there is room left.',
+  },
+  criterionPassMark: { fr: 'Seuil', en: 'Criterion’s pass mark' },
+  passRule: { fr: 'Une note égale au seuil', en: 'A score equal to a pass mark' },
+  reach: { fr: 'Suffit', en: 'Passes' },
+  exceed: { fr: 'Ne suffit pas', en: 'Does not pass' },
   sharing: { fr: 'Qui lit quoi', en: 'Who reads what' },
   all: { fr: 'Tous les jurés lisent tous les dossiers', en: 'Everybody reads everything' },
   spread: { fr: 'Répartir les dossiers entre les jurés', en: 'Spread the applications among the jurors' },
@@ -100,8 +113,8 @@ export const setupWords = {
     en: 'Scoring closed on {day}. Jurors can no longer change their scores.',
   },
   unassigned: {
-    fr: 'Des dossiers attendent un juré, après un nouveau conflit d’intérêts ou un dossier remis à l’examen.',
-    en: 'Some applications need a juror, after a new conflict of interest or a reopened application.',
+    fr: 'Des dossiers attendent un juré, après une abstention, un nouveau conflit d’intérêts ou un dossier remis à l’examen.',
+    en: 'Some applications need a juror, after an abstention, a new conflict of interest or a reopened application.',
   },
   assign: { fr: 'Compléter la répartition', en: 'Complete the assignment' },
   short: {
@@ -112,7 +125,6 @@ export const setupWords = {
   },
   conflicts: { fr: 'Conflits d’intérêts', en: 'Conflicts of interest' },
   noConflict: { fr: 'Aucun conflit déclaré ou détecté.', en: 'No conflict has been declared or detected.' },
-  origin: { fr: 'Origine', en: 'Origin' },
   declared: { fr: 'Déclaré par le juré', en: 'Declared by the juror' },
   imposed: { fr: 'Ajouté par l’organisateur', en: 'Added by the organiser' },
   computed: { fr: 'Détecté automatiquement', en: 'Detected automatically' },
@@ -142,8 +154,16 @@ export const setupRefusals = {
     en: 'The criterion “{text}” is listed twice.',
   },
   WEIGHT_INVALID: {
-    fr: 'Saisissez un poids supérieur à zéro, comme 2 ou 30 %. Si un critère a un poids, tous doivent en avoir un.',
-    en: 'Enter a weight above zero, such as 2 or 30%. If one criterion has a weight, all of them need one.',
+    fr: 'Saisissez un poids, comme 2 ou 30 %. Si un critère a un poids, tous doivent en avoir un, et l’un d’eux au moins doit dépasser zéro.',
+    en: 'Enter a weight, such as 2 or 30%. If one criterion has a weight, all of them need one, and at least one must be above zero.',
+  },
+  PASS_MARK_INVALID: {
+    fr: 'Saisissez un seuil sur l’échelle des notes ({text}), à deux décimales au plus.',
+    en: 'Enter a pass mark on the scale of the scores ({text}), with two decimals at most.',
+  },
+  PASS_MARK_UNREACHABLE: {
+    fr: 'Aucun dossier ne peut dépasser la note la plus haute. Baissez ce seuil.',
+    en: 'No application can be above the highest score. Lower this pass mark.',
   },
   READERS_ABOVE_JURORS: {
     fr: 'Le nombre de jurés par dossier ne peut pas dépasser celui des jurés, {text}.',

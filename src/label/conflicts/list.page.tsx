@@ -1,18 +1,16 @@
-import { groundNames, originNames } from '#jury/public.ts';
+import { ConflictTable } from '#jury/parts.tsx';
+import { originNames } from '#jury/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { refuse } from '#kit/base/result.ts';
-import { formatDay } from '#kit/dates/instant.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { DataTable } from '#kit/ui/data-table.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { Empty } from '../core/empty.component.tsx';
 import { idIn } from '../core/id-param.page.ts';
 import { recomputeConflicts } from '../jury/conflict-refresh.actions.ts';
 import { candidatureIdentities } from '../jury/identities.queries.ts';
-import type { ActiveConflict } from '../jury/jury.queries.ts';
 import { juryRefusals, juryWords } from '../jury/messages.ts';
 import { reasonForm } from '../jury/reason-form.page.ts';
 import { type SessionDesk, sessionDesk } from '../jury/session-detail.queries.ts';
@@ -23,42 +21,28 @@ import { type PairChoices, pairFaults, pairQuestions } from './pair-form.page.ts
 import { unmetDeclarations } from './queries.ts';
 
 /** The conflicts in force on a session's dossiers, each with its proof. `path`: `/jury/:session/conflits`. */
-export function ConflictTable({ visit, path, desk }: { visit: Visit; path: string; desk: SessionDesk }) {
+function SessionConflicts({ visit, path, desk }: { visit: Visit; path: string; desk: SessionDesk }) {
   const { lang } = visit;
   const w = inLang(conflictWords, lang);
   const names = new Map(desk.experts.map((one) => [one.expert.id, one.expert.name ?? '–']));
   const titles = new Map(desk.dossiers.map((one) => [one.candidatureId, one.title[lang]]));
   return (
-    <DataTable
-      caption={w.title}
-      hideCaption
-      id="conflicts"
+    <ConflictTable
+      lang={lang}
       rows={desk.conflicts}
-      columns={[
-        { head: w.expert, cell: (one) => names.get(one.expertId) ?? '–' },
-        { head: w.dossier, cell: (one) => titles.get(one.candidatureId) ?? '' },
-        { head: w.why, text: true, cell: (one) => saidReason(one, lang) },
-        { head: w.origin, cell: (one) => originNames[one.origin][lang] },
-        { head: w.since, cell: (one) => formatDay(one.at, lang) },
-        {
-          head: w.act,
-          text: true,
-          cell: (one) => (
-            <conflictLifting.Form
-              visit={visit}
-              thing={{ path: `${path}/${one.id}/fin` }}
-              about={`${names.get(one.expertId) ?? '–'}, ${titles.get(one.candidatureId) ?? ''}`}
-            />
-          ),
-        },
-      ]}
+      jurorHead={w.expert}
+      juror={(one) => names.get(one.expertId) ?? '–'}
+      application={(one) => titles.get(one.candidatureId) ?? ''}
+      origin={(one) => originNames[one.origin][lang]}
+      action={(one) => (
+        <conflictLifting.Form
+          visit={visit}
+          thing={{ path: `${path}/${one.id}/fin` }}
+          about={`${names.get(one.expertId) ?? '–'}, ${titles.get(one.candidatureId) ?? ''}`}
+        />
+      )}
     />
   );
-}
-
-/** What computing found is named, then proved; what somebody wrote speaks for itself. */
-function saidReason({ origin, ground, reason }: ActiveConflict, lang: 'fr' | 'en'): string {
-  return origin === 'computed' ? conflictWords.proved[lang](groundNames[ground][lang], reason) : reason;
 }
 
 const pathOf = (visit: Visit) => `/jury/${visit.params['session']}/conflits`;
@@ -136,7 +120,7 @@ export async function showConflicts(visit: Visit): Promise<Response> {
         {desk.conflicts.length === 0 ? (
           <Empty title={w.none} hint={w.noneHint} />
         ) : (
-          <ConflictTable visit={visit} path={path} desk={desk} />
+          <SessionConflicts visit={visit} path={path} desk={desk} />
         )}
         <conflictSearch.Form visit={visit} thing={null} />
         {desk.dossiers.length > 0 && (

@@ -21,17 +21,9 @@ export const conflictWords = {
     en: (titles: string) =>
       `The conflict check is incomplete for these applications (territory or SIREN not known): ${titles}.`,
   },
-  proved: {
-    fr: (ground: string, proof: string) => `${ground} : ${proof}`,
-    en: (ground: string, proof: string) => `${ground}: ${proof}`,
-  },
   names: { fr: 'a indiqué', en: 'named' },
   expert: { fr: 'Expert', en: 'Expert' },
   dossier: { fr: 'Dossier', en: 'Application' },
-  origin: { fr: 'Origine', en: 'Source' },
-  why: { fr: 'Motif', en: 'Reason' },
-  since: { fr: 'Depuis', en: 'Since' },
-  act: { fr: 'Action', en: 'Action' },
   lift: { fr: 'Lever', en: 'Remove' },
   liftNow: { fr: 'Lever le conflit', en: 'Remove the conflict' },
   liftMeans: {

@@ -1,4 +1,4 @@
-import type { NamedCriterion, ScoreScale, WeighedCriterion } from '#jury/public.ts';
+import type { NamedCriterion, PassMarks, ScoreScale, WeighedCriterion } from '#jury/public.ts';
 import type { Lang } from '#kit/base/i18n.ts';
 import type { CallContent } from './call-content.rules.ts';
 
@@ -26,6 +26,14 @@ export function namedCriteria(content: Pick<CallContent, 'criteria'>, lang: Lang
     ...one,
     name: `${one.key}. ${content.criteria[at]?.name[lang]}`,
   }));
+}
+
+/** The edition's thresholds, as every jury's pass marks. */
+export function passMarksOf({ threshold, criteria }: Pick<CallContent, 'threshold' | 'criteria'>): PassMarks {
+  return {
+    overall: threshold,
+    criteria: criteria.map(({ key, threshold }) => ({ key, name: key, passMark: threshold })),
+  };
 }
 
 /** What the office asks « what if » about: it ranks again on paper, and never changes a score. Null is « not asked ». */

@@ -1,7 +1,9 @@
 import type { VNode } from 'preact';
 import {
+  abstentionsColumn,
   criterionColumns,
   numberColumn,
+  passMarkColumn,
   rankingDefinition,
   scoreColumns,
   scoreText,
@@ -19,7 +21,7 @@ import { instructionWords } from '../core/office.messages.ts';
 import { mayKeepJury } from '../core/office.permissions.ts';
 import type { JuryDossier, ReviewedJurySession } from '../jury/sessions.queries.ts';
 import { takesReviews } from '../model/candidature-states.rules.ts';
-import { namedCriteria } from '../model/score-scale.rules.ts';
+import { namedCriteria, passMarksOf } from '../model/score-scale.rules.ts';
 import { rankingExportNames } from './export-names.rules.ts';
 import { juryResultsWords } from './results.messages.ts';
 import { type RankedDossier, type ReadResults, rankedDossiers } from './results.queries.ts';
@@ -83,6 +85,8 @@ export function sessionRanking({ visit, jury, results }: Props): List<RankedDoss
         lang,
         results.weights.map((one) => ({ ...one, name: one.key })),
       ),
+      passMarkColumn(lang, passMarksOf(jury.content)),
+      abstentionsColumn(lang),
     ],
   };
 }

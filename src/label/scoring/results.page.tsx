@@ -1,4 +1,5 @@
 import type { VNode } from 'preact';
+import { ReviewProgress } from '#jury/parts.tsx';
 import { resultsJson, resultsTable } from '#jury/public.ts';
 import { addressIn, inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
@@ -150,12 +151,7 @@ export function JuryProgress({ visit, jury, results, reminders }: JuryProgressPr
   return (
     <section aria-labelledby="progress">
       <h2 id="progress">{w.progress}</h2>
-      <div class="progress">
-        <p class="progress-text" id="given">
-          {w.givenOf(given, live.length)}
-        </p>
-        <progress max={live.length} value={given} aria-labelledby="given" />
-      </div>
+      <ReviewProgress text={w.givenOf(given, live.length)} done={given} total={live.length} />
       <DataTable
         caption={w.entrusted}
         hideCaption

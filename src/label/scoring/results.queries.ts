@@ -9,6 +9,7 @@ import {
   rankScored,
   type Scored,
   type ScoreScale,
+  scoresIn,
   shownFigures,
   type WeighedCriterion,
 } from '#jury/public.ts';
@@ -47,9 +48,7 @@ export async function readResults(ctx: Pick<Ctx, 'db'>, jury: ReviewedJurySessio
     .map((one) => ({
       dossier: slugs.get(one.candidatureId) ?? '',
       expert: names.get(one.expertId) ?? '',
-      scores: Object.fromEntries(
-        one.lines.map(({ criterion, score }) => [criterion, score === null ? null : pointsOf(score, scale)]),
-      ),
+      scores: scoresIn(one, scale),
     }));
   const dossiers = [...slugs.values()];
   const results = juryResults({ dossiers, criteria: weights, scale, reviews: counted });
@@ -101,7 +100,7 @@ export async function dossierScore(
   const results = await readResults(ctx, jury);
   const own = rankedDossiers(jury, results).find((one) => one.id === candidatureId);
   if (!own || own.mean === null || takesReviews(own.state)) return null;
-  return { session: jury.slug, mean: own.mean, max: results.scale.max, reviews: own.reviews.length };
+  return { session: jury.slug, mean: own.mean, max: results.scale.max, reviews: own.scored };
 }
 
 /** When each expert of a session was last reminded. */

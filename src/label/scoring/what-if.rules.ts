@@ -1,5 +1,5 @@
 import type { ScoreScale, WeighedCriterion } from '#jury/public.ts';
-import { type CountedReview, rankScored } from '#jury/public.ts';
+import { type CountedReview, missedMarks, type Placing, rankScored, sidesOf } from '#jury/public.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Fault } from '#kit/http/form.ts';
 import type { WhatIf } from '../model/score-scale.rules.ts';
@@ -90,48 +90,36 @@ export function rankedIf(
   },
 ): WhatIfRow[] {
   const weighed = of.criteria.map(({ key }) => ({ key, weight: whatIf.weights[key] ?? 0 }));
-  const real = ranked(of.dossiers, of.criteria, of.reviews);
-  const asked = ranked(of.dossiers, weighed, of.reviews);
-  const rows = of.dossiers.map((id) => {
-    const [was, would] = [real.get(id), asked.get(id)];
-    const places = { rank: was?.rank ?? null, rankIf: would?.rank ?? null };
-    const means = { mean: was?.mean ?? null, meanIf: would?.mean ?? null };
-    return { id, ...means, ...places, outcome: outcomeOf(whatIf, would) };
+  const scored = of.dossiers.map((id) => ({ id, reviews: of.reviews.filter((one) => one.dossier === id) }));
+  const real = new Map(rankScored(scored, of.criteria).map((one) => [one.id, one]));
+  const asked = rankScored(scored, weighed);
+  const outcomes = outcomesOf(whatIf, asked);
+  const rows = asked.map(({ id, mean: meanIf, rank: rankIf }, index) => {
+    const { mean = null, rank = null } = real.get(id) ?? {};
+    return { id, mean, meanIf, rank, rankIf, outcome: outcomes[index] ?? null };
   });
   const last = Number.POSITIVE_INFINITY;
   return rows.sort((a, b) => (a.rankIf ?? last) - (b.rankIf ?? last) || (a.id < b.id ? -1 : 1));
 }
 
-interface Ranked {
-  readonly mean: number;
-  readonly rank: number;
-  /** How many share this rank. */
-  readonly equals: number;
-}
+const outcomeBySide = {
+  above: 'kept',
+  tied: 'tie',
+  below: 'full',
+  aside: 'full',
+  unranked: 'unknown',
+} as const;
 
-function ranked(
-  dossiers: readonly string[],
-  criteria: readonly WeighedCriterion[],
-  reviews: readonly CountedReview[],
-): ReadonlyMap<string, Ranked> {
-  const rows = rankScored(
-    dossiers.map((id) => ({ id, reviews: reviews.filter((one) => one.dossier === id) })),
-    criteria,
-  );
-  return new Map(
-    rows.flatMap(({ id, mean, rank }) =>
-      mean === null || rank === null
-        ? []
-        : [[id, { mean, rank, equals: rows.filter((one) => one.rank === rank).length }]],
-    ),
-  );
-}
-
-function outcomeOf(whatIf: WhatIf, at: Ranked | undefined): WhatIfRow['outcome'] {
+/** The pass mark and the line are those of every jury's decision page. */
+function outcomesOf(whatIf: WhatIf, ranking: readonly Placing[]): WhatIfRow['outcome'][] {
   const room = roomOf(whatIf);
-  if (whatIf.threshold === null && room === null) return null;
-  if (!at) return 'unknown';
-  if (whatIf.threshold !== null && at.mean < whatIf.threshold) return 'below';
-  if (room === null || at.rank + at.equals - 1 <= room) return 'kept';
-  return at.rank <= room ? 'tie' : 'full';
+  if (whatIf.threshold === null && room === null) return ranking.map(() => null);
+  const sides = sidesOf(
+    ranking.map(({ rank }) => ({ order: rank, size: 1n, choice: null })),
+    room === null ? null : BigInt(room),
+  );
+  const marks = { overall: whatIf.threshold, criteria: [] };
+  return ranking.map((row, index) =>
+    missedMarks(row, marks).length > 0 ? 'below' : outcomeBySide[sides[index] ?? 'unranked'],
+  );
 }

@@ -98,11 +98,7 @@ async function championsOf(ctx: TerritoryCtx, cohort: Cohort): Promise<Announced
   }));
 }
 
-async function outlineOf(
-  ctx: TerritoryCtx,
-  site: OwnSite,
-  rows: readonly DirectoryRow[],
-): Promise<Outline> {
+async function outlineOf(ctx: TerritoryCtx, site: OwnSite, rows: readonly DirectoryRow[]): Promise<Outline> {
   const { id, slug } = ctx.territory;
   const communes = (await territoryPerimeter(ctx, id)).flatMap((one) => one.communes);
   const main = mainDepartment(communes.length > 0 ? communes : rows.map((row) => row.communeCode));

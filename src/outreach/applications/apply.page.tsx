@@ -204,7 +204,11 @@ function pageOf(visit: Visit, applying: Applying): WithValues<ActPage, ApplyValu
     before: (
       <>
         <FillingNotices filling={filling} />
-        {!isFiled && !closed && <p>{call.closesAt ? closingSentence(call, lang) : worded(all.deadline, { day: call.closesOn }, lang)}</p>}
+        {!isFiled && !closed && (
+          <p>
+            {call.closesAt ? closingSentence(call, lang) : worded(all.deadline, { day: call.closesOn }, lang)}
+          </p>
+        )}
       </>
     ),
     closed: closed && applicationRefusals[closed][lang],

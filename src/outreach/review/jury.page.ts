@@ -2,7 +2,7 @@
 
 import { pieceStream } from '#evidence/public.ts';
 import { deskWarnings } from '#intake/parts.tsx';
-import { storedCompleteness } from '#intake/public.ts';
+import { closingSentence, storedCompleteness } from '#intake/public.ts';
 import type { CallKind, Standing } from '#jury/public.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -11,7 +11,7 @@ import type { Held } from '../applications/actions.ts';
 import { jurorAnswers, jurorFiles, lastCorrection } from '../applications/answers.component.tsx';
 import { juryCallOf, openRequests } from '../applications/queries.ts';
 import { type ApplicationState, inState } from '../calls/application.rules.ts';
-import { applicationPath, juryKind } from '../calls/call.rules.ts';
+import { applicationPath, juryKind, phaseOf } from '../calls/call.rules.ts';
 import { callById, filedApplications, findApplication, findCall, listCalls } from '../calls/queries.ts';
 import { type AddActor, decideApplications } from '../winners/actions.ts';
 import { winnerRefusals, winnerWords } from '../winners/messages.ts';
@@ -66,7 +66,8 @@ export const placeCalls = (addActor: AddActor): CallKind => ({
           deskWarnings(completeness(found(byId.get(id))), asked.get(id)?.length ?? 0, lang);
         return new Map(rows.map(({ id }) => [id, { warnings: warningsOf(id) }]));
       },
-      notices: decisionNotices(call, inState(all, 'chosen').length, ctx.now(), lang),
+      stillOpen: phaseOf(call, ctx.now()) === 'open' ? closingSentence(call, lang) : null,
+      notices: decisionNotices(call, inState(all, 'chosen').length, lang),
       refusals: winnerRefusals,
       decide: (visit, round) => decideApplications(actionContextOf(visit), call, round, addActor),
     };

@@ -49,10 +49,6 @@ export const winnerWords = {
     fr: 'Il manque la commune ou la présentation de ces lauréats. Complétez leur page avant de diffuser le dossier de presse :',
     en: 'These winners have no town or no pitch. Complete their page before you share the press kit:',
   },
-  stillOpen: {
-    fr: 'L’appel reçoit des candidatures jusqu’au {day} inclus. D’autres peuvent encore arriver.',
-    en: 'The call takes applications up to and including {day}. More may still arrive.',
-  },
   alreadyChosen: {
     fr: (chosen: number, places: number) => `Places déjà attribuées : ${chosen} sur ${places}.`,
     en: (chosen: number, places: number) => `Places already given: ${chosen} of ${places}.`,

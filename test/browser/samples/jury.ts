@@ -10,6 +10,7 @@ export const jurySamples: Readonly<Record<string, string | null>> = {
   [`${call}/dossiers/:application`]: null,
   [`${call}/reunion`]: null,
   [`${call}/reunion.pdf`]: null,
+  [`${call}/second-tour`]: null,
   '/evaluation/:token': null,
   '/evaluation/:token/:application': null,
   '/evaluation/:token/:application/pieces/:piece': null,

@@ -1,0 +1,12 @@
+export const conflictTableWords = {
+  title: { fr: 'Conflits d’intérêts', en: 'Conflicts of interest' },
+  application: { fr: 'Dossier', en: 'Application' },
+  origin: { fr: 'Origine', en: 'Origin' },
+  reason: { fr: 'Motif', en: 'Reason' },
+  since: { fr: 'Depuis', en: 'Since' },
+  actions: { fr: 'Actions', en: 'Actions' },
+  found: {
+    fr: (ground: string, proof: string) => `${ground} : ${proof}`,
+    en: (ground: string, proof: string) => `${ground}: ${proof}`,
+  },
+} as const;

@@ -1,0 +1,55 @@
+import { sql } from 'kysely';
+import { runAction } from '#journal/action.ts';
+import { newId } from '#kit/base/ids.ts';
+import { ok, type Result } from '#kit/base/result.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
+import { readOnly, type Tx } from '#kit/db/database.ts';
+import { among, rowsAsJson } from '#kit/db/parameters.ts';
+import type { Submitted } from '#kit/fields/submitted.ts';
+import type { Objection } from '#kit/http/objection.ts';
+import { signedIn } from '#kit/http/route-line.ts';
+import { found, Stop } from '#kit/http/stop.ts';
+import type { JuryCall } from '../model/call.rules.ts';
+import { lockJury } from '../panels/queries.ts';
+import { secondRoundOf, shortlistOf } from '../panels/second-round.queries.ts';
+import { updateAssignments } from '../panels/writes.ts';
+import { rank } from '../ranking/ranking.rules.ts';
+import { nextShortlist, type Picked } from './rules.ts';
+
+async function storeShortlist(tx: Tx, subject: string, ids: readonly string[], at: Date): Promise<void> {
+  await sql`delete from jury.shortlist where subject = ${subject} and not ${among('application_id', ids)}`.execute(
+    tx,
+  );
+  const rows = ids.map((applicationId) => ({ id: newId(at), applicationId }));
+  await sql`insert into jury.shortlist (id, subject, application_id, at)
+    select id, ${subject}, "applicationId", ${at}::timestamptz
+    from jsonb_to_recordset(${rowsAsJson(rows)}::jsonb) as listed (id uuid, "applicationId" uuid)
+    on conflict on constraint shortlist_once do nothing`.execute(tx);
+}
+
+/** Replaces the shortlist, and gives a newcomer its jurors. Answers whether the second round still needs its jury. */
+export function saveShortlist(
+  { ctx, viewer, publicUrl }: ActionContext,
+  call: JuryCall,
+  { values, key }: Submitted<Picked>,
+): Promise<Result<boolean, Objection>> {
+  if (!call.isManagedBy(viewer)) throw new Stop('NOT_FOUND');
+  return runAction<boolean, Objection>(ctx, {
+    allowed: signedIn(),
+    once: key,
+    // The journal is public: it does not say who is on the list.
+    events: { event: 'jury.shortlisted', subject: call.subject },
+    work: async (tx) => {
+      const at = ctx.now();
+      const first = found(await lockJury(tx, at, call));
+      const next = nextShortlist(rank(first), await shortlistOf({ db: readOnly(tx) }, call), values);
+      if (!next.ok) return next;
+      const before = await lockJury(tx, at, secondRoundOf(call));
+      await storeShortlist(tx, call.subject, next.value, at);
+      if (!before) return ok(next.value.length > 0);
+      const after = found(await lockJury(tx, at, before.call));
+      await updateAssignments(tx, { at, publicUrl, sender: viewer }, after, 'complete', before);
+      return ok(false);
+    },
+  });
+}

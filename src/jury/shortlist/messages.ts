@@ -1,0 +1,53 @@
+import { counted } from '#kit/base/grammar.ts';
+
+export const shortlistWords = {
+  lead: {
+    fr: 'Pour une audition ou une seconde lecture, choisissez les dossiers admis. Ils auront leurs propres jurés et critères, et c’est ce second classement qui servira à décider.',
+    en: 'For a pitch or a second reading, choose a shortlist. It gets its own jurors and criteria, and that second ranking is used to decide.',
+  },
+  count: {
+    fr: (count: number) => `${counted(count, 'fr', 'dossier admis', 'dossiers admis')} au second tour.`,
+    en: (count: number) => `${counted(count, 'en', 'application')} in the second round.`,
+  },
+  applications: { fr: 'Dossiers admis au second tour', en: 'Applications in the second round' },
+  firstHint: {
+    fr: 'Ceux qui ont une note et franchissent les seuils sont cochés.',
+    en: 'Those that have a score and pass are ticked.',
+  },
+  laterHint: {
+    fr: 'Un dossier décoché retrouve ses notes si vous le recochez. Sans aucun dossier admis, l’appel revient à un seul tour.',
+    en: 'An application that you untick gets its scores back if you tick it again. With none left, the call has one round again.',
+  },
+  placing: {
+    fr: (rank: number, mean: string) => `Rang ${rank}, moyenne ${mean}.`,
+    en: (rank: number, mean: string) => `Rank ${rank}, mean ${mean}.`,
+  },
+  unscored: { fr: 'Sans note.', en: 'Not scored.' },
+  best: { fr: 'Nombre de dossiers à garder', en: 'Number of applications to keep' },
+  bestHint: {
+    fr: 'Parmi les dossiers cochés, seuls les mieux classés sont gardés. Laissez vide pour les garder tous.',
+    en: 'Only the best ranked of those ticked are kept. Leave blank to keep them all.',
+  },
+  notTold: {
+    fr: 'Les candidats ne sont pas prévenus. Pour les convoquer, écrivez-leur depuis la liste des dossiers.',
+    en: 'Applicants are not told. To invite them, write to them from the list of applications.',
+  },
+  stillScoring: {
+    fr: 'Des notes du premier tour sont encore attendues : le classement peut changer.',
+    en: 'Some first-round scores are still awaited, so the ranking may change.',
+  },
+  nothingOpen: { fr: 'Aucun dossier n’attend de décision.', en: 'No application is awaiting a decision.' },
+  save: { fr: 'Enregistrer les dossiers admis', en: 'Save the shortlist' },
+} as const;
+
+export const shortlistRefusals = {
+  BELOW_PASS_MARK: {
+    fr: 'Ces dossiers ne franchissent pas un seuil : {text}. Décochez-les, ou modifiez le seuil dans les critères du jury.',
+    en: 'These applications miss a pass mark: {text}. Untick them, or change the mark in the jury’s criteria.',
+  },
+  TIED_AT_LIMIT: {
+    fr: 'Ces dossiers sont ex æquo et ne peuvent pas tous être gardés : {text}. Décochez-en, ou changez le nombre.',
+    en: 'These applications are tied and cannot all be kept: {text}. Untick some, or change the number.',
+  },
+  NOBODY_SHORTLISTED: { fr: 'Cochez au moins un dossier.', en: 'Tick at least one application.' },
+} as const;
