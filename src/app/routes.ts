@@ -1,4 +1,5 @@
 import { apiRoutes } from '#app/api/routes.ts';
+import { callKinds } from '#app/call-kinds.ts';
 import { companySources } from '#app/company-sources.ts';
 import { historySources } from '#app/history-sources.ts';
 import { openDataFiles } from '#app/open-data/files.ts';
@@ -24,6 +25,7 @@ import { signUpLinksPath } from '#funding/model/paths.rules.ts';
 import { fundingFiles } from '#funding/overview/download.page.ts';
 import { whyVoteApprovesNothing } from '#funding/public.ts';
 import { fundingRoutes } from '#funding/routes.ts';
+import { callListRoutes } from '#intake/calls/routes.ts';
 import { deskRoutes } from '#intake/routes.ts';
 import { signUpRoutes } from '#intake/sign-up/routes.ts';
 import { checkpointRoutes } from '#journal/checkpoints/routes.ts';
@@ -95,6 +97,7 @@ const fixedRoutes: readonly Route[] = [
   ...withActorChecks(companyRoutes(companySources, historySources)),
   ...withActorChecks(championsRoutes),
   ...showcaseRoutes(credentialLink),
+  ...callListRoutes(callKinds),
   ...labelRoutes,
   ...guarded(deskRoutes(labelDeskKind)),
   ...councilRoutes({ dossiers: agendaCandidatures, mayOpenSubject, recount: whyVoteApprovesNothing }),

@@ -1,3 +1,4 @@
+import { callsMenu } from '#app/call-kinds.ts';
 import { workspace as champions } from '#champions/overview/overview.page.tsx';
 import { companyWorkspace } from '#company/home/workspace.page.ts';
 import { convocationWorkspace } from '#council/convocations/workspace.page.ts';
@@ -34,6 +35,7 @@ export const sources: readonly WorkspaceSource[] = [
   register,
   events,
   reports,
+  callsMenu,
   label,
   council,
   convocationWorkspace,

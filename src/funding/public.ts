@@ -4,6 +4,7 @@ export { juryCallOf } from './applications/jury.queries.ts';
 export { awardsTo, ownApplications, readAwards } from './applications/queries.ts';
 export { sayVerdict } from './audit/verdict.command.ts';
 export { type BooksVerdict, verifyBooks } from './audit/verification.queries.ts';
+export { grantListing } from './calls/listing.queries.ts';
 export { whyVoteApprovesNothing } from './committee/queries.ts';
 export { publishedCalls as readCalls, readEnvelopes } from './ledger/envelopes.queries.ts';
 export { type Application, type Award, isAward } from './model/application.rules.ts';

@@ -3,6 +3,7 @@ import { applicantRoutes } from './applicants/routes.ts';
 import { applicationRoutes } from './applications/routes.ts';
 import { auditRoutes } from './audit/routes.ts';
 import { awardRoutes } from './awards/routes.ts';
+import { callPageRoutes } from './call-page/routes.ts';
 import { callRoutes } from './calls/routes.ts';
 import { certificateRoutes } from './certificates/routes.ts';
 import { committeeRoutes } from './committee/routes.ts';
@@ -23,6 +24,7 @@ import { selectionRoutes } from './selections/routes.ts';
 export const fundingRoutes: readonly Route[] = [
   ...callRoutes,
   ...applicationRoutes,
+  ...callPageRoutes,
   ...applicantRoutes,
   ...exchangeRoutes,
   ...grantDeskRoutes,

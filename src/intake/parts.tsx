@@ -1,3 +1,14 @@
+export {
+  allCallsCrumb,
+  type CallHead,
+  callFrame,
+  callPageWords,
+  callTabs,
+  nextStepLink,
+  nextStepNames,
+} from './calls/head.component.tsx';
+export { OpenCalls } from './calls/rows.component.tsx';
+export { StartingForms } from './calls/starting-forms.component.tsx';
 export { completenessRefusals, completenessWords, missingField } from './completeness/form.component.ts';
 export { deskList, deskWarnings, ownerColumns } from './desk/list.component.ts';
 export { deskPanel, Examination } from './desk/panel.component.tsx';

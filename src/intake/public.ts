@@ -6,6 +6,21 @@ export {
   closingWords,
   hasClosed,
 } from './closing/rules.ts';
+export type { CallKindPages, CallLink, CallStarts, ManagedCalls } from './calls/kind.rules.ts';
+export { listOpenCalls, listPublishedCalls } from './calls/queries.ts';
+export {
+  allCallsPath,
+  type CallListing,
+  type CallPhase,
+  type CallTabPaths,
+  callOrigin,
+  isOnThisSite,
+  type ListedCall,
+  newCallPath,
+  nextStepOf,
+  phaseNames,
+  stepTabs,
+} from './calls/rules.ts';
 export { storedCompleteness } from './completeness/queries.ts';
 export {
   type Check,
@@ -20,7 +35,7 @@ export { documentFiles, type Upload } from './documents/rules.ts';
 export { latePermissions, lateUntil } from './late-filing/queries.ts';
 export type { LateFiling, LateFilingCall } from './late-filing/rules.ts';
 export type { NotedApplication, NoteStore } from './notes/rules.ts';
-export { listRequests } from './requests/queries.ts';
+export { listRequests, requestRows } from './requests/queries.ts';
 export {
   type AnswerRefusal,
   type AskedRequest,
@@ -35,6 +50,7 @@ export {
   resolutionRefusal,
   resolutionsOf,
   saidMax,
+  sharedRequests,
   type TeamAnswer,
   type TurnKind,
   waitsForTeam,

@@ -28,7 +28,9 @@ export {
   rankingPath,
 } from './model/call.rules.ts';
 export type { Deciding, Round, RowCheck, Standing } from './model/deciding.rules.ts';
+export { type Grid, type ReadyCriterion, readyGrid } from './model/grid.rules.ts';
 export type { Invited, PastedAddresses } from './panels/addresses.rules.ts';
+export { gridToCopy, scoringProgress } from './panels/call.queries.ts';
 export { ownApplicant } from './panels/interest.queries.ts';
 export { lockJury } from './panels/queries.ts';
 export { missedMarks, type PassMarks } from './ranking/pass-mark.rules.ts';

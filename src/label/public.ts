@@ -1,5 +1,6 @@
 // The door that answers: calls, candidatures, their history and filed versions. Drafts have no door: only their team reads them.
 export { assignInput, calibrateInput } from '#jury/public.ts';
+export { labelListing } from './calls/listing.queries.ts';
 export { type Call, findCall, listCalls } from './calls/queries.ts';
 export { type DepositStub, listDeposits } from './candidatures/deposits.queries.ts';
 export { candidatureHistory, type RecordedStep } from './candidatures/history.queries.ts';

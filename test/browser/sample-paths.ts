@@ -23,6 +23,7 @@ export const samplePaths: Readonly<Record<string, string | null>> = {
   '/en-direct': null,
   '/mon-espace/en-attente.json': null,
   '/actualites.atom': null,
+  '/appels.atom': null,
   '/journal/point-de-controle.json': null,
   '/journal/cles.json': null,
   '/journal/horodatages/:number': null,

@@ -1,16 +1,17 @@
 // A territory without a programme picks 15 of 40 companies for a trade show, from an empty instance and by links alone.
+
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { sql } from 'kysely';
 import { contextOf } from '#app/app.ts';
-import { signUpWords } from '#intake/parts.tsx';
+import { callPageWords, signUpWords } from '#intake/parts.tsx';
 import { decidingWords } from '#jury/deciding/messages.ts';
 import { juryWords } from '#jury/panels/messages.ts';
 import { scoringWords } from '#jury/scoring/messages.ts';
 import { nobody } from '#kit/context/viewer.ts';
-import { editorWords } from '#kit/questionnaire/editor/messages.ts';
 import { applicationWords } from '#outreach/applications/messages.ts';
 import { callWords, stateNames } from '#outreach/calls/messages.ts';
+import { readyQuestionnaire } from '#outreach/calls/ready-forms.messages.ts';
 import { words } from '#outreach/core/messages.ts';
 import { missionWords, pressWords } from '#outreach/missions/messages.ts';
 import { reviewWords, taskWords } from '#outreach/review/messages.ts';
@@ -86,18 +87,17 @@ async function openCall(team: Walker): Promise<void> {
   await team.sends(missionWords.create);
   await team.heading(missionPlan.nameFr);
   await goTo(team, callWords.calls.fr);
-  await team.follows(callWords.create);
+  await team.follows(callPageWords.newCall);
+  await team.follows(reviewWords.placePrize);
   await team.fills({ ...callDetails, prize: 'mission:salon-de-lisbonne', places: '15' });
   await team.sends(callWords.saveDraft);
-  await team.follows(callWords.questionnaire);
-  await team.unfolds(editorWords.paste);
-  await team.fills({ list: 'Vos objectifs' });
-  await team.sends(editorWords.addPasted);
-  await team.reads('Vos objectifs');
+  await team.follows(callPageWords.questionnaire);
+  await team.reads(readyQuestionnaire.items[0]?.label ?? '');
   await team.find('link', callDetails.titleFr).first().click();
   await team.sends(winnerWords.publishCall);
 }
 
+const replies = { reply1: 'Des capteurs', reply2: 'Dix clients', reply3: 'Exporter' };
 const signUpOf = (number: number): Record<string, string> => ({
   name: `Porteur ${number}`,
   email: emailOf(number),
@@ -108,17 +108,13 @@ const signUpLink = (number: number): Promise<string> => mailedLink(emailOf(numbe
 
 async function apply(company: Walker): Promise<void> {
   await company.opens('/');
-  await company
-    .find('link', /Appels aux entreprises/)
-    .first()
-    .click();
   await company.follows(callDetails.titleFr);
   await company.follows(reviewWords.signUp);
   await company.fills(signUpOf(1));
   await company.sends(signUpWords.signUp);
   await company.opens(await signUpLink(1));
   await company.sends(signUpWords.confirm);
-  await company.fills({ reply1: 'Trouver un distributeur' });
+  await company.fills({ ...replies, reply3: 'Trouver un distributeur' });
   await company.sends(applicationWords.submit);
   await company.reads(applicationWords.received);
   await isAccessible(company);
@@ -128,13 +124,14 @@ async function applyOverHttp(call: string, number: number): Promise<void> {
   const visitor = visitorAt(app.url);
   await fills(visitor, `${call}/inscription`, signUpOf(number));
   const form = await fills(visitor, await signUpLink(number), {});
-  assert.equal((await visitor.send(form.form(applicationWords.submit), { reply1: 'Exporter' })).status, 200);
+  assert.equal((await visitor.send(form.form(applicationWords.submit), replies)).status, 200);
 }
 
 /** The first 15 companies get 5, the next one 4, four more 3, and the others 1. */
 function scoresOf(number: number): Record<string, string> {
   const rest = number === 16 ? '4' : number <= 20 ? '3' : '1';
-  return { 'score-C1': number <= 15 ? '5' : rest };
+  const given = number <= 15 ? '5' : rest;
+  return { 'score-C1': given, 'score-C2': given, 'score-C3': given };
 }
 
 async function score(juror: Walker): Promise<void> {
@@ -196,8 +193,6 @@ test('a territory picks 15 of 40 companies, and they appear in its mission and p
   await isAccessible(team);
   await team.follows(juryWords.jury);
   await team.fills({
-    'criterion-1-name': 'Potentiel',
-    'criterion-1-weight': '1',
     jurors: 'jure@jury.invalid',
   });
   await team.sends(juryWords.invite);

@@ -39,13 +39,13 @@ export const callDetails = {
   closesOn: '2026-11-30',
 };
 
-/** Creates a call with one required question, `reply1`, and answers its page. */
+/** Creates a call from the blank form, with one required question, `reply1`, and answers its page. */
 export async function draftCall(
   team: Visitor,
   listPath: string,
   details: Record<string, string>,
 ): Promise<SeenPage> {
-  const form = await team.follow(await team.get(listPath), callWords.create);
+  const form = await team.get(`${listPath}/nouveau/edition`);
   const draft = await team.send(form.form(callWords.saveDraft), { ...callDetails, ...details });
   const editor = await team.get(`${draft.path}/questionnaire`);
   await team.send(editor.form(editorWords.addPasted), { list: 'Vos objectifs' });

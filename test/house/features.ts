@@ -158,6 +158,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'notes',
     'completeness',
     'desk',
+    'calls',
   ],
 
   jury: [
@@ -217,6 +218,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'ledger',
     'calls',
     'applications',
+    'call-page',
     'applicants',
     'committee',
     'envelopes',

@@ -10,7 +10,7 @@ export async function prepareCandidature(
   editCall?: (bruno: User) => Promise<void>,
 ): Promise<void> {
   const bruno = await journey.user('Bruno');
-  await bruno.follow('Mon espace', 'Préparer un appel');
+  await bruno.follow('Mon espace', 'Nouvel appel', 'Un label');
   await bruno.submit('Ouvrir le brouillon', {
     'Nom en français': 'Label Cap Innovation',
     'Partir de': /Appel court/,

@@ -1,10 +1,18 @@
 import { sql } from 'kysely';
+import { callTabs } from '#intake/parts.tsx';
 import type { JuryApplication, JuryCall } from '#jury/public.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { type Application, isImported } from '../model/application.rules.ts';
 import type { Call } from '../model/call.rules.ts';
 import { managerOn } from '../model/envelope.rules.ts';
-import { applicationPath, callPath, callSubject, exchangesPath, juryKind } from '../model/paths.rules.ts';
+import {
+  applicationPath,
+  callPath,
+  callSubject,
+  callTabPaths,
+  exchangesPath,
+  juryKind,
+} from '../model/paths.rules.ts';
 import { manages } from '../model/rights.rules.ts';
 import { cachedApplications } from './cache.queries.ts';
 import { readApplications } from './rows.queries.ts';
@@ -38,6 +46,8 @@ export function juryCallOf(call: Call, now: Date): JuryCall {
     subject: callSubject(call.id),
     title: call.title,
     path: callPath(call),
+    tabs: (lang) => callTabs(lang, callTabPaths(call), null),
+    startingGrid: call.startingGrid,
     office: { role: 'fund_manager', organisationId: managerOn(call.envelope, today)?.organisationId },
     isManagedBy: (viewer) => manages({ viewer, today }, call.envelope),
     applications: async (ctx) => {

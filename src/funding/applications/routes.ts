@@ -1,20 +1,16 @@
 import type { Route } from '#kit/http/route.ts';
-import { at, everybody, form, those } from '#kit/http/route-line.ts';
+import { at, form, those } from '#kit/http/route-line.ts';
 import { listRoutes } from '#kit/lists/routes.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
 import { postRequestWithFiles, requestForm } from './apply.page.tsx';
 import { deletion, downloadDocument, postDocumentRemoval, postDocuments, showDraft } from './draft.page.tsx';
-import { showCall, showCalls } from './list.page.tsx';
 import { applicationsList, awardsList, showAwards } from './lists.page.tsx';
 
-const steady = { steady: true } as const;
 const concerned = those(fundingPermissions, 'applications.list');
 const applicant = those(fundingPermissions, 'funding.apply');
 const writers = those(fundingPermissions, 'applicants.write');
 
 export const applicationRoutes: readonly Route[] = [
-  at('GET', '/financements/appels', everybody(), showCalls, steady),
-  at('GET', '/financements/appels/:slug', everybody(), showCall, steady),
   ...form('/financements/appels/:slug/demande', applicant, requestForm),
   at('POST', '/financements/appels/:slug/demande/pieces', applicant, postRequestWithFiles, { upload: true }),
   at('GET', '/financements/brouillons/:id', applicant, showDraft),

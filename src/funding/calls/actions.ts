@@ -7,26 +7,26 @@ import type { Sent } from '#kit/forms/act-screens.tsx';
 import { Stop } from '#kit/http/stop.ts';
 import { publishable } from '#kit/questionnaire/editor/edits.ts';
 import { recordAct } from '../ledger/record.actions.ts';
-import type { Call } from '../model/call.rules.ts';
 import type { Envelope } from '../model/envelope.rules.ts';
 import { callSubject } from '../model/paths.rules.ts';
 import { questionnaireOf, withQuestionnaire } from '../model/questionnaire.rules.ts';
 import { manages } from '../model/rights.rules.ts';
 import type { FundingTables } from '../model/tables.ts';
 import { takeDraft } from './drafts.actions.ts';
+import type { DraftForms } from './drafts.queries.ts';
 import { readCall } from './form.rules.ts';
 import { ownFieldsOf } from './own-fields.messages.ts';
 
-/** Publishes a call on an envelope, as its version 1, with the forms of its draft or of the call that it copies. Answers its address. */
+/** Publishes a call on an envelope, as its version 1, with the forms of its draft or those of `source`. Answers its address. */
 export async function publishCall(
   hand: ActionContext,
   envelope: Envelope,
   sent: Sent,
   draftId: string | null = null,
-  source?: Call,
+  source?: DraftForms,
 ) {
   if (!manages(hand, envelope)) throw new Stop('FORBIDDEN');
-  const typed = readCall(sent.form, source && questionnaireOf(source.rules));
+  const typed = readCall(sent.form, source?.questionnaire);
   if (!typed.ok) return typed;
   const { title, purpose, opensOn, closesOn, rules } = typed.value;
   const at = hand.ctx.now();
@@ -38,7 +38,7 @@ export async function publishCall(
     async (tx) => {
       const held =
         draftId === null
-          ? ok({ questionnaire: questionnaireOf(rules), reportForm: source?.reportForm })
+          ? ok<DraftForms>({ ...source, questionnaire: questionnaireOf(rules) })
           : await takeDraft(tx, { id, envelope });
       if (!held.ok) return held;
       const questionnaire = publishable(held.value.questionnaire, ownFieldsOf(rules), 'fr');
@@ -55,6 +55,7 @@ export async function publishCall(
           opens_on: opensOn,
           closes_on: closesOn,
           rules: JSON.stringify(withQuestionnaire(rules, questionnaire.value)),
+          starting_grid: held.value.startingGrid ? JSON.stringify(held.value.startingGrid) : null,
           at,
         })
         .execute();

@@ -1,4 +1,5 @@
 import { closingText } from '#intake/public.ts';
+import { allCallsCrumb } from '#intake/parts.tsx';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatShare } from '#kit/base/numbers.ts';
@@ -14,7 +15,7 @@ import { fundingCrumb } from '../core/layout.component.tsx';
 import { fundingWords, instrumentNames } from '../core/messages.ts';
 import { type Call, callState, closingOf, shareRules } from '../model/call.rules.ts';
 import { managerOn } from '../model/envelope.rules.ts';
-import { callPath, callsPath, envelopePath } from '../model/paths.rules.ts';
+import { callPath, envelopePath } from '../model/paths.rules.ts';
 import { questionnaireOf } from '../model/questionnaire.rules.ts';
 import { callWords, demandNames } from './messages.ts';
 import { ownFieldsOf } from './own-fields.messages.ts';
@@ -33,24 +34,10 @@ const pageTexts: RuleTexts = {
   payments: lineWords,
 };
 
-export function callCrumbs(lang: Lang, call?: Call): Crumb[] {
-  if (call?.rules.imported)
+export function callCrumbs(lang: Lang, call: Call): Crumb[] {
+  if (call.rules.imported)
     return [fundingCrumb(lang), { path: envelopePath(call.envelope), label: call.envelope.name[lang] }];
-  return [
-    fundingCrumb(lang),
-    call
-      ? { path: callPath(call), label: call.title[lang] }
-      : { path: callsPath, label: fundingWords.calls[lang] },
-  ];
-}
-
-export function CallBadge({ visit, call }: Props) {
-  const state = callState(call, visit.ctx.now());
-  return (
-    <span class="badge" data-tone={state === 'open' ? 'success' : undefined}>
-      {callWords[state][visit.lang]}
-    </span>
-  );
+  return [allCallsCrumb(lang), { path: callPath(call), label: call.title[lang] }];
 }
 
 export function lastDaySaid(call: Call, lang: Lang): string {

@@ -9,7 +9,6 @@ import type { Objection } from '#kit/http/objection.ts';
 import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import type { Edit } from '#kit/questionnaire/editor/owner.ts';
-import type { Call } from '../model/call.rules.ts';
 import type { Envelope } from '../model/envelope.rules.ts';
 import { callSubject } from '../model/paths.rules.ts';
 import { questionnaireOf } from '../model/questionnaire.rules.ts';
@@ -46,14 +45,19 @@ export async function saveCallDraft(
   envelope: Envelope,
   draftId: string | null,
   sent: Sent,
-  source?: Call,
+  source?: DraftForms,
 ): Answer {
-  const typed = readCall(sent.form, source && questionnaireOf(source.rules));
+  const typed = readCall(sent.form, source?.questionnaire);
   if (!typed.ok) return typed;
   const at = hand.ctx.now();
   const id = draftId ?? newId(at);
   const { questionnaire: _, ...rules } = typed.value.rules;
-  const call = JSON.stringify({ ...typed.value, rules, reportForm: source?.reportForm });
+  const call = JSON.stringify({
+    ...typed.value,
+    rules,
+    reportForm: source?.reportForm,
+    startingGrid: source?.startingGrid,
+  });
   return changeDraft(hand, { id, envelope }, { event: 'funding_call.drafted', sent }, async (tx) => {
     if (draftId !== null && !(await holdDraft(tx, { id, envelope }))) return refuse(gone);
     await sql`

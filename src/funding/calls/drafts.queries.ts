@@ -31,15 +31,15 @@ export async function managedDrafts(hand: ActionContext): Promise<CallDraft[]> {
   );
 }
 
-/** A draft has a report form only if it was copied from a call that has one. */
-export interface DraftForms extends Pick<Call, 'reportForm'> {
+/** What a new call starts with. It has a report form only if it was copied from a call that has one. */
+export interface DraftForms extends Pick<Call, 'reportForm' | 'startingGrid'> {
   readonly questionnaire: Questionnaire;
 }
 
 /** Locks a draft and reads its forms. Null if it was published or deleted meanwhile. */
 export async function holdDraft(tx: Tx, { id, envelope }: DraftRef): Promise<DraftForms | null> {
   const { rows } = await sql<DraftForms>`
-    select content as questionnaire, call -> 'reportForm' as "reportForm"
+    select content as questionnaire, call -> 'reportForm' as "reportForm", call -> 'startingGrid' as "startingGrid"
     from funding.questionnaire_copy where call_id::text = ${id} and envelope_id = ${envelope.id} for update`.execute(
     tx,
   );

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { callPageWords } from '#intake/parts.tsx';
 import { callMailSubject } from '#intake/public.ts';
 import { editorRefusals, editorWords } from '#kit/questionnaire/editor/messages.ts';
 import { openCall, signUp } from '../../../test/harness/applying-steps.ts';
@@ -6,7 +7,6 @@ import { outbox, storedRow, storedRows } from '../../../test/harness/stored.ts';
 import type { SeenPage } from '../../../test/harness/visitor.ts';
 import { onEmpty } from '../../../test/harness/world.ts';
 import { callDraftRefusals, callDraftWords as words } from './drafts.messages.ts';
-import { earlierCallWords } from './earlier.messages.ts';
 import { callWords, reportFormWords } from './messages.ts';
 
 const envelope = '/financements/enveloppes/fonds';
@@ -70,7 +70,7 @@ onEmpty('a new call starts from an earlier one, published at once or through a d
     return { purpose, rules, questionnaire, measures };
   };
 
-  const copy = await manager.follow(await manager.get(earlier), earlierCallWords.copy);
+  const copy = await manager.follow(await manager.get(earlier), callPageWords.copy);
   assert.equal((await manager.get(`${envelope}/appel`)).link('Amorçage'), copy.path);
   const untitled = await manager.send(copy.form(callWords.publish));
   assert.deepEqual(untitled.refusals(), { titleFr: 'REQUIRED' });
@@ -84,7 +84,7 @@ onEmpty('a new call starts from an earlier one, published at once or through a d
   assert.deepEqual(await stored('relu'), await stored('amorcage'));
 
   const outsider = await person('Fanny', ['fund_manager', 'agency']);
-  assert.equal((await outsider.get(earlier)).has('link', earlierCallWords.copy), false);
+  assert.equal((await outsider.get(earlier)).has('link', callPageWords.copy), false);
   assert.equal((await manager.get(`${envelope}/appel?copie=inconnu`)).status, 404);
   await signUp(world, 'camille@ondine.invalid');
   const subject = callMailSubject('signUp', { fr: 'Amorçage', en: 'Amorçage' });

@@ -1,7 +1,10 @@
-import { inLang } from '#kit/base/i18n.ts';
+import { callTabs, StartingForms } from '#intake/parts.tsx';
+import { gridToCopy, readyGrid } from '#jury/public.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { ok } from '#kit/base/result.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
-import { actScreens } from '#kit/forms/act-screens.tsx';
+import { hiddenField } from '#kit/fields/field-form.ts';
+import { type ActPage, actScreens } from '#kit/forms/act-screens.tsx';
 import { byField, declareForm } from '#kit/forms/declare-form.tsx';
 import type { ActScreens } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
@@ -12,19 +15,27 @@ import { fundingCrumb } from '../core/layout.component.tsx';
 import { findEnvelope, publishedCalls, readEnvelopes } from '../ledger/envelopes.queries.ts';
 import type { Call } from '../model/call.rules.ts';
 import type { Envelope } from '../model/envelope.rules.ts';
-import { callPath, draftQuestionnairePath, envelopePath } from '../model/paths.rules.ts';
+import {
+  callDraftPath,
+  callPath,
+  callSubject,
+  draftQuestionnairePath,
+  envelopePath,
+} from '../model/paths.rules.ts';
+import { questionnaireOf } from '../model/questionnaire.rules.ts';
 import { manages, withAnyMandate } from '../model/rights.rules.ts';
 import { publishCall } from './actions.ts';
 import { legalThreshold } from './ceilings.rules.ts';
 import { deleteCallDraft, saveCallDraft } from './drafts.actions.ts';
 import { CallDrafts } from './drafts.component.tsx';
 import { callDraftWords, callDraftRefusals as refusals } from './drafts.messages.ts';
-import { type CallDraft, managedDrafts } from './drafts.queries.ts';
+import { type CallDraft, type DraftForms, managedDrafts } from './drafts.queries.ts';
 import { CopiedCall, EarlierCalls } from './earlier.component.tsx';
 import { callValues, keepsQuestions } from './form.rules.ts';
 import { callWords } from './messages.ts';
 import { ownFieldsOf } from './own-fields.messages.ts';
 import { callQuestions } from './questions.component.ts';
+import { readyCriteria, readyQuestionnaire, readyTrack } from './ready-forms.messages.ts';
 
 interface Preparing {
   readonly envelope: Envelope;
@@ -36,6 +47,19 @@ interface Preparing {
   readonly earlier: readonly Call[];
   readonly source: Call | undefined;
   readonly otherEnvelopes: readonly Envelope[];
+  /** What a new call starts with: the forms of `source`, or the ready ones. */
+  readonly forms: DraftForms | undefined;
+}
+
+async function startingForms(visit: Visit, source: Call | undefined): Promise<DraftForms | undefined> {
+  if (source)
+    return {
+      questionnaire: questionnaireOf(source.rules),
+      reportForm: source.reportForm,
+      startingGrid: (await gridToCopy(visit.ctx, callSubject(source.id))) ?? source.startingGrid,
+    };
+  if (!(await hiddenField(visit, 'ready', 'modele'))) return undefined;
+  return { questionnaire: readyQuestionnaire, startingGrid: readyGrid(readyCriteria, visit.lang) };
 }
 
 async function load(visit: Visit): Promise<Preparing> {
@@ -55,12 +79,24 @@ async function load(visit: Visit): Promise<Preparing> {
   const otherEnvelopes = source
     ? (await readEnvelopes(visit.ctx)).filter((one) => one.id !== envelope.id && isOwn(one))
     : [];
-  return { envelope, drafts, id, draft, earlier, source, otherEnvelopes };
+  const forms = id === null ? await startingForms(visit, source) : undefined;
+  return { envelope, drafts, id, draft, earlier, source, otherEnvelopes, forms };
 }
 
-function newCallValues(today: string, source: Call | undefined): Record<string, string> {
+function newCallValues(today: string, lang: Lang, { source, forms }: Preparing): Record<string, string> {
   if (source) return { ...callValues(source), titleFr: '', titleEn: '', opensOn: today, closesOn: '' };
-  return { opensOn: today, threshold: String(legalThreshold.cents / 100), operator: legalThreshold.operator };
+  return {
+    opensOn: today,
+    threshold: String(legalThreshold.cents / 100),
+    operator: legalThreshold.operator,
+    ...(forms && { purpose: 'project', grant: 'yes', 'track-1-name': readyTrack[lang] }),
+  };
+}
+
+/** A draft's form is its overview. */
+function draftFrame(lang: Lang, draft: CallDraft): Pick<ActPage, 'kicker' | 'tabs'> {
+  const paths = { overview: callDraftPath(draft), questionnaire: draftQuestionnairePath(draft.id) };
+  return { kicker: draft.call.title[lang], tabs: callTabs(lang, paths, 'overview') };
 }
 
 const deletion = declareForm<Preparing, string, unknown>({
@@ -82,13 +118,14 @@ const screens = actScreens<Preparing, string, string>({
   refusals,
   load,
   page: (visit, preparing) => {
-    const { envelope, drafts, id, draft, earlier, source, otherEnvelopes } = preparing;
+    const { envelope, drafts, id, draft, earlier, source, otherEnvelopes, forms } = preparing;
     const { lang } = visit;
     const w = inLang(callDraftWords, lang);
     return {
       title: callWords.publish[lang],
       lead: callWords.publishLead[lang],
       crumbs: [fundingCrumb(lang), { path: envelopePath(envelope), label: envelope.name[lang] }],
+      ...(draft && draftFrame(lang, draft)),
       before: draft ? (
         <Notice kind="info" title={w.draft} text={w.isPrivate}>
           <p>
@@ -100,14 +137,22 @@ const screens = actScreens<Preparing, string, string>({
           <CallDrafts visit={visit} drafts={drafts} />
           <EarlierCalls visit={visit} envelope={envelope} calls={earlier} />
           {source && <CopiedCall visit={visit} envelope={envelope} source={source} others={otherEnvelopes} />}
+          {forms && (
+            <StartingForms
+              lang={lang}
+              questionnaire={forms.questionnaire}
+              ownFields={source && ownFieldsOf(source.rules)}
+              criteria={forms.startingGrid?.criteria ?? []}
+            />
+          )}
         </>
       ),
       hidden: {
         ...(id !== null && { draft: id }),
-        ...(source && { copy: source.slug, [keepsQuestions]: 'yes' }),
+        ...(forms && { ...(source ? { copy: source.slug } : { ready: 'yes' }), [keepsQuestions]: 'yes' }),
       },
       saved: draft && callValues(draft.call),
-      values: draft ? undefined : newCallValues(actionContextOf(visit).today, source),
+      values: draft ? undefined : newCallValues(actionContextOf(visit).today, lang, preparing),
       intro: draft ? undefined : callWords.questionsNext[lang],
       questions: callQuestions(lang),
       button: [
@@ -126,19 +171,19 @@ const screens = actScreens<Preparing, string, string>({
       ),
     };
   },
-  act: async (visit, { envelope, id, source }, sent) => {
+  act: async (visit, { envelope, id, forms }, sent) => {
     const hand = actionContextOf(visit);
     if (sent.form.text('act') === 'draft') {
-      const saved = await saveCallDraft(hand, envelope, id, sent, source);
+      const saved = await saveCallDraft(hand, envelope, id, sent, forms);
       return saved.ok ? ok(draftQuestionnairePath(saved.value)) : saved;
     }
-    const published = await publishCall(hand, envelope, sent, id, source);
+    const published = await publishCall(hand, envelope, sent, id, forms);
     return published.ok ? ok(callPath(published.value)) : published;
   },
   next: (path) => path,
 });
 
-/** /financements/enveloppes/:slug/appel: a new call, with `?copie=` from an earlier one, or with `?brouillon=` one that is not published yet. */
+/** /financements/enveloppes/:slug/appel: a new call, with `?modele=1` from the ready forms, with `?copie=` from an earlier call, or with `?brouillon=` one that is not published yet. */
 export const callForm: ActScreens = {
   ...screens,
   post: byField('act', { delete: deletion.postOn(screens.show), '': screens.post }),

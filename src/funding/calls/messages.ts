@@ -1,16 +1,4 @@
 export const callWords = {
-  lead: {
-    fr: 'Les aides proposées, leurs conditions et leurs lauréats.',
-    en: 'Available funding, its conditions and who received it.',
-  },
-  none: {
-    fr: 'Aucun appel pour l’instant. Les gestionnaires publient les appels depuis la page de leur enveloppe.',
-    en: 'No calls yet. Managers publish calls from their budget’s page.',
-  },
-  published: { fr: 'Appels publiés', en: 'Published calls' },
-  to_come: { fr: 'À venir', en: 'Not open yet' },
-  open: { fr: 'Ouvert', en: 'Open' },
-  closed: { fr: 'Clos', en: 'Closed' },
   publish: { fr: 'Publier un appel', en: 'Publish a call' },
   publishLead: {
     fr: 'Ces règles sont vérifiées au dépôt, à l’attribution et à chaque tranche. Vous pourrez ensuite joindre un règlement, corriger ou prolonger l’appel.',

@@ -12,9 +12,9 @@ import { TypedText } from '#kit/ui/typed-text.tsx';
 import type { Call } from '../model/call.rules.ts';
 import { callPath, versionPath } from '../model/paths.rules.ts';
 import { questionnaireOf } from '../model/questionnaire.rules.ts';
-import { CallBadge, lastDaySaid, preparationOf } from './call.component.tsx';
+import { lastDaySaid, preparationOf } from './call.component.tsx';
 import { callValues } from './form.rules.ts';
-import { callWords, versionWords } from './messages.ts';
+import { callWords, purposeNames, versionWords } from './messages.ts';
 import { ownFieldsOf } from './own-fields.messages.ts';
 import { callQuestions } from './questions.component.ts';
 
@@ -38,9 +38,8 @@ export function CallSummary({ visit, call }: Props): VNode {
         />
       )}
       <dl class="facts">
-        <Fact term={w.opensOn}>
-          {formatPartialDate(call.opensOn, lang)} <CallBadge visit={visit} call={call} />
-        </Fact>
+        <Fact term={w.purpose}>{purposeNames[call.purpose][lang]}</Fact>
+        <Fact term={w.opensOn}>{formatPartialDate(call.opensOn, lang)}</Fact>
         <Fact term={w.closesOn}>
           {lastDaySaid(call, lang)}
           {call.closesOn !== null && !call.rules.closesAt && <p class="muted">{w.closingRule}</p>}

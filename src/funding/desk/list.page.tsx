@@ -1,12 +1,12 @@
 import { piecesOf } from '#evidence/public.ts';
-import { deskPanel } from '#intake/parts.tsx';
+import { callTabs, deskPanel } from '#intake/parts.tsx';
 import type { DeskList } from '#intake/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import type { Panel } from '#kit/lists/list.ts';
 import { listView } from '#kit/lists/list-view.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
-import { page } from '#kit/ui/page.tsx';
+import { type PageOptions, page } from '#kit/ui/page.tsx';
 import { notedApplication } from '../applications/desk.component.tsx';
 import { draftList } from '../applications/drafts.component.tsx';
 import { draftWords, filingWords } from '../applications/drafts.messages.ts';
@@ -15,8 +15,11 @@ import { StateBadge } from '../applications/list.component.tsx';
 import { applicationsList } from '../applications/lists.page.tsx';
 import { applicationWords, bulkDone } from '../applications/messages.ts';
 import { RequestFacts } from '../awards/summary.component.tsx';
+import { grantCallHead } from '../call-page/head.page.ts';
+import { callCrumbs } from '../calls/call.component.tsx';
 import { fundingTabs } from '../core/layout.component.tsx';
 import { DoneNotice } from '../core/selection.page.tsx';
+import { findCall } from '../ledger/envelopes.queries.ts';
 import type { Application } from '../model/application.rules.ts';
 import { applicationSubject, exchangesPath } from '../model/paths.rules.ts';
 
@@ -39,6 +42,16 @@ async function panelOf(visit: Visit, list: DeskList<Application>, id: string): P
   return deskPanel(visit, list, application, notedApplication(application), content);
 }
 
+/** The list of one call's applications is a tab of that call. */
+async function filteredCallFrame(visit: Visit): Promise<Pick<PageOptions, 'crumbs' | 'tabs'>> {
+  const [slug, other] = visit.url.searchParams.getAll('appel');
+  const call = slug && !other ? await findCall(visit.ctx, slug) : null;
+  const tabs = call && (await grantCallHead(visit, call)).tabs;
+  return tabs
+    ? { crumbs: callCrumbs(visit.lang, call), tabs: callTabs(visit.lang, tabs, 'applications') }
+    : {};
+}
+
 /** GET /financements/dossiers */
 export const showApplications: Screen = async (visit) => {
   const w = inLang(applicationWords, visit.lang);
@@ -57,6 +70,7 @@ export const showApplications: Screen = async (visit) => {
     title: w.list,
     heading: { lead: w.listLead },
     tabs: fundingTabs(visit),
+    ...(await filteredCallFrame(visit)),
     body,
   });
 };

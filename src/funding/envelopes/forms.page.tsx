@@ -1,5 +1,7 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { ok } from '#kit/base/result.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
+import { hiddenField } from '#kit/fields/field-form.ts';
 import { actScreens } from '#kit/forms/act-screens.tsx';
 import { choicesOf, type Question } from '#kit/forms/questions.tsx';
 import { found } from '#kit/http/stop.ts';
@@ -10,12 +12,12 @@ import { axisNames, fundingWords, kindNames } from '../core/messages.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
 import { EntryTable, entryQuestions } from '../ledger/entries.component.tsx';
 import { findEntry } from '../ledger/entries.queries.ts';
-import { readEnvelopes, whoMayManage } from '../ledger/envelopes.queries.ts';
+import { findEnvelope, readEnvelopes, whoMayManage } from '../ledger/envelopes.queries.ts';
 import { envelopeFormWords } from '../ledger/messages.ts';
 import { irreversible } from '../model/entry.rules.ts';
 import { paymentMethods, standings } from '../model/envelope.rules.ts';
-import { entryPath, envelopePath } from '../model/paths.rules.ts';
-import { stopIfInterested } from '../model/rights.rules.ts';
+import { entryPath, envelopePath, readyCallPath } from '../model/paths.rules.ts';
+import { manages, stopIfInterested, withAnyMandate } from '../model/rights.rules.ts';
 import { reverseEntry } from './entries.actions.ts';
 import {
   changePaymentMethod,
@@ -57,15 +59,17 @@ export const openingForm = actScreens({
   refusals: fundingRefusals,
   load: async (visit) => {
     const [first, second] = (await whoMayManage(visit.ctx)).filter((one) => one.kind === 'fund_manager');
-    return { manager: await managerQuestion(visit), onlyManager: second ? undefined : first };
+    const leadsToCall = (await hiddenField(visit, 'next', 'suite')) === 'appel';
+    return { manager: await managerQuestion(visit), onlyManager: second ? undefined : first, leadsToCall };
   },
-  page: (visit, { manager, onlyManager }) => {
+  page: (visit, { manager, onlyManager, leadsToCall }) => {
     const { lang } = visit;
     const { w, ask } = said(lang);
     return {
       title: w.open,
       lead: w.openLead,
       crumbs: [fundingCrumb(lang)],
+      ...(leadsToCall && { hidden: { next: 'appel' } }),
       closed: manager.choices.length === 0 ? w.noManager : null,
       values: {
         day: actionContextOf(visit).today,
@@ -104,8 +108,15 @@ export const openingForm = actScreens({
       ],
     };
   },
-  act: (visit, _manager, sent) => openEnvelope(actionContextOf(visit), sent),
-  next: envelopePath,
+  act: async (visit, { leadsToCall }, sent) => {
+    const context = actionContextOf(visit);
+    const opened = await openEnvelope(context, sent);
+    if (!opened.ok) return opened;
+    const envelope = leadsToCall && (await findEnvelope(visit.ctx, opened.value.slug));
+    const isOwn = envelope && withAnyMandate(context, (one) => manages(one, envelope));
+    return ok((isOwn ? readyCallPath : envelopePath)(opened.value));
+  },
+  next: (path) => path,
 });
 
 /** /financements/enveloppes/:slug/dotation */

@@ -79,18 +79,18 @@ export async function readCalls(ctx: Pick<Ctx, 'db'>): Promise<Call[]> {
     .selectFrom('funding.call as call')
     .select(['id', 'slug', 'title', 'purpose', 'rules', 'envelope_id'])
     .select(['opens_on as opensOn', 'closes_on as closesOn', 'at as publishedAt', laterVersions.as('later')])
-    .select(reportForm.as('reportForm'))
+    .select([reportForm.as('reportForm'), 'starting_grid as startingGrid'])
     .orderBy('opens_on', 'desc')
     .orderBy('slug')
     .execute();
   const envelopes = await readEnvelopes(ctx);
-  return rows.flatMap(({ id, slug, envelope_id, later, reportForm, ...published }) => {
+  return rows.flatMap(({ id, slug, envelope_id, later, reportForm, startingGrid, ...published }) => {
     const first = { ...published, version: 1, reason: null };
     const versions = [first, ...later.map((one) => ({ ...one, publishedAt: new Date(one.publishedAt) }))];
     const last = versions.at(-1) ?? first;
     return envelopes
       .filter((one) => one.id === envelope_id)
-      .map((envelope) => ({ ...last, id, slug, envelope, versions, reportForm }));
+      .map((envelope) => ({ ...last, id, slug, envelope, versions, reportForm, startingGrid }));
   });
 }
 

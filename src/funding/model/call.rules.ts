@@ -1,4 +1,5 @@
 import { hasClosed } from '#intake/public.ts';
+import type { Grid } from '#jury/public.ts';
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { memoize } from '#kit/base/memoize.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -102,6 +103,8 @@ export interface Call extends CallVersion {
   readonly envelope: Envelope;
   /** All of them, oldest first. */
   readonly versions: readonly CallVersion[];
+  /** The grid that its jury starts from. */
+  readonly startingGrid?: Grid | null;
   /** What its progress reports ask, whatever the version. Read the indicators with `measuresAsked`. */
   readonly reportForm?: {
     readonly questionnaire: Questionnaire;

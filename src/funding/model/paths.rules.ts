@@ -1,3 +1,4 @@
+import type { CallTabPaths } from '#intake/public.ts';
 import type { Standing } from './envelope.rules.ts';
 
 export const fundingPath = '/financements';
@@ -32,6 +33,17 @@ export const callDraftPath = ({
 /** The form of a new call on this envelope, filled in from an earlier call. */
 export const callCopyPath = (envelope: Slugged, earlier: Slugged): string =>
   `${envelopePath(envelope)}/appel?copie=${earlier.slug}`;
+/** The same, with the ready questionnaire and grid. */
+export const readyCallPath = (envelope: Slugged): string => `${envelopePath(envelope)}/appel?modele=1`;
+/** The form of a new envelope, which then leads to that of its first call. */
+export const firstEnvelopePath = `${fundingPath}/enveloppes/nouvelle?suite=appel`;
+export const callApplicationsPath = (call: Slugged): string => `${applicationsPath}?appel=${call.slug}`;
+/** The manager's tabs that come before the jury's. */
+export const callTabPaths = (call: Slugged): CallTabPaths => ({
+  overview: callPath(call),
+  questionnaire: `${callPath(call)}/questionnaire`,
+  applications: callApplicationsPath(call),
+});
 /** A draft has no slug yet, and a slug has no underscore. */
 export const draftSlugPrefix = 'brouillon_';
 export const draftQuestionnairePath = (id: string): string =>

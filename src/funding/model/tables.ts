@@ -1,3 +1,4 @@
+import type { Grid } from '#jury/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { Defaulted } from '#kit/db/defaulted.ts';
 import type { Jsonb } from '#kit/db/parameters.ts';
@@ -61,6 +62,7 @@ export type FundingTables = {
     opens_on: string;
     closes_on: string | null;
     rules: Jsonb<CallRules>;
+    starting_grid: Jsonb<Grid> | null;
     at: Date;
   };
   'funding.call_version': {

@@ -1,3 +1,4 @@
+import { listOpenCalls } from '#intake/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
@@ -7,11 +8,10 @@ import type { CompanyItem, CompanySource } from '#register/public.ts';
 import { draftsOf } from '../applications/drafts.queries.ts';
 import { stateNames } from '../applications/messages.ts';
 import { applicationsFiledBy } from '../applications/queries.ts';
-import { readCalls } from '../ledger/envelopes.queries.ts';
+import { grantListing } from '../calls/listing.queries.ts';
 import { type Application, isAward } from '../model/application.rules.ts';
 import { awardTotals, stateOf } from '../model/application-state.rules.ts';
-import { callState, isPublished } from '../model/call.rules.ts';
-import { applicationPath, applyPath, callPath } from '../model/paths.rules.ts';
+import { applicationPath } from '../model/paths.rules.ts';
 import { applicantRequestTasks } from './applying-tasks.page.ts';
 import { applicantTasks } from './workspace.page.ts';
 
@@ -51,9 +51,7 @@ export const fundingItems: CompanySource = async (visit) => {
   const { applicantIds } = company.reader;
   const own = await applicationsFiledBy(context, applicantIds);
   const drafts = applicantIds.length > 0 ? await draftsOf(ctx, applicantIds) : [];
-  const calls = (await readCalls(ctx)).filter(
-    (one) => isPublished(one) && callState(one, context.ctx.now()) === 'open',
-  );
+  const calls = await listOpenCalls(ctx, [grantListing]);
   const toDo = ({ path, label, due }: Task): CompanyItem => ({
     section: 'todo',
     title: label[lang],
@@ -65,12 +63,12 @@ export const fundingItems: CompanySource = async (visit) => {
     const shown = { title: call.title[lang], due: call.closesOn };
     const draft = drafts.find((one) => one.callId === call.id);
     if (draft) {
-      const path = applyPath(call, draft.organisationId);
+      const path = `${call.path}/demande?pour=${draft.organisationId}`;
       return [{ ...shown, section: 'todo', details: [w.draft], path, action: w.resume }];
     }
     if (own.some((one) => one.call.id === call.id && stateOf(one) !== 'withdrawn')) return [];
-    const details = [w.call, call.envelope.standing === 'rehearsal' ? w.rehearsal : null];
-    return [{ ...shown, section: 'open', details, path: callPath(call) }];
+    const details = [w.call, call.isRehearsal ? w.rehearsal : null];
+    return [{ ...shown, section: 'open', details, path: call.path }];
   });
   return [
     ...[...applicantRequestTasks(own), ...own.flatMap((one) => applicantTasks(context, one))].map(toDo),

@@ -27,7 +27,7 @@ export function inPaymentList(
 }
 
 /** Fewer keep a task each, which names its file. */
-const groupedMin = 3;
+export const groupedMin = 3;
 
 export function groupTasks(tasks: readonly FileTask[]): Task[] {
   const groups = Map.groupBy(tasks, (one) => (one.list ? `${one.list.path} ${one.list.label.fr}` : one));

@@ -1,7 +1,6 @@
 export const toolWords = {
   envelopes: { fr: 'Vue d’ensemble', en: 'Overview' },
   applications: { fr: 'Demandes de financement', en: 'Funding applications' },
-  calls: { fr: 'Appels', en: 'Calls' },
   payments: { fr: 'Paiements', en: 'Payments' },
   portfolio: { fr: 'Portefeuille', en: 'Portfolio' },
   statements: { fr: 'Relevés bancaires', en: 'Bank statements' },

@@ -67,6 +67,7 @@ import { isSendable } from '../payments/pain-001.rules.ts';
 import { readPaymentObstacles } from '../payments/queries.ts';
 import { reconciledLines, selectStatements } from '../payments/statements.queries.ts';
 import { applyingTasks, intakeTasks } from './applying-tasks.page.ts';
+import { withCallSteps } from './call-tasks.page.ts';
 import { type FileTask, groupTasks, inAwardList, inPaymentList } from './grouped-tasks.page.ts';
 import { withWaitingLists } from './waiting-tasks.page.ts';
 import { debtTaskWords, taskWords } from './workspace.messages.ts';
@@ -104,7 +105,8 @@ export async function fundingTasks(hand: ActionContext): Promise<Task[]> {
   }
   // Several applications may wait for the same thing, such as their envelope's committee.
   const distinct = new Map(tasks.map((one) => [`${one.path} ${one.label.fr}`, one]));
-  return groupTasks(await withWaitingLists(hand, calls, applications, [...distinct.values()]));
+  const listed = await withWaitingLists(hand, calls, applications, [...distinct.values()]);
+  return groupTasks(await withCallSteps(hand, calls, applications, listed));
 }
 
 function task(path: string, what: Said, about: Said | Application, due: string | null = null): Task {
@@ -333,7 +335,7 @@ async function statementTasks({ ctx, viewer }: ActionContext): Promise<Task[]> {
 }
 
 export const workspace: WorkspaceSource = {
-  dependsOn: ['funding', 'council/deliberation', 'council/sitting'],
+  dependsOn: ['funding', 'jury', 'council/deliberation', 'council/sitting'],
   isUnchangedBy: async (subjects, ctx, viewer) =>
     may(viewer, fundingPermissions, 'funding.apply') &&
     areOthers(ctx, subjects, viewer.acting?.organisationId ?? ''),

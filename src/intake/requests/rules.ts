@@ -1,7 +1,20 @@
-/** A module's `request` and `request_turn` tables, and the column that names the application. */
-export interface RequestStore {
+/** A `request` and a `request_turn` table, and the column that names the application. */
+export interface RequestTables {
   readonly schema: string;
   readonly ownerColumn: string;
+}
+
+/** Where a kind of call keeps its requests. */
+export interface RequestStore extends RequestTables {
+  /** The kind's former tables. Their rows are sealed, so they are read, answered and closed where they are. */
+  readonly earlier?: RequestTables;
+}
+
+/** The pair that any kind of call can use, without a migration. */
+export const sharedRequests: RequestStore = { schema: 'intake', ownerColumn: 'application_id' };
+
+export function tablesOf(store: RequestStore): RequestTables[] {
+  return store.earlier ? [store, store.earlier] : [store];
 }
 
 /** Why a correction is asked, and in which words: anything else that is asked has a reason of its own. */

@@ -4,7 +4,15 @@ import { newId } from '#kit/base/ids.ts';
 import { present } from '#kit/base/result.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
-import type { NewRequest, RequestReason, RequestStore, Resolution, TurnKind } from './rules.ts';
+import {
+  type NewRequest,
+  type RequestReason,
+  type RequestStore,
+  type RequestTables,
+  type Resolution,
+  type TurnKind,
+  tablesOf,
+} from './rules.ts';
 
 interface NewTurn {
   readonly kind: TurnKind;
@@ -43,12 +51,18 @@ export interface RequestWrites {
   resolveRequests(tx: Tx, at: Date, viewer: Viewer | 'clock', ownerId: string, how: Closing): Promise<void>;
 }
 
-/** The writes on one module's request tables. */
-export function requestWrites({ schema, ownerColumn }: RequestStore): RequestWrites {
-  const requests = sql.id(schema, 'request');
-  const turns = sql.id(schema, 'request_turn');
-  const owner = sql.id(ownerColumn);
+/** The tables that hold this request. */
+async function tablesHolding(tx: Tx, store: RequestStore, requestId: string): Promise<RequestTables> {
+  if (!store.earlier) return store;
+  const { rows } =
+    await sql`select from ${sql.id(store.earlier.schema, 'request')} where id = ${requestId}`.execute(tx);
+  return rows.length > 0 ? store.earlier : store;
+}
+
+/** The writes on one kind's requests. */
+export function requestWrites(store: RequestStore): RequestWrites {
   const addTurn: RequestWrites['addTurn'] = async (tx, at, viewer, requestId, turn) => {
+    const turns = sql.id((await tablesHolding(tx, store, requestId)).schema, 'request_turn');
     await sql`
       insert into ${turns} (id, request_id, number, kind, said, version, due, at, person_id, mandate_id)
       values (${newId(at)}, ${requestId}, (select coalesce(max(number), 0) + 1 from ${turns} where request_id = ${requestId}),
@@ -59,11 +73,16 @@ export function requestWrites({ schema, ownerColumn }: RequestStore): RequestWri
   return {
     addTurn,
     storeRequests: async (tx, at, viewer, ownerId, asked) => {
+      const lastNumbers = tablesOf(store).map(
+        ({ schema, ownerColumn }) =>
+          sql`(select max(number) from ${sql.id(schema, 'request')} where ${sql.id(ownerColumn)} = ${ownerId})`,
+      );
       const made: { id: string; number: number }[] = [];
       for (const { reason, item, about, clock, said, due } of asked) {
         const { rows } = await sql<{ id: string; number: number }>`
-          insert into ${requests} (id, ${owner}, number, reason, item, about, clock, state, due, at, person_id, mandate_id)
-          values (${newId(at)}, ${ownerId}, (select coalesce(max(number), 0) + 1 from ${requests} where ${owner} = ${ownerId}),
+          insert into ${sql.id(store.schema, 'request')}
+            (id, ${sql.id(store.ownerColumn)}, number, reason, item, about, clock, state, due, at, person_id, mandate_id)
+          values (${newId(at)}, ${ownerId}, greatest(0, ${sql.join(lastNumbers)}) + 1,
             ${reason}, ${item}, ${about}, ${clock}, 'asked', ${due}, ${at}, ${sql.join(authorOf(viewer))})
           returning id, number`.execute(tx);
         const request = present(rows[0], 'the request was inserted');
@@ -73,20 +92,23 @@ export function requestWrites({ schema, ownerColumn }: RequestStore): RequestWri
       return made;
     },
     turnRequest: async (tx, requestId, state, due) => {
+      const requests = sql.id((await tablesHolding(tx, store, requestId)).schema, 'request');
       const deadline = due === undefined ? sql`due` : due;
       await sql`update ${requests} set state = ${state}, due = ${deadline} where id = ${requestId}`.execute(
         tx,
       );
     },
     resolveRequests: async (tx, at, viewer, ownerId, how) => {
-      const { rows } = await sql<{ id: string }>`
-        update ${requests} set state = 'resolved', resolution = ${how.resolution}, resolved_at = ${at}
-        where ${owner} = ${ownerId} and state <> 'resolved'
-          and reason = ${how.reason ?? sql`reason`} and id = ${how.requestId ?? sql`id`}
-        returning id`.execute(tx);
-      if (viewer === 'clock') return;
-      for (const { id } of rows)
-        await addTurn(tx, at, viewer, id, { kind: 'resolved', said: how.said ?? '' });
+      for (const { schema, ownerColumn } of tablesOf(store)) {
+        const { rows } = await sql<{ id: string }>`
+          update ${sql.id(schema, 'request')} set state = 'resolved', resolution = ${how.resolution}, resolved_at = ${at}
+          where ${sql.id(ownerColumn)} = ${ownerId} and state <> 'resolved'
+            and reason = ${how.reason ?? sql`reason`} and id = ${how.requestId ?? sql`id`}
+          returning id`.execute(tx);
+        if (viewer === 'clock') continue;
+        for (const { id } of rows)
+          await addTurn(tx, at, viewer, id, { kind: 'resolved', said: how.said ?? '' });
+      }
     },
   };
 }

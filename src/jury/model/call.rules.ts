@@ -1,12 +1,13 @@
 // What a kind of call gives the jury. See docs/reference/jury.md.
 
 import type { ComponentChildren } from 'preact';
-import type { Said } from '#kit/base/i18n.ts';
+import type { Lang, Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Role, Viewer } from '#kit/context/viewer.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { CandidatureIdentity } from '../conflicts/find-conflicts.rules.ts';
 import type { Deciding } from './deciding.rules.ts';
+import type { Grid } from './grid.rules.ts';
 
 export type Reader = Pick<Ctx, 'db' | 'now'>;
 
@@ -34,6 +35,10 @@ export interface JuryCall {
   readonly title: Said;
   /** The call's own page. */
   readonly path: string;
+  /** The call's own tabs, which come before the jury's. */
+  tabs?(lang: Lang): readonly { readonly path: string; readonly label: string }[];
+  /** The grid that its jury starts from: a ready one, or that of the call that was copied. */
+  readonly startingGrid?: Grid | null | undefined;
   /** Who gets the jurors' replies, and whose letterhead the meeting's record has. */
   readonly office: { readonly role: Role; readonly organisationId: string | undefined };
   /** Set by the jury's pages: its kind has `deciding`. */

@@ -1,25 +1,8 @@
 import { type Pair, pairKey } from '../assignment/cover.rules.ts';
 import type { Ground } from '../conflicts/find-conflicts.rules.ts';
-import type { NamedCriterion, ScoreScale } from '../reviews/scale.rules.ts';
 import type { SavedLine } from '../reviews/store.rules.ts';
 import type { JuryApplication, JuryCall } from './call.rules.ts';
-
-export interface Criterion extends NamedCriterion {
-  readonly guidance: string;
-  /** For the mean of its jurors' scores. */
-  readonly passMark?: number;
-  /** Kept so that its key is never reused, and its scores count again if its name comes back. */
-  readonly isRemoved: boolean;
-}
-
-export interface Grid {
-  readonly criteria: readonly Criterion[];
-  readonly scale: ScoreScale;
-  /** For an application's mean. */
-  readonly passMark?: number;
-  /** A mean must be above each pass mark, and not only reach it. */
-  readonly mustExceed?: boolean;
-}
+import type { Criterion, Grid } from './grid.rules.ts';
 
 export interface Panel {
   readonly id: string;

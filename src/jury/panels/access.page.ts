@@ -68,9 +68,10 @@ export function juryFrame(
       : [...own, shortlist]),
     ...(call.hasDecisionPage ? [{ path: decisionPath(whole), label: w.deciding }] : []),
   ];
+  const beforeJury = tabs.filter(({ path }) => path === juryPath(call) || path === decisionPath(call));
   return {
     crumbs: [{ path: call.path, label: call.title[lang] }],
     heading: {},
-    tabs: jury || firstRound ? tabs : [],
+    tabs: [...(whole.tabs?.(lang) ?? []), ...(jury || firstRound ? tabs : beforeJury)],
   };
 }

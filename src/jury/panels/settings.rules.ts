@@ -1,6 +1,7 @@
 import { plainWords } from '#kit/base/text.ts';
 import type { RuleFault } from '#kit/fields/form-field.ts';
-import { type Criterion, criteriaOf, type Panel } from '../model/jury.rules.ts';
+import type { Criterion } from '../model/grid.rules.ts';
+import { criteriaOf, type Panel } from '../model/jury.rules.ts';
 import { type ScoreScale, shareOf } from '../reviews/scale.rules.ts';
 
 export type Settings = Pick<Panel, 'grid' | 'readers' | 'dueOn'>;

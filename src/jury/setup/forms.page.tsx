@@ -69,8 +69,8 @@ const setUp: ManagerForm<NewJury, Invited> = {
     ask
       .group({ jurors: jurorsField(visit), settings: settingsField(null) })
       .check((typed) => readersFault(typed.settings, typed.jurors.people.length)),
-  form: (lang) => ({
-    values: { settings: typedSettings(null) },
+  form: (lang, { call: { startingGrid: grid, firstRound } }) => ({
+    values: { settings: typedSettings(grid && !firstRound ? { grid, readers: null, dueOn: null } : null) },
     data: { jury: 'settings' },
     button: juryWords.invite[lang],
   }),

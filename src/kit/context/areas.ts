@@ -35,6 +35,8 @@ const meetings = ['/conseil', '/convocations', '/assemblees'];
 const meetingRoles = ['council_secretariat', 'council_president', 'council_member'] as const;
 // Missions have one address, whether the programme or a territory runs them.
 const missions = ['/international/missions', '/international/nouvelle-mission'];
+// Every kind of call is on one list. The addresses below it are the label's.
+const callList = ['/appels', '/nouvel-appel'];
 const applications = ['/candidatures', '/lettres', '/lectures', '/engagements'];
 
 export const areas: Readonly<Record<Area, AreaDeclaration>> = {
@@ -53,7 +55,8 @@ export const areas: Readonly<Record<Area, AreaDeclaration>> = {
   labels: {
     needs: 'programme',
     paths: [
-      '/appels',
+      ...callList,
+      '/appels/',
       '/api/v1/calls',
       '/api/v1/applications',
       '/candidatures/nouvelle',
@@ -72,6 +75,7 @@ export const areas: Readonly<Record<Area, AreaDeclaration>> = {
   funding: {
     needs: 'programme',
     paths: [
+      ...callList,
       '/financements',
       '/jurys/financements',
       '/evaluation',
@@ -108,7 +112,7 @@ export const areas: Readonly<Record<Area, AreaDeclaration>> = {
   events: { paths: ['/territoire/evenements', '/agenda', '/integrer/agenda', '/api/v1/events'] },
   champions: { paths: ['/champions', '/integrer/champions', '/api/v1/cohorts', '/attestations'] },
   places: {
-    paths: ['/places', '/jurys/places', '/evaluation', '/territoire/missions', ...missions],
+    paths: [...callList, '/places', '/jurys/places', '/evaluation', '/territoire/missions', ...missions],
     roles: ['beneficiary'],
   },
   reports: { paths: ['/territoire/rapports', '/rapports-annuels'] },
@@ -143,14 +147,18 @@ const areasByPath = [
   ),
 ].sort(([a], [b]) => b.length - a.length);
 
+/** A root that ends with a slash stands only for the addresses below it. */
+function isAtOrBelow(path: string, root: string): boolean {
+  return path.startsWith(root) && (root.endsWith('/') || /^($|[/.])/.test(path.slice(root.length)));
+}
+
 /** Whether this instance shows the link or the block. A path may have a territory's prefix and a query. */
 export function isOffered(state: AreaState, { path, area }: InArea): boolean {
   if (!state.areasOff?.length) return true;
   if (area && !hasArea(state, area)) return false;
   if (path === undefined) return true;
   const asked = splitScope(path.replace(/[?#].*/s, '')).path;
-  const [, owners] =
-    areasByPath.find(([root]) => asked.startsWith(root) && /^($|[/.])/.test(asked.slice(root.length))) ?? [];
+  const [, owners] = areasByPath.find(([root]) => isAtOrBelow(asked, root)) ?? [];
   return !owners || owners.some(({ name }) => hasArea(state, name));
 }
 

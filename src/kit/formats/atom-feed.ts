@@ -31,6 +31,7 @@ export function atomFeed(feed: {
       xml('content', { type: 'text' }, entry.text),
     ]),
   );
+  const [latest] = feed.entries.toSorted((a, b) => b.updated.getTime() - a.updated.getTime());
   return xmlDocument(
     xml('feed', { xmlns: 'http://www.w3.org/2005/Atom', 'xml:lang': feed.lang }, [
       xml('id', {}, feed.self),
@@ -38,7 +39,7 @@ export function atomFeed(feed: {
       xml('author', {}, xml('name', {}, feed.author)),
       xml('link', { rel: 'self', type: 'application/atom+xml', href: feed.self }),
       xml('link', { rel: 'alternate', href: feed.home }),
-      xml('updated', {}, (feed.entries[0]?.updated ?? feed.updated).toISOString()),
+      xml('updated', {}, (latest?.updated ?? feed.updated).toISOString()),
       ...entries,
     ]),
   );

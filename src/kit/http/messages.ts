@@ -3,6 +3,7 @@ export const frameWords = {
   skip: { fr: 'Aller au contenu', en: 'Skip to content' },
   mainNav: { fr: 'Navigation principale', en: 'Main navigation' },
   breadcrumb: { fr: 'Fil d’Ariane', en: 'Breadcrumb' },
+  moreActions: { fr: 'Autres actions', en: 'More actions' },
   tabs: { fr: 'Onglets', en: 'Tabs' },
   signIn: { fr: 'Se connecter', en: 'Sign in' },
   signOut: { fr: 'Se déconnecter', en: 'Sign out' },

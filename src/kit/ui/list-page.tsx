@@ -1,6 +1,5 @@
 // What a working list hands to the page around it, and the one-line heading of such a page.
 import { type ComponentChildren, createContext, type VNode } from 'preact';
-import type { Said } from '../base/i18n.ts';
 import { frameWords } from '../http/messages.ts';
 import type { Visit } from '../http/visit.ts';
 import { Menu } from './menu.tsx';
@@ -46,8 +45,6 @@ export const listLead = createContext<ComponentChildren>(null);
 export function leadsFromTop(heading: Heading, head: ListHead): boolean {
   return Boolean(heading.details) || head.search === null;
 }
-
-const moreActions: Said = { fr: 'Autres actions', en: 'More actions' };
 
 interface Props {
   readonly visit: Visit;
@@ -120,7 +117,7 @@ function Actions(props: Pick<Props, 'visit' | 'actions'> & { isFolded: boolean }
     <div class="page-actions no-print">
       {shown.filter((one) => !folded.includes(one)).map(draw)}
       {folded.length > 0 && (
-        <Menu id="page-menu" icon="more" label={moreActions[visit.lang]}>
+        <Menu id="page-menu" icon="more" label={frameWords.moreActions[visit.lang]}>
           {folded.map(draw)}
         </Menu>
       )}

@@ -1,5 +1,5 @@
 import type { ComponentChildren, VNode } from 'preact';
-import { DifferenceTable } from '#intake/parts.tsx';
+import { callFrame, DifferenceTable } from '#intake/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
@@ -13,6 +13,7 @@ import { checkCallFile, type PublishFault } from '../calls/call-file.queries.ts'
 import { callFileOf } from '../calls/call-file.rules.ts';
 import { callDifferences } from '../calls/difference.rules.ts';
 import { draftCallWords } from '../calls/editor.messages.ts';
+import { labelListing } from '../calls/listing.queries.ts';
 import { lastEdition } from '../calls/queries.ts';
 import { type JsonObject, listUnder, textIn, textUnder, under } from '../model/draft-field.rules.ts';
 import {
@@ -21,7 +22,7 @@ import {
   publishEditionDraft,
   saveEditionDraft,
 } from './draft.actions.ts';
-import { DraftFaults, draftCrumbs, draftName, openDraft, placeOf } from './draft.component.tsx';
+import { DraftFaults, listedDraft, openDraft, placeOf } from './draft.component.tsx';
 import { questionnaireIn } from './draft-file.rules.ts';
 import { raised } from './draft-form.rules.ts';
 import { criteriaKeys, draftPages, withNewCriterion, withoutCriterion } from './draft-parts.rules.ts';
@@ -194,10 +195,12 @@ export const showDraft: Screen = async (visit) => {
         ...questionnaireDifferences(questionnaireIn(was), questionnaireIn(file)),
       ]
     : [];
+  const call = { ...listedDraft(draft), kind: labelListing };
+  const tabs = { overview: call.path, questionnaire: `${call.path}/questionnaire` };
+  const frame = callFrame(visit, { call, tabs, main: null, others: [] });
   return page(visit, {
-    title: draftName(draft, lang),
-    crumbs: draftCrumbs(lang, draft).slice(0, -1),
-    heading: { kicker: w.kicker(textUnder(file, 'version')) },
+    ...frame,
+    heading: { ...frame.heading, kicker: w.kicker(textUnder(file, 'version')) },
     body: (
       <>
         <DraftTasks visit={visit} draft={draft} faults={faults} />

@@ -1,3 +1,4 @@
+import type { ListedCall } from '#intake/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { Json } from '#kit/formats/canonical-json.ts';
 import { formWords } from '#kit/forms/messages.ts';
@@ -104,4 +105,20 @@ function inWords(file: JsonObject, at: string, lang: Lang): string {
       return (one && textIn(under(one, 'says') ?? under(one, 'name'), lang)) || token;
     })
     .join('');
+}
+
+export function listedDraft(draft: EditionDraft): ListedCall {
+  return {
+    id: draft.id,
+    path: `/appels/brouillons/${draft.slug}`,
+    title: { fr: draftName(draft, 'fr'), en: draftName(draft, 'en') },
+    organiser: null,
+    territoryId: null,
+    phase: 'draft',
+    opensOn: null,
+    closesOn: null,
+    text: null,
+    publishedAt: null,
+    isRehearsal: false,
+  };
 }

@@ -53,11 +53,12 @@ const opening = {
 
 const erratum = declareForm({
   ...opening,
-  form: ({ lang }, { calls }) => {
+  form: ({ lang, url }, { calls }) => {
     const w = inLang(draftCallWords, lang);
     return {
       path,
       intro: w.erratumHint,
+      values: { of: url.searchParams.get('corriger') ?? '' },
       questions: [{ kind: 'choice', name: 'of', label: w.of, choices: calls, prompt: false }],
       button: { label: w.openErratum, kind: 'secondary', name: 'act', value: 'erratum' },
     };
@@ -67,10 +68,11 @@ const erratum = declareForm({
 
 const edition = declareForm({
   ...opening,
-  form: ({ lang }, { calls, templates }) => {
+  form: ({ lang, url }, { calls, templates }) => {
     const w = inLang(draftCallWords, lang);
     return {
       path,
+      values: { from: url.searchParams.get('depuis') ?? '' },
       questions: [
         { kind: 'text', name: 'nameFr', label: w.nameFr, maxlength: 200 },
         { kind: 'text', name: 'nameEn', label: w.nameEn, maxlength: 200, optional: true },
@@ -92,10 +94,20 @@ const edition = declareForm({
   },
 });
 
-/** GET /appels/brouillons: the editions being prepared, and how to begin one. For the programme office; nobody else finds it. */
+/**
+ * GET /appels/brouillons: the editions being prepared, and how to begin one. For the programme office; nobody else finds it.
+ * `?depuis=` a template or an edition shows only the form of a new one; `?corriger=` chooses the edition to correct.
+ */
 export const showDrafts: Screen = async (visit) => {
   const w = inLang(draftCallWords, visit.lang);
   const starts = await loadStarts(visit);
+  if (visit.url.searchParams.has('depuis'))
+    return page(visit, {
+      title: w.edition,
+      heading: { lead: w.draftsLead },
+      crumbs: draftCrumbs(visit.lang),
+      body: <edition.Form visit={visit} thing={starts} />,
+    });
   return page(visit, {
     title: w.drafts,
     heading: { lead: w.draftsLead },

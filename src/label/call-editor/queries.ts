@@ -44,7 +44,7 @@ export async function findEditionDraft(ctx: Pick<Ctx, 'db'>, slug: string): Prom
   return drafts.find((one) => one.slug === slug) ?? null;
 }
 
-const names = ['short', 'ecosystems', 'networks', 'governance', 'communities'];
+const names = ['scored', 'short', 'ecosystems', 'networks', 'governance', 'communities'];
 const folder = new URL('../../../templates/calls/', import.meta.url);
 
 interface CallTemplate {

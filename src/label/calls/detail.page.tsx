@@ -1,7 +1,7 @@
-import { lateFilingWords } from '#intake/parts.tsx';
+import type { VNode } from 'preact';
+import { callFrame } from '#intake/parts.tsx';
 import { inLang, untranslated } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
-import { mayWithAny } from '#kit/context/viewer.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { json } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
@@ -9,11 +9,10 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { QuestionsView } from '#kit/questionnaire/reading/questions-view.tsx';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Fact, Unknown } from '#kit/ui/fact.tsx';
-import { type Crumb, page } from '#kit/ui/page.tsx';
+import { page } from '#kit/ui/page.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { Cited } from '../core/citation.component.tsx';
 import { labelWords } from '../core/messages.ts';
-import { callPermissions, labelPermissions } from '../core/permissions.ts';
 import {
   activeValue,
   type CallCase,
@@ -23,8 +22,8 @@ import {
   measures,
 } from '../model/call-content.rules.ts';
 import { weightsSum } from './call-scoring.rules.ts';
+import { labelCallHead } from './head.page.ts';
 import { callWords } from './messages.ts';
-import { callDoor } from './opening-period.rules.ts';
 import { printCallWords } from './print.messages.ts';
 import { type Call, findCall } from './queries.ts';
 import { CallTerms, needSaid } from './terms.component.tsx';
@@ -235,46 +234,25 @@ export const showCall: Screen = async (visit) => {
     return json(said);
   }
   const before = call.version > 1 ? await findCall(visit.ctx, call.slug, call.version - 1) : null;
-  const printed = `/appels/${call.slug}/imprimer?version=${call.version}`;
+  const head = labelCallHead(visit, call, call.version === versions.at(-1));
+  if (head.tabs && url.searchParams.get('vue') === 'questionnaire')
+    return page(visit, {
+      ...callFrame(visit, head, 'questionnaire'),
+      body: <Asked visit={visit} call={call} />,
+    });
   return page(visit, {
-    title: call.name[lang],
+    ...callFrame(visit, head),
     description: w.callLead(call.content.territory[lang]),
-    crumbs: [{ path: '/appels', label: callWords.calls[lang] }],
-    heading: { kicker: w.call, lead: w.callLead(call.content.territory[lang]) },
-    actions: [
-      ...(call.version === versions.at(-1) ? signUpActions(visit, call) : []),
-      { path: printed, label: printCallWords.print[lang] },
-      ...(call.closes !== null && mayWithAny(visit.viewer, callPermissions, 'call.publish')
-        ? [{ path: `/appels/${call.slug}/depot-tardif`, label: lateFilingWords.title[lang] }]
-        : []),
-    ],
     body: (
       <>
+        <p>{w.callLead(call.content.territory[lang])}</p>
         <CallTerms visit={visit} call={call} />
         <CallVersions
           {...{ visit, call, before: before?.call ?? null, last: versions.at(-1) ?? call.version }}
         />
         <CallVariants visit={visit} call={call} />
-        <Criteria visit={visit} call={call} />
+        <Asked visit={visit} call={call} />
         <CallRules visit={visit} call={call} />
-        {call.content.indicators.length > 0 && <Indicators visit={visit} call={call} />}
-        <QuestionsView lang={visit.lang} questionnaire={call.content.questionnaire} />
-        <section aria-labelledby="pieces">
-          <h2 id="pieces">{w.pieces}</h2>
-          <dl class="facts">
-            {call.content.pieces.length === 0 && (
-              <Fact term={w.pieces}>
-                <Unknown text={callWords.unknown[lang]} />
-              </Fact>
-            )}
-            {call.content.pieces.map((one) => (
-              <Fact key={one.slot} term={one.name[lang]}>
-                {one.why[lang]}
-                <Cited visit={visit} sources={one.sources} />
-              </Fact>
-            ))}
-          </dl>
-        </section>
         <CallAbout visit={visit} title={w.facts} id="facts" facts={call.content.facts} />
         <CallAbout visit={visit} title={w.conflicts} id="conflicts" facts={call.content.conflicts} />
         <CallAbout visit={visit} title={w.unknowns} id="unknowns" facts={call.content.unknowns} />
@@ -286,15 +264,33 @@ export const showCall: Screen = async (visit) => {
   });
 };
 
-/** The list of sign-ups for the office; for anybody else, the way into a call that is open to all. */
-function signUpActions({ ctx, lang, viewer }: Visit, call: Call): (Crumb & { main?: true })[] {
-  const path = `/appels/${call.slug}`;
-  if (mayWithAny(viewer, callPermissions, 'call.publish'))
-    return [{ path: `${path}/inscriptions`, label: callWords.signUps[lang] }];
-  if (!call.content.parameters.selfSignUp || callDoor(call, ctx.now()).kind !== 'open') return [];
-  const isLead = mayWithAny(viewer, labelPermissions, 'candidature.open');
-  const next = isLead ? `/candidatures/nouvelle?appel=${call.slug}` : `${path}/inscription`;
-  return [{ path: next, label: callWords.apply[lang], main: true }];
+/** What an applicant answers and attaches. */
+function Asked({ visit, call }: CallRulesProps): VNode {
+  const { lang } = visit;
+  const w = inLang(labelWords, lang);
+  return (
+    <>
+      <Criteria visit={visit} call={call} />
+      {call.content.indicators.length > 0 && <Indicators visit={visit} call={call} />}
+      <QuestionsView lang={visit.lang} questionnaire={call.content.questionnaire} />
+      <section aria-labelledby="pieces">
+        <h2 id="pieces">{w.pieces}</h2>
+        <dl class="facts">
+          {call.content.pieces.length === 0 && (
+            <Fact term={w.pieces}>
+              <Unknown text={callWords.unknown[lang]} />
+            </Fact>
+          )}
+          {call.content.pieces.map((one) => (
+            <Fact key={one.slot} term={one.name[lang]}>
+              {one.why[lang]}
+              <Cited visit={visit} sources={one.sources} />
+            </Fact>
+          ))}
+        </dl>
+      </section>
+    </>
+  );
 }
 
 function Criteria({ visit, call }: CallRulesProps) {

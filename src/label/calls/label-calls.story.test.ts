@@ -5,14 +5,14 @@ import { story } from '../../../test/harness/world.ts';
 story(
   'four editions side by side, what is not known said so, nothing taken for zero',
   async ({ visitor }) => {
-    const { text } = await visitor().get('/appels');
+    const { text } = await visitor().get('/appels?type=labels');
     for (const name of ['appel de 2014', 'Réseaux thématiques', 'appel de 2019', '2023-2025'])
       assert.ok(text.includes(name), name);
     assert.match(text, /ce titre n’est pas officiellement un label/);
     assert.match(text, /jusqu’à 2025, pour tous/);
     assert.match(text, /1 an, puis 3 ans si le label est confirmé/);
     assert.match(text, /date non connue/);
-    const english = await visitor().get('/en/appels');
+    const english = await visitor().get('/en/appels?type=labels');
     assert.match(english.text, /not an official label/);
     assert.match(english.text, /until 2025, for all/);
   },

@@ -4,16 +4,7 @@ import { counted } from '#kit/base/grammar.ts';
 export const callWords = {
   apply: { fr: 'Répondre à cet appel', en: 'Apply to this call' },
   signUps: { fr: 'Inscriptions', en: 'Sign-ups' },
-  calls: { fr: 'Les appels', en: 'Calls' },
-  callsLead: {
-    fr: 'Consultez les critères, les règles et les durées de chaque édition du programme, avec leurs sources.',
-    en: 'See the criteria, rules and durations of each edition of the programme, with their sources.',
-  },
-  noCall: { fr: 'Aucun appel publié', en: 'No published calls' },
-  noCallHint: {
-    fr: 'Les appels s’affichent ici dès leur publication.',
-    en: 'Calls appear here once they are published.',
-  },
+  calls: { fr: 'Appels', en: 'Calls' },
   compared: { fr: 'Comparaison des éditions', en: 'Comparison of editions' },
   edition: { fr: 'Édition', en: 'Edition' },
   opening: { fr: 'Ouverture', en: 'Opening date' },

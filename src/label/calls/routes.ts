@@ -3,11 +3,9 @@ import { at, everybody, form, those } from '#kit/http/route-line.ts';
 import { callPermissions } from '../core/permissions.ts';
 import { showCall } from './detail.page.tsx';
 import { lateFilingForm } from './late-filing.page.ts';
-import { showCalls } from './list.page.tsx';
 import { downloadCall, printCall } from './print.page.tsx';
 
 export const callsRoutes: readonly Route[] = [
-  at('GET', '/appels', everybody(), showCalls, { steady: true } as const),
   at('GET', '/appels/:slug', everybody(), showCall, { steady: true } as const),
   at('GET', '/appels/:slug/imprimer', everybody(), printCall, { steady: true }),
   at('GET', '/appels/:slug/edition.pdf', everybody(), downloadCall),

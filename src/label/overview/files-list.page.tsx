@@ -24,12 +24,13 @@ import { queryParameters, readQuery } from '#kit/lists/query.ts';
 import { readFiltered } from '#kit/lists/rows.ts';
 import { sortedRows } from '#kit/lists/values.ts';
 import { addressesByOrganisation, personName } from '#people/public.ts';
+import { listCalls } from '../calls/queries.ts';
 import { candidatureConflicts, type TeamConflicts } from '../candidatures/membership.queries.ts';
 import { OfficeLink } from '../candidatures/navigation.component.tsx';
 import { expectedSentence, expectedWords } from '../candidatures/progress.messages.ts';
 import type { FileNow } from '../candidatures/progress.queries.ts';
 import { stepActions } from '../candidatures/selection.component.ts';
-import { stateNames } from '../core/messages.ts';
+import { labelWords, stateNames } from '../core/messages.ts';
 import { instructionWords } from '../core/office.messages.ts';
 import { officePermissions } from '../core/office.permissions.ts';
 import { FileBadges } from '../examination/desk.component.tsx';
@@ -41,7 +42,7 @@ import {
   fileSorts,
   readFileFilters,
 } from './file-filters.rules.ts';
-import { fileContactIds, listFiles } from './files.queries.ts';
+import { fileContactIds, filedByCall, listFiles } from './files.queries.ts';
 import { labelDesk } from './files-desk.component.ts';
 import { depositSheets } from './files-sheets.component.ts';
 
@@ -67,7 +68,7 @@ export async function filesList(visit: Visit): Promise<DeskList<FileRow>> {
     key: (file) => file.slug,
     name: (file) => file.title[lang],
     columns: columnsOf(visit, filters, conflicts),
-    filters: await filtersOf(visit, me),
+    filters: [...(await filtersOf(visit, me)), await callFilter(visit)],
     sortedBy: 'echeance',
     empty: { title: w.none, text: w.noneHint, action: { path: '/appels', label: w.seeCalls } },
     actions: [
@@ -94,7 +95,9 @@ async function readListed(
   slice: Slice | null,
 ): ReturnType<RowReader<FileRow>> {
   const query = readQuery(list, visit.url.searchParams);
-  const withClosed = query.conditions.some((one) => one.filter.id === 'etat' && one.oneOf.includes('closed'));
+  const withClosed = query.conditions.some(
+    ({ filter, oneOf }) => filter.id === 'appel' || (filter.id === 'etat' && oneOf.includes('closed')),
+  );
   const isInSql = (one: Condition<FileRow>): boolean =>
     sqlFilters.includes(one.filter.id) && isOneOf(one) && one.oneOf.length === 1;
   const read: RowReader<FileRow> = (wanted) =>
@@ -234,6 +237,16 @@ async function filtersOf({ ctx, lang, url }: Visit, me: string): Promise<ChoiceF
       values: (file) => (isLate(file) ? ['oui'] : []),
     },
   ];
+}
+
+async function callFilter({ ctx, lang }: Visit): Promise<ChoiceFilter<FileRow>> {
+  const slugOf = new Map([...(await filedByCall(ctx))].flatMap(([slug, ids]) => ids.map((id) => [id, slug])));
+  return {
+    id: 'appel',
+    label: labelWords.call[lang],
+    choices: (await listCalls(ctx)).map(({ slug, name }) => ({ value: slug, label: name[lang] })),
+    values: (file) => [slugOf.get(file.id) ?? ''],
+  };
 }
 
 function Expected({ visit, file }: { visit: Visit; file: FileNow }): VNode {

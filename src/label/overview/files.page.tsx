@@ -1,8 +1,11 @@
+import { allCallsCrumb, callTabs } from '#intake/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { listView } from '#kit/lists/list-view.tsx';
-import { page } from '#kit/ui/page.tsx';
+import { type PageOptions, page } from '#kit/ui/page.tsx';
+import { labelCallHead } from '../calls/head.page.ts';
+import { listCalls } from '../calls/queries.ts';
 import { candidatureConflicts } from '../candidatures/membership.queries.ts';
 import { instructionWords } from '../core/office.messages.ts';
 import { mayInstruct } from '../core/office.permissions.ts';
@@ -34,7 +37,18 @@ export function WaitingSummaries({ visit, summaries }: Props) {
   );
 }
 
-/** GET /instruction?q=&etat=&interlocuteur=&retard=&tri=&page=: every filed candidature, for the office and whoever decides. */
+/** The list of one call's applications is a tab of that call. */
+async function filteredCallFrame(visit: Visit): Promise<Pick<PageOptions, 'crumbs' | 'tabs'>> {
+  const { ctx, lang, url } = visit;
+  const [slug, other] = url.searchParams.getAll('appel');
+  const call = slug && !other ? (await listCalls(ctx)).find((one) => one.slug === slug) : undefined;
+  const tabs = call && labelCallHead(visit, call, true).tabs;
+  if (!tabs) return {};
+  const crumbs = [allCallsCrumb(lang), { path: tabs.overview, label: call.name[lang] }];
+  return { crumbs, tabs: callTabs(lang, tabs, 'applications') };
+}
+
+/** GET /instruction?appel=&q=&etat=&interlocuteur=&retard=&tri=&page=: every filed candidature, for the office and whoever decides. */
 export const showFiles: Screen = async (visit) => {
   const { ctx, lang } = visit;
   const w = inLang(instructionWords, lang);
@@ -44,6 +58,7 @@ export const showFiles: Screen = async (visit) => {
     title: w.title,
     headers: { 'cache-control': 'private, no-store' },
     heading: { lead: w.lead },
+    ...(await filteredCallFrame(visit)),
     body: (
       <>
         <WaitingSummaries

@@ -60,3 +60,12 @@ export async function fileContactIds({ db }: Pick<Ctx, 'db'>): Promise<string[]>
     select distinct contact_id as id from label.contact where ended_at is null order by 1`.execute(db);
   return rows.map((row) => row.id);
 }
+
+/** The ids of the candidatures that the office's list can show, by the slug of their call. */
+export async function filedByCall(ctx: Pick<Ctx, 'db'>): Promise<Map<string, readonly string[]>> {
+  const { rows } = await sql<{ slug: string; ids: string[] }>`
+    select edition.slug, jsonb_agg(c.id) as ids
+    from label.candidature as c join label.edition on edition.id = c.edition_id
+    where ${isFiled} group by edition.slug`.execute(ctx.db);
+  return new Map(rows.map(({ slug, ids }) => [slug, ids]));
+}

@@ -263,7 +263,7 @@ onEmpty(
 onEmpty('every template is published as it is, under the programme’s name', async (world) => {
   const bruno = (await ownProgramme(world)).visitor('Bruno');
   const templates = await callTemplates();
-  assert.equal(templates.length, 5);
+  assert.equal(templates.length, 6);
   for (const [rank, { key }] of templates.entries()) {
     const draft = await bruno.post('/appels/brouillons', { nameFr: `Cap ${rank}`, from: key });
     await bruno.submit(draft, 'Publier cette version');

@@ -20,7 +20,6 @@ import {
 import { listOrganisations } from '#people/public.ts';
 import { draftName } from '../call-editor/draft.component.tsx';
 import { listEditionDrafts } from '../call-editor/queries.ts';
-import { publishCallWords } from '../calls/editor.messages.ts';
 import { callKey } from '../calls/late-filing.queries.ts';
 import { callDoor } from '../calls/opening-period.rules.ts';
 import { lastEdition, listCalls } from '../calls/queries.ts';
@@ -49,9 +48,6 @@ import { lastDecisionsOf } from './last-decisions.queries.ts';
 
 export const workspaceWords = {
   candidatures: { fr: 'Toutes les candidatures', en: 'All applications' },
-  calls: { fr: 'Préparer un appel', en: 'Prepare a call' },
-  drafts: { fr: 'Brouillons', en: 'Drafts' },
-  published: { fr: 'Appels publiés', en: 'Published calls' },
   examine: { fr: 'À instruire', en: 'To review' },
   decisions: { fr: 'Décisions', en: 'Decisions' },
   jury: { fr: 'Comité d’experts', en: 'Expert committee' },
@@ -99,10 +95,6 @@ const examiners = officePermissions['instruction.read'];
 
 const toolPages: readonly (readonly [tool: Tool, roles: readonly Role[]])[] = [
   [shortcut('/candidatures/nouvelle', openingWords.title), ['territory_lead']],
-  [shortcut('/appels/brouillons', workspaceWords.calls), office],
-  [tab('calls', '/appels/brouillons', workspaceWords.drafts), office],
-  [tab('calls', '/appels', workspaceWords.published, ['/appels']), office],
-  [tab('calls', '/appels/nouveau', publishCallWords.title), office],
   [tab('candidatures', '/instruction', workspaceWords.examine), examiners],
   [tab('candidatures', '/jury', workspaceWords.jury, ['/jurys/label']), office],
   [tab('candidatures', '/jury/experts', juryWords.experts), office],

@@ -1,6 +1,7 @@
 import { sql } from 'kysely';
 import { type Piece, piecesOf } from '#evidence/public.ts';
-import { type AskedRequest, listRequests } from '#intake/public.ts';
+import { callTabs } from '#intake/parts.tsx';
+import { type AskedRequest, listRequests, requestRows } from '#intake/public.ts';
 import { type JuryCall, ownApplicant, waitingLists, waitingPositions } from '#jury/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { type Application, isInPlay, isUndecided, presentName, sirenOf } from '../calls/application.rules.ts';
@@ -9,6 +10,7 @@ import {
   applicationSubject,
   callPath,
   callSubject,
+  callTabPaths,
   juryKind,
   manages,
   officeOf,
@@ -38,7 +40,7 @@ export interface OpenRequest {
 export async function openRequests({ db }: Reader, callIds: readonly string[]): Promise<OpenRequest[]> {
   const { rows } =
     await sql<OpenRequest>`select a.id as "applicationId", a.call_id as "callId", r.state, r.due
-    from outreach.request as r join outreach.application as a on a.id = r.application_id
+    from ${requestRows(placeRequests)} as r join outreach.application as a on a.id = r.application_id
     where a.call_id = any(${callIds}::uuid[]) and r.state <> 'resolved' and a.state in ('filed', 'chosen')
     order by r.due, r.id`.execute(db);
   return rows;
@@ -90,6 +92,8 @@ export function juryCallOf(call: PlaceCall): JuryCall {
     subject: callSubject(call),
     title: call.title,
     path: callPath(call),
+    tabs: (lang) => callTabs(lang, callTabPaths(call), null),
+    startingGrid: call.startingGrid,
     office: officeOf(call),
     isManagedBy: (viewer) => manages(viewer, call),
     applications: async (ctx) =>

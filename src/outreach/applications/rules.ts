@@ -1,4 +1,4 @@
-import type { AskedRequest, RequestStore } from '#intake/public.ts';
+import { type AskedRequest, type RequestStore, sharedRequests } from '#intake/public.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import type { Filed } from '#kit/questionnaire/files.ts';
 import { type Application, isApplicant, isUndecided } from '../calls/application.rules.ts';
@@ -11,7 +11,10 @@ import {
   questionsOf,
 } from '../calls/call.rules.ts';
 
-export const placeRequests: RequestStore = { schema: 'outreach', ownerColumn: 'application_id' };
+export const placeRequests: RequestStore = {
+  ...sharedRequests,
+  earlier: { schema: 'outreach', ownerColumn: 'application_id' },
+};
 export const requestReasons = ['question', 'missing', 'incorrect'] as const;
 
 /** A manager who also acts for the applicant is only its applicant. */

@@ -15,7 +15,7 @@ import {
   callSubject,
   callsPath,
   isOnSite,
-  ownerCallsPath,
+  ownerListPath,
   phaseOf,
 } from '../calls/call.rules.ts';
 import { callRefusals, callWords } from '../calls/messages.ts';
@@ -38,7 +38,7 @@ export function signUpCallOf(call: CallWithQuestions, at: Date): SignUpCall {
     key: callSubject(call),
     title: call.title,
     path: callPath(call),
-    list: { path: ownerCallsPath(call), label: callWords.calls },
+    list: { path: ownerListPath(call), label: callWords.calls },
     closed: phaseOf(call, at) === 'open' ? null : callRefusals.CALL_NOT_OPEN,
     contact: { name: call.owner.name, organisationId: call.owner.id, details: null },
     applicant,

@@ -8,7 +8,7 @@ import {
   callPath,
   isOnSite,
   manages,
-  ownerCallsPath,
+  ownerListPath,
   type PlaceCall,
 } from './call.rules.ts';
 import { callWords } from './messages.ts';
@@ -33,7 +33,7 @@ export async function managedCall(visit: Visit): Promise<CallWithQuestions> {
 }
 
 export function callsCrumb(lang: Lang, call: Pick<PlaceCall, 'owner'>): Crumb {
-  return { path: ownerCallsPath(call), label: callWords.calls[lang] };
+  return { path: ownerListPath(call), label: callWords.calls[lang] };
 }
 
 export function callCrumbs(lang: Lang, call: PlaceCall, ...more: Crumb[]): Crumb[] {

@@ -87,7 +87,8 @@ export function createCall(
     owner,
     id = newId(ctx.now()),
     questionnaire = emptyQuestionnaire,
-  }: Pick<PlaceCall, 'owner'> & { id?: string; questionnaire?: Questionnaire },
+    startingGrid,
+  }: Pick<PlaceCall, 'owner' | 'startingGrid'> & { id?: string; questionnaire?: Questionnaire },
   { values: details, key }: Submitted<NewCall>,
 ): Done<string> {
   if (!manages(viewer, { owner })) throw new Stop('NOT_FOUND');
@@ -97,7 +98,13 @@ export function createCall(
     work: async (tx) => {
       const slug = await freeSlug(tx, details.title.fr);
       const own = { id, slug, owner_id: owner.id, working_copy: JSON.stringify(questionnaire) };
-      await insertRow(tx, 'outreach.call', { ...columnsOf(details), ...own, state: 'draft' });
+      const grid = startingGrid ? JSON.stringify(startingGrid) : null;
+      await insertRow(tx, 'outreach.call', {
+        ...columnsOf(details),
+        ...own,
+        starting_grid: grid,
+        state: 'draft',
+      });
       return ok(slug);
     },
     events: callEvent({ id }, 'drafted'),

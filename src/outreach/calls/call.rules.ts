@@ -2,6 +2,8 @@
 
 import type { Owner } from '#champions/public.ts';
 import { hasClosed } from '#intake/public.ts';
+import { allCallsPath, type CallTabPaths } from '#intake/public.ts';
+import type { Grid } from '#jury/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { type Scope, scopedPath } from '#kit/context/scope.ts';
 import { may, type Role, type Viewer } from '#kit/context/viewer.ts';
@@ -40,6 +42,10 @@ export interface PlaceCall extends CallDetails {
   readonly resultsAt: Date | null;
   /** As what later winners are added to the directory, as chosen at that publication. */
   readonly addedKind?: string | null;
+  /** Null for a draft. */
+  readonly publishedAt?: Date | null;
+  /** The grid that its jury starts from. */
+  readonly startingGrid?: Grid | null;
 }
 
 export interface CallWithQuestions extends PlaceCall {
@@ -48,7 +54,7 @@ export interface CallWithQuestions extends PlaceCall {
   readonly workingCopy: Questionnaire;
 }
 
-export type CallPhase = 'draft' | 'to_come' | 'open' | 'closed' | 'decided' | 'cancelled';
+type CallPhase = 'draft' | 'to_come' | 'open' | 'closed' | 'decided' | 'cancelled';
 
 /** Both dates are included, up to the closing hour. Publishing the winners closes a call. */
 export function phaseOf(call: PlaceCall, at: Date): CallPhase {
@@ -93,7 +99,7 @@ export const callsPath = '/places';
 export const newCallSlug = 'nouveau';
 
 /** Under the prefix of the owner's territory, as are all the paths below. */
-export function ownerCallsPath({ owner }: Pick<PlaceCall, 'owner'>): string {
+function ownerCallsPath({ owner }: Pick<PlaceCall, 'owner'>): string {
   return scopedPath('territory', owner, callsPath);
 }
 
@@ -104,6 +110,20 @@ export const editPath = (call: Addressed): string => `${callPath(call)}/edition`
 export const applyPath = (call: Addressed): string => `${callPath(call)}/candidature`;
 export const applicationsPath = (call: Addressed): string => `${callPath(call)}/dossiers`;
 export const applicationPath = (call: Addressed, id: string): string => `${applicationsPath(call)}/${id}`;
+
+/** The manager's tabs that come before the jury's. A draft has no applications. */
+export const callTabPaths = (call: PlaceCall): CallTabPaths => ({
+  overview: callPath(call),
+  questionnaire: `${callPath(call)}/questionnaire`,
+  applications: call.state === 'draft' ? undefined : applicationsPath(call),
+});
+
+export const newCallPath = (ownerId: string): string => `${callsPath}/${newCallSlug}/edition?pour=${ownerId}`;
+export const callCopyPath = ({ owner, slug }: Addressed): string => `${newCallPath(owner.id)}&copie=${slug}`;
+
+/** The list of every kind of call, on the owner's site. */
+export const ownerListPath = ({ owner }: Pick<PlaceCall, 'owner'>): string =>
+  scopedPath('territory', owner, allCallsPath);
 
 export const callSubject = ({ id }: Pick<PlaceCall, 'id'>): string => `outreach/call/${id}`;
 export const applicationSubject = (id: string): string => `outreach/application/${id}`;

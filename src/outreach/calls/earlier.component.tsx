@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import type { Visit } from '#kit/http/visit.ts';
-import { callsPath, newCallSlug, type PlaceCall } from './call.rules.ts';
+import { callCopyPath, type PlaceCall } from './call.rules.ts';
 import { callWords } from './messages.ts';
 
 /** Links that fill the form of a new call from one of these. */
@@ -10,11 +10,9 @@ export function earlierCalls({ lang, href }: Visit, calls: readonly PlaceCall[])
     <details>
       <summary>{callWords.copy[lang]}</summary>
       <ul>
-        {calls.map(({ slug, title, owner }) => (
-          <li key={slug}>
-            <a href={href(`${callsPath}/${newCallSlug}/edition?pour=${owner.id}&copie=${slug}`)}>
-              {title[lang]}
-            </a>
+        {calls.map((call) => (
+          <li key={call.slug}>
+            <a href={href(callCopyPath(call))}>{call.title[lang]}</a>
           </li>
         ))}
       </ul>

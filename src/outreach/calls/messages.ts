@@ -3,7 +3,6 @@ import { describeField } from '#kit/fields/describe.ts';
 import type { OwnField } from '#kit/questionnaire/conditions.ts';
 import { refusals } from '../core/messages.ts';
 import type { ApplicationState } from './application.rules.ts';
-import type { CallPhase } from './call.rules.ts';
 
 export const callWords = {
   calls: { fr: 'Appels', en: 'Calls' },
@@ -12,9 +11,9 @@ export const callWords = {
   copy: { fr: 'Partir d’un appel précédent', en: 'Start from an earlier call' },
   copyLead: {
     fr: (title: string) =>
-      `Le texte, les places et le questionnaire viennent de « ${title} ». Vérifiez le titre et indiquez les dates.`,
+      `Le texte, les places, le questionnaire et la grille de notation viennent de « ${title} ». Vérifiez le titre et indiquez les dates.`,
     en: (title: string) =>
-      `The text, places and questionnaire come from “${title}”. Check the title and enter the dates.`,
+      `The text, places, questionnaire and scoring grid come from “${title}”. Check the title and enter the dates.`,
   },
   createLead: {
     fr: 'L’appel reste un brouillon, visible de votre équipe seulement, jusqu’à sa publication.',
@@ -49,7 +48,6 @@ export const callWords = {
   opensOn: { fr: 'Premier jour des candidatures', en: 'First day for applications' },
   closesOn: { fr: 'Dernier jour des candidatures', en: 'Last day for applications' },
   closesHint: { fr: 'Ce jour est inclus.', en: 'This day is included.' },
-  questionnaire: { fr: 'Questionnaire', en: 'Questionnaire' },
   alreadyAsked: {
     fr: 'Le formulaire demande déjà le nom et le SIRET de l’entreprise.',
     en: 'The form already asks for the company’s name and SIRET.',
@@ -63,15 +61,6 @@ export const callWords = {
   applications: { fr: 'Candidatures', en: 'Applications' },
   state: { fr: 'État', en: 'Status' },
 } as const;
-
-export const phaseNames: Readonly<Record<CallPhase, Said>> = {
-  draft: { fr: 'Brouillon', en: 'Draft' },
-  to_come: { fr: 'À venir', en: 'Upcoming' },
-  open: { fr: 'Ouvert', en: 'Open' },
-  closed: { fr: 'Clos', en: 'Closed' },
-  decided: { fr: 'Lauréats publiés', en: 'Winners published' },
-  cancelled: { fr: 'Annulé', en: 'Cancelled' },
-};
 
 export const stateNames: Readonly<Record<ApplicationState, Said>> = {
   draft: { fr: 'Brouillon', en: 'Draft' },

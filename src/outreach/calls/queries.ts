@@ -11,6 +11,7 @@ type Reader = Pick<Ctx, 'db'>;
 const callColumns = sql`c.id, c.slug, c.title, c.text, c.opens_on as "opensOn", c.closes_on as "closesOn",
   c.closes_at as "closesAt", c.places, c.prize,
   c.mission, c.state, c.cancel_reason as "cancelReason", c.results_at as "resultsAt", c.added_kind as "addedKind",
+  c.starting_grid as "startingGrid", (select min(at) from outreach.call_version where call_id = c.id) as "publishedAt",
   jsonb_build_object('id', o.id, 'slug', o.slug, 'name', o.name,
     'kind', case o.kind when 'territory' then 'territory' else 'programme' end,
     'main', o.kind <> 'territory' or o.id = (select register.main_territory())) as owner`;

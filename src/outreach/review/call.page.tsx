@@ -1,8 +1,9 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { cohortPath } from '#champions/public.ts';
-import { signUpApproval } from '#intake/parts.tsx';
+import { type CallHead, callFrame, callPageWords, nextStepLink, signUpApproval } from '#intake/parts.tsx';
+import { type CallLink, type CallTabPaths, nextStepOf } from '#intake/public.ts';
+import { decisionPath, juryPath, scoringProgress } from '#jury/public.ts';
 import { closingText } from '#intake/public.ts';
-import { decisionPath, juryPath } from '#jury/public.ts';
 import { inLang, untranslated } from '#kit/base/i18n.ts';
 import { isOffered } from '#kit/context/areas.ts';
 import { eachMandate, may } from '#kit/context/viewer.ts';
@@ -15,32 +16,34 @@ import { QuestionsView } from '#kit/questionnaire/reading/questions-view.tsx';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
 import { page } from '#kit/ui/page.tsx';
-import type { PageAction, Tab } from '#kit/ui/page-head.tsx';
 import { ClosedTag } from '#register/parts.tsx';
 import { juryCallOf } from '../applications/queries.ts';
 import { decideSignUp, signUpCallOf } from '../applications/sign-up.actions.ts';
-import { callsCrumb, managedCall, mayManage, visibleCall } from '../calls/access.page.ts';
-import { filedStates, presentName } from '../calls/application.rules.ts';
+import { managedCall, mayManage, visibleCall } from '../calls/access.page.ts';
+import { filedStates, inState, presentName } from '../calls/application.rules.ts';
 import {
   applicationsPath,
   applyPath,
-  type CallWithQuestions,
+  callCopyPath,
   callPath,
+  callSubject,
+  callTabPaths,
   editPath,
   hasPublicWinners,
   type PlaceCall,
   phaseOf,
   questionsOf,
 } from '../calls/call.rules.ts';
-import { callWords, phaseNames, stateNames } from '../calls/messages.ts';
-import { stateCounts, teamDrafts, winnersOf } from '../calls/queries.ts';
+import { listedCall, placeListing } from '../calls/listing.queries.ts';
+import { callWords, stateNames } from '../calls/messages.ts';
+import { filedApplications, stateCounts, teamDrafts, winnersOf } from '../calls/queries.ts';
 import { missionPath, outreachPermissions } from '../core/access.rules.ts';
 import { listMissions } from '../missions/queries.ts';
 import { winnerWords } from '../winners/messages.ts';
 import { cohortOfCall } from '../winners/queries.ts';
-import { ownApplications, ownPath } from './calls.page.tsx';
+import { ownApplications, ownPath } from './call-kind.page.tsx';
 import { reviewWords } from './messages.ts';
-import { BackSteps, NextStep, type Steps, steered } from './steps.page.tsx';
+import { BackSteps, NextStep, type Steered, type Steps, steered } from './steps.page.tsx';
 
 const all = { ...callWords, ...reviewWords };
 
@@ -51,26 +54,30 @@ export const approval: ReturnType<typeof signUpApproval> = signUpApproval({
   back: (call) => call.path,
 });
 
-/** The pages on which the manager of a published call goes from its applications to its winners. */
-export function examinationTabs({ lang, path }: Visit, call: PlaceCall): Tab[] {
-  const w = inLang(all, lang);
-  return [
-    { path: applicationsPath(call), label: w.applications, current: path.endsWith(`/${call.slug}/dossiers`) },
-    { path: juryPath(juryCallOf(call)), label: w.jury },
-    { path: decisionPath(juryCallOf(call)), label: w.decisions },
-  ];
+export function managerTabPaths(call: PlaceCall): CallTabPaths {
+  const jury = juryCallOf(call);
+  return {
+    ...callTabPaths(call),
+    ...(call.state !== 'draft' && { jury: juryPath(jury), decision: decisionPath(jury) }),
+  };
 }
 
-function callTabs(visit: Visit, call: PlaceCall): Tab[] {
-  const w = inLang(all, visit.lang);
-  return [
-    { path: callPath(call), label: w.overview, current: true },
-    { path: `${callPath(call)}/questionnaire`, label: w.questionnaire },
-    ...(call.state === 'draft' ? [] : examinationTabs(visit, call)),
-  ];
+/** The dark button is the next step, unless that step is a form in the page. */
+async function managerHead({ ctx, lang }: Visit, { call, chosen }: Steered): Promise<Omit<CallHead, 'call'>> {
+  const tabs = managerTabPaths(call);
+  const edit = { path: editPath(call), label: callWords.edit[lang] };
+  const others = [edit, { path: callCopyPath(call), label: callPageWords.copy[lang] }];
+  if (call.state === 'draft') return { tabs, main: null, others: [edit] };
+  if (call.state === 'cancelled' || (!call.resultsAt && chosen.length > 0))
+    return { tabs, main: null, others };
+  const undecided = inState(await filedApplications(ctx, call), 'filed').map((one) => one.id);
+  const step =
+    undecided.length > 0 &&
+    nextStepOf(listedCall(call, ctx.now()), await scoringProgress(ctx, callSubject(call), undecided));
+  return { tabs, main: (step && nextStepLink(lang, tabs, step)) || edit, others };
 }
 
-async function applicantLinks(visit: Visit, call: PlaceCall): Promise<PageAction[]> {
+async function applicantLinks(visit: Visit, call: PlaceCall): Promise<CallLink[]> {
   const w = inLang(reviewWords, visit.lang);
   const own = (await ownApplications(visit)).filter((one) => one.callId === call.id);
   if (own.length > 0)
@@ -79,16 +86,13 @@ async function applicantLinks(visit: Visit, call: PlaceCall): Promise<PageAction
       return {
         path: ownPath(call, one),
         label: own.length > 1 ? `${label} (${presentName(one)})` : label,
-        main: true,
       };
     });
   if (phaseOf(call, visit.ctx.now()) !== 'open') return [];
   const hasAccount = eachMandate(visit.viewer).some(
     (one) => may(one, outreachPermissions, 'call.apply') && one.acting?.organisationId !== call.owner.id,
   );
-  return [
-    { path: hasAccount ? applyPath(call) : `${callPath(call)}/inscription`, label: w.signUp, main: true },
-  ];
+  return [{ path: hasAccount ? applyPath(call) : `${callPath(call)}/inscription`, label: w.signUp }];
 }
 
 async function prizeOf(visit: Visit, call: PlaceCall): Promise<ComponentChildren> {
@@ -135,9 +139,10 @@ async function winnersTable(visit: Visit, call: PlaceCall): Promise<VNode | null
 }
 
 /** What the manager reads above the public text, and below it. */
-async function managerParts(visit: Visit, call: CallWithQuestions, steps: Steps): Promise<[VNode, VNode]> {
+async function managerParts(visit: Visit, thing: Steered, steps: Steps): Promise<[VNode, VNode]> {
   const { ctx, lang } = visit;
-  const props = { visit, steps, thing: await steered(visit, call) };
+  const { call } = thing;
+  const props = { visit, steps, thing };
   const counts = (await stateCounts(ctx, [call])).get(call.id) ?? {};
   const states = filedStates.filter((state) => counts[state]);
   const above = (
@@ -176,15 +181,13 @@ export async function showCall(visit: Visit, steps: Steps): Promise<Response> {
   const w = inLang(all, lang);
   const call = await visibleCall(visit);
   const phase = phaseOf(call, visit.ctx.now());
-  const isManager = mayManage(visit, call);
-  const [above, below] = isManager ? await managerParts(visit, call, steps) : [];
+  const managed = mayManage(visit, call) ? await steered(visit, call) : null;
+  const [above, below] = managed ? await managerParts(visit, managed, steps) : [];
+  const [main = null, ...others] = managed ? [] : await applicantLinks(visit, call);
+  const head = managed ? await managerHead(visit, managed) : { tabs: null, main, others };
   return page(visit, {
-    title: call.title[lang],
+    ...callFrame(visit, { ...head, call: { ...listedCall(call, visit.ctx.now()), kind: placeListing } }),
     description: firstParagraph(call.text[lang]),
-    heading: { kicker: call.owner.name, details: <span class="badge">{phaseNames[phase][lang]}</span> },
-    crumbs: [callsCrumb(lang, call)],
-    tabs: isManager ? callTabs(visit, call) : undefined,
-    actions: isManager ? [{ path: editPath(call), label: w.edit }] : await applicantLinks(visit, call),
     notice: phase === 'cancelled' && { kind: 'warning', title: w.cancelled, text: call.cancelReason },
     body: (
       <>

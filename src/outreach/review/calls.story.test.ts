@@ -214,7 +214,7 @@ onEmpty('a territory’s call fills its mission, and follows a company that give
     .is('700 €');
   (await citizen.get(mission)).shows(filled(missionWords.withinBudget, '2 000 €'));
 
-  const blank = await team.follow(await team.get(`${site}/places`), callWords.create);
+  const blank = await team.get(`${site}/places/nouveau/edition`);
   const copy = await team.get(
     blank.body.match(/href="([^"]*copie=[^"]*)"/)?.[1]?.replaceAll('&amp;', '&') ?? '',
   );
@@ -300,7 +300,7 @@ onPeople(
     const examined = await team.get(own);
     examined.row(w.lastCorrection, 'Vos objectifs').shows('Projet confidentiel', 'Portugal');
     await team.send(examined.form(threadWords.close));
-    assert.partialDeepStrictEqual(await storedRow(world, 'outreach.request'), { resolution: 'modification' });
+    assert.partialDeepStrictEqual(await storedRow(world, 'intake.request'), { resolution: 'modification' });
 
     await team.post(`${own}/notes`, { note: 'Note interne', once: 'note' });
     const note = String((await storedRow(world, 'intake.note', { said: 'Note interne' }))['id']);

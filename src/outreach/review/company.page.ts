@@ -1,10 +1,12 @@
+import { listOpenCalls } from '#intake/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { hasArea } from '#kit/context/areas.ts';
 import { addDays } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { CompanyItem, CompanySource } from '#register/public.ts';
 import { type Application, isInPlay, isUndecided } from '../calls/application.rules.ts';
-import { applicationPath, callPath, isOnSite, type PlaceCall, phaseOf } from '../calls/call.rules.ts';
+import { applicationPath, callPath, type PlaceCall } from '../calls/call.rules.ts';
+import { placeListing } from '../calls/listing.queries.ts';
 import { stateNames } from '../calls/messages.ts';
 import { applicationsOfCompany, listCalls } from '../calls/queries.ts';
 import { applicantTasks } from './workspace.page.ts';
@@ -31,12 +33,11 @@ export const placeItems: CompanySource = async ({ ctx, lang, company }) => {
   const own = await applicationsOfCompany(ctx, company.ids, company.reader);
   const authored = own.filter((one) => one.organisationId !== null);
   const tasks = authored.length > 0 ? await applicantTasks(ctx, authored) : [];
+  const open = new Set((await listOpenCalls(ctx, [placeListing])).map((one) => one.id));
   const lines = calls.flatMap((call): CompanyItem[] => {
     const title = call.title[lang];
     const made = own.filter((one) => one.callId === call.id && (one.state === 'draft' || isInPlay(one)));
-    const isOffered =
-      phaseOf(call, ctx.now()) === 'open' && (call.owner.kind !== 'territory' || isOnSite(ctx, call));
-    if (made.length === 0 && isOffered)
+    if (made.length === 0 && open.has(call.id))
       return [{ section: 'open', title, details: [w.call], due: call.closesOn, path: callPath(call) }];
     return made
       .filter((one) => isInPlay(one) && isRecent(call, one, today))

@@ -1,6 +1,6 @@
 // The team's working list of a call's applications, on the shared desk.
 
-import { deskList, deskPanel } from '#intake/parts.tsx';
+import { callTabs, deskList, deskPanel } from '#intake/parts.tsx';
 import { type DeskKind, type DeskList, type JuryResult, storedCompleteness } from '#intake/public.ts';
 import { ownApplicant, rankingOf } from '#jury/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
@@ -48,7 +48,7 @@ import { filedApplications, listCalls } from '../calls/queries.ts';
 import { outreachPermissions } from '../core/access.rules.ts';
 import { doubtsAbout, type Matcher } from '../winners/links.rules.ts';
 import { readMatcher } from '../winners/queries.ts';
-import { examinationTabs } from './call.page.tsx';
+import { managerTabPaths } from './call.page.tsx';
 import { applicationExportNames } from './export-names.rules.ts';
 import { reviewWords } from './messages.ts';
 
@@ -181,7 +181,7 @@ export const showApplications: Screen = async (visit) => {
   return page(visit, {
     title: w.applications,
     crumbs: callCrumbs(visit.lang, call),
-    tabs: examinationTabs(visit, call),
+    tabs: callTabs(visit.lang, managerTabPaths(call), 'applications'),
     actions: [mayFile && { path: `${applyPath(call)}?pour=${call.owner.id}`, label: w.fileFor, main: true }],
     body: await listView(visit, list),
   });

@@ -1,27 +1,21 @@
 import { counted } from '#kit/base/grammar.ts';
 
 export const reviewWords = {
-  lead: {
-    fr: 'Les appels pour rejoindre une mission à l’étranger, une promotion ou un palmarès.',
-    en: 'Calls to join a mission abroad, a cohort or a list of winners.',
+  placePrize: { fr: 'Une place ou un prix', en: 'A place or a prize' },
+  placeAbout: {
+    fr: 'Une place dans une mission à l’étranger ou dans une promotion, ou leur nom dans un palmarès.',
+    en: 'A seat in a mission abroad, a place in a cohort, or their name on a list of winners.',
   },
-  officeTab: { fr: 'Missions, promotions et prix', en: 'Missions, cohorts and prizes' },
-  allCalls: { fr: 'Tous les appels', en: 'All calls' },
-  noCall: { fr: 'Aucun appel pour l’instant.', en: 'No calls yet.' },
   createFor: {
-    fr: (name: string) => `Créer un appel : ${name}`,
-    en: (name: string) => `Create a call: ${name}`,
+    fr: (name: string) => `Au nom de ${name}`,
+    en: (name: string) => `On behalf of ${name}`,
   },
-  organiser: { fr: 'Organisateur', en: 'Organiser' },
   own: { fr: 'Vos candidatures', en: 'Your applications' },
   teamDrafts: { fr: 'Brouillons commencés par l’équipe', en: 'Drafts started by the team' },
   signUp: { fr: 'Candidater', en: 'Apply' },
   resume: { fr: 'Reprendre le brouillon', en: 'Continue the draft' },
   seeOwn: { fr: 'Voir ma candidature', en: 'See my application' },
   cancelled: { fr: 'Cet appel est annulé.', en: 'This call is cancelled.' },
-  overview: { fr: 'Présentation', en: 'Overview' },
-  jury: { fr: 'Jury', en: 'Jury' },
-  decisions: { fr: 'Décider', en: 'Decide' },
   count: {
     fr: (count: number) => counted(count, 'fr', 'candidature'),
     en: (count: number) => counted(count, 'en', 'application'),

@@ -16,10 +16,9 @@ import {
   reopenForm,
 } from '../applications/forms.page.ts';
 import { callsPath, newCallSlug } from '../calls/call.rules.ts';
-import { editCallForm, newCallForm, questionnaireScreens } from '../calls/forms.page.ts';
+import { editCallForm, newCallForm, questionnaireScreens } from '../calls/forms.page.tsx';
 import { outreachPermissions } from '../core/access.rules.ts';
 import { approval, showCall } from './call.page.tsx';
-import { showCalls } from './calls.page.tsx';
 import { applicationList, showApplications } from './list.page.tsx';
 import { type AddActor, callSteps } from './steps.page.tsx';
 
@@ -36,7 +35,6 @@ function callRoutes(addActor: AddActor): Route[] {
       (visit.params['slug'] === newCallSlug ? newCallForm : editCallForm)[method](visit);
   const posts = Object.fromEntries(Object.entries(steps).map(([act, step]) => [act, step.postOn(show)]));
   return [
-    at('GET', callsPath, everybody(), showCalls),
     at('GET', base, everybody(), show),
     at('GET', `${base}/edition`, managers, details('show')),
     at('POST', `${base}/edition`, managers, byField('act', { ...posts, '': details('post') })),

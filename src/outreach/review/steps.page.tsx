@@ -16,7 +16,7 @@ import {
   type CallWithQuestions,
   callPath,
   editPath,
-  ownerCallsPath,
+  ownerListPath,
 } from '../calls/call.rules.ts';
 import { winnersOf } from '../calls/queries.ts';
 import { type AddActor, publishWinners, setCancelled, unpublishWinners } from '../winners/actions.ts';
@@ -75,7 +75,7 @@ export function callSteps(addActor: AddActor): Steps {
       ...shared,
       form: (visit, loaded) => step('delete', loaded, folded(visit, w.deleteDraft)),
       act: (visit, { call }, { key }) => deleteDraftCall(actionContextOf(visit), call, key),
-      back: (_, { call }) => ownerCallsPath(call),
+      back: (_, { call }) => ownerListPath(call),
     }),
     winners: fieldForm({
       ...shared,

@@ -12,15 +12,13 @@ import {
   applyPath,
   callPath,
   callSubject,
-  callsPath,
   manages,
   type PlaceCall,
   phaseOf,
 } from '../calls/call.rules.ts';
-import { callWords } from '../calls/messages.ts';
 import { applicationsOf, listCalls, type StateCounts, stateCounts, winnersOf } from '../calls/queries.ts';
 import { outreachPermissions } from '../core/access.rules.ts';
-import { reviewWords, taskWords } from './messages.ts';
+import { taskWords } from './messages.ts';
 
 function task(call: PlaceCall, what: Said, path: string, more: Partial<Task> = {}): Task {
   const label = { fr: `${what.fr} : ${call.title.fr}`, en: `${what.en}: ${call.title.en}` };
@@ -36,19 +34,7 @@ function ownApplications(ctx: Ctx, viewer: Viewer): Promise<Application[]> | App
 
 export const placesWorkspace: WorkspaceSource = {
   dependsOn: ['outreach'],
-  tools: async (viewer, ctx) => {
-    // The office's menu is full, so its tab goes under an entry that it has already.
-    if (
-      may(viewer, outreachPermissions, 'outreach.steer') &&
-      !mayWithAny(viewer, outreachPermissions, 'mission.own')
-    )
-      return [tab('calls', callsPath, reviewWords.officeTab, [callsPath, '/jurys/places'])];
-    if (may(viewer, outreachPermissions, 'call.manage'))
-      return [tab('places', callsPath, callWords.calls, [callsPath, '/jurys/places'])];
-    return (await ownApplications(ctx, viewer)).length > 0
-      ? [tab('places', callsPath, callWords.calls, [callsPath])]
-      : [];
-  },
+  tools: () => [],
   figures: async (ctx, viewer) => {
     const own = (await ownApplications(ctx, viewer)).filter(isUndecided);
     const calls = own.length > 0 ? (await listCalls(ctx)).filter((one) => one.state === 'published') : [];

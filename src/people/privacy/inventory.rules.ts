@@ -304,7 +304,7 @@ export const references: readonly Reference[] = [
   ...kept('funding', 'funding', 'rows', 'committee_member.person_id committee_revocation.person_id'),
   ...kept('funding', 'funding', 'count', 'entry.person_id approval.person_id bank_account.given_by'),
   ...signed('funding', 'funding', 'request request_turn'),
-  ...signed('funding', 'intake', 'note'),
+  ...signed('funding', 'intake', 'note request request_turn'),
   ...signed('label', 'outreach', 'request request_turn'),
   ...publishing,
   ...kept('unsubscription', 'people', 'rows', 'unsubscription.mailbox_hash'),

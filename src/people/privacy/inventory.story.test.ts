@@ -37,7 +37,7 @@ const unlisted: Readonly<Record<string, string>> = {
   'no person, in spite of its name or type': `council.closed_session.requested_by council.intervention.asked_by
     council.seat.begun_by council.seat.ended_by council.substitute.ended_by funding.balance.holder_id funding.proposal.seat
     jury.assignment.application_id jury.conflict.application_id jury.waiting.application_id jury.shortlist.application_id
-    outreach.application.seat intake.note.application_id champions.cohort_roster.members
+    outreach.application.seat intake.note.application_id intake.request.application_id champions.cohort_roster.members
     funding.questionnaire_copy.call_id funding.decision.first_of totem.import_choice.import_id
     register.membership.change_id events.registration.change_id register.contact.deletion_id register.note.deletion_id
     council.item_text.item_id champions.siren_choice.among champions.siren_choice.counted

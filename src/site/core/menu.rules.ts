@@ -30,12 +30,14 @@ const agendaSection: MenuEntry = {
 };
 
 const callsSection: MenuEntry = {
-  path: '/places',
-  label: { fr: 'Appels aux entreprises', en: 'Calls for companies' },
+  path: '/appels',
+  label: { fr: 'Appels', en: 'Calls' },
   about: {
-    fr: 'Candidater à un salon, à une promotion ou à un prix.',
-    en: 'Apply for a trade show, a cohort or a prize.',
+    fr: 'Candidater à un financement, à un salon, à une promotion ou à un prix.',
+    en: 'Apply for funding, a trade show, a cohort or a prize.',
   },
+  also: ['/places'],
+  parent: '/programme',
 };
 
 const networkSection: MenuEntry = {
@@ -75,7 +77,7 @@ export function sectionsOf(
         fr: 'Les appels, les critères et les responsables du programme.',
         en: 'The programme’s calls, criteria and team.',
       },
-      also: ['/appels', '/labels'],
+      also: hasCalls ? ['/labels'] : ['/appels', '/labels'],
     },
     programme && networkSection,
     territory && {
@@ -151,7 +153,7 @@ const menuSize = 6;
 const leaveFirst = [
   '/territoire/presse',
   '/',
-  '/places',
+  '/appels',
   '/candidatures',
   '/chiffres',
   '/reseau',

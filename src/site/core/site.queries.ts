@@ -154,7 +154,7 @@ export async function ownedBySite(ctx: Ctx): Promise<RawBuilder<boolean>> {
 }
 
 /** The pages that the instance has for itself when it runs no territory. */
-const instancePaths = /^\/($|actualites|recherche|apercu|territoire\/(identite|pages\/accueil))/;
+const instancePaths = /^\/($|actualites|appels|recherche|apercu|territoire\/(identite|pages\/accueil))/;
 
 /** The territory whose site this request reads; undefined for the instance's own. */
 export function territoryRead(state: SiteState, { ctx, address }: Visit): Scope | undefined {

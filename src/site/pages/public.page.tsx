@@ -1,4 +1,6 @@
 import type { VNode } from 'preact';
+import { OpenCalls } from '#intake/parts.tsx';
+import { listOpenCalls } from '#intake/public.ts';
 import { inLang, type Said } from '#kit/base/i18n.ts';
 import { isOffered } from '#kit/context/areas.ts';
 import { scopedPath } from '#kit/context/scope.ts';
@@ -7,6 +9,7 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { PrivacyNotice } from '#people/parts.tsx';
 import { findRetention, hasAdministrator } from '#people/public.ts';
+import { callListings } from '../core/calls.queries.ts';
 import { type PageHeading, type PageName, pages } from '../core/page.rules.ts';
 import { pageVerbs } from '../core/permissions.ts';
 import { canEdit } from '../core/scope.page.ts';
@@ -130,7 +133,8 @@ export function showPage(name: PageName): Screen {
       heading,
       editor: edits ? editorPath(visit, name) : null,
     };
-    const drawn = await drawSections(visit, sections);
+    const calls = name === 'home' ? await listOpenCalls(visit.ctx, callListings) : [];
+    const drawn = await drawSections(visit, sections, <OpenCalls visit={visit} calls={calls} />);
     const about = {
       title: heading.title?.[visit.lang] ?? visit.site.identity.name,
       description: (heading.lead ?? signature)?.[visit.lang] ?? visit.site.identity.name,

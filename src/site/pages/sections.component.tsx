@@ -13,8 +13,15 @@ import { sectionBodies } from './section-bodies.component.tsx';
 
 const columnGroups: Partial<Record<SectionKind, string>> = { column: 'text', rounds: 'rows', events: 'rows' };
 
-/** The sections of a page. Columns that follow each other stand side by side, as do rounds and events. */
-export async function drawSections(visit: Visit, sections: readonly Section[]): Promise<ComponentChildren> {
+/**
+ * The sections of a page. Columns that follow each other stand side by side, as do rounds and events. `first` comes
+ * before them all, but after the figures that open a page.
+ */
+export async function drawSections(
+  visit: Visit,
+  sections: readonly Section[],
+  first?: VNode,
+): Promise<ComponentChildren> {
   const drawn = await Promise.all(sections.map((section) => drawSection(visit, section)));
   const rows: ComponentChildren[][] = [];
   let group: string | undefined;
@@ -24,6 +31,7 @@ export async function drawSections(visit: Visit, sections: readonly Section[]): 
     rows.at(-1)?.push(drawn[at]);
     group = columnGroups[section.kind];
   }
+  if (first) rows.splice(sections[0]?.kind === 'totals' && drawn[0] ? 1 : 0, 0, [first]);
   return (
     <>
       {rows.map((row, at) =>

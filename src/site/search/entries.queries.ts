@@ -1,19 +1,13 @@
 // Each module's own queries decide what a reader may see: nothing is filtered here.
+
 import { deliberationTitles, insideReader } from '#council/public.ts';
-import {
-  type Application,
-  applicationPath,
-  callPath,
-  isAward,
-  ownApplications,
-  readAwards,
-  readCalls,
-} from '#funding/public.ts';
+import { type Application, applicationPath, isAward, ownApplications, readAwards } from '#funding/public.ts';
+import { callOrigin, isOnThisSite, listPublishedCalls, phaseNames } from '#intake/public.ts';
 import { memoize } from '#kit/base/memoize.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import { eachMandate } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import { listCalls } from '#label/public.ts';
+import { callListings } from '../core/calls.queries.ts';
 import { listPosts } from '../posts/queries.ts';
 import { summaryOf } from '../posts/text.rules.ts';
 import { type Entry, inBoth, type ResultKind } from './rules.ts';
@@ -41,29 +35,20 @@ async function posts({ ctx, writesPosts }: SearchReader): Promise<Entry[]> {
 }
 
 async function calls({ ctx }: SearchReader): Promise<Entry[]> {
-  const forLabels = (await listCalls(ctx)).map(
-    ({ slug, name, opens, content }): Entry => ({
-      path: `/appels/${slug}`,
-      title: name,
-      detail: { fr: 'Appel à candidatures', en: 'Call for applications' },
-      text: [content.territory, content.regulation]
-        .map((one) => (one ? `${one.fr}\n${one.en}` : ''))
-        .join('\n'),
-      date: opens,
-      flag: null,
-    }),
-  );
-  const forFunding = (await readCalls(ctx)).map(
-    (call): Entry => ({
-      path: callPath(call),
+  const isMainSite = ctx.territory?.main ?? true;
+  const all = await listPublishedCalls(ctx, callListings);
+  return all
+    .filter((call) => isMainSite || isOnThisSite(ctx, call))
+    .map((call) => ({
+      path: call.path,
+      isFullPath: true,
       title: call.title,
-      detail: call.envelope.name,
-      text: '',
+      detail: inBoth((lang) => `${callOrigin(call, lang)} · ${phaseNames[call.phase][lang]}`),
+      text: [call.text, call.keywords].map((one) => (one ? `${one.fr}\n${one.en}` : '')).join('\n'),
       date: call.opensOn,
-      flag: call.envelope.standing === 'rehearsal' ? 'rehearsal' : null,
-    }),
-  );
-  return [...forLabels, ...forFunding];
+      isCurrent: call.phase === 'open',
+      flag: call.isRehearsal ? 'rehearsal' : null,
+    }));
 }
 
 async function deliberations({ ctx, viewer }: SearchReader): Promise<Entry[]> {

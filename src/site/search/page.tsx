@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { inLang, untranslated } from '#kit/base/i18n.ts';
+import { addressIn, inLang, untranslated } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { type Area, hasArea } from '#kit/context/areas.ts';
@@ -153,7 +153,10 @@ function Result({ visit, entry }: { readonly visit: Visit; readonly entry: Entry
   return (
     <li class="post-entry">
       <h3>
-        <a href={visit.href(entry.path)} lang={entry.summary ? undefined : untranslated(entry.title, lang)}>
+        <a
+          href={entry.isFullPath ? addressIn(lang, entry.path) : visit.href(entry.path)}
+          lang={entry.summary ? undefined : untranslated(entry.title, lang)}
+        >
           {entry.title[lang]}
         </a>
       </h3>

@@ -13,6 +13,10 @@ export type ResultKind = (typeof resultKinds)[number];
 /** A page that can be found. */
 export interface Entry extends InArea {
   readonly path: string;
+  /** The path has its own territory's prefix, and takes none from the site that is searched. */
+  readonly isFullPath?: boolean;
+  /** An open call: it comes before the other results. */
+  readonly isCurrent?: boolean;
   readonly title: Said;
   /** Shown under the title. */
   readonly detail: Said;
@@ -50,7 +54,7 @@ const entryWords = memoize(({ title, detail, text }: Entry) => ({
 
 /**
  * The entries in which each word of the query begins a word, in either language, whatever its accents, case or number.
- * Those found by their title come first, then the latest.
+ * Open calls come first, then those found by their title, then the latest.
  */
 export function matchEntries(entries: readonly Entry[], query: string): Entry[] {
   const words = searchWords(query).map(({ text }) => [` ${text}`, ` ${stemOf(text)}`]);
@@ -60,7 +64,12 @@ export function matchEntries(entries: readonly Entry[], query: string): Entry[] 
   return entries
     .filter((entry) => holdsAll(entryWords(entry).all))
     .map((entry) => ({ entry, inTitle: Number(holdsAll(entryWords(entry).title)) }))
-    .sort((a, b) => b.inTitle - a.inTitle || compareTexts(b.entry.date ?? '', a.entry.date ?? ''))
+    .sort(
+      (a, b) =>
+        Number(b.entry.isCurrent ?? false) - Number(a.entry.isCurrent ?? false) ||
+        b.inTitle - a.inTitle ||
+        compareTexts(b.entry.date ?? '', a.entry.date ?? ''),
+    )
     .map(({ entry }) => entry);
 }
 

@@ -2,7 +2,7 @@ import { cohortPath, listCohorts } from '#champions/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { isOffered, offered } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import type { Scope } from '#kit/context/scope.ts';
+import { type Scope, splitScope } from '#kit/context/scope.ts';
 import { nobody } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { actorAddresses, actorLogos, countActorAddresses, findActor } from '#register/public.ts';
@@ -73,7 +73,7 @@ export interface PreviewSubject {
 }
 
 const kindsByPath = [
-  [/^(\/financements)?\/appels\/[^/]+$/, 'appels'],
+  [/^((\/financements)?\/appels|\/places)\/[^/]+$/, 'appels'],
   [/^\/conseil\/deliberations\/[^/]+$/, 'deliberations'],
   [/^\/financements\/dossiers\/[^/]+$/, 'aides'],
 ] as const;
@@ -96,7 +96,8 @@ export async function previewSubject(ctx: Ctx, path: string): Promise<PreviewSub
   if (path.startsWith('/champions/'))
     return (await listCohorts({ db: ctx.db })).find((cohort) => cohortPath(cohort) === path);
   const kind = kindsByPath.find(([pattern]) => pattern.test(path))?.[1];
-  if (kind) return (await entriesOf[kind](visitor(ctx))).find((entry) => entry.path === path);
+  if (kind)
+    return (await entriesOf[kind](visitor(ctx))).find((entry) => splitScope(entry.path).path === path);
   const entry = siteSections(await siteState(ctx), ctx.territory).find((one) => one.path === path);
   return entry?.about && { title: entry.label, detail: entry.about };
 }

@@ -1,4 +1,5 @@
 import { allFigures } from '#evidence/public.ts';
+import { listPublishedCalls, newCallPath } from '#intake/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { scopedPath, scopeKindOfMandate } from '#kit/context/scope.ts';
 import { may, roles, type Viewer } from '#kit/context/viewer.ts';
@@ -11,9 +12,9 @@ import {
   tab,
   type WorkspaceSource,
 } from '#kit/http/workspace.ts';
-import { listCalls } from '#label/public.ts';
 import { holdersOf } from '#people/public.ts';
 import { countActors, everyActor, territoryPerimeter } from '#register/public.ts';
+import { callListings } from '../core/calls.queries.ts';
 import { pageNames } from '../core/editor.messages.ts';
 import { type PageName, pages } from '../core/page.rules.ts';
 import { mayEditSite, pageVerbs, type SiteVerb, sitePermissions } from '../core/permissions.ts';
@@ -134,7 +135,10 @@ async function stepsOf(ctx: Ctx, viewer: Viewer, state: SiteState): Promise<Step
         ...(await publicSite()),
       ];
     case 'programme_office':
-      return [['call', '/appels/brouillons', (await listCalls(ctx)).length > 0], await page('programme')];
+      return [
+        ['call', newCallPath, (await listPublishedCalls(ctx, callListings)).length > 0],
+        await page('programme'),
+      ];
     case 'administrator':
       return [
         ['invite', '/mandats/nouveau', await hasColleague(ctx, viewer)],

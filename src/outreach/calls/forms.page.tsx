@@ -1,6 +1,8 @@
 // The form of a call, and the editor of its questionnaire.
 
 import { closingHourFault, closingRefusals, closingWords } from '#intake/public.ts';
+import { StartingForms } from '#intake/parts.tsx';
+import { type Grid, gridToCopy, readyGrid } from '#jury/public.ts';
 import { inLang, type Said } from '#kit/base/i18n.ts';
 import { present } from '#kit/base/result.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
@@ -13,6 +15,7 @@ import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { keyWithContent } from '#kit/forms/submission-keys.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import type { Questionnaire } from '#kit/questionnaire/definition.ts';
 import type { Editing, EditorOwner } from '#kit/questionnaire/editor/owner.ts';
 import { questionnaireEditor } from '#kit/questionnaire/editor/screens.tsx';
 import { unitFacts } from '#sirene/public.ts';
@@ -27,10 +30,18 @@ import {
   publishQuestions,
   type Reward,
 } from './actions.ts';
-import { callPath, type PlaceCall, placesMax, questionsOf } from './call.rules.ts';
+import {
+  type CallWithQuestions,
+  callPath,
+  callSubject,
+  type PlaceCall,
+  placesMax,
+  questionsOf,
+} from './call.rules.ts';
 import { earlierCalls } from './earlier.component.tsx';
 import { callRefusals, callWords, ownFields } from './messages.ts';
 import { copySources, findCall, listCalls } from './queries.ts';
+import { readyCriteria, readyQuestionnaire } from './ready-forms.messages.ts';
 
 const refusals: Readonly<Record<string, Said>> = { ...callRefusals, ...closingRefusals };
 
@@ -107,7 +118,24 @@ function copiedValues(model: PlaceCall, prizes: Prizes): Partial<NewCall> {
   return { title, text, places, ...(prizeKey(model) in prizes && { reward: model }) };
 }
 
-/** /places/nouveau/edition. `?pour=<organisation>` chooses among a person's mandates, and `copie=<slug>` a call to start from. */
+/** Those of the copied call, or the ready ones. Null for a blank call. */
+async function startingForms(
+  visit: Visit,
+  model: CallWithQuestions | null,
+): Promise<{ questionnaire: Questionnaire; startingGrid: Grid | null | undefined } | null> {
+  if (model)
+    return {
+      questionnaire: model.versions.at(-1) ?? model.workingCopy,
+      startingGrid: (await gridToCopy(visit.ctx, callSubject(model))) ?? model.startingGrid,
+    };
+  if (!(await hiddenField(visit, 'ready', 'modele'))) return null;
+  return { questionnaire: readyQuestionnaire, startingGrid: readyGrid(readyCriteria, visit.lang) };
+}
+
+/**
+ * /places/nouveau/edition. `?pour=<organisation>` chooses among a person's mandates, `copie=<slug>` a call to start from, and
+ * `modele=1` the ready forms.
+ */
 export const newCallForm: ActScreens = fieldScreens({
   load: async (visit) => {
     const owner = ownerOf(visit, visit.viewer);
@@ -119,25 +147,37 @@ export const newCallForm: ActScreens = fieldScreens({
     const model = copied
       ? await findCall(visit.ctx, found(earlier.find((one) => one.slug === copied)).slug)
       : null;
-    return { owner, earlier, model, prizes: await offeredPrizes(visit, owner) };
+    const forms = await startingForms(visit, model);
+    return { owner, earlier, model, forms, prizes: await offeredPrizes(visit, owner) };
   },
   fields: (_, { prizes }) => callFields(prizes),
-  page: (visit, { owner, prizes, earlier, model }) => ({
+  page: (visit, { owner, prizes, earlier, model, forms }) => ({
     kicker: owner.name,
     title: callWords.create[visit.lang],
     lead: model ? callWords.copyLead[visit.lang](model.title[visit.lang]) : callWords.createLead[visit.lang],
-    before: !model && earlierCalls(visit, earlier),
+    before: (
+      <>
+        {!model && earlierCalls(visit, earlier)}
+        {forms && (
+          <StartingForms
+            lang={visit.lang}
+            questionnaire={forms.questionnaire}
+            ownFields={ownFields}
+            criteria={forms.startingGrid?.criteria ?? []}
+          />
+        )}
+      </>
+    ),
     crumbs: [callsCrumb(visit.lang, { owner })],
-    hidden: { act: 'create', owner: owner.id, ...(model && { copy: model.slug }) },
+    hidden: {
+      act: 'create',
+      owner: owner.id,
+      ...(forms && (model ? { copy: model.slug } : { ready: 'yes' })),
+    },
     values: { opensOn: actionContextOf(visit).today, ...(model && copiedValues(model, prizes)) },
     button: callWords.saveDraft[visit.lang],
   }),
-  act: (visit, { owner, model }, sent) =>
-    createCall(
-      actionContextOf(visit),
-      { owner, questionnaire: model?.versions.at(-1) ?? model?.workingCopy },
-      sent,
-    ),
+  act: (visit, { owner, forms }, sent) => createCall(actionContextOf(visit), { owner, ...forms }, sent),
   refusals,
   next: (slug, _, { owner }) => callPath({ owner, slug }),
 });

@@ -1,43 +1,18 @@
+import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
-import { mayWithAny } from '#kit/context/viewer.ts';
-import type { Screen, Visit } from '#kit/http/visit.ts';
+import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
-import { page } from '#kit/ui/page.tsx';
 import { Day } from '../core/day.component.tsx';
-import { Empty } from '../core/empty.component.tsx';
 import { labelWords } from '../core/messages.ts';
-import { callPermissions } from '../core/permissions.ts';
-import { draftCallWords, publishCallWords } from './editor.messages.ts';
 import { callWords } from './messages.ts';
-import { type Call, listCalls } from './queries.ts';
+import { listCalls } from './queries.ts';
 import { CallClosing, CallDuration } from './terms.component.tsx';
 
-/** GET /appels: every edition of the programme, and what changes from one to the next. */
-export const showCalls: Screen = async (visit) => {
-  const { lang } = visit;
-  const w = inLang(callWords, lang);
+/** What changes from one edition of the programme to the next. */
+export async function editionComparison(visit: Visit): Promise<VNode | null> {
   const calls = await listCalls(visit.ctx);
-  return page(visit, {
-    title: w.calls,
-    description: w.callsLead,
-    heading: { lead: w.callsLead },
-    actions: mayWithAny(visit.viewer, callPermissions, 'call.publish')
-      ? [
-          { path: '/appels/brouillons', label: draftCallWords.drafts[lang], main: true },
-          { path: '/appels/nouveau', label: publishCallWords.title[lang] },
-        ]
-      : [],
-    body:
-      calls.length === 0 ? (
-        <Empty title={w.noCall} hint={w.noCallHint} />
-      ) : (
-        <Editions visit={visit} calls={calls} />
-      ),
-  });
-};
-
-function Editions({ visit, calls }: { readonly visit: Visit; readonly calls: readonly Call[] }) {
+  if (calls.length === 0) return null;
   const { lang } = visit;
   const [w, label] = [inLang(callWords, lang), inLang(labelWords, lang)];
   return (

@@ -1,0 +1,63 @@
+import { callFrame } from '#intake/parts.tsx';
+import { inLang } from '#kit/base/i18n.ts';
+import type { Screen } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
+import { page } from '#kit/ui/page.tsx';
+import { MailNotice } from '#people/parts.tsx';
+import { ApplicationTable } from '../applications/list.component.tsx';
+import { readAwards } from '../applications/queries.ts';
+import { CallRules, Tracks } from '../calls/call.component.tsx';
+import { callWords } from '../calls/messages.ts';
+import { CallHistory, CallSummary, Preparation } from '../calls/presentation.component.tsx';
+import { askedVersion } from '../calls/versions.page.ts';
+import { rulesFiles } from '../calls/versions.queries.ts';
+import { rehearsalNotice } from '../core/layout.component.tsx';
+import { grantCallHead } from './head.page.ts';
+
+/** GET /financements/appels/:slug: its rules and its laureates; nothing of the other applications, not even their number. */
+export const showCall: Screen = async (visit) => {
+  const { ctx, lang, url } = visit;
+  const w = inLang(callWords, lang);
+  const call = await askedVersion(visit);
+  const isLast = call.version === call.versions.length;
+  const awards = await readAwards(ctx, (one) => one.id === call.id);
+  const invitation = url.searchParams.get('invitation');
+  const done = new Map([
+    ['version', w.versionPublished],
+    ['reglement', w.rulesAdded],
+    ['refus', w.signUpRejected],
+  ]).get(url.searchParams.get('fait') ?? '');
+  return page(visit, {
+    ...callFrame(visit, await grantCallHead(visit, call)),
+    notice: rehearsalNotice(call.envelope.standing, visit.lang),
+    body: (
+      <>
+        {invitation !== null && (
+          <>
+            <Notice
+              kind="success"
+              text={visit.site.mail === 'none' || invitation === 'validee' ? w.accountOpened : w.invited}
+            />
+            <MailNotice visit={visit} />
+          </>
+        )}
+        {done && <Notice kind="success" text={done} />}
+        {!isLast && <Notice kind="warning" text={w.replaced} />}
+        <CallSummary visit={visit} call={call} />
+        <Tracks lang={lang} call={call} />
+        <Preparation visit={visit} call={call} />
+        <section>
+          <h2>{w.rules}</h2>
+          <CallRules visit={visit} call={call} />
+        </section>
+        <CallHistory
+          visit={visit}
+          call={call}
+          files={call.versions.length > 1 ? await rulesFiles(ctx, call) : []}
+        />
+        {awards.length === 0 && <p class="muted">{w.noLaureate}</p>}
+        <ApplicationTable visit={visit} id="laureats" caption={w.laureates} applications={awards} />
+      </>
+    ),
+  });
+};
