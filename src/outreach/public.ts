@@ -1,3 +1,3 @@
 export { callsTopic, phaseOf } from './calls/call.rules.ts';
-export { listCalls as listPlaceCalls, publicCallOwners } from './calls/queries.ts';
 export { placeListing } from './calls/listing.queries.ts';
+export { listCalls as listPlaceCalls, publicCallOwners } from './calls/queries.ts';

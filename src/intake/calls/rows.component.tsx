@@ -75,7 +75,7 @@ const shownAtHome = 5;
 export function OpenCalls({ visit, calls }: Omit<RowsProps, 'applications'>): VNode | null {
   if (calls.length === 0) return null;
   return (
-    <section class="page-section home-section" aria-labelledby="open-calls">
+    <section class="page-section home-section" data-kind="calls" aria-labelledby="open-calls">
       <header>
         <h2 id="open-calls">{words.open[visit.lang]}</h2>
         <a href={visit.href(allCallsPath)}>{words.seeAll[visit.lang]}</a>
