@@ -60,7 +60,7 @@ onEmpty(
       await person('Tom', ['territory_lead', 'armor']),
     ];
     const label = (await openLabelCall(office)).path;
-    const place = await openPlaceCall(team, '/places', { prize: 'list', places: '2' });
+    const place = await openPlaceCall(team, '/places', { prize: 'list', places: '2', closesAt: '12:00' });
     const draft = await team.send((await start(team, placeCallPages)).form(placeWords.saveDraft), {
       ...{ ...callDetails, titleFr: 'Cap secret', prize: 'list', places: '1' },
     });
@@ -86,20 +86,16 @@ onEmpty(
     assert.ok(listed(await team.get('/appels')).includes(draft.path));
     for (const stranger of [office, manager, other]) (await stranger.get('/appels')).lacks('Cap secret');
 
-    world.at('2026-12-01T10:00:00Z');
-    assert.deepEqual(listed(await citizen.get('/appels')), [grant, label, place]);
+    world.at('2026-11-30T10:59:30Z');
+    for (const path of ['/', '/appels']) assert.equal(listed(await citizen.get(path))[0], place);
+    world.at('2026-11-30T11:00:00Z');
+    assert.deepEqual(listed(await citizen.get('/appels')), [grant, label, far, place]);
     assert.deepEqual(listed(await citizen.get('/')), [grant, label]);
     assert.deepEqual(await inFeed('/appels.atom'), [grant, label, place]);
     const found = hrefs(await citizen.get('/recherche?q=cap&type=appels'), 'main a').filter((path) =>
       [grant, label, place, far, draft.path].includes(path),
     );
-    assert.deepEqual(
-      [found.slice(0, 2).sort(), found.slice(2).sort()],
-      [
-        [label, grant],
-        [place, far],
-      ],
-    );
+    assert.deepEqual([found.slice(0, 3).sort(), found.slice(3)], [[label, grant, far], [place]]);
   },
 );
 

@@ -1,11 +1,3 @@
-export {
-  closingHourFault,
-  closingRefusals,
-  closingSentence,
-  closingText,
-  closingWords,
-  hasClosed,
-} from './closing/rules.ts';
 export type { CallKindPages, CallLink, CallStarts, ManagedCalls } from './calls/kind.rules.ts';
 export { listOpenCalls, listPublishedCalls } from './calls/queries.ts';
 export {
@@ -21,6 +13,14 @@ export {
   phaseNames,
   stepTabs,
 } from './calls/rules.ts';
+export {
+  closingHourFault,
+  closingRefusals,
+  closingSentence,
+  closingText,
+  closingWords,
+  hasClosed,
+} from './closing/rules.ts';
 export { storedCompleteness } from './completeness/queries.ts';
 export {
   type Check,

@@ -3,5 +3,5 @@ import { at, everybody } from '#kit/http/route-line.ts';
 import { showCall } from './page.tsx';
 
 export const callPageRoutes: readonly Route[] = [
-  at('GET', '/financements/appels/:slug', everybody(), showCall, { steady: true }),
+  at('GET', '/financements/appels/:slug', everybody(), showCall, { steady: 'for a minute' }),
 ];

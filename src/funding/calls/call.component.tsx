@@ -1,5 +1,5 @@
-import { closingText } from '#intake/public.ts';
 import { allCallsCrumb } from '#intake/parts.tsx';
+import { closingText } from '#intake/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatShare } from '#kit/base/numbers.ts';
@@ -13,7 +13,7 @@ import { Fact } from '#kit/ui/fact.tsx';
 import type { Crumb } from '#kit/ui/page.tsx';
 import { fundingCrumb } from '../core/layout.component.tsx';
 import { fundingWords, instrumentNames } from '../core/messages.ts';
-import { type Call, callState, closingOf, shareRules } from '../model/call.rules.ts';
+import { type Call, closingOf, shareRules } from '../model/call.rules.ts';
 import { managerOn } from '../model/envelope.rules.ts';
 import { callPath, envelopePath } from '../model/paths.rules.ts';
 import { questionnaireOf } from '../model/questionnaire.rules.ts';

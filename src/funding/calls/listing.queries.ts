@@ -1,5 +1,4 @@
 import type { CallListing, ListedCall } from '#intake/public.ts';
-import { civilDay } from '#kit/dates/instant.ts';
 import { publishedCalls } from '../ledger/envelopes.queries.ts';
 import { type Call, callState } from '../model/call.rules.ts';
 import { callPath, juryKind } from '../model/paths.rules.ts';

@@ -6,7 +6,8 @@ import { showCalls } from './list.page.tsx';
 import { showNewCall } from './new.page.tsx';
 import { allCallsPath, callsFeedPath, newCallPath } from './rules.ts';
 
-const steady = { steady: true } as const;
+// A call may close at any minute.
+const steady = { steady: 'for a minute' } as const;
 
 /** Mounted once for every kind of call. */
 export function callListRoutes(kinds: readonly CallKindPages[]): Route[] {

@@ -1,8 +1,8 @@
-import { closingText } from '../closing/rules.ts';
 import type { VNode } from 'preact';
 import { addressIn, type Lang, untranslated } from '#kit/base/i18n.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { closingText } from '../closing/rules.ts';
 import type { ManagedCalls } from './kind.rules.ts';
 import { callPageWords as words } from './messages.ts';
 import {

@@ -67,7 +67,8 @@ export function isOnThisSite({ territory }: Pick<Ctx, 'territory'>, { territoryI
   return territoryId === null || territoryId === territory?.id;
 }
 
-const deadline = ({ closesOn, closesAt }: ListedCall): string => `${closesOn ?? '9999'} ${closesAt ?? '24:00'}`;
+const deadline = ({ closesOn, closesAt }: ListedCall): string =>
+  `${closesOn ?? '9999'} ${closesAt ?? '24:00'}`;
 
 function compareCalls(a: ListedCall, b: ListedCall): number {
   const rank = ({ phase }: ListedCall): number => ['draft', 'to_come', 'open'].indexOf(phase);

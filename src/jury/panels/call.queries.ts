@@ -1,7 +1,9 @@
 // What a call's own pages need to know of its jury.
+
 import { sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Grid } from '../model/grid.rules.ts';
+import { secondRoundSubject } from './second-round.queries.ts';
 
 /** The grid of this call's jury, without its removed criteria; null while it has no jury. */
 export async function gridToCopy({ db }: Pick<Ctx, 'db'>, subject: string): Promise<Grid | null> {
@@ -12,7 +14,7 @@ export async function gridToCopy({ db }: Pick<Ctx, 'db'>, subject: string): Prom
   return grid ? { ...grid, criteria: grid.criteria.filter((one) => !one.isRemoved) } : null;
 }
 
-/** Whether scores are still awaited for these applications; null while the call has no jury. */
+/** Whether scores are still awaited for these applications, in the call's last round; null while the call has no jury. */
 export async function scoringProgress(
   { db }: Pick<Ctx, 'db'>,
   subject: string,
@@ -24,7 +26,8 @@ export async function scoringProgress(
         from jury.assignment join jury.juror on juror.id = assignment.juror_id
         where juror.panel_id = panel.id and assignment.ended_at is null
           and assignment.application_id = any(${applicationIds}::uuid[])), false) as "isDone"
-    from jury.panel where subject = ${subject}`.execute(db);
+    from jury.panel where subject in (${subject}, ${secondRoundSubject(subject)})
+    order by length(subject) desc limit 1`.execute(db);
   if (!rows[0]) return null;
   return rows[0].isDone ? 'done' : 'running';
 }

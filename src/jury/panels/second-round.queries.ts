@@ -9,13 +9,15 @@ export async function shortlistOf(ctx: Pick<Ctx, 'db'>, call: JuryCall): Promise
   return new Set(rows.map((one) => one.id));
 }
 
+export const secondRoundSubject = (subject: string): string => `${subject}/round/2`;
+
 /** A second round is a call of its own, which holds the shortlist. So it has every page and rule of a jury. */
 export function secondRoundOf(call: JuryCall): JuryCall {
   return {
     ...call,
     firstRound: call,
     slug: secondRoundSlug(call),
-    subject: `${call.subject}/round/2`,
+    subject: secondRoundSubject(call.subject),
     title: { fr: `${call.title.fr}, second tour`, en: `${call.title.en}, second round` },
     applications: async (ctx) => {
       const shortlist = await shortlistOf(ctx, call);

@@ -17,8 +17,8 @@ interface Kept {
 const momentMs = 250;
 
 export interface PageMemory {
-  /** Changes with the journal's last row, `head`, and with the civil day or, where clocks run, after a quarter of a second. */
-  versionOf(steady: true | 'for a moment', head: string, now: Date): string;
+  /** Changes with the journal's last row, `head`, and with the civil day; with the minute where a call may close; where clocks run, after a quarter of a second. */
+  versionOf(steady: true | 'for a minute' | 'for a moment', head: string, now: Date): string;
   /**
    * The page kept under this key at this version, as this request should receive it (packed, or 304 when it already has it), drawn now
    * when there is none. Those who ask while it is being drawn wait for that drawing.
@@ -37,6 +37,7 @@ export function createPageMemory(maxBytes: number): PageMemory {
   return {
     versionOf: (steady, head, now) => {
       if (steady === true) return `${head} ${civilDay(now)}`;
+      if (steady === 'for a minute') return `${head} m${Math.floor(now.getTime() / 60_000)}`;
       const age = now.getTime() - moment.start;
       if (moment.head !== head || age < 0 || age >= momentMs) moment = { head, start: now.getTime() };
       return `${head} t${moment.start}`;

@@ -38,10 +38,10 @@ export interface Route {
   readonly unconfirmed?: boolean;
   /**
    * What it shows to readers without an account depends on nothing but the address, the journal, and the day or, where
-   * clocks run, the moment: one drawing serves them all for so long, or until the journal moves. Such a page holds no
+   * a call may close or clocks run, the minute or the moment: one drawing serves them all for so long, or until the journal moves. Such a page holds no
    * form: the key of its submission would be everybody's.
    */
-  readonly steady?: true | 'for a moment';
+  readonly steady?: true | 'for a minute' | 'for a moment';
   /**
    * Open to other sites. `called`: their programs call it, in the name of nobody: no session is read, any origin is answered
    * (CORS), refusals are JSON. `framed`: the same, and their pages may show it in a frame.

@@ -6,7 +6,7 @@ import { lateFilingForm } from './late-filing.page.ts';
 import { downloadCall, printCall } from './print.page.tsx';
 
 export const callsRoutes: readonly Route[] = [
-  at('GET', '/appels/:slug', everybody(), showCall, { steady: true } as const),
+  at('GET', '/appels/:slug', everybody(), showCall, { steady: 'for a minute' }),
   at('GET', '/appels/:slug/imprimer', everybody(), printCall, { steady: true }),
   at('GET', '/appels/:slug/edition.pdf', everybody(), downloadCall),
   ...form('/appels/:slug/depot-tardif', those(callPermissions, 'call.publish'), lateFilingForm),

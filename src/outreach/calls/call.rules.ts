@@ -1,8 +1,7 @@
 // A call that gives a place. See docs/reference/place-calls.md.
 
 import type { Owner } from '#champions/public.ts';
-import { hasClosed } from '#intake/public.ts';
-import { allCallsPath, type CallTabPaths } from '#intake/public.ts';
+import { allCallsPath, type CallTabPaths, hasClosed } from '#intake/public.ts';
 import type { Grid } from '#jury/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { type Scope, scopedPath } from '#kit/context/scope.ts';

@@ -1,7 +1,7 @@
 // The form of a call, and the editor of its questionnaire.
 
-import { closingHourFault, closingRefusals, closingWords } from '#intake/public.ts';
 import { StartingForms } from '#intake/parts.tsx';
+import { closingHourFault, closingRefusals, closingWords } from '#intake/public.ts';
 import { type Grid, gridToCopy, readyGrid } from '#jury/public.ts';
 import { inLang, type Said } from '#kit/base/i18n.ts';
 import { present } from '#kit/base/result.ts';

@@ -1,5 +1,4 @@
 import type { CallListing, ListedCall } from '#intake/public.ts';
-import { civilDay } from '#kit/dates/instant.ts';
 import { callPath, juryKind, type PlaceCall, phaseOf } from './call.rules.ts';
 import { listCalls } from './queries.ts';
 

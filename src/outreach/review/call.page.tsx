@@ -1,9 +1,8 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { cohortPath } from '#champions/public.ts';
 import { type CallHead, callFrame, callPageWords, nextStepLink, signUpApproval } from '#intake/parts.tsx';
-import { type CallLink, type CallTabPaths, nextStepOf } from '#intake/public.ts';
+import { type CallLink, type CallTabPaths, closingText, nextStepOf } from '#intake/public.ts';
 import { decisionPath, juryPath, scoringProgress } from '#jury/public.ts';
-import { closingText } from '#intake/public.ts';
 import { inLang, untranslated } from '#kit/base/i18n.ts';
 import { isOffered } from '#kit/context/areas.ts';
 import { eachMandate, may } from '#kit/context/viewer.ts';

@@ -2,8 +2,8 @@ import { pendingSignUps } from '#intake/public.ts';
 import { decisionPath, hasFreedRoom, waitingLists } from '#jury/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { may, mayWithAny, type Viewer } from '#kit/context/viewer.ts';
-import { type KeyFigure, type Task, tab, type WorkspaceSource } from '#kit/http/workspace.ts';
+import { may, type Viewer } from '#kit/context/viewer.ts';
+import type { KeyFigure, Task, WorkspaceSource } from '#kit/http/workspace.ts';
 import { juryCallOf, openRequests } from '../applications/queries.ts';
 import { type Application, isUndecided } from '../calls/application.rules.ts';
 import {

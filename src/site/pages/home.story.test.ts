@@ -23,7 +23,16 @@ story('the example’s home page leads with figures that their source pages repe
   await publishEvent(await world.enter('mandate/territory-lead'), {});
   const visitor = world.visitor();
   const home = await visitor.get('/en');
-  assert.deepEqual(kindsOn(home), ['totals', 'calls', 'champions', 'map', 'rounds', 'events', 'posts', 'join']);
+  assert.deepEqual(kindsOn(home), [
+    'totals',
+    'calls',
+    'champions',
+    'map',
+    'rounds',
+    'events',
+    'posts',
+    'join',
+  ]);
   assert.equal(home.root.querySelector('[data-kind=events] li a')?.getAttribute('lang'), 'fr');
   assert.ok(home.root.querySelector('[data-kind=champions] img.logo'));
   const figures = home.root.querySelectorAll('.territory-figures a');

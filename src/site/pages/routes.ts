@@ -23,7 +23,7 @@ function editorRoutes(base: string, gate: Gate): Route[] {
 }
 
 export const pagesRoutes: readonly Route[] = [
-  at('GET', '/', everybody(), showPage('home'), steady),
+  at('GET', '/', everybody(), showPage('home'), { steady: 'for a minute' }),
   at('GET', '/programme', everybody(), showPage('programme'), steady),
   at('GET', '/territoire', everybody(), showPage('territory'), steady),
   at('GET', '/mentions-legales', everybody(), showPage('legal'), steady),
