@@ -5,6 +5,7 @@ import { convocationWorkspace } from '#council/convocations/workspace.page.ts';
 import { workspace as council } from '#council/overview/workspace.page.ts';
 import { workspace as events } from '#events/editing/overview.page.tsx';
 import { workspace as evidence } from '#evidence/editing/overview.page.tsx';
+import { closuresWorkspace } from '#funding/overview/closures.page.ts';
 import { workspace as funding } from '#funding/overview/workspace.page.ts';
 import { offered } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -40,6 +41,7 @@ export const sources: readonly WorkspaceSource[] = [
   council,
   convocationWorkspace,
   funding,
+  closuresWorkspace,
   site,
   champions,
   evidence,

@@ -7,7 +7,7 @@ export { type BooksVerdict, verifyBooks } from './audit/verification.queries.ts'
 export { grantListing } from './calls/listing.queries.ts';
 export { whyVoteApprovesNothing } from './committee/queries.ts';
 export { publishedCalls as readCalls, readEnvelopes } from './ledger/envelopes.queries.ts';
-export { type Application, type Award, isAward } from './model/application.rules.ts';
+export { type Application, type Award, isAward, presentName } from './model/application.rules.ts';
 export { awardTotals, lastResult, stateOf } from './model/application-state.rules.ts';
 export { type Call, callState } from './model/call.rules.ts';
 export { booksShown, type Envelope, type Standing, standings } from './model/envelope.rules.ts';

@@ -8,7 +8,7 @@ export { kindOf, sectorsOf, summaryIn } from './actors/display.rules.ts';
 export { type ActorFinder, actorFinder, namedActors, publicActorFinder } from './actors/finder.queries.ts';
 export { formerNames } from './actors/former-names.queries.ts';
 export { actorNames, actorSirens, holderOf, survivorOf } from './actors/lookup.queries.ts';
-export { slugInLink } from './actors/name-index.rules.ts';
+export { nameKey, slugInLink } from './actors/name-index.rules.ts';
 export { type SirenHolder, sharedSirenHolders } from './actors/shared-sirens.queries.ts';
 export { franceLayout } from './charts/france.rules.ts';
 export {
@@ -31,6 +31,7 @@ export {
 } from './companies/company.rules.ts';
 export { companyAddressees, readPeople } from './companies/people.queries.ts';
 export { type CompanyPerson, personName } from './companies/people.rules.ts';
+export { type PresentCompany, presentCompanies } from './companies/present.queries.ts';
 export { companyVisit, companyVisits } from './companies/reader.queries.ts';
 export { accessRequestsOf, findLinkHolder, type LinkHolder } from './companies/requests.queries.ts';
 export {

@@ -217,6 +217,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'core',
     'ledger',
     'calls',
+    'beneficiaries',
     'applications',
     'call-page',
     'applicants',

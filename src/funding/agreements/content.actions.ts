@@ -24,7 +24,7 @@ import {
 } from '../model/application.rules.ts';
 import { formatIdentity } from '../model/beneficiary.rules.ts';
 import { callCitation } from '../model/call.rules.ts';
-import { isForRegister, suppliedAidNumber } from '../model/de-minimis.rules.ts';
+import { grantEquivalent, isForRegister, suppliedAidNumber } from '../model/de-minimis.rules.ts';
 import type { DocumentContent } from '../model/document.rules.ts';
 import {
   type LetterParties,
@@ -218,13 +218,16 @@ function deMinimisSection(award: Award, lang: Lang, day: string): Section | Abse
   if (award.deMinimisCents === null) return null;
   const say = clausesIn(lang);
   const { limit, text } = deMinimisOn(day);
+  const equivalent = grantEquivalent(award, award.proposal.cents);
   const regulation = deMinimisRegulations[text as keyof typeof deMinimisRegulations][lang];
   return [
     documentWords.deMinimis[lang],
     say('deMinimis', { amount: award.proposal.cents, limit, text: regulation }),
     isForRegister(award) &&
       say('aidNumber', { text: award.known?.declaredAidNumber ?? suppliedAidNumber(award) }),
-    award.instrument !== 'grant' && say('faceValue'),
+    equivalent === null
+      ? award.instrument !== 'grant' && say('faceValue')
+      : say('grantEquivalent', { amount: equivalent }),
   ];
 }
 

@@ -141,6 +141,10 @@ export const clauses = {
     fr: 'Cette aide de {amount} est une aide de minimis, au sens du {text}. Une entreprise unique ne peut pas recevoir plus de {limit} d’aides de minimis sur trois ans. Déclarez cette aide lors de vos prochaines demandes.',
     en: 'This award of {amount} is de minimis aid under {text}. A single undertaking may not receive more than {limit} of de minimis aid over three years. Declare this award in your future applications.',
   },
+  grantEquivalent: {
+    fr: 'Son équivalent-subvention brut est de {amount}. C’est ce montant qui compte dans le plafond (art. 3 et 4 du règlement).',
+    en: 'Its gross grant equivalent is {amount}. This is the amount that counts towards the ceiling (art. 3 and 4 of the regulation).',
+  },
   faceValue: {
     fr: 'L’aide est comptée pour son montant nominal. Son équivalent-subvention brut n’est pas calculé ici.',
     en: 'The award is counted at face value. Its gross grant equivalent is not calculated here.',

@@ -8,6 +8,7 @@ import { balancesOn } from '../ledger/entries.queries.ts';
 import { partiesOf } from '../model/amendment.rules.ts';
 import type { Application, Award } from '../model/application.rules.ts';
 import { awardTotals } from '../model/application-state.rules.ts';
+import { legalUnitOf } from '../model/beneficiary.rules.ts';
 import { managerOn } from '../model/envelope.rules.ts';
 import { isInterested } from '../model/rights.rules.ts';
 import { type AmendmentRefusal, type Change, changeObstacles } from './rules.ts';
@@ -41,10 +42,11 @@ export async function amendmentObstacles(
   award: Award,
   change: Change,
 ): Promise<Objection<AmendmentRefusal>[]> {
+  const isOtherUnit = legalUnitOf(change.holder) !== legalUnitOf(award);
   const found = changeObstacles(
     award,
     change,
-    await countedWith(ctx, { ...award, ...change.holder }),
+    await countedWith(ctx, { ...award, ...change.holder, ...(isOtherUnit && { linkedSirens: null }) }),
     hand.today,
   );
   if (change.holder.organisationId !== award.organisationId) {

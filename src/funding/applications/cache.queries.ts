@@ -9,6 +9,7 @@ import { present } from '#kit/base/result.ts';
 import { replaceRows } from '#kit/cache/sorted-rows.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { among, idArray } from '#kit/db/parameters.ts';
+import { withCompanies } from '../beneficiaries/companies.queries.ts';
 import { readCalls } from '../ledger/envelopes.queries.ts';
 import type { Application } from '../model/application.rules.ts';
 import { type Call, callAt } from '../model/call.rules.ts';
@@ -31,17 +32,19 @@ const batchSize = 200;
 const readAll = cached({
   load: async (ctx: Db) => withNames(ctx, await withApplications(ctx, null, await allIds(ctx))),
   update: async (before, since, ctx) => {
-    const subjects = (await subjectsAfter(ctx, since)).filter(
-      (one) => !/^(register|jury|intake\/(note|check))\//.test(one),
-    );
-    if (subjects.length === 0) return before;
+    const written = await subjectsAfter(ctx, since);
+    const subjects = written.filter((one) => !/^(register|jury|intake\/(note|check))\//.test(one));
+    const current = written.some((one) => one.startsWith('register/'))
+      ? await withPresent(ctx, before)
+      : before;
+    if (subjects.length === 0) return current;
     const ids = await changedIds(
       ctx,
       subjects.filter((one) => one.startsWith('funding/')),
     );
     const changesNoName = subjects.every((one) => /^funding\/(application|entry)\//.test(one));
-    if (changesNoName) return withApplications(ctx, before, ids, before.calls);
-    return withNames(ctx, await withApplications(ctx, before, ids));
+    if (changesNoName) return withApplications(ctx, current, ids, before.calls);
+    return withPresent(ctx, await withNames(ctx, await withApplications(ctx, current, ids)));
   },
 });
 
@@ -80,7 +83,7 @@ async function withApplications(
       () => among('id', ids.slice(from, from + batchSize)),
       unchangedCalls,
     );
-    for (const one of batch)
+    for (const one of await withCompanies(ctx, batch))
       fresh.push({ ...one, call: calls.find((call) => isDeepStrictEqual(call, one.call)) ?? one.call });
     for (const [id, own] of await readApprovals(ctx, batch)) approvals.set(id, own);
   }
@@ -107,6 +110,12 @@ async function withNames(ctx: Db, kept: CachedApplications): Promise<CachedAppli
     return isSame && call === one.call ? one : { ...one, call, organisationName, departingTeam };
   });
   return { calls, approvals: kept.approvals, applications: current };
+}
+
+/** Reads the companies' present names and closures again. */
+async function withPresent(ctx: Db, kept: CachedApplications): Promise<CachedApplications> {
+  const applications = await withCompanies(ctx, kept.applications);
+  return applications === kept.applications ? kept : { ...kept, applications };
 }
 
 function byFiling(a: Application, b: Application): number {

@@ -5,7 +5,7 @@ import { Examination, notesSection } from '#intake/parts.tsx';
 import { type Desk, type NotedApplication, storedCompleteness } from '#intake/public.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { type Application, isImported } from '../model/application.rules.ts';
+import { type Application, isImported, presentName } from '../model/application.rules.ts';
 import { takesRequests } from '../model/application-state.rules.ts';
 import { applicationPath, applicationsPath } from '../model/paths.rules.ts';
 import { isInterested, mayQuestion, oversees, withAnyMandate } from '../model/rights.rules.ts';
@@ -28,7 +28,7 @@ export async function grantDesk(visit: Visit, rows: readonly Application[]): Pro
     mayRead: (one) => overseen.has(one.call.id) && !isInterested(hand, one),
     mayExamine: (viewer, one) => mayQuestion({ viewer, today: hand.today }, one),
     takes: (step, one) => (step === 'demande' ? takesRequests(one) : one.decision === null),
-    applicant: (one) => one.beneficiary,
+    applicant: (one) => presentName(one),
     calls: calls
       .filter(({ slug }) => slugs.length === 0 || slugs.includes(slug))
       .map((call) => ({ title: call.title[visit.lang], source: answerSource(call) })),

@@ -90,6 +90,7 @@ export function statementValues(statements: StoredStatements): Record<string, st
     asked: hundredthsText(statements.askedCents ?? null),
     cost: hundredthsText(costCents),
     deMinimis: hundredthsText(deMinimisCents),
+    linkedSirens: statements.linkedSirens?.replaceAll(' ', ', ') ?? '',
     ...Object.fromEntries(answers.map((text, rank) => [`answer${rank}`, text])),
   };
 }

@@ -2,7 +2,7 @@ import { sql } from 'kysely';
 import { callTabs } from '#intake/parts.tsx';
 import type { JuryApplication, JuryCall } from '#jury/public.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import { type Application, isImported } from '../model/application.rules.ts';
+import { type Application, isImported, presentName } from '../model/application.rules.ts';
 import type { Call } from '../model/call.rules.ts';
 import { managerOn } from '../model/envelope.rules.ts';
 import {
@@ -23,7 +23,7 @@ function juryApplicationOf(application: Application): JuryApplication {
   return {
     id,
     title,
-    applicant: beneficiary,
+    applicant: presentName(application),
     path: applicationPath(id),
     isOpen: decision === null,
     correction: correctedAt ? { at: correctedAt, path: `${exchangesPath(id)}#corrections` } : null,

@@ -11,8 +11,7 @@ import { PagedTable } from '#kit/ui/paged-table.tsx';
 import { callWords } from '../calls/messages.ts';
 import { reminderWords } from '../core/mail.messages.ts';
 import { fundingWords, totalNames } from '../core/messages.ts';
-import type { Application } from '../model/application.rules.ts';
-import { isImported } from '../model/application.rules.ts';
+import { type Application, isImported, presentName } from '../model/application.rules.ts';
 import { awardTotals, isOpenTo, stateOf, waitingReport } from '../model/application-state.rules.ts';
 import { type DebtStage, debtOf, publicDebt } from '../model/debt.rules.ts';
 import { finalAidOf, repaidOf } from '../model/final-aid.rules.ts';
@@ -192,7 +191,7 @@ export function ApplicationTable({ visit, id, caption, applications }: Props) {
       rows={applications}
       columns={[
         { head: w.project, cell: (one) => <a href={visit.href(applicationPath(one.id))}>{one.title}</a> },
-        { head: w.beneficiary, cell: (one) => one.beneficiary },
+        { head: w.beneficiary, cell: (one) => presentName(one) },
         {
           head: w.state,
           cell: (one) => (

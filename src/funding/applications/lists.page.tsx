@@ -8,6 +8,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import type { List, ListColumn } from '#kit/lists/list.ts';
 import { listView } from '#kit/lists/list-view.tsx';
 import { page } from '#kit/ui/page.tsx';
+import { beneficiaryColumn, filedName } from '../beneficiaries/beneficiary.component.tsx';
 import { callWords } from '../calls/messages.ts';
 import { fundingTabs } from '../core/layout.component.tsx';
 import { actsDone, fundingWords, totalNames } from '../core/messages.ts';
@@ -61,6 +62,7 @@ export async function applicationsList(visit: Visit): Promise<DeskList<Applicati
         }))
       : [],
     empty: { title: w.none, text: w.noneHint, action: { path: callsPath, label: w.seeCalls } },
+    alsoSearched: filedName,
     recipients: applicantRecipients(visit, (one: Application) => one),
   };
   return deskList(visit, list, { ...(await grantDesk(visit, rows)), waiting: waitlisted.positions });
@@ -86,6 +88,7 @@ export async function awardsList(visit: Visit): Promise<List<Application>> {
       text: w.noAwardHint,
       action: { path: applicationsPath, label: w.seeApplications },
     },
+    alsoSearched: filedName,
     recipients: applicantRecipients(visit, (one: Application) => one),
   };
 }
@@ -117,7 +120,7 @@ function columnsOf(
       value: (one) => one.title,
       cell: (one) => <a href={visit.href(applicationPath(one.id))}>{one.title}</a>,
     },
-    { type: 'text', id: 'beneficiaire', head: names.beneficiary, value: (one) => one.beneficiary },
+    beneficiaryColumn(visit, (one: Application) => one),
     { type: 'text', id: 'siret', head: 'SIRET', value: (one) => one.siret, exportOnly: true },
     {
       type: 'choice',

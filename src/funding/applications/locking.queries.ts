@@ -15,9 +15,9 @@ import { readSequels } from './rows.queries.ts';
 export interface Held {
   readonly db: ReadDb;
   readonly application: Application;
-  /** All that its legal unit was awarded. */
+  /** The awards among `counted`. */
   readonly awards: () => Promise<Award[]>;
-  /** The applications of its legal unit that `ceilingsPassed` counts. */
+  /** The applications that `ceilingsPassed` counts. */
   readonly counted: () => Promise<Application[]>;
   readonly orders: () => Promise<Order[]>;
 }
@@ -27,9 +27,10 @@ export interface HeldInQueue extends Held {
   readonly relatedAccounts: () => Promise<RelatedAccount[]>;
 }
 
-/** Its legal unit, and the one to which a draft amendment would move it. */
+/** Its legal unit, the one to which a draft amendment would move it, and its linked units if they were read. */
 export function legalUnitsOf(application: Application): string[] {
-  return [...new Set([application, awaitingDecision(application)].map(legalUnitOf))];
+  const own = [application, awaitingDecision(application)].map(legalUnitOf);
+  return [...new Set([...own, ...(application.linkedUnits ?? [])])];
 }
 
 export async function lockLegalUnits(tx: Tx, units: readonly string[]): Promise<void> {

@@ -30,6 +30,7 @@ export const applicationWords = {
   rehearsalBooks: { fr: 'D’essai', en: 'Practice' },
   notManaged: { fr: 'vous ne gérez pas cette enveloppe', en: 'you do not manage this budget' },
   late: { fr: 'En retard', en: 'Late' },
+  filedAs: { fr: 'Nom dans les documents', en: 'Name in the documents' },
   manager: { fr: 'En attente du gestionnaire', en: 'Waiting for the manager' },
   applicant: { fr: 'En attente du bénéficiaire', en: 'Waiting for the beneficiary' },
   nobody: { fr: 'Terminés', en: 'Finished' },

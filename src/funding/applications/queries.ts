@@ -4,6 +4,7 @@ import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { prepared } from '#kit/db/connection.ts';
 import { among, idArray } from '#kit/db/parameters.ts';
+import { ofUndertaking, withLinkedUnits } from '../beneficiaries/linked-units.queries.ts';
 import { type Application, type Award, isAward } from '../model/application.rules.ts';
 import { legalUnitOf } from '../model/beneficiary.rules.ts';
 import type { Call } from '../model/call.rules.ts';
@@ -97,28 +98,38 @@ export async function awardsTo(ctx: Db, ...units: readonly string[]): Promise<Aw
   return (await applicationsOfUnits(ctx, units, isAwarded)).filter(isAward);
 }
 
-/** What `ceilingsPassed` counts: the legal unit's awards, and its other de minimis declarations if this application has one. */
+/** What `ceilingsPassed` counts: the legal unit's awards and, if this application declares de minimis aid, its single undertaking's applications. */
 export function countedWith(ctx: Db, application: Application): Promise<Application[]> {
-  const unit = legalUnitOf(application);
-  return application.deMinimisCents === null ? awardsTo(ctx, unit) : applicationsOfUnits(ctx, [unit]);
+  if (application.deMinimisCents === null) return awardsTo(ctx, legalUnitOf(application));
+  const { linkedUnits: _, ...unlinked } = application;
+  return countedTogether(ctx.db, [unlinked])(unlinked);
 }
 
 /** The first statement of `countedTogether`, for a caller that sends it ahead. */
 export function countedIds(ctx: Db, applications: readonly Application[]): Promise<string[]> {
   const declares = applications.some((one) => one.deMinimisCents !== null);
-  return idsOfUnits(ctx, new Set(applications.map(legalUnitOf)), declares ? sql`true` : isAwarded);
+  const units = applications.flatMap((one) => [legalUnitOf(one), ...(one.linkedUnits ?? [])]);
+  return idsOfUnits(ctx, new Set(units), declares ? sql`true` : isAwarded);
 }
 
 /** `countedWith` for each of these applications. The first call reads for all of them. */
 export function countedTogether(
   db: Ctx['db'],
   applications: readonly Application[],
-  ids = (): Promise<string[]> => countedIds({ db }, applications),
+  idsSentAhead?: () => Promise<string[]>,
 ): (one: Application) => Promise<Application[]> {
-  let byUnit: Map<string, Application[]> | undefined;
+  const read = async (): Promise<(one: Application) => Application[]> => {
+    const linked = await withLinkedUnits({ db }, applications);
+    const isComplete = linked.every((one, rank) => one === applications[rank] || !one.linkedUnits?.length);
+    const ids = await (idsSentAhead && isComplete ? idsSentAhead() : countedIds({ db }, linked));
+    const byUnit = Map.groupBy(await applicationsById({ db }, ids), legalUnitOf);
+    const byId = new Map(linked.map((one) => [one.id, one]));
+    return (one) => ofUndertaking(byId.get(one.id) ?? one, byUnit);
+  };
+  let countedFor: ReturnType<typeof read> | undefined;
   return async (one) => {
-    byUnit ??= Map.groupBy(await applicationsById({ db }, await ids()), legalUnitOf);
-    return byUnit.get(legalUnitOf(one)) ?? [];
+    countedFor ??= read();
+    return (await countedFor)(one);
   };
 }
 

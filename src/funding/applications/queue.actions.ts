@@ -8,14 +8,15 @@ import { type Accepted, recordTogether } from '#journal/record-together.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import { prepared } from '#kit/db/connection.ts';
-import { sendAhead, type Tx } from '#kit/db/database.ts';
+import { readOnly, sendAhead, type Tx } from '#kit/db/database.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import type { Objection } from '#kit/http/objection.ts';
 import type { MailAttachment } from '#people/writes.ts';
+import { withLinkedUnits } from '../beneficiaries/linked-units.queries.ts';
 import { type Books, bookEntries, type LedgerRefusal, ledgerConstraints } from '../ledger/booking.rules.ts';
 import { holdEnvelopes, readBooks } from '../ledger/locking.queries.ts';
 import { insertEntries } from '../ledger/record.actions.ts';
-import { isOtherHolder } from '../model/amendment.rules.ts';
+import { isOtherHolder, pendingAmendment } from '../model/amendment.rules.ts';
 import type { Application } from '../model/application.rules.ts';
 import { documentFileNames } from '../model/document.rules.ts';
 import { entryEvent, type SignedPosting } from '../model/entry.rules.ts';
@@ -106,14 +107,16 @@ type Answer<Code extends string> = Promise<Result<readonly JournalEvent[], Objec
 
 /**
  * Queues an action on an application, all or nothing, and answers after the commit. The caller has checked the permission.
- * Two actions for one legal unit never share a batch, since its ceilings count both.
+ * Two actions for one legal unit, or two awards to linked ones, never share a batch, since its ceilings count both.
  */
-export function enqueueForApplication<Code extends string>(
+export async function enqueueForApplication<Code extends string>(
   hand: ActionContext,
-  application: Application,
+  seen: Application,
   sent: Sent,
   plan: ApplicationJob<Code>['plan'],
 ): Answer<Code> {
+  const mayGrantAid = (seen.proposal && !seen.decision) || pendingAmendment(seen);
+  const [application = seen] = mayGrantAid ? await withLinkedUnits(hand.ctx, [seen]) : [];
   // A queue mixes all kinds of jobs, but each gets only its own refusals and the ledger's.
   return enqueue(hand.ctx, {
     key: application.call.envelope.id,
@@ -156,16 +159,27 @@ export async function runJobs(
   tx: Tx,
   jobs: readonly ApplicationJob[],
 ): Promise<Map<ApplicationJob, Awaited<Answer<string>>>> {
-  const line = jobs.map((job) => ({ job, act: { apart: legalUnitsOf(job.application) } }));
+  const linked = await withLinkedUnits(
+    { db: readOnly(tx) },
+    jobs.map((job) => job.application),
+  );
+  const line = jobs.map((given, rank) => {
+    const application = linked[rank] ?? given.application;
+    return { given, job: { ...given, application }, act: { apart: legalUnitsOf(application) } };
+  });
   // All at once, since locks taken batch by batch would not be in everybody's order.
   await lockLegalUnits(tx, [...new Set(line.flatMap((one) => one.act.apart))]);
   const answers = new Map<ApplicationJob, Awaited<Answer<string>>>();
   while (line.length > 0) {
-    const next = nextBatch(line).map((one) => one.job);
-    const batch = await planBatch(tx, null, next);
-    const accepted = next.flatMap((job) => {
+    const next = nextBatch(line);
+    const batch = await planBatch(
+      tx,
+      null,
+      next.map((one) => one.job),
+    );
+    const accepted = next.flatMap(({ given, job }) => {
       const booked = bookJob(batch, job);
-      answers.set(job, booked.ok ? ok(booked.value.events) : booked);
+      answers.set(given, booked.ok ? ok(booked.value.events) : booked);
       return booked.ok ? booked.value.rows : [];
     });
     if (accepted.length > 0) await writeBatch(tx, accepted, batch);

@@ -4,7 +4,7 @@ import { mayWithAny } from '#kit/context/viewer.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { List } from '#kit/lists/list.ts';
 import { addressesByOrganisation } from '#people/public.ts';
-import type { Application } from '../model/application.rules.ts';
+import { type Application, presentName } from '../model/application.rules.ts';
 import { fundingPermissions, isInterested, keepsBooks, manages } from '../model/rights.rules.ts';
 import { applicationWords } from './messages.ts';
 
@@ -29,7 +29,7 @@ export function applicantRecipients<Row>(
       fundingPermissions['funding.apply'],
     );
     return applications.map((one) => ({
-      name: one.beneficiary,
+      name: presentName(one),
       organisation: one.organisationName,
       addresses: addresses.get(one.organisationId) ?? [],
       excluded: excluded(one),

@@ -9,12 +9,14 @@ import type { Answers, Texts } from '#kit/questionnaire/answers.ts';
 import type { Filling } from '#kit/questionnaire/filling.ts';
 import { siretNote } from '#kit/questionnaire/filling-view.tsx';
 import { questionnaireField } from '#kit/questionnaire/form-fields.ts';
+import { sirensField } from '../beneficiaries/sirens-field.component.ts';
 import { deMinimisOn, shareOf } from '../calls/ceilings.rules.ts';
 import { callWords } from '../calls/messages.ts';
 import { fundingWords, instrumentNames } from '../core/messages.ts';
 import { type Request, storedStatements } from '../model/application.rules.ts';
 import { type Identity, identityOf } from '../model/beneficiary.rules.ts';
 import type { Call, CallRules } from '../model/call.rules.ts';
+import { hasGrantEquivalent } from '../model/de-minimis.rules.ts';
 import { identityQuestions } from './abroad.component.tsx';
 import { statementValues } from './forms.rules.ts';
 
@@ -71,6 +73,7 @@ export function requestField({ rules }: Call, asking: Asking): FormField<Request
       ...ask.section(fundingWords.project, what, { kind: 'group' }),
       ...ask.section(w.checklist, { answers }, { kind: 'group', hint: w.answerHint }),
       deMinimisCents,
+      linkedSirens: orFiled(linkedSirensField(rules), (one) => one.linkedSirens ?? null),
       replies,
     })
     .check(({ askedCents, track: rank }) => outsideTrack(askedCents, rules.tracks[rank]))
@@ -79,12 +82,20 @@ export function requestField({ rules }: Call, asking: Asking): FormField<Request
       const limit = shareOf(costCents, share);
       return amount > limit && { field: 'cost', code: 'OVER_COST_SHARE', amount, limit, share };
     })
-    .check(({ askedCents, deMinimisCents: received }) => {
-      const amount = askedCents + (received ?? 0n);
+    .check(({ askedCents, instrument: kind, deMinimisCents: received }) => {
+      // Only the manager can tell how much of a loan counts.
+      const amount = (hasGrantEquivalent(kind) ? 0n : askedCents) + (received ?? 0n);
       const isOver = received !== null && amount > ceiling.limit;
       return isOver && { ...ceiling, field: 'deMinimis', code: 'OVER_DE_MINIMIS', amount };
     })
     .map(({ identity, ...statements }): Request => ({ ...statements, ...identity }));
+}
+
+function linkedSirensField({ demands }: CallRules): FormField<string | null> {
+  if (!demands.includes('de_minimis')) return ask.fixed(null);
+  return sirensField(callWords.linkedSirens, callWords.linkedSirensHint).map(
+    (sirens) => sirens.join(' ') || null,
+  );
 }
 
 function identityField({ lang, filling }: Asking): FormField<Identity> {

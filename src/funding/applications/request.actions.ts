@@ -59,7 +59,15 @@ export async function fileApplication(
     const [request, ownFields] = [filedRequest(call, sent.values), ownFieldsOf(call.rules)];
     faults.push(...missingFiles(request, ownFields, files, lang));
     if (faults.length > 0) return refuse(...faults);
-    const { askedCents, costCents, deMinimisCents, answers, replies, ...said } = sent.values;
+    const {
+      askedCents,
+      costCents,
+      deMinimisCents,
+      linkedSirens = null,
+      answers,
+      replies,
+      ...said
+    } = sent.values;
     await tx
       .withTables<FundingTables>()
       .insertInto('funding.application')
@@ -73,6 +81,7 @@ export async function fileApplication(
         asked_cents: askedCents,
         cost_cents: costCents,
         de_minimis_cents: deMinimisCents,
+        linked_sirens: linkedSirens,
         answers: JSON.stringify(answers),
         on_day: hand.today,
         at: received,

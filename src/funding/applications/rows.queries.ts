@@ -33,6 +33,7 @@ type Sequel = Pick<
   | 'valuations'
   | 'entries'
   | 'deMinimisCheck'
+  | 'deMinimisBasis'
   | 'amendments'
   | 'recoveries'
   | 'insolvency'
@@ -63,6 +64,8 @@ const columns = `
   ${all(`select on_day as day, id, iban, holder, details, given_by as "givenBy" from funding.bank_account ${its} order by seq`)} as accounts,
   ${one(`select on_day as day, reason, highest_cents as "highestCents", counted_cents as "countedCents"
     from funding.de_minimis_check ${its} order by seq desc limit 1`)} as "deMinimisCheck",
+  ${one(`select on_day as day, reason, added, excluded, instrument, face_cents as "faceCents", equivalent_cents as "equivalentCents"
+    from funding.de_minimis_basis ${its} order by seq desc limit 1`)} as "deMinimisBasis",
   ${all(`select on_day as day, cents, method from funding.valuation ${its} order by on_day, seq`)} as valuations,
   ${all(`select id, kind, said, results, replies, on_day as day, tranche_id as "trancheId", spent_cents as "spentCents", costs,
       ${all(`select version, rejections, reasons, entry_key as "entryKey", recovery_id as "recoveryId", on_day as day, at
@@ -197,7 +200,7 @@ export async function readApplications(
     .withTables<FundingTables>()
     .selectFrom('funding.application as application')
     .select(['id', 'call_id', 'beneficiary', 'siret', 'territory', 'title', 'description', 'track'])
-    .select(['country', 'registration', 'serial'])
+    .select(['country', 'registration', 'serial', 'linked_sirens as linkedSirens'])
     .select(['instrument', 'answers', 'organisation_id as organisationId', 'on_day as filedOn'])
     .select(['asked_cents as askedCents', 'cost_cents as costCents', 'de_minimis_cents as deMinimisCents'])
     .select([organisationName.as('organisationName'), departingTeam.as('departingTeam')])

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
-import type { Application } from '../model/application.rules.ts';
+import { type Application, presentName } from '../model/application.rules.ts';
 import { exchangesPath } from '../model/paths.rules.ts';
 
 export const unansweredWords = {
@@ -28,10 +28,10 @@ export function UnansweredNotice({ visit, applications }: Props): VNode | null {
       text={unansweredWords.unansweredText[visit.lang]}
     >
       <ul>
-        {waiting.map(({ id, title, beneficiary }) => (
+        {waiting.map(({ id, title, ...named }) => (
           <li key={id}>
             <a href={visit.href(exchangesPath(id))}>
-              {title} ({beneficiary})
+              {title} ({presentName(named)})
             </a>
           </li>
         ))}

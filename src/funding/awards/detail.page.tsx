@@ -31,6 +31,8 @@ import { applicationWords, stepDone } from '../applications/messages.ts';
 import { findApplication } from '../applications/queries.ts';
 import { downloadNamed } from '../applications/section.component.tsx';
 import { waitlistedAmong } from '../applications/waiting.queries.ts';
+import { CompanyNotice } from '../beneficiaries/beneficiary.component.tsx';
+import { withCompanies } from '../beneficiaries/companies.queries.ts';
 import { callCrumbs } from '../calls/call.component.tsx';
 import { callWords } from '../calls/messages.ts';
 import { committeeOf, isKeptOut } from '../committee/queries.ts';
@@ -38,10 +40,16 @@ import { rehearsalNotice } from '../core/layout.component.tsx';
 import { fundingWords, instrumentNames, totalNames } from '../core/messages.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
 import { DoneNotice } from '../core/selection.page.tsx';
-import { deMinimisNotice } from '../de-minimis/notice.component.tsx';
+import { deMinimisNotices } from '../de-minimis/notice.component.tsx';
 import { EntryTable } from '../ledger/entries.component.tsx';
 import { ledgerSource, TotalFigures } from '../ledger/position.component.tsx';
-import { type Application, type Award, isAward, isImported } from '../model/application.rules.ts';
+import {
+  type Application,
+  type Award,
+  isAward,
+  isImported,
+  presentName,
+} from '../model/application.rules.ts';
 import { acceptedReports, awardTotals } from '../model/application-state.rules.ts';
 import { callCitation } from '../model/call.rules.ts';
 import { minutesPath } from '../model/committee.rules.ts';
@@ -174,7 +182,9 @@ async function decisionFiles(reading: Reading, partiesLink: VNode | null): Promi
 /** The application at this address, as this person may read it; « introuvable » when they may not know of it. */
 export async function readingOf(visit: Visit): Promise<Reading> {
   const hand = actionContextOf(visit);
-  const application = found(await findApplication(hand, visit.params['id']));
+  const filed = found(await findApplication(hand, visit.params['id']));
+  const [application = filed] =
+    visit.request.method === 'POST' ? [] : await withCompanies(visit.ctx, [filed]);
   return {
     visit,
     application,
@@ -235,7 +245,7 @@ export const showApplication: Screen = async (visit) => {
   const parties = await partiesParts(reading);
   return page(visit, {
     title: application.title,
-    heading: { kicker: `${instrumentNames[application.instrument][lang]}, ${application.beneficiary}` },
+    heading: { kicker: `${instrumentNames[application.instrument][lang]}, ${presentName(application)}` },
     crumbs: callCrumbs(lang, application.call),
     notice: rehearsalNotice(application.call.envelope.standing, visit.lang),
     actions: await applicationActions(reading, obstacle === null),
@@ -263,7 +273,8 @@ export const showApplication: Screen = async (visit) => {
         )}
         {hasConflict && <Notice kind="info" text={conflictOfInterest(application.organisationName)[lang]} />}
         {obstacle && <Notice kind="info" text={worded(fundingRefusals[obstacle.code], obstacle, lang)} />}
-        {await deMinimisNotice(reading)}
+        <CompanyNotice visit={visit} application={application} isOverseer={reader === 'overseer'} />
+        {await deMinimisNotices(reading)}
         {accounts && <AccountNotice visit={visit} accounts={accounts} award={application} />}
         {award && reader !== 'public' && (
           <SectionLinks

@@ -18,7 +18,7 @@ import { UnansweredNotice } from '../applications/unanswered.component.tsx';
 import { callCrumbs } from '../calls/call.component.tsx';
 import { pathAfter, withNextButton } from '../core/next-file.component.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
-import { deMinimisNotice } from '../de-minimis/notice.component.tsx';
+import { deMinimisNotices } from '../de-minimis/notice.component.tsx';
 import { entryQuestions } from '../ledger/entries.component.tsx';
 import { type Application, isAward } from '../model/application.rules.ts';
 import { isOpenTo, type Step, stateOf, steps } from '../model/application-state.rules.ts';
@@ -105,7 +105,7 @@ export function stepForm(
         notice:
           step === 'agree' || step === 'sendCopy'
             ? (await partiesParts(reading)).notice
-            : (step === 'propose' || step === 'award') && (await deMinimisNotice(reading)),
+            : (step === 'propose' || step === 'award') && (await deMinimisNotices(reading)),
         partiesNotice: step === 'reviewCopy' && (await incompleteAgreementNotice(reading)),
         accountNotice: (step === 'reviewCopy' || step === 'review') && (await accountNotice(reading)),
         nextPath: await nextPathOf(hand, reading.application, step),

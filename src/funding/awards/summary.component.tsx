@@ -1,6 +1,7 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatNumber, formatShare } from '#kit/base/numbers.ts';
+import { formatSiren } from '#kit/base/siren.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { worded } from '#kit/http/objection.ts';
 import { AnswersView } from '#kit/questionnaire/reading/answers-view.tsx';
@@ -16,7 +17,7 @@ import { leverageOf } from '../calls/ceilings.rules.ts';
 import { callWords, demandNames } from '../calls/messages.ts';
 import { conditionSaid } from '../calls/schedule.messages.ts';
 import { fundingWords } from '../core/messages.ts';
-import { isImported, type Report } from '../model/application.rules.ts';
+import { isImported, presentName, type Report } from '../model/application.rules.ts';
 import { type TrancheNow, tranchesNow } from '../model/application-state.rules.ts';
 import { formatIdentity } from '../model/beneficiary.rules.ts';
 import { costsOf } from '../model/costs.rules.ts';
@@ -129,8 +130,11 @@ export function RequestFacts({ visit: { lang }, application: one, reader }: Read
       <TypedText text={one.description} />
       <dl class="facts">
         <Fact term={fundingWords.beneficiary[lang]}>
-          {one.beneficiary}, {formatIdentity(one, lang)}
+          {presentName(one)}, {formatIdentity(one, lang)}
         </Fact>
+        {presentName(one) !== one.beneficiary && (
+          <Fact term={applicationWords.filedAs[lang]}>{one.beneficiary}</Fact>
+        )}
         <Fact term={fundingWords.territory[lang]}>{one.territory}</Fact>
         {!isImported(one) && (
           <>
@@ -153,6 +157,9 @@ export function RequestFacts({ visit: { lang }, application: one, reader }: Read
         )}
         {reader !== 'public' && !isImported(one) && one.deMinimisCents !== null && (
           <Fact term={w.deMinimis}>{formatAmount(one.deMinimisCents, lang)}</Fact>
+        )}
+        {reader !== 'public' && one.linkedSirens && (
+          <Fact term={w.linkedSirens}>{one.linkedSirens.split(' ').map(formatSiren).join(', ')}</Fact>
         )}
       </dl>
     </section>

@@ -14,7 +14,7 @@ import {
 import { awardTotals } from '../model/application-state.rules.ts';
 import { legalUnitOf } from '../model/beneficiary.rules.ts';
 import type { Call, Threshold } from '../model/call.rules.ts';
-import { aidAmount, aidRepaid } from '../model/de-minimis.rules.ts';
+import { aidAmount, aidRepaid, countedAid } from '../model/de-minimis.rules.ts';
 import { balancesAfter } from '../model/entry.rules.ts';
 
 /** So many hundredths of a per cent of an amount, rounded down: a ceiling is never passed by rounding. */
@@ -101,14 +101,17 @@ function grantedSince(award: Award, since: string): Cents {
 export interface DeMinimisCount {
   /** The awards in these books over three years, plus what this application declares or the manager established. */
   readonly total: Cents;
-  /** The application of the same legal unit that declares the most, if that is more than this one does. */
+  /** How much of `total` was awarded to linked companies. */
+  readonly linked: Cents;
+  /** The application of the same undertaking that declares the most, if that is more than this one does. */
   readonly higher: Application | null;
   /** How much of that declaration is not in `total`, as long as the manager has not explained it. */
   readonly unexplained: Cents;
 }
 
 /**
- * The de minimis aid that a beneficiary has received apart from this application; null if its call asks for no declaration.
+ * The de minimis aid that a beneficiary and its linked companies have received apart from this application (regulation 2023/2831,
+ * art. 2(2) and 3(2)); null if its call asks for no declaration.
  * A declaration gives no dates, so all of it may still count until three years after it was made.
  */
 export function deMinimisCount(
@@ -119,9 +122,13 @@ export function deMinimisCount(
   const { id, deMinimisCents: declared, deMinimisCheck: check } = application;
   if (declared === null) return null;
   const { since } = deMinimisOn(day);
-  const others = ofBeneficiary(application, all).filter(
+  const { standing } = application.call.envelope;
+  const linked = all.filter((one) => one.isLinked && one.call.envelope.standing === standing);
+  const others = [...ofBeneficiary(application, all), ...linked].filter(
     (one) => one.id !== id && one.deMinimisCents !== null,
   );
+  const aidOf = (some: readonly Application[]): Cents =>
+    sumCents(some.filter(isAward).map((one) => countedAid(one, grantedSince(one, since))));
   const [higher = null] = others
     .filter(
       (one) => !isImported(application) && one.filedOn >= since && (one.deMinimisCents ?? 0n) > declared,
@@ -131,7 +138,8 @@ export function deMinimisCount(
   const highest = higher?.deMinimisCents ?? 0n;
   const isExplained = highest <= counted || (check !== null && highest <= check.highestCents);
   return {
-    total: counted + sumCents(others.filter(isAward).map((one) => grantedSince(one, since))),
+    total: counted + aidOf(others),
+    linked: aidOf(others.filter((one) => one.isLinked)),
     higher,
     unexplained: isExplained ? 0n : highest - counted,
   };
@@ -141,7 +149,6 @@ export type CeilingRefusal = 'OVER_CAP' | 'OVER_DE_MINIMIS' | 'DE_MINIMIS_UNEXPL
 
 /**
  * The ceilings that count what the beneficiary has already received: the cap of the track, de minimis, the fund's stake (FND-03, FND-06).
- * A loan or a stake counts at its face value, which is never less than its grant equivalent.
  */
 export function ceilingsPassed(
   application: Application,
@@ -163,7 +170,7 @@ export function ceilingsPassed(
   const received = deMinimisCount(application, others, day);
   if (received) {
     const { limit, text } = deMinimisOn(day);
-    const amount = terms.cents - aidRepaid(application) + received.total;
+    const amount = countedAid(application, terms.cents - aidRepaid(application)) + received.total;
     if (amount > limit) found.push({ field: null, code: 'OVER_DE_MINIMIS', amount, limit, text });
     // No amount: the other declaration may be in an envelope that this manager cannot read.
     else if (amount + received.unexplained > limit)

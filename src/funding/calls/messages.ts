@@ -165,6 +165,11 @@ export const callWords = {
     fr: 'Total en euros depuis le {day}, entreprises liées comprises. Saisissez 0 si vous n’en avez pas reçu. Plafond : {limit} (règlement (UE) {text}).',
     en: 'In euros, since {day}, including linked enterprises. Enter 0 if there is none. Ceiling: {limit} (Regulation (EU) {text}).',
   },
+  linkedSirens: { fr: 'SIREN des entreprises liées', en: 'SIRENs of linked companies' },
+  linkedSirensHint: {
+    fr: 'Celles qui vous contrôlent ou que vous contrôlez, directement ou non, et celles qui ont la même société mère. Le plafond de minimis vaut pour elles et vous ensemble (règlement (UE) 2023/2831, art. 2, § 2). Séparez les numéros par des virgules.',
+    en: 'Those that control you or that you control, directly or not, and those with the same parent company. The de minimis ceiling applies to them and you together (Regulation (EU) 2023/2831, art. 2(2)). Separate the numbers with commas.',
+  },
   attests: {
     fr: 'J’atteste que ces déclarations sont exactes',
     en: 'I certify that these statements are true',

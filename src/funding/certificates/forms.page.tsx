@@ -9,6 +9,7 @@ import { withSelection } from '#kit/lists/rows.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { fundingWords, selectionWords } from '../core/messages.ts';
 import { selectionForm } from '../core/selection.page.tsx';
+import { presentName } from '../model/application.rules.ts';
 import {
   type CertificateStep,
   certificateStepPath,
@@ -146,7 +147,7 @@ const mandateForm = stepForm('mandate', recordMandates, ({ lang }, orders) => {
     questions: orders.map((one) => ({
       ...number,
       name: numberField(one),
-      label: `${one.award.beneficiary}, ${one.award.title}, ${fundingWords.tranche[lang].toLowerCase()} ${one.rank}`,
+      label: `${presentName(one.award)}, ${one.award.title}, ${fundingWords.tranche[lang].toLowerCase()} ${one.rank}`,
       optional: true,
     })),
   };

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
-import type { Application } from '../model/application.rules.ts';
+import { type Application, presentName } from '../model/application.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
 import { selectionWords } from './messages.ts';
 
@@ -32,7 +32,7 @@ export function LeftOut({
       {sorted.slice(0, shownMax).map(({ award, reason }, rank) => (
         <li key={rank}>
           <a href={visit.href(applicationPath(award.id))}>
-            {award.title} ({award.beneficiary})
+            {award.title} ({presentName(award)})
           </a>
           . {reason}
         </li>

@@ -216,6 +216,10 @@ export const fundingRefusals = {
     fr: 'Le montant à payer est de {amount}, mais l’appel finance au plus {share} des dépenses justifiées. Vous pouvez encore payer {limit}.',
     en: 'The amount to pay is {amount}, but the call funds at most {share} of the documented costs, so only {limit} can still be paid.',
   },
+  LINKED_SIREN_INVALID: {
+    fr: '« {text} » n’est pas un SIREN. Saisissez neuf chiffres pour chaque entreprise, séparés par des virgules.',
+    en: '“{text}” is not a SIREN. Enter nine digits for each company, separated by commas.',
+  },
   OVER_DE_MINIMIS: {
     fr: 'Les aides de minimis atteindraient {amount} sur trois ans ; le plafond est de {limit} (règlement (UE) {text}, art. 3).',
     en: 'De minimis aid would reach {amount} over three years; the ceiling is {limit} (Regulation (EU) {text}, art. 3).',

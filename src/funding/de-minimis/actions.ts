@@ -116,7 +116,8 @@ export const markDeclared = aidsAction('de_minimis.declared', (hand, aids, { for
     if (numbers.has(number) || (looksSupplied(number) && number !== supplied && number !== aid.number))
       read.object(field, 'AID_NUMBER_TAKEN');
     numbers.add(number);
-    return { application_id: id, declared_on: day, aid_number: number, cents: aid.cents, at: hand.ctx.now() };
+    const amounts = { cents: aid.cents, equivalent_cents: aid.equivalent };
+    return { application_id: id, declared_on: day, aid_number: number, ...amounts, at: hand.ctx.now() };
   });
   return read.result(rows);
 });

@@ -46,7 +46,7 @@ onPeople('a lower declaration needs a reason, and each aid is declared to the re
   for (const format of ['xlsx', 'csv'] as const) {
     const [row = {}] = await exported(manager, await manager.get(deMinimisPath), format);
     assert.equal(row[w.sector.fr], '62.10');
-    assert.deepEqual(Object.entries(row).at(-1), [w.sectorVersion.fr, 'NACE Rev. 2.1']);
+    assert.deepEqual(Object.entries(row).at(-2), [w.sectorVersion.fr, 'NACE Rev. 2.1']);
   }
   const [one, two] = [first, second].map((path) => `number-${path.split('/').at(-1)}`);
   const all = `${deMinimisPath}/selection/declaration?selection=tout`;

@@ -44,4 +44,5 @@ export const aidExportNames = {
   declaration: { fr: 'Date de la déclaration', en: 'Date declared' },
   numero: { fr: 'Numéro de l’aide', en: 'Aid number' },
   'version-nace': { fr: 'Version de la NACE', en: 'NACE version' },
+  equivalent: { fr: 'Équivalent-subvention brut', en: 'Gross grant equivalent' },
 } as const satisfies ExportNames;

@@ -11,9 +11,13 @@ export const differenceWords = {
     fr: 'Le même bénéficiaire a déclaré {amount} le {day}.',
     en: 'The same beneficiary declared {amount} on {day}.',
   },
+  otherLinked: {
+    fr: 'Une entreprise liée a déclaré {amount} le {day}.',
+    en: 'A linked company declared {amount} on {day}.',
+  },
   otherHidden: {
-    fr: 'Le même bénéficiaire a déclaré un montant plus élevé au cours des trois dernières années, pour une enveloppe que vous ne gérez pas. L’opérateur peut voir ce montant.',
-    en: 'In the last three years, the same beneficiary declared a higher amount when applying to a budget that you do not manage. The operator can see that amount.',
+    fr: 'Le même bénéficiaire, ou une entreprise liée, a déclaré un montant plus élevé au cours des trois dernières années, pour une enveloppe que vous ne gérez pas. L’opérateur peut voir ce montant.',
+    en: 'In the last three years, the same beneficiary or a linked company declared a higher amount when applying to a budget that you do not manage. The operator can see that amount.',
   },
   total: {
     fr: 'Avec le montant le plus élevé et cette aide, le total sur trois ans serait de {amount}, pour un plafond de {limit}.',
@@ -42,15 +46,55 @@ export const differenceWords = {
   },
 } as const;
 
+export const countWords = {
+  title: { fr: 'Calcul de minimis', en: 'De minimis calculation' },
+  total: {
+    fr: 'Avec cette aide, le total sur trois ans est de {amount}, pour un plafond de {limit} (règlement (UE) {text}, art. 3, § 2).',
+    en: 'With this aid, the three-year total is {amount}; the ceiling is {limit} (Regulation (EU) {text}, art. 3(2)).',
+  },
+  linked: {
+    fr: 'Dont {amount} attribués aux entreprises liées, qui forment avec le bénéficiaire une entreprise unique (art. 2, § 2) : {text}.',
+    en: 'This includes {amount} awarded to linked companies, which form a single undertaking with the beneficiary (art. 2(2)): {text}.',
+  },
+  equivalent: {
+    fr: 'Cette aide compte pour son équivalent-subvention brut : {amount} (art. 3 et 4).',
+    en: 'This aid counts for its gross grant equivalent: {amount} (art. 3 and 4).',
+  },
+  faceValue: {
+    fr: 'Cette aide compte pour son montant nominal tant que son équivalent-subvention brut n’est pas enregistré (art. 3 et 4).',
+    en: 'This aid counts at face value until its gross grant equivalent is recorded (art. 3 and 4).',
+  },
+  recorded: { fr: 'Précisions du {day} : {text}', en: 'Notes of {day}: {text}' },
+  edit: { fr: 'Modifier le calcul de minimis', en: 'Edit the de minimis calculation' },
+  counted: { fr: 'Entreprises liées à compter', en: 'Linked companies to count' },
+  countedHint: {
+    fr: 'D’après l’annuaire et les déclarations des bénéficiaires. Décochez celles qui ne sont pas liées au sens de l’article 2, § 2.',
+    en: 'From the directory and beneficiaries’ declarations. Untick any that are not linked within the meaning of article 2(2).',
+  },
+  added: { fr: 'SIREN d’autres entreprises liées', en: 'SIRENs of other linked companies' },
+  face: { fr: 'Montant nominal, en euros', en: 'Face value, in euros' },
+  equivalentField: { fr: 'Équivalent-subvention brut, en euros', en: 'Gross grant equivalent, in euros' },
+  equivalentHint: {
+    fr: 'Calculé selon l’article 4 du règlement. Si le montant de l’aide change, il suit au prorata. Laissez vide pour compter le montant nominal.',
+    en: 'Calculated under article 4 of the regulation. If the amount of the aid changes, it follows in proportion. Leave blank to count the face value.',
+  },
+  reason: { fr: 'Méthode et motifs', en: 'Method and reasons' },
+  reasonHint: {
+    fr: 'Par exemple : le taux de référence, la durée et les sûretés. Le bénéficiaire et le public ne voient pas ce texte.',
+    en: 'For example: the reference rate, the term and the collateral. The beneficiary and the public do not see this text.',
+  },
+} as const;
+
 export const registerWords = {
+  equivalent: { fr: 'Équivalent-subvention brut', en: 'Gross grant equivalent' },
   title: { fr: 'Aides de minimis', en: 'De minimis aid' },
   lead: {
     fr: 'Chaque aide accordée depuis 2026 doit être déclarée au registre des aides de minimis dans les 20 jours ouvrables (règlement (UE) 2023/2831, art. 6 ; décret 2025-1361).',
     en: 'All aid granted since 2026 must be declared to the de minimis register within 20 working days (Regulation (EU) 2023/2831, art. 6; decree 2025-1361).',
   },
   note: {
-    fr: 'Les exports servent à recopier ces informations sur la Plateforme Aides d’État : ce ne sont pas des fichiers à y importer. Les montants sont nominaux. Pour un prêt, une avance ou une garantie, déclarez l’équivalent-subvention brut. Le code NACE vient du répertoire Sirene, s’il est chargé.',
-    en: 'These exports cannot be imported into the French State aid platform. Use them to enter the details by hand. Amounts are face values. For a loan, an advance or a guarantee, declare the gross grant equivalent. The NACE code comes from the Sirene register, if it has been loaded.',
+    fr: 'Les exports servent à recopier ces informations sur la Plateforme Aides d’État : ce ne sont pas des fichiers à y importer. Les montants sont nominaux. Pour un prêt, une avance ou une garantie, déclarez l’équivalent-subvention brut : enregistrez-le depuis le dossier. Le code NACE vient du répertoire Sirene, s’il est chargé.',
+    en: 'These exports cannot be imported into the French State aid platform. Use them to enter the details by hand. Amounts are face values. For a loan, an advance or a guarantee, declare the gross grant equivalent, which you record from the application’s page. The NACE code comes from the Sirene register, if it has been loaded.',
   },
   count: {
     fr: (count: number) => counted(count, 'fr', 'aide'),
@@ -115,6 +159,14 @@ export const deMinimisRefusals = {
   NO_DIFFERENCE: {
     fr: 'Ce bénéficiaire n’a pas déclaré de montant plus élevé depuis trois ans.',
     en: 'This beneficiary has not declared a higher amount in the last three years.',
+  },
+  NOT_DE_MINIMIS: {
+    fr: 'Ce dossier ne compte pas dans le plafond de minimis.',
+    en: 'This application does not count towards the de minimis ceiling.',
+  },
+  OVER_FACE_VALUE: {
+    fr: 'L’équivalent-subvention brut ne peut pas dépasser le montant nominal.',
+    en: 'The gross grant equivalent cannot be more than the face value.',
   },
   BELOW_DECLARED: {
     fr: 'Saisissez au moins {limit}, le montant déclaré dans cette demande.',

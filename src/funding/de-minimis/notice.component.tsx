@@ -5,13 +5,13 @@ import { worded } from '#kit/http/objection.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import type { Reading } from '../applications/list.component.tsx';
-import { applicationsOfUnits, countedWith } from '../applications/queries.ts';
+import { countedTogether, countedWith } from '../applications/queries.ts';
 import { deMinimisCount, deMinimisOn } from '../calls/ceilings.rules.ts';
-import { type Application, isAward } from '../model/application.rules.ts';
-import { legalUnitOf } from '../model/beneficiary.rules.ts';
-import { aidAmount } from '../model/de-minimis.rules.ts';
+import { type Application, presentName } from '../model/application.rules.ts';
+import { countedAid, faceValue } from '../model/de-minimis.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
 import { mayTake, oversees, withAnyMandate } from '../model/rights.rules.ts';
+import { countNotice } from './count.component.tsx';
 import { differenceWords } from './messages.ts';
 
 /** Warns those who oversee an application that its legal unit declared more de minimis aid in another one. */
@@ -28,13 +28,16 @@ export async function deMinimisNotice({
   if (!count || (!count.higher && !check)) return null;
   const w = inLang(differenceWords, lang);
   const other = count.higher && oversees(hand, count.higher.call.envelope) ? count.higher : null;
-  const own = isAward(application)
-    ? aidAmount(application)
-    : (application.proposal?.cents ?? application.askedCents);
+  const own = countedAid(application, faceValue(application));
   const total = { amount: own + count.total + count.unexplained, limit: deMinimisOn(hand.today).limit };
   const sentences = [
     worded(differenceWords.here, { amount: declared }, lang),
-    other && worded(differenceWords.other, { amount: other.deMinimisCents ?? 0n, day: other.filedOn }, lang),
+    other &&
+      worded(
+        differenceWords[other.isLinked ? 'otherLinked' : 'other'],
+        { amount: other.deMinimisCents ?? 0n, day: other.filedOn },
+        lang,
+      ),
     count.higher && !other && w.otherHidden,
     other && count.unexplained > 0n && worded(differenceWords.total, total, lang),
   ];
@@ -66,22 +69,32 @@ export async function deMinimisNotice({
   );
 }
 
+/** That warning, then how the total is made up. */
+export async function deMinimisNotices(reading: Omit<Reading, 'pieces'>): Promise<VNode> {
+  return (
+    <>
+      {await deMinimisNotice(reading)}
+      {await countNotice(reading)}
+    </>
+  );
+}
+
 /** The same warning before a bulk award: the applications whose difference nobody has explained. */
 export async function selectionNotice(visit: Visit, selected: readonly Application[]): Promise<VNode | null> {
   const { today } = actionContextOf(visit);
   const declaring = selected.filter((one) => one.deMinimisCents !== null);
-  const byUnit = Map.groupBy(await applicationsOfUnits(visit.ctx, declaring.map(legalUnitOf)), legalUnitOf);
-  const differing = declaring.filter(
-    (one) => deMinimisCount(one, byUnit.get(legalUnitOf(one)) ?? [], today)?.unexplained,
-  );
+  const counted = countedTogether(visit.ctx.db, declaring);
+  const differing: Application[] = [];
+  for (const one of declaring)
+    if (deMinimisCount(one, await counted(one), today)?.unexplained) differing.push(one);
   if (differing.length === 0) return null;
   return (
     <Notice kind="warning" title={differenceWords.title[visit.lang]}>
       <ul>
-        {differing.map(({ id, title, beneficiary }) => (
+        {differing.map(({ id, title, ...named }) => (
           <li key={id}>
             <a href={visit.href(applicationPath(id))}>
-              {title} ({beneficiary})
+              {title} ({presentName(named)})
             </a>
           </li>
         ))}

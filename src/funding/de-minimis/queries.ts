@@ -17,6 +17,7 @@ export async function readAids(
     .withTables<DeMinimisTables>()
     .selectFrom('funding.de_minimis_declaration')
     .select(['application_id as id', 'declared_on as day', 'aid_number as aidNumber', 'cents'])
+    .select('equivalent_cents as equivalent')
     .where(
       among(
         'application_id',

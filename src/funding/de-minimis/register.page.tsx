@@ -1,11 +1,13 @@
-import { inLang } from '#kit/base/i18n.ts';
-import { formatAmount } from '#kit/base/money.ts';
+import type { VNode } from 'preact';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { type Cents, formatAmount } from '#kit/base/money.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { choicesOf } from '#kit/forms/questions.tsx';
 import { worded } from '#kit/http/objection.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { foldedText } from '#kit/lists/filters.ts';
 import type { List, ListColumn } from '#kit/lists/list.ts';
 import { listView } from '#kit/lists/list-view.tsx';
 import { page } from '#kit/ui/page.tsx';
@@ -15,6 +17,7 @@ import { deMinimisOn } from '../calls/ceilings.rules.ts';
 import { rehearsalNotice } from '../core/layout.component.tsx';
 import { fundingWords, selectionWords } from '../core/messages.ts';
 import { DoneNotice, selectionForm } from '../core/selection.page.tsx';
+import { presentName } from '../model/application.rules.ts';
 import { isKnownByName, legalUnitOf, sirenOf } from '../model/beneficiary.rules.ts';
 import { suppliedAidNumber } from '../model/de-minimis.rules.ts';
 import { managerOn } from '../model/envelope.rules.ts';
@@ -72,6 +75,7 @@ export async function registerList(visit: Visit, books?: Books): Promise<List<Ai
     rows: aids.sort((a, b) => order(a).localeCompare(order(b))),
     key: (one) => one.award.id,
     name: nameOf,
+    alsoSearched: (one) => foldedText(presentName(one.award)),
     columns: columnsOf(visit, shown, await sectorsOf(visit, aids)),
     keptParameters: ['livres'],
     empty: { title: w.none, text: w.noneHint },
@@ -86,8 +90,13 @@ export async function registerList(visit: Visit, books?: Books): Promise<List<Ai
 
 const instruments = aidExportNames.instrument.values;
 
+/** That of a grant is its amount. Null until the manager records another instrument's. */
+function equivalentOf({ award, cents, equivalent }: Aid): Cents | null {
+  return award.instrument === 'grant' ? cents : equivalent;
+}
+
 function nameOf({ award }: Aid): string {
-  return `${award.beneficiary}, ${award.title}`;
+  return `${presentName(award)}, ${award.title}`;
 }
 
 /** By SIREN. */
@@ -99,6 +108,22 @@ async function sectorsOf({ ctx }: Visit, aids: readonly Aid[]): Promise<Map<stri
     'head only',
   );
   return new Map(units.map((unit) => [unit.siren, naceClass(unit)]));
+}
+
+function AidState({ lang, aid: { state, declaration, number } }: { lang: Lang; aid: Aid }): VNode {
+  return (
+    <div>
+      <span class="badge" data-tone={tones[state]}>
+        {aidStateNames[state][lang]}
+      </span>
+      <p>{declaration ? `${formatPartialDate(declaration.day, lang)}, ${number}` : number}</p>
+      {declaration && state === 'changed' && (
+        <p>
+          {worded(registerWords.declaredFor, { amount: declaration.equivalent ?? declaration.cents }, lang)}
+        </p>
+      )}
+    </div>
+  );
 }
 
 function columnsOf(
@@ -163,17 +188,7 @@ function columnsOf(
       head: names.state,
       value: (one) => one.state,
       choices: choicesOf(inLang(aidStateNames, lang)),
-      cell: ({ state, declaration, number }) => (
-        <div>
-          <span class="badge" data-tone={tones[state]}>
-            {aidStateNames[state][lang]}
-          </span>
-          <p>{declaration ? `${formatPartialDate(declaration.day, lang)}, ${number}` : number}</p>
-          {declaration && state === 'changed' && (
-            <p>{worded(registerWords.declaredFor, { amount: declaration.cents }, lang)}</p>
-          )}
-        </div>
-      ),
+      cell: (one) => <AidState lang={lang} aid={one} />,
       filter: true,
     },
     {
@@ -185,6 +200,7 @@ function columnsOf(
     },
     exported('numero', w.aidNumber, (one) => one.number),
     exported('version-nace', w.sectorVersion, (one) => sectors.get(legalUnitOf(one.award))?.version ?? null),
+    { type: 'money', id: 'equivalent', head: w.equivalent, value: equivalentOf },
     {
       type: 'links',
       head: w.actions,

@@ -2,6 +2,7 @@ import type { Route } from '#kit/http/route.ts';
 import { at, form, those } from '#kit/http/route-line.ts';
 import { listRoutes } from '#kit/lists/routes.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
+import { countForm } from './count.page.ts';
 import { differenceForm } from './difference.page.ts';
 import { markForm, registerList, showRegister, unmarkForm } from './register.page.tsx';
 
@@ -17,5 +18,10 @@ export const deMinimisRoutes: readonly Route[] = [
     '/financements/dossiers/:id/de-minimis',
     those(fundingPermissions, 'envelope.manage'),
     differenceForm,
+  ),
+  ...form(
+    '/financements/dossiers/:id/de-minimis/calcul',
+    those(fundingPermissions, 'envelope.manage'),
+    countForm,
   ),
 ];

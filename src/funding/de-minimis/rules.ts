@@ -3,7 +3,7 @@ import { memoize } from '#kit/base/memoize.ts';
 import type { Cents } from '#kit/base/money.ts';
 import { addWorkingDays } from '#kit/dates/working-days.ts';
 import type { Award } from '../model/application.rules.ts';
-import { aidAmount, suppliedAidNumber } from '../model/de-minimis.rules.ts';
+import { aidAmount, grantEquivalent, suppliedAidNumber } from '../model/de-minimis.rules.ts';
 import type { Entry } from '../model/entry.rules.ts';
 
 /** An aid is declared within 20 working days (regulation (EU) 2023/2831, art. 6; décret 2025-1361). */
@@ -14,6 +14,7 @@ export interface Declaration {
   readonly aidNumber: string | null;
   /** The award's amount when it was declared. */
   readonly cents: Cents;
+  readonly equivalent: Cents | null;
 }
 
 /** An award, as the de minimis register needs it. */
@@ -23,6 +24,8 @@ export interface Aid {
   readonly number: string;
   /** Its current amount in the ledger, less what was repaid. */
   readonly cents: Cents;
+  /** Its gross grant equivalent, if the manager recorded one. */
+  readonly equivalent: Cents | null;
   readonly declaration: Declaration | null;
   /** `changed`: its amount is not the one that was declared. */
   readonly state: 'late' | 'due' | 'changed' | 'declared';
@@ -40,10 +43,21 @@ function changesAid({ instrument, recoveries }: Award, { id, kind, reverses }: E
 /** Null for an award that was cancelled or repaid before it was declared. */
 export function aidOf(award: Award, declaration: Declaration | null, today: string): Aid | null {
   const cents = aidAmount(award);
-  const aid = { award, cents, declaration, number: declaration?.aidNumber ?? suppliedAidNumber(award) };
-  if (declaration?.cents === cents) return { ...aid, state: 'declared', deadline: null };
+  const equivalent = grantEquivalent(award, cents);
+  const aid = {
+    award,
+    cents,
+    equivalent,
+    declaration,
+    number: declaration?.aidNumber ?? suppliedAidNumber(award),
+  };
+  if (declaration?.cents === cents && declaration.equivalent === equivalent)
+    return { ...aid, state: 'declared', deadline: null };
   if (declaration) {
-    const change = award.entries.findLast((one) => changesAid(award, one));
+    const change =
+      declaration.cents === cents
+        ? award.deMinimisBasis
+        : award.entries.findLast((one) => changesAid(award, one));
     return { ...aid, state: 'changed', deadline: deadlineFrom(award, (change ?? award.decision).day) };
   }
   const deadline = deadlineFrom(award, award.decision.day);
@@ -52,8 +66,8 @@ export function aidOf(award: Award, declaration: Declaration | null, today: stri
 
 /** Changes with the amount or the declaration of one of these aids. */
 export function versionOf(aids: readonly Aid[]): string {
-  const lines = aids.map(({ award, cents, declaration }) =>
-    [award.id, cents, declaration?.day, declaration?.aidNumber, declaration?.cents].join(),
+  const lines = aids.map(({ award, cents, equivalent, declaration }) =>
+    [award.id, cents, equivalent, declaration?.day, declaration?.aidNumber, declaration?.cents].join(),
   );
   return sha256(lines.sort().join('\n'));
 }

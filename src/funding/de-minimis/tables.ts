@@ -4,6 +4,18 @@ export type DeMinimisTables = {
     declared_on: string;
     aid_number: string | null;
     cents: bigint;
+    equivalent_cents: bigint | null;
+    at: Date;
+  };
+  'funding.de_minimis_basis': {
+    application_id: string;
+    added: readonly string[];
+    excluded: readonly string[];
+    instrument: string;
+    face_cents: bigint | null;
+    equivalent_cents: bigint | null;
+    reason: string;
+    on_day: string;
     at: Date;
   };
 };

@@ -1,4 +1,5 @@
 // Decides many applications in one transaction. Each is decided whole or left as it was, and none is if a budget is short.
+
 import { keyWithContent, runAction } from '#journal/action.ts';
 import { claimEachOnce, releaseOnce } from '#journal/once.ts';
 import type { JournalEvent } from '#journal/record.ts';
@@ -20,6 +21,7 @@ import { runJobs } from '../applications/queue.actions.ts';
 import { planTerms } from '../applications/request.actions.ts';
 import { outcomeOf, type StepResult, type StepScene, stepJob } from '../applications/step.actions.ts';
 import { planAward, planRefusal } from '../awards/award.actions.ts';
+import { ofUndertaking, withLinkedUnits } from '../beneficiaries/linked-units.queries.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
 import { ledgerConstraints } from '../ledger/booking.rules.ts';
 import { balancesOn } from '../ledger/entries.queries.ts';
@@ -174,11 +176,18 @@ export async function previewBulk(
   isCounted: (line: Line) => boolean = () => true,
 ): Promise<Preview> {
   const { ctx, today } = hand;
-  const applications = bulk.lines.map((one) => one.application);
+  const applications = await withLinkedUnits(
+    ctx,
+    bulk.lines.map((one) => one.application),
+  );
+  const linked = new Map(applications.map((one) => [one.id, one]));
   const stored = countedTogether(ctx.db, applications);
   const earlier = new Map<string, Application[]>();
   const counted = async (application: Application): Promise<Application[]> => {
-    const all = [...(await stored(application)), ...(earlier.get(legalUnitOf(application)) ?? [])];
+    const all = [
+      ...(await stored(application)),
+      ...ofUndertaking(linked.get(application.id) ?? application, earlier),
+    ];
     return [...new Map(all.map((one) => [one.id, one])).values()];
   };
   const lines: PreviewLine[] = [];

@@ -30,7 +30,7 @@ import { UnansweredNotice } from '../applications/unanswered.component.tsx';
 import { scheduleSentence } from '../calls/schedule.messages.ts';
 import { scheduleOf } from '../calls/schedule.rules.ts';
 import { selectionNotice } from '../de-minimis/notice.component.tsx';
-import type { Application } from '../model/application.rules.ts';
+import { type Application, presentName } from '../model/application.rules.ts';
 import { isOpenTo } from '../model/application-state.rules.ts';
 import { templatesPath } from '../model/paths.rules.ts';
 import { isInterested, manages, mayTake, withAnyMandate } from '../model/rights.rules.ts';
@@ -128,8 +128,12 @@ function obstacleOf(count: number): Objection<'NONE_SELECTED' | 'TOO_MANY'> | nu
 
 function rowQuestion(kind: LetterKind, application: Application, lang: Lang): Question {
   const w = inLang(bulkWords, lang);
-  const { title, beneficiary, askedCents, proposal } = application;
-  const field = { name: rowField(kind, application), label: `${title} (${beneficiary})`, optional: true };
+  const { title, askedCents, proposal } = application;
+  const field = {
+    name: rowField(kind, application),
+    label: `${title} (${presentName(application)})`,
+    optional: true,
+  };
   if (kind === 'refusal') return { ...field, kind: 'long', lines: 2 };
   const proposed = proposal ? ` ${w.proposed(formatAmount(proposal.cents, lang))}` : '';
   return { ...field, kind: 'amount', hint: `${w.asked(formatAmount(askedCents, lang))}${proposed}` };

@@ -5,7 +5,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { callWords } from '../calls/messages.ts';
 import { fundingWords } from '../core/messages.ts';
-import type { Application } from '../model/application.rules.ts';
+import { type Application, presentName } from '../model/application.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
 import { bulkWords } from './messages.ts';
 
@@ -45,7 +45,7 @@ export function Rows({ visit, caption, note, rows }: Props): VNode {
             <a href={visit.href(applicationPath(application.id))}>{application.title}</a>
           ),
         },
-        { head: fundingWords.beneficiary[lang], cell: (one) => one.application.beneficiary },
+        { head: fundingWords.beneficiary[lang], cell: (one) => presentName(one.application) },
         {
           head: callWords.asked[lang],
           num: true,

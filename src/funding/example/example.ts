@@ -353,6 +353,7 @@ function requestOf({ rules }: Call, fields: Fields): Request {
     askedCents: cents('asked'),
     answers: rules.checklist.map((_, rank) => text(`answer${rank}`)),
     replies: {},
+    linkedSirens: fields['linkedSirens'] ?? null,
     deMinimisCents: rules.demands.includes('de_minimis') ? cents('deMinimis') : null,
   };
 }

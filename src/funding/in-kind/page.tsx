@@ -26,7 +26,7 @@ import { fundingCrumb, fundingTabs, rehearsalNotice } from '../core/layout.compo
 import { fundingWords } from '../core/messages.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
 import { readEnvelopes } from '../ledger/envelopes.queries.ts';
-import type { Award } from '../model/application.rules.ts';
+import { type Award, presentName } from '../model/application.rules.ts';
 import { awardTotals } from '../model/application-state.rules.ts';
 import { booksShown, standings } from '../model/envelope.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
@@ -194,7 +194,7 @@ export const inKindForm = actScreens({
     const w = inLang({ ...fundingWords, ...inKindWords }, lang);
     const choices = offeredAwards(visit, awards).map((one) => ({
       value: one.id,
-      label: `${one.beneficiary} — ${one.title}`,
+      label: `${presentName(one)} — ${one.title}`,
     }));
     const evidence: Question[] = [
       { kind: 'day', name: 'day', label: w.day },

@@ -7,7 +7,7 @@ import { committeeCrumbs } from '../committee/detail.page.tsx';
 import { putBeforeMember } from '../committee/members.queries.ts';
 import { committeeOf } from '../committee/queries.ts';
 import { readEnvelopes } from '../ledger/envelopes.queries.ts';
-import { type Application, isAward } from '../model/application.rules.ts';
+import { type Application, isAward, presentName } from '../model/application.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
 import { oversees } from '../model/rights.rules.ts';
 import { filedApplication } from './application.component.tsx';
@@ -36,7 +36,7 @@ export function orForCommittee(usual: Screen): Screen {
     const filePath = (id: string): string => `${applicationPath(application.id)}/comite/${id}`;
     return page(visit, {
       title: application.title,
-      heading: { kicker: application.call.title[visit.lang], lead: application.beneficiary },
+      heading: { kicker: application.call.title[visit.lang], lead: presentName(application) },
       crumbs: committeeCrumbs(application.call.envelope, visit.lang),
       body: (
         <>

@@ -8,7 +8,7 @@ import { paged } from '#kit/ui/paged.tsx';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
 import { axisNames, fundingWords, totalMeanings, totalNames } from '../core/messages.ts';
 import type { Totals } from '../model/accounts.rules.ts';
-import type { Award } from '../model/application.rules.ts';
+import { type Award, presentName } from '../model/application.rules.ts';
 import { awardTotals } from '../model/application-state.rules.ts';
 import { finalAidOf, repaidOf, repaidOfAll } from '../model/final-aid.rules.ts';
 import { applicationPath, envelopePath, fundingPath } from '../model/paths.rules.ts';
@@ -83,7 +83,7 @@ function GroupAwards({ visit, id, name, awards }: GroupProps) {
     const { committed, paid } = awardTotals(award);
     return (
       <li>
-        <a href={href(applicationPath(award.id))}>{award.title}</a>, {award.beneficiary}
+        <a href={href(applicationPath(award.id))}>{award.title}</a>, {presentName(award)}
         <br />
         <small class="muted">
           {lookWords.ofWhich[lang](formatAmount(committed, lang), formatAmount(paid, lang))}

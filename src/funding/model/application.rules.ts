@@ -32,6 +32,8 @@ export interface Request {
   readonly replies: Answers;
   /** De minimis aid received elsewhere; null where the call asks for no declaration. */
   readonly deMinimisCents: Cents | null;
+  /** The SIRENs of the companies that it says it is linked to, separated by spaces. */
+  readonly linkedSirens?: string | null;
 }
 
 type Demand = Pick<Request, 'siret' | 'country' | 'registration' | 'track' | 'instrument'>;
@@ -61,6 +63,7 @@ export function storedStatements(request: Request): Required<StoredStatements> {
     askedCents: Number(askedCents),
     costCents: Number(costCents),
     deMinimisCents: deMinimisCents === null ? null : Number(deMinimisCents),
+    linkedSirens: request.linkedSirens ?? null,
   };
 }
 
@@ -190,6 +193,26 @@ interface DeMinimisCheck {
   readonly day: string;
 }
 
+/** How the manager counts an application's de minimis aid. */
+interface DeMinimisBasis {
+  /** Legal units to count with the beneficiary, and those not to count although something links them to it. */
+  readonly added: readonly string[];
+  readonly excluded: readonly string[];
+  /** The gross grant equivalent of `instrument` for `faceCents`, in whole cents as JSON holds them. Both are null if none was given. */
+  readonly instrument: Instrument;
+  readonly faceCents: number | null;
+  readonly equivalentCents: number | null;
+  readonly reason: string;
+  readonly day: string;
+}
+
+/** What became of the beneficiary in the directory. */
+export interface CompanyToday {
+  readonly name: string;
+  readonly activeUntil: string | null;
+  readonly isArchived: boolean;
+}
+
 /** Who holds an award. */
 export interface Holder
   extends Pick<Request, 'beneficiary' | 'siret' | 'country' | 'registration' | 'deMinimisCents'> {
@@ -316,6 +339,13 @@ export interface Application extends Request {
   /** The last one is in force. */
   readonly accounts: readonly BankAccount[];
   readonly deMinimisCheck: DeMinimisCheck | null;
+  readonly deMinimisBasis?: DeMinimisBasis | null;
+  /** Present after `withLinkedUnits`: the other legal units of its single undertaking. */
+  readonly linkedUnits?: readonly string[];
+  /** Set by `countedWith` on an application of one of those. */
+  readonly isLinked?: boolean;
+  /** Present after `withCompanies`, if the company has another name, has closed or was archived. */
+  readonly company?: CompanyToday;
   readonly reports: readonly Report[];
   readonly valuations: readonly { readonly cents: Cents; readonly method: string; readonly day: string }[];
   readonly entries: readonly Entry[];
@@ -332,6 +362,11 @@ export interface Application extends Request {
 export interface Award extends Application {
   readonly proposal: Proposal;
   readonly decision: Decision & { readonly act: string };
+}
+
+/** For pages. Documents, exports and the API keep `beneficiary`, the name under which it was filed. */
+export function presentName({ company, beneficiary }: Pick<Application, 'company' | 'beneficiary'>): string {
+  return company?.name ?? beneficiary;
 }
 
 export function isAward(application: Application): application is Award {

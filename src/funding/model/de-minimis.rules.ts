@@ -1,6 +1,7 @@
 import { type Cents, sumCents } from '#kit/base/money.ts';
 import { type Application, type Award, isAward } from './application.rules.ts';
 import { awardTotals } from './application-state.rules.ts';
+import type { Instrument } from './call.rules.ts';
 import { balancesAfter } from './entry.rules.ts';
 import { recoveriesNow } from './recovery.rules.ts';
 
@@ -23,9 +24,45 @@ export function aidRepaid(application: Application): Cents {
     : sumCents(recoveriesNow(application).map((one) => one.received));
 }
 
-/** What counts against the ceiling and is declared: the award, less what was released or repaid. */
+/** At face value: the award, less what was released or repaid. */
 export function aidAmount(award: Application): Cents {
   return awardTotals(award).committed - aidRepaid(award);
+}
+
+/** It is de minimis aid, or would be once awarded. */
+export function isCounted({ deMinimisCents, decision }: Application): boolean {
+  return deMinimisCents !== null && (!decision || decision.outcome === 'awarded');
+}
+
+/** A grant counts whole, and so does a stake. */
+export function hasGrantEquivalent(instrument: Instrument): boolean {
+  return instrument === 'loan' || instrument === 'recoverable_advance' || instrument === 'guarantee';
+}
+
+/**
+ * The gross grant equivalent of this much of the application's aid (regulation (EU) 2023/2831, art. 3 and 4), in proportion to the one that
+ * the manager recorded and rounded up. Null without one: the face value then counts.
+ */
+export function grantEquivalent(
+  { instrument, deMinimisBasis: basis }: Application,
+  cents: Cents,
+): Cents | null {
+  if (basis?.instrument !== instrument || basis.faceCents === null || basis.equivalentCents === null)
+    return null;
+  const face = BigInt(basis.faceCents);
+  return (cents * BigInt(basis.equivalentCents) + face - 1n) / face;
+}
+
+/** How much of the ceiling this much of its aid uses. */
+export function countedAid(application: Application, cents: Cents): Cents {
+  return grantEquivalent(application, cents) ?? cents;
+}
+
+/** The amount that is awarded, or else proposed, or else asked for. */
+export function faceValue(application: Application): Cents {
+  return isAward(application)
+    ? aidAmount(application)
+    : (application.proposal?.cents ?? application.askedCents);
 }
 
 /**

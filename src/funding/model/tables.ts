@@ -110,6 +110,7 @@ export type FundingTables = {
     cost_cents: bigint;
     answers: Jsonb<string[]>;
     de_minimis_cents: bigint | null;
+    linked_sirens: string | null;
   };
   'funding.proposal': OfApplication & {
     id: string;

@@ -6,7 +6,7 @@ import type { Task } from '#kit/http/workspace.ts';
 import { filingWords } from '../applications/drafts.messages.ts';
 import { draftsOf } from '../applications/drafts.queries.ts';
 import { callWords } from '../calls/messages.ts';
-import type { Application } from '../model/application.rules.ts';
+import { type Application, presentName } from '../model/application.rules.ts';
 import { takesRequests } from '../model/application-state.rules.ts';
 import { type Call, callState } from '../model/call.rules.ts';
 import { applyPath, callPath, callSubject, exchangesPath } from '../model/paths.rules.ts';
@@ -20,7 +20,7 @@ function requestTasks(applications: readonly Application[], state: 'asked' | 'an
   return applications.flatMap((one) => {
     const waiting = one.openRequests.filter((request) => request.state === state);
     if (waiting.length === 0 || !takesRequests(one)) return [];
-    const name = `${one.title} (${one.beneficiary})`;
+    const name = `${one.title} (${presentName(one)})`;
     const [due = null] = state === 'asked' ? waiting.flatMap((request) => request.due ?? []).sort() : [];
     return [{ path: exchangesPath(one.id), label: labelOf(what, { fr: name, en: name }), due }];
   });

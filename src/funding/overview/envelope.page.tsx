@@ -27,7 +27,7 @@ import { entryWords } from '../ledger/messages.ts';
 import { LookForm, ledgerSource, TotalFigures } from '../ledger/position.component.tsx';
 import { envelopePageWords, lookWords } from '../ledger/position.messages.ts';
 import { type Account, accounts, type Balances, totalsOf } from '../model/accounts.rules.ts';
-import type { Application } from '../model/application.rules.ts';
+import { type Application, presentName } from '../model/application.rules.ts';
 import type { Call } from '../model/call.rules.ts';
 import { type Entry, entryEvent, irreversible, linesOf, signedCents } from '../model/entry.rules.ts';
 import type { Envelope } from '../model/envelope.rules.ts';
@@ -183,7 +183,7 @@ export const showEntry: Screen = async (visit) => {
           <Fact term={w.writtenAt}>{formatInstant(entry.at, lang)}</Fact>
           {link(w.envelope, envelopePath(envelope), envelope.name[lang])}
           {counterpart && link(w.towards, envelopePath(counterpart), counterpart.name[lang])}
-          {award && link(w.award, applicationPath(award.id), `${award.beneficiary} · ${award.title}`)}
+          {award && link(w.award, applicationPath(award.id), `${presentName(award)} · ${award.title}`)}
           {tranche && <Fact term={`${w.tranche} ${tranche.rank}`}>{tranche.condition}</Fact>}
           {entry.bankReference && oversees(hand, envelope) && (
             <Fact term={w.bankReference}>{entry.bankReference}</Fact>

@@ -20,6 +20,7 @@ import {
   TotalFigures,
 } from '../ledger/position.component.tsx';
 import { lookWords } from '../ledger/position.messages.ts';
+import { presentName } from '../model/application.rules.ts';
 import { repaidOfAll } from '../model/final-aid.rules.ts';
 import { applicationPath, envelopePath, fundingPath } from '../model/paths.rules.ts';
 import type { EnvelopePosition } from '../model/position.rules.ts';
@@ -57,7 +58,7 @@ export function FlowPicture({
           const sum = w.ofWhich(euros(committed), euros(paid));
           const only = awards.length === 1 && awards[0];
           return only
-            ? node('committed', only.beneficiary, sum, applicationPath(only.id))
+            ? node('committed', presentName(only), sum, applicationPath(only.id))
             : node('committed', w.others(awards.length), sum, table);
         })}
         {node('available', totalNames.available[lang], euros(totals.available))}

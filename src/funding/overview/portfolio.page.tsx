@@ -16,7 +16,7 @@ import { fundingWords, totalNames } from '../core/messages.ts';
 import { readLook } from '../ledger/breakdown.rules.ts';
 import { amountColumn, LookForm, ledgerSource } from '../ledger/position.component.tsx';
 import { portfolioWords } from '../ledger/position.messages.ts';
-import type { Award } from '../model/application.rules.ts';
+import { type Award, presentName } from '../model/application.rules.ts';
 import { awardTotals } from '../model/application-state.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
 import { holdingTotals } from '../model/position.rules.ts';
@@ -34,7 +34,7 @@ export const showPortfolio: Screen = async (visit) => {
   const { rows, links } = paged(visit, held, { label: w.holdings, size: 20 });
   const sum = links ? w.totalOfAll(formatNumber(held.length, lang)) : fundingWords.total[lang];
   const total = { name: <span>{sum}</span>, ...holdingTotals(held) };
-  const link = (one: Award) => <a href={visit.href(applicationPath(one.id))}>{one.beneficiary}</a>;
+  const link = (one: Award) => <a href={visit.href(applicationPath(one.id))}>{presentName(one)}</a>;
   return page(visit, {
     title: w.title,
     heading: { lead: w.lead },

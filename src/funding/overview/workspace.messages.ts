@@ -44,6 +44,14 @@ export const debtTaskWords = {
 } as const;
 
 export const taskWords = {
+  companyClosed: {
+    fr: 'Revoir l’aide d’une entreprise fermée',
+    en: 'Review the award of a company that has closed',
+  },
+  companyArchived: {
+    fr: 'Revoir l’aide d’une entreprise retirée de l’annuaire',
+    en: 'Review the award of a company that has left the directory',
+  },
   credits: { fr: 'Ouvrir des crédits de paiement', en: 'Add payment appropriations' },
   authorisations: { fr: 'Compléter les autorisations d’engagement', en: 'Add commitment authorisations' },
   revise: {

@@ -23,7 +23,7 @@ import { inKindWords } from '../in-kind/messages.ts';
 import { balancesOn } from '../ledger/entries.queries.ts';
 import { readCalls, readEnvelopes } from '../ledger/envelopes.queries.ts';
 import { needsNewAccount, pendingAmendment } from '../model/amendment.rules.ts';
-import type { Application } from '../model/application.rules.ts';
+import { type Application, presentName } from '../model/application.rules.ts';
 import {
   acceptedReports,
   awardTotals,
@@ -111,7 +111,7 @@ export async function fundingTasks(hand: ActionContext): Promise<Task[]> {
 
 function task(path: string, what: Said, about: Said | Application, due: string | null = null): Task {
   const name = (lang: Lang): string =>
-    'id' in about ? `${about.title} (${about.beneficiary})` : about[lang];
+    'id' in about ? `${about.title} (${presentName(about)})` : about[lang];
   return { path, due, label: { fr: `${what.fr} : ${name('fr')}`, en: `${what.en}: ${name('en')}` } };
 }
 

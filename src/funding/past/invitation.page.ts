@@ -10,7 +10,7 @@ import { type InvitedApplicant, inviteApplicant } from '../applicants/team.actio
 import { applicationWords } from '../applications/messages.ts';
 import { findApplication } from '../applications/queries.ts';
 import { fundingCrumb } from '../core/layout.component.tsx';
-import { type Application, isImported } from '../model/application.rules.ts';
+import { type Application, isImported, presentName } from '../model/application.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
 import { mayQuestion } from '../model/rights.rules.ts';
 import { pastWords } from './messages.ts';
@@ -34,7 +34,7 @@ export const contactForm: ActScreens = fieldScreens<
     ask.group<InvitedApplicant>({ organisation: ask.fixed({ id, name }), ...inviteeFields(visit) }),
   page: ({ lang }, award) => ({
     title: applicationWords.inviteHolder[lang],
-    kicker: award.beneficiary,
+    kicker: presentName(award),
     lead: pastWords.inviteLead[lang],
     crumbs: [fundingCrumb(lang), { path: applicationPath(award.id), label: award.title }],
   }),

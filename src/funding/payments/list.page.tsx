@@ -13,6 +13,7 @@ import { applicationWords } from '../applications/messages.ts';
 import { readOrders } from '../applications/orders.queries.ts';
 import { readAwards } from '../applications/queries.ts';
 import { applicantRecipients } from '../applications/recipients.component.ts';
+import { beneficiaryColumn, filedName } from '../beneficiaries/beneficiary.component.tsx';
 import { fundingTabs, rehearsalNotice } from '../core/layout.component.tsx';
 import { actsDone, actTitles, fundingWords } from '../core/messages.ts';
 import { DoneNotice } from '../core/selection.page.tsx';
@@ -146,6 +147,7 @@ export async function paymentsList(visit: Visit, books?: Books): Promise<List<Pa
       action: { path: awardsPath, label: applicationWords.awards[lang] },
     },
     actions: bulkActions(visit, payable.length > 0, orders),
+    alsoSearched: (one) => filedName(one.award),
     recipients: applicantRecipients(visit, (one: Payment) => one.award),
   };
 }
@@ -186,7 +188,7 @@ function columnsOf(
   const names = inLang(fundingWords, lang);
   const stateCell = orderStateCell(visit, orders);
   return [
-    { type: 'text', id: 'beneficiaire', head: names.beneficiary, value: (one) => one.award.beneficiary },
+    beneficiaryColumn(visit, (one: Payment) => one.award),
     {
       type: 'text',
       id: 'projet',

@@ -10,6 +10,7 @@ import { type Column, DataTable } from '#kit/ui/data-table.tsx';
 import type { Crumb } from '#kit/ui/page.tsx';
 import { fundingWords } from '../core/messages.ts';
 import { actSaid } from '../ledger/acts.rules.ts';
+import { presentName } from '../model/application.rules.ts';
 import {
   type CertificateStep,
   certificatePath,
@@ -43,7 +44,7 @@ export function owedColumns(visit: Visit): Column<Owed>[] {
   const { lang } = visit;
   const f = inLang(fundingWords, lang);
   return [
-    { head: f.beneficiary, cell: ({ award }) => award.beneficiary },
+    { head: f.beneficiary, cell: ({ award }) => presentName(award) },
     {
       head: f.project,
       cell: ({ award, rank }) => (

@@ -9,6 +9,7 @@ import { applicationsList } from '../applications/lists.page.tsx';
 import { bulkTitles } from '../applications/messages.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
 import { selectionForm } from '../core/selection.page.tsx';
+import { presentName } from '../model/application.rules.ts';
 import { mayTake } from '../model/rights.rules.ts';
 import { withdrawRefusals } from './actions.ts';
 import { withdrawalWords } from './messages.ts';
@@ -30,7 +31,7 @@ export function withdrawalContent(
         <ul>
           {applications.map((one) => (
             <li key={one.id}>
-              {one.title} ({one.beneficiary}). {worded(withdrawalWords.refusedOn, one.decision, lang)}.{' '}
+              {one.title} ({presentName(one)}). {worded(withdrawalWords.refusedOn, one.decision, lang)}.{' '}
               {applications.length > 1 && isLate(one) && (
                 <span class="badge" data-tone="warning">
                   {w.late}

@@ -8,6 +8,7 @@ import { DataTable } from '#kit/ui/data-table.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { fundingWords, selectionWords } from '../core/messages.ts';
+import { presentName } from '../model/application.rules.ts';
 import type { Order } from '../model/order.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
 import { AccountLines, AccountNotice, PieceLink } from '../payments/account.component.tsx';
@@ -38,14 +39,14 @@ type Row = SeenLine & ShownPlan;
 
 function tickOf(row: Row): Question {
   const hint = row.attestation;
-  return { kind: 'tick', name: lineField('row', row), label: row.award.beneficiary, ...(hint && { hint }) };
+  return { kind: 'tick', name: lineField('row', row), label: presentName(row.award), ...(hint && { hint }) };
 }
 
 function ownQuestions(row: Row): Question[] {
   return (row.questions ?? []).map((one) => ({
     ...one,
     name: lineField(one.name, row),
-    label: `${one.label}, ${row.award.beneficiary}`,
+    label: `${one.label}, ${presentName(row.award)}`,
   }));
 }
 
@@ -75,7 +76,7 @@ function Documents({ visit, row: { award, said, pieces = [] } }: { visit: Visit;
         <details>
           <summary>
             {w.readReport}
-            <span class="visually-hidden">, {award.beneficiary}</span>
+            <span class="visually-hidden">, {presentName(award)}</span>
           </summary>
           <TypedText text={said} />
         </details>

@@ -59,6 +59,7 @@ export function deskList<Row extends object>(
     (act): BulkAction => ({ path: examinationPath(list.path), act, label: stepName(act, lang) }),
   );
   const sheets = [...replySheets(list, desk, lang), ...(list.sheets ?? [])];
+  const answersOf = searchedAnswers(desk.calls, lang);
   // It ties the lines of the other sheets to their row.
   const key = { type: 'text', id: 'identifiant', head: deskWords.key[lang], value: list.key } as const;
   return {
@@ -72,7 +73,7 @@ export function deskList<Row extends object>(
       sheets.length > 0 && { ...key, exportOnly: true, searchable: false },
     ],
     removableFilters: /^(completude$|reponse-)/,
-    alsoSearched: searchedAnswers(desk.calls, lang),
+    alsoSearched: (row) => `${list.alsoSearched?.(row) ?? ''} ${answersOf(row)}`,
     sheets,
     downloads: reads ? [{ path: `${list.path}.zip`, label: deskWords.attachments[lang] }] : [],
     actions: [...(examines ? actions : []), ...(list.actions ?? [])],

@@ -5,12 +5,14 @@ import { juryWords } from '#jury/panels/messages.ts';
 import { editorWords } from '#kit/questionnaire/editor/messages.ts';
 import { issueCredentials } from '#proof/credentials/actions.ts';
 import { listIssued, statusBits } from '#proof/credentials/queries.ts';
+import { closureWords } from '#register/public.ts';
 import { smallPdf } from '../../../test/browser/walk.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { fills } from '../../../test/harness/funding-steps.ts';
 import { criteria, promised, sirenOf } from '../../../test/harness/grant-jury-steps.ts';
 import { assertStaysAsIssued } from '../../../test/harness/issued.ts';
 import { exported, mailedTo, sendMail } from '../../../test/harness/list-steps.ts';
+import { sqlOn } from '../../../test/harness/other-file.ts';
 import {
   announceMission,
   applyFor,
@@ -444,4 +446,18 @@ onPeople('a team-only winner is not published, and the office’s call does not 
   });
   const { id } = await applyFor(world, national, 3);
   assert.partialDeepStrictEqual(await storedRow(world, 'outreach.application', { id }), { actor_id: null });
+});
+
+onPeople('an application shows its company’s present name and its closure', async (world) => {
+  world.at('2026-11-23T10:00:00Z');
+  const team = await world.enter('mandate/territory-lead');
+  await saveForm(team, '/acteurs/nouveau', { name: nameOf(1), kind: 'startup', siren: sirenOf(1) });
+  const call = await openPlaceCall(team, '/places', { prize: 'list', places: '1' });
+  const { id } = await applyFor(world, call, 1);
+  await sqlOn(world, 'update outreach.application set actor_id = (select id from register.actor)');
+  const { slug } = await storedRow(world, 'register.actor', {});
+  await saveForm(team, `/acteurs/${slug}/modifier`, { name: 'Orvanne', active_until: '2025' });
+  (await team.get(`${call}/dossiers/${id}`)).shows('Orvanne', filled(w.filedAs, { text: nameOf(1) }));
+  const list = (await team.get(`${call}/dossiers?q=societe`)).shows('Orvanne', closureWords.closed);
+  assert.equal(Object.values((await exported(team, list))[0] ?? {})[0], nameOf(1));
 });

@@ -9,6 +9,7 @@ import type { HistorySubject } from './history.rules.ts';
 export type Profiles = Omit<HistorySubject, 'addresses'> & {
   readonly kind: string;
   readonly isActive: boolean;
+  readonly activeUntil: string | null;
   readonly isTeamOnly: boolean;
 };
 

@@ -1,7 +1,14 @@
 // Each module's own queries decide what a reader may see: nothing is filtered here.
 
 import { deliberationTitles, insideReader } from '#council/public.ts';
-import { type Application, applicationPath, isAward, ownApplications, readAwards } from '#funding/public.ts';
+import {
+  type Application,
+  applicationPath,
+  isAward,
+  ownApplications,
+  presentName,
+  readAwards,
+} from '#funding/public.ts';
 import { callOrigin, isOnThisSite, listPublishedCalls, phaseNames } from '#intake/public.ts';
 import { memoize } from '#kit/base/memoize.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
@@ -81,8 +88,8 @@ const applicationEntry = memoize(
   (one: Application): Entry => ({
     path: applicationPath(one.id),
     title: { fr: one.title, en: one.title },
-    detail: inBoth((lang) => `${one.beneficiary} · ${one.call.title[lang]}`),
-    text: `${one.description}\n${one.siret ?? one.registration}\n${one.territory}`,
+    detail: inBoth((lang) => `${presentName(one)} · ${one.call.title[lang]}`),
+    text: `${one.beneficiary}\n${one.description}\n${one.siret ?? one.registration}\n${one.territory}`,
     date: one.decision?.day ?? one.filedOn,
     flag: !isAward(one) ? 'restricted' : one.call.envelope.standing === 'rehearsal' ? 'rehearsal' : null,
   }),

@@ -1,5 +1,4 @@
 import type { Said } from '#kit/base/i18n.ts';
-import { closureWords } from '#register/public.ts';
 import type { ResultKind } from './rules.ts';
 
 export const kindNames: Readonly<Record<ResultKind, Said>> = {
@@ -42,6 +41,6 @@ export const searchPageWords = {
   },
   elsewhere: { fr: 'Organisations des autres territoires', en: 'Organisations in other territories' },
   restricted: { fr: 'Non public', en: 'Not public' },
-  closed: closureWords.closed,
+  closed: { fr: 'Activité terminée', en: 'Closed' },
   rehearsal: { fr: 'Répétition', en: 'Practice' },
 } as const;

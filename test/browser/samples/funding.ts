@@ -46,5 +46,6 @@ export const fundingSamples: Readonly<Record<string, string | null>> = {
   '/financements/de-minimis.csv': null,
   '/financements/de-minimis/selection/declaration':
     '/financements/de-minimis/selection/declaration?selection=page',
+  '/financements/dossiers/:id/de-minimis/calcul': `/financements/dossiers/${exampleId('application/filed')}/de-minimis/calcul`,
   '/financements/dossiers/:id/de-minimis': `/financements/dossiers/${exampleId('application/filed')}/de-minimis`,
 };

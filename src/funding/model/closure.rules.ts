@@ -1,0 +1,12 @@
+import type { Application } from './application.rules.ts';
+import { awardTotals, stateOf } from './application-state.rules.ts';
+import { openRecovery } from './recovery.rules.ts';
+
+/** Its company's closure would call for a decision: the award runs or is still owed, and no recovery or insolvency is under way. */
+export function needsClosureReview(application: Application): boolean {
+  const state = stateOf(application);
+  const isOwed =
+    state === 'closed' && application.instrument !== 'grant' && awardTotals(application).outstanding > 0n;
+  const isHandled = application.insolvency !== null || openRecovery(application) !== null;
+  return (state === 'awarded' || state === 'running' || isOwed) && !isHandled;
+}
