@@ -1,5 +1,5 @@
 import { piecesOf } from '#evidence/public.ts';
-import { callTabs, deskPanel } from '#intake/parts.tsx';
+import { callPageWords, callTabs, deskPanel } from '#intake/parts.tsx';
 import type { DeskList } from '#intake/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -43,12 +43,16 @@ async function panelOf(visit: Visit, list: DeskList<Application>, id: string): P
 }
 
 /** The list of one call's applications is a tab of that call. */
-async function filteredCallFrame(visit: Visit): Promise<Pick<PageOptions, 'crumbs' | 'tabs'>> {
+async function filteredCallFrame(visit: Visit): Promise<Pick<PageOptions, 'crumbs' | 'tabs' | 'heading'>> {
   const [slug, other] = visit.url.searchParams.getAll('appel');
   const call = slug && !other ? await findCall(visit.ctx, slug) : null;
   const tabs = call && (await grantCallHead(visit, call)).tabs;
   return tabs
-    ? { crumbs: callCrumbs(visit.lang, call), tabs: callTabs(visit.lang, tabs, 'applications') }
+    ? {
+        heading: { text: callPageWords.applications[visit.lang] },
+        crumbs: callCrumbs(visit.lang, call),
+        tabs: callTabs(visit.lang, tabs, 'applications'),
+      }
     : {};
 }
 

@@ -18,7 +18,7 @@ import {
 } from '../model/paths.rules.ts';
 import { fundingPermissions, manages, oversees, withAnyMandate } from '../model/rights.rules.ts';
 
-export const grantKindWords = {
+const grantKindWords = {
   prize: { fr: 'Un financement', en: 'Funding' },
   about: {
     fr: 'Une subvention, un prêt ou une avance, pris sur une enveloppe.',

@@ -41,8 +41,13 @@ export function nextStepLink(lang: Lang, paths: CallTabPaths, step: NextStep): C
   return path ? { path, label: nextStepNames[step][lang] } : null;
 }
 
-/** The dark button, and a menu for the other links. A lone other link is a light button. */
-export function mainAndMenu(visit: Visit, main: CallLink | null, others: readonly CallLink[]): PageAction[] {
+/** The dark button, and a menu for the other links. Without `isStaff`, a lone other link is a light button. */
+export function mainAndMenu(
+  visit: Visit,
+  main: CallLink | null,
+  others: readonly CallLink[],
+  isStaff: boolean,
+): PageAction[] {
   const rest = others.filter((one) => one.path !== main?.path);
   const menu = (
     <Menu key="menu" id="page-menu" icon="more" label={frameWords.moreActions[visit.lang]}>
@@ -53,7 +58,8 @@ export function mainAndMenu(visit: Visit, main: CallLink | null, others: readonl
       ))}
     </Menu>
   );
-  return [main && { ...main, main: true }, ...(rest.length > 1 ? [menu] : rest)];
+  const isFolded = rest.length > (isStaff && main ? 0 : 1);
+  return [main && { ...main, main: true }, ...(isFolded ? [menu] : rest)];
 }
 
 export interface CallHead {
@@ -81,6 +87,6 @@ export function callFrame(
     heading: { kicker: callOrigin(call, lang), details },
     crumbs: [allCallsCrumb(lang)],
     tabs: tabs ? callTabs(lang, tabs, current) : undefined,
-    actions: mainAndMenu(visit, main, others),
+    actions: mainAndMenu(visit, main, others, tabs !== null),
   };
 }

@@ -93,6 +93,7 @@ function staffActions(visit: Visit, kinds: readonly CallKindPages[]): PageAction
     visit,
     main,
     own.flatMap((kind) => kind.links?.(visit) ?? []),
+    true,
   );
 }
 
