@@ -71,7 +71,10 @@ export function exclusionOf({ missed, leftOut }: Scored): 'NOT_SHORTLISTED' | 'B
 }
 
 export function stateHash({ scored, waiting, meeting }: CallState): string {
-  const rows = scored.map((row) => [row.application.id, row.application.isOpen, row.mean, exclusionOf(row)]);
+  const rows = scored.map((row) => {
+    const exclusion = exclusionOf(row);
+    return [row.application.id, row.application.isOpen, row.mean, ...(exclusion ? [exclusion] : [])];
+  });
   const list = waiting.map((one) => [one.applicationId, one.position]);
   return sha256(JSON.stringify([rows, list, meeting?.version]));
 }
