@@ -1,5 +1,5 @@
 import { ask } from '#kit/fields/ask.ts';
-import { FormField, type Label } from '#kit/fields/form-field.ts';
+import type { FormField, Label } from '#kit/fields/form-field.ts';
 import { meetingWords as w } from './messages.ts';
 import {
   type Meeting,
@@ -13,19 +13,19 @@ import {
 export function meetingFields(jury: MeetingJury, meeting: Meeting | null): FormField<NewMeeting> {
   const offered = offeredJurors(jury, meeting);
   // A juror who was removed since the page was shown is still read. An unknown one is ignored, as released.
+  const known = (lines: string): string[] => {
+    const ticked = new Set(lines.split('\n'));
+    return jury.jurors.map((one) => one.id).filter((id) => ticked.has(id));
+  };
   const jurors = (label: Label, conflicts: readonly string[] = []): FormField<readonly string[]> =>
-    new FormField<readonly string[]>({
-      questions: ask.several(label, offered, ({ id, name }, lang) => ({
+    ask
+      .several(label, offered, ({ id, name }, lang) => ({
         value: id,
         label: name,
         hint: conflicts.includes(id) ? w.inConflict[lang] : undefined,
-      })).parts.questions,
-      read: (name, { form }) => {
-        const ticked = new Set(form.all(name));
-        return jury.jurors.map((one) => one.id).filter((id) => ticked.has(id));
-      },
-      texts: (name, ids) => ({ [name]: ids }),
-    });
+      }))
+      .asText()
+      .map<readonly string[]>(known, (ids) => ids.join('\n'));
   const items = ask.each(jury.applications, ({ id, name, conflicts }) => {
     const details = {
       withdrawn: jurors(w.withdrawn, conflicts).or([]).named(`withdrawn-${id}`),
