@@ -17,7 +17,8 @@ export async function companiesWhere(
       array_remove(array[a.siren] || merged.sirens, null) as sirens,
       jsonb_build_object('id', t.id, 'slug', t.slug, 'name', t.name, 'main', t.id = register.main_territory()) as territory
     from register.actor as a join people.organisation as t on t.id = a.territory_id, lateral (
-      select array_agg(id::text) as ids, array_agg(slug) as slugs, array_agg(name) as names,
+      select array_agg(id::text) filter (where register.holder(id) = a.id) as ids,
+        array_agg(slug) as slugs, array_agg(name) as names,
         array_agg(siren) filter (where register.holder(id) = a.id) as sirens
       from register.actor where survivor_id = a.id) as merged
     where ${condition} and a.state = 'listed' order by a.sort_name, a.id`.execute(db);
@@ -38,12 +39,10 @@ export async function companiesById(ctx: Reader, ids: readonly string[]): Promis
   );
 }
 
-/** The companies in which this person has a role today. */
-export function companiesOf(ctx: Reader, { mandates }: Viewer): Promise<ListedCompany[]> {
-  return companiesById(
-    ctx,
-    mandates.filter((one) => isCompanyRole(one.role)).map((one) => one.organisationId),
-  );
+/** The companies in which this person has a role today. A role in a company that was merged into its buyer does not open the buyer. */
+export async function companiesOf(ctx: Reader, { mandates }: Viewer): Promise<ListedCompany[]> {
+  const ids = mandates.filter((one) => isCompanyRole(one.role)).map((one) => one.organisationId);
+  return (await companiesById(ctx, ids)).filter((company) => ids.some((id) => company.ids.includes(id)));
 }
 
 /** The ids of a company's confirmed applicant organisations, oldest first, whoever may read their applications. */

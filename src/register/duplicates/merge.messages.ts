@@ -104,7 +104,7 @@ export const purchaseWords = {
     en: 'These organisations have different SIRENs. If one bought the other, record the purchase instead of merging them.',
   },
   hint: {
-    fr: 'Après un rachat, les deux fiches restent, et l’entreprise rachetée devient « Filiale de » l’acheteur. Chacune garde son SIREN, ses places dans les promotions, ses attestations et ses aides.',
+    fr: 'Après un rachat, les deux organisations restent, et l’entreprise rachetée devient « Filiale de » l’acheteur. Chacune garde son SIREN, ses places dans les promotions, ses attestations et ses aides.',
     en: 'After a purchase, both records remain, and the company that was bought becomes a “Subsidiary of” the buyer. Each keeps its SIREN, its places in cohorts, its credentials and its awards.',
   },
   since: { fr: 'Date du rachat', en: 'Date of the purchase' },

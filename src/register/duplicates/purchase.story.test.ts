@@ -2,7 +2,9 @@ import assert from 'node:assert/strict';
 import { findCohort } from '#champions/public.ts';
 import { issueCredentials } from '#proof/credentials/actions.ts';
 import { statusBits } from '#proof/credentials/queries.ts';
+import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { criteriaFields, publishCohort, writeRules } from '../../../test/harness/champions-steps.ts';
+import { followSignInLink, inviteCompany } from '../../../test/harness/company-steps.ts';
 import { importFacts } from '../../../test/harness/fact-steps.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
 import { decide, decideAll, itemKeys, openItem, undo } from '../../../test/harness/inbox-steps.ts';
@@ -113,10 +115,15 @@ onPeople(
   async (world) => {
     const lead = await withChampion(world);
     const visitor = world.visitor();
+    const email = 'zoe@labs.invalid';
+    await saveForm(lead, '/acteurs/brassik-labs/contacts/nouveau', { name: 'Zoé (fictive)', email });
+    await inviteCompany(world, lead, 'Brassik Labs');
+    const { visitor: founder } = await followSignInLink(world, email);
     const { action, fields } = (await lead.get(pair)).form(keepBuyer);
     const { sirens: _, ...released } = fields;
     (await lead.post(action, released)).shows(filled(purchaseWords.notFollowed, 'Brassik Labs'));
     assert.partialDeepStrictEqual(await buyerRow(world), ownIdentity);
+    assert.equal((await founder.get('/mon-entreprise')).status, 404);
     assert.deepEqual((await findCohort(world.ctx, 'promo'))?.members, []);
     assert.deepEqual(await validCredentials(world), ['cohorte_promo_brassik-labs']);
     assert.equal((await visitor.raw('/attestations/cohorte_promo_brassik-labs')).status, 200);
