@@ -2,7 +2,9 @@ import { peopleItems } from '#company/people/items.component.ts';
 import { eventItems } from '#events/agenda/company.component.ts';
 import { fundingItems } from '#funding/overview/company.page.ts';
 import { placeItems } from '#outreach/review/company.page.ts';
-import { duesItems } from '#register/memberships/company.component.ts';
+import { championItems } from '#proof/credentials/company.component.ts';
+import { duesItems } from '#register/joining/company.component.ts';
+import { ownPageItems } from '#register/own-page/company.component.ts';
 import type { CompanySource } from '#register/public.ts';
 import { surveyItems } from '#register/survey/company.component.ts';
 
@@ -10,6 +12,8 @@ import { surveyItems } from '#register/survey/company.component.ts';
 export const companySources: readonly CompanySource[] = [
   surveyItems,
   duesItems,
+  ownPageItems,
+  championItems,
   placeItems,
   fundingItems,
   eventItems,

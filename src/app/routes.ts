@@ -12,6 +12,7 @@ import { ruleSetsUsing } from '#champions/public.ts';
 import { championsRoutes } from '#champions/routes.ts';
 import { championSection } from '#champions/showcase/membership.component.tsx';
 import { showcaseRoutes } from '#champions/showcase/routes.ts';
+import { companyPage } from '#company/core/frame.component.tsx';
 import { companyRoutes } from '#company/routes.ts';
 import { councilRoutes } from '#council/routes.ts';
 import { eventFiles } from '#events/editing/overview.page.tsx';
@@ -70,6 +71,8 @@ import { threadRoutes } from '#proof/thread/routes.ts';
 import { recordSentMail } from '#register/contacts/sent-mail.actions.ts';
 import { closedAmong } from '#register/core/closure.queries.ts';
 import { addNamedActor } from '#register/editing/actions.ts';
+import { joiningRoutes } from '#register/joining/routes.ts';
+import { ownPageRoutes } from '#register/own-page/routes.ts';
 import { registerRoutes, withActorChecks } from '#register/routes.ts';
 import { listViewRoutes } from '#register/saved-views/routes.ts';
 import { reportFiles } from '#reports/editing/overview.page.tsx';
@@ -95,6 +98,8 @@ const fixedRoutes: readonly Route[] = [
   ...webhookRoutes(webhookSources),
   ...siteRoutes,
   ...withActorChecks(companyRoutes(companySources, historySources)),
+  ...ownPageRoutes(companyPage),
+  ...joiningRoutes(companyPage),
   ...withActorChecks(championsRoutes),
   ...showcaseRoutes(credentialLink),
   ...callListRoutes(callKinds),

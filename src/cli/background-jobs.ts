@@ -6,6 +6,7 @@ import { settleDeadlines } from '#label/deadlines/actions.ts';
 import { settleConflicts } from '#label/jury/conflict-refresh.actions.ts';
 import { mailEndings } from '#people/endings/actions.ts';
 import { issueCredentials } from '#proof/credentials/actions.ts';
+import { announceMemberships } from '#register/memberships/announcements.actions.ts';
 
 const startDeadlinesEveryMs = 60_000;
 
@@ -28,6 +29,7 @@ export function startDeadlines(parts: AppParts): () => Promise<void> {
     await settleConflicts(ctx).catch(failed('conflicts'));
     await settleDay(civilDay(ctx.now())).catch(failed('dues'));
     await mailEndings(ctx, parts.publicUrl).catch(failed('endings'));
+    await announceMemberships(ctx, parts.publicUrl).catch(failed('memberships'));
     await issueCredentials(ctx, parts.publicUrl).catch(failed('credentials'));
   };
   let running: Promise<unknown> = settle();

@@ -53,6 +53,8 @@ export interface Message extends TranslatedMail {
    * or a job does. `site` is for sign-in links and security notices, which nobody should answer.
    */
   readonly from?: 'site' | Office | { readonly mandateId: string };
+  /** `{site}` in the subject stands for the site's name, as it does in every message from `site`. */
+  readonly namesSite?: boolean;
   /** The address for replies, when it is not the sender's. */
   readonly replyTo?: string;
   readonly usefulUntil?: Date;
@@ -76,16 +78,21 @@ export async function addMessages(
     ...one,
     ...(from !== 'site' && from),
     id: newId(one.at),
+    namesSite: one.namesSite ?? from === 'site',
     body: withGreeting(one.body, lang),
   }));
   await sql`
     ${prepared} insert into people.outbox_message (id, recipient, subject, body, state, created_at, next_attempt_at, useful_until,
       attempts, confidential, bulk, mandate_id, office_role, organisation_id, reply_to, attachment)
-    select given.id, recipient, coalesce(own ->> 'subject', subject), coalesce(own ->> 'body', body), 'waiting', at, at, "usefulUntil",
+    select given.id, recipient,
+      case when "namesSite" then replace(coalesce(own ->> 'subject', subject), '{site}', people.site_name())
+        else coalesce(own ->> 'subject', subject) end,
+      coalesce(own ->> 'body', body), 'waiting', at, at, "usefulUntil",
       0, confidential is true, bulk is true, "mandateId", role, "organisationId", "replyTo", attachment
     from jsonb_to_recordset(${rowsAsJson(rows)}::jsonb)
       as given (id uuid, recipient text, subject text, body text, versions jsonb, at timestamptz, "usefulUntil" timestamptz,
-        confidential boolean, bulk boolean, "mandateId" uuid, role text, "organisationId" uuid, "replyTo" text, attachment jsonb)
+        confidential boolean, bulk boolean, "mandateId" uuid, role text, "organisationId" uuid, "replyTo" text, attachment jsonb,
+        "namesSite" boolean)
     left join lateral (select versions -> coalesce(mail_lang, sign_in_lang) as own
       from people.person where versions is not null and email = lower(recipient)) as reader on true`.execute(
     tx,

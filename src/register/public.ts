@@ -80,6 +80,7 @@ export {
   isYearTotal,
   lacksAmount,
 } from './figure-data/fact.rules.ts';
+export { factText } from './figure-data/fact-text.rules.ts';
 export { currentFact, isStale, latestFact, openOffices, totalOf } from './figure-data/summary.rules.ts';
 export { actorFigures, portraitFigures } from './figures/figures.queries.ts';
 export { totalledIndicators } from './figures/indicators.queries.ts';
@@ -115,7 +116,6 @@ export {
   territoriesNamed,
 } from './places/territory-codes.rules.ts';
 export {
-  factText,
   growthOf,
   growthText,
   type Headline,

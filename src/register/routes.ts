@@ -23,6 +23,8 @@ import { logoRoutes } from './logos/routes.ts';
 import { registerMatchRoutes } from './matching/routes.ts';
 import { membershipRoutes } from './memberships/routes.ts';
 import { openDataRoutes } from './open-data/routes.ts';
+import { leadingToOwnPage } from './own-page/public.page.tsx';
+import { ownPageTeamRoutes } from './own-page/routes.ts';
 import type { HistorySources } from './panel/panel.page.tsx';
 import { panelRoutes } from './panel/routes.ts';
 import type { ProfileSection } from './profile/profile.page.tsx';
@@ -47,7 +49,8 @@ export function registerRoutes(
   historySources: HistorySources = [],
 ): Route[] {
   return withActorChecks([
-    ...editingRoutes(changeNotice),
+    ...editingRoutes(changeNotice).map(leadingToOwnPage),
+    ...ownPageTeamRoutes,
     ...settingsRoutes,
     ...columnRoutes(findRuleSets),
     ...figuresRoutes,
@@ -56,7 +59,7 @@ export function registerRoutes(
     ...dashboardsRoutes,
     ...linksRoutes,
     ...importsRoutes,
-    ...logoRoutes,
+    ...logoRoutes.map(leadingToOwnPage),
     ...downloadRoutes(territoryFiles),
     ...contactRoutes,
     ...membershipRoutes,

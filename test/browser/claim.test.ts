@@ -138,9 +138,10 @@ test('an actor denies a fact by a box, the team accepts, and what the others say
   await actor.presses('Recevoir un lien personnel');
   await actor.follows('vous pouvez lire ses messages sur le site');
   await actor.follows(/\/acteurs\/linksium\/correction\//);
+  await actor.page.getByText('Autres informations').first().click();
   await actor.page.getByLabel('Autres noms : retirer « GIFT »').check();
-  await actor.page.getByLabel('Couche : retirer').check();
-  await actor.page.getByLabel('Autres noms', { exact: true }).fill('Linksium Alpes');
+  await actor.page.locator('select[name=layer]').selectOption('');
+  await actor.page.locator('input[name=other_names]').fill('Linksium Alpes');
   await actor.presses('Envoyer ces corrections');
   await actor.heading('Votre demande a été envoyée');
 

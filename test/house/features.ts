@@ -90,6 +90,8 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'columns',
     'survey',
     'submissions',
+    'own-page',
+    'joining',
     'discovery',
     'introductions',
     'access',

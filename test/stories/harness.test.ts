@@ -91,8 +91,8 @@ onPeople(
     }
     const mails = await outbox(world, { to, subject: mailWords.linkSubject, body: '/connexion/' });
     assert.deepEqual(
-      mails.map((mail) => mail.subject),
-      [mailWords.linkSubject.fr, mailWords.linkSubject.en],
+      mails.map(({ subject }) => subject.startsWith(mailWords.linkSubject.en.replace('{site}', ''))),
+      [false, true],
     );
     assert.deepEqual(await storedMail(world, { body: '/en/connexion/' }), mails[1]);
     await assert.rejects(

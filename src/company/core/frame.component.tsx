@@ -1,6 +1,7 @@
 // The frame of a company's own pages.
 import type { ComponentChildren } from 'preact';
 import { addressIn, type Said } from '#kit/base/i18n.ts';
+import { isOffered } from '#kit/context/areas.ts';
 import { type PageOptions, page } from '#kit/ui/page.tsx';
 import { Tabs } from '#kit/ui/page-head.tsx';
 import { Logo } from '#register/parts.tsx';
@@ -10,6 +11,8 @@ import { companyWords } from './messages.ts';
 /** By their address under /mon-entreprise. */
 const tabs: readonly (readonly [page: string, label: Said])[] = [
   ['', companyWords.home],
+  ['/page', companyWords.page],
+  ['/adhesion', companyWords.membership],
   ['/equipe', companyWords.people],
   ['/historique', companyWords.history],
 ];
@@ -48,11 +51,13 @@ export async function companyPage(visit: CompanyVisit, options: CompanyPageOptio
         )}
         <Tabs
           visit={visit}
-          tabs={tabs.map((tab) => ({
-            path: companyPath(company, tab[0]),
-            label: tab[1][lang],
-            current: tab === current,
-          }))}
+          tabs={tabs
+            .filter(([path]) => isOffered(visit.ctx, { path: companyHomePath + path }))
+            .map((tab) => ({
+              path: companyPath(company, tab[0]),
+              label: tab[1][lang],
+              current: tab === current,
+            }))}
         />
         {options.body}
         <p class="company-row-details">

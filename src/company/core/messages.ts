@@ -1,5 +1,7 @@
 export const companyWords = {
   title: { fr: 'Mon entreprise', en: 'My company' },
+  page: { fr: 'Notre page', en: 'Our page' },
+  membership: { fr: 'Adhésion', en: 'Membership' },
   home: { fr: 'Accueil', en: 'Home' },
   people: { fr: 'Notre équipe', en: 'Our team' },
   guide: { fr: 'Guide de l’entreprise', en: 'Guide for a company' },

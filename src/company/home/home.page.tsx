@@ -4,6 +4,7 @@ import { offered } from '#kit/context/areas.ts';
 import { splitScope } from '#kit/context/scope.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
 import { redirect } from '#kit/http/answers.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
@@ -100,7 +101,7 @@ interface RowProps {
 }
 
 function Row({ visit, item, isFirst }: RowProps): VNode {
-  const { title, details = [], due, path, action, surveyId } = item;
+  const { title, details = [], due, path, action, surveyId, posts, image } = item;
   const href = path?.startsWith('/') ? visit.href(path) : path;
   const facts = details.filter(Boolean).join(' · ');
   return (
@@ -108,6 +109,7 @@ function Row({ visit, item, isFirst }: RowProps): VNode {
       <div>
         <p class="company-row-title">{href && !action ? <a href={href}>{title}</a> : title}</p>
         {facts && <p class="company-row-details">{facts}</p>}
+        {image && <img class="company-row-image" src={visit.href(image.path)} alt={image.alt} />}
         {due && <Deadline visit={visit} day={due} />}
       </div>
       {surveyId && action && (
@@ -118,7 +120,19 @@ function Row({ visit, item, isFirst }: RowProps): VNode {
           button={{ label: action, kind: isFirst ? undefined : 'secondary' }}
         />
       )}
-      {href && action && (
+      {href && posts && (
+        <form method="post" action={href}>
+          <IdempotencyKey visit={visit} />
+          {Object.entries(posts).map(([name, value]) => (
+            <input key={name} type="hidden" name={name} value={value} />
+          ))}
+          <button type="submit" class="button" data-kind={isFirst ? undefined : 'secondary'}>
+            {action}
+            <span class="visually-hidden"> ({title})</span>
+          </button>
+        </form>
+      )}
+      {href && action && !posts && (
         <a class="button" data-kind={isFirst ? undefined : 'secondary'} href={href}>
           {action}
           <span class="visually-hidden"> ({title})</span>

@@ -76,7 +76,7 @@ export const substituteWords = {
   ends: { fr: 'N’est plus suppléant à partir du', en: 'No longer a substitute from' },
   history: { fr: 'Les suppléants de ce siège', en: 'Substitutes for this seat' },
   stillNamed: { fr: 'toujours suppléant', en: 'still the substitute' },
-  mailSubject: { fr: 'Vous êtes suppléant dans Totem', en: 'You are a substitute in Totem' },
+  mailSubject: { fr: 'Vous êtes nommé suppléant', en: 'You have been named as a substitute' },
   mailBody: {
     fr: (seat: number, assembly: string, from: string, href: string) =>
       [

@@ -329,7 +329,7 @@ story('a real substitute is no member, and stops being one on taking the seat', 
     'Adresse électronique': 'trois@exemple.invalid',
   });
   assert.match(named.text, /Suppléant Personne Trois, depuis le 10 avril 2026/);
-  assert.match((await world.visitor().get('/boite-locale')).text, /Vous êtes suppléant dans Totem/);
+  assert.match((await world.visitor().get('/boite-locale')).text, /Vous êtes nommé suppléant/);
   const base = await draftSitting(secretariat, { day: '2026-12-10' });
   await addItem(secretariat, base, 'Budget (fictif)');
   const convened = await convene(secretariat, base);

@@ -99,7 +99,13 @@ export const areas: Readonly<Record<Area, AreaDeclaration>> = {
     roles: meetingRoles,
   },
   members: {
-    paths: ['/territoire/adherents', '/territoire/acteurs/selection/adhesion', '/api/v1/memberships'],
+    paths: [
+      '/territoire/adherents',
+      '/territoire/acteurs/selection/adhesion',
+      '/api/v1/memberships',
+      '/territoire/adherer',
+      '/mon-entreprise/adhesion',
+    ],
   },
   surveys: {
     paths: [

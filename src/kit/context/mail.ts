@@ -9,6 +9,8 @@ export interface Mail {
   readonly subject: string;
   readonly text: string;
   readonly html?: string;
+  /** Shown beside the sender's address, unless `MAIL_FROM` has its own name. */
+  readonly fromName?: string;
   /** One address. */
   readonly replyTo?: string | null;
   /** The same at each attempt. It makes the `Message-ID`, by which a mailbox can drop a second copy. */
@@ -76,12 +78,12 @@ export function smtpMailer(
   const domain = /@([\w.-]+)>?\s*$/.exec(from)?.[1] ?? 'localhost';
   let transport = open();
   return {
-    async send({ to, subject, text, html, replyTo, id, unsubscribeUrl, attachments = [] }) {
+    async send({ to, subject, text, html, fromName, replyTo, id, unsubscribeUrl, attachments = [] }) {
       if (!oneAddress.test(to)) throw new MailError('not one e-mail address', 'permanent');
       const { signal, clear } = runningTimeout(waitMs);
       await transport
         .sendMail({
-          from,
+          from: fromName && oneAddress.test(from) ? { name: fromName, address: from } : from,
           to: { name: '', address: to },
           ...(replyTo && oneAddress.test(replyTo) && { replyTo: { name: '', address: replyTo } }),
           ...(id && { messageId: `<${id}@${domain}>` }),

@@ -31,11 +31,14 @@ export const accountWords = {
   },
   confirmBody: {
     fr: (href: string, hours: number) =>
-      `Bonjour,\n\nPour utiliser cette adresse dans Totem, ouvrez ce lien dans les ${hours} heures. S’il faut vous connecter, donnez votre ancienne adresse.\n\n${href}\n\nSi vous n’avez rien demandé, ne transmettez ce lien à personne.`,
+      `Bonjour,\n\nPour utiliser cette adresse pour votre compte, ouvrez ce lien dans les ${hours} heures. S’il faut vous connecter, donnez votre ancienne adresse.\n\n${href}\n\nSi vous n’avez rien demandé, ne transmettez ce lien à personne.`,
     en: (href: string, hours: number) =>
-      `Hello,\n\nTo use this address in Totem, open this link within ${hours} hours. If you need to sign in, use your old address.\n\n${href}\n\nIf you did not ask for this, do not pass this link on.`,
+      `Hello,\n\nTo use this address for your account, open this link within ${hours} hours. If you need to sign in, use your old address.\n\n${href}\n\nIf you did not ask for this, do not pass this link on.`,
   },
-  changedSubject: { fr: 'Votre adresse a changé dans Totem', en: 'Your address has changed in Totem' },
+  changedSubject: {
+    fr: 'Votre adresse a changé sur le site {site}',
+    en: 'Your address has changed on {site}',
+  },
   changedBody: {
     fr: (email: string) =>
       `Bonjour,\n\nVotre compte utilise désormais l’adresse ${email}. Si vous ne l’avez pas demandé, prévenez l’administrateur du site.`,

@@ -54,12 +54,12 @@ export const peopleWords = {
 
 /** What the messages say. Plain text: it reads the same everywhere, and hides no other address behind a link. */
 export const mailWords = {
-  linkSubject: { fr: 'Votre lien pour vous connecter à Totem', en: 'Your link to sign in to Totem' },
+  linkSubject: { fr: 'Votre lien pour vous connecter à {site}', en: 'Your link to sign in to {site}' },
   linkBody: {
     fr: (href: string, minutes: number) =>
       [
         'Bonjour,',
-        'Vous avez demandé à vous connecter à Totem. Ouvrez cette adresse, puis appuyez sur « Me connecter » :',
+        'Vous avez demandé à vous connecter. Ouvrez cette adresse, puis appuyez sur « Me connecter » :',
         href,
         `Ce lien est à usage unique et valable ${minutes} minutes.`,
         'Si vous n’êtes pas à l’origine de cette demande, ignorez ce message.',
@@ -67,13 +67,13 @@ export const mailWords = {
     en: (href: string, minutes: number) =>
       [
         'Hello,',
-        'You asked to sign in to Totem. Open this address, then press "Sign me in":',
+        'You asked to sign in. Open this address, then press "Sign me in":',
         href,
         `This link works once, for ${minutes} minutes.`,
         'If you did not ask for this, you can ignore this message.',
       ].join('\n\n'),
   },
-  mandateSubject: { fr: 'Votre accès à Totem', en: 'Your access to Totem' },
+  mandateSubject: { fr: 'Votre accès à {site}', en: 'Your access to {site}' },
   invitedBy: {
     fr: (inviter: string, site: string) => `${inviter} vous invite sur le site ${site}.`,
     en: (inviter: string, site: string) => `${inviter} invites you to the site ${site}.`,

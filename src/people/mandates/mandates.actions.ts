@@ -154,6 +154,7 @@ function message(
   }, notice.lang);
   return {
     recipient: grant.email,
+    namesSite: true,
     ...mail,
     usefulUntil: new Date(at.getTime() + noticeDays * 86_400_000),
   };

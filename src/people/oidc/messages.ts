@@ -39,8 +39,8 @@ export const oidcWords = {
   byLink: { fr: 'Se connecter par un lien', en: 'Sign in with a link' },
   back: { fr: 'Revenir à mes connexions', en: 'Back to my sessions' },
   linkedSubject: {
-    fr: 'Une identité a été associée à votre compte Totem',
-    en: 'An identity was linked to your Totem account',
+    fr: 'Une identité a été associée à votre compte {site}',
+    en: 'An identity was linked to your {site} account',
   },
   linkedBody: {
     fr: (name: string) =>

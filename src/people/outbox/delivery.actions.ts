@@ -8,8 +8,14 @@ import type { Log } from '#kit/ui/handle.ts';
 import { attachmentPdf } from './attachment.queries.ts';
 import type { MailAttachment } from './attachment.rules.ts';
 import { unsubscribeUrlIn } from './bulk.rules.ts';
-import { isSendersFault, retryTime, withoutAddresses, withoutSecrets } from './delivery.rules.ts';
-import { replyAddressOf } from './sender.queries.ts';
+import {
+  isSendersFault,
+  namingSender,
+  retryTime,
+  withoutAddresses,
+  withoutSecrets,
+} from './delivery.rules.ts';
+import { replyAddressOf, senderNameOf } from './sender.queries.ts';
 import type { OutboxTables } from './tables.ts';
 
 interface Claimed {
@@ -22,6 +28,7 @@ interface Claimed {
   readonly bulk: boolean;
   readonly refusedAt: Date | null;
   readonly replyTo: string | null;
+  readonly senderName: string;
   readonly attachment: MailAttachment | null;
 }
 
@@ -135,7 +142,12 @@ async function claim(ctx: Ctx, leastTriedFirst: boolean, log: Log): Promise<Clai
       .returning('message.attachment')
       .executeTakeFirst();
     if (!message) return ok(null);
-    return ok({ ...message, replyTo: await replyAddressOf({ db: readOnly(tx), now: ctx.now }, message.id) });
+    const reader = { db: readOnly(tx), now: ctx.now };
+    const [replyTo, senderName] = [
+      await replyAddressOf(reader, message.id),
+      await senderNameOf(reader, message.id),
+    ];
+    return ok({ ...message, replyTo, senderName });
   });
   return claimed.ok ? claimed.value : null;
 }
@@ -149,7 +161,8 @@ async function hand(ctx: Ctx, mailer: Mailer, message: Claimed): Promise<MailErr
       to: message.recipient,
       replyTo: message.replyTo,
       subject: message.subject,
-      text: message.body,
+      fromName: message.senderName,
+      text: namingSender(message, message.senderName),
       ...(attachment && {
         attachments: [{ filename: attachment.name, content: await attachmentPdf(ctx, attachment) }],
       }),

@@ -50,3 +50,11 @@ export function withoutSecrets(answer: string): string {
 export function withoutAddresses(answer: string): string {
   return answer.replace(/[^\s<>@]+@/g, '…@');
 }
+
+/** The text of a message, signed with its sender's name unless it gives that name already. */
+export function namingSender(
+  { subject, body }: { readonly subject: string; readonly body: string },
+  sender: string,
+): string {
+  return subject.includes(sender) || body.includes(sender) ? body : `${body.trimEnd()}\n\n${sender}`;
+}

@@ -31,3 +31,14 @@ export async function replyAddressOf(
     from message`.execute(ctx.db);
   return rows[0]?.address ?? null;
 }
+
+/** Whom a message is from: the organisation of its author or office, or the site when that is a company, an applicant or nobody. */
+export async function senderNameOf({ db }: Pick<Ctx, 'db'>, messageId: string): Promise<string> {
+  const { rows } = await sql<{ name: string }>`select coalesce((
+      select o.name from people.outbox_message as m left join people.mandate as held on held.id = m.mandate_id
+      join people.organisation as o on o.id = coalesce(held.organisation_id, m.organisation_id)
+      where m.id = ${messageId} and o.kind not in ('instance', 'company', 'applicant')), people.site_name()) as name`.execute(
+    db,
+  );
+  return rows[0]?.name ?? '';
+}

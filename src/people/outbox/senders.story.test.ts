@@ -133,7 +133,7 @@ onPeople(
     );
     assert.ok(
       mail?.text.startsWith('Hello,\n\nSee you.') &&
-        mail.text.endsWith(w.replyTo.en('administrator@exemple.invalid')),
+        mail.text.endsWith(`${w.replyTo.en('administrator@exemple.invalid')}\n\n${mail.fromName}`),
     );
   },
 );

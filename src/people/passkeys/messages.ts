@@ -193,16 +193,16 @@ export const passkeyRefusals = {
 
 export const passkeyMails = {
   added: {
-    fr: 'Une clé d’accès a été ajoutée à votre compte Totem',
-    en: 'A passkey was added to your Totem account',
+    fr: 'Une clé d’accès a été ajoutée à votre compte',
+    en: 'A passkey was added to your account',
   },
   approved: {
-    fr: 'Une clé d’accès de votre compte Totem a été validée',
-    en: 'A passkey on your Totem account was approved',
+    fr: 'Une clé d’accès de votre compte a été validée',
+    en: 'A passkey on your account was approved',
   },
   removed: {
-    fr: 'Une clé d’accès a été retirée de votre compte Totem',
-    en: 'A passkey was removed from your Totem account',
+    fr: 'Une clé d’accès a été retirée de votre compte',
+    en: 'A passkey was removed from your account',
   },
   body: {
     fr: (change: string, name: string) =>

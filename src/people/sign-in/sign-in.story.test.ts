@@ -133,7 +133,7 @@ story('after signing in one returns to the page one wanted, in English too', asy
   const page = await visitor.get('/en/connexion?vers=%2Fjournal%3Favant%3D3');
   await visitor.submit(page, 'Send me a link', { 'Your e-mail address': lead });
   const box = await visitor.get('/en/boite-locale');
-  assert.match(box.text, /You asked to sign in to Totem/);
+  assert.match(box.text, /You asked to sign in\./);
   const link = await newestLink(visitor);
   assert.match(link, /^\/en\/connexion\//);
   const landed = await visitor.submit(await visitor.get(link), 'Sign me in');

@@ -250,8 +250,8 @@ export function warningMail(isGone: boolean, host: string, publicUrl: string, pa
   const says = isGone
     ? stoppedWords.gone
     : {
-        fr: 'Les envois de ce webhook échouent depuis plus de 30 minutes. Totem réessaie pendant trois jours.',
-        en: 'Deliveries for this webhook have been failing for more than 30 minutes. Totem will keep retrying for three days.',
+        fr: 'Les envois de ce webhook échouent depuis plus de 30 minutes. Le site réessaie pendant trois jours.',
+        en: 'Deliveries for this webhook have been failing for more than 30 minutes. The site will keep retrying for three days.',
       };
   return translatedMail((lang) => ({
     subject: webhookWords.task[lang](host),

@@ -9,12 +9,14 @@ import { type Credential, credentialHash } from '../format/credential.rules.ts';
 import { issuerOrigin } from '../format/issuer.rules.ts';
 import { slotDrawer } from '../format/status-list.rules.ts';
 import { cohortHolder } from './addresses.rules.ts';
+import { mailChampions, type NewChampion } from './champion-mail.actions.ts';
 import { type Claim, cohortClaim, labelClaim, signClaim, signerAt } from './content.rules.ts';
 import { credentialsOf, issuedEvent, listIssued } from './queries.ts';
 import type { CredentialRow, ProofTables } from './tables.ts';
 
 interface Due extends Pick<CredentialRow, 'holder' | 'kind' | 'source' | 'step'> {
   claim(): Promise<Claim>;
+  readonly champion?: NewChampion;
 }
 
 /** The most that one call signs, so that a large cohort delays neither the other jobs nor a stop. */
@@ -37,7 +39,9 @@ export async function issueCredentials(ctx: Ctx, publicUrl: string): Promise<num
   const draw = slotDrawer(issued.map((one) => ({ list: one.status_list, index: one.status_index })));
   const rows: CredentialRow[] = [];
   const failures: unknown[] = [];
-  for (const { claim, ...what } of due) {
+  const champions: NewChampion[] = [];
+  const signedSteps = new Set(issued.map((one) => `${one.holder} ${one.step}`));
+  for (const { claim, champion, ...what } of due) {
     if (rows.length === batchSize) break;
     const stored = known.has(what.holder) ? await credentialsOf(ctx, what.holder) : [];
     const held = [...stored, ...rows.filter((one) => one.holder === what.holder)];
@@ -50,13 +54,14 @@ export async function issueCredentials(ctx: Ctx, publicUrl: string): Promise<num
         ...{ status_list: issue.slot.list, status_index: issue.slot.index },
         ...{ document: JSON.stringify(signed), sha256: credentialHash(signed) },
       });
+      if (champion && !signedSteps.has(`${what.holder} ${what.step}`)) champions.push(champion);
     } catch (error) {
       // One record that cannot be signed must not keep the others waiting.
       failures.push(`${what.holder}: ${error}`);
     }
     await setImmediate();
   }
-  const count = rows.length > 0 ? await store(ctx, rows) : 0;
+  const count = rows.length > 0 ? await store(ctx, rows, champions, publicUrl) : 0;
   if (failures.length > 0)
     throw new Error(`${failures.length} credentials not issued. First: ${failures[0]}`);
   return count;
@@ -88,17 +93,29 @@ async function everyClaim(ctx: Ctx, origin: string): Promise<Due[]> {
         ...{ holder: cohortHolder(cohort.slug, member.slug), kind: 'cohort', source: cohort.slug },
         step: member.joined?.number ?? 0,
         claim: async () => cohortClaim(origin, cohort, member),
+        champion: {
+          cohort,
+          actorId: member.actorId,
+          slug: member.slug,
+          at: member.joined?.at ?? cohort.publishedAt,
+        },
       });
   return claims;
 }
 
 /** The journal gets hashes only: it is public for ever, and a company may leave the register. */
-async function store(ctx: Ctx, rows: readonly CredentialRow[]): Promise<number> {
+async function store(
+  ctx: Ctx,
+  rows: readonly CredentialRow[],
+  champions: readonly NewChampion[],
+  publicUrl: string,
+): Promise<number> {
   const stored = await record(
     { ...ctx, author: { kind: 'system', id: 'credentials', mandateId: null } },
     { event: issuedEvent, subject: 'proof/credentials', data: { sha256: rows.map((one) => one.sha256) } },
     async (tx) => {
       await tx.withTables<ProofTables>().insertInto('proof.credential').values(rows).execute();
+      await mailChampions(tx, champions, publicUrl, ctx.now());
       return ok(rows.length);
     },
     // Another process was first; the next call signs what is left.

@@ -14,6 +14,7 @@ import { keyRingOf, withNewKey } from '#journal/checkpoints/keys.rules.ts';
 import { keyRing } from '#journal/public.ts';
 import { present } from '#kit/base/result.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
+import { companyWithManager } from '../../../test/harness/company-steps.ts';
 import { bringToAdvice, decided, handOn } from '../../../test/harness/decision-steps.ts';
 import { filesFolder } from '../../../test/harness/files-folder.ts';
 import { memoryKeyFile } from '../../../test/harness/key-file.ts';
@@ -21,6 +22,7 @@ import { sampleLetterhead } from '../../../test/harness/letterhead.ts';
 import { addLabelled, stepOn } from '../../../test/harness/life-steps.ts';
 import { addCandidature, addTerritory, sqlOn } from '../../../test/harness/other-file.ts';
 import { otherVerdict } from '../../../test/harness/other-verifier.ts';
+import { storedMail } from '../../../test/harness/stored.ts';
 import { addCohort } from '../../../test/harness/stored-cohort.ts';
 import { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { story, type World } from '../../../test/harness/world.ts';
@@ -29,6 +31,7 @@ import { type LinkedDocument, withProof } from '../format/data-integrity.rules.t
 import { encodeList } from '../format/status-list.rules.ts';
 import type { Report } from '../verifier/report.rules.ts';
 import { issueCredentials } from './actions.ts';
+import { championWords } from './champion.messages.ts';
 import { issuerAt, signerAt } from './content.rules.ts';
 
 const origin = 'https://label.example';
@@ -417,6 +420,20 @@ story('each company of a cohort has a credential, revoked with the cohort', asyn
   assert.deepEqual((await other()).bits, [true, false]);
   assert.match((await site.get(path)).text, /Attestation retirée Retirée/);
 });
+
+story(
+  'a new champion gets its badge and its credential once by mail, and on its first page',
+  async (world) => {
+    const { slug, email, manager } = await companyWithManager(world);
+    await addCohort(world, [slug]);
+    const path = `/attestations/cohorte_essai_${slug}`;
+    for (const address of [origin, 'https://ailleurs.example']) await issueCredentials(world.ctx, address);
+    await storedMail(world, { to: email, body: `${path}/badge.svg` });
+    const home = await manager.get('/mon-entreprise');
+    assert.equal(home.link(championWords.open), path);
+    assert.ok(home.root.querySelector(`img[src="${path}/badge.svg"]`));
+  },
+);
 
 const hasPoppler = !spawnSync('pdftoppm', ['-v']).error;
 

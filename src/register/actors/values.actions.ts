@@ -290,6 +290,24 @@ async function storeChoices(
   await write(tx, insert, rows);
 }
 
+/** Where one of these values is the chosen one, brings back the choice that it replaced. */
+export async function restoreChoices(
+  tx: Tx,
+  valueIds: readonly string[],
+  mandateId: string,
+  at: Date,
+): Promise<void> {
+  const { rows } = await sql<Pick<NewFact, 'id' | 'actorId' | 'field'>>`
+    select earlier.value_id as id, c.actor_id as "actorId", c.field from register.value_choice as c, lateral (
+      select value_id from register.value_choice where actor_id = c.actor_id and field = c.field and rank < c.rank
+      order by rank desc limit 1) as earlier
+    where c.value_id = any(${valueIds}::uuid[]) and earlier.value_id is not null
+      and not exists (select from register.value_choice where actor_id = c.actor_id and field = c.field and rank > c.rank)`.execute(
+    tx,
+  );
+  await storeChoices(tx, rows, mandateId, at);
+}
+
 /** Lists again actors that had been withdrawn, under the address they had. */
 export async function listAgain(tx: Tx, actorIds: readonly string[]): Promise<void> {
   if (actorIds.length === 0) return;

@@ -70,6 +70,10 @@ export interface CompanyItem {
   readonly path?: string | undefined;
   /** The label of a button that leads to `path`. Without it, the title is the link. */
   readonly action?: string | undefined;
+  /** With these fields, the button posts to `path` instead of opening it. */
+  readonly posts?: Readonly<Record<string, string>>;
+  /** Shown under the title, such as a badge. */
+  readonly image?: { readonly path: string; readonly alt: string };
   /** In place of `path`: the survey that the button opens. */
   readonly surveyId?: string;
   readonly area?: Area;

@@ -13,7 +13,7 @@ import { kindOf } from '../figure-data/figures.queries.ts';
 import { storeFigureVisibility } from '../figures/visibility.actions.ts';
 import { storeWithdrawals } from './facts.actions.ts';
 import { storedFigures } from './visibility.queries.ts';
-import { figuresToChange, type VisibilityChoice } from './visibility.rules.ts';
+import { figuresToChange, type StoredFigure, type VisibilityChoice } from './visibility.rules.ts';
 
 type VisibilityRefusal = Repeated<'ALREADY_DONE' | 'NOTHING_TO_CHANGE' | 'SELECTION_CHANGED'>;
 
@@ -40,14 +40,23 @@ export function changeFigureVisibility(
       const changed = figuresToChange(stored, given);
       const actors = new Set(changed.filter((one) => one.stands).map((one) => one.actorId));
       if (actors.size === 0) return refuse({ field: null, code: 'NOTHING_TO_CHANGE' });
-      const factIds = changed.filter((one) => one.measure === null).map((one) => one.id);
-      const figureIds = changed.filter((one) => one.measure !== null).map((one) => one.id);
-      await correctFacts(tx, factIds, confidential, author);
-      await storeFigureVisibility(tx, figureIds, confidential, author);
+      await storeVisibilities(tx, changed, confidential, author);
       return ok(actors.size);
     },
     constraints: { company_fact_withdrawn_once: { field: null, code: 'SELECTION_CHANGED' } },
   });
+}
+
+export async function storeVisibilities(
+  tx: Tx,
+  figures: readonly StoredFigure[],
+  confidential: boolean,
+  author: { readonly mandateId: string; readonly at: Date },
+): Promise<void> {
+  const factIds = figures.filter((one) => one.measure === null).map((one) => one.id);
+  const figureIds = figures.filter((one) => one.measure !== null).map((one) => one.id);
+  await correctFacts(tx, factIds, confidential, author);
+  await storeFigureVisibility(tx, figureIds, confidential, author);
 }
 
 /** Replaces each fact with a copy that differs only in its confidentiality. Undoing the import that brought it withdraws the copy. */

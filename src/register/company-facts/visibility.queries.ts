@@ -7,6 +7,8 @@ import { indicatorType, keptConfidential, kindOf } from '../figure-data/figures.
 import { yearKey } from '../model/figure.rules.ts';
 import type { StoredFigure, YearVisibility } from './visibility.rules.ts';
 
+const companyMandates = sql`select id from people.mandate where role = 'company_manager'`;
+
 /** The standing facts of these actors and all their figures, in the order in which they were entered. */
 export async function storedFigures(ctx: Reader, actorIds: readonly string[]): Promise<StoredFigure[]> {
   const actors = sql`(${among('a.id', actorIds)} or ${among('a.survivor_id', actorIds)}) and ${owned(ctx, 'a')}`;
@@ -15,11 +17,14 @@ export async function storedFigures(ctx: Reader, actorIds: readonly string[]): P
       f.confidential, true as stands, f.entered_at as "enteredAt", f.rank::int,
       (f.actor_id, f.type, f.date) in (select r.actor_id, r.proposed ->> 'type', r.proposed ->> 'date'
         from register.company_fact_request as r join register.company_fact_answer as answer on answer.request_id = r.id
-        where answer.answer = 'accepted' and r.proposed @> '{"confidential": true}') as declared
+        where answer.answer = 'accepted' and r.proposed @> '{"confidential": true}')
+        or (f.confidential and coalesce(f.mandate_id in (${companyMandates}), false)) as declared
     from register.actor as a join register.standing_company_fact as f on f.actor_id = a.id where ${actors}
     union all
     select f.id, coalesce(a.survivor_id, a.id), ${indicatorType('a.territory_id')}, null, f.measure, left(f.period, 4),
-      ${keptConfidential}, exists (select from register.standing_figure as s where s.id = f.id), f.entered_at, f.rank::int, false
+      ${keptConfidential}, exists (select from register.standing_figure as s where s.id = f.id), f.entered_at, f.rank::int,
+      coalesce((select v.confidential and v.mandate_id in (${companyMandates}) from register.figure_visibility as v
+        where v.figure_id = f.id order by v.rank desc limit 1), false)
     from register.actor as a join register.actor_figure as f on f.actor_id = a.id
     join register.indicator as i on i.id = f.indicator_id where ${actors}
     order by rank`.execute(ctx.db);

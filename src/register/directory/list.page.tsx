@@ -1,6 +1,7 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
+import { hasArea } from '#kit/context/areas.ts';
 import { may } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -9,6 +10,8 @@ import { page } from '#kit/ui/page.tsx';
 import { PageLinks } from '#kit/ui/paged.tsx';
 import { ViewTabs } from '../charts/frame.component.tsx';
 import { lookingWords } from '../charts/messages.ts';
+import { isJoiningPublic } from '../companies/settings.queries.ts';
+import { joiningPath } from '../companies/settings.rules.ts';
 import { listWords } from '../core/messages.ts';
 import { importPermissions, registerPermissions } from '../core/permissions.ts';
 import { registerTexts } from '../core/territory.page.ts';
@@ -16,6 +19,7 @@ import { unknownValue } from '../core/vocabulary.rules.ts';
 import { editWords } from '../editing/messages.ts';
 import { actorLogos } from '../logos/queries.ts';
 import type { StoredLogo } from '../logos/rules.ts';
+import { memberWords } from '../memberships/messages.ts';
 import { memberBadges } from '../memberships/queries.ts';
 import { type ActorRequest, addressOf, countFilters, withoutValues } from '../model/filters.rules.ts';
 import { addressWith } from '../model/pictures.rules.ts';
@@ -111,6 +115,7 @@ export const showActors: Screen = async (visit) => {
             path: '/territoire/ajouter-mon-entreprise',
             label: editWords.addMine[visit.lang],
           },
+          ...(await joiningLinks(visit)),
         ],
     body: (
       <>
@@ -219,4 +224,9 @@ function Results({ visit, request, list, logos, badges, outside }: ResultsProps)
       />
     </section>
   );
+}
+
+async function joiningLinks({ ctx, lang }: Visit): Promise<{ path: string; label: string }[]> {
+  const isOffered = hasArea(ctx, 'members') && (await isJoiningPublic(ctx));
+  return isOffered ? [{ path: joiningPath, label: memberWords.join[lang] }] : [];
 }

@@ -9,7 +9,7 @@ import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { FormRefusal } from '#kit/forms/faults.ts';
 import { undoDays } from '#people/public.ts';
-import { showValues, withdrawValues } from '../actors/values.actions.ts';
+import { restoreChoices, showValues, withdrawValues } from '../actors/values.actions.ts';
 import type { EnteredValue } from '../actors/values.queries.ts';
 import { owned, territoryOf } from '../core/territory.queries.ts';
 import { actingOf, editors, openWriter, type Requester, type Writer } from '../table/change.actions.ts';
@@ -134,12 +134,13 @@ export async function withdrawCorrected(
     once: null,
     events: [],
     work: async (tx) => {
-      await withdrawValues(
-        tx,
+      const [ids, mandateId, at] = [
         values.map((one) => one.valueId),
         actingOf(requester).id,
         requester.ctx.now(),
-      );
+      ];
+      await restoreChoices(tx, ids, mandateId, at);
+      await withdrawValues(tx, ids, mandateId, at);
       await showValues(
         tx,
         values.map((one) => one.actorId),

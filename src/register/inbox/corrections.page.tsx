@@ -4,7 +4,6 @@ import { civilDay } from '#kit/dates/instant.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { mayInvite } from '#people/public.ts';
-import { actorFieldNames } from '../actors/fields.messages.ts';
 import { contentText } from '../actors/values.component.tsx';
 import { addsUp } from '../actors/values.rules.ts';
 import { territoryUrl } from '../core/territory.page.ts';
@@ -14,6 +13,7 @@ import { isDenial } from '../model/actor-fields.rules.ts';
 import type { TypedCell } from '../table/grid.rules.ts';
 import { claimantWords } from '../updates/claimants.messages.ts';
 import { claimantsPath } from '../updates/claimants.page.tsx';
+import { correctedFieldNames } from '../updates/claims.messages.ts';
 import { answerCorrection, undoCorrection } from '../updates/corrections.actions.ts';
 import { correctionKindWords, correctionWords } from '../updates/corrections.messages.ts';
 import {
@@ -25,7 +25,7 @@ import {
   waitingCorrectionCount,
   waitingCorrections,
 } from '../updates/corrections.queries.ts';
-import { type AskedChange, looksLikePerson } from '../updates/corrections.rules.ts';
+import { type AskedChange, looksLikePerson, valueField } from '../updates/corrections.rules.ts';
 import type { Decided, Done } from './actions.ts';
 import { inboxRefusals, inboxWords } from './messages.ts';
 import {
@@ -53,11 +53,14 @@ function isRemoval({ after }: AskedChange): boolean {
 /** The values that can be typed again: not a removal, a position or one of several. */
 function proposedValues(changes: readonly AskedChange[], lang: Lang): ProposedValue[] {
   return changes
-    .filter((one) => !isRemoval(one) && !addsUp(one.field) && one.field !== 'position')
+    .filter(
+      (one) =>
+        !isRemoval(one) && !addsUp(valueField(one.field)) && !['position', 'links'].includes(one.field),
+    )
     .map(({ field, after }) => ({
       key: field,
-      label: actorFieldNames[field][lang],
-      text: contentText(field, after, lang),
+      label: correctedFieldNames[field][lang],
+      text: contentText(valueField(field), after, lang),
     }));
 }
 
@@ -69,8 +72,8 @@ function warningsOf(change: AskedChange, lang: Lang): (string | false)[] {
     isName && looksLikePerson(after) && inboxWords.done[lang](after, w.looksLikePerson),
     isRemoval(change) &&
       inboxWords.done[lang](
-        actorFieldNames[field][lang],
-        (addsUp(field) ? w.denialOfOne : w.denialAsked).slice(0, -1),
+        correctedFieldNames[field][lang],
+        (addsUp(valueField(field)) ? w.denialOfOne : w.denialAsked).slice(0, -1),
       ),
     isRemoval(change) && field === 'siren' && w.denialOfSiren,
   ];
@@ -79,7 +82,9 @@ function warningsOf(change: AskedChange, lang: Lang): (string | false)[] {
 function acceptedValues(asked: CorrectionFound): AcceptedValue[] {
   return asked.answers.flatMap(({ valueId, ...of }) => {
     const field = changeAnswered(asked, of)?.field;
-    return valueId && field ? [{ actorId: asked.actorId, name: asked.name, field, valueId }] : [];
+    return valueId && field && field !== 'links'
+      ? [{ actorId: asked.actorId, name: asked.name, field, valueId }]
+      : [];
   });
 }
 
@@ -115,7 +120,7 @@ async function answer(
     answerOf: (field) => (isTaken(field) ? 'accepted' : 'refused'),
     reasonOf: (field) => (isTaken(field) ? '' : reason || inboxWords.noReason[lang]),
     amended: await keptTexts(visit, correctedCells(proposed, amended), lang),
-    shown: amended?.text('show') === 'chosen' ? 'chosen' : 'by rule',
+    shown: amended === null || amended.text('show') === 'chosen' ? 'chosen' : 'by rule',
     profileHref: (slug) => `${territoryUrl(visit)}/acteurs/${slug}`,
     once,
   });
@@ -133,13 +138,13 @@ export const corrections: Origin<WaitingCorrection, Receipt> = {
   refusals: { ...inboxRefusals, ANSWERED_SINCE, STANDS_FOR_OTHERS, TEXT_TOO_LONG },
   count: waitingCorrectionCount,
   rows: waitingCorrections,
-  item: ({ id, name, kind, fields, at }, lang) => ({
+  item: ({ id, name, kind, fields, at, proof }, lang) => ({
     id,
     name,
     subject:
-      [...new Set(fields.map((one) => actorFieldNames[one.field][lang]))].join(', ') ||
+      [...new Set(fields.map((one) => correctedFieldNames[one.field][lang]))].join(', ') ||
       correctionKindWords[kind][lang],
-    from: inboxWords.personalLink[lang],
+    from: inboxWords[proof === 'account' ? 'companyAccount' : 'personalLink'][lang],
     day: civilDay(at),
   }),
   version: (row) => row.id,
@@ -154,19 +159,19 @@ export const corrections: Origin<WaitingCorrection, Receipt> = {
       slug: asked.listed === 'listed' ? asked.slug : undefined,
       effect: asked.kind === 'corrects' ? undefined : w[asked.kind],
       warnings: [
-        proof === 'none' ? w.proofNone : isUnchecked && w.proofUnchecked,
+        proof === 'none' ? w.proofNone : proof === 'own_domain' && isUnchecked && w.proofUnchecked,
         askedFor && w.askedFor(askedFor),
         ...fields.flatMap((one) => warningsOf(one, lang)),
       ],
       heads: [w.before, w.after],
       lines: fields.map(({ field, before, after }) => ({
-        label: actorFieldNames[field][lang],
-        held: before && contentText(field, before, lang),
-        proposed: contentText(field, after, lang),
+        label: correctedFieldNames[field][lang],
+        held: before && contentText(valueField(field), before, lang),
+        proposed: contentText(valueField(field), after, lang),
       })),
       facts: [
         [w.from, isHidden ? w.hiddenInDemo : (email ?? w.erased)],
-        [w.proof, proof === 'own_domain' && w.proofOwn],
+        [w.proof, proof === 'account' ? w.proofAccount : proof === 'own_domain' && w.proofOwn],
         [w.reason, asked.reason],
       ],
     };
@@ -176,7 +181,7 @@ export const corrections: Origin<WaitingCorrection, Receipt> = {
     const { questions, values } = valueForm(proposedValues(fields, lang));
     const choices = fields.map((one) => ({
       value: answerName(one),
-      label: `${actorFieldNames[one.field][lang]} · ${contentText(one.field, one.after, lang).slice(0, 80)}`,
+      label: `${correctedFieldNames[one.field][lang]} · ${contentText(valueField(one.field), one.after, lang).slice(0, 80)}`,
     }));
     return {
       questions: [
@@ -184,7 +189,7 @@ export const corrections: Origin<WaitingCorrection, Receipt> = {
         ...questions,
         { kind: 'tick', name: 'show', value: 'chosen', label: correctionWords.show[lang], optional: true },
       ],
-      values: { ...values, take: choices.map((one) => one.value) },
+      values: { ...values, show: 'chosen', take: choices.map((one) => one.value) },
     };
   },
   accept: async (visit, [row], choice) => {

@@ -36,11 +36,11 @@ export const logos: Origin<LogoProposal, Receipt> = {
   refusals: logoRefusals,
   count: waitingLogoCount,
   rows: waitingLogos,
-  item: ({ id, name, at }, lang) => ({
+  item: ({ id, name, at, proof }, lang) => ({
     id,
     name,
     subject: inboxWords.newLogo[lang],
-    from: inboxWords.personalLink[lang],
+    from: inboxWords[proof === 'account' ? 'companyAccount' : 'personalLink'][lang],
     day: civilDay(at),
   }),
   version: (row) => row.sha256,

@@ -160,6 +160,7 @@ export const inboxWords = {
   take: { fr: 'Modifications à accepter', en: 'Changes to accept' },
   notListed: { fr: 'Absente de l’annuaire', en: 'Not in the directory' },
   personalLink: { fr: 'Lien personnel', en: 'Personal link' },
+  companyAccount: { fr: 'L’entreprise', en: 'The company' },
   allLinks: { fr: 'Tous les liens personnels', en: 'All personal links' },
   newLogo: { fr: 'Nouveau logo', en: 'New logo' },
   newOrganisation: { fr: 'Nouvelle organisation', en: 'New organisation' },

@@ -5,6 +5,8 @@ import type { Visit } from '#kit/http/visit.ts';
 import { signatureOf } from '#people/parts.tsx';
 import { nameKey } from '../actors/name-index.rules.ts';
 import { territoryUrl } from '../core/territory.page.ts';
+import { memberWords } from '../memberships/messages.ts';
+import { priceOf, priceText } from '../memberships/offer.rules.ts';
 import { correctSubmission } from '../submissions/actions.ts';
 import { decideSubmissions, undoSubmissions, versionOf } from '../submissions/decisions.actions.ts';
 import { correction, publicPath, refusals } from '../submissions/form.page.tsx';
@@ -59,10 +61,15 @@ export const submissions: Origin<Submission, string> = {
   refusals,
   count: waitingSubmissionCount,
   rows: async (ctx) => (await readSubmissions(ctx)).filter((one) => one.state === 'waiting').reverse(),
-  item: ({ id, company, name, at, actor }, lang) => ({
+  item: ({ id, company, name, at, actor, membership }, lang) => ({
     id,
     name: company,
-    subject: actor ? submissionWords.attached[lang](actor.name) : inboxWords.newOrganisation[lang],
+    subject: [
+      membership && submissionWords.membership[lang](membership.year),
+      actor ? submissionWords.attached[lang](actor.name) : !membership && inboxWords.newOrganisation[lang],
+    ]
+      .filter(Boolean)
+      .join(' · '),
     from: name,
     day: civilDay(at),
   }),
@@ -88,6 +95,7 @@ export const submissions: Origin<Submission, string> = {
     const mayAttach = row.actor !== null || likely.some((one) => one.state === 'listed');
     const effects = [
       mayAttach ? w.attachHint : w.decideLead,
+      row.membership && w.enrols,
       row.isTeamOnly && w.staysTeamOnly,
       site.mail !== 'none' && w.mailed,
     ];
@@ -97,6 +105,7 @@ export const submissions: Origin<Submission, string> = {
       lines: lines.filter((line) => line.proposed),
       facts: [
         [w.author, `${row.name} (${row.email})`],
+        [memberWords.dues[lang], row.membership && priceText(priceOf(row.membership.rate), lang)],
         [w.duplicates, others.length > 0 && others.flatMap((one, rank) => (rank > 0 ? [', ', one] : [one]))],
       ],
     };

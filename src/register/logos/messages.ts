@@ -39,6 +39,10 @@ export const logoWords = {
     fr: 'L’adresse de l’expéditeur ne prouve pas qu’il représente cette organisation.',
     en: 'The sender’s address does not prove that they represent the organisation.',
   },
+  account: {
+    fr: 'Envoyé depuis « Mon entreprise », par une personne qui y a accès.',
+    en: 'Sent from “My company”, by a person who has access to it.',
+  },
   answer: { fr: 'Réponse', en: 'Answer' },
 } as const;
 

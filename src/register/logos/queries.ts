@@ -3,6 +3,7 @@ import { type RawBuilder, sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { listedFor } from '../core/visibility.queries.ts';
+import type { ClaimProof } from '../updates/claims.rules.ts';
 import type { StoredLogo } from './rules.ts';
 
 /** The last row of the actor `a`, as `shown`; without one, the last row of a profile merged into it. */
@@ -48,7 +49,7 @@ export interface LogoProposal extends StoredLogo {
   readonly actorId: string;
   readonly slug: string;
   readonly name: string;
-  readonly proof: 'own_domain' | 'none';
+  readonly proof: ClaimProof;
   readonly at: Date;
 }
 

@@ -142,17 +142,22 @@ export function saveMembership(
 /** The rows to add, or whose terms change, given those stored. */
 export type Plan = (all: readonly Membership[]) => readonly (Membership & { readonly deleted?: true })[];
 
-/** Adds rows, or changes their terms, under the id that undoes it. `imported` is what a file said of a row. */
+/**
+ * Adds rows, or changes their terms, under the id that undoes it. `imported` is what a file said of a row. A company is later told of a new
+ * row, unless a file brought it or the caller has told it.
+ */
 export async function storeMemberships(
   tx: Tx,
   ctx: Pick<Ctx, 'territory' | 'now'>,
   rows: readonly (ReturnType<Plan>[number] & { readonly imported?: Terms })[],
   changeId: string,
+  { isAnnounced = false }: { readonly isAnnounced?: boolean } = {},
 ): Promise<void> {
   await sql`insert into register.membership as m
-      (id, territory_id, year, holder, actor_id, organisation, name, email, category, dues_cents, paid, deleted_at, change_id, imported)
+      (id, territory_id, year, holder, actor_id, organisation, name, email, category, dues_cents, paid, deleted_at, change_id, imported, announced)
     select id, ${territoryOf(ctx)}, year, holder, "actorId", case when "actorId" is null then organisation end, name, email,
-      category, "duesCents", paid, case when deleted then ${ctx.now()}::timestamptz end, ${changeId}::uuid, imported
+      category, "duesCents", paid, case when deleted then ${ctx.now()}::timestamptz end, ${changeId}::uuid, imported,
+      case when imported is null and not ${isAnnounced}::boolean then 'nothing' when paid then 'paid' else 'member' end
     from jsonb_to_recordset(${rowsAsJson(rows)}::jsonb) as given (id uuid, year int, holder uuid, "actorId" uuid,
       organisation text, name text, email text, category text, "duesCents" bigint, paid boolean, deleted boolean, imported jsonb)
     on conflict (id) do update set category = excluded.category, dues_cents = excluded.dues_cents, paid = excluded.paid,

@@ -1,9 +1,12 @@
 import { inLang } from '#kit/base/i18n.ts';
+import { isId } from '#kit/base/ids.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import { found } from '#kit/http/stop.ts';
+import type { Screen } from '#kit/http/visit.ts';
+import { isTeam } from '../contacts/forms.page.tsx';
 import { contactRefusals } from '../contacts/messages.ts';
 import { linkFaultWords } from '../links/messages.ts';
 import { actorSuggestions } from '../search/suggestions.component.ts';
@@ -11,7 +14,10 @@ import { saveMembership, setPublicYear } from './actions.ts';
 import { memberFields } from './fields.rules.ts';
 import { askedYear, yearPath } from './list.page.tsx';
 import { memberRefusals, memberWords } from './messages.ts';
-import { membershipYears, publicYear, readMemberships } from './queries.ts';
+import { findMembership, membershipYears, publicYear, readMemberships } from './queries.ts';
+import { receiptDownload } from './receipt.page.ts';
+import { readReceipts } from './receipt.queries.ts';
+import { currentReceipt } from './receipt.rules.ts';
 import { membersPath } from './rules.ts';
 
 export const refusals = {
@@ -27,9 +33,10 @@ export const membershipForm: ActScreens = fieldScreens({
     const [year, id] = [askedYear(visit), visit.params['id']];
     const row =
       id === undefined ? null : found((await readMemberships(visit.ctx)).find((one) => one.id === id));
-    return { row, year: row?.year ?? year };
+    const receipt = row && currentReceipt(row, await readReceipts(visit.ctx.db, [row.id]));
+    return { row, year: row?.year ?? year, receipt };
   },
-  page: (visit, { row, year }) => {
+  page: (visit, { row, year, receipt }) => {
     const w = inLang(memberWords, visit.lang);
     return {
       title: row ? w.edit : w.add,
@@ -38,7 +45,12 @@ export const membershipForm: ActScreens = fieldScreens({
       saved: row,
       button: w.save,
       after: row && (
-        <p>
+        <p class="row">
+          {receipt && (
+            <a href={visit.href(`${membersPath}/${row.id}/recu`)} download>
+              {w.receipt}
+            </a>
+          )}
           <a href={visit.href(`${membersPath}/selection/suppression?annee=${year}&ligne=${row.id}`)}>
             {w.delete}
           </a>
@@ -51,6 +63,15 @@ export const membershipForm: ActScreens = fieldScreens({
   refusals,
   next: ({ year }) => `${yearPath(year)}&fait=enregistrement`,
 });
+
+/** GET /territoire/adherents/:id/recu */
+export const showReceipt: Screen = async (visit) => {
+  const id = visit.params['id'] ?? '';
+  return receiptDownload(
+    visit.ctx,
+    found(isTeam(visit) && isId(id) ? await findMembership(visit.ctx, id) : null),
+  );
+};
 
 /** /territoire/adherents/affichage */
 export const displayForm: ActScreens = actScreens({

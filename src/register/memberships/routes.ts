@@ -1,8 +1,8 @@
 import type { Route } from '#kit/http/route.ts';
-import { form, those } from '#kit/http/route-line.ts';
+import { at, form, those } from '#kit/http/route-line.ts';
 import { unstoredImportRoutes } from '#kit/imports/unstored-routes.ts';
 import { registerPermissions } from '../core/permissions.ts';
-import { displayForm, membershipForm } from './forms.page.tsx';
+import { displayForm, membershipForm, showReceipt } from './forms.page.tsx';
 import { membersImport } from './import.page.tsx';
 import { membersPath } from './rules.ts';
 
@@ -12,5 +12,6 @@ export const membershipRoutes: readonly Route[] = [
   ...unstoredImportRoutes(`${membersPath}/import`, edit, membersImport),
   ...form(`${membersPath}/affichage`, edit, displayForm),
   ...form(`${membersPath}/nouvelle`, edit, membershipForm),
+  at('GET', `${membersPath}/:id/recu`, edit, showReceipt),
   ...form(`${membersPath}/:id`, edit, membershipForm),
 ];

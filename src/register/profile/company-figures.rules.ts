@@ -3,6 +3,7 @@ import { sumCents } from '#kit/base/money.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { earliestDay } from '#kit/dates/partial-date.ts';
 import { type CompanyFact, type FactsByType, isYearTotal, lacksAmount } from '../figure-data/fact.rules.ts';
+import { factText, undisclosed } from '../figure-data/fact-text.rules.ts';
 import { shortAmount } from '../figure-data/short-amount.rules.ts';
 import { isStale, latestFact, totalOf } from '../figure-data/summary.rules.ts';
 import { incompleteYears, type YearlyValues } from '../figures/coverage.rules.ts';
@@ -17,7 +18,7 @@ export const headlineWords = {
   headcount: { fr: 'Effectif', en: 'Headcount' },
   unknown: { fr: 'non connu', en: 'not known' },
   incomplete: { fr: 'partiel', en: 'partial' },
-  undisclosed: { fr: 'non communiqué', en: 'undisclosed' },
+  undisclosed,
   stale: { fr: 'chiffre ancien', en: 'old figure' },
   disputed: { fr: 'contesté par l’entreprise', en: 'disputed by the company' },
   rounds: {
@@ -37,16 +38,6 @@ export function quantityOf(fact: CompanyFact): bigint | null {
 
 export function quantityText(type: HeadlineType, quantity: bigint, lang: Lang): string {
   return type === 'headcount' ? formatNumber(quantity, lang) : shortAmount(quantity, lang);
-}
-
-/** The value that the source gave. */
-export function factText(counted: CompanyFact, lang: Lang): string {
-  const fact = counted.stated ?? counted;
-  if (fact.number !== null) return formatNumber(fact.number, lang);
-  if (fact.euroCents !== null) return shortAmount(fact.euroCents, lang);
-  return fact.cents === null
-    ? headlineWords.undisclosed[lang]
-    : shortAmount(fact.cents, lang, fact.currency ?? '');
 }
 
 /** In per cent. Null when a year is unknown, or the first is zero. */

@@ -13,6 +13,7 @@ import type { ActorRelation } from '../core/actor.rules.ts';
 import { ClosedTag } from '../core/closed-tag.component.tsx';
 import { datePhrase } from '../core/date-phrase.rules.ts';
 import { type FactsByType, factKinds } from '../figure-data/fact.rules.ts';
+import { factText } from '../figure-data/fact-text.rules.ts';
 import { isStale, openOffices } from '../figure-data/summary.rules.ts';
 import { groupRelations } from '../links/links.rules.ts';
 import { siteWords } from '../links/messages.ts';
@@ -21,7 +22,7 @@ import { Logo } from '../logos/logo.component.tsx';
 import type { StoredLogo } from '../logos/rules.ts';
 import { everyActor } from '../model/filters.rules.ts';
 import { addressWith, picturePaths } from '../model/pictures.rules.ts';
-import { factText, headlineOf } from './company-figures.rules.ts';
+import { headlineOf } from './company-figures.rules.ts';
 import { overviewWords } from './messages.ts';
 
 interface FactsProps {

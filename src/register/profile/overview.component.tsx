@@ -12,6 +12,7 @@ import { Logo } from '../logos/logo.component.tsx';
 import type { StoredLogo } from '../logos/rules.ts';
 import { memberWords } from '../memberships/messages.ts';
 import { addressOf, everyActor } from '../model/filters.rules.ts';
+import { ownPageWords } from '../own-page/messages.ts';
 import { RecordMenu } from '../panel/menu.component.tsx';
 import { headlineTypes, yearTotals } from './company-figures.rules.ts';
 import type { KeyFigure } from './key-figures.rules.ts';
@@ -27,10 +28,20 @@ interface OverviewProps {
   readonly memberIn?: number | undefined;
   /** The team's main button is « Modifier ». */
   readonly isTeam: boolean;
+  /** Where the reader edits this page, if it is their company's. */
+  readonly ownPath: string | null;
 }
 
 /** The top of a profile. It shows only what is known. */
-export function ProfileOverview({ visit, actor, logo, figures, memberIn, isTeam }: OverviewProps): VNode {
+export function ProfileOverview({
+  visit,
+  actor,
+  logo,
+  figures,
+  memberIn,
+  isTeam,
+  ownPath,
+}: OverviewProps): VNode {
   const { lang } = visit;
   const summary = summaryIn(actor, lang);
   return (
@@ -62,7 +73,12 @@ export function ProfileOverview({ visit, actor, logo, figures, memberIn, isTeam 
               <RecordMenu visit={visit} actor={{ ...actor, isActive: actor.activeUntil === null }} />
             </div>
           )}
-          <ContactLinks visit={visit} actor={actor} isTeam={isTeam} />
+          {ownPath && (
+            <a class="button" href={visit.href(ownPath)}>
+              {ownPageWords.edit[lang]}
+            </a>
+          )}
+          <ContactLinks visit={visit} actor={actor} isTeam={isTeam || ownPath !== null} />
         </div>
       </div>
       {figures.length > 0 && (

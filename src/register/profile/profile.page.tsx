@@ -42,6 +42,7 @@ import { ActorUnitsSection, unitsJson } from '../matching/units.component.tsx';
 import { actorUnits } from '../matching/units.queries.ts';
 import { memberBadges } from '../memberships/queries.ts';
 import { teamOnlyNotice } from '../open-data/still-published.page.tsx';
+import { ownPagePath, ownSections } from '../own-page/public.page.tsx';
 import { FieldsBlock } from '../panel/fields.page.tsx';
 import { panelWords } from '../panel/messages.ts';
 import { RecordNotice } from '../panel/notice.page.tsx';
@@ -159,6 +160,7 @@ async function drawProfile(
   const logo = logos.get(slug);
   const memberIn = (await memberBadges(visit.ctx, [slug])).get(slug);
   const record = await findTeamRecord(visit, { slug });
+  const ownPath = await ownPagePath(visit, slug);
   const added = await Promise.all(sections.map((section) => section(visit, actor)));
   const today = civilDay(visit.ctx.now());
   const figures = keyFigures(facts, whole.figures, today, lang);
@@ -180,10 +182,12 @@ async function drawProfile(
             figures={figures}
             memberIn={memberIn}
             isTeam={record !== null}
+            ownPath={ownPath}
           />
           {record && (await teamSection(visit, record, historySources))}
           <div class="profile-sections">
             {added}
+            {await ownSections(visit, slug, record !== null)}
             <RoundsSection visit={visit} slug={slug} facts={facts} today={today} />
             <OtherFacts visit={visit} slug={slug} facts={facts} />
             <OfficesSection visit={visit} facts={facts} sites={whole.sites} today={today} />
@@ -198,7 +202,7 @@ async function drawProfile(
             visit={visit}
             actor={actor}
             confirmedOn={whole.life.confirmedOn}
-            isClaimable={!record?.isTeamOnly}
+            isClaimable={!record?.isTeamOnly && ownPath === null}
           />
         </div>
       </>

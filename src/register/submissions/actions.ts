@@ -1,11 +1,10 @@
 // The journal is public: its entries name neither a company nor a person.
 import { sql } from 'kysely';
-import { keyWithContent, type Repeated, runAction } from '#journal/action.ts';
+import { type Repeated, runAction } from '#journal/action.ts';
 import type { Lang } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import type { Sent } from '#kit/forms/act-screens.tsx';
 import { everybody } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import { contactRetentionYears, undoDays } from '#people/public.ts';
@@ -13,27 +12,32 @@ import { owned } from '../core/territory.queries.ts';
 import type { Typed } from '../survey/answer.rules.ts';
 import { editors } from '../table/change.actions.ts';
 import { type DailyLimit, dailyLimit } from './daily-limit.queries.ts';
+import type { AskedMembership } from './queries.ts';
 
 export function submitCompany(
   ctx: Ctx,
-  { name, email, values }: Typed,
+  {
+    name,
+    email,
+    values,
+    membership,
+  }: Pick<Typed, 'name' | 'email' | 'values'> & { readonly membership?: AskedMembership },
   lang: Lang,
-  sent: Sent,
+  key: string,
 ): Promise<Result<null, DailyLimit | Repeated>> {
   const at = ctx.now();
   const id = newId(at);
   const territoryId = found(ctx.territory).id;
   return runAction<null, DailyLimit>(ctx, {
     allowed: everybody(),
-    once: keyWithContent(sent),
+    once: key,
     events: { event: 'submission.sent', subject: `register/submission/${id}` },
     work: async (tx) => {
       const limit = await dailyLimit(tx, ctx, 'register.submission', email);
       if (limit) return refuse(limit);
-      await sql`insert into register.submission (id, territory_id, profile, name, email, lang, at, state)
-        values (${id}, ${territoryId}, ${JSON.stringify(values)}::jsonb, ${name}, ${email}, ${lang}, ${at}, 'waiting')`.execute(
-        tx,
-      );
+      await sql`insert into register.submission (id, territory_id, profile, name, email, lang, at, state, membership)
+        values (${id}, ${territoryId}, ${JSON.stringify(values)}::jsonb, ${name}, ${email}, ${lang}, ${at}, 'waiting',
+          ${membership ? JSON.stringify(membership) : null}::jsonb)`.execute(tx);
       return ok(null);
     },
   });

@@ -12,10 +12,12 @@ import { changedCells } from '../fields/change.rules.ts';
 import { storeChange } from '../fields/history.actions.ts';
 import { actorFields, storedActors } from '../fields/queries.ts';
 import { writeFields } from '../fields/values.actions.ts';
+import { lockMemberships, revertMemberships } from '../memberships/actions.ts';
 import { teamSource } from '../sources/rules.ts';
 import { addActors, type NewRow, newRowFaults } from '../table/add.actions.ts';
 import { editors, openWriter, type Requester, type Writer } from '../table/change.actions.ts';
 import { revertChange } from '../table/undo.actions.ts';
+import { enrolMembers } from './memberships.actions.ts';
 import { replyWords } from './messages.ts';
 import { readSubmissions, type Submission } from './queries.ts';
 
@@ -111,12 +113,17 @@ async function addContact(
 function reply(
   { submission, actor }: Outcome,
   { verdict, message, signature, territoryUrl }: Verdict,
+  memberText: string | undefined,
 ): Message {
   const w = inLang(replyWords, submission.lang);
   const accepted = submission.isTeamOnly ? w.recorded : w.accepted(`${territoryUrl}/acteurs/${actor?.slug}`);
-  const answer = verdict === 'accepted' ? accepted : w.refused;
-  const body = [w.hello, answer, message, `-- \n${signature[submission.lang]}`].filter(Boolean).join('\n\n');
-  return { recipient: submission.email, subject: w.subject(submission.company), body };
+  const refused = submission.membership ? w.joiningRefused : w.refused;
+  const answer = verdict === 'accepted' ? accepted : refused;
+  const subject = submission.membership ? w.joiningSubject : w.subject;
+  const body = [w.hello, memberText, answer, message, `-- \n${signature[submission.lang]}`]
+    .filter(Boolean)
+    .join('\n\n');
+  return { recipient: submission.email, subject: subject(submission.company), body };
 }
 
 type Refusal = 'SELECTION_CHANGED' | 'NOTHING_TO_DECIDE' | 'ALL_KNOWN';
@@ -157,9 +164,10 @@ export function decideSubmissions(
         from jsonb_to_recordset(${JSON.stringify(rows)}::jsonb) as one (id uuid, actor uuid, undo jsonb) where s.id = one.id`.execute(
         tx,
       );
+      const memberTexts = await enrolMembers(writer, outcomes, id);
       await addMessages(
         tx,
-        outcomes.map((one) => ({ ...reply(one, given), at: writer.at })),
+        outcomes.map((one) => ({ ...reply(one, given, memberTexts.get(one.submission.id)), at: writer.at })),
       );
       const decided = new Set(rows.map((row) => row.id));
       return ok({ id, skippedIds: waiting.map((one) => one.id).filter((one) => !decided.has(one)) });
@@ -180,6 +188,8 @@ export function undoSubmissions(
       const writer = await openWriter(tx, requester);
       const decided = (await lockSubmissions(writer)).filter((one) => one.undo?.decision === id);
       if (decided.length === 0) return refuse('ALREADY_DONE');
+      await lockMemberships(tx, writer);
+      await revertMemberships(tx, writer, id);
       await undoContacts(
         tx,
         decided.flatMap(({ undo }) => (undo?.contactId ? { id: undo.contactId, before: null } : [])),

@@ -2,6 +2,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { type Act, type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
+import { keyWithContent } from '#kit/forms/submission-keys.ts';
 import type { Form } from '#kit/http/form.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { found } from '#kit/http/stop.ts';
@@ -64,7 +65,7 @@ export const submissionForm: ActScreens = actScreens<readonly Field[], keyof typ
   act: async (visit, fields, sent) => {
     const typed = await readSubmission(visit, fields, sent.form);
     if (!typed.ok) return typed;
-    const done = await submitCompany(visit.ctx, typed.value, visit.lang, sent);
+    const done = await submitCompany(visit.ctx, typed.value, visit.lang, keyWithContent(sent));
     return done.ok || done.refusals.some((one) => one.code === 'TOO_MANY_TODAY') ? done : ok(null);
   },
   refusals,

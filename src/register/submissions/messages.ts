@@ -61,6 +61,11 @@ export const submissionWords = {
     fr: 'Si vous acceptez, l’organisation est ajoutée à l’annuaire et le demandeur est ajouté à vos contacts.',
     en: 'Accepting lists the organisation and adds the requester to your contacts.',
   },
+  membership: { fr: (year: number) => `Adhésion ${year}`, en: (year: number) => `${year} membership` },
+  enrols: {
+    fr: 'Son adhésion est enregistrée, non payée.',
+    en: 'Its membership is recorded, not yet paid.',
+  },
   mailed: {
     fr: 'Le demandeur est prévenu par courriel, même en cas de refus.',
     en: 'The requester is notified by email, whatever you decide.',
@@ -76,6 +81,18 @@ export const replyWords = {
   subject: {
     fr: (name: string) => `Votre demande d’ajout : ${name}`,
     en: (name: string) => `Your request to list ${name}`,
+  },
+  joiningSubject: {
+    fr: (name: string) => `Votre demande d’adhésion : ${name}`,
+    en: (name: string) => `Your membership request: ${name}`,
+  },
+  joiningRefused: {
+    fr: 'L’équipe n’a pas retenu votre demande d’adhésion.',
+    en: 'The team did not accept your membership request.',
+  },
+  alreadyMember: {
+    fr: (year: number) => `Votre entreprise a déjà une adhésion pour ${year}.`,
+    en: (year: number) => `Your company already has a membership for ${year}.`,
   },
   hello: { fr: 'Bonjour,', en: 'Hello,' },
   recorded: {

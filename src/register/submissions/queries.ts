@@ -4,6 +4,7 @@ import { compareTexts } from '#kit/cache/sorted-rows.ts';
 import { ownHost } from '#sirene/public.ts';
 import { knownActors, leavingTables } from '../actors/lookup.queries.ts';
 import { type KnownActor, nameKey } from '../actors/name-index.rules.ts';
+import type { Rate } from '../companies/settings.rules.ts';
 import { cachedRows, type Those } from '../core/cache.queries.ts';
 import { plainText } from '../core/plain-text.rules.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
@@ -11,10 +12,17 @@ import type { Field } from '../fields/field.rules.ts';
 import { actorFields } from '../fields/queries.ts';
 import type { Values } from '../survey/questions.rules.ts';
 
+/** What the form « Devenir adhérent » asks for. */
+export interface AskedMembership {
+  readonly year: number;
+  readonly rate: Rate | null;
+}
+
 export interface Submission {
   readonly id: string;
   readonly profile: Values;
   readonly company: string;
+  readonly membership: AskedMembership | null;
   readonly name: string;
   readonly email: string;
   readonly lang: Lang;
@@ -34,7 +42,7 @@ export interface Submission {
 /** Those that wait come first, then the latest. */
 export async function readSubmissions(ctx: Reader): Promise<Submission[]> {
   const { rows } = await sql<Submission>`
-    select id, profile, profile ->> 'name' as company, name, email, lang, at, state, undo,
+    select id, profile, profile ->> 'name' as company, name, email, lang, at, state, undo, membership,
       (select jsonb_build_object('id', a.id, 'slug', a.slug, 'name', a.name) from register.actor as a
         where a.id = register.survivor(s.actor_id) and a.state = 'listed') as actor,
       exists (select from register.actor where id = s.actor_id and state <> 'withdrawn' and visibility = 'team') as "isTeamOnly"

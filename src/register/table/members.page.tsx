@@ -10,6 +10,7 @@ import { listView } from '#kit/lists/list-view.tsx';
 import { queryParameters, readQuery, withParameters } from '#kit/lists/query.ts';
 import { page } from '#kit/ui/page.tsx';
 import { formerNames } from '../actors/former-names.queries.ts';
+import { companySettingsPath } from '../companies/settings.rules.ts';
 import { isContactKey } from '../contacts/cells.rules.ts';
 import { ClosedTag } from '../core/closed-tag.component.tsx';
 import type { OpenPanel } from '../core/panel.page.ts';
@@ -244,6 +245,7 @@ export async function showMembers(visit: Visit, open?: OpenPanel): Promise<Respo
     actions: [
       newColumnAction(visit, withParameters(membersPath, queryParameters(table.query))),
       { path: `${membersPath}/import?annee=${entryYear}`, label: w.import },
+      { path: companySettingsPath, label: w.online },
       { path: `${membersPath}/affichage`, label: w.display },
       { path: `${membersPath}/nouvelle?annee=${entryYear}`, label: w.add, main: true },
     ],

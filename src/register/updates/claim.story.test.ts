@@ -50,7 +50,7 @@ story(
       page.root.querySelectorAll('main a').some((one) => one.text === 'Corriger ou revendiquer cette page'),
     );
     const form = await openLink(visitor, 'minalogic', claimer);
-    assert.match(form.text, /Affiché : https:\/\/www\.minalogic\.com/);
+    assert.equal(form.form('Envoyer ces corrections').fields['website'], 'https://www.minalogic.com');
     assert.equal(form.headers.get('referrer-policy'), 'same-origin');
     const sent = await visitor.submit(form, 'Envoyer ces corrections', {
       Site: 'https://minalogic.eu',
@@ -371,22 +371,39 @@ story('a link asked for twice in one breath sends one message', async (world) =>
   assert.match(await newestLink(visitor, 'minalogic'), /correction/);
 });
 
+story('an accepted value shows, unless the team leaves it to the rule of sources', async (world) => {
+  const visitor = world.visitor();
+  const lead = await team(world);
+  const ask = async (site: string) =>
+    visitor.submit(await openLink(visitor, 'minalogic', claimer), 'Envoyer ces corrections', {
+      Site: site,
+    });
+  // The same day as the source that stands: the first entered goes on being shown.
+  await ask('https://minalogic.eu');
+  const done = await decide(lead, await openFirst(lead), 'amend', { show: false });
+  assert.match(done.text, /Une autre source reste affichée pour : Minalogic \(Site\)/);
+  world.at('2026-11-23T10:00:00Z');
+  await ask('https://minalogic.org');
+  await decide(lead, await openFirst(lead), 'accept');
+  assert.match((await visitor.get(profile)).text, /Site https:\/\/minalogic\.org/);
+});
+
 story(
-  'an accepted value that the rule does not show is said, and may be chosen in the same act',
+  'a blank removes a value on the filled-in form, and nothing in a post of an earlier release',
   async (world) => {
     const visitor = world.visitor();
-    const lead = await team(world);
-    const ask = async (site: string) =>
-      visitor.submit(await openLink(visitor, 'minalogic', claimer), 'Envoyer ces corrections', {
-        Site: site,
-      });
-    // The same day as the source that stands: the first entered goes on being shown.
-    await ask('https://minalogic.eu');
-    const done = await decide(lead, await openFirst(lead), 'accept');
-    assert.match(done.text, /Une autre source reste affichée pour : Minalogic \(Site\)/);
+    const first = await openLink(visitor, 'minalogic', claimer);
+    await visitor.post(first.path, { asks: 'corrects', website: '', other_names: 'MNL' });
     world.at('2026-11-23T10:00:00Z');
-    await ask('https://minalogic.org');
-    await decide(lead, await openFirst(lead), 'amend', { show: true });
-    assert.match((await visitor.get(profile)).text, /Site https:\/\/minalogic\.org/);
+    await visitor.submit(await openLink(visitor, 'minalogic', claimer), 'Envoyer ces corrections', {
+      Site: '',
+    });
+    const { rows } = await sql`select field, after from register.correction_field order by field`.execute(
+      world.parts.database,
+    );
+    assert.deepEqual(rows, [
+      { field: 'other_names', after: 'MNL' },
+      { field: 'website', after: { not: null } },
+    ]);
   },
 );

@@ -25,7 +25,9 @@ import {
   ownDomain,
 } from './claims.rules.ts';
 import { findClaim } from './corrections.queries.ts';
-import { type AskedChange, type CorrectionFault, readCorrection, reasonMax } from './corrections.rules.ts';
+import { type AskedChange, type CorrectionFault, reasonMax } from './corrections.rules.ts';
+import { readShownLinks } from './links.queries.ts';
+import { answerText, type PageAnswers, readPageEdit } from './page-answers.rules.ts';
 
 /**
  * Contacts that served or never will: the link expired and nothing came, or the correction is answered. The only personal data of
@@ -126,7 +128,7 @@ export async function requestClaim(
 async function countLinks(tx: Tx, actorId: string, at: Date): Promise<number> {
   await sql`select id from register.actor where id = ${actorId}::uuid for update`.execute(tx);
   const { rows } = await sql<{ count: number }>`
-    select count(*)::int from register.claim where actor_id = ${actorId}::uuid and reopens is null and at > ${dayBefore(at)}`.execute(
+    select count(*)::int from register.claim where actor_id = ${actorId}::uuid and reopens is null and proof <> 'account' and at > ${dayBefore(at)}`.execute(
     tx,
   );
   return rows[0]?.count ?? 0;
@@ -164,10 +166,7 @@ export interface GivenCorrection {
   readonly slug: string;
   readonly token: string;
   readonly kind: CorrectionKind;
-  /** The text of each field of the form, `reason` and `postcode` included. */
-  readonly text: (field: string) => string;
-  /** What is ticked to be taken off, field by field. */
-  readonly removed: (field: string) => readonly string[];
+  readonly answers: PageAnswers;
   readonly once: string;
 }
 
@@ -181,11 +180,15 @@ export async function sendCorrection(ctx: Ctx, given: GivenCorrection): Promise<
   const gone = { field: null, code: 'LINK_GONE' } as const;
   const actor = await shownActor(ctx.db, given.slug);
   if (claim.door !== 'open' || actor === null) return { ok: false, refusals: [gone] };
-  const reason = cleanCell(given.text('reason')).text;
-  const read = readCorrection(given.text, actor.facts, given.removed, await perimeterCodes(ctx));
+  const reason = cleanCell(answerText(given.answers, 'reason')).text;
+  const page = { facts: actor.facts, links: await readShownLinks(ctx.db, actor.id) };
+  const read = readPageEdit(given.answers, page, await perimeterCodes(ctx));
+  const isUnchanged = read.changes.length + read.faults.length === 0;
   const faults: SendFault[] =
     given.kind === 'corrects'
-      ? [...read.faults, ...(await personFaults(ctx, read.changes))]
+      ? isUnchanged
+        ? [{ field: null, code: 'NOTHING_CHANGED' }]
+        : [...read.faults, ...(await personFaults(ctx, read.changes))]
       : reason.length > reasonMax
         ? [{ field: 'reason', code: 'TEXT_TOO_LONG' }]
         : [];
@@ -203,32 +206,37 @@ export async function sendCorrection(ctx: Ctx, given: GivenCorrection): Promise<
     once: given.once,
     events: event,
     work: async (tx) => {
-      const db = tx.withTables<LivingTables>();
-      await db
-        .insertInto('register.correction')
-        .values({ id, claim_id: claim.id, actor_id: claim.actorId, kind: given.kind, reason, at })
-        .execute();
-      if (changes.length > 0)
-        await db
-          .insertInto('register.correction_field')
-          .values(
-            changes.map(({ field, item, before, after }) => ({
-              correction_id: id,
-              field,
-              item,
-              before: before === null ? null : JSON.stringify(before),
-              after: JSON.stringify(after),
-            })),
-          )
-          .execute();
+      await storeCorrection(
+        tx,
+        { id, claim_id: claim.id, actor_id: claim.actorId, kind: given.kind, reason, at },
+        changes,
+      );
       return ok(id);
     },
     constraints: { correction_once: gone },
   });
 }
 
+export async function storeCorrection(
+  tx: Tx,
+  correction: LivingTables['register.correction'],
+  changes: readonly AskedChange[],
+): Promise<void> {
+  const db = tx.withTables<LivingTables>();
+  await db.insertInto('register.correction').values(correction).execute();
+  if (changes.length === 0) return;
+  const rows = changes.map(({ field, item, before, after }) => ({
+    correction_id: correction.id,
+    field,
+    item,
+    before: before === null ? null : JSON.stringify(before),
+    after: JSON.stringify(after),
+  }));
+  await db.insertInto('register.correction_field').values(rows).execute();
+}
+
 /** No natural person enters by a form that anybody at a domain can fill in (CADA 20232868). */
-async function personFaults(ctx: Ctx, changes: readonly AskedChange[]): Promise<SendFault[]> {
+export async function personFaults(ctx: Ctx, changes: readonly AskedChange[]): Promise<SendFault[]> {
   const siren = changes.find((one) => one.field === 'siren')?.after;
   if (typeof siren !== 'string') return [];
   const standing = (await legalStandings(ctx, [siren])).get(siren);

@@ -1,4 +1,7 @@
+import type { Said } from '#kit/base/i18n.ts';
+import { actorFieldNames } from '../actors/fields.messages.ts';
 import { siteWords } from '../links/messages.ts';
+import type { CorrectedField } from './corrections.rules.ts';
 
 /** What somebody who claims a profile reads, from the address to the answer. */
 export const claimWords = {
@@ -106,11 +109,23 @@ export const claimWords = {
   exact: { fr: 'Confirmer que tout est exact', en: 'Confirm that everything is correct' },
   correctTitle: { fr: 'Corriger des informations', en: 'Correct the page' },
   correctText: {
-    fr: 'Remplissez seulement les champs à modifier. Pour supprimer une information inexacte, cochez « retirer ». Si l’équipe accepte, l’information s’affichera comme non connue ; les valeurs des autres sources resteront consultables.',
-    en: 'Fill in only the fields that need to change. To remove incorrect information, tick “remove”. If the team accepts the removal, the field will show as “not known”. Values from other sources will remain available.',
+    fr: 'Modifiez ce qui a changé. Videz un champ pour retirer l’information.',
+    en: 'Edit what has changed. Empty a field to remove its information.',
   },
-  shownNow: { fr: (text: string) => `Affiché : ${text}`, en: (text: string) => `Shown: ${text}` },
-  shownNone: { fr: 'Affiché : non connu', en: 'Shown: not known' },
+  summaryHint: {
+    fr: 'Ce que vous faites, pour qui, en deux ou trois phrases.',
+    en: 'What you do and for whom, in two or three sentences.',
+  },
+  links: { fr: 'Autres liens', en: 'Other links' },
+  linksHint: {
+    fr: 'LinkedIn, offres d’emploi, presse… Une adresse par ligne, cinq au plus.',
+    en: 'LinkedIn, jobs, press… One address per line, five at most.',
+  },
+  LINKS_INVALID: {
+    fr: 'Saisissez cinq adresses au plus, une par ligne, par exemple https://exemple.fr/emplois.',
+    en: 'Enter at most five addresses, one per line, such as https://exemple.fr/jobs.',
+  },
+  more: { fr: 'Autres informations', en: 'More details' },
   added: {
     fr: (text: string) => `Affichés : ${text}. Votre saisie sera ajoutée à cette liste.`,
     en: (text: string) => `Shown: ${text}. What you enter will be added.`,
@@ -187,6 +202,11 @@ export const claimWords = {
   },
 } as const;
 
+export const correctedFieldNames: Readonly<Record<CorrectedField, Said>> = {
+  ...actorFieldNames,
+  links: claimWords.links,
+};
+
 /** What the messages to an actor say. Plain text, without anything that names a person. */
 export const claimMailWords = {
   linkSubject: {
@@ -241,6 +261,10 @@ export const claimMailWords = {
       `La page : ${href}\n\nVotre adresse électronique est effacée après l’envoi de cette réponse. Pour une autre correction, demandez un nouveau lien depuis la page.`,
     en: (href: string) =>
       `View the page: ${href}\n\nYour e-mail address is deleted once this reply is sent. To make another correction, request a new link from the page.`,
+  },
+  answerEndForCompany: {
+    fr: (href: string) => `La page : ${href}`,
+    en: (href: string) => `View the page: ${href}`,
   },
   wholeConfirms: { fr: 'Tout est exact', en: 'Everything is correct' },
   wholeWithdraws: { fr: 'Retrait de l’annuaire', en: 'Removal from the directory' },

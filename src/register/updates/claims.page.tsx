@@ -1,31 +1,30 @@
 import type { VNode } from 'preact';
-import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { ok } from '#kit/base/result.ts';
 import { formatDay } from '#kit/dates/instant.ts';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldForm, type WithValues } from '#kit/fields/field-form.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
-import { byField, type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
+import { byField, type DeclaredForm } from '#kit/forms/declare-form.tsx';
 import type { FormSpec } from '#kit/forms/form-spec.ts';
-import { choicesOf, type Question } from '#kit/forms/questions.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { MailNotice } from '#people/parts.tsx';
-import { actorFieldNames } from '../actors/fields.messages.ts';
-import { contentText } from '../actors/values.component.tsx';
 import { type ShownActor, shownActor } from '../actors/values.queries.ts';
-import { addsUp } from '../actors/values.rules.ts';
 import { AccessOffer } from '../core/access-offer.component.tsx';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
-import { domains, kinds, layers } from '../core/vocabulary.rules.ts';
 import { movedNotice } from '../duplicates/redirect.page.tsx';
-import type { ActorField, FieldContent } from '../model/actor-fields.rules.ts';
 import type { CorrectionKind } from '../model/updates.rules.ts';
 import { type ClaimRefusal, requestClaim, type SendFault, sendCorrection } from './claims.actions.ts';
 import { claimWords } from './claims.messages.ts';
 import { ownDomain } from './claims.rules.ts';
 import { type ClaimFound, findClaim } from './corrections.queries.ts';
-import { correctableFields, mayBeRemoved, removalOf } from './corrections.rules.ts';
+import { readShownLinks } from './links.queries.ts';
+import { filledForm, type PageAnswers, type PageContent, pageAnswersOf } from './page-answers.rules.ts';
+import { pageFields, reasonField } from './page-fields.component.ts';
 
 const noStore = { 'cache-control': 'private, no-store' };
 
@@ -100,62 +99,31 @@ export const showClaimSent: Screen = async (visit) => {
   });
 };
 
-const vocabularies: Partial<Record<ActorField, Readonly<Record<string, Said>>>> = {
-  kind: kinds,
-  layer: layers,
-  domains,
-};
+type ClaimedPage = ShownActor & PageContent;
 
-/** What is shown beside what should be: a blank field changes nothing. */
-function fieldQuestions(field: ActorField, contents: readonly FieldContent[], lang: Lang): Question[] {
-  const w = inLang(claimWords, lang);
-  const shown = contents.map((one) => contentText(field, one, lang)).join(', ');
-  const hint = contents.length === 0 ? w.shownNone : addsUp(field) ? w.added(shown) : w.shownNow(shown);
-  const asked = { name: field, label: actorFieldNames[field][lang], hint };
-  const vocabulary = vocabularies[field];
-  const kind = field.startsWith('summary') ? 'long' : field.startsWith('active') ? 'date' : 'text';
-  const questions: Question[] = [
-    vocabulary
-      ? { ...asked, kind: 'choice', prompt: w.unchanged, choices: choicesOf(inLang(vocabulary, lang)) }
-      : { ...asked, kind },
-  ];
-  if (field === 'commune')
-    questions.push({
-      kind: 'number',
-      name: 'postcode',
-      label: w.postcode,
-      hint: w.postcodeHint,
-      optional: true,
-    });
-  if (!mayBeRemoved(field) || contents.length === 0) return questions;
-  const choices = contents.map((one) => ({
-    value: removalOf(one),
-    label: w.remove(asked.label, shortened(contentText(field, one, lang))),
-  }));
-  return [...questions, { kind: 'ticks', name: `remove-${field}`, label: w.toRemove, choices }];
-}
+type RequestLook = WithValues<Omit<FormSpec, 'path'>, PageAnswers>;
 
-function shortened(text: string): string {
-  return text.length > 80 ? `${text.slice(0, 80)}…` : text;
-}
-
-type RequestContent = (lang: Lang, actor: ShownActor | null) => Omit<FormSpec, 'path'>;
-
-/** One of the three things that a personal link can send. The profile is null once the link no longer works. */
-function requestForm(kind: CorrectionKind, content: RequestContent): DeclaredForm<ShownActor | null> {
-  return declareForm<ShownActor | null, Exclude<SendFault['code'], 'ALREADY_DONE'>, Response | null>({
+/** One of the three things that a personal link can send. The page is null once the link no longer works. */
+function requestForm(
+  kind: CorrectionKind,
+  fields: (visit: Visit, actor: ClaimedPage | null) => FormField<PageAnswers>,
+  look: (lang: Lang, actor: ClaimedPage | null) => RequestLook,
+): DeclaredForm<ClaimedPage | null> {
+  return fieldForm<
+    ClaimedPage | null,
+    Exclude<SendFault['code'], 'ALREADY_DONE'>,
+    Response | null,
+    FormField<PageAnswers>
+  >({
     load: async (visit) => (await behindLink(visit)).actor,
-    form: ({ lang, path }, actor) => ({ ...content(lang, actor), path, hidden: { asks: kind } }),
-    act: async (visit, _, { form, once }) => {
+    fields,
+    form: ({ lang, path }, actor) => {
+      const shown = look(lang, actor);
+      return { ...shown, path, hidden: { ...shown.hidden, asks: kind } };
+    },
+    act: async (visit, _, { values: answers, once }) => {
       const { slug = '', token = '' } = visit.params;
-      const done = await sendCorrection(visit.ctx, {
-        slug,
-        token,
-        kind,
-        once,
-        text: (field) => form.text(field),
-        removed: (field) => form.all(`remove-${field}`),
-      });
+      const done = await sendCorrection(visit.ctx, { slug, token, kind, once, answers });
       if (done.ok) return ok(null);
       return done.refusals.some((one) => one.code === 'LINK_GONE') ? ok(await showCorrection(visit)) : done;
     },
@@ -165,35 +133,34 @@ function requestForm(kind: CorrectionKind, content: RequestContent): DeclaredFor
   });
 }
 
-function reasonQuestion(label: Said, lang: Lang): Question {
-  return {
-    kind: 'long',
-    name: 'reason',
-    label: label[lang],
-    hint: claimWords.reasonHint[lang],
-    optional: true,
-  };
-}
+const confirmation = requestForm(
+  'confirms',
+  () => ask.group<PageAnswers>({ reason: ask.hidden() }),
+  (lang) => ({
+    intro: claimWords.exactText[lang],
+    button: { label: claimWords.exact[lang], kind: 'secondary' },
+  }),
+);
 
-const confirmation = requestForm('confirms', (lang) => ({
-  intro: claimWords.exactText[lang],
-  button: { label: claimWords.exact[lang], kind: 'secondary' },
-}));
+const correction = requestForm(
+  'corrects',
+  ({ lang }, actor) => pageFields(actor?.facts ?? new Map(), lang, 'claim'),
+  (lang, actor) => ({
+    intro: claimWords.correctText[lang],
+    saved: actor && pageAnswersOf(actor),
+    hidden: filledForm,
+    button: claimWords.send[lang],
+  }),
+);
 
-const correction = requestForm('corrects', (lang, actor) => ({
-  intro: claimWords.correctText[lang],
-  questions: [
-    ...correctableFields.flatMap((field) => fieldQuestions(field, actor?.facts.get(field) ?? [], lang)),
-    reasonQuestion(claimWords.reason, lang),
-  ],
-  button: claimWords.send[lang],
-}));
-
-const withdrawal = requestForm('withdraws', (lang) => ({
-  intro: claimWords.withdrawText[lang],
-  questions: [reasonQuestion(claimWords.withdrawReason, lang)],
-  button: { label: claimWords.withdraw[lang], kind: 'danger' },
-}));
+const withdrawal = requestForm(
+  'withdraws',
+  () => ask.group<PageAnswers>({ reason: reasonField(claimWords.withdrawReason) }),
+  (lang) => ({
+    intro: claimWords.withdrawText[lang],
+    button: { label: claimWords.withdraw[lang], kind: 'danger' },
+  }),
+);
 
 // A personal link is a secret in an address: no cache keeps it, no index lists it, no other site receives it.
 const discreet = { ...noStore, 'x-robots-tag': 'noindex' };
@@ -216,15 +183,16 @@ export const postCorrection: Screen = async (visit) =>
 
 async function behindLink(
   visit: Visit,
-): Promise<{ readonly claim: ClaimFound | null; readonly actor: ShownActor | null }> {
+): Promise<{ readonly claim: ClaimFound | null; readonly actor: ClaimedPage | null }> {
   const { slug = '', token = '' } = visit.params;
   const claim = /^[a-z0-9-]+$/.test(slug)
     ? await findClaim(visit.ctx.db, slug, token, visit.ctx.now())
     : null;
-  return { claim, actor: claim?.door === 'open' ? await shownActor(visit.ctx.db, slug) : null };
+  const actor = claim?.door === 'open' ? await shownActor(visit.ctx.db, slug) : null;
+  return { claim, actor: actor && { ...actor, links: await readShownLinks(visit.ctx.db, actor.id) } };
 }
 
-async function formPage(visit: Visit, actor: ShownActor): Promise<Response> {
+async function formPage(visit: Visit, actor: ClaimedPage): Promise<Response> {
   const w = inLang(claimWords, visit.lang);
   const moved = await movedNotice(visit, actor.slug);
   return page(visit, {

@@ -42,4 +42,7 @@ export function dayBefore(at: Date): Date {
   return new Date(at.getTime() - 86_400_000);
 }
 
+/** `account`: sent from the company's own pages. */
+export type ClaimProof = 'own_domain' | 'none' | 'account';
+
 export type ClaimDoor = 'open' | 'used' | 'expired' | 'gone';

@@ -10,10 +10,10 @@ import { cleanCell } from '#kit/fields/cells.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { addMessage } from '#people/writes.ts';
-import { actorFieldNames } from '../actors/fields.messages.ts';
 import {
   enterFacts,
   listAgain,
+  restoreChoices,
   showValues,
   withdrawActors,
   withdrawValues,
@@ -23,7 +23,7 @@ import { livingPermissions } from '../core/permissions.ts';
 import { isDenial } from '../model/actor-fields.rules.ts';
 import type { LivingTables } from '../model/tables.ts';
 import { eraseContacts } from './claims.actions.ts';
-import { claimMailWords } from './claims.messages.ts';
+import { claimMailWords, correctedFieldNames } from './claims.messages.ts';
 import {
   type Answerable,
   answerable,
@@ -91,7 +91,7 @@ export async function answerCorrection(
     events: event,
     work: async (tx) => {
       await holdValues(tx);
-      await apply(tx, asked, sure, given, { mandateId: acting.id, at });
+      await applyAnswers(tx, asked, sure, given, { mandateId: acting.id, at });
       await tell(tx, asked, sure, given, at);
       await eraseContacts(tx, at);
       return ok(null);
@@ -106,11 +106,12 @@ export async function answerCorrection(
 type SureAnswer = FieldAnswer & { readonly of: Answerable };
 type By = { readonly mandateId: string; readonly at: Date };
 
-async function apply(
+/** Stores the answers, and enters what is accepted. The caller holds the values' lock. */
+export async function applyAnswers(
   tx: Tx,
   asked: CorrectionFound,
   answers: readonly SureAnswer[],
-  { shown, profileHref }: GivenAnswers,
+  { shown, profileHref }: Pick<GivenAnswers, 'shown' | 'profileHref'>,
   by: By,
 ): Promise<void> {
   const day = civilDay(asked.at);
@@ -118,11 +119,13 @@ async function apply(
   const accepted = answers.filter((one) => one.answer === 'accepted');
   const facts = accepted.flatMap(({ of }) => {
     const change = changeAnswered(asked, of);
-    if (change === undefined) return [];
+    if (change === undefined || change.field === 'links') return [];
     const { field, item, after } = change;
     return [{ id: newId(by.at), actorId: asked.actorId, field, item, content: after, source }];
   });
-  if (facts.length > 0) await enterFacts(tx, facts, { ...by, shown });
+  // What a company wrote from its account also outlasts later imports.
+  const isPinned = shown === 'chosen' && asked.proof === 'account';
+  if (facts.length > 0) await enterFacts(tx, facts, { ...by, shown: isPinned ? 'pinned' : shown });
   const [whole] = accepted;
   const confirmationId =
     asked.kind === 'confirms' && whole !== undefined ? await confirm(tx, asked, day, by) : null;
@@ -183,14 +186,13 @@ async function tell(
     const kept = change && amended?.get(change.field);
     return kept === undefined ? w.accepted(what) : w.amended(what, kept);
   });
+  const end = asked.proof === 'account' ? w.answerEndForCompany : w.answerEnd;
   const messageId = await addMessage(
     tx,
     {
       recipient: asked.email,
       subject: w.answerSubject(asked.name),
-      body: [w.hello, w.answerIntro(asked.name), lines.join('\n'), w.answerEnd(profileHref(asked.slug))].join(
-        '\n\n',
-      ),
+      body: [w.hello, w.answerIntro(asked.name), lines.join('\n'), end(profileHref(asked.slug))].join('\n\n'),
     },
     at,
   );
@@ -203,7 +205,7 @@ async function tell(
 
 /** What was asked, in a few words: the field, and for what is to be taken off, that it is. */
 function changeText({ field, after }: AskedChange, lang: Lang): string {
-  const name = actorFieldNames[field][lang];
+  const name = correctedFieldNames[field][lang];
   if (typeof after === 'string' || !isDenial(after)) return name;
   return inLang(claimMailWords, lang).takenOff(name, after.not);
 }
@@ -249,6 +251,7 @@ export async function undoCorrection(
 async function takeBack(tx: Tx, asked: CorrectionFound, mandateId: string, at: Date): Promise<void> {
   const values = asked.answers.flatMap((one) => (one.valueId === null ? [] : [one.valueId]));
   if (values.length > 0) {
+    await restoreChoices(tx, values, mandateId, at);
     await withdrawValues(tx, values, mandateId, at);
     await showValues(tx, [asked.actorId]);
   }

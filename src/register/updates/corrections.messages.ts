@@ -30,6 +30,10 @@ export const correctionWords = {
     fr: 'L’adresse électronique a le même domaine que le site indiqué sur la page au moment de la demande.',
     en: 'The e-mail address matches the domain of the website shown on the page at the time of the request.',
   },
+  proofAccount: {
+    fr: 'Envoyé depuis « Mon entreprise », par une personne qui y a accès.',
+    en: 'Sent from “My company”, by a person who has access to it.',
+  },
   proofUnchecked: {
     fr: 'Ce site est « non vérifié » : le nom de domaine a pu changer de propriétaire. Vérifiez avant d’accepter.',
     en: 'The organisation’s website is marked “not verified”, so the domain may have changed hands. Check before accepting.',

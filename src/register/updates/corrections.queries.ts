@@ -5,7 +5,7 @@ import type { ReadDb } from '#kit/db/database.ts';
 import { hasSecret, linkState } from '#people/public.ts';
 import { owned, ownedActor, type Reader } from '../core/territory.queries.ts';
 import type { CorrectionKind } from '../model/updates.rules.ts';
-import type { ClaimDoor } from './claims.rules.ts';
+import type { ClaimDoor, ClaimProof } from './claims.rules.ts';
 import type { AskedChange } from './corrections.rules.ts';
 
 export interface ClaimFound {
@@ -67,7 +67,7 @@ export interface CorrectionFound {
   readonly kind: CorrectionKind;
   readonly reason: string;
   readonly at: Date;
-  readonly proof: 'own_domain' | 'none';
+  readonly proof: ClaimProof;
   readonly lang: Lang;
   /** Null once it was answered and the address erased. */
   readonly email: string | null;

@@ -17,8 +17,16 @@ import type { ImportSource } from '../model/import-plan.rules.ts';
 import { parsePosition } from '../model/position.rules.ts';
 import { shippedFields } from '../model/shipped-fields.rules.ts';
 
+/** `links` has no value in the register: a profile shows those of its last accepted correction. */
+export type CorrectedField = ActorField | 'links';
+
+/** The field whose texts and rules apply: links are shown as a website is. */
+export function valueField(field: CorrectedField): ActorField {
+  return field === 'links' ? 'website' : field;
+}
+
 export interface AskedChange {
-  readonly field: ActorField;
+  readonly field: CorrectedField;
   /** What several are asked of one field are told apart by: from 1. */
   readonly item: number;
   readonly before: FieldContent | null;
@@ -34,6 +42,7 @@ export type CorrectionFaultCode =
   | 'COMMUNE_UNKNOWN'
   | 'DATE_INVALID'
   | 'WEBSITE_INVALID'
+  | 'LINKS_INVALID'
   | 'POSITION_INVALID'
   | 'CONTACT_IN_SUMMARY'
   | 'GIVEN_AND_REMOVED'
@@ -89,7 +98,7 @@ export function readCorrection(
 
 /** An actor says what it is; why it is within the perimeter is for the territory to say. */
 export const correctableFields = actorFields.filter((field) => field !== 'inclusion');
-type CorrectableField = Exclude<ActorField, 'inclusion'>;
+export type CorrectableField = Exclude<ActorField, 'inclusion'>;
 
 /** May this fact be said to be none? Everybody has a name, and is something. */
 export function mayBeRemoved(field: ActorField): boolean {

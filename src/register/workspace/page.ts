@@ -14,6 +14,7 @@ import {
   type WorkspaceSource,
 } from '#kit/http/workspace.ts';
 import { columnWords } from '../columns/messages.ts';
+import { companySettingsPath } from '../companies/settings.rules.ts';
 import { overviewWords } from '../company-facts/messages.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { settingsWords } from '../core/settings.messages.ts';
@@ -26,6 +27,7 @@ import { inboxWords } from '../inbox/messages.ts';
 import { inboxTasks } from '../inbox/origins.page.ts';
 import { countMatchStates } from '../matching/queue.queries.ts';
 import { addressOf, everyActor } from '../model/filters.rules.ts';
+import { companySettingsWords } from '../own-page/settings.messages.ts';
 import { mapSettingsWords } from '../settings/map.messages.ts';
 import { taxonomyWords } from '../settings/taxonomy.messages.ts';
 import { campaignWords } from '../survey/messages.ts';
@@ -68,6 +70,7 @@ const tools: readonly Tool[] = [
     fr: 'Les entreprises, comptes et annonces légales à chercher dans les données ouvertes.',
     en: 'The companies, accounts and legal notices to look for in open data.',
   }),
+  setting(companySettingsPath, companySettingsWords.title, companySettingsWords.lead),
   setting('/territoire/colonnes', columnWords.title, {
     fr: 'Ajoutez vos propres colonnes aux organisations, privées ou publiques.',
     en: 'Add your own columns to organisations, private or public.',

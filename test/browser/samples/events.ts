@@ -8,6 +8,10 @@ export const eventSamples: Readonly<Record<string, null>> = {
   '/agenda/:id/evenement.ics': null,
   '/agenda/inscription/:token': null,
   '/territoire/adherents/:id': null,
+  '/territoire/adherents/:id/recu': null,
+  '/mon-entreprise/adhesion/recu': null,
+  // Closed in the example.
+  '/territoire/adherer': null,
   '/territoire/evenements.xlsx': null,
   '/territoire/evenements.csv': null,
   ...Object.fromEntries(eventPages.split(/\s+/).map((page) => [`/territoire/evenements/:id/${page}`, null])),

@@ -1,0 +1,33 @@
+export const companySettingsPath = '/territoire/espace-entreprises';
+
+export const joiningPath = '/territoire/adherer';
+
+export interface Rate {
+  readonly category: string;
+  /** As digits, since settings are stored as JSON. */
+  readonly cents: string;
+}
+
+/** What a territory's team lets companies do from their own pages. */
+export interface CompanySettings {
+  /** A company's edits of its page wait in the inbox. */
+  readonly reviewsEdits: boolean;
+  /** Who can join online. `companies`: only from /mon-entreprise. */
+  readonly joining: 'closed' | 'companies' | 'everybody';
+  readonly rates: readonly Rate[];
+  /** The year that new members join, while it is still to come. */
+  readonly year: number | null;
+  /** The team's own payment page. */
+  readonly paymentUrl: string | null;
+  /** Mails a company when the team records its membership or its payment. */
+  readonly mailsMembers: boolean;
+}
+
+export const defaultCompanySettings: CompanySettings = {
+  reviewsEdits: true,
+  joining: 'closed',
+  rates: [],
+  year: null,
+  paymentUrl: null,
+  mailsMembers: true,
+};

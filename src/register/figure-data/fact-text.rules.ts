@@ -1,0 +1,14 @@
+import type { Lang, Said } from '#kit/base/i18n.ts';
+import { formatNumber } from '#kit/base/numbers.ts';
+import type { CompanyFact } from './fact.rules.ts';
+import { shortAmount } from './short-amount.rules.ts';
+
+export const undisclosed: Said = { fr: 'non communiqué', en: 'undisclosed' };
+
+/** The value that the source gave. */
+export function factText(counted: CompanyFact, lang: Lang): string {
+  const fact = counted.stated ?? counted;
+  if (fact.number !== null) return formatNumber(fact.number, lang);
+  if (fact.euroCents !== null) return shortAmount(fact.euroCents, lang);
+  return fact.cents === null ? undisclosed[lang] : shortAmount(fact.cents, lang, fact.currency ?? '');
+}

@@ -1,0 +1,125 @@
+import assert from 'node:assert/strict';
+import type { Mail } from '#kit/context/mail.ts';
+import { deliverOutbox } from '#people/outbox/delivery.actions.ts';
+import { saveForm } from '../../../test/harness/actor-steps.ts';
+import { companyWithManager, signInAs } from '../../../test/harness/company-steps.ts';
+import { decide, openItem, undo } from '../../../test/harness/inbox-steps.ts';
+import { sqlOn } from '../../../test/harness/other-file.ts';
+import { mailWithAttachments } from '../../../test/harness/sent-mail.ts';
+import { lastEntry, outbox, storedMail, storedRow, storedRows } from '../../../test/harness/stored.ts';
+import { onPeople } from '../../../test/harness/world.ts';
+import { companySettingsPath, joiningPath } from '../companies/settings.rules.ts';
+import { announceMemberships } from '../memberships/announcements.actions.ts';
+import { memberWords } from '../memberships/messages.ts';
+import { joiningRefusals, joiningWords as w } from './messages.ts';
+
+const tab = '/mon-entreprise/adhesion';
+const paymentUrl = 'https://paiement.example/adhesion';
+const terms = { 'rates-1-category': 'Start-up', 'rates-1-cents': '150', paymentUrl };
+const site = 'http://localhost:3000';
+
+onPeople(
+  'the public form is offered once the team opens it, waits, and gives nobody an account',
+  async (world) => {
+    const [visitor, team] = [world.visitor(), await world.enter('mandate/territory-lead')];
+    const email = 'ana@thau.invalid';
+    const answers = { name: 'Thau Aqua', kind: 'startup', author: 'Ana (fictive)', email };
+    assert.equal((await visitor.post(joiningPath, answers)).status, 404);
+    await saveForm(team, companySettingsPath, { ...terms, joining: 'everybody' });
+    const form = (await visitor.follow(await visitor.get('/acteurs'), memberWords.join)).form(w.send);
+    const refused = await visitor.send(form, { ...answers, siren: '123', email: 'ana' });
+    assert.equal(refused.status, 422);
+    await visitor.send(form, answers);
+    assert.deepEqual(
+      [await storedRows(world, 'register.membership'), await outbox(world, { to: email })],
+      [[], []],
+    );
+
+    const done = await decide(team, await openItem(team, 'ajouts'), 'accept');
+    assert.partialDeepStrictEqual(await storedRow(world, 'register.membership', { email }), {
+      year: 2026,
+      category: 'Start-up',
+      paid: false,
+    });
+    await announceMemberships(world.ctx, site);
+    assert.ok((await storedMail(world, { to: email })).body.includes(paymentUrl));
+    assert.deepEqual(await storedRows(world, 'people.person', { email }), []);
+    await undo(team, done);
+    assert.deepEqual(await storedRows(world, 'register.membership'), []);
+    for (const rank of [1, 2, 3, 4]) await visitor.send(form, { ...answers, name: `Thau ${rank}` });
+    assert.equal((await visitor.send(form, { ...answers, name: 'Thau 5' })).status, 429);
+  },
+);
+
+onPeople(
+  'a manager joins and renews in one click, and gets a receipt that stays as issued',
+  async (world) => {
+    const { id, slug, email, manager, team } = await companyWithManager(world);
+    const home = () => manager.get('/mon-entreprise');
+    assert.ok(!(await home()).has('button', w.join));
+    await saveForm(team, companySettingsPath, { ...terms, joining: 'companies', 'rates-1-cents': '100' });
+    const stale = (await home()).form(w.join);
+    await saveForm(team, companySettingsPath, terms);
+    assert.deepEqual((await manager.send(stale)).refusals(joiningRefusals), { _form: 'OFFER_CHANGED' });
+    await manager.send((await home()).form(w.join));
+    assert.partialDeepStrictEqual(await lastEntry(world), {
+      event: 'membership.joined',
+      role: 'company_manager',
+    });
+    assert.equal((await home()).link(w.pay), paymentUrl);
+    await storedMail(world, { to: email, body: paymentUrl });
+
+    const { id: membership } = await storedRow(world, 'register.membership', { actor_id: id });
+    await saveForm(team, `/territoire/adherents/${membership}`, { paid: 'yes' });
+    for (const _ of [1, 2]) await announceMemberships(world.ctx, site);
+    const [mailed, ...others] = await mailWithAttachments(world);
+    assert.deepEqual([mailed?.to, others], [email, []]);
+    await saveForm(team, `/acteurs/${slug}/modifier`, { name: 'Brasserie K' });
+    const address = (await manager.get(tab)).link(w.receipt);
+    for (const answer of [
+      await manager.raw(address),
+      await team.raw(`/territoire/adherents/${membership}/recu`),
+    ])
+      assert.ok(
+        Buffer.from(await answer.arrayBuffer()).equals(mailed?.attachments?.[0]?.content ?? Buffer.of()),
+      );
+    const other = await companyWithManager(world, {
+      name: 'Thau (fictive)',
+      email: 'ana@thau.invalid',
+      team,
+    });
+    assert.equal((await other.manager.raw(address)).status, 404);
+
+    await saveForm(team, `/territoire/adherents/${membership}`, { dues: '120' });
+    assert.equal((await manager.raw(address)).status, 404);
+    await manager.send((await manager.get(tab)).form(w.getReceipt));
+    assert.match(
+      String((await storedRow(world, 'register.dues_receipt', { number: 2 }))['document']),
+      /remplace le reçu n° 1/,
+    );
+
+    const renewed = await manager.send((await home()).form(w.renew));
+    await storedRow(world, 'register.membership', { actor_id: id, year: 2027 });
+    await manager.send(renewed.form(w.cancel));
+    assert.equal((await storedRows(world, 'register.membership')).length, 1);
+  },
+);
+
+onPeople(
+  'a membership that the team records is announced, and every mail names who sends it',
+  async (world) => {
+    const { name, email, team } = await companyWithManager(world);
+    await sqlOn(world, `update people.outbox_message set subject = 'Objet', body = 'Texte'`);
+    for (const year of ['2024', '2026'])
+      await saveForm(team, '/territoire/adherents/nouvelle', { organisation: name, year });
+    await announceMemberships(world.ctx, site);
+    await signInAs(world, email);
+    const sent: Mail[] = [];
+    await deliverOutbox(world.ctx, { send: async (mail) => void sent.push(mail) });
+    assert.equal(sent.length, 3, 'the invitation, this year’s membership and the sign-in link');
+    for (const { subject, text, fromName = '' } of sent) {
+      assert.ok(fromName !== '' && `${subject} ${text}`.includes(fromName), text);
+      assert.doesNotMatch(`${fromName} ${subject} ${text}`, /Totem|\{site\}/);
+    }
+  },
+);

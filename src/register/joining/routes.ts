@@ -1,0 +1,37 @@
+import { byField } from '#kit/forms/declare-form.tsx';
+import type { Route } from '#kit/http/route.ts';
+import { at, everybody, hidden } from '#kit/http/route-line.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { companyHomePath, companyPermissions } from '../companies/company.rules.ts';
+import type { CompanyFrame } from '../companies/frame.page.ts';
+import { joiningPath } from '../companies/settings.rules.ts';
+import { membershipTab } from '../memberships/offer.rules.ts';
+import {
+  cancelForm,
+  drawMemberships,
+  joinForm,
+  loadMemberships,
+  type MembershipPage,
+  receiptForm,
+  showOwnReceipt,
+} from './own.page.tsx';
+import { joiningForm } from './public.page.tsx';
+
+const own = hidden(companyPermissions, 'company.read');
+
+export function joiningRoutes(frame: CompanyFrame): Route[] {
+  const path = companyHomePath + membershipTab;
+  const draw = (_: Visit, page: MembershipPage): Promise<Response> => drawMemberships(frame, page);
+  const forms = {
+    join: joinForm.postOn(draw),
+    cancel: cancelForm.postOn(draw),
+    receipt: receiptForm.postOn(draw),
+  };
+  return [
+    at('GET', joiningPath, everybody(), joiningForm.show),
+    at('POST', joiningPath, everybody(), joiningForm.post, { mailsStrangers: true }),
+    at('GET', path, own, async (visit) => draw(visit, await loadMemberships(visit))),
+    at('POST', path, own, byField('act', forms)),
+    at('GET', `${path}/recu`, own, showOwnReceipt),
+  ];
+}

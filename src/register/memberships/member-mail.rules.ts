@@ -1,0 +1,83 @@
+import { addressIn, inLang, type Lang } from '#kit/base/i18n.ts';
+import { type TranslatedMail, translatedMail } from '#kit/base/mail-text.ts';
+import { formatAmount } from '#kit/base/money.ts';
+import { companyPath, type ListedCompany } from '../companies/company.rules.ts';
+import { membershipTab } from './offer.rules.ts';
+import type { Membership } from './rules.ts';
+
+const words = {
+  memberSubject: {
+    fr: (territory: string, company: string, year: number) => `${territory} : adhésion ${year} de ${company}`,
+    en: (territory: string, company: string, year: number) =>
+      `${territory}: ${year} membership for ${company}`,
+  },
+  receiptSubject: {
+    fr: (territory: string, year: number) => `${territory} : reçu de votre cotisation ${year}`,
+    en: (territory: string, year: number) => `${territory}: receipt for your ${year} dues`,
+  },
+  greeting: { fr: (name: string) => `Bonjour ${name},`, en: (name: string) => `Hello ${name},` },
+  member: {
+    fr: (territory: string, company: string, year: number) =>
+      `${company} adhère à ${territory} pour ${year}.`,
+    en: (territory: string, company: string, year: number) =>
+      `${company} is a member of ${territory} for ${year}.`,
+  },
+  due: {
+    fr: (amount: string) => `Cotisation à régler : ${amount}.`,
+    en: (amount: string) => `Dues to pay: ${amount}.`,
+  },
+  pay: { fr: 'Payer en ligne :', en: 'Pay online:' },
+  paid: {
+    fr: (amount: string) => `Nous avons bien reçu votre cotisation de ${amount}. Le reçu est joint.`,
+    en: (amount: string) => `We have received your dues of ${amount}. The receipt is attached.`,
+  },
+  page: {
+    fr: 'Si vous avez accès à l’espace de votre entreprise, vous y retrouvez votre adhésion :',
+    en: 'If you have access to your company’s pages, your membership is here:',
+  },
+} as const;
+
+export interface MemberNews {
+  readonly company: string;
+  readonly territory: string;
+  readonly membership: Pick<Membership, 'year' | 'duesCents' | 'paid'>;
+  readonly paymentUrl: string | null;
+}
+
+/** That the company is a member, and what it owes or paid. */
+export function memberText({ company, territory, membership, paymentUrl }: MemberNews, lang: Lang): string {
+  const w = inLang(words, lang);
+  const { year, duesCents, paid } = membership;
+  const amount = duesCents ? formatAmount(duesCents, lang) : null;
+  const link = !paid && duesCents !== 0n && paymentUrl && `${w.pay}\n${paymentUrl}`;
+  return [w.member(territory, company, year), amount && w[paid ? 'paid' : 'due'](amount), link]
+    .filter(Boolean)
+    .join('\n\n');
+}
+
+interface MemberMail extends Pick<MemberNews, 'membership' | 'paymentUrl'> {
+  readonly company: ListedCompany;
+  /** Of the person to greet. */
+  readonly name: string | null;
+  readonly publicUrl: string;
+}
+
+export function memberMail({ company, name, publicUrl, membership, paymentUrl }: MemberMail): TranslatedMail {
+  const territory = company.territory.name;
+  const { year, paid, duesCents } = membership;
+  return translatedMail((lang) => {
+    const w = inLang(words, lang);
+    const texts = [
+      name && w.greeting(name),
+      memberText({ company: company.name, territory, membership, paymentUrl }, lang),
+      `${w.page}\n${publicUrl}${addressIn(lang, companyPath(company, membershipTab))}`,
+    ];
+    return {
+      subject:
+        paid && duesCents
+          ? w.receiptSubject(territory, year)
+          : w.memberSubject(territory, company.name, year),
+      body: texts.filter(Boolean).join('\n\n'),
+    };
+  });
+}

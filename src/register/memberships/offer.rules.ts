@@ -1,0 +1,60 @@
+import type { Lang } from '#kit/base/i18n.ts';
+import { sha256 } from '#kit/base/ids.ts';
+import { formatAmount } from '#kit/base/money.ts';
+import type { CompanySettings, Rate } from '../companies/settings.rules.ts';
+import type { Membership, Terms } from './rules.ts';
+
+/** Under /mon-entreprise. */
+export const membershipTab = '/adhesion';
+
+export type Price = Omit<Terms, 'paid'>;
+
+/** What a company can sign up for today. */
+export interface Offer {
+  readonly year: number;
+  readonly isRenewal: boolean;
+  /** Null when the company must choose among the rates. */
+  readonly price: Price | null;
+}
+
+export function priceOf(rate: Rate | null): Price {
+  return { category: rate?.category ?? null, duesCents: rate && BigInt(rate.cents) };
+}
+
+export function priceText({ category, duesCents }: Price, lang: Lang): string {
+  return [category, duesCents !== null && formatAmount(duesCents, lang)].filter(Boolean).join(' · ');
+}
+
+export function joiningYear({ year }: Pick<CompanySettings, 'year'>, today: string): number {
+  return Math.max(year ?? 0, Number(today.slice(0, 4)));
+}
+
+/** A member renews from November. It keeps its category at today's rate, or its last terms where the team has no rates. */
+export function offerFor(
+  settings: CompanySettings,
+  held: readonly Membership[],
+  today: string,
+): Offer | null {
+  if (settings.joining === 'closed') return null;
+  const open = joiningYear(settings, today);
+  const isHeld = (year: number): boolean => held.some((one) => one.year === year);
+  const year = isHeld(open) && today >= `${open}-11-01` ? open + 1 : open;
+  if (isHeld(year)) return null;
+  const [last] = held.toSorted((a, b) => b.year - a.year);
+  const { rates } = settings;
+  const rate = rates.length === 1 ? rates[0] : rates.find((one) => one.category === last?.category);
+  const kept = { category: last?.category ?? null, duesCents: last?.duesCents ?? null };
+  return {
+    year,
+    isRenewal: last !== undefined,
+    price: rate ? priceOf(rate) : rates.length === 0 ? kept : null,
+  };
+}
+
+/** Changes with the year and the prices, so that nobody joins at a price that they did not see. */
+export function offerKey({ year, price }: Offer, { rates }: CompanySettings): string {
+  return sha256([year, price?.duesCents, ...rates.map((one) => `${one.category} ${one.cents}`)].join()).slice(
+    0,
+    16,
+  );
+}

@@ -1,0 +1,14 @@
+import { sql } from 'kysely';
+import type { ReadDb } from '#kit/db/database.ts';
+import type { Receipt } from './receipt.rules.ts';
+
+/** Oldest first. */
+export async function readReceipts(db: ReadDb, membershipIds: readonly string[]): Promise<Receipt[]> {
+  const { rows } =
+    await sql<Receipt>`select territory_id as "territoryId", number, membership_id as "membershipId",
+      register.survivor(actor_id) as "actorId", year, cents, document, at
+    from register.dues_receipt where membership_id = any(${membershipIds}::uuid[]) order by number`.execute(
+      db,
+    );
+  return rows;
+}

@@ -1,0 +1,80 @@
+import { type Cents, formatAmount } from '#kit/base/money.ts';
+import { formatDay } from '#kit/dates/instant.ts';
+import type { PdfDocument } from '#kit/pdf/pdf-document.ts';
+import type { ListedCompany } from '../companies/company.rules.ts';
+import type { Membership } from './rules.ts';
+
+export interface Receipt {
+  readonly territoryId: string;
+  readonly number: number;
+  readonly membershipId: string;
+  /** After merges. */
+  readonly actorId: string;
+  readonly year: number;
+  readonly cents: Cents;
+  /** A `PdfDocument` as JSON. */
+  readonly document: string;
+  readonly at: Date;
+}
+
+export function earnsReceipt({ paid, duesCents }: Membership): boolean {
+  return paid && Boolean(duesCents);
+}
+
+/** The membership's last receipt, unless its payment, amount, year or company was corrected since. `receipts` go from the oldest. */
+export function currentReceipt(membership: Membership, receipts: readonly Receipt[]): Receipt | null {
+  const { id, paid, duesCents, year, actorId } = membership;
+  const last = receipts.findLast((one) => one.membershipId === id);
+  return paid && last?.cents === duesCents && last.year === year && last.actorId === actorId ? last : null;
+}
+
+export function receiptFileName({ year, number }: Receipt): string {
+  return `recu-cotisation-${year}-${number}.pdf`;
+}
+
+interface Issue {
+  readonly number: number;
+  readonly replaces: number | undefined;
+  readonly at: Date;
+}
+
+/** In French, as the accounts in which it is filed are (code de commerce, L123-22). */
+export function receiptDocument(
+  company: ListedCompany,
+  membership: Membership,
+  { number, replaces, at }: Issue,
+): PdfDocument {
+  const { year, category, duesCents } = membership;
+  const [amount, issuer] = [formatAmount(duesCents, 'fr'), company.territory.name];
+  const [siren] = company.sirens;
+  const rows = [
+    { label: 'Adhérent', value: company.name },
+    ...(siren ? [{ label: 'SIREN', value: siren }] : []),
+    { label: 'Année d’adhésion', value: String(year) },
+    ...(category ? [{ label: 'Catégorie', value: category }] : []),
+    { label: 'Montant reçu', value: amount },
+  ];
+  const notes = [
+    ...(replaces ? [`Ce reçu annule et remplace le reçu n° ${replaces}.`] : []),
+    'Ce document n’est pas un reçu fiscal : il n’ouvre droit à aucune réduction d’impôt.',
+  ];
+  return {
+    standard: 'ua-1',
+    lang: 'fr',
+    title: `Reçu de cotisation ${year}`,
+    meta: [
+      { label: 'Reçu n°', value: String(number) },
+      { label: 'Établi le', value: formatDay(at, 'fr') },
+    ],
+    blocks: [
+      {
+        kind: 'paragraph',
+        text: `${issuer} atteste que ${company.name} a réglé sa cotisation ${year}, d’un montant de ${amount}.`,
+      },
+      { kind: 'facts', rows },
+      ...notes.map((text) => ({ kind: 'note', text }) as const),
+    ],
+    footer: `${issuer} · Reçu n° ${number}`,
+    at,
+  };
+}

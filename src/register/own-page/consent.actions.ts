@@ -1,0 +1,81 @@
+// What the company's people agree to show. It is theirs to decide, so it never waits for the team.
+import { sql } from 'kysely';
+import { runAction } from '#journal/action.ts';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { hidden } from '#kit/http/route-line.ts';
+import { found } from '#kit/http/stop.ts';
+import { holdValues } from '../actors/values.queries.ts';
+import { type CompanyVisit, companyPermissions } from '../companies/company.rules.ts';
+import { storeVisibilities } from '../company-facts/visibility.actions.ts';
+import { storedFigures } from '../company-facts/visibility.queries.ts';
+import { groupOf } from '../company-facts/visibility.rules.ts';
+import { upsertContacts } from '../contacts/actions.ts';
+import type { FigureState, OwnFigureGroup } from './rules.ts';
+
+export interface FounderChoice {
+  readonly isShown: boolean;
+  readonly founder: string | null;
+  readonly jobTitle: string | null;
+  /** The contacts that a manager takes off the page. */
+  readonly removed: readonly { readonly id: string }[];
+}
+
+/** Nobody but a person themself can put their name on the page. */
+export function chooseFounders(
+  { ctx, company }: CompanyVisit,
+  { isShown, founder, jobTitle, removed }: FounderChoice,
+): Promise<Result<null, never>> {
+  const { email } = company.reader;
+  const own = sql`actor_id = any(${company.ids}::uuid[]) and deleted_at is null`;
+  return runAction<null>(ctx, {
+    allowed: hidden(companyPermissions, 'company.read'),
+    once: null,
+    events: { event: 'company.founders_chosen', subject: 'register/contacts' },
+    work: async (tx) => {
+      await holdValues(tx);
+      await sql`update register.contact set founder_name = null
+        where ${own} and (email = ${email} or id = any(${removed.map((one) => one.id)}::uuid[]))`.execute(tx);
+      if (!isShown) return ok(null);
+      const contact = { actorId: company.id, email, name: founder, jobTitle, phone: null };
+      await upsertContacts({ db: tx, territory: ctx.territory, at: ctx.now() }, [contact]);
+      await sql`update register.contact set name = ${founder}, founder_name = ${founder}, job_title = ${jobTitle}
+        where id = (select id from register.contact where ${own} and email = ${email}
+          order by actor_id = ${company.id} desc limit 1)`.execute(tx);
+      return ok(null);
+    },
+  });
+}
+
+export interface FigureChoice {
+  readonly group: OwnFigureGroup;
+  readonly state: FigureState;
+}
+
+export function chooseFigures(
+  { ctx, viewer, company }: CompanyVisit,
+  choices: readonly FigureChoice[],
+): Promise<Result<null, 'ALREADY_DONE'>> {
+  const author = { mandateId: found(viewer.acting).id, at: ctx.now() };
+  return runAction<null, 'ALREADY_DONE'>(ctx, {
+    allowed: hidden(companyPermissions, 'company.manage'),
+    once: null,
+    // The journal is public: it does not say who hides figures.
+    events: { event: 'company.figures_chosen', subject: 'register/figure-visibility' },
+    work: async (tx) => {
+      await holdValues(tx);
+      const stored = await storedFigures({ db: tx, territory: ctx.territory }, [company.id]);
+      let count = 0;
+      for (const { group, state } of choices.filter((one) => one.state !== 'mixed')) {
+        const confidential = state === 'confidential';
+        // What only the team had hidden is stored again as the company's choice, which the team cannot reverse.
+        const changed = stored.filter(
+          (one) =>
+            groupOf(one) === group && (confidential ? !(one.confidential && one.declared) : one.confidential),
+        );
+        await storeVisibilities(tx, changed, confidential, author);
+        count += changed.length;
+      }
+      return count > 0 ? ok(null) : refuse('ALREADY_DONE');
+    },
+  });
+}

@@ -1,0 +1,193 @@
+import { ok } from '#kit/base/result.ts';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldForm, formSentBy } from '#kit/fields/field-form.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
+import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
+import type { Form } from '#kit/http/form.ts';
+import { found } from '#kit/http/stop.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { shownActor } from '../actors/values.queries.ts';
+import { type CompanyVisit, companyPath } from '../companies/company.rules.ts';
+import { companyVisit } from '../companies/reader.queries.ts';
+import { readCompanySettings } from '../companies/settings.queries.ts';
+import { type Contact, readContacts } from '../contacts/queries.ts';
+import { factText } from '../figure-data/fact-text.rules.ts';
+import { storeLogo } from '../logos/actions.ts';
+import { logoRefusals, logoWords } from '../logos/messages.ts';
+import { actorLogos } from '../logos/queries.ts';
+import { logoLimits, type StoredLogo } from '../logos/rules.ts';
+import type { SendFault } from '../updates/claims.actions.ts';
+import {
+  filledForm,
+  type PageAnswers,
+  type PageContent,
+  pageAnswersOf,
+  withChanges,
+} from '../updates/page-answers.rules.ts';
+import { pageFields } from '../updates/page-fields.component.ts';
+import { chooseFigures, chooseFounders, type FigureChoice } from './consent.actions.ts';
+import { changeOwnLogo, editOwnPage } from './edit.actions.ts';
+import { figureStates, ownPageRefusals, ownPageWords as w } from './messages.ts';
+import {
+  type Founder,
+  type OwnFigures,
+  readOwnAdditions,
+  readOwnFigures,
+  type SentLogo,
+  sentLogos,
+  type WaitingChange,
+  waitingChanges,
+} from './queries.ts';
+import { type FigureState, ownPageTab } from './rules.ts';
+
+export interface OwnPage {
+  readonly visit: CompanyVisit;
+  readonly published: PageContent;
+  readonly waiting: readonly WaitingChange[];
+  readonly reviewsEdits: boolean;
+  readonly logo: StoredLogo | undefined;
+  readonly sentLogo: SentLogo | undefined;
+  readonly founders: readonly Founder[];
+  /** The reader's own. */
+  readonly contact: Contact | undefined;
+  /** Empty unless the reader is a manager. */
+  readonly figures: readonly OwnFigures[];
+  /** The posted form, when it asks for a preview. */
+  readonly previewed?: Form | undefined;
+}
+
+export async function loadOwnPage(request: Visit): Promise<OwnPage> {
+  const visit = await companyVisit(request);
+  const { ctx, company } = visit;
+  const { links, founders } = await readOwnAdditions(ctx.db, company.slug);
+  const contacts = (await readContacts(ctx, [company.id])).filter(
+    (one) => one.email === company.reader.email,
+  );
+  return {
+    visit,
+    published: { facts: found(await shownActor(ctx.db, company.slug)).facts, links },
+    waiting: await waitingChanges(ctx.db, company),
+    reviewsEdits: (await readCompanySettings(ctx)).reviewsEdits,
+    logo: (await actorLogos(ctx, [company.slug])).get(company.slug),
+    sentLogo: (await sentLogos(ctx.db, company))[0],
+    founders,
+    contact: contacts.find(({ id }) => founders.some((one) => one.id === id)) ?? contacts[0],
+    figures: company.reader.isManager ? await readOwnFigures(ctx, company) : [],
+  };
+}
+
+function pathOf({ visit }: OwnPage): string {
+  return companyPath(visit.company, ownPageTab);
+}
+
+const back = (_: Visit, page: OwnPage): string => pathOf(page);
+
+export const textsForm: DeclaredForm<OwnPage> = fieldForm<
+  OwnPage,
+  Exclude<SendFault['code'], 'ALREADY_DONE'>,
+  unknown,
+  FormField<PageAnswers>
+>({
+  load: async (visit) => ({ ...(await loadOwnPage(visit)), previewed: await formSentBy(visit, 'preview') }),
+  fields: ({ lang }: Visit, { published }: OwnPage) => pageFields(published.facts, lang, 'company'),
+  form: ({ lang }, page) => ({
+    path: pathOf(page),
+    intro: (page.reviewsEdits ? w.reviewed : w.direct)[lang],
+    saved: pageAnswersOf(withChanges(page.published, page.waiting)),
+    hidden: { act: 'texts', ...filledForm },
+    button: [
+      { label: (page.reviewsEdits ? w.send : w.publish)[lang] },
+      { label: w.showPreview[lang], kind: 'secondary', name: 'preview', value: 'yes' },
+    ],
+    // Turbo does not show a page that answers a post with 200, as the preview does.
+    data: { turbo: 'false' },
+  }),
+  revise: ({ previewed }) => (previewed ? { form: previewed, isRedrawn: true } : null),
+  act: (_, { visit }, sent) => editOwnPage(visit, sent),
+  refusals: ownPageRefusals,
+  back,
+});
+
+export const logoForm: DeclaredForm<OwnPage> = fieldForm({
+  load: loadOwnPage,
+  fields: (_: Visit, { logo, sentLogo }: OwnPage) => ({
+    files: ask
+      .file(logoWords.file, { hint: logoWords.fileHint, accept: '.png,.jpg,.jpeg,.webp,.gif,.svg' })
+      .ifBlank(null),
+    remove: ask
+      .tick(logoWords.remove, { hint: logoWords.removeHint })
+      .or(false)
+      .askedIf(logo !== undefined || sentLogo?.state === 'waiting'),
+  }),
+  form: ({ lang }, { visit }) => ({
+    path: companyPath(visit.company, `${ownPageTab}/logo`),
+    button: { label: w.saveLogo[lang], kind: 'secondary' },
+  }),
+  act: async (_, { visit }, { values: { files, remove }, key }) => {
+    const logo = remove && !files ? ok(null) : await storeLogo(visit.ctx, files ?? undefined);
+    return logo.ok ? changeOwnLogo(visit, logo.value, key) : logo;
+  },
+  refusals: logoRefusals,
+  files: logoLimits,
+  back,
+});
+
+export const foundersForm: DeclaredForm<OwnPage> = fieldForm({
+  load: loadOwnPage,
+  fields: (_: Visit, { visit, founders, contact }: OwnPage) => {
+    const others = visit.company.reader.isManager ? founders.filter(({ id }) => id !== contact?.id) : [];
+    return {
+      isShown: ask.tick(w.showMe).named('shown'),
+      founder: ask.text(w.founderName, { max: 100, autocomplete: 'name' }).when('shown', ['yes']),
+      jobTitle: ask.text(w.jobTitle, { max: 100 }).optional().when('shown', ['yes']),
+      removed: ask
+        .several(w.removeFounders, others, ({ id, name }) => ({ value: id, label: name }))
+        .or([])
+        .askedIf(others.length > 0),
+    };
+  },
+  form: ({ lang }, page) => ({
+    path: pathOf(page),
+    intro: w.foundersLead[lang],
+    saved: {
+      isShown: page.founders.some(({ id }) => id === page.contact?.id),
+      founder: page.contact?.name,
+      jobTitle: page.contact?.jobTitle,
+    },
+    hidden: { act: 'founders' },
+    button: { label: w.saveFounders[lang], kind: 'secondary' },
+  }),
+  act: (_, { visit }, { values }) => chooseFounders(visit, values),
+  refusals: {},
+  back,
+});
+
+export const figuresForm: DeclaredForm<OwnPage> = fieldForm({
+  load: async (visit: Visit): Promise<OwnPage> => {
+    const page = await loadOwnPage(visit);
+    return found(page.visit.company.reader.isManager ? page : null);
+  },
+  fields: ({ lang }: Visit, { figures }: OwnPage) => ({
+    choices: ask.each(figures, ({ group, state: held, facts }) => {
+      const among: FigureState[] = ['public', 'confidential', ...(held === 'mixed' ? [held] : [])];
+      const hint = facts.map((one) => `${factText(one, lang)} (${one.date.slice(0, 4)})`).join(' · ');
+      return ask
+        .choice(w[group], figureStates, { kind: 'radio', among, hint })
+        .map<FigureChoice>(
+          (state) => ({ group, state }),
+          ({ state }) => state,
+        )
+        .named(group);
+    }),
+  }),
+  form: ({ lang }, page) => ({
+    path: pathOf(page),
+    intro: w.figuresLead[lang],
+    saved: { choices: page.figures },
+    hidden: { act: 'figures' },
+    button: { label: w.saveFigures[lang], kind: 'secondary' },
+  }),
+  act: (_, { visit }, { values }) => chooseFigures(visit, values.choices),
+  refusals: {},
+  back,
+});

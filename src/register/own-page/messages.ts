@@ -1,0 +1,87 @@
+import { claimWords } from '../updates/claims.messages.ts';
+
+export const ownPageWords = {
+  title: { fr: 'Notre page', en: 'Our page' },
+  edit: { fr: 'Modifier notre page', en: 'Edit our page' },
+  preview: { fr: 'Aperçu', en: 'Preview' },
+  previewTyped: {
+    fr: 'Cet aperçu n’est pas encore enregistré.',
+    en: 'This preview has not been saved yet.',
+  },
+  seePublic: { fr: 'Voir la page publique', en: 'View the public page' },
+  notPublic: {
+    fr: 'Votre entreprise ne figure pas dans l’annuaire public pour le moment.',
+    en: 'Your company is not in the public directory for now.',
+  },
+  noSummary: { fr: 'Votre résumé s’affichera ici.', en: 'Your summary will appear here.' },
+  waiting: {
+    fr: (fields: string) => `En attente de l’équipe : ${fields}. L’aperçu en tient déjà compte.`,
+    en: (fields: string) => `Waiting for the team: ${fields}. The preview already includes this.`,
+  },
+  waitingTitle: { fr: 'Modification de notre page', en: 'Changes to our page' },
+  waitingState: { fr: 'En attente de l’équipe', en: 'Waiting for the team' },
+  refused: {
+    fr: (field: string, reason: string) => `L’équipe n’a pas retenu : ${field}. Motif : ${reason}`,
+    en: (field: string, reason: string) => `The team declined: ${field}. Reason: ${reason}`,
+  },
+  replaced: { fr: 'Remplacée par l’entreprise.', en: 'Replaced by the company.' },
+  texts: { fr: 'Présentation', en: 'Description' },
+  reviewed: {
+    fr: 'L’équipe relit vos modifications avant de les publier.',
+    en: 'The team reviews your changes before publishing them.',
+  },
+  direct: {
+    fr: 'Vos modifications sont publiées aussitôt. L’équipe vérifie seulement le nom, le SIREN et la date de création.',
+    en: 'Your changes are published at once. The team only checks the name, the SIREN and the start date.',
+  },
+  send: { fr: 'Envoyer à l’équipe', en: 'Send to the team' },
+  publish: { fr: 'Publier', en: 'Publish' },
+  showPreview: { fr: 'Voir l’aperçu', en: 'Show the preview' },
+  logo: { fr: 'Logo', en: 'Logo' },
+  saveLogo: { fr: 'Enregistrer le logo', en: 'Save the logo' },
+  logoRefused: {
+    fr: 'L’équipe n’a pas retenu votre logo. Vous pouvez en envoyer un autre.',
+    en: 'The team declined your logo. You can send another.',
+  },
+  founders: { fr: 'Fondateurs', en: 'Founders' },
+  foundersLead: {
+    fr: 'Chaque fondateur choisit lui-même, depuis son compte, d’être affiché. Son adresse reste privée.',
+    en: 'Each founder chooses to be shown, from their own account. Their address stays private.',
+  },
+  showMe: { fr: 'M’afficher parmi les fondateurs', en: 'Show me among the founders' },
+  founderName: { fr: 'Votre nom', en: 'Your name' },
+  jobTitle: { fr: 'Votre fonction', en: 'Your job title' },
+  removeFounders: { fr: 'Retirer de la page', en: 'Remove from the page' },
+  saveFounders: { fr: 'Enregistrer mon choix', en: 'Save my choice' },
+  figures: { fr: 'Chiffres publics', en: 'Public figures' },
+  figuresLead: {
+    fr: 'Votre choix s’applique aussitôt aux chiffres déjà enregistrés. Seule l’équipe voit un chiffre confidentiel.',
+    en: 'Your choice applies at once to the figures already recorded. Only the team sees a confidential figure.',
+  },
+  noFigures: {
+    fr: 'Aucun chiffre n’est enregistré sur votre entreprise.',
+    en: 'No figures are recorded for your company.',
+  },
+  accounts: { fr: 'Chiffre d’affaires et comptes', en: 'Turnover and accounts' },
+  headcount: { fr: 'Effectif', en: 'Headcount' },
+  funding: { fr: 'Levées de fonds et financements', en: 'Funding rounds and other funding' },
+  saveFigures: { fr: 'Enregistrer ces choix', en: 'Save these choices' },
+  links: { fr: 'Liens', en: 'Links' },
+  removeLinks: { fr: 'Retirer ces liens', en: 'Remove these links' },
+  givenByCompany: { fr: 'Indiqués par l’entreprise.', en: 'Provided by the company.' },
+} as const;
+
+export const figureStates = {
+  public: { fr: 'Public', en: 'Public' },
+  confidential: { fr: 'Confidentiel', en: 'Confidential' },
+  mixed: { fr: 'Public en partie, comme aujourd’hui', en: 'Partly public, as it is now' },
+} as const;
+
+export const ownPageRefusals = {
+  ...claimWords,
+  NOTHING_CHANGED: { fr: 'Vous n’avez rien modifié.', en: 'You have not changed anything.' },
+  SIREN_IS_PERSON: {
+    fr: 'Ce SIREN est celui d’une personne physique : il ne peut pas être publié.',
+    en: 'This SIREN belongs to an individual, so it cannot be published.',
+  },
+} as const;

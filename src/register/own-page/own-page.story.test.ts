@@ -1,0 +1,117 @@
+import assert from 'node:assert/strict';
+import { saveForm } from '../../../test/harness/actor-steps.ts';
+import { companyWithManager } from '../../../test/harness/company-steps.ts';
+import { addFact } from '../../../test/harness/fact-steps.ts';
+import { decide, itemKeys, openItem } from '../../../test/harness/inbox-steps.ts';
+import { sqlOn } from '../../../test/harness/other-file.ts';
+import { lastEntry, storedRow } from '../../../test/harness/stored.ts';
+import type { Visitor } from '../../../test/harness/visitor.ts';
+import { onPeople } from '../../../test/harness/world.ts';
+import { companySettingsPath } from '../companies/settings.rules.ts';
+import { storedFigures } from '../company-facts/visibility.queries.ts';
+import { figuresToChange } from '../company-facts/visibility.rules.ts';
+import { inboxPath } from '../inbox/decision.rules.ts';
+import { ownPageRefusals, ownPageWords as w } from './messages.ts';
+
+const tab = '/mon-entreprise/page';
+const svg =
+  '<svg xmlns="http://www.w3.org/2000/svg" width="40" height="40"><circle cx="20" cy="20" r="15"/></svg>';
+const sendLogo = async (who: Visitor) =>
+  who.send((await who.get(tab)).form(w.saveLogo), { files: new File([svg], 'logo.svg') });
+
+onPeople('a company previews and edits its filled-in page; what the team accepts shows', async (world) => {
+  const fields = { summary_fr: 'Texte de l’équipe', website: 'https://brassik.example' };
+  const { slug, manager, team } = await companyWithManager(world, { fields });
+  const shown = () => world.visitor().get(`/acteurs/${slug}`);
+  const page = await manager.follow(await manager.get(`/acteurs/${slug}`), w.edit);
+  assert.match((await manager.get(`/acteurs/${slug}/modifier`)).path, /^\/mon-entreprise\/page/);
+  assert.partialDeepStrictEqual(page.form(w.send).fields, fields);
+
+  const previewed = await manager.send(page.form(w.showPreview), { summary_fr: 'Bières sans alcool' });
+  previewed.find('region', w.preview).shows('Bières sans alcool');
+  const refused = await manager.send(previewed.form(w.send), { name: '', links: 'javascript:alert(1)' });
+  assert.deepEqual(refused.refusals(ownPageRefusals), { name: 'NAME_INVALID', links: 'LINKS_INVALID' });
+  const first = await manager.send(previewed.form(w.send));
+  first.shows(w.waiting.fr('Résumé en français'));
+  await manager.send(first.form(w.send), {
+    summary_en: 'Alcohol-free beer',
+    links: 'https://jobs.example/brassik',
+  });
+  await sendLogo(manager);
+  (await manager.get('/mon-entreprise')).link(w.waitingTitle);
+  (await shown()).lacks('Bières sans alcool', 'jobs.example');
+  assert.equal(itemKeys(await team.get(inboxPath)).length, 2, 'the second edit replaced the first');
+
+  await decide(team, await openItem(team, 'corrections'), 'accept');
+  await decide(team, await openItem(team, 'logos'), 'refuse');
+  (await shown()).shows('Bières sans alcool', 'jobs.example');
+  (await world.visitor().get(`/en/acteurs/${slug}`)).shows('Alcohol-free beer');
+  const after = await manager.get(tab);
+  after.shows(w.logoRefused);
+  await manager.send(after.form(w.send), { website: '' });
+  await decide(team, await openItem(team, 'corrections'), 'refuse', { reason: 'Le site répond.' });
+  (await manager.get(tab)).shows(w.refused.fr('Site', 'Le site répond.'));
+  await team.send((await team.get(`/acteurs/${slug}`)).form(w.removeLinks));
+  (await shown()).lacks('jobs.example');
+});
+
+onPeople(
+  'without review an edit shows at once, a new name still waits, and another company changes nothing',
+  async (world) => {
+    const { id, slug, name, manager, team } = await companyWithManager(world);
+    const other = await companyWithManager(world, {
+      name: 'Thau (fictive)',
+      email: 'ana@thau.invalid',
+      team,
+    });
+    await saveForm(team, companySettingsPath, { edits: 'direct' });
+    await manager.send((await manager.get(tab)).form(w.publish), {
+      name: 'Brasserie K',
+      summary_fr: 'Bières',
+    });
+    assert.partialDeepStrictEqual(await lastEntry(world), {
+      event: 'company.page_edited',
+      role: 'company_manager',
+    });
+    await sendLogo(manager);
+    assert.partialDeepStrictEqual(await storedRow(world, 'register.actor', { id }), {
+      name,
+      summary_fr: 'Bières',
+    });
+    assert.ok((await storedRow(world, 'register.logo', { actor_id: id }))['sha256']);
+    const waiting = async () =>
+      itemKeys(await team.get(inboxPath)).filter((key) => !key.startsWith('doublons'));
+    assert.deepEqual(
+      (await waiting()).map((key) => key.split('.')[0]),
+      ['corrections'],
+    );
+    await manager.send((await manager.get(tab)).form(w.publish), { name });
+    assert.deepEqual(await waiting(), []);
+
+    assert.equal(
+      (await other.manager.post(`${tab}?entreprise=${slug}`, { act: 'texts', summary_fr: 'x' })).status,
+      404,
+    );
+    assert.equal((await other.manager.get(`/acteurs/${slug}/modifier`)).status, 403);
+    (await other.manager.get(`/acteurs/${slug}`)).lacks(w.edit);
+  },
+);
+
+onPeople('a founder chooses to be shown, and a manager chooses which figures are public', async (world) => {
+  const { id, slug, email, manager, team } = await companyWithManager(world);
+  const shown = () => world.visitor().get(`/acteurs/${slug}`);
+  await addFact(team, slug, 'headcount', { date: '2025', value: '217' });
+  (await shown()).lacks('Zoé Martin');
+  (await shown()).shows('217');
+  await manager.send((await manager.get(tab)).form(w.saveFounders), { shown: true, jobTitle: 'Présidente' });
+  await manager.send((await manager.get(tab)).form(w.saveFigures), { headcount: 'confidential' });
+  (await shown()).shows('Zoé Martin (fictive), Présidente');
+  (await shown()).lacks('217', email);
+  const publishing = { confidential: false, groups: ['headcount'], year: null } as const;
+  assert.deepEqual(figuresToChange(await storedFigures(world.ctx, [id]), publishing), []);
+
+  await manager.send((await manager.get(tab)).form(w.saveFigures), { headcount: 'public' });
+  await sqlOn(world, `update register.contact set name = 'Léo Petit' where email = $1`, [email]);
+  (await shown()).shows('217');
+  (await shown()).lacks('Léo Petit', 'Zoé Martin');
+});

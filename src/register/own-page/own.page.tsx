@@ -1,0 +1,137 @@
+import type { ComponentChildren, VNode } from 'preact';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { typedSoFar } from '#kit/fields/typed-so-far.ts';
+import { Notice } from '#kit/ui/notice.tsx';
+import { summaryIn } from '../actors/display.rules.ts';
+import type { CompanyFrame } from '../companies/frame.page.ts';
+import { Logo } from '../logos/logo.component.tsx';
+import { logoBytes } from '../logos/queries.ts';
+import { pngAddress } from '../logos/rules.ts';
+import { perimeterCodes } from '../places/perimeter.queries.ts';
+import { correctedFieldNames } from '../updates/claims.messages.ts';
+import { type PageContent, pageAnswersOf, readPageEdit, withChanges } from '../updates/page-answers.rules.ts';
+import { pageFields } from '../updates/page-fields.component.ts';
+import { figuresForm, foundersForm, logoForm, type OwnPage, textsForm } from './forms.page.ts';
+import { ownPageWords } from './messages.ts';
+import { refusedChanges } from './queries.ts';
+import { hostOf } from './rules.ts';
+
+/** The page with what was just typed, or else with what waits. */
+async function previewContent({ visit, published, waiting, previewed }: OwnPage): Promise<PageContent> {
+  if (!previewed) return withChanges(published, waiting);
+  const answers = await typedSoFar(pageFields(published.facts, visit.lang, 'company'), visit);
+  return withChanges(published, readPageEdit(answers, published, await perimeterCodes(visit.ctx)).changes);
+}
+
+async function preview(page: OwnPage): Promise<VNode> {
+  const { visit, logo, sentLogo, founders } = page;
+  const { lang, company } = visit;
+  const w = inLang(ownPageWords, lang);
+  const content = await previewContent(page);
+  const { name = '', summary_fr: fr, summary_en: en, website, commune } = pageAnswersOf(content);
+  const summary = summaryIn({ summary: { fr: fr || null, en: en || null } }, lang);
+  const shownLogo = sentLogo?.state === 'waiting' ? sentLogo : logo;
+  // Inlined, because a logo that waits has no public address.
+  const image = shownLogo && (await logoBytes(visit.ctx, shownLogo.sha256))?.toString('base64');
+  const details = [commune, ...[website, ...content.links].map((url) => url && hostOf(url))].filter(Boolean);
+  return (
+    <>
+      <div class="own-preview">
+        {image ? (
+          <img class="logo" data-size="large" src={pngAddress(image)} alt="" />
+        ) : (
+          <Logo name={name} logo={null} size="large" />
+        )}
+        <div>
+          <h3>{name}</h3>
+          {summary ? <p lang={summary.lang}>{summary.text}</p> : <p class="muted">{w.noSummary}</p>}
+          {details.length > 0 && <p class="muted">{details.join(' · ')}</p>}
+          {founders.length > 0 && (
+            <p>
+              <strong>{w.founders}</strong> {founders.map((one) => one.name).join(', ')}
+            </p>
+          )}
+        </div>
+      </div>
+      <p>
+        {company.isTeamOnly ? (
+          w.notPublic
+        ) : (
+          <a href={visit.href(`/acteurs/${company.slug}`)}>{w.seePublic}</a>
+        )}
+      </p>
+    </>
+  );
+}
+
+async function notices({ visit, waiting, sentLogo, previewed }: OwnPage): Promise<VNode> {
+  const { ctx, company, lang } = visit;
+  const w = inLang(ownPageWords, lang);
+  const names = [
+    ...new Set(waiting.map(({ field }) => correctedFieldNames[field][lang])),
+    ...(sentLogo?.state === 'waiting' ? [w.logo] : []),
+  ];
+  const refusals = [...Map.groupBy(await refusedChanges(ctx.db, company), (one) => one.reason)].map(
+    ([reason, own]) => w.refused(own.map(({ field }) => correctedFieldNames[field][lang]).join(', '), reason),
+  );
+  if (previewed) return <Notice kind="info" text={w.previewTyped} />;
+  return (
+    <>
+      {names.length > 0 && <Notice kind="info" text={w.waiting(names.join(', '))} />}
+      {[...refusals, ...(sentLogo?.state === 'refused' ? [w.logoRefused] : [])].map((text) => (
+        <Notice key={text} kind="warning" text={text} />
+      ))}
+    </>
+  );
+}
+
+interface PartProps {
+  readonly name: 'preview' | 'texts' | 'logo' | 'founders' | 'figures';
+  readonly lang: Lang;
+  readonly children: ComponentChildren;
+}
+
+function Part({ name, lang, children }: PartProps): VNode {
+  return (
+    <section class="stack" aria-labelledby={`own-${name}`}>
+      <h2 id={`own-${name}`}>{ownPageWords[name][lang]}</h2>
+      {children}
+    </section>
+  );
+}
+
+/** /mon-entreprise/page */
+export async function drawOwnPage(frame: CompanyFrame, page: OwnPage): Promise<Response> {
+  const { visit } = page;
+  const { lang, company } = visit;
+  const props = { visit, thing: page };
+  return frame(visit, {
+    title: ownPageWords.title[lang],
+    body: (
+      <>
+        {await notices(page)}
+        <Part name="preview" lang={lang}>
+          {await preview(page)}
+        </Part>
+        <Part name="texts" lang={lang}>
+          <textsForm.Form {...props} />
+        </Part>
+        <Part name="logo" lang={lang}>
+          <logoForm.Form {...props} />
+        </Part>
+        <Part name="founders" lang={lang}>
+          <foundersForm.Form {...props} />
+        </Part>
+        {company.reader.isManager && (
+          <Part name="figures" lang={lang}>
+            {page.figures.length > 0 ? (
+              <figuresForm.Form {...props} />
+            ) : (
+              <p>{ownPageWords.noFigures[lang]}</p>
+            )}
+          </Part>
+        )}
+      </>
+    ),
+  });
+}

@@ -1,0 +1,99 @@
+import { sql } from 'kysely';
+import type { ReadDb } from '#kit/db/database.ts';
+import type { ListedCompany } from '../companies/company.rules.ts';
+import { storedFigures } from '../company-facts/visibility.queries.ts';
+import { groupOf } from '../company-facts/visibility.rules.ts';
+import type { Reader } from '../core/territory.queries.ts';
+import type { CompanyFact } from '../figure-data/fact.rules.ts';
+import { readFacts } from '../figure-data/figures.queries.ts';
+import type { StoredLogo } from '../logos/rules.ts';
+import type { AskedChange, CorrectedField } from '../updates/corrections.rules.ts';
+import { shownLinks } from '../updates/links.queries.ts';
+import { type FigureState, type OwnFigureGroup, ownFigureGroups, stateOf } from './rules.ts';
+
+type Company = Pick<ListedCompany, 'id' | 'ids'>;
+
+export interface Founder {
+  readonly id: string;
+  readonly name: string;
+  readonly jobTitle: string | null;
+}
+
+/** What a company added to its public page. */
+export interface OwnAdditions {
+  readonly links: readonly string[];
+  readonly founders: readonly Founder[];
+}
+
+export async function readOwnAdditions(db: ReadDb, slug: string): Promise<OwnAdditions> {
+  const { rows } = await sql<OwnAdditions>`select ${shownLinks(sql`a.id`)} as links, (
+      select coalesce(jsonb_agg(jsonb_build_object('id', c.id, 'name', c.name, 'jobTitle', c.job_title) order by c.name, c.id), '[]')
+      from register.contact as c
+      where c.actor_id = any(array(select id from register.actor where survivor_id = a.id and register.holder(id) = a.id) || a.id)
+        and c.founder_name = c.name and c.deleted_at is null) as founders
+    from register.actor as a where a.slug = ${slug}`.execute(db);
+  return rows[0] ?? { links: [], founders: [] };
+}
+
+const fromAccounts = ({ ids }: Company) => sql`c.proof = 'account' and c.actor_id = any(${ids}::uuid[])`;
+
+export type WaitingChange = AskedChange & { readonly correctionId: string };
+
+/** What the company's people sent from their accounts and the team has not answered, oldest first. */
+export async function waitingChanges(db: ReadDb, company: Company): Promise<WaitingChange[]> {
+  const { rows } = await sql<WaitingChange>`select k.id as "correctionId", f.field, f.item, f.before, f.after
+    from register.claim as c join register.correction as k on k.claim_id = c.id
+    join register.correction_field as f on f.correction_id = k.id
+    where ${fromAccounts(company)} and not exists (select from register.correction_answer where correction_id = k.id)
+    order by k.rank, f.field`.execute(db);
+  return rows;
+}
+
+export interface RefusedChange {
+  readonly field: CorrectedField;
+  readonly reason: string;
+}
+
+/** What the team refused of the company's last edit. */
+export async function refusedChanges(db: ReadDb, company: Company): Promise<RefusedChange[]> {
+  const { rows } = await sql<RefusedChange>`select n.field, n.reason
+    from register.correction_answer as n join people.mandate as m on m.id = n.mandate_id
+    where n.answer = 'refused' and m.organisation_id <> all(${company.ids}::uuid[]) and n.correction_id = (
+      select k.id from register.claim as c join register.correction as k on k.claim_id = c.id
+      where ${fromAccounts(company)} order by k.rank desc limit 1)
+    order by n.field`.execute(db);
+  return rows;
+}
+
+export type SentLogo = StoredLogo & { readonly id: string; readonly state: 'waiting' | 'refused' };
+
+/** The logos that wait, and those that were refused since the logo last changed. Latest first. */
+export async function sentLogos(db: ReadDb, company: Company): Promise<SentLogo[]> {
+  const { rows } = await sql<SentLogo>`select c.id, p.sha256, p.icon, coalesce(n.answer, 'waiting') as state
+    from register.claim as c join register.logo_proposal as p on p.claim_id = c.id
+    left join register.logo_answer as n on n.claim_id = c.id
+    where ${fromAccounts(company)} and (n.answer is null or (n.answer = 'refused'
+      and not exists (select from register.logo where actor_id = any(${company.ids}::uuid[]) and at >= n.at)))
+    order by n.answer is null desc, p.at desc, c.id desc`.execute(db);
+  return rows;
+}
+
+export interface OwnFigures {
+  readonly group: OwnFigureGroup;
+  readonly state: FigureState;
+  /** The last few, so that the company knows what it publishes. */
+  readonly facts: readonly CompanyFact[];
+}
+
+/** The groups in which the register holds a figure about this company. */
+export async function readOwnFigures(ctx: Reader, { id }: Company): Promise<OwnFigures[]> {
+  const stored = (await storedFigures(ctx, [id])).filter((one) => one.stands);
+  const facts = (await readFacts(ctx, 'team', [id])).get(id);
+  const types = { accounts: 'turnover', headcount: 'headcount', funding: 'round' } as const;
+  return ownFigureGroups.flatMap((group) => {
+    const own = stored.filter((one) => groupOf(one) === group);
+    return own.length === 0
+      ? []
+      : { group, state: stateOf(own), facts: facts?.[types[group]].slice(-3) ?? [] };
+  });
+}

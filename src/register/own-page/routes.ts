@@ -1,0 +1,41 @@
+import { byField } from '#kit/forms/declare-form.tsx';
+import { redirect } from '#kit/http/answers.ts';
+import type { Route } from '#kit/http/route.ts';
+import { at, form, hidden, those } from '#kit/http/route-line.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { companyHomePath, companyPermissions } from '../companies/company.rules.ts';
+import type { CompanyFrame } from '../companies/frame.page.ts';
+import { companySettingsPath } from '../companies/settings.rules.ts';
+import { registerPermissions } from '../core/permissions.ts';
+import { figuresForm, foundersForm, loadOwnPage, logoForm, type OwnPage, textsForm } from './forms.page.ts';
+import { drawOwnPage } from './own.page.tsx';
+import { linksRemoval } from './public.page.tsx';
+import { ownPageTab } from './rules.ts';
+import { companySettingsForm } from './settings.page.ts';
+
+const own = hidden(companyPermissions, 'company.read');
+
+export const ownPageTeamRoutes: readonly Route[] = [
+  ...form(companySettingsPath, those(registerPermissions, 'register.configure'), companySettingsForm),
+  at(
+    'POST',
+    '/acteurs/:slug/autres-liens/retrait',
+    those(registerPermissions, 'actor.edit'),
+    linksRemoval.postOn((visit, { slug }) => redirect(visit, `/acteurs/${slug}`)),
+  ),
+];
+
+export function ownPageRoutes(frame: CompanyFrame): Route[] {
+  const path = companyHomePath + ownPageTab;
+  const draw = (_: Visit, page: OwnPage): Promise<Response> => drawOwnPage(frame, page);
+  const forms = {
+    texts: textsForm.postOn(draw),
+    founders: foundersForm.postOn(draw),
+    figures: figuresForm.postOn(draw),
+  };
+  return [
+    at('GET', path, own, async (visit) => draw(visit, await loadOwnPage(visit))),
+    at('POST', path, own, byField('act', forms)),
+    at('POST', `${path}/logo`, own, logoForm.postOn(draw), { upload: true }),
+  ];
+}

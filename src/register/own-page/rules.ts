@@ -1,0 +1,27 @@
+import type { FigureGroup, StoredFigure } from '../company-facts/visibility.rules.ts';
+import type { AskedChange, CorrectedField } from '../updates/corrections.rules.ts';
+
+/** Under /mon-entreprise. */
+export const ownPageTab = '/page';
+
+/** These say which company it is, so the team always reviews them. */
+const identityFields: readonly CorrectedField[] = ['name', 'siren', 'active_from'];
+
+export function mustWait({ field }: AskedChange, reviewsEdits: boolean): boolean {
+  return reviewsEdits || identityFields.includes(field);
+}
+
+export const ownFigureGroups = ['accounts', 'headcount', 'funding'] as const satisfies readonly FigureGroup[];
+export type OwnFigureGroup = (typeof ownFigureGroups)[number];
+
+/** `mixed`: some years are public, and others are not. */
+export type FigureState = 'public' | 'confidential' | 'mixed';
+
+export function stateOf(figures: readonly Pick<StoredFigure, 'confidential'>[]): FigureState {
+  if (figures.every((one) => one.confidential)) return 'confidential';
+  return figures.some((one) => one.confidential) ? 'mixed' : 'public';
+}
+
+export function hostOf(url: string): string {
+  return (URL.canParse(url) && new URL(url).hostname.replace(/^www\./, '')) || url;
+}

@@ -1,0 +1,51 @@
+export const companySettingsWords = {
+  title: { fr: 'Espace des entreprises', en: 'Companies’ own pages' },
+  lead: {
+    fr: 'Ce que les entreprises font elles-mêmes depuis « Mon entreprise ».',
+    en: 'What companies do for themselves from “My company”.',
+  },
+  settings: { fr: 'Réglages', en: 'Settings' },
+  edits: { fr: 'Quand une entreprise modifie sa page', en: 'When a company edits its page' },
+  editsHint: {
+    fr: 'Un nouveau nom, un SIREN ou une date de création attendent toujours votre accord.',
+    en: 'A new name, SIREN or start date always waits for your approval.',
+  },
+  review: { fr: 'Relire d’abord dans « À traiter »', en: 'Review it first in the inbox' },
+  direct: { fr: 'Publier aussitôt', en: 'Publish it at once' },
+  memberships: { fr: 'Adhésions', en: 'Memberships' },
+  joining: { fr: 'Qui peut adhérer en ligne ?', en: 'Who can join online?' },
+  closed: { fr: 'Personne', en: 'Nobody' },
+  companies: {
+    fr: 'Les entreprises qui ont accès à leur espace',
+    en: 'Companies that have access to their pages',
+  },
+  everybody: {
+    fr: 'Toutes les entreprises, aussi par le formulaire public « Devenir adhérent »',
+    en: 'Any company, also through the public “Become a member” form',
+  },
+  rate: { fr: 'Tarif', en: 'Rate' },
+  addRate: { fr: 'Ajouter un tarif', en: 'Add a rate' },
+  RATE_TWICE: {
+    fr: 'Donnez une catégorie différente à chaque tarif.',
+    en: 'Give each rate a different category.',
+  },
+  year: { fr: 'Année d’adhésion', en: 'Membership year' },
+  yearHint: {
+    fr: 'Pour ouvrir l’année prochaine en avance. Sinon, c’est l’année en cours.',
+    en: 'To open next year early. Otherwise it is the current year.',
+  },
+  paymentUrl: { fr: 'Votre page de paiement', en: 'Your payment page' },
+  paymentHint: {
+    fr: 'Par exemple sur HelloAsso. Ce site n’encaisse rien : marquez ensuite la cotisation comme payée.',
+    en: 'For example on HelloAsso. This site takes no payment, so mark the dues as paid afterwards.',
+  },
+  mailsMembers: {
+    fr: 'Prévenir l’entreprise quand vous enregistrez son adhésion ou son paiement',
+    en: 'Email a company when you record its membership or its payment',
+  },
+  mailsHint: {
+    fr: 'Le reçu est joint au courriel. Les adhésions ajoutées par un import ne sont pas annoncées.',
+    en: 'The receipt is attached. Memberships added by an import are not announced.',
+  },
+  save: { fr: 'Enregistrer', en: 'Save' },
+} as const;

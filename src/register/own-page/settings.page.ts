@@ -1,0 +1,59 @@
+import { ask } from '#kit/fields/ask.ts';
+import { fieldScreens } from '#kit/fields/field-form.ts';
+import type { ActScreens } from '#kit/http/route-line.ts';
+import { readCompanySettings } from '../companies/settings.queries.ts';
+import { companySettingsPath } from '../companies/settings.rules.ts';
+import { memberWords } from '../memberships/messages.ts';
+import { actingOf } from '../table/change.actions.ts';
+import { saveCompanySettings } from './settings.actions.ts';
+import { companySettingsWords as w } from './settings.messages.ts';
+
+const fields = {
+  reviewsEdits: ask
+    .choice(w.edits, { review: w.review, direct: w.direct }, { kind: 'radio', hint: w.editsHint })
+    .map(
+      (choice) => choice === 'review',
+      (isReviewed) => (isReviewed ? 'review' : 'direct'),
+    )
+    .named('edits'),
+  ...ask.section(w.memberships, {
+    joining: ask.choice(
+      w.joining,
+      { closed: w.closed, companies: w.companies, everybody: w.everybody },
+      { kind: 'radio' },
+    ),
+    rates: ask
+      .rows(
+        w.rate,
+        {
+          category: ask.text(memberWords.category, { max: 100 }),
+          cents: ask.amount(memberWords.dues, { min: 0 }).map(String, (digits) => BigInt(digits)),
+        },
+        { more: w.addRate, most: 8 },
+      )
+      .or([])
+      .check((rates) => new Set(rates.map((one) => one.category)).size < rates.length && 'RATE_TWICE'),
+    year: ask.year(w.year, { hint: w.yearHint, min: 1990 }).optional(),
+    paymentUrl: ask.link(w.paymentUrl, { hint: w.paymentHint }).optional(),
+    mailsMembers: ask.tick(w.mailsMembers, { hint: w.mailsHint }).or(false),
+  }),
+};
+
+/** /territoire/espace-entreprises */
+export const companySettingsForm: ActScreens = fieldScreens({
+  load: (visit) => {
+    actingOf(visit);
+    return readCompanySettings(visit.ctx);
+  },
+  fields,
+  page: ({ lang }, saved) => ({
+    title: w.title[lang],
+    lead: w.lead[lang],
+    crumbs: [{ path: '/reglages', label: w.settings[lang] }],
+    saved,
+    button: w.save[lang],
+  }),
+  act: ({ ctx }, _, { values }) => saveCompanySettings(ctx, values),
+  refusals: { RATE_TWICE: w.RATE_TWICE },
+  next: () => companySettingsPath,
+});

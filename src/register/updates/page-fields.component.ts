@@ -1,0 +1,83 @@
+// The fields of an organisation's page, for a claim link and for the company's own tab.
+import type { Lang, Said } from '#kit/base/i18n.ts';
+import { ask } from '#kit/fields/ask.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
+import { actorFieldNames } from '../actors/fields.messages.ts';
+import { contentText } from '../actors/values.component.tsx';
+import { addsUp, type ShownFacts } from '../actors/values.rules.ts';
+import { shippedFields } from '../model/shipped-fields.rules.ts';
+import { claimWords } from './claims.messages.ts';
+import { type CorrectableField, correctableFields, mayBeRemoved, removalOf } from './corrections.rules.ts';
+import type { PageAnswers } from './page-answers.rules.ts';
+
+type Fields = Record<string, FormField<string> | FormField<readonly string[]>>;
+
+const mainFields: readonly CorrectableField[] = ['name', 'summary_fr', 'summary_en', 'website', 'commune'];
+
+/** `readPageEdit` checks the answer. */
+function valueQuestion(field: CorrectableField, hint?: Said | string): FormField<string> {
+  const { label, vocabulary, long, type } = shippedFields[field];
+  const look = { hint, autocomplete: 'off', max: Infinity };
+  const prompt = addsUp(field) ? claimWords.unchanged : undefined;
+  const asked: FormField<string> = vocabulary
+    ? ask.choice(label, vocabulary, { hint, ...(prompt && { prompt }) })
+    : long
+      ? ask.long(label, { ...look, lines: 4 })
+      : type === 'date'
+        ? ask.date(label)
+        : ask.text(label, look);
+  return mayBeRemoved(field) ? asked.optional().asText() : asked.asText();
+}
+
+/** Only a field with several values has boxes on the page. A post may send them for any field. */
+function removalBoxes(field: CorrectableField, shown: ShownFacts): FormField<readonly string[]> {
+  const contents = addsUp(field) ? (shown.get(field) ?? []) : [];
+  const boxes = ask.several(claimWords.toRemove, contents, (one, lang) => ({
+    value: removalOf(one),
+    label: claimWords.remove[lang](actorFieldNames[field][lang], contentText(field, one, lang).slice(0, 80)),
+  }));
+  return boxes
+    .optional()
+    .askedIf(contents.length > 0)
+    .asText()
+    .map<readonly string[]>((text) => (addsUp(field) ? text.split('\n') : [text]));
+}
+
+function otherField(field: CorrectableField, shown: ShownFacts, lang: Lang): Fields {
+  const held = (shown.get(field) ?? []).map((one) => contentText(field, one, lang)).join(', ');
+  const hint = addsUp(field) && held !== '' ? claimWords.added[lang](held) : undefined;
+  return { [field]: valueQuestion(field, hint), [`remove-${field}`]: removalBoxes(field, shown) };
+}
+
+/** A claim link also has the rarer fields, folded, and a reason. */
+export function pageFields(shown: ShownFacts, lang: Lang, use: 'claim' | 'company'): FormField<PageAnswers> {
+  const rare = correctableFields.filter((field) => !mainFields.includes(field));
+  const others =
+    use === 'claim' ? rare : rare.filter((field) => field === 'siren' || field === 'active_from');
+  const folded: Fields = Object.assign(
+    {
+      postcode: ask
+        .text(claimWords.postcode, { hint: claimWords.postcodeHint, width: 'short' })
+        .optional()
+        .asText(),
+    },
+    ...others.map((field) => otherField(field, shown, lang)),
+  );
+  const fields: Fields = {
+    name: valueQuestion('name'),
+    summary_fr: valueQuestion('summary_fr', claimWords.summaryHint),
+    summary_en: valueQuestion('summary_en'),
+    website: valueQuestion('website'),
+    links: ask.long(claimWords.links, { hint: claimWords.linksHint, lines: 2 }).optional().asText(),
+    commune: valueQuestion('commune'),
+    ...ask.section(claimWords.more, folded, { kind: 'group', folded: 'always' }),
+    ...Object.fromEntries(mainFields.map((field) => [`remove-${field}`, removalBoxes(field, shown)])),
+    ...(use === 'claim' && { reason: reasonField(claimWords.reason) }),
+    filled: ask.hidden(),
+  };
+  return ask.group<PageAnswers>(fields);
+}
+
+export function reasonField(label: Said): FormField<string> {
+  return ask.long(label, { hint: claimWords.reasonHint, lines: 2, max: Infinity }).optional().asText();
+}
