@@ -11,6 +11,7 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
+import { defaultIdentity } from '#kit/http/visit.ts';
 import { roleWithOrganisation } from '#kit/ui/organisation-name.ts';
 import { mailWords } from '../core/messages.ts';
 import { mayKeepMandate, peoplePermissions } from '../core/permissions.ts';
@@ -146,7 +147,9 @@ function message(
   const mail = translatedMail((lang) => {
     const w = inLang(mailWords, lang);
     const signIn = notice.publicUrl + addressIn(lang, '/connexion');
-    const invitation = w.invitedBy(notice.inviter, `${notice.siteName} (${new URL(notice.publicUrl).host})`);
+    const { host } = new URL(notice.publicUrl);
+    const site = notice.siteName === defaultIdentity.name ? host : `${notice.siteName} (${host})`;
+    const invitation = w.invitedBy(notice.inviter, site);
     return {
       subject: w.mandateSubject,
       body: w.mandateBody(invitation, titles[lang], formatPartialDate(grant.startsOn, lang), signIn),

@@ -80,7 +80,8 @@ onPeople(
         world,
         translatedMail((lang) => ({ subject: lang, body: lang })),
       );
-      return (await delivered(world))[0]?.text;
+      const [mail] = await delivered(world);
+      return mail?.text.replace(`\n\n${mail.fromName}`, '');
     };
     assert.equal(await text(), 'Bonjour,\n\nfr\n\n---\n\nHello,\n\nen');
     const visitor = world.visitor();

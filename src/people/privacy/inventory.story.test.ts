@@ -12,7 +12,7 @@ const unlisted: Readonly<Record<string, string>> = {
     register.membership.name register.membership.email register.membership.holder events.registration.name
     label.reading_link.reader label.reading_recipient.reader
     label.letter_signatory.name council.candidate_birth.born label.expert_profile.expertises
-    council.member_precedence.born people.former_name.name people.api_token.name`,
+    register.contact.founder_name council.member_precedence.born people.former_name.name people.api_token.name`,
   'the count of a vote, which is kept; each member’s ballots are listed': `council.vote_count.left_seats
     council.vote_count.recused_seats council.vote_count.represented_seats council.vote_count.silent_seats`,
   'typed text of a kept record; the erasure page counts where a name stays': `council.act_publication.author
@@ -39,6 +39,7 @@ const unlisted: Readonly<Record<string, string>> = {
     jury.assignment.application_id jury.conflict.application_id jury.waiting.application_id jury.shortlist.application_id
     outreach.application.seat intake.note.application_id intake.request.application_id champions.cohort_roster.members
     funding.questionnaire_copy.call_id funding.decision.first_of totem.import_choice.import_id
+    register.dues_receipt.membership_id register.submission.membership
     register.membership.change_id events.registration.change_id register.contact.deletion_id register.note.deletion_id
     council.item_text.item_id champions.siren_choice.among champions.siren_choice.counted
     journal.entry.author_kind label.notice.reply_by label.session_need.expertises sirene.edition.persons_reason`,
