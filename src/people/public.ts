@@ -1,6 +1,6 @@
 export { isEmail } from '#kit/base/email.ts';
 export { formerNames } from './account/former-names.queries.ts';
-export { hiddenFromDemo, mayInvite, uninvitableAmong } from './core/demo.queries.ts';
+export { addressesHiddenFromDemo, hiddenFromDemo, mayInvite, uninvitableAmong } from './core/demo.queries.ts';
 export { isDemoAddress, isLoopbackUrl } from './core/demo.rules.ts';
 export {
   findOrganisation,

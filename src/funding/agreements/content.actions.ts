@@ -34,8 +34,10 @@ import {
   type TypedParties,
   unknownParties,
 } from '../model/parties.rules.ts';
+import { rateOf } from '../model/rate.rules.ts';
 import { measures, measuresChosen } from '../model/results.rules.ts';
 import { quotedAnswer } from './answer-fields.rules.ts';
+import { budgetAnnex } from './budget-annex.actions.ts';
 import { clauses, deMinimisRegulations, documentNames, documentWords } from './documents.messages.ts';
 import { missingWords, toComplete } from './parties.messages.ts';
 import { incompleteSides, partiesWith } from './parties.rules.ts';
@@ -158,12 +160,13 @@ function partyFacts(award: Award, side: Side, parties: LetterParties, lang: Lang
   return { kind: 'facts', rows, together: true };
 }
 
-/** Puts the parties before the articles, and their signatures after. */
+/** Puts the parties before the articles, then their signatures and the annex after. */
 function betweenParties(
   body: DocumentContent,
   award: Award,
   parties: LetterParties,
   kind: keyof typeof toComplete,
+  annex: readonly PdfBlock[] = [],
 ): DocumentContent {
   const { lang } = body;
   const w = inLang(documentWords, lang);
@@ -186,7 +189,7 @@ function betweenParties(
   return {
     ...body,
     parties: { ...parties, blocks: opening.length },
-    blocks: [...opening, ...body.blocks, { kind: 'signatures', text: w.signedOn, signers }],
+    blocks: [...opening, ...body.blocks, { kind: 'signatures', text: w.signedOn, signers }, ...annex],
   };
 }
 
@@ -197,19 +200,21 @@ export function agreementWithParties(
   parties: Parties,
   by: Side,
 ): DocumentContent {
-  const last = issued.blocks.at(-1);
+  const end = issued.blocks.findLastIndex((one) => one.kind === 'signatures');
+  const last = issued.blocks[end];
   const signer = last?.kind === 'signatures' ? last.signers[0]?.name : undefined;
   const earlier = issued.parties
     ? issued.parties.signatory
     : signer === award.call.envelope.funder.name
       ? null
       : signer;
-  const body = { ...issued, blocks: issued.blocks.slice(issued.parties?.blocks ?? 0, -1) };
+  const body = { ...issued, blocks: issued.blocks.slice(issued.parties?.blocks ?? 0, end) };
   return betweenParties(
     body,
     award,
     { ...parties, signatory: by === 'funder' ? null : (earlier ?? null) },
     'agreement',
+    issued.blocks.slice(end + 1),
   );
 }
 
@@ -278,6 +283,7 @@ function amountClauses(award: Award, lang: Lang, inKind: string | null): (PdfBlo
   const say = clausesIn(lang);
   const { cents, stake, seat } = award.proposal;
   const share = award.call.rules.costShareMax;
+  const rate = rateOf(award);
   const rows = [
     ...(stake === null ? [] : [{ label: applicationWords.stake[lang], value: formatShare(stake, lang) }]),
     ...(seat === null ? [] : [{ label: demandNames.seat[lang], value: seat }]),
@@ -286,6 +292,7 @@ function amountClauses(award: Award, lang: Lang, inKind: string | null): (PdfBlo
   return [
     say(isImported(award) ? 'amountWithoutCost' : 'amount', { amount: cents, limit: award.costCents, text }),
     share !== null && say('costShare', { share }),
+    rate?.own !== undefined && say('ownRate', { ...rate.own, share: rate.share }),
     inKind !== null && say('inKind', { text: inKind }),
     rows.length > 0 && { kind: 'facts', rows },
   ];
@@ -339,6 +346,7 @@ export function agreementContent(award: Award, options: DocumentOptions): Docume
   const [w, say] = [inLang(documentWords, lang), clausesIn(lang)];
   const isGrant = award.instrument === 'grant';
   const results = measuresChosen(award.call).map((name) => measures[name].name[lang]);
+  const annex = budgetAnnex(award, lang);
   const articles: (Section | Absent)[] = [
     [
       w.purpose,
@@ -347,7 +355,11 @@ export function agreementContent(award: Award, options: DocumentOptions): Docume
       isGrant && say('grant'),
       isGrant && say('required', { limit: BigInt(legalThreshold.cents) }),
     ],
-    [fundingWords.amount[lang], ...amountClauses(award, lang, inKind)],
+    [
+      fundingWords.amount[lang],
+      ...amountClauses(award, lang, inKind),
+      annex.length > 0 && say('budgetAnnexed'),
+    ],
     [w.payment, ...paymentClauses(award, lang), schedule(award, lang), isGrant && say('paymentDelay')],
     [
       w.use,
@@ -376,7 +388,13 @@ export function agreementContent(award: Award, options: DocumentOptions): Docume
     meta: [...references(award, lang), ...amendmentReferences(award, lang)],
     blocks: [...amendedNotice(award, lang), ...sections(articles, true)],
   };
-  return betweenParties(body, award, { ...partiesWith(award, options.parties), signatory }, 'agreement');
+  return betweenParties(
+    body,
+    award,
+    { ...partiesWith(award, options.parties), signatory },
+    'agreement',
+    annex,
+  );
 }
 
 /** `award` has the terms as amended. */

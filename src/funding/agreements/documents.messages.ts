@@ -37,6 +37,7 @@ export const documentWords = {
   changed: { fr: 'Élément modifié', en: 'Item' },
   before: { fr: 'Avant', en: 'Before' },
   after: { fr: 'Après', en: 'After' },
+  budgetAnnex: { fr: 'Annexe : budget prévisionnel', en: 'Annex: planned budget' },
   otherClauses: { fr: 'Autres clauses', en: 'Other clauses' },
 } as const;
 
@@ -64,6 +65,22 @@ export const clauses = {
   costShare: {
     fr: 'Elle ne peut pas dépasser {share} des dépenses justifiées.',
     en: 'It may not exceed {share} of the documented costs.',
+  },
+  ownRate: {
+    fr: 'Elle est versée à son propre taux : dépenses retenues × {amount} ÷ {limit} (environ {share}), sans dépasser son montant.',
+    en: 'It is paid at its own rate: accepted costs × {amount} ÷ {limit} (about {share}), up to its amount.',
+  },
+  budgetAnnexed: {
+    fr: 'Le budget prévisionnel du projet figure en annexe et fait partie de la convention.',
+    en: 'The project’s planned budget is in the annex, which is part of this agreement.',
+  },
+  budgetAsFiled: {
+    fr: 'Ce budget est celui de la demande du bénéficiaire.',
+    en: 'This is the budget in the beneficiary’s application.',
+  },
+  budgetOtherAmount: {
+    fr: 'Ce budget est celui de la demande du bénéficiaire, qui portait sur {limit}. L’aide attribuée est de {amount}.',
+    en: 'This is the budget in the beneficiary’s application, which asked for {limit}. The amount awarded is {amount}.',
   },
   inKind: {
     fr: 'Aides en nature et leur valeur : {text}',

@@ -104,6 +104,7 @@ async function load(visit: Visit): Promise<Applying> {
     ...fillingSetup(visit, call, files),
     ...(draft && draftSetup(call, draft)),
     postedUnder: questionnaireOf(drawn.rules),
+    filedOn: today,
     suggested: {
       beneficiary: last?.beneficiary ?? applicant.viewer.acting?.organisationName ?? '',
       siret: last?.siret ?? '',

@@ -3,8 +3,11 @@
 import type { Said } from '#kit/base/i18n.ts';
 import { type Cents, sumCents } from '#kit/base/money.ts';
 import type { FormReader } from '#kit/forms/form-reader.ts';
+import type { Objection } from '#kit/http/objection.ts';
 import { budgetLines } from '#kit/questionnaire/answers.ts';
-import type { Application, ClaimedLine } from '../model/application.rules.ts';
+import { type LineAmount, passedCaps } from '#kit/questionnaire/budget-rules.ts';
+import type { Application, ClaimedLine, Report } from '../model/application.rules.ts';
+import type { Costs } from '../model/costs.rules.ts';
 import { questionnaireOf } from '../model/questionnaire.rules.ts';
 
 export interface PlannedCost {
@@ -28,6 +31,37 @@ export function plannedCosts({ call, replies }: Application): PlannedCost[] {
           }
         : [],
     );
+  });
+}
+
+/**
+ * The lines whose accepted costs are above their cap, each at the field that rejects an amount. A report lists the planned costs first, in
+ * their order. Its free lines count among the other costs, and resources count as planned. One total cannot be checked.
+ */
+export function costsOverCaps(
+  application: Application,
+  report: Report,
+  costs: Costs | null,
+): Objection<'COST_OVER_CAP'>[] {
+  if (!costs || !report.costs) return [];
+  const fields = plannedCosts(application).map((one) => one.field);
+  const accepted = (rank: number): Cents => costs.lines[rank]?.accepted ?? 0n;
+  const free = sumCents(costs.lines.slice(fields.length).map((one) => one.accepted));
+  return questionnaireOf(application.call.rules).items.flatMap((item) => {
+    if (item.kind !== 'budget') return [];
+    const rankOf = (key: string): number => fields.indexOf(`spent.${item.key}.${key}`);
+    const lines = budgetLines(item, application.replies, 'fr').map(
+      (one): LineAmount => (one.side === 'costs' ? { ...one, cents: accepted(rankOf(one.key)) } : one),
+    );
+    return passedCaps(item, [...lines, { side: 'costs', key: '', cents: free }])
+      .filter((one) => one.side === 'costs')
+      .map(({ key, label, cents, limit }) => ({
+        field: `rejected-${rankOf(key) + 1}`,
+        code: 'COST_OVER_CAP' as const,
+        text: label.fr,
+        amount: cents - limit,
+        limit,
+      }));
   });
 }
 

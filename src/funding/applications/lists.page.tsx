@@ -12,6 +12,7 @@ import { beneficiaryColumn, filedName } from '../beneficiaries/beneficiary.compo
 import { callWords } from '../calls/messages.ts';
 import { fundingTabs } from '../core/layout.component.tsx';
 import { actsDone, fundingWords, totalNames } from '../core/messages.ts';
+import { withProjectColumns } from '../core/project-columns.component.ts';
 import { DoneNotice } from '../core/selection.page.tsx';
 import { type Application, isAward, isImported } from '../model/application.rules.ts';
 import { awardTotals, stateOf } from '../model/application-state.rules.ts';
@@ -65,14 +66,15 @@ export async function applicationsList(visit: Visit): Promise<DeskList<Applicati
     alsoSearched: filedName,
     recipients: applicantRecipients(visit, (one: Application) => one),
   };
-  return deskList(visit, list, { ...(await grantDesk(visit, rows)), waiting: waitlisted.positions });
+  const desk = { ...(await grantDesk(visit, rows)), waiting: waitlisted.positions };
+  return withProjectColumns(visit, deskList(visit, list, desk));
 }
 
 /** Those that were granted, whatever the instrument. */
 export async function awardsList(visit: Visit): Promise<List<Application>> {
   const w = inLang(applicationWords, visit.lang);
   const rows = (await ownApplications(actionContextOf(visit))).filter(isAward);
-  return {
+  return withProjectColumns<List<Application>>(visit, {
     path: awardsPath,
     title: w.awards,
     fileName: visit.lang === 'fr' ? 'aides' : 'awards',
@@ -90,7 +92,7 @@ export async function awardsList(visit: Visit): Promise<List<Application>> {
     },
     alsoSearched: filedName,
     recipients: applicantRecipients(visit, (one: Application) => one),
-  };
+  });
 }
 
 function columnsOf(

@@ -3,7 +3,7 @@ import { formatAmount } from '#kit/base/money.ts';
 import { worded } from '#kit/http/objection.ts';
 import { costNames, costWords } from '../applications/costs.messages.ts';
 import type { Application } from '../model/application.rules.ts';
-import { costShare } from '../model/costs.rules.ts';
+import { rateOf } from '../model/rate.rules.ts';
 import type { Settlement } from './settlement.rules.ts';
 
 export const reviewWords = {
@@ -82,6 +82,10 @@ export const statementWords = {
     fr: 'L’aide ne dépasse ni le montant attribué ni {share} des dépenses retenues.',
     en: 'The funding cannot exceed the amount awarded or {share} of the accepted costs.',
   },
+  ownRateRule: {
+    fr: 'L’aide est versée à son propre taux : dépenses retenues × {amount} ÷ {limit} (environ {share}), sans dépasser le montant attribué.',
+    en: 'The award is paid at its own rate: accepted costs × {amount} ÷ {limit} (about {share}), up to the amount awarded.',
+  },
   calculation: { fr: 'Calcul de l’aide', en: 'Calculation of the funding' },
   heard: {
     fr: 'Vous pouvez présenter vos observations avant toute décision de remboursement.',
@@ -123,6 +127,9 @@ export function settlementText(settlement: Settlement, lang: Lang): string {
 
 /** Null where costs do not limit the award. */
 export function shareRule(application: Application, lang: Lang): string | null {
-  const share = costShare(application);
-  return share === null ? null : worded(statementWords.rule, { share }, lang);
+  const rate = rateOf(application);
+  return (
+    rate &&
+    worded(statementWords[rate.own ? 'ownRateRule' : 'rule'], { ...rate.own, share: rate.share }, lang)
+  );
 }

@@ -63,7 +63,7 @@ async function lastStatement(world: World, file: string): Promise<string> {
 onPeople('one final report pays the rest on the accepted costs, which every paper shows', async (world) => {
   const { stage, manager, read } = await scheduledCall(world);
   const editor = `${callPage}/questionnaire`;
-  const budget = { labelFr: 'Budget', costs: 'Salaires\nStand', resources: 'Aide' };
+  const budget = { labelFr: 'Budget', costs: 'Salaires\nStand', resources: 'Aide', grantLabel: '' };
   await manager.send((await manager.get(`${editor}?ajout=budget`)).form(editorWords.save), budget);
   await manager.send((await manager.get(`${editor}?vue=publication`)).form(editorWords.publish), {});
   const planned = {

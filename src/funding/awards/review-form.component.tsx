@@ -50,7 +50,8 @@ export function consequences({ report, outcome }: ReviewPreview, lang: Lang): st
     outcome;
   const say = (name: keyof typeof reviewWords, amount: bigint): string =>
     worded(reviewWords[name], { amount }, lang);
-  if (obstacle?.code === 'PAYMENT_UNDER_WAY') return [worded(bankRefusals[obstacle.code], obstacle, lang)];
+  if (obstacle?.code === 'PAYMENT_UNDER_WAY' || obstacle?.code === 'COST_OVER_CAP')
+    return [worded(bankRefusals[obstacle.code], obstacle, lang)];
   const why = notOrdered && worded(bankRefusals[notOrdered.code], notOrdered, lang);
   return [
     ...voided.map((one) => say('voided', one.cents)),

@@ -3,15 +3,16 @@
 import { type Cents, sumCents } from '#kit/base/money.ts';
 import type { FormReader } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
+import { costsOverCaps } from '../applications/costs.rules.ts';
 import { isAdvance } from '../applications/forms.rules.ts';
-import { shareOf } from '../calls/ceilings.rules.ts';
 import { storedActs } from '../ledger/acts.rules.ts';
 import { type Totals, totalsOf } from '../model/accounts.rules.ts';
 import type { Application, CostRejection, Report } from '../model/application.rules.ts';
 import { awardTotals, type TrancheNow, tranchesNow } from '../model/application-state.rules.ts';
-import { type Costs, costShare, costsOf, entriesOfReview } from '../model/costs.rules.ts';
+import { type Costs, costsOf, entriesOfReview } from '../model/costs.rules.ts';
 import type { Entry, Posting } from '../model/entry.rules.ts';
 import { isWithAccountant, type Order, resolving } from '../model/order.rules.ts';
+import { dueAt, rateOf } from '../model/rate.rules.ts';
 
 export type StepPosting = Omit<Posting, 'key' | 'envelopeId' | 'day'>;
 
@@ -41,7 +42,7 @@ export interface Settlement {
   /** Without the new orders. */
   readonly postings: readonly StepPosting[];
   readonly toOrder: readonly { readonly tranche: TrancheNow; readonly cents: Cents }[];
-  readonly obstacle: Objection<'PAYMENT_UNDER_WAY' | 'OVER_SPENT_SHARE'> | null;
+  readonly obstacle: Objection<'PAYMENT_UNDER_WAY' | 'OVER_SPENT_SHARE' | 'COST_OVER_CAP'> | null;
 }
 
 const least = (one: Cents, other: Cents): Cents => (one < other ? one : other);
@@ -161,13 +162,13 @@ export function settle(
 ): Settlement {
   const costs = costsOf(report, rejections);
   const parts = partsOf(application, report);
-  const share = costShare(application);
-  const onCosts = share === null || costs === null ? null : shareOf(costs.accepted, share);
+  const rate = rateOf(application);
+  const onCosts = rate === null || costs === null ? null : dueAt(rate, costs.accepted);
   // A guarantee may still be called after its final report.
   const isFinal = report.kind === 'final' && application.instrument !== 'guarantee';
   const claimed = parts.find((one) => one.tranche.id === report.trancheId);
   const room =
-    !claimed || share === null || isAdvance(application, claimed.tranche.rank)
+    !claimed || rate === null || isAdvance(application, claimed.tranche.rank)
       ? null
       : positive((onCosts ?? 0n) - awardTotals(application).payable + claimed.validated);
   const figures = isFinal ? settleAward(application, parts, onCosts) : settleClaim(claimed, room, amount);
@@ -193,7 +194,14 @@ export function settle(
   const gone = [...voided, ...corrected].find((one) => one.state === 'sent' || isWithAccountant(one));
   let obstacle: Settlement['obstacle'] = null;
   if (room !== null && amount !== null && amount > room)
-    obstacle = { field: 'amount', code: 'OVER_SPENT_SHARE', amount, limit: room, share: share ?? 10_000 };
+    obstacle = {
+      field: 'amount',
+      code: 'OVER_SPENT_SHARE',
+      amount,
+      limit: room,
+      share: rate?.share ?? 10_000,
+    };
+  obstacle = costsOverCaps(application, report, costs)[0] ?? obstacle;
   if (gone) obstacle = { field: null, code: 'PAYMENT_UNDER_WAY', amount: gone.cents };
   const { paid } = awardTotals(application);
   const underWay = sumCents(parts.map((one) => one.tranche.balances.ordered)) - total(voided);

@@ -7,6 +7,7 @@ import { actionContextOf } from '#kit/context/action-context.ts';
 import { formWords } from '#kit/forms/messages.ts';
 import { worded } from '#kit/http/objection.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { budgetRuleTexts } from '#kit/questionnaire/budget-rules.ts';
 import { conditionText, testableFields } from '#kit/questionnaire/conditions.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
@@ -28,7 +29,13 @@ interface Props {
 }
 
 const pageTexts: RuleTexts = {
-  terms: { ...callWords, optional: formWords.optional, schedule: scheduleWords.schedule },
+  terms: {
+    ...callWords,
+    optional: formWords.optional,
+    schedule: scheduleWords.schedule,
+    rate: scheduleWords.rate,
+    ownRate: scheduleWords.ownRate,
+  },
   instruments: instrumentNames,
   demands: demandNames,
   payments: lineWords,
@@ -83,6 +90,11 @@ export function callFacts(
       term: w[name],
       lines: rules[name] === null ? [] : [formatShare(rules[name], lang)],
     })),
+    {
+      term: w.budgetRules,
+      lines: questionnaire.items.flatMap((one) => (one.kind === 'budget' ? budgetRuleTexts(one, lang) : [])),
+    },
+    { term: w.rate, lines: rules.ownRate ? [w.ownRate] : [] },
     { term: w.schedule, lines: scheduleLines(rules.schedule ?? [], lang, texts.payments) },
     { term: w.acceptMonths, lines: [String(rules.acceptMonths ?? w.unset)] },
     { term: w.threshold, lines: rules.instruments.includes('grant') ? [threshold, w.thresholdLaw] : [] },

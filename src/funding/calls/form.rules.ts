@@ -19,6 +19,8 @@ import { readSchedule, type ScheduleRefusal } from './schedule.rules.ts';
 /** Sent by the call's form, which leaves the questions to the questionnaire's editor. */
 export const keepsQuestions = 'keepsQuestions';
 
+export const paymentRates = ['call', 'own'] as const;
+
 /**
  * A program may still send the rows `question-<n>-…` and `document-<n>-…`. Each adds or rewords the question of that number.
  * Without `keepsQuestions`, a number that is not sent is removed.
@@ -57,6 +59,7 @@ export function readCall(
   held: Questionnaire = { items: [], rules: [], lastKey: rowsMax },
   heldSchedule: readonly ScheduleLine[] = [],
   heldHour?: string,
+  hadOwnRate = false,
 ) {
   const read = new FormReader<
     'NO_INSTRUMENT' | 'DAY_BEFORE' | 'CAP_UNDER_FLOOR' | ScheduleRefusal | ClosingRefusal
@@ -72,7 +75,11 @@ export function readCall(
   // A program that knows nothing of schedules does not remove one.
   const sendsSchedule = Object.keys(form.values).some((name) => name.startsWith('schedule-'));
   const schedule = sendsSchedule ? readSchedule(read) : heldSchedule;
+  const hasOwnRate = read.has('paymentRate')
+    ? read.choice('paymentRate', paymentRates) === 'own'
+    : hadOwnRate;
   const rules: CallRules = {
+    ...(hasOwnRate && { ownRate: true }),
     ...(schedule.length > 0 && { schedule }),
     ...(closesAt && { closesAt }),
     ...((read.has('descriptionFr') || read.has('descriptionEn')) && {
@@ -121,6 +128,7 @@ export function callValues({
     closesOn: closesOn ?? '',
     closesAt: rules.closesAt ?? '',
     contact: rules.contact ?? '',
+    paymentRate: rules.ownRate ? 'own' : 'call',
     acceptMonths: String(rules.acceptMonths ?? ''),
     threshold: hundredthsText(rules.threshold.cents),
     operator: rules.threshold.operator,

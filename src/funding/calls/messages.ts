@@ -109,6 +109,7 @@ export const callWords = {
   rules: { fr: 'Règles', en: 'Rules' },
   unset: { fr: 'non fixé par l’appel', en: 'not set by the call' },
   demands: { fr: 'Exigences', en: 'Requirements' },
+  budgetRules: { fr: 'Règles du budget', en: 'Budget rules' },
   costShareMax: { fr: 'Part maximale du coût', en: 'Maximum share of the cost' },
   stakeBelow: { fr: 'Part du capital : strictement inférieure à', en: 'Stake must be below' },
   privateShareMin: {

@@ -3,8 +3,9 @@ import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
 import { choicesOf, type Question } from '#kit/forms/questions.tsx';
 import { instrumentNames } from '../core/messages.ts';
 import { shareRules } from '../model/call.rules.ts';
+import { paymentRates } from './form.rules.ts';
 import { callWords, demandNames, purposeNames } from './messages.ts';
-import { basisChoices, scheduleWords } from './schedule.messages.ts';
+import { basisChoices, rateChoices, scheduleWords } from './schedule.messages.ts';
 
 /** The fields of a call, to publish it, to correct it and to compare two versions. */
 export function callQuestions(lang: Lang): Question[] {
@@ -50,6 +51,14 @@ export function callQuestions(lang: Lang): Question[] {
     ...shareRules.map(
       (name): Question => ({ kind: 'number', name, label: w[name], hint: w.perCent, optional: true }),
     ),
+    {
+      kind: 'choice',
+      name: 'paymentRate',
+      label: scheduleWords.rate[lang],
+      hint: scheduleWords.rateHint[lang],
+      prompt: false,
+      choices: choicesOf(inLang(rateChoices, lang), paymentRates),
+    },
     scheduleQuestion(lang),
     { kind: 'number', name: 'acceptMonths', label: w.acceptMonths, optional: true },
     { kind: 'amount', name: 'threshold', label: w.threshold, hint: w.thresholdLaw },

@@ -73,6 +73,12 @@ export const documentRuleTexts = {
     prepareIfNeeded: { fr: '(selon vos réponses)', en: '(depending on your answers)' },
     optional: { fr: '(facultatif)', en: '(optional)' },
     schedule: { fr: 'Échéancier des versements', en: 'Payment schedule' },
+    budgetRules: { fr: 'Règles du budget', en: 'Budget rules' },
+    rate: { fr: 'Taux appliqué aux dépenses retenues', en: 'Rate paid on the accepted costs' },
+    ownRate: {
+      fr: 'Le taux propre à chaque aide : le montant attribué divisé par le coût prévu du projet.',
+      en: 'Each award’s own rate: the amount awarded divided by the project’s planned cost.',
+    },
   },
   instruments: {
     grant: { fr: 'Subvention', en: 'Grant' },

@@ -10,7 +10,21 @@ export const basisChoices = {
   final: { fr: 'Sur le rapport final', en: 'On the final report' },
 } as const;
 
+export const rateChoices = {
+  call: { fr: 'La part maximale du coût', en: 'The maximum share of the cost' },
+  own: { fr: 'Le taux propre à chaque aide', en: 'Each award’s own rate' },
+} as const;
+
 export const scheduleWords = {
+  rate: { fr: 'Taux appliqué aux dépenses retenues', en: 'Rate paid on the accepted costs' },
+  rateHint: {
+    fr: 'Le taux propre d’une aide est son montant divisé par le coût prévu. Une aide réduite à 24 000 € pour un projet de 43 000 € donne ainsi 19 534,88 € si 35 000 € sont dépensés.',
+    en: 'An award’s own rate is its amount divided by the planned cost. An award reduced to €24,000 for a €43,000 project then pays €19,534.88 if €35,000 is spent.',
+  },
+  ownRate: {
+    fr: 'Le taux propre à chaque aide : le montant attribué divisé par le coût prévu du projet.',
+    en: 'Each award’s own rate: the amount awarded divided by the project’s planned cost.',
+  },
   schedule: { fr: 'Échéancier des versements', en: 'Payment schedule' },
   hint: {
     fr: 'Par exemple 70 % à la signature et le solde sur le rapport final. Les demandeurs le voient. Il est proposé pour chaque aide, où vous pouvez le modifier.',

@@ -29,7 +29,8 @@ export async function correctCall(hand: ActionContext, call: Call, sent: Sent): 
     const read = new FormReader<FundingRefusal>(sent.form);
     const reason = read.text('reason', 2000);
     if (!(await holdCall(tx, call, 'no key update'))) read.object(null, 'CALL_CHANGED');
-    const typed = readCall(sent.form, questionnaireOf(call.rules), call.rules.schedule, call.rules.closesAt);
+    const { schedule, closesAt, ownRate } = call.rules;
+    const typed = readCall(sent.form, questionnaireOf(call.rules), schedule, closesAt, ownRate);
     if (!typed.ok) {
       const own = read.result(null);
       return refuse(...(own.ok ? [] : own.refusals), ...typed.refusals);

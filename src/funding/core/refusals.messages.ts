@@ -212,6 +212,10 @@ export const fundingRefusals = {
     fr: 'Les dépenses écartées et leurs motifs n’ont pas changé.',
     en: 'The rejected costs and their reasons have not changed.',
   },
+  COST_OVER_CAP: {
+    fr: 'L’appel plafonne le poste « {text} » à {limit}. Écartez encore {amount} sur ce poste.',
+    en: 'The call caps the item “{text}” at {limit}. Reject a further {amount} on this item.',
+  },
   OVER_SPENT_SHARE: {
     fr: 'Le montant à payer est de {amount}, mais l’appel finance au plus {share} des dépenses justifiées. Vous pouvez encore payer {limit}.',
     en: 'The amount to pay is {amount}, but the call funds at most {share} of the documented costs, so only {limit} can still be paid.',

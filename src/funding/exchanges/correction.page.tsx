@@ -65,6 +65,7 @@ async function load(visit: Visit): Promise<Correcting> {
       ...answerTexts(setup.questionnaire, application.replies, visit.lang),
     },
     isFiled: true,
+    filedOn: application.filedOn,
     attachNote: exchangeWords.attachBelow[visit.lang],
     attachments: {
       hint: documentWords.filesHint[visit.lang],

@@ -53,7 +53,7 @@ async function prepares(manager: Visitor, colleague: Visitor): Promise<void> {
   const column = await manager.send(table.form(editorWords.saveAndAddColumns), { labelFr: 'Équipe' }); // 20
   await manager.send(column.form(editorWords.save), { labelFr: 'Nom' }); // 21
   const budget = { labelFr: 'Budget', costs: 'Salaires', resources: 'Aide', checks: ['balanced', 'cost'] };
-  await edits(manager, 'ajout=budget', budget); // 22, with the lines l23 and l24
+  await edits(manager, 'ajout=budget', { ...budget, grantLabel: '' }); // 22, with the lines l23 and l24
   await edits(manager, 'ajout=question', { labelFr: 'Devis', type: 'file' }); // 25
   await edits(manager, 'regle=', { test1: '14 >=', value1: '50', messageFr: 'Moins de 50 salariés.' }); // 26
   const presses = (act: string, key: string): Promise<SeenPage> => manager.post(editor, { act, key });

@@ -72,6 +72,8 @@ export interface CallRules {
   /** The closing hour on its last day. Read it with `closingOf`. */
   readonly closesAt?: string;
   readonly schedule?: readonly ScheduleLine[];
+  /** Each award is paid at its amount over its project's cost, rather than at `costShareMax`. */
+  readonly ownRate?: true;
   /** Read these three with `questionnaireOf`. Rows are no longer written. */
   readonly questionnaire?: Questionnaire;
   readonly questions?: readonly CallRow[];

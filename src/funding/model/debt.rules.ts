@@ -3,17 +3,16 @@
 import { memoize } from '#kit/base/memoize.ts';
 import type { Cents } from '#kit/base/money.ts';
 import type { Application } from './application.rules.ts';
-import { awardCosts, type CostFigures, costShare } from './costs.rules.ts';
+import { awardCosts, type CostFigures } from './costs.rules.ts';
 import { balancesAfter } from './entry.rules.ts';
+import { dueAt, type Rate, rateOf } from './rate.rules.ts';
 import { openClaim, openRecovery } from './recovery.rules.ts';
 
 /** More was paid than the costs of the final report justify. */
-export interface Overpayment {
+export interface Overpayment extends Rate {
   /** Less what came back or was written off. */
   readonly paid: Cents;
   readonly costs: Cents;
-  /** The call's share of the costs, in hundredths of a per cent. */
-  readonly share: number;
   readonly due: Cents;
   readonly cents: Cents;
   /** When the final report was accepted. */
@@ -23,13 +22,13 @@ export interface Overpayment {
 /** A grant whose call sets no share may cover all its costs, and no more. */
 export const overpaymentOf = memoize((application: Application): Overpayment | null => {
   const { reports, entries } = application;
-  const share = costShare(application);
+  const rate = rateOf(application);
   const final = reports.findLast((one) => one.kind === 'final' && one.review?.outcome === 'accepted');
   const costs = awardCosts(application)?.accepted ?? null;
-  if (share === null || costs === null || !final?.review) return null;
+  if (rate === null || costs === null || !final?.review) return null;
   const paid = balancesAfter(entries).outstanding;
-  const due = (costs * BigInt(share)) / 10_000n;
-  return paid > due ? { paid, costs, share, due, cents: paid - due, day: final.review.day } : null;
+  const due = dueAt(rate, costs);
+  return paid > due ? { ...rate, paid, costs, due, cents: paid - due, day: final.review.day } : null;
 });
 
 /**

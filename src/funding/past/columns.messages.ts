@@ -97,6 +97,10 @@ const paymentSubject = /\b(?:paiement|versement|virement|reglement|mandat|paymen
 /** In Totem's own list, these columns are neither the amount awarded nor what was paid. */
 const repaymentHeading = /^(?:rembourse|repaid|aide definitive|final amount of the award)$/;
 
+/** They end Totem's own list, whose amount is read from « Engagé ». */
+const projectHeading =
+  /^(?:montant attribue|amount awarded|cout total du projet|total project cost|description du projet|project description|(?:nom|courriel) du contact|contact (?:name|email))$/;
+
 const grantUse =
   /^(?:fonctionnement|investissement|equipement|projet|action|exceptionnelle|non (?:precisee?|renseignee?))$/;
 
@@ -196,7 +200,15 @@ function review(
   rows: readonly SheetRow[],
 ): (string | null)[] {
   const plain = written.map(plainWords);
-  const fields = guessed.map((field, index) => byValues(field, plain[index] ?? '', samplesOf(rows, index)));
+  const isOwnList = [/^(?:engage|committed)$/, repaymentHeading].every((one) =>
+    plain.some((heading) => one.test(heading)),
+  );
+  const fields = guessed.map((field, index) => {
+    const heading = plain[index] ?? '';
+    return isOwnList && projectHeading.test(heading)
+      ? null
+      : byValues(field, heading, samplesOf(rows, index));
+  });
   const isVague = (index: number): boolean => vagueHeading.test(plain[index] ?? '');
   // « Montant » gives way to « Montant accordé ». Of two amounts or dates that are as precise, the person chooses.
   const chosen = fields.map((field, index) => {
@@ -259,7 +271,7 @@ export const awardsTarget: ImportTarget = {
   })),
   review,
   ignores: (heading, cells) =>
-    [standardHeading, repaymentHeading].some((one) => one.test(wordsOf(heading))) ||
+    [standardHeading, repaymentHeading, projectHeading].some((one) => one.test(wordsOf(heading))) ||
     describesGrants(wordsOf(heading), cells),
   suspects,
 };

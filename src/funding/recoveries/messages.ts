@@ -1,4 +1,5 @@
 import type { Lang } from '#kit/base/i18n.ts';
+import { formatAmount } from '#kit/base/money.ts';
 import { worded } from '#kit/http/objection.ts';
 import type { Overpayment } from '../model/debt.rules.ts';
 
@@ -6,6 +7,14 @@ const overpaymentWords = {
   grounds: {
     fr: 'Les sommes versées dépassent l’aide due pour les dépenses retenues dans le rapport final, accepté le {day}. L’aide ne peut pas dépasser {share} de ces dépenses.',
     en: 'The payments exceed the funding due for the costs accepted in the final report on {day}. The award may not exceed {share} of those costs.',
+  },
+  groundsAtOwnRate: {
+    fr: 'Les sommes versées dépassent l’aide due pour les dépenses retenues dans le rapport final, accepté le {day}. L’aide est versée à son propre taux : {amount} pour un coût prévu de {limit}.',
+    en: 'The payments exceed the funding due for the costs accepted in the final report on {day}. The award is paid at its own rate: {amount} for a planned cost of {limit}.',
+  },
+  dueAtOwnRate: {
+    fr: 'Aide due (dépenses retenues × {amount} ÷ {limit}) : {text}',
+    en: 'Funding due (accepted costs × {amount} ÷ {limit}): {text}',
   },
   costs: { fr: 'Dépenses retenues : {amount}', en: 'Accepted costs: {amount}' },
   due: {
@@ -17,10 +26,18 @@ const overpaymentWords = {
 } as const;
 
 export function overpaymentText(over: Overpayment, lang: Lang): { grounds: string; calculation: string } {
+  const { own, share, day } = over;
   const lines = (['costs', 'due', 'paid', 'cents'] as const).map((name) =>
-    worded(overpaymentWords[name], { amount: over[name], share: over.share }, lang),
+    name === 'due' && own
+      ? worded(overpaymentWords.dueAtOwnRate, { ...own, text: formatAmount(over.due, lang) }, lang)
+      : worded(overpaymentWords[name], { amount: over[name], share }, lang),
   );
-  return { grounds: worded(overpaymentWords.grounds, over, lang), calculation: lines.join('\n') };
+  const grounds = worded(
+    overpaymentWords[own ? 'groundsAtOwnRate' : 'grounds'],
+    { ...own, share, day },
+    lang,
+  );
+  return { grounds, calculation: lines.join('\n') };
 }
 
 export const recoveryWords = {

@@ -3,9 +3,11 @@ import { inLang, type Lang, type Said } from '../base/i18n.ts';
 import { isOrdered } from '../fields/condition.ts';
 import type { Field } from '../fields/field.ts';
 import {
+  ageOperators,
   type Condition,
   fieldOf,
   type Item,
+  isAgeOperator,
   isFile,
   type Questionnaire,
   type Test,
@@ -24,7 +26,8 @@ export function testableFields(items: readonly Item[], ownFields: readonly Field
   return [...questions, ...ownFields];
 }
 
-export function operatorsOf(field: Field): Test['op'][] {
+export function operatorsOf(field: Field, isRule: boolean): Test['op'][] {
+  if (field.type === 'day' && isRule) return [...operatorsOf(field, false), ...ageOperators];
   if (field.type === 'boolean') return ['='];
   if (isOrdered(field)) return ['<', '<=', '=', '>=', '>', 'answered'];
   return field.long ? ['answered'] : ['=', '!=', 'answered'];
@@ -42,17 +45,20 @@ export function conditionText({ match, tests }: Condition, fields: readonly Fiel
   const sentence = (test: Test): string => {
     const field = fields.find((one) => one.key === test.key);
     if (!field) return w.removedQuestion;
-    const value = test.value !== undefined && fits(field, test) ? field.show(test.value, lang) : '';
+    const show = (typed: string): string =>
+      isAgeOperator(test.op) ? w.months(typed) : field.show(typed, lang);
+    const value = test.value !== undefined && fits(field, test, true) ? show(test.value) : '';
     const shown = value === '' || isOrdered(field) ? value : w.quoted(value);
     return `${w.quoted(field.label[lang])} ${operatorName(field, test.op, lang)} ${shown}`.trim();
   };
   return tests.map(sentence).join(` ${match === 'all' ? w.and : w.or} `);
 }
 
-function fits(field: Field, { op, value }: Test): boolean {
-  if (!operatorsOf(field).includes(op)) return false;
+function fits(field: Field, { op, value }: Test, isRule: boolean): boolean {
+  if (!operatorsOf(field, isRule).includes(op)) return false;
   if (op === 'answered') return true;
   if (value === undefined) return false;
+  if (isAgeOperator(op)) return /^\d{1,4}$/.test(value);
   if (field.choices.length > 0) return field.choices.some((one) => one.code === value);
   if (field.type === 'day') return /^\d{4}-\d\d-\d\d$/.test(value);
   return !isOrdered(field) || (field.type === 'number' ? /^-?\d+(\.\d+)?$/ : /^\d+$/).test(value);
@@ -76,7 +82,7 @@ export function conditionProblems(
     const [field, at = -1] = [fields.get(test.key), ranks.get(test.key)];
     if (at >= rank) return at === rank ? 'REFERS_TO_ITSELF' : 'REFERS_TO_LATER';
     if (!field) return at < 0 ? 'REFERS_TO_REMOVED' : 'REFERS_TO_UNFIT';
-    return fits(field, test) ? null : 'REFERS_TO_UNFIT';
+    return fits(field, test, rank === items.length) ? null : 'REFERS_TO_UNFIT';
   };
   const prefillCode = (item: Item, rank: number): ConditionProblem['code'] | null => {
     if (item.kind !== 'question' || !item.prefill) return null;

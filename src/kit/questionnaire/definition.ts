@@ -17,6 +17,9 @@ export const limits = {
   rows: 200,
   rules: 50,
   tests: 10,
+  /** Of one budget. */
+  caps: 20,
+  ageMonths: 1200,
   label: 500,
   text: 5000,
   answer: 20_000,
@@ -47,7 +50,12 @@ export type AnswerType = (typeof answerTypes)[number];
 export const unitFacts = ['name', 'address', 'town', 'activity', 'createdOn', 'headcount'] as const;
 export type UnitFact = (typeof unitFacts)[number];
 
-export const operators = ['=', '!=', '>', '>=', '<', '<=', 'answered'] as const;
+/** They compare the time from a date to the day of filing with a number of months. Only an eligibility rule has them. */
+export const ageOperators = ['age>=', 'age>', 'age<'] as const;
+export type AgeOperator = (typeof ageOperators)[number];
+
+export const operators = ['=', '!=', '>', '>=', '<', '<=', 'answered', ...ageOperators] as const;
+
 export const budgetSides = ['costs', 'resources'] as const;
 export type BudgetSide = (typeof budgetSides)[number];
 
@@ -84,6 +92,19 @@ const rows = z.object({
   columns: z.array(question).max(limits.columns),
 });
 
+/** Among the lines that a cap is a share of: all the costs. */
+export const totalCosts = 'total';
+
+/** The most that one fixed line may hold. With an amount and a share, both apply. */
+const cap = z.object({
+  line: key,
+  cents: z.string().regex(/^\d+$/).optional(),
+  /** Hundredths of a per cent. */
+  share: z.int().min(1).max(10_000).optional(),
+  /** The lines whose sum it is a share of. Empty: all the other lines of its side, added ones included. */
+  of: z.array(key).max(2 * limits.entries),
+});
+
 const budget = z.object({
   ...answered,
   kind: z.literal('budget'),
@@ -93,6 +114,9 @@ const budget = z.object({
   /** Whoever answers may add lines. */
   open: z.boolean(),
   checks: z.array(z.enum(budgetChecks)),
+  caps: z.array(cap).max(limits.caps).optional(),
+  /** The key of the resource that must equal the owner's field `asked`. */
+  grantLine: key.optional(),
 });
 
 const item = z.discriminatedUnion('kind', [
@@ -121,6 +145,7 @@ export type Item = z.output<typeof item>;
 export type QuestionItem = z.output<typeof question>;
 export type RowsItem = z.output<typeof rows>;
 export type BudgetItem = z.output<typeof budget>;
+export type LineCap = z.output<typeof cap>;
 export type Entry = z.output<typeof entries>[number];
 export type Test = z.output<typeof test>;
 export type Condition = z.output<typeof condition>;
@@ -135,6 +160,10 @@ export function allItems({ items }: Pick<Questionnaire, 'items'>): Item[] {
 
 export function isFile(one: Item): one is QuestionItem & { readonly type: 'file' } {
   return one.kind === 'question' && one.type === 'file';
+}
+
+export function isAgeOperator(op: Test['op']): op is AgeOperator {
+  return ageOperators.some((one) => one === op);
 }
 
 export function isText(type: AnswerType): boolean {

@@ -8,6 +8,7 @@ import { faultOf } from '../fields/faults.ts';
 import { type CellValue, type Field, type FieldFault, isChoice } from '../fields/field.ts';
 import { readCodes } from '../fields/form.ts';
 import { type Particulars, worded } from '../http/objection.ts';
+import { ageOn } from './age.ts';
 import {
   type Answer,
   type AnswerRow,
@@ -18,6 +19,7 @@ import {
   type StoredLine,
   type Texts,
 } from './answers.ts';
+import { type LineAmount, labelOfLine, passedCaps } from './budget-rules.ts';
 import {
   type BudgetItem,
   type BudgetSide,
@@ -46,6 +48,8 @@ export interface AnswerContext {
   readonly ownFields?: readonly Field[];
   /** Whether the file question with this key has a file. Without it, no file is asked for. */
   readonly hasFile?: (key: string) => boolean;
+  /** The day on which ages are counted. Without it, no test on an age is met. */
+  readonly filedOn?: string | undefined;
 }
 
 export interface Evaluation {
@@ -66,7 +70,7 @@ export function readText(field: Field, text: string | undefined, lang: Lang): Re
 }
 
 export function evaluate({ items, rules }: Questionnaire, texts: Texts, context: AnswerContext): Evaluation {
-  const { lang, ownFields = [] } = context;
+  const { lang, ownFields = [], filedOn } = context;
   const known = new Map<string, { field: Field; value: CellValue }>();
   for (const field of ownFields) {
     const read = readText(field, texts[field.key], lang);
@@ -80,7 +84,8 @@ export function evaluate({ items, rules }: Questionnaire, texts: Texts, context:
     if (answer !== null) answers.set(item.key, answer);
     if (item.kind === 'question') known.set(item.key, { field: fieldOf(item), value: answer as CellValue });
   }
-  const brokenRules = rules.filter((one) => isMet(one.when, known));
+  const hasAge = filedOn === undefined ? undefined : ageOn(filedOn);
+  const brokenRules = rules.filter((one) => isMet(one.when, known, hasAge));
   const ineligible = brokenRules.map((one) => ({
     field: ruleName(one),
     code: 'INELIGIBLE',
@@ -121,9 +126,15 @@ class AnswerReader {
     return null;
   }
 
-  #refuse({ key }: Item, code: keyof typeof answerRefusals, particulars: Particulars = {}): void {
+  /** `line` is a budget's side and a line's key, for a fault of that line. */
+  #refuse(
+    { key }: Item,
+    code: keyof typeof answerRefusals,
+    particulars: Particulars = {},
+    line: readonly string[] = [],
+  ): void {
     const sentence = worded(answerRefusals[code], particulars, this.#context.lang);
-    this.faults.push({ field: answerName(key), code, sentence });
+    this.faults.push({ field: answerName(key, ...line), code, sentence });
   }
 
   #kept(name: string, read: Result<CellValue, FieldFault>, required: boolean): CellValue {
@@ -181,10 +192,25 @@ class AnswerReader {
     const isEmpty = costs.length + resources.length === 0;
     // The totals of a budget with an unreadable line would mislead.
     if (this.faults.length === faultCount) {
-      if (!isEmpty) this.#checkTotals(item, totalOf(costs), totalOf(resources));
-      else if (item.required) this.#refuse(item, 'BUDGET_REQUIRED');
+      if (!isEmpty) {
+        this.#checkLines(item, [...amountsOf('costs', costs), ...amountsOf('resources', resources)]);
+        this.#checkTotals(item, totalOf(costs), totalOf(resources));
+      } else if (item.required) this.#refuse(item, 'BUDGET_REQUIRED');
     }
     return isEmpty ? null : { costs, resources };
+  }
+
+  #checkLines(item: BudgetItem, lines: readonly LineAmount[]): void {
+    const { lang } = this.#context;
+    for (const { side, key, label, cents, limit } of passedCaps(item, lines))
+      this.#refuse(item, 'LINE_OVER_CAP', { text: label[lang], amount: cents - limit, limit }, [side, key]);
+    const { grantLine } = item;
+    const asked = this.#known.get('asked')?.value;
+    if (grantLine === undefined || typeof asked !== 'string') return;
+    const [amount, limit] = [lines.find(({ key }) => key === grantLine)?.cents ?? 0n, BigInt(asked)];
+    const text = labelOfLine(item, grantLine)[lang];
+    if (amount !== limit)
+      this.#refuse(item, 'LINE_NOT_ASKED', { text, amount, limit }, ['resources', grantLine]);
   }
 
   #checkTotals(item: BudgetItem, costs: Cents, resources: Cents): void {
@@ -208,6 +234,10 @@ class AnswerReader {
 }
 
 type BudgetRefusal = Extract<keyof typeof answerRefusals, `COSTS_${string}`>;
+
+function amountsOf(side: BudgetSide, lines: readonly StoredLine[]): LineAmount[] {
+  return lines.map(({ key, cents }) => ({ side, key, cents: BigInt(cents) }));
+}
 
 function totalOf(lines: readonly StoredLine[]): Cents {
   return sumCents(lines.map((one) => BigInt(one.cents)));

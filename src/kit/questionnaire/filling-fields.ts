@@ -3,6 +3,7 @@ import { inLang, type Lang } from '../base/i18n.ts';
 import { fieldQuestion } from '../fields/form.ts';
 import type { Question } from '../forms/questions.tsx';
 import { addedLineKeys, answerName, rowKeys, type Texts } from './answers.ts';
+import { lineRuleText } from './budget-rules.ts';
 import {
   type BudgetItem,
   type BudgetSide,
@@ -45,13 +46,11 @@ export interface LineQuestions {
 
 export function lineQuestions(item: BudgetItem, side: BudgetSide, texts: Texts, lang: Lang): LineQuestions[] {
   const w = inLang(fillingWords, lang);
-  const fixed = item[side].map(
-    ({ key, label }): LineQuestions => ({
-      key,
-      label: null,
-      amount: { kind: 'amount', name: answerName(item.key, side, key), label: label[lang] },
-    }),
-  );
+  const fixed = item[side].map(({ key, label }): LineQuestions => {
+    const hint = lineRuleText(item, key, lang);
+    const name = answerName(item.key, side, key);
+    return { key, label: null, amount: { kind: 'amount', name, label: label[lang], ...(hint && { hint }) } };
+  });
   const added = addedLineKeys(item, side, texts).map((key, rank): LineQuestions => {
     const [name, line] = [answerName(item.key, side, key), w.addedLine(side, fixed.length + rank + 1)];
     return {

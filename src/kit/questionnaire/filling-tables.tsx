@@ -118,7 +118,7 @@ export function Budget(props: ItemProps<BudgetItem>): VNode {
   const w = inLang(fillingWords, lang);
   const lines = budgetLines(item, evaluation.answers, lang);
   const gaps = evaluation.faults.filter(
-    (one) => one.field === answerName(item.key) && one.code.startsWith('COSTS_'),
+    ({ field, code }) => field.split('.')[0] === answerName(item.key) && /^(COSTS|LINE)_/.test(code),
   );
   return (
     <ItemFrame {...props}>
@@ -167,8 +167,8 @@ export function Budget(props: ItemProps<BudgetItem>): VNode {
           </fieldset>
         ))}
       <div id={`gaps-${item.key}`} data-refreshed aria-live="polite">
-        {gaps.map(({ code, sentence }) => (
-          <p key={code} class="notice" data-kind="warning">
+        {gaps.map(({ sentence }) => (
+          <p key={sentence} class="notice" data-kind="warning">
             {sentence}
           </p>
         ))}

@@ -201,7 +201,9 @@ function watchedNames(
 ): string[] {
   const budgets = questionnaire.items.filter((one) => one.kind === 'budget');
   const tested = questionnaire.rules.length + budgets.length > 0 ? inTests : new Set<string>();
-  const compared = new Set<string>(budgets.flatMap((one) => one.checks));
+  const compared = new Set<string>(
+    budgets.flatMap((one) => [...one.checks, ...(one.grantLine ? ['asked'] : [])]),
+  );
   return [
     ...ownFields.map(({ key }) => key).filter((key) => tested.has(key) || compared.has(key)),
     ...questionnaire.items

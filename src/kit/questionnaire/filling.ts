@@ -1,6 +1,7 @@
 // A questionnaire being answered, in its owner's form.
 
 import type { Lang } from '../base/i18n.ts';
+import { civilDay } from '../dates/instant.ts';
 import type { Revision } from '../forms/declare-form.tsx';
 import { hasRefusedForm } from '../forms/page-forms.tsx';
 import { postedForm } from '../forms/uploaded-form.ts';
@@ -36,6 +37,8 @@ export interface FillingSetup {
   readonly postedUnder?: Questionnaire;
   /** What is stored was filed: only another SIRET fills anything in. */
   readonly isFiled?: boolean;
+  /** The day on which ages are counted, if not today: a correction keeps the day of filing. */
+  readonly filedOn?: string;
   readonly lookUp?: SiretLookUp;
   /** The files of a file question. Without it, no file is required. */
   readonly files?: (key: string) => readonly { readonly id: string; readonly filename: string }[];
@@ -99,6 +102,7 @@ export async function openFilling(visit: Visit, setup: FillingSetup): Promise<Fi
   return {
     ...setup,
     lang,
+    filedOn: setup.filedOn ?? civilDay(visit.ctx.now()),
     address: visit.href(setup.path ?? visit.path),
     ownFields,
     texts,
@@ -151,10 +155,11 @@ function withRowChange({ items }: Questionnaire, texts: Texts, stored: Texts, as
 
 /** `evaluate` on what the form holds, or on other texts. */
 export function evaluateFilling(filling: Filling, texts: Texts = filling.texts): Evaluation {
-  const { questionnaire, lang, ownFields, files } = filling;
+  const { questionnaire, lang, ownFields, files, filedOn } = filling;
   return evaluate(questionnaire, texts, {
     lang,
     ownFields,
+    filedOn,
     ...(files && { hasFile: (key) => files(key).length > 0 }),
   });
 }

@@ -55,6 +55,9 @@ export const operatorNames = {
   '<': { fr: 'est inférieur à', en: 'is less than' },
   '<=': { fr: 'est au plus', en: 'is at most' },
   answered: { fr: 'a une réponse', en: 'is answered' },
+  'age>=': { fr: 'donne au jour du dépôt un âge d’au moins', en: 'gives an age on submission of at least' },
+  'age>': { fr: 'donne au jour du dépôt un âge de plus de', en: 'gives an age on submission of more than' },
+  'age<': { fr: 'donne au jour du dépôt un âge de moins de', en: 'gives an age on submission of less than' },
 } as const satisfies Record<Test['op'], Said>;
 
 export const dayOperatorNames = {
@@ -72,7 +75,23 @@ export const conditionWords = {
   includes: { fr: 'comprend', en: 'includes' },
   excludes: { fr: 'ne comprend pas', en: 'does not include' },
   quoted: { fr: (text: string) => `« ${text} »`, en: (text: string) => `“${text}”` },
+  months: {
+    fr: (count: string) => `${count} mois`,
+    en: (count: string) => `${count} ${count === '1' ? 'month' : 'months'}`,
+  },
   removedQuestion: { fr: '(question retirée)', en: '(removed question)' },
+} as const;
+
+export const capWords = {
+  atMost: {
+    fr: (bounds: readonly string[]) => `Au plus ${bounds.join(', et au plus ')}.`,
+    en: (bounds: readonly string[]) => `At most ${bounds.join(', and at most ')}.`,
+  },
+  ofOtherCosts: { fr: 'des autres dépenses', en: 'of the other costs' },
+  ofOtherResources: { fr: 'des autres ressources', en: 'of the other resources' },
+  ofLines: { fr: (names: string) => `de ${names}`, en: (names: string) => `of ${names}` },
+  totalCosts: { fr: 'Total des dépenses', en: 'Total costs' },
+  equalsAsked: { fr: 'Doit égaler le montant demandé.', en: 'Must equal the amount requested.' },
 } as const;
 
 export const summaryWords = {
@@ -192,6 +211,14 @@ export const answerRefusals = {
   COSTS_UNDER_COST: {
     fr: 'Il manque {amount} de dépenses pour atteindre le coût total du projet ({limit}).',
     en: 'Costs are {amount} short of the project’s total cost ({limit}).',
+  },
+  LINE_OVER_CAP: {
+    fr: 'Le poste « {text} » dépasse son plafond ({limit}) de {amount}.',
+    en: 'The item “{text}” exceeds its cap ({limit}) by {amount}.',
+  },
+  LINE_NOT_ASKED: {
+    fr: 'La ressource « {text} » ({amount}) doit être égale au montant demandé ({limit}).',
+    en: 'The resource “{text}” ({amount}) must equal the amount requested ({limit}).',
   },
   COSTS_UNDER_ASKED: {
     fr: 'Il manque {amount} de dépenses pour atteindre le montant demandé ({limit}).',

@@ -3,6 +3,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { inLang, type Lang, type Said } from '../base/i18n.ts';
 import type { Field } from '../fields/field.ts';
+import { budgetRuleTexts } from './budget-rules.ts';
 import { conditionText, testableFields } from './conditions.ts';
 import {
   allItems,
@@ -50,6 +51,7 @@ function budgetDetails(item: BudgetItem, lang: Lang): string[] {
       .map((side) => w.named(fillingWords[side][lang], listed(item[side], lang))),
     item.open ? w.openBudget : '',
     ...item.checks.map((one) => `${checkNames[one][lang]}.`),
+    ...budgetRuleTexts(item, lang),
   ];
 }
 

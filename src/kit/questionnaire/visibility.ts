@@ -1,17 +1,22 @@
 // Which items the answers leave in view. The server and the browser both run it.
 import { type Comparable, meets } from '../fields/condition.ts';
 import type { CellValue } from '../fields/field.ts';
-import type { Condition, Item, Test } from './definition.ts';
+import type { AgeOperator, Condition, Item, Test } from './definition.ts';
 
 /** The answers so far, by key. A hidden, blank or unreadable one is not there. */
 export type Known = ReadonlyMap<string, { readonly field: Comparable; readonly value: CellValue }>;
 
+/** Whether the time since this day meets a test. The browser has none: it does not test eligibility rules. */
+export type AgeTest = (day: string, op: AgeOperator, months: number) => boolean;
+
 /** A test on an absent answer is not met, whatever its operator. */
-export function isMet({ match, tests }: Condition, known: Known): boolean {
+export function isMet({ match, tests }: Condition, known: Known, hasAge: AgeTest = () => false): boolean {
   const passes = ({ key, op, value = '' }: Test): boolean => {
     const answer = known.get(key);
     if (!answer || answer.value === null) return false;
     if (op === 'answered') return true;
+    if (op === 'age>=' || op === 'age>' || op === 'age<')
+      return hasAge(String(answer.value), op, Number(value));
     if (op === '!=') return meets(answer.field, answer.value, { op: '=', value }) === false;
     return meets(answer.field, answer.value, { op, value }) === true;
   };

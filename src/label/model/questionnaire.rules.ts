@@ -19,6 +19,8 @@ export interface DraftQuestionnaire {
   readonly version: number;
   readonly asked: Questionnaire;
   readonly typed: TypedAnswers | null;
+  /** The day of its first deposit, or else today. Ages are counted on it. */
+  readonly filedOn: string;
 }
 
 /** A deposit holds its questions, so that it reads the same after any erratum. */
@@ -28,9 +30,12 @@ export interface FiledQuestionnaire {
   readonly answers: Answers;
 }
 
-export function evaluateDraft({ asked, typed }: DraftQuestionnaire): Evaluation {
+export function evaluateDraft({ asked, typed, filedOn }: DraftQuestionnaire): Evaluation {
   const lang = typed?.lang ?? 'fr';
-  return evaluate(asked, typed ? followVersion(typed.under, asked, typed.texts, lang) : {}, { lang });
+  return evaluate(asked, typed ? followVersion(typed.under, asked, typed.texts, lang) : {}, {
+    lang,
+    filedOn,
+  });
 }
 
 export function filedQuestionnaire(draft: DraftQuestionnaire): FiledQuestionnaire {

@@ -7,6 +7,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { ok, type Result } from '#kit/base/result.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { may } from '#kit/context/viewer.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens, hiddenField, type WithValues } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
@@ -72,6 +73,7 @@ export function fillingSetup(
     questionnaire: questionsOf(call, versionToFill(call, application)),
     ownFields,
     ...(stored && under && { stored, storedUnder: under, isFiled }),
+    ...(isFiled && application?.filedAt && { filedOn: civilDay(application.filedAt) }),
     lookUp: (siret) => unitFacts(ctx, siret, lang),
     files: (key) => filesIn(files, slotOf(key)),
   };

@@ -155,7 +155,7 @@ export function addressesOfHolders(
     .withTables<PeopleTables>()
     .selectFrom('people.mandate as mandate')
     .innerJoin('people.person as person', 'person.id', 'mandate.person_id')
-    .select(['person.email', 'mandate.role', 'mandate.organisation_id as organisationId'])
+    .select(['person.email', 'person.name', 'mandate.role', 'mandate.organisation_id as organisationId'])
     .where('mandate.role', 'in', roles)
     .where(inForceOn(civilDay(ctx.now())))
     .where('person.email', 'is not', null)

@@ -6,7 +6,7 @@ import type { Choice } from '../../forms/fields.tsx';
 import type { Question } from '../../forms/questions.tsx';
 import type { Texts } from '../answers.ts';
 import { operatorName, operatorsOf } from '../conditions.ts';
-import { type Condition, limits, operators, type Test } from '../definition.ts';
+import { type Condition, isAgeOperator, limits, operators, type Test } from '../definition.ts';
 import { editorWords } from './messages.ts';
 import type { EditorReader } from './reader.ts';
 
@@ -14,13 +14,19 @@ function takesValue(field: Field, op: Test['op']): boolean {
   return op !== 'answered' && field.choices.length === 0;
 }
 
-function testChoices(fields: readonly Field[], lang: Lang): (Choice & { readonly typed: boolean })[] {
+function testChoices(
+  fields: readonly Field[],
+  lang: Lang,
+  isRule: boolean,
+): (Choice & { readonly typed: boolean })[] {
   return fields.flatMap((field) => {
     const label = field.label[lang];
     const name = label.length > 60 ? `${label.slice(0, 59).toWellFormed()}…` : label;
-    return operatorsOf(field).flatMap((op) => {
+    return operatorsOf(field, isRule).flatMap((op) => {
       const [value, text] = [`${field.key} ${op}`, `${name} – ${operatorName(field, op, lang)}`];
       const typed = takesValue(field, op);
+      if (isAgeOperator(op))
+        return [{ value, label: `${text}… ${editorWords.inMonths[lang]}`, group: name, typed }];
       if (typed || op === 'answered')
         return [{ value, label: typed ? `${text}…` : text, group: name, typed }];
       return field.choices.map((one) => ({
@@ -38,9 +44,10 @@ export function conditionQuestions(
   held: Condition | undefined,
   fields: readonly Field[],
   lang: Lang,
+  isRule = false,
 ): Question[] {
   const w = inLang(editorWords, lang);
-  const choices = testChoices(fields, lang);
+  const choices = testChoices(fields, lang, isRule);
   const typed = choices.filter((one) => one.typed).map((one) => one.value);
   const test = (rank: number): Question[] => [
     { kind: 'picker', name: `test${rank}`, label: w.test(rank), choices, prompt: w.noTest },
@@ -77,7 +84,8 @@ export function conditionValues(held: Condition | undefined, fields: readonly Fi
     const field = fields.find((one) => one.key === key);
     const isTyped = field && takesValue(field, op) && value !== undefined;
     values[`test${index + 1}`] = [key, op, ...(isTyped || value === undefined ? [] : [value])].join(' ');
-    if (isTyped)
+    if (isTyped && isAgeOperator(op)) values[`value${index + 1}`] = value;
+    else if (isTyped)
       values[`value${index + 1}`] =
         /^\d+$/.test(value) || field.type !== 'amount' ? formValue(field, value, lang) : value;
   }
@@ -92,6 +100,8 @@ export function readCondition(read: EditorReader, fields: readonly Field[]): Con
       const [key = '', sent, chosen] = read.text(`test${rank}`).split(' ');
       const op = operators.find((one) => one === sent);
       if (!op) read.object(`test${rank}`, 'NOT_OFFERED');
+      if (op && isAgeOperator(op))
+        return { key, op, value: String(read.count(`value${rank}`, 1, limits.ageMonths)) };
       const field = fields.find((one) => one.key === key);
       const value = field && op && takesValue(field, op) ? read.value(`value${rank}`, field, true) : chosen;
       return { key, op: op ?? '=', ...(value !== undefined && op !== 'answered' && { value }) };

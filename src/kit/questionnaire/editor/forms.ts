@@ -10,6 +10,7 @@ import { answerTypes, type Item, isFile, limits, type Questionnaire } from '../d
 import { evaluateFilling, type Filling, openFilling } from '../filling.ts';
 import { fillingQuestion, siretNote } from '../filling-view.tsx';
 import { kindNames, typeNames } from '../messages.ts';
+import { grantLabel } from './budget-rules-form.ts';
 import { conditionQuestions, conditionValues, readCondition } from './condition-form.ts';
 import {
   checked,
@@ -96,7 +97,7 @@ export function itemForm<Thing extends Editing>(owner: EditorOwner<Thing>): Decl
         questions: itemQuestions(thing.target, { ...thing, lang }),
         ...(held
           ? { saved: itemValues(held, { ...thing, lang }) }
-          : { values: { required: 'yes', open: 'yes' } }),
+          : { values: { required: 'yes', open: 'yes', grantLabel: grantLabel.fr } }),
         button: [
           { label: kind === 'rows' && !held ? w.saveAndAddColumns : w.save },
           ...(isChained
@@ -143,7 +144,8 @@ export function ruleForm<Thing extends Editing>(owner: EditorOwner<Thing>): Decl
             kind: 'group',
             name: 'when',
             label: w.ineligibleIf,
-            questions: conditionQuestions(held?.when, fields, lang),
+            hint: w.ageHint,
+            questions: conditionQuestions(held?.when, fields, lang, true),
           },
           { kind: 'said', name: 'message', label: w.message, hint: w.messageHint, lines: 2 },
         ],

@@ -25,6 +25,13 @@ import {
 } from '../definition.ts';
 import { checkNames, factNames, fillingWords, typeNames } from '../messages.ts';
 import { jurySetting, namesBankDetails } from '../reading/for-jury.ts';
+import {
+  budgetRuleValues,
+  capQuestions,
+  grantQuestion,
+  readCaps,
+  readGrantLine,
+} from './budget-rules-form.ts';
 import { conditionQuestions, conditionValues, readCondition } from './condition-form.ts';
 import { type Edited, Keys, type Located, locate, place, siblingsIn } from './edits.ts';
 import { entryQuestions, entryValues, readEntries } from './entries-form.tsx';
@@ -187,13 +194,18 @@ function questionSettings(
 
 function budgetSettings(held: Item | undefined, ownFields: readonly Field[], lang: Lang): Question[] {
   const w = inLang(editorWords, lang);
+  const budget = held?.kind === 'budget' ? held : undefined;
+  const grant = offeredChecks(ownFields).includes('asked') ? [grantQuestion(budget, lang)] : [];
   return [
     ...budgetSides.map(
       (side): Question => ({
         kind: 'group',
         name: `${side}.list`,
         label: fillingWords[side][lang],
-        questions: entryQuestions(side, held?.kind === 'budget' ? held[side] : [], lang),
+        questions: [
+          ...(side === 'resources' ? grant : []),
+          ...entryQuestions(side, budget?.[side] ?? [], lang),
+        ],
       }),
     ),
     { kind: 'tick', name: 'open', label: w.open },
@@ -204,6 +216,7 @@ function budgetSettings(held: Item | undefined, ownFields: readonly Field[], lan
       optional: true,
       choices: choicesOf(inLang(checkNames, lang), offeredChecks(ownFields)),
     },
+    capQuestions(budget, lang),
   ];
 }
 
@@ -232,6 +245,7 @@ export function itemValues(
       ...entryValues('resources', item.resources),
       open: tick(item.open),
       checks: item.checks,
+      ...budgetRuleValues(item),
     }),
   };
 }
@@ -284,15 +298,29 @@ function readBudget(
   keys: Keys,
   ownFields: readonly Field[],
 ): BudgetItem {
-  const [costs = [], resources = []] = budgetSides.map((side) =>
-    readEntries(read, side, held?.kind === 'budget' ? held[side] : [], keys),
+  const budget = held?.kind === 'budget' ? held : undefined;
+  const [costs = [], listed = []] = budgetSides.map((side) =>
+    readEntries(read, side, budget?.[side] ?? [], keys),
   );
+  const { resources, grantLine } = offeredChecks(ownFields).includes('asked')
+    ? readGrantLine(read, listed, budget, keys)
+    : { resources: listed, grantLine: undefined };
+  const caps = readCaps(read, [...costs, ...resources], budget);
   const open = read.has('open');
   const checks = offeredChecks(ownFields).filter((one) => read.form.all('checks').includes(one));
   if (!open && costs.length === 0) read.object('costs', 'LINES_REQUIRED');
   if (!open && resources.length === 0 && checks.includes('balanced'))
     read.object('resources', 'LINES_REQUIRED');
-  return { ...common, kind: 'budget', costs, resources, open, checks };
+  return {
+    ...common,
+    kind: 'budget',
+    costs,
+    resources,
+    open,
+    checks,
+    ...(grantLine && { grantLine }),
+    ...(caps.length > 0 && { caps }),
+  };
 }
 
 /** The questionnaire with the item of this form, added or replaced. */

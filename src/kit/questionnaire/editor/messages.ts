@@ -130,6 +130,45 @@ export const editorWords = {
   noPrefill: { fr: 'Ne pas préremplir', en: 'Do not fill in' },
   open: { fr: 'Le candidat peut ajouter ses propres postes', en: 'The applicant can add their own items' },
   checks: { fr: 'Contrôles avant le dépôt', en: 'Checks before submission' },
+  grantLine: { fr: 'Ressource égale au montant demandé', en: 'Resource that equals the amount requested' },
+  grantLabelHint: {
+    fr: 'Son intitulé. Ce poste est ajouté aux ressources s’il n’y figure pas. Videz le champ pour ne pas faire ce contrôle.',
+    en: 'Its name. The item is added to the resources if it is not among them. Clear the field to skip this check.',
+  },
+  noGrantLine: { fr: 'Aucune', en: 'None' },
+  caps: { fr: 'Plafonds des postes', en: 'Caps on items' },
+  capsHint: {
+    fr: 'Donnez un montant, une part d’autres postes, ou les deux. Un nouveau poste peut être plafonné une fois enregistré.',
+    en: 'Give an amount, a share of other items, or both. A new item can be capped once it is saved.',
+  },
+  capsLater: {
+    fr: 'Pour plafonner un poste, enregistrez le budget puis rouvrez-le.',
+    en: 'To cap an item, save the budget, then open it again.',
+  },
+  cap: { fr: (rank: number) => `Plafond ${rank}`, en: (rank: number) => `Cap ${rank}` },
+  capLine: { fr: (rank: number) => `Poste du plafond ${rank}`, en: (rank: number) => `Item for cap ${rank}` },
+  noCap: { fr: 'Aucun', en: 'None' },
+  capAmount: {
+    fr: (rank: number) => `Montant du plafond ${rank}, en euros`,
+    en: (rank: number) => `Amount of cap ${rank}, in euros`,
+  },
+  capShare: {
+    fr: (rank: number) => `Part du plafond ${rank}, en pourcentage`,
+    en: (rank: number) => `Share for cap ${rank}, as a percentage`,
+  },
+  capOf: {
+    fr: (rank: number) => `Postes sur lesquels la part du plafond ${rank} est calculée`,
+    en: (rank: number) => `Items that cap ${rank} is a share of`,
+  },
+  capOfHint: {
+    fr: 'Sans case cochée : toutes les autres dépenses, ou pour une ressource toutes les autres ressources.',
+    en: 'With no box ticked: all the other costs, or for a resource all the other resources.',
+  },
+  inMonths: { fr: '(en mois)', en: '(in months)' },
+  ageHint: {
+    fr: 'Pour une limite d’âge, posez d’abord une question de type « Date », comme la date de création, puis donnez ici l’âge en mois.',
+    en: 'For an age limit, first add a question of type “Date”, such as the date of creation, then give the age here in months.',
+  },
   showOnlyIf: { fr: 'Afficher seulement si…', en: 'Show only if…' },
   test: { fr: (rank: number) => `Condition ${rank}`, en: (rank: number) => `Condition ${rank}` },
   testValue: {
@@ -257,6 +296,18 @@ export const editorRefusals = {
   },
   ENTRY_TWICE: { fr: '« {text} » figure deux fois.', en: '“{text}” appears twice.' },
   CHOICES_REQUIRED: { fr: 'Saisissez au moins un choix.', en: 'Enter at least one choice.' },
+  CAP_REQUIRED: {
+    fr: 'Saisissez un montant, une part, ou les deux.',
+    en: 'Enter an amount, a share, or both.',
+  },
+  CAP_OF_ITSELF: {
+    fr: 'Cochez un autre poste que celui qui est plafonné.',
+    en: 'Tick an item other than the capped one.',
+  },
+  CAP_BASE_REMOVED: {
+    fr: 'Le plafond de « {text} » est calculé sur un poste que vous retirez. Modifiez aussi ce plafond.',
+    en: 'The cap on “{text}” is a share of an item that you are removing. Change that cap too.',
+  },
   LINES_REQUIRED: {
     fr: 'Saisissez au moins un poste, ou laissez le candidat ajouter les siens.',
     en: 'Enter at least one item, or let the applicant add their own.',

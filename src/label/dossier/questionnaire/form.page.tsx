@@ -28,12 +28,13 @@ interface Answering {
 async function load(visit: Visit): Promise<Answering> {
   const { ctx } = visit;
   const candidature = await ownDossier(visit);
-  const { version, asked, typed } = found(await findQuestionnaire(ctx, candidature.id));
+  const { version, asked, typed, filedOn } = found(await findQuestionnaire(ctx, candidature.id));
   const drawn = await hiddenField(visit, 'callVersion');
   const postedUnder =
     drawn && drawn !== String(version) ? await questionnaireAt(ctx, candidature.call.slug, drawn) : undefined;
   const filling = await openFilling(visit, {
     questionnaire: asked,
+    filedOn,
     ...(typed && { stored: typed.texts, storedUnder: typed.under }),
     ...(postedUnder && { postedUnder }),
     lookUp: (siret, lang) => unitFacts(ctx, siret, lang),

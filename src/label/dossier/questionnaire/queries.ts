@@ -1,15 +1,18 @@
 import { sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import type { Questionnaire } from '#kit/questionnaire/definition.ts';
 import type { DraftQuestionnaire } from '../../model/questionnaire.rules.ts';
 
 /** Until its first deposit, a dossier answers the call's latest version. It then keeps the questions of that deposit. Null without any. */
 export async function findQuestionnaire(
-  ctx: Pick<Ctx, 'db'>,
+  ctx: Pick<Ctx, 'db' | 'now'>,
   candidatureId: string,
 ): Promise<DraftQuestionnaire | null> {
-  const { rows } = await sql<DraftQuestionnaire>`
-    select asking.version, asking.content -> 'questionnaire' as asked, typed.content as typed
+  const { rows } = await sql<Omit<DraftQuestionnaire, 'filedOn'> & { filedAt: Date | null }>`
+    select asking.version, asking.content -> 'questionnaire' as asked, typed.content as typed,
+      (select min(deposit.at) from label.deposit
+        where candidature_id = candidature.id and candidature.known_from <> 'never') as "filedAt"
     from label.candidature
     join label.edition as opened on opened.id = candidature.edition_id
     join label.edition as asking on asking.slug = opened.slug and asking.version = coalesce(
@@ -20,7 +23,9 @@ export async function findQuestionnaire(
     where candidature.id = ${candidatureId} and asking.content -> 'questionnaire' -> 'items' -> 0 is not null`.execute(
     ctx.db,
   );
-  return rows[0] ?? null;
+  if (!rows[0]) return null;
+  const { filedAt, ...draft } = rows[0];
+  return { ...draft, filedOn: civilDay(filedAt ?? ctx.now()) };
 }
 
 /** That of one version of a call, for a form that was drawn under it. */
