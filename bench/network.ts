@@ -7,7 +7,6 @@ import { runInNewContext } from 'node:vm';
 import { type AppParts, contextOf, createApp } from '#app/app.ts';
 import { nobody } from '#kit/context/viewer.ts';
 import { openDatabase } from '#kit/db/database.ts';
-import { migrate } from '#kit/db/migrate.ts';
 import { openPglite } from '#kit/db/pglite-source.ts';
 import { createDiskStore } from '#kit/files/disk-store.ts';
 import { gatherAssets } from '#kit/http/assets.ts';
@@ -17,6 +16,7 @@ import { activeMembers } from '#network/members/queries.ts';
 import { refreshMembers } from '#network/members/refresh.actions.ts';
 import type { Entry } from '#network/model/summary.rules.ts';
 import { company, SimulatedTerritory, startSite } from '../test/harness/network-site.ts';
+import { preparedArchive } from '../test/harness/test-database.ts';
 import { median } from './load.ts';
 import { fillActors } from './many-actors.ts';
 
@@ -124,8 +124,7 @@ async function measurePages(parts: AppParts, say: Say): Promise<void> {
 export async function benchNetwork(say: Say): Promise<void> {
   say(`Network: ${territories} territories of ${companies} companies; the actor list has ${companies}`);
   const folder = mkdtempSync(join(tmpdir(), 'totem-bench-'));
-  const source = await openPglite({ folder: join(folder, 'database'), template: null });
-  await migrate(source, new Date());
+  const source = await openPglite({ folder: join(folder, 'database'), template: await preparedArchive() });
   const database = openDatabase(source);
   await fillActors(database, companies);
   const parts: AppParts = {
