@@ -1,6 +1,7 @@
 import { setMaxListeners } from 'node:events';
 import { setTimeout as wait } from 'node:timers/promises';
 import { type AppParts, contextOf } from '#app/app.ts';
+import { journalHead } from '#journal/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { nobody } from '#kit/context/viewer.ts';
 import { readWhatIsDue } from '#network/territory/nightly.actions.ts';
@@ -17,9 +18,15 @@ export function startNetwork(parts: AppParts): () => Promise<void> {
   const stop = new AbortController();
   const { signal } = stop;
   setMaxListeners(0, signal);
+  let lastHead = '';
+  const turn = async (): Promise<void> => {
+    const head = await journalHead(ctx);
+    await readWhatIsDue(ctx, { ...parts, stopped: signal }, head !== lastHead);
+    lastHead = head;
+  };
   const run = async (): Promise<void> => {
     for (let ms = firstAfterMs; await wait(ms, true, { signal }).catch(() => false); ms = everyMs)
-      await readWhatIsDue(ctx, { ...parts, stopped: signal }).catch((error: unknown) =>
+      await turn().catch((error: unknown) =>
         parts.log({ level: 'error', part: 'network', error: String(error) }),
       );
   };

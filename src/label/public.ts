@@ -22,7 +22,7 @@ export type { Actor, CandidatureEvent, CandidatureState } from './model/candidat
 export type { HistoryItem } from './model/known-history.rules.ts';
 export { isMember } from './model/label-on.rules.ts';
 export { isSameCity, type PlaceAbroad, placeSaid, readPlaceAbroad } from './model/territory.rules.ts';
-export { type ComparedCell, type Unlike, unlikeness } from './network/compare-territories.rules.ts';
+export { type ComparedCell, unlikeness } from './network/compare-territories.rules.ts';
 export { type ComparedRow, compareLabels } from './network/comparison.queries.ts';
 export {
   type LabelRow,

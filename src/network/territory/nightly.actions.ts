@@ -16,9 +16,9 @@ function last(hour: string, now: Date): Date {
 
 /**
  * Reads the members that were not tried since 03:00, and the offices since 05:00, by when they have read their own. A hosted territory
- * costs no request, so its changes are taken at each call.
+ * costs no request, so it is also read whenever something was written here since the last call.
  */
-export async function readWhatIsDue(ctx: Ctx, reach: Reach): Promise<void> {
+export async function readWhatIsDue(ctx: Ctx, reach: Reach, hasWrites = true): Promise<void> {
   await addHostedTerritories(ctx, reach);
   const members = await activeMembers(ctx);
   const night = last('03:00', ctx.now());
@@ -26,7 +26,7 @@ export async function readWhatIsDue(ctx: Ctx, reach: Reach): Promise<void> {
   const outcomes = await readMembers(
     ctx,
     reach,
-    members.filter((one) => due.has(one.id) || one.kind === 'hosted'),
+    members.filter((one) => due.has(one.id) || (hasWrites && one.kind === 'hosted')),
   );
   await noteAttempts(
     ctx,
