@@ -55,6 +55,7 @@ export {
   type TurnKind,
   waitsForTeam,
 } from './requests/rules.ts';
+export { type KnownIdentity, knownIdentity } from './sign-up/known.queries.ts';
 export { contactOf, pendingSignUps, signedUpOrganisations } from './sign-up/queries.ts';
 export {
   type Applicant,

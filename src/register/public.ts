@@ -24,6 +24,7 @@ export {
   type CompanySource,
   type CompanyVisit,
   companyHomePath,
+  companyParameter,
   companyPath,
   companyPermissions,
   type ListedCompany,
@@ -32,8 +33,15 @@ export {
 export { companyAddressees, readPeople } from './companies/people.queries.ts';
 export { type CompanyPerson, personName } from './companies/people.rules.ts';
 export { type PresentCompany, presentCompanies } from './companies/present.queries.ts';
-export { companyVisit, companyVisits } from './companies/reader.queries.ts';
+export {
+  applyingCompany,
+  companyVisit,
+  companyVisits,
+  type OwnDetails,
+  ownDetails,
+} from './companies/reader.queries.ts';
 export { accessRequestsOf, findLinkHolder, type LinkHolder } from './companies/requests.queries.ts';
+export { companySiret, siretFacts } from './companies/siret.queries.ts';
 export {
   type Confidentiality,
   companiesWithPublicFacts,
@@ -92,6 +100,8 @@ export { membershipFields, membershipYear } from './memberships/queries.ts';
 export { figureSaid } from './model/figure.rules.ts';
 export { type ActorFilters, type ActorRequest, addressOf, everyActor } from './model/filters.rules.ts';
 export { periodSaid } from './model/indicator.rules.ts';
+export { changedAnswers, companyTexts } from './own-page/answers.queries.ts';
+export type { OwnCorrection } from './own-page/rules.ts';
 export {
   askedEntries,
   type HistoryEntry,

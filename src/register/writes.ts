@@ -20,6 +20,7 @@ export {
   updateContact,
 } from './companies/people.writes.ts';
 export { addAccessRequest, answerAccessRequest } from './companies/requests.writes.ts';
+export { proposeOwnCorrection } from './own-page/correction.writes.ts';
 
 /** Replaces a territory's perimeter. The caller records the returned event, which keeps the history. */
 export async function storePerimeter(

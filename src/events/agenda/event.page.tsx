@@ -14,6 +14,7 @@ import { JsonLd } from '#kit/ui/json-ld.tsx';
 import { Notice, type NoticeProps } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { contactRetentionYears } from '#people/public.ts';
+import { type OwnDetails, ownDetails } from '#register/public.ts';
 import { isTeam } from '../core/access.page.ts';
 import { eventDetails } from '../core/fields.rules.ts';
 import { eventWords } from '../core/messages.ts';
@@ -34,21 +35,28 @@ interface Props {
   readonly event: TerritoryEvent;
 }
 
-export const publicForm: DeclaredForm<TerritoryEvent> = fieldForm({
+interface Registering {
+  readonly event: TerritoryEvent;
+  /** Of one of a company's people, signed in. */
+  readonly details: OwnDetails | null;
+}
+
+export const publicForm: DeclaredForm<Registering> = fieldForm({
   fields: ask.record(visitorFields),
-  load: visibleEvent,
-  form: ({ lang }, event) => ({
+  load: async (visit): Promise<Registering> => ({ event: await visibleEvent(visit), details: null }),
+  form: ({ lang }, { event, details }) => ({
     path: `/agenda/${event.id}`,
+    values: { ...details },
     button: agendaWords[seatsLeft(event) === 0 ? 'wait' : 'register'][lang],
   }),
-  act: async (visit, event, { values: changes, once }) => {
+  act: async (visit, { event }, { values: changes, once }) => {
     const person = applyChanges(visitorFields, null, changes);
     return person.ok ? register(visit, event.id, { ...person.value, lang: visit.lang }, once) : person;
   },
   refusals: registrationRefusals,
   faultFields: { ALREADY_REGISTERED: 'email', MAILBOX_BUSY: 'email' },
-  next: (link, _, { id }) => link ?? `/agenda/${id}?envoi=1`,
-  back: ({ site }, { id }) => `/agenda/${id}${site.mail === 'none' ? '' : '?envoi=1'}`,
+  next: (link, _, { event: { id } }) => link ?? `/agenda/${id}?envoi=1`,
+  back: ({ site }, { event: { id } }) => `/agenda/${id}${site.mail === 'none' ? '' : '?envoi=1'}`,
 });
 
 function EventFacts({ visit, event, showsLink }: Props & { readonly showsLink: boolean }): VNode {
@@ -80,7 +88,7 @@ function EventFacts({ visit, event, showsLink }: Props & { readonly showsLink: b
   );
 }
 
-function RegistrationPanel({ visit, event }: Props): VNode {
+function RegistrationPanel({ visit, event, details }: Props & Registering): VNode {
   const w = inLang(agendaWords, visit.lang);
   const left = seatsLeft(event);
   return (
@@ -89,7 +97,7 @@ function RegistrationPanel({ visit, event }: Props): VNode {
       {givesSeats(event, visit.ctx.now()) ? (
         <>
           {left !== null && <p>{left === 0 ? w.fullHint : w.seatsLeft(left)}</p>}
-          <publicForm.Form visit={visit} thing={event} />
+          <publicForm.Form visit={visit} thing={{ event, details }} />
           <p class="muted">
             {w.privacy(contactRetentionYears)} <a href={visit.href('/confidentialite')}>{w.privacyLink}</a>
           </p>
@@ -126,7 +134,9 @@ export const showEvent: Screen = async (visit) => {
           <EventFacts visit={visit} event={event} showsLink={hasPublicLink(event)} />
           <div class="prose" dangerouslySetInnerHTML={{ __html: markdownHtml(event.description) }} />
         </div>
-        {event.takesRegistrations && <RegistrationPanel visit={visit} event={event} />}
+        {event.takesRegistrations && (
+          <RegistrationPanel visit={visit} event={event} details={await ownDetails(visit)} />
+        )}
       </div>
     ),
   });

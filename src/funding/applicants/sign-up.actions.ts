@@ -42,7 +42,7 @@ const applicant: Applicant = {
 export async function openApplicant(
   tx: Tx,
   callId: string,
-  fields: { readonly beneficiary: string; readonly siret?: string },
+  fields: { readonly beneficiary: string; readonly siret?: string; readonly noCompany?: string },
   at: Date,
   id = newId(at),
 ): Promise<string> {
@@ -65,9 +65,17 @@ export function signUpCallOf(call: Call, at: Date): SignUpCall {
       details: call.rules.contact ?? null,
     },
     applicant,
+    allowsFounders: call.rules.allowsFounders === true,
+    formPath: (organisationId) => applyPath(call, organisationId),
     linksPath: signUpLinksPath,
     createOrganisation: async (tx, { organisation, siret }, id, at) => {
-      await openApplicant(tx, call.id, { beneficiary: organisation, siret: siret ?? '' }, at, id);
+      await openApplicant(
+        tx,
+        call.id,
+        { beneficiary: organisation, ...(siret ? { siret } : { noCompany: 'yes' }) },
+        at,
+        id,
+      );
       return ok([]);
     },
     landing: (_, organisationId, signUp) =>

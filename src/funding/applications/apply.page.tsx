@@ -1,6 +1,7 @@
 import type { Piece } from '#evidence/public.ts';
 import { documentWords, draftFilesField } from '#intake/parts.tsx';
-import { closingSentence, documentFiles } from '#intake/public.ts';
+import type { KnownIdentity } from '#intake/public.ts';
+import { closingSentence, documentFiles, knownIdentity } from '#intake/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import { type ActionContext, actionContextOf } from '#kit/context/action-context.ts';
@@ -19,14 +20,17 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { withMandate, withViewer } from '#kit/http/with-mandate.ts';
 import type { Texts } from '#kit/questionnaire/answers.ts';
 import { attachmentRefusals } from '#kit/questionnaire/attachments.messages.ts';
+import { tiedAnswers } from '#kit/questionnaire/company-fields.ts';
 import { type Attachments, draftTexts, type Filling, openFilling } from '#kit/questionnaire/filling.ts';
 import { FillingNotices } from '#kit/questionnaire/filling-view.tsx';
 import type { ChosenFiles } from '#kit/questionnaire/form-fields.ts';
+import { type CompanyVisit, changedAnswers } from '#register/public.ts';
 import { callCrumbs, Tracks } from '../calls/call.component.tsx';
 import { callWords } from '../calls/messages.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
 import { findCall } from '../ledger/envelopes.queries.ts';
 import type { Request as Statements } from '../model/application.rules.ts';
+import { awaitsSiret, isKnownByName } from '../model/beneficiary.rules.ts';
 import { type Call, callState, closingOf } from '../model/call.rules.ts';
 import { applicationPath, applyPath, callPath, draftPath, teamPath } from '../model/paths.rules.ts';
 import { questionnaireOf } from '../model/questionnaire.rules.ts';
@@ -45,6 +49,8 @@ interface Applying {
   /** The request under the mandate of the organisation that applies. */
   readonly applicant: Visit;
   readonly organisationId: string;
+  /** Only for one of the company's own people. */
+  readonly companyVisit: CompanyVisit | null;
   readonly filling: Filling;
   /** Under which the posted form was drawn. */
   readonly version: number;
@@ -87,6 +93,27 @@ function attachmentsOf(visit: Visit, call: Call, organisationId: string, draft: 
   };
 }
 
+/** Who applies, as they last said for a grant, or else as the site knows them. */
+function identityTexts(last: Statements | undefined, known: KnownIdentity, fallbackName: string): Texts {
+  const territory = last?.territory ?? known.company?.commune ?? '';
+  if (last && !isKnownByName(last)) {
+    const { beneficiary, siret, country, registration } = last;
+    return {
+      beneficiary,
+      siret: siret ?? '',
+      country: country ?? '',
+      registration: registration ?? '',
+      territory,
+    };
+  }
+  return {
+    beneficiary: known.name ?? last?.beneficiary ?? fallbackName,
+    siret: known.siret ?? '',
+    noCompany: last && awaitsSiret(last) && !known.siret ? 'yes' : '',
+    territory,
+  };
+}
+
 async function load(visit: Visit): Promise<Applying> {
   const chosen = await hiddenField(visit, 'organisation', 'pour');
   const today = civilDay(arrivalOf(visit));
@@ -100,19 +127,17 @@ async function load(visit: Visit): Promise<Applying> {
   const files = await attachedFiles(visit.ctx, draft?.id);
   const last = (await ownApplications(hand)).findLast((one) => isApplicant(hand, one));
   const drawn = call.versions[Number(await hiddenField(visit, 'callVersion')) - 1] ?? call;
+  const known = await knownIdentity(applicant, organisationId);
   const filling = await openFilling(visit, {
     ...fillingSetup(visit, call, files),
     ...(draft && draftSetup(call, draft)),
     postedUnder: questionnaireOf(drawn.rules),
     filedOn: today,
     suggested: {
-      beneficiary: last?.beneficiary ?? applicant.viewer.acting?.organisationName ?? '',
-      siret: last?.siret ?? '',
-      country: last?.country ?? '',
-      registration: last?.registration ?? '',
-      territory: last?.territory ?? '',
+      ...identityTexts(last, known, applicant.viewer.acting?.organisationName ?? ''),
       organisation: organisationId,
     },
+    company: known.company,
     attachments: attachmentsOf(visit, call, organisationId, draft),
     path: formPath(call),
   });
@@ -120,6 +145,7 @@ async function load(visit: Visit): Promise<Applying> {
     call,
     applicant,
     organisationId,
+    companyVisit: known.companyVisit,
     filling,
     version: drawn.version,
     draft,
@@ -134,12 +160,21 @@ async function load(visit: Visit): Promise<Applying> {
 const applicantKinds = ['company', 'fund', 'startup'] as const;
 
 /** A call for accelerators first asks what the applicant is. The answer is checked, and only the draft keeps it. */
-function statementsField(visit: Visit, call: Call, filling: Filling | null): FormField<Statements> {
+function statementsField(
+  visit: Visit,
+  { call, organisationId }: Pick<Applying, 'call' | 'organisationId'>,
+  filling: Filling | null,
+): FormField<Statements> {
   const { company, fund, startup } = callWords;
   const kind = ask
     .choice(callWords.kind, { company, fund, startup }, { among: applicantKinds })
     .check((chosen) => chosen === 'startup' && 'DIRECT_INVESTMENT');
-  const request = requestField(call, { lang: visit.lang, today: civilDay(arrivalOf(visit)), filling });
+  const request = requestField(call, {
+    lang: visit.lang,
+    today: civilDay(arrivalOf(visit)),
+    organisationId,
+    filling,
+  });
   if (call.purpose !== 'accelerator') return request;
   return ask.group({ kind, request }).map((values) => values.request);
 }
@@ -165,7 +200,7 @@ function applyFields(visit: Visit, applying: Applying): FormField<ApplyValues> {
         ...(deadline === false ? [{ field: null, code: 'CALL_NOT_OPEN' }] : []),
         ...(['', String(call.version)].includes(version) ? [] : [{ field: null, code: 'CALL_CHANGED' }]),
       ]),
-    statements: statementsField(visit, call, filling),
+    statements: statementsField(visit, applying, filling),
     documents: ask.note(draftWords.documents, documents),
     attests: ask.tick(callWords.attests).check((isTicked) => !isTicked && 'NOT_ATTESTED'),
   });
@@ -186,8 +221,9 @@ function contextOf(visit: Visit, { applicant }: Applying): ActionContext {
   return { ...actionContextOf(withViewer(visit, applicant.viewer)), today: civilDay(arrivalOf(visit)) };
 }
 
-function draftFields(visit: Visit, { call, filling, version }: Applying, texts: Texts): Texts {
-  const own = fieldsOf(statementsField(visit, call, null).parts.questions('', visit.lang), visit.lang);
+function draftFields(visit: Visit, applying: Applying, texts: Texts): Texts {
+  const { filling, version } = applying;
+  const own = fieldsOf(statementsField(visit, applying, null).parts.questions('', visit.lang), visit.lang);
   return {
     ...Object.fromEntries(own.map(({ name }) => [name, texts[name]?.trim() ?? ''])),
     ...draftTexts(filling, texts),
@@ -206,7 +242,17 @@ async function send(
   const hand = contextOf(visit, applying);
   if (statements) {
     const request = { ...sent, values: statements };
-    const filed = await fileApplication(hand, call, request, undefined, arrivalOf(visit), visit.lang);
+    const tied = tiedAnswers(filling.questionnaire, statements.replies);
+    const correction = await changedAnswers(applying.companyVisit, statements.siret, tied);
+    const filed = await fileApplication(
+      hand,
+      call,
+      request,
+      undefined,
+      arrivalOf(visit),
+      visit.lang,
+      correction,
+    );
     return filed.ok ? ok(applicationPath(filed.value)) : filed;
   }
   const fields = draftFields(visit, applying, filling.texts);
@@ -245,7 +291,7 @@ export const requestForm: FormScreens = fieldScreens<Applying, string, string, F
             <DraftSaved
               visit={visit}
               filling={filling}
-              questions={statementsField(visit, call, filling).parts.questions('', lang)}
+              questions={statementsField(visit, { call, organisationId }, filling).parts.questions('', lang)}
             />
           )}
           <FillingNotices filling={filling} />

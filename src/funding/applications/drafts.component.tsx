@@ -32,7 +32,8 @@ export function DraftSaved({
   const w = inLang(draftWords, lang);
   const { texts } = filling;
   // An organisation abroad gives its registration number instead.
-  const unasked = texts['country'] || texts['registration'] ? ['siret'] : ['country', 'registration'];
+  const unused = texts['country'] || texts['registration'] ? ['siret'] : ['country', 'registration'];
+  const unasked = ['noCompany', ...unused, ...(texts['noCompany'] ? ['siret'] : [])];
   const missing = questions.flatMap((question) =>
     question.kind === 'custom'
       ? stillToDo(filling)

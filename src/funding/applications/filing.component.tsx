@@ -13,12 +13,19 @@ import { type Application, isImported } from '../model/application.rules.ts';
 import { takesRequests } from '../model/application-state.rules.ts';
 import { legalUnitOf } from '../model/beneficiary.rules.ts';
 import { callCitation } from '../model/call.rules.ts';
-import { applicationPath, exchangesPath, teamPath, versionPath } from '../model/paths.rules.ts';
+import {
+  applicationPath,
+  exchangesPath,
+  giveSiretPath,
+  teamPath,
+  versionPath,
+} from '../model/paths.rules.ts';
 import { questionnaireOf } from '../model/questionnaire.rules.ts';
 import { fundingPermissions, isApplicant, mayQuestion, withAnyMandate } from '../model/rights.rules.ts';
 import { filingWords } from './drafts.messages.ts';
 import { withoutHiddenFiles } from './filling.component.ts';
-import { mayCorrect } from './forms.rules.ts';
+import { mayCorrect, owesSiret } from './forms.rules.ts';
+import { founderWords } from './founder.messages.ts';
 import { Pieces, type Reading } from './list.component.tsx';
 import { ownApplications } from './queries.ts';
 
@@ -39,7 +46,10 @@ export function exchangeActions({ visit, application, reader }: Reading): [urgen
     const correction = mayCorrect(application, hand.ctx.now())
       ? [{ path: `${applicationPath(application.id)}/correction`, label: w.correct }]
       : [];
-    return [waits('asked') ? [{ path, label: w.answer }] : [], correction];
+    const siret = owesSiret(application)
+      ? [{ path: giveSiretPath(application.id), label: founderWords.giveSiret[visit.lang] }]
+      : [];
+    return [[...(waits('asked') ? [{ path, label: w.answer }] : []), ...siret], correction];
   }
   if (!takesRequests(application) || !withAnyMandate(hand, (one) => mayQuestion(one, application)))
     return [[], []];
@@ -60,6 +70,7 @@ export async function filingNotice({ visit, application, reader }: Reading): Pro
         </p>
       </Notice>
     );
+  if (owesSiret(application)) return <Notice kind="info" text={founderWords.unknownAid[visit.lang]} />;
   const isShared = (await ownApplications(actionContextOf(visit))).some(
     (one) =>
       legalUnitOf(one) === legalUnitOf(application) && one.organisationId !== application.organisationId,

@@ -4,7 +4,7 @@ import type { Piece } from '#evidence/public.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { filedFiles, filesIn, slotOf } from '#kit/questionnaire/files.ts';
 import type { FillingSetup } from '#kit/questionnaire/filling.ts';
-import { unitFacts } from '#sirene/public.ts';
+import { siretFacts } from '#register/public.ts';
 import { ownFieldsOf } from '../calls/own-fields.messages.ts';
 import type { Application } from '../model/application.rules.ts';
 import type { Call } from '../model/call.rules.ts';
@@ -12,11 +12,11 @@ import { questionnaireOf } from '../model/questionnaire.rules.ts';
 import type { Draft } from './drafts.queries.ts';
 import { filedRequest } from './forms.rules.ts';
 
-export function fillingSetup({ ctx }: Visit, { rules }: Call, files: readonly Piece[]): FillingSetup {
+export function fillingSetup(visit: Visit, { rules }: Call, files: readonly Piece[]): FillingSetup {
   return {
     questionnaire: questionnaireOf(rules),
     ownFields: ownFieldsOf(rules),
-    lookUp: (siret, lang) => unitFacts(ctx, siret, lang),
+    lookUp: (siret) => siretFacts(visit, siret),
     files: (key) => filesIn(files, slotOf(key)),
   };
 }

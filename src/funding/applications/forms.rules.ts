@@ -8,7 +8,7 @@ import { checkBases, type ScheduleRefusal, scheduleOf, splitBySchedule } from '.
 import type { Application, Award, Report, Request, StoredStatements } from '../model/application.rules.ts';
 import { storedStatements } from '../model/application.rules.ts';
 import { acceptedReports, nextTranche } from '../model/application-state.rules.ts';
-import { legalUnitOf } from '../model/beneficiary.rules.ts';
+import { awaitsSiret, legalUnitOf } from '../model/beneficiary.rules.ts';
 import { type Call, callAt, callState, type Instrument, trancheBases } from '../model/call.rules.ts';
 import { costShare } from '../model/costs.rules.ts';
 import type { Posting } from '../model/entry.rules.ts';
@@ -70,10 +70,15 @@ export function mayCorrect({ decision, proposal, openRequests, call }: Applicati
   return proposal === null && callState(callAt(call, call.versions.length), at) === 'open';
 }
 
-/** Terms are proposed to one legal unit, for one amount, track and instrument. A correction of any of these ends them. */
+/** A founder gives the SIRET at any time before the decision, even once the call has closed. */
+export function owesSiret(application: Application): boolean {
+  return application.decision === null && awaitsSiret(application);
+}
+
+/** Terms are proposed to one legal unit, for one amount, track and instrument. A correction of any of these ends them, but not a founder's first SIRET. */
 export function endsTerms(was: Request, now: Request): boolean {
   const basis = (one: Request): string =>
-    [legalUnitOf(one), one.askedCents, one.track, one.instrument].join();
+    [awaitsSiret(was) ? '' : legalUnitOf(one), one.askedCents, one.track, one.instrument].join();
   return basis(was) !== basis(now);
 }
 
@@ -83,8 +88,9 @@ export function statementValues(statements: StoredStatements): Record<string, st
   return {
     ...{ beneficiary, territory, title, description },
     siret: statements.siret ?? '',
-    country: statements.country ?? '',
-    registration: statements.registration ?? '',
+    ...(awaitsSiret(statements)
+      ? { country: '', registration: '', noCompany: 'yes' }
+      : { country: statements.country ?? '', registration: statements.registration ?? '' }),
     track: String(statements.track ?? ''),
     instrument: statements.instrument ?? '',
     asked: hundredthsText(statements.askedCents ?? null),

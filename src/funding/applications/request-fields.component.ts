@@ -1,6 +1,8 @@
 // What an application states, in its form and in a correction.
+
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { Cents } from '#kit/base/money.ts';
+import { ok, refuse } from '#kit/base/result.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { type FormField, type RuleFault, showing } from '#kit/fields/form-field.ts';
 import type { FormFields } from '#kit/fields/grouped-fields.ts';
@@ -14,15 +16,18 @@ import { deMinimisOn, shareOf } from '../calls/ceilings.rules.ts';
 import { callWords } from '../calls/messages.ts';
 import { fundingWords, instrumentNames } from '../core/messages.ts';
 import { type Request, storedStatements } from '../model/application.rules.ts';
-import { type Identity, identityOf } from '../model/beneficiary.rules.ts';
+import { founderIdentity, type Identity, identityOf } from '../model/beneficiary.rules.ts';
 import type { Call, CallRules } from '../model/call.rules.ts';
 import { hasGrantEquivalent } from '../model/de-minimis.rules.ts';
 import { identityQuestions } from './abroad.component.tsx';
 import { statementValues } from './forms.rules.ts';
+import { founderWords } from './founder.messages.ts';
 
 interface Asking {
   readonly lang: Lang;
   readonly today: string;
+  /** Of the applicant. */
+  readonly organisationId: string;
   /** Without it, the call's questionnaire is left out. */
   readonly filling: Filling | null;
   /** For a correction: a post without the identity, the track, the instrument or the amount keeps these. */
@@ -44,7 +49,7 @@ export function requestField({ rules }: Call, asking: Asking): FormField<Request
   const instrument = ask.choice(fundingWords.instrument, instrumentNames, { among: rules.instruments });
   const hint = worded(callWords.deMinimisHint, { ...ceiling, day: ceiling.since }, lang);
   const who = {
-    identity: orFiled(identityField(asking), ({ siret, country, registration }) => ({
+    identity: orFiled(identityField(rules, asking), ({ siret, country, registration }) => ({
       siret,
       country,
       registration,
@@ -91,19 +96,31 @@ export function requestField({ rules }: Call, asking: Asking): FormField<Request
     .map(({ identity, ...statements }): Request => ({ ...statements, ...identity }));
 }
 
-function linkedSirensField({ demands }: CallRules): FormField<string | null> {
+export function linkedSirensField({ demands }: CallRules): FormField<string | null> {
   if (!demands.includes('de_minimis')) return ask.fixed(null);
   return sirensField(callWords.linkedSirens, callWords.linkedSirensHint).map(
     (sirens) => sirens.join(' ') || null,
+    (stored) => stored?.split(' ') ?? [],
   );
 }
 
-function identityField({ lang, filling }: Asking): FormField<Identity> {
-  const note = filling ? [siretNote(filling, 'siret')] : [];
+function identityField(rules: CallRules, { lang, filling, organisationId }: Asking): FormField<Identity> {
+  const noCompany = rules.allowsFounders
+    ? ask.tick(founderWords.noCompany, { hint: founderWords.noCompanyHint }).named('noCompany')
+    : ask.fixed(false);
+  const afterSiret = [
+    ...(filling ? [siretNote(filling, 'siret')] : []),
+    ...noCompany.parts.questions('', lang),
+  ];
   return ask
-    .group({ siret: ask.hidden(), country: ask.hidden(), registration: ask.hidden() })
-    .resolve(identityOf)
-    .askedAs(showing(...identityQuestions(lang).toSpliced(1, 0, ...note)));
+    .group({ siret: ask.hidden(), country: ask.hidden(), registration: ask.hidden(), noCompany })
+    .resolve<Identity>(({ noCompany: isFounder, ...typed }) => {
+      if (!isFounder) return identityOf(typed);
+      return Object.values(typed).some((text) => text !== '')
+        ? refuse({ field: 'noCompany', code: 'COMPANY_EXISTS' })
+        : ok(founderIdentity(organisationId));
+    })
+    .askedAs(showing(...identityQuestions(lang).toSpliced(1, 0, ...afterSiret)));
 }
 
 /** The questionnaire's conditions also test the statements that a correction leaves out. */

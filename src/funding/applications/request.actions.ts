@@ -10,6 +10,8 @@ import { FormReader } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { filedFiles, missingFiles } from '#kit/questionnaire/files.ts';
+import type { OwnCorrection } from '#register/public.ts';
+import { proposeOwnCorrection } from '#register/writes.ts';
 import { ownFieldsOf } from '../calls/own-fields.messages.ts';
 import { holdCall } from '../calls/versions.queries.ts';
 import { mailWords } from '../core/mail.messages.ts';
@@ -36,6 +38,7 @@ export async function fileApplication(
   freshId = newId(hand.ctx.now()),
   received = hand.ctx.now(),
   lang: Lang = 'fr',
+  correction: OwnCorrection | null = null,
 ) {
   const organisationId = hand.viewer.acting?.organisationId;
   if (!organisationId || !may(hand.viewer, fundingPermissions, 'funding.apply')) throw new Stop('FORBIDDEN');
@@ -97,7 +100,8 @@ export async function fileApplication(
       { ...news, to: ['manager'], subject: 'filed', says: mailWords.filed },
     ]);
     await assignToJury(tx, hand, call);
-    return ok({ event: 'application.filed', subject: applicationSubject(id) });
+    const also = await proposeOwnCorrection(tx, correction, hand.ctx.now());
+    return ok({ event: 'application.filed', subject: applicationSubject(id), also });
   });
   return done.ok ? ok(id) : done;
 }

@@ -25,6 +25,7 @@ import { hasAccount, statementSlot } from '../model/account-check.rules.ts';
 import { decisionRound, isAward } from '../model/application.rules.ts';
 import { advancePostings, unclaimedTranches } from '../model/application-state.rules.ts';
 import { accountEnding, isSameAccount, readAccount } from '../model/bank-account.rules.ts';
+import { awaitsSiret } from '../model/beneficiary.rules.ts';
 import { accountInForce } from '../model/order.rules.ts';
 import { applicationSubject } from '../model/paths.rules.ts';
 import { accountWords } from '../payments/account.messages.ts';
@@ -72,6 +73,7 @@ export async function planAward(scene: StepScene, options: DocumentOptions): Pro
   const proposal = present(application.proposal, 'a proposed application has terms');
   const read = new FormReader<FundingRefusal>(form);
   if (form.text('seen') !== proposal.id) read.object(null, 'CHANGED_MEANWHILE');
+  if (awaitsSiret(application)) read.object(null, 'SIRET_AWAITED');
   const needsVote = call.rules.demands.includes('committee');
   const vote = needsVote ? await favourableVote({ db }, application, read) : null;
   for (const one of ceilingsPassed(application, proposal, await counted(), hand.today))

@@ -5,11 +5,12 @@ import { type CeilingRefusal, ceilingsPassed } from '../calls/ceilings.rules.ts'
 import { favourableVote } from '../committee/queries.ts';
 import { balancesOn } from '../ledger/entries.queries.ts';
 import type { Application } from '../model/application.rules.ts';
+import { awaitsSiret } from '../model/beneficiary.rules.ts';
 import type { voidVotes } from '../model/committee.rules.ts';
 
 // What an action would refuse whatever is typed in its form. Pages show the reason in place of the button.
 
-type AwardRefusal = 'NO_VOTE' | keyof typeof voidVotes | CeilingRefusal | 'OVER_ENVELOPE';
+type AwardRefusal = 'NO_VOTE' | 'SIRET_AWAITED' | keyof typeof voidVotes | CeilingRefusal | 'OVER_ENVELOPE';
 
 /** Why the proposed terms cannot be awarded today. */
 export async function awardObstacle(
@@ -21,6 +22,7 @@ export async function awardObstacle(
   const obstacles: Objection<AwardRefusal>[] = [];
   if (call.rules.demands.includes('committee'))
     await favourableVote(ctx, application, { object: (field, code) => obstacles.push({ field, code }) });
+  if (awaitsSiret(application)) obstacles.push({ field: null, code: 'SIRET_AWAITED' });
   obstacles.push(...ceilingsPassed(application, proposal, await countedWith(ctx, application), today));
   const { available } = (await balancesOn(ctx, [call.envelope.id], today))(call.envelope.id);
   if (proposal.cents > available)

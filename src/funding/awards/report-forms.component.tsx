@@ -6,7 +6,7 @@ import { answerTexts } from '#kit/questionnaire/answers.ts';
 import { type Filling, openFilling } from '#kit/questionnaire/filling.ts';
 import { fillingQuestion } from '#kit/questionnaire/filling-view.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
-import { unitFacts } from '#sirene/public.ts';
+import { siretFacts } from '#register/public.ts';
 import { receiptQuestion } from '../applications/abroad.component.tsx';
 import { costWords } from '../applications/costs.messages.ts';
 import { plannedCosts } from '../applications/costs.rules.ts';
@@ -28,7 +28,7 @@ export async function reportFilling(visit: Visit, { call, reports }: Application
   return openFilling(visit, {
     questionnaire,
     fileHint: stepWords.fileHint[visit.lang],
-    lookUp: (siret, lang) => unitFacts(visit.ctx, siret, lang),
+    lookUp: (siret) => siretFacts(visit, siret),
     ...(returned && {
       stored: answerTexts(returned.asked, returned.answers, visit.lang),
       storedUnder: returned.asked,

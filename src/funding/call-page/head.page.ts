@@ -1,9 +1,11 @@
 // What a grant call gives the heading that every call has.
+
 import { type CallHead, callPageWords, lateFilingWords, nextStepLink } from '#intake/parts.tsx';
 import { type CallLink, type CallTabPaths, nextStepOf } from '#intake/public.ts';
 import { decisionPath, juryPath, ownApplicant, scoringProgress } from '#jury/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
+import { isCompanyRole } from '#kit/context/viewer.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { deadlineFor } from '../applications/drafts.queries.ts';
 import { juryCallOf } from '../applications/jury.queries.ts';
@@ -26,6 +28,9 @@ async function applyLink(visit: Visit, call: Call): Promise<CallLink | null> {
   const mandates = applicantMandates(visit.viewer);
   const label = callWords.apply[visit.lang];
   if (callState(call, visit.ctx.now()) === 'open') {
+    // That address asks a company's people who applies, and leads them to the form.
+    if (visit.viewer.mandates.some((one) => isCompanyRole(one.role)))
+      return { label, path: `${callPath(call)}/inscription` };
     if (mandates.length > 0) return { label, path: `${callPath(call)}/demande` };
     return oversees(context, call.envelope) ? null : { label, path: `${callPath(call)}/inscription` };
   }

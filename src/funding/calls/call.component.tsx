@@ -117,7 +117,7 @@ export function preparationOf({ rules }: Call, lang: Lang, texts: RuleTexts = pa
     );
   }
   return [
-    w.prepareBasics,
+    rules.allowsFounders ? w.prepareFounder : w.prepareBasics,
     ...(rules.checklist.length > 0 ? [w.prepareChecks] : []),
     ...(rules.demands.includes('de_minimis') ? [w.prepareDeMinimis] : []),
     ...asked,

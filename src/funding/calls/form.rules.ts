@@ -86,6 +86,7 @@ export function readCall(
       description: read.said('description', 10_000),
     }),
     ...(read.has('contact') && { contact: read.text('contact') }),
+    ...(read.has('allowsFounders') && { allowsFounders: true as const }),
     questionnaire: withRows(read, held),
     instruments: instruments.filter((one) => read.has(one)),
     checklist: read.rows('check').map((row) => read.said(`${row}text`)),
@@ -138,6 +139,7 @@ export function callValues({
     values[`${name}En`] = en === fr ? '' : en;
   };
   setText('title', title);
+  if (rules.allowsFounders) values['allowsFounders'] = 'yes';
   if (rules.description) setText('description', rules.description);
   for (const name of [...rules.instruments, ...rules.demands]) values[name] = 'yes';
   for (const name of shareRules) values[name] = hundredthsText(rules[name]);

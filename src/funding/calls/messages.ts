@@ -49,6 +49,18 @@ export const callWords = {
     fr: 'Votre SIRET, une description du projet, son coût total et le montant demandé',
     en: 'Your SIRET, a description of the project, its total cost and the amount requested',
   },
+  allowsFounders: {
+    fr: 'Accepter les porteurs de projet sans entreprise',
+    en: 'Accept founders without a company',
+  },
+  allowsFoundersHint: {
+    fr: 'Ils déposent leur demande sans SIRET. L’aide n’est attribuée, et sa convention émise, qu’une fois le SIRET donné.',
+    en: 'They apply without a SIRET. The award is made, and its agreement issued, only once they have given it.',
+  },
+  prepareFounder: {
+    fr: 'Une description du projet, son coût total et le montant demandé. Si l’entreprise n’est pas encore créée, son SIRET sera demandé avant l’attribution',
+    en: 'A description of the project, its total cost and the amount requested. If the company does not exist yet, its SIRET is asked for before the award',
+  },
   prepareChecks: {
     fr: 'Une explication pour chaque condition d’éligibilité',
     en: 'An explanation for each eligibility condition',

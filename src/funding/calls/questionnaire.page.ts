@@ -5,7 +5,7 @@ import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { CopySource } from '#kit/questionnaire/editor/owner.ts';
 import { questionnaireEditor } from '#kit/questionnaire/editor/screens.tsx';
-import { unitFacts } from '#sirene/public.ts';
+import { siretFacts } from '#register/public.ts';
 import { fundingCrumb } from '../core/layout.component.tsx';
 import { fundingRefusals } from '../core/refusals.messages.ts';
 import { publishedCalls } from '../ledger/envelopes.queries.ts';
@@ -45,11 +45,12 @@ const ofDraft = questionnaireEditor({
       questionnaire: draft.questionnaire,
       ownFields: ownFieldsOf(draft.call.rules),
       hasJury: true,
+      hasCompanies: true,
     };
   },
   save: (visit, { draft }, sent, edit) => editDraftQuestionnaire(actionContextOf(visit), draft, sent, edit),
   sources: (visit, { draft }) => otherCalls(visit, draft.id),
-  lookUp: ({ ctx, lang }, siret) => unitFacts(ctx, siret, lang),
+  lookUp: siretFacts,
 });
 
 const ofPublishedCall = questionnaireEditor({
@@ -66,11 +67,12 @@ const ofPublishedCall = questionnaireEditor({
       published: questionnaireOf(call.rules),
       ownFields: ownFieldsOf(call.rules),
       hasJury: true,
+      hasCompanies: true,
     };
   },
   save: (visit, { call }, sent, edit) => editQuestionnaire(actionContextOf(visit), call, sent, edit),
   sources: (visit, { call }) => otherCalls(visit, call.id),
-  lookUp: ({ ctx, lang }, siret) => unitFacts(ctx, siret, lang),
+  lookUp: siretFacts,
   publication: {
     form: ({ lang }) => {
       const w = inLang(callWords, lang);

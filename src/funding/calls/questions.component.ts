@@ -26,6 +26,7 @@ export function callQuestions(lang: Lang): Question[] {
       hint: closingWords.hourHint[lang],
       optional: true,
     },
+    { kind: 'tick', name: 'allowsFounders', label: w.allowsFounders, hint: w.allowsFoundersHint },
     { kind: 'group', name: 'instruments', label: w.instruments, questions: ticks(instrumentNames) },
     {
       kind: 'rows',

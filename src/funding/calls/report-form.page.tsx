@@ -3,7 +3,7 @@ import { byField, declareForm } from '#kit/forms/declare-form.tsx';
 import type { ActScreens } from '#kit/http/route-line.ts';
 import { emptyQuestionnaire } from '#kit/questionnaire/definition.ts';
 import { questionnaireEditor } from '#kit/questionnaire/editor/screens.tsx';
-import { unitFacts } from '#sirene/public.ts';
+import { siretFacts } from '#register/public.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
 import { publishedCalls } from '../ledger/envelopes.queries.ts';
 import type { Call } from '../model/call.rules.ts';
@@ -67,7 +67,7 @@ const editor = questionnaireEditor({
         ? [{ id, name: title[visit.lang], questionnaire: reportForm.questionnaire }]
         : [],
     ),
-  lookUp: ({ ctx, lang }, siret) => unitFacts(ctx, siret, lang),
+  lookUp: siretFacts,
 });
 
 /** /financements/appels/:slug/rapport */

@@ -59,6 +59,10 @@ export const documentRuleTexts = {
       fr: 'Votre SIRET, une description du projet, son coût total et le montant demandé',
       en: 'Your SIRET, a description of the project, its total cost and the amount requested',
     },
+    prepareFounder: {
+      fr: 'Une description du projet, son coût total et le montant demandé. Si l’entreprise n’est pas encore créée, son SIRET sera demandé avant l’attribution',
+      en: 'A description of the project, its total cost and the amount requested. If the company does not exist yet, its SIRET is asked for before the award',
+    },
     prepareChecks: {
       fr: 'Une explication pour chaque condition d’éligibilité',
       en: 'An explanation for each eligibility condition',

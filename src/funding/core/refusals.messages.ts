@@ -95,6 +95,14 @@ export const fundingRefusals = {
     en: 'This budget already has payment orders, so its IBAN cannot be changed.',
   },
   ...siretRefusals,
+  SIRET_AWAITED: {
+    fr: 'Le demandeur n’a pas encore donné son SIRET. Sans lui, l’aide ne peut pas être attribuée ni sa convention émise.',
+    en: 'The applicant has not given a SIRET yet. Without it, the award cannot be made and its agreement cannot be issued.',
+  },
+  COMPANY_EXISTS: {
+    fr: 'Vous avez saisi un SIRET ou une immatriculation. Décochez cette case, ou effacez-les.',
+    en: 'You have entered a SIRET or a registration number. Untick this box, or clear them.',
+  },
   SIRET_AND_COUNTRY: {
     fr: 'Saisissez soit un SIRET, soit un pays et un numéro d’immatriculation.',
     en: 'Enter either a SIRET, or a country and a registration number.',

@@ -8,7 +8,7 @@ import type { Reading } from '../applications/list.component.tsx';
 import { countedWith } from '../applications/queries.ts';
 import { deMinimisCount, deMinimisOn } from '../calls/ceilings.rules.ts';
 import { type Application, isAward } from '../model/application.rules.ts';
-import { legalUnitOf } from '../model/beneficiary.rules.ts';
+import { awaitsSiret, legalUnitOf } from '../model/beneficiary.rules.ts';
 import { faceValue, grantEquivalent, hasGrantEquivalent, isCounted } from '../model/de-minimis.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
 import { mayTake, withAnyMandate } from '../model/rights.rules.ts';
@@ -28,6 +28,8 @@ export async function countNotice({
   reader,
 }: Omit<Reading, 'pieces'>): Promise<VNode | null> {
   if (reader !== 'overseer' || !isCounted(application)) return null;
+  // Without a SIRET, the total is not known.
+  if (awaitsSiret(application)) return null;
   const { lang } = visit;
   const w = inLang(countWords, lang);
   const context = actionContextOf(visit);

@@ -21,8 +21,9 @@ import { FormReader } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { afterFiling, missingFiles } from '#kit/questionnaire/files.ts';
+import { proposeApplicant } from '#register/writes.ts';
 import { attachedFiles } from '../applications/drafts.queries.ts';
-import { endsTerms, filedRequest, mayCorrect } from '../applications/forms.rules.ts';
+import { endsTerms, filedRequest, mayCorrect, owesSiret } from '../applications/forms.rules.ts';
 import { type News, tell } from '../applications/notify.actions.ts';
 import { applicationsById } from '../applications/queries.ts';
 import { ownFieldsOf } from '../calls/own-fields.messages.ts';
@@ -192,6 +193,38 @@ export async function answerRequest(hand: ActionContext, seen: Application, sent
   });
 }
 
+/** A founder's first SIRET also proposes the link to a listed company, as a sign-up's does. */
+async function addVersion(
+  tx: Tx,
+  { viewer }: ActionContext,
+  application: Application,
+  request: Request,
+  at: Date,
+): Promise<{ readonly version: number; readonly lapsedTerms: number | undefined }> {
+  const [previous, content] = [storedStatements(application), storedStatements(request)];
+  const version = application.version + 1;
+  const lapsedTerms = endsTerms(application, request) ? application.proposal?.version : undefined;
+  await tx
+    .withTables<FundingTables>()
+    .insertInto('funding.application_version')
+    .values({
+      application_id: application.id,
+      version,
+      previous: JSON.stringify(previous),
+      content: JSON.stringify({ ...content, legalUnit: legalUnitOf(request), lapsedTerms }),
+      at,
+    })
+    .execute();
+  const { siret } = request;
+  if (owesSiret(application) && siret && viewer.personId)
+    await proposeApplicant(
+      tx,
+      { organisationId: application.organisationId, personId: viewer.personId, siret },
+      at,
+    );
+  return { version, lapsedTerms };
+}
+
 /** Adds a version of the application, which answers the open requests for a correction. */
 export function correctApplication(
   hand: ActionContext,
@@ -205,21 +238,9 @@ export function correctApplication(
     const { call } = application;
     const missing = missingFiles(filedRequest(call, sent.values), ownFieldsOf(call.rules), files, lang);
     if (missing.length > 0) return refuse(...missing);
-    const [previous, content] = [storedStatements(application), storedStatements(sent.values)];
-    if (isDeepStrictEqual(previous, content)) return refuse({ field: null, code: 'NOTHING_CHANGED' });
-    const version = application.version + 1;
-    const lapsedTerms = endsTerms(application, sent.values) ? application.proposal?.version : undefined;
-    await tx
-      .withTables<FundingTables>()
-      .insertInto('funding.application_version')
-      .values({
-        application_id: seen.id,
-        version,
-        previous: JSON.stringify(previous),
-        content: JSON.stringify({ ...content, legalUnit: legalUnitOf(sent.values), lapsedTerms }),
-        at,
-      })
-      .execute();
+    if (isDeepStrictEqual(storedStatements(application), storedStatements(sent.values)))
+      return refuse({ field: null, code: 'NOTHING_CHANGED' });
+    const { version, lapsedTerms } = await addVersion(tx, hand, application, sent.values, at);
     for (const { id } of requests.filter((one) => one.reason === 'incorrect' && one.state !== 'resolved')) {
       await addTurn(tx, at, hand.viewer, id, { kind: 'corrected', said: '', version });
       await turnRequest(tx, id, 'answered');
@@ -229,6 +250,25 @@ export function correctApplication(
       subject: 'corrected',
       says: exchangeMails[lapsedTerms ? 'termsLapsed' : 'corrected'],
     });
+  });
+}
+
+export type NewCompany = Required<Pick<Request, 'beneficiary' | 'deMinimisCents' | 'linkedSirens'>> & {
+  readonly siret: string;
+};
+
+/** A founder names the company that now exists. The rest of the application, and any proposed terms, stay. */
+export function giveSiret(hand: ActionContext, seen: Application, sent: Submitted<NewCompany>): Answer {
+  return exchange(hand, 'applicant', seen, sent, async ({ tx, at, application }) => {
+    if (!owesSiret(application)) return refuse({ field: null, code: 'CHANGED_MEANWHILE' });
+    await addVersion(
+      tx,
+      hand,
+      application,
+      { ...application, ...sent.values, country: null, registration: null },
+      at,
+    );
+    return ok({ event: 'application.corrected', subject: 'corrected', says: exchangeMails.corrected });
   });
 }
 

@@ -29,7 +29,7 @@ interface OwnApplication {
   readonly files: readonly Piece[];
 }
 
-async function ownApplication(visit: Visit): Promise<OwnApplication> {
+export async function ownApplication(visit: Visit): Promise<OwnApplication> {
   const hand = actionContextOf(visit);
   const application = found(await findApplication(hand, visit.params['id']));
   stopUnlessSide(hand, application, 'applicant');
@@ -82,7 +82,13 @@ export const correctionForm = fieldScreens<Correcting, string, unknown, FormFiel
   revise: ({ filling }) => filling.revision,
   fields: (visit, { application, filling }) => {
     const { today } = actionContextOf(visit);
-    const request = requestField(application.call, { lang: visit.lang, today, filling, filed: application });
+    const request = requestField(application.call, {
+      lang: visit.lang,
+      today,
+      organisationId: application.organisationId,
+      filling,
+      filed: application,
+    });
     const isOpen = ask
       .fixed(null)
       .check(() => !mayCorrect(application, visit.ctx.now()) && { field: null, code: 'NO_CORRECTION_ASKED' });

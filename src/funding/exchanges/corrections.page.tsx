@@ -22,7 +22,8 @@ export function Corrections({
 }: Pick<Reading, 'visit' | 'application'> & { readonly corrections: readonly Correction[] }): VNode | null {
   if (corrections.length === 0) return null;
   const { lang } = visit;
-  const statements = requestField(application.call, { lang, today: application.filedOn, filling: null });
+  const { call, filedOn: today, organisationId } = application;
+  const statements = requestField(call, { lang, today, organisationId, filling: null });
   const questions = statements.parts.questions('', lang);
   return (
     <section id="corrections" class="stack">

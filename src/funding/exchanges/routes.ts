@@ -1,9 +1,10 @@
 import type { Route } from '#kit/http/route.ts';
 import { at, form, those } from '#kit/http/route-line.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
-import { correctionForm, postLaterDocuments } from './correction.page.tsx';
+import { postLaterDocuments } from './correction.page.tsx';
 import { postAnswer, postClosing, postRepetition, postRequest, showExchanges } from './exchanges.page.tsx';
 import { downloadReceipt } from './receipt.page.ts';
+import { correctionOrSiretScreens } from './siret.page.ts';
 
 const concerned = those(fundingPermissions, 'applications.list');
 const manager = those(fundingPermissions, 'envelope.manage');
@@ -17,6 +18,6 @@ export const exchangeRoutes: readonly Route[] = [
   at('POST', `${base}/echanges/:request`, manager, postRepetition),
   at('POST', `${base}/echanges/:request/cloture`, manager, postClosing),
   at('POST', `${base}/echanges/:request/reponse`, applicant, postAnswer, { upload: true }),
-  ...form(`${base}/correction`, applicant, correctionForm),
+  ...form(`${base}/correction`, applicant, correctionOrSiretScreens),
   at('POST', `${base}/correction/pieces`, applicant, postLaterDocuments, { upload: true }),
 ];

@@ -40,6 +40,17 @@ export function identityByName(name: string): Identity {
   return { siret: null, country: 'FR', registration: sha256(plainWords(name)).slice(0, 12) };
 }
 
+const founderPrefix = 'founder';
+
+/** For a founder whose company does not exist yet. It is counted with no other applicant, and is never awarded anything. */
+export function founderIdentity(organisationId: string): Identity {
+  return { siret: null, country: 'FR', registration: founderPrefix + organisationId.replaceAll('-', '') };
+}
+
+export function awaitsSiret({ country, registration }: Partial<Identity>): boolean {
+  return country === 'FR' && registration?.startsWith(founderPrefix) === true;
+}
+
 export function isKnownByName({ country }: Pick<Identity, 'country'>): boolean {
   return country === 'FR';
 }

@@ -69,6 +69,8 @@ export interface CallRules {
   /** In Markdown. This field and those below are absent from a call that has none. */
   readonly description?: Said;
   readonly contact?: string;
+  /** A founder may apply before the company exists, and gives its SIRET before the award. */
+  readonly allowsFounders?: true;
   /** The closing hour on its last day. Read it with `closingOf`. */
   readonly closesAt?: string;
   readonly schedule?: readonly ScheduleLine[];

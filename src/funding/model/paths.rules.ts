@@ -20,6 +20,7 @@ export const callPath = ({ slug }: { readonly slug: string }) => `${callsPath}/$
 export const applicationPath = (id: string) => `${applicationsPath}/${id}`;
 export const exchangesPath = (id: string): string => `${applicationPath(id)}/echanges`;
 export const draftPath = (id: string): string => `${fundingPath}/brouillons/${id}`;
+export const giveSiretPath = (id: string): string => `${applicationPath(id)}/correction?objet=siret`;
 export const signUpLinksPath = `${fundingPath}/inscriptions`;
 
 type Slugged = { readonly slug: string };

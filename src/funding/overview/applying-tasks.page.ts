@@ -5,11 +5,13 @@ import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Task } from '#kit/http/workspace.ts';
 import { filingWords } from '../applications/drafts.messages.ts';
 import { draftsOf } from '../applications/drafts.queries.ts';
+import { owesSiret } from '../applications/forms.rules.ts';
+import { founderWords } from '../applications/founder.messages.ts';
 import { callWords } from '../calls/messages.ts';
 import { type Application, presentName } from '../model/application.rules.ts';
 import { takesRequests } from '../model/application-state.rules.ts';
 import { type Call, callState } from '../model/call.rules.ts';
-import { applyPath, callPath, callSubject, exchangesPath } from '../model/paths.rules.ts';
+import { applyPath, callPath, callSubject, exchangesPath, giveSiretPath } from '../model/paths.rules.ts';
 import { manages, mayQuestion } from '../model/rights.rules.ts';
 
 function labelOf(what: Said, about: Said): Said {
@@ -27,7 +29,12 @@ function requestTasks(applications: readonly Application[], state: 'asked' | 'an
 }
 
 export function applicantRequestTasks(filed: readonly Application[]): Task[] {
-  return requestTasks(filed, 'asked', filingWords.answer);
+  const sirets = filed.filter(owesSiret).map(({ id, title }) => ({
+    path: giveSiretPath(id),
+    label: labelOf(founderWords.giveSiret, { fr: title, en: title }),
+    due: null,
+  }));
+  return [...requestTasks(filed, 'asked', filingWords.answer), ...sirets];
 }
 
 /**

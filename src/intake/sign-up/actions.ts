@@ -2,15 +2,18 @@ import { sql } from 'kysely';
 import { runAction } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
 import type { Lang } from '#kit/base/i18n.ts';
-import { ok, type Result } from '#kit/base/result.ts';
+import { newId } from '#kit/base/ids.ts';
+import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Submitted } from '#kit/fields/submitted.ts';
 import type { Objection } from '#kit/http/objection.ts';
-import { everybody } from '#kit/http/route-line.ts';
+import { everybody, hidden } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { isDemoAddress } from '#people/public.ts';
 import { openSession } from '#people/writes.ts';
+import { type CompanyVisit, companyPermissions } from '#register/public.ts';
+import { openCompanyApplicant } from '#register/writes.ts';
 import { admit, planAdmission, takeSignUp } from './admission.writes.ts';
 import { signUpMail } from './messages.ts';
 import { requestSignUp } from './request.writes.ts';
@@ -20,6 +23,7 @@ import {
   type NewSignUp,
   type SignUp,
   type SignUpCall,
+  signUpSubject,
 } from './rules.ts';
 
 /** Answers whether the manager must confirm the sign-up. */
@@ -30,6 +34,24 @@ export function askForAccount(
   sent: Submitted<NewSignUp>,
 ): Promise<Result<boolean, Objection>> {
   return requestSignUp(hand, site, { call, mail: signUpMail }, sent);
+}
+
+/** In place of a sign-up, for one of a company's people. Answers the organisation from which they apply. */
+export function applyAsCompany(
+  { ctx, viewer, company }: CompanyVisit,
+  call: SignUpCall,
+): Promise<Result<string, Objection>> {
+  const at = ctx.now();
+  const grantedBy = present(viewer.acting, 'a company’s person has a mandate').id;
+  return runAction<string, Objection>(ctx, {
+    allowed: hidden(companyPermissions, 'company.read'),
+    once: null,
+    events: { event: 'sign_up.confirmed', subject: signUpSubject(call, newId(at)) },
+    work: async (tx) =>
+      call.closed
+        ? refuse({ field: null, code: 'CALL_NOT_OPEN' })
+        : ok(await openCompanyApplicant(tx, company, { at, grantedBy })),
+  });
 }
 
 export interface Confirmed {

@@ -22,13 +22,18 @@ export function organisationField(
   return ask.text(label, { ...look, max: nameMax });
 }
 
-const siretField: FormField<string> = ask
-  .text('SIRET')
-  .codes({ REQUIRED: 'SIRET_REQUIRED' })
-  .map(identifierDigits)
-  .check(siretFault);
+function siretField({ applicant, allowsFounders }: SignUpCall): FormField<string | null> {
+  if (!applicant.asksSiret) return ask.fixed(null);
+  const siret = ask
+    .text('SIRET', allowsFounders ? { hint: w.founderHint } : {})
+    .codes({ REQUIRED: 'SIRET_REQUIRED' })
+    .map(identifierDigits)
+    .check(siretFault);
+  return allowsFounders ? siret.optional() : siret;
+}
 
-export function signUpFields({ ctx }: Visit, { applicant, closed }: SignUpCall): FormField<NewSignUp> {
+export function signUpFields({ ctx }: Visit, call: SignUpCall): FormField<NewSignUp> {
+  const { applicant, closed } = call;
   return ask
     .group<NewSignUp>({
       name: ask.text(w.yourName, { max: nameMax, autocomplete: 'name' }),
@@ -36,7 +41,7 @@ export function signUpFields({ ctx }: Visit, { applicant, closed }: SignUpCall):
       organisation: organisationField(applicant.label, { autocomplete: 'organization' }).check(
         async (name) => (await applicant.isNameTaken?.(ctx, name)) && 'NAME_TAKEN',
       ),
-      siret: applicant.asksSiret ? siretField : ask.fixed(null),
+      siret: siretField(call),
     })
     .check(() => closed && 'CALL_NOT_OPEN');
 }

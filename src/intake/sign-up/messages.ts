@@ -7,6 +7,20 @@ export const signUpWords = {
     en: 'With an account, you can prepare your application at your own pace, then track its progress.',
   },
   haveAccount: { fr: 'J’ai déjà un compte : me connecter', en: 'I already have an account: sign in' },
+  founderHint: {
+    fr: 'Laissez-le vide si votre entreprise n’est pas encore créée, et donnez le nom du projet comme raison sociale.',
+    en: 'Leave it blank if your company does not exist yet, and give the project’s name as the legal name.',
+  },
+  whoApplies: { fr: 'Qui candidate ?', en: 'Who is applying?' },
+  whoAppliesLead: {
+    fr: 'Votre compte suffit. Le formulaire reprend ce que le site sait déjà de votre entreprise.',
+    en: 'Your account is all you need. The form starts with what the site already knows about your company.',
+  },
+  applyFor: {
+    fr: (name: string): string => `Candidater pour ${name}`,
+    en: (name: string): string => `Apply for ${name}`,
+  },
+  otherOrganisation: { fr: 'Inscrire une autre structure', en: 'Sign up another organisation' },
   yourName: { fr: 'Votre nom', en: 'Your name' },
   checkMail: { fr: 'Consultez votre messagerie', en: 'Check your e-mail' },
   checkMailText: {

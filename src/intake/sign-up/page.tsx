@@ -19,7 +19,7 @@ import { signUpRefusals as refusals, signUpWords } from './messages.ts';
 import { contactOf } from './queries.ts';
 import type { CallContact, NewSignUp, SignUp, SignUpCall, SignUpKind } from './rules.ts';
 
-function crumbsOf({ list, path, title }: SignUpCall, lang: Lang): Crumb[] {
+export function crumbsOf({ list, path, title }: SignUpCall, lang: Lang): Crumb[] {
   return [
     { path: list.path, label: list.label[lang] },
     { path, label: title[lang] },

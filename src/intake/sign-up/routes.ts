@@ -1,13 +1,14 @@
 import type { Route } from '#kit/http/route.ts';
 import { at, everybody, form } from '#kit/http/route-line.ts';
-import { confirmationScreens, signUpScreens } from './page.tsx';
+import { signUpOrCompanyScreens } from './company.page.tsx';
+import { confirmationScreens } from './page.tsx';
 import { type SignUpKind, signUpLinksPath } from './rules.ts';
 
 /** Each kind's sign-up form, and the mailed links: at the shared address, and at those that `otherLinksPaths` names. */
 export function signUpRoutes(kinds: readonly SignUpKind[], otherLinksPaths: readonly string[]): Route[] {
   return [
     ...kinds.flatMap((kind) => {
-      const { show, post } = signUpScreens(kind);
+      const { show, post } = signUpOrCompanyScreens(kind);
       const path = `${kind.route}/inscription`;
       return [
         at('GET', path, everybody(), show),

@@ -67,6 +67,10 @@ export interface SignUpCall {
   /** Without `details` of its own, the call shows those of the organisation's letterhead. */
   readonly contact: CallContact & { readonly organisationId: string | null };
   readonly applicant: Applicant;
+  /** A founder whose company does not exist yet may leave the SIRET blank. */
+  readonly allowsFounders?: boolean;
+  /** Only for a call that companies answer: an applicant's form, to which a company's people go without a sign-up. */
+  formPath?(organisationId: string): string;
   /** Where its mailed links are, if not at `signUpLinksPath`. */
   readonly linksPath?: string;
   /** Creates the organisation with this id. Answers what else the journal must record. */

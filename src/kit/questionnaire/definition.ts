@@ -50,6 +50,17 @@ export type AnswerType = (typeof answerTypes)[number];
 export const unitFacts = ['name', 'address', 'town', 'activity', 'createdOn', 'headcount'] as const;
 export type UnitFact = (typeof unitFacts)[number];
 
+/** The fields of a company's page to which a question can be tied. */
+export const companyFields = [
+  'name',
+  'commune',
+  'website',
+  'active_from',
+  'summary_fr',
+  'summary_en',
+] as const;
+export type CompanyField = (typeof companyFields)[number];
+
 /** They compare the time from a date to the day of filing with a number of months. Only an eligibility rule has them. */
 export const ageOperators = ['age>=', 'age>', 'age<'] as const;
 export type AgeOperator = (typeof ageOperators)[number];
@@ -83,6 +94,7 @@ const question = z.object({
   max: z.string().optional(),
   maxLength: z.int().min(1).max(limits.answer).optional(),
   prefill: z.object({ from: key, fact: z.enum(unitFacts) }).optional(),
+  companyField: z.enum(companyFields).optional(),
 });
 
 const rows = z.object({

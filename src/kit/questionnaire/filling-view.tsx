@@ -273,6 +273,9 @@ function ItemView(props: ItemProps<Item>): VNode {
           {suggested && suggested === state.values[name] && <p class="field-hint">{w.prefilled}</p>}
         </div>
       )}
+      {item.kind === 'question' && item.companyField && filling.company && (
+        <p class="field-hint">{w.tiedToCompany}</p>
+      )}
       {filling.sources.some((one) => one.name === name) && (
         <SiretNote filling={filling} name={name} texts={state.values} />
       )}

@@ -16,6 +16,7 @@ import {
   type Texts,
   textsOf,
 } from './answers.ts';
+import { type CompanyTexts, tiedTexts } from './company-fields.ts';
 import type { OwnField } from './conditions.ts';
 import { budgetSides, limits, type Questionnaire } from './definition.ts';
 import { type Evaluation, evaluate } from './evaluate.ts';
@@ -32,6 +33,8 @@ export interface FillingSetup {
   readonly stored?: Texts;
   /** Shown where nothing is stored. */
   readonly suggested?: Texts;
+  /** Only for one of the company's own people: it fills in the tied questions of a draft. */
+  readonly company?: CompanyTexts | undefined;
   /** The versions under which the draft was saved and the posted form was drawn, if they may be earlier. */
   readonly storedUnder?: Questionnaire;
   readonly postedUnder?: Questionnaire;
@@ -93,7 +96,7 @@ export async function openFilling(visit: Visit, setup: FillingSetup): Promise<Fi
   const posted = hasRefusedForm(visit) ? null : await postedForm(visit);
   const typed = posted
     ? followVersion(postedUnder, questionnaire, textsOf(posted), lang)
-    : { ...setup.suggested, ...stored };
+    : { ...tiedTexts(questionnaire, setup.company ?? {}, lang), ...setup.suggested, ...stored };
   const found = setup.lookUp
     ? await prefill(sources, typed, setup.lookUp, lang)
     : { filled: {}, suggested: {}, unknown: [] };

@@ -1,5 +1,5 @@
 import type { Said } from '../base/i18n.ts';
-import type { AnswerType, BudgetSide, Item, Test, UnitFact } from './definition.ts';
+import type { AnswerType, BudgetSide, CompanyField, Item, Test, UnitFact } from './definition.ts';
 
 export const typeNames = {
   text: { fr: 'Texte court', en: 'Short text' },
@@ -28,6 +28,15 @@ export const kindNames = {
   rows: { fr: 'Tableau', en: 'Table' },
   budget: { fr: 'Budget', en: 'Budget' },
 } as const satisfies Record<Item['kind'], Said>;
+
+export const companyFieldNames = {
+  name: { fr: 'Nom', en: 'Name' },
+  commune: { fr: 'Commune', en: 'Town' },
+  website: { fr: 'Site web', en: 'Website' },
+  active_from: { fr: 'Début d’activité', en: 'Active from' },
+  summary_fr: { fr: 'Présentation en français', en: 'Pitch in French' },
+  summary_en: { fr: 'Présentation en anglais', en: 'Pitch in English' },
+} as const satisfies Record<CompanyField, Said>;
 
 export const factNames = {
   name: { fr: 'Raison sociale', en: 'Legal name' },
@@ -98,6 +107,7 @@ export const summaryWords = {
   required: { fr: 'obligatoire', en: 'required' },
   optional: { fr: 'facultatif', en: 'optional' },
   choices: { fr: 'Choix', en: 'Choices' },
+  companyField: { fr: 'Lié à la fiche de l’entreprise', en: 'Tied to the company’s page' },
   prefilled: { fr: 'Prérempli d’après le SIRET', en: 'Filled in from the SIRET' },
   hiddenFromJury: { fr: 'Masqué au jury.', en: 'Hidden from the jury.' },
   readByJury: { fr: 'Visible par le jury.', en: 'Visible to the jury.' },
@@ -160,9 +170,14 @@ export const fillingWords = {
     fr: (names: string) => `Prérempli d’après ce SIRET : ${names}. Corrigez si besoin.`,
     en: (names: string) => `Filled in from this SIRET: ${names}. Make any corrections needed.`,
   },
+  tiedToCompany: {
+    fr: 'Cette réponse reprend la page de votre entreprise. Si vous la changez, elle sera proposée à l’équipe du territoire pour cette page, lors du dépôt.',
+    en: 'This answer comes from your company’s page. If you change it, it is proposed to the territory’s team for that page when you submit.',
+  },
+  // The same for a number that is not known and for one that is not public.
   unknownSiret: {
-    fr: 'Ce site n’a pas d’informations sur ce SIRET. Il est conservé : remplissez vous-même les autres champs.',
-    en: 'This site has no details for this SIRET. It will be kept. Fill in the other fields yourself.',
+    fr: 'Rien n’a été prérempli d’après ce SIRET. Il est conservé : remplissez vous-même les autres champs.',
+    en: 'Nothing was filled in from this SIRET. It will be kept. Fill in the other fields yourself.',
   },
   row: { fr: (rank: number) => `Ligne ${rank}`, en: (rank: number) => `Row ${rank}` },
   addRow: { fr: 'Ajouter une ligne', en: 'Add a row' },

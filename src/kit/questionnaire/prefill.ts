@@ -77,7 +77,8 @@ export async function prefill(
   return { filled, suggested, unknown };
 }
 
-function textFor(field: Field, fact: string | null | undefined, lang: Lang): string {
+/** Blank for a fact that the field cannot hold. */
+export function textFor(field: Field, fact: string | null | undefined, lang: Lang): string {
   const read = field.parseAnswer(fact ?? '', lang);
   return read.ok ? formValue(field, read.value, lang) : '';
 }

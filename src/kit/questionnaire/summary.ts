@@ -16,7 +16,15 @@ import {
   type QuestionItem,
   type Questionnaire,
 } from './definition.ts';
-import { checkNames, factNames, fillingWords, kindNames, summaryWords, typeNames } from './messages.ts';
+import {
+  checkNames,
+  companyFieldNames,
+  factNames,
+  fillingWords,
+  kindNames,
+  summaryWords,
+  typeNames,
+} from './messages.ts';
 import { hasHiddenType } from './reading/for-jury.ts';
 
 /** Null where a version does not have it. */
@@ -67,6 +75,7 @@ export function itemDetails(item: Item, fields: readonly Field[], lang: Lang): s
           item.choices ? w.named(w.choices, listed(item.choices, lang)) : '',
           boundsText(item, lang),
           item.prefill ? w.named(w.prefilled, factNames[item.prefill.fact][lang]) : '',
+          item.companyField ? w.named(w.companyField, companyFieldNames[item.companyField][lang]) : '',
         ]
       : []),
     ...(item.kind === 'budget' ? budgetDetails(item, lang) : []),

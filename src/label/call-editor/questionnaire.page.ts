@@ -3,7 +3,7 @@ import type { Json } from '#kit/formats/canonical-json.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import type { ActScreens } from '#kit/http/route-line.ts';
 import { questionnaireEditor } from '#kit/questionnaire/editor/screens.tsx';
-import { unitFacts } from '#sirene/public.ts';
+import { siretFacts } from '#register/public.ts';
 import { draftCallWords } from '../calls/editor.messages.ts';
 import { listCalls } from '../calls/queries.ts';
 import { questionnaireWords } from '../core/questionnaire.messages.ts';
@@ -50,5 +50,5 @@ export const questionnaireScreens: ActScreens = questionnaireEditor({
     (await listCalls(ctx)).flatMap(({ id, name, content: { questionnaire } }) =>
       questionnaire ? [{ id, name: name[lang], questionnaire }] : [],
     ),
-  lookUp: ({ ctx, lang }, siret) => unitFacts(ctx, siret, lang),
+  lookUp: siretFacts,
 });

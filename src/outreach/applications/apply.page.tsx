@@ -2,7 +2,7 @@
 
 import type { Piece } from '#evidence/public.ts';
 import { documentWords, draftFilesField } from '#intake/parts.tsx';
-import { closingSentence, documentFiles } from '#intake/public.ts';
+import { closingSentence, documentFiles, knownIdentity } from '#intake/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { ok, type Result } from '#kit/base/result.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
@@ -20,11 +20,12 @@ import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { type Answers, answerTexts, type Texts } from '#kit/questionnaire/answers.ts';
 import { attachmentRefusals } from '#kit/questionnaire/attachments.messages.ts';
+import { tiedAnswers } from '#kit/questionnaire/company-fields.ts';
 import { filesIn, slotOf } from '#kit/questionnaire/files.ts';
 import { type Attachments, type FillingSetup, openFilling } from '#kit/questionnaire/filling.ts';
 import { FillingNotices } from '#kit/questionnaire/filling-view.tsx';
 import { type ChosenFiles, questionnaireField } from '#kit/questionnaire/form-fields.ts';
-import { unitFacts } from '#sirene/public.ts';
+import { type CompanyVisit, changedAnswers, siretFacts } from '#register/public.ts';
 import { callCrumbs, visibleCall } from '../calls/access.page.ts';
 import { type Application, isInPlay } from '../calls/application.rules.ts';
 import {
@@ -49,7 +50,7 @@ import { filesPath, versionToFill, whyNotFiled } from './rules.ts';
 const all = { ...callWords, ...applicationWords };
 
 export function fillingSetup(
-  { ctx, lang }: Visit,
+  visit: Visit,
   call: CallWithQuestions,
   application: Application | null,
   files: readonly Piece[],
@@ -63,7 +64,7 @@ export function fillingSetup(
         : {
             name: application.name,
             siret: application.siret ?? '',
-            ...answerTexts(under, application.answers, lang),
+            ...answerTexts(under, application.answers, visit.lang),
           }),
       ...(application.organisationId === null && {
         contact: application.contactEmail ?? application.draft['contact'] ?? '',
@@ -74,7 +75,7 @@ export function fillingSetup(
     ownFields,
     ...(stored && under && { stored, storedUnder: under, isFiled }),
     ...(isFiled && application?.filedAt && { filedOn: civilDay(application.filedAt) }),
-    lookUp: (siret) => unitFacts(ctx, siret, lang),
+    lookUp: (siret) => siretFacts(visit, siret),
     files: (key) => filesIn(files, slotOf(key)),
   };
 }
@@ -82,6 +83,8 @@ export function fillingSetup(
 interface Applying extends Entry {
   readonly closed: ReturnType<typeof whyNotFiled>;
   readonly files: readonly Piece[];
+  /** Only for one of the company's own people, until the application is filed. */
+  readonly companyVisit: CompanyVisit | null;
   /** What a button that saves the draft does next. Null when the application is filed. */
   readonly saving: { readonly next: string; readonly question: string } | null;
 }
@@ -117,7 +120,7 @@ async function savingOf(visit: Visit): Promise<Applying['saving']> {
 }
 
 /** `dossier` names an application. Without it, `pour` names the organisation under whose mandate the person acts. */
-async function subjectOf(visit: Visit): Promise<Subject & { last?: Application | undefined }> {
+async function subjectOf(visit: Visit): Promise<Subject> {
   const id = await hiddenField(visit, 'dossier', 'dossier');
   const actingFor = await hiddenField(visit, 'pour', 'pour');
   if (id !== '') {
@@ -135,24 +138,26 @@ async function subjectOf(visit: Visit): Promise<Subject & { last?: Application |
   );
   const own = await applicationsOf(visit.ctx, [organisationId]);
   const application = own.find((one) => one.callId === call.id) ?? null;
-  return { call, application, organisationId, last: own.at(-1) };
+  return { call, application, organisationId };
 }
 
 async function load(visit: Visit): Promise<Applying> {
   const { ctx, viewer } = visit;
-  const { last, ...subject } = await subjectOf(visit);
+  const subject = await subjectOf(visit);
   const { call, application, organisationId } = subject;
   const version = versionToFill(call, application);
   const posted = Number(await hiddenField(visit, 'callVersion'));
   const files = application ? await filesOf(ctx, application) : [];
+  const known = organisationId && isDraft(subject) ? await knownIdentity(visit, organisationId) : null;
   const filling = await openFilling(visit, {
     ...fillingSetup(visit, call, application, files),
     attachments: attachmentsOf(visit, subject),
     ...(!isDraft(subject) && { attachNote: all.attachElsewhere[visit.lang] }),
     path: applyPath(call),
     postedUnder: call.versions[posted - 1] ?? questionsOf(call, version),
-    ...(organisationId && {
-      suggested: { name: last?.name ?? viewer.acting?.organisationName ?? '', siret: last?.siret ?? '' },
+    ...(known && {
+      suggested: { name: known.name ?? viewer.acting?.organisationName ?? '', siret: known.siret ?? '' },
+      company: known.company,
     }),
   });
   const asked = application ? await requestsOf(ctx, application.id) : [];
@@ -162,6 +167,7 @@ async function load(visit: Visit): Promise<Applying> {
     version,
     filling,
     files,
+    companyVisit: known?.companyVisit ?? null,
     saving: await savingOf(visit),
     closed: whyNotFiled(call, standing, asked, visit.ctx.now()),
   };
@@ -236,7 +242,14 @@ async function send(
   const { identity, answers, chosenFiles: files } = sent.values;
   const hand = actionContextOf(visit);
   if (identity && answers) {
-    const filed = await fileApplication(hand, applying, { ...sent, values: { ...identity, answers } });
+    const tied = tiedAnswers(filling.questionnaire, answers);
+    const correction = await changedAnswers(applying.companyVisit, identity.siret, tied);
+    const filed = await fileApplication(
+      hand,
+      applying,
+      { ...sent, values: { ...identity, answers } },
+      correction,
+    );
     return filed.ok ? ok(`${applicationPath(call, filed.value.id)}?fait=depot`) : filed;
   }
   const draft = { ...uncheckedDraft(visit, applying, filling.texts), ...(identity && { identity }), files };

@@ -1,4 +1,5 @@
 // Saving a draft, filing it and correcting it. One form does all three.
+
 import { isDeepStrictEqual } from 'node:util';
 import { sql } from 'kysely';
 import { attachChosenFiles, storeFiles } from '#intake/writes.ts';
@@ -19,6 +20,8 @@ import { found, Stop } from '#kit/http/stop.ts';
 import type { Texts } from '#kit/questionnaire/answers.ts';
 import type { Filling } from '#kit/questionnaire/filling.ts';
 import type { ChosenFiles } from '#kit/questionnaire/form-fields.ts';
+import type { OwnCorrection } from '#register/public.ts';
+import { proposeOwnCorrection } from '#register/writes.ts';
 import type { Done } from '../calls/actions.ts';
 import { type Application, type Filing, isInPlay, sirenOf } from '../calls/application.rules.ts';
 import { applicationSubject, type CallWithQuestions, manages, phaseOf } from '../calls/call.rules.ts';
@@ -150,6 +153,7 @@ export function fileApplication(
   hand: ActionContext,
   entry: Entry,
   { values, key }: Submitted<Identity & Pick<Filing, 'answers'>>,
+  correction: OwnCorrection | null,
 ): Done<Saved> {
   const { answers, ...identity } = values;
   // Waiting for the call's lock does not make it late.
@@ -194,7 +198,11 @@ export function fileApplication(
         : applicationMails.received[lang](name, number ?? 0, formatInstant(at, lang)),
     );
     const seats = filed.state === 'chosen' ? await updateSeats(hand.ctx, tx, call) : [];
-    return ok({ id, events: [applicationEvent(filed, isCorrection ? 'corrected' : 'filed'), ...seats] });
+    const proposed = await proposeOwnCorrection(tx, correction, at);
+    return ok({
+      id,
+      events: [applicationEvent(filed, isCorrection ? 'corrected' : 'filed'), ...seats, ...proposed],
+    });
   });
 }
 

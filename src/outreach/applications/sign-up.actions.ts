@@ -34,6 +34,7 @@ const applicant: Applicant = {
 };
 
 export function signUpCallOf(call: CallWithQuestions, at: Date): SignUpCall {
+  const formPath = (organisationId: string): string => `${applyPath(call)}?pour=${organisationId}`;
   return {
     key: callSubject(call),
     title: call.title,
@@ -56,7 +57,8 @@ export function signUpCallOf(call: CallWithQuestions, at: Date): SignUpCall {
       });
       return ok([]);
     },
-    landing: (_, organisationId) => `${applyPath(call)}?pour=${organisationId}`,
+    formPath,
+    landing: (_, organisationId) => formPath(organisationId),
   };
 }
 

@@ -18,7 +18,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import type { Questionnaire } from '#kit/questionnaire/definition.ts';
 import type { Editing, EditorOwner } from '#kit/questionnaire/editor/owner.ts';
 import { questionnaireEditor } from '#kit/questionnaire/editor/screens.tsx';
-import { unitFacts } from '#sirene/public.ts';
+import { siretFacts } from '#register/public.ts';
 import { outreachPermissions } from '../core/access.rules.ts';
 import { listMissions } from '../missions/queries.ts';
 import { callCrumbs, callsCrumb, managedCall } from './access.page.ts';
@@ -214,6 +214,7 @@ const editing: EditorOwner<Editing & { readonly call: PlaceCall }> = {
       ...(call.state !== 'draft' && { published: questionsOf(call) }),
       ownFields,
       hasJury: true,
+      hasCompanies: true,
     };
   },
   save: (visit, { call }, sent, edit) =>
@@ -224,7 +225,7 @@ const editing: EditorOwner<Editing & { readonly call: PlaceCall }> = {
       name: owner.id === call.owner.id ? title[lang] : `${title[lang]} (${owner.name})`,
       questionnaire,
     })),
-  lookUp: ({ ctx, lang }, siret) => unitFacts(ctx, siret, lang),
+  lookUp: siretFacts,
 };
 
 const draftEditor = questionnaireEditor(editing);

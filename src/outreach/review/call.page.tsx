@@ -5,7 +5,7 @@ import { type CallLink, type CallTabPaths, closingText, nextStepOf } from '#inta
 import { decisionPath, juryPath, scoringProgress } from '#jury/public.ts';
 import { inLang, untranslated } from '#kit/base/i18n.ts';
 import { isOffered } from '#kit/context/areas.ts';
-import { eachMandate, may } from '#kit/context/viewer.ts';
+import { eachMandate, isCompanyRole, may } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { firstParagraph, markdownHtml } from '#kit/formats/markdown.ts';
@@ -79,15 +79,19 @@ async function managerHead({ ctx, lang }: Visit, { call, chosen }: Steered): Pro
 async function applicantLinks(visit: Visit, call: PlaceCall): Promise<CallLink[]> {
   const w = inLang(reviewWords, visit.lang);
   const own = (await ownApplications(visit)).filter((one) => one.callId === call.id);
-  if (own.length > 0)
-    return own.map((one) => {
-      const label = one.state === 'draft' ? w.resume : w.seeOwn;
-      return {
-        path: ownPath(call, one),
-        label: own.length > 1 ? `${label} (${presentName(one)})` : label,
-      };
-    });
-  if (phaseOf(call, visit.ctx.now()) !== 'open') return [];
+  const links = own.map((one) => {
+    const label = one.state === 'draft' ? w.resume : w.seeOwn;
+    return {
+      path: ownPath(call, one),
+      label: own.length > 1 ? `${label} (${presentName(one)})` : label,
+    };
+  });
+  if (phaseOf(call, visit.ctx.now()) !== 'open') return links;
+  // That address asks a company's people who applies, and leads them to the form.
+  const companies = visit.viewer.mandates.filter((one) => isCompanyRole(one.role));
+  if (companies.length > own.length)
+    return [...links, { path: `${callPath(call)}/inscription`, label: w.signUp }];
+  if (own.length > 0) return links;
   const hasAccount = eachMandate(visit.viewer).some(
     (one) => may(one, outreachPermissions, 'call.apply') && one.acting?.organisationId !== call.owner.id,
   );

@@ -1,4 +1,5 @@
 // Which company a request is about, and under which mandate.
+
 import { addressIn } from '#kit/base/i18n.ts';
 import { scopedPath } from '#kit/context/scope.ts';
 import { eachMandate, may, type Viewer } from '#kit/context/viewer.ts';
@@ -13,6 +14,7 @@ import {
   companyPermissions,
   type ListedCompany,
 } from './company.rules.ts';
+import { readPeople } from './people.queries.ts';
 
 /**
  * The request for the reader's company: the one that `?entreprise=` names, else that of their preferred mandate, else the first.
@@ -31,6 +33,31 @@ export async function companyVisit(visit: Visit): Promise<CompanyVisit> {
 export async function companyVisits(visit: Visit): Promise<CompanyVisit[]> {
   const all = await companiesOf(visit.ctx, visit.viewer);
   return Promise.all(all.map((company) => visitFor(visit, company, all)));
+}
+
+/** The company that this applicant organisation is, if the reader is one of its people. */
+export async function applyingCompany(visit: Visit, organisationId: string): Promise<CompanyVisit | null> {
+  const all = await companyVisits(visit);
+  return all.find(({ company }) => company.reader.applicantIds.includes(organisationId)) ?? null;
+}
+
+export interface OwnDetails {
+  /** Blank if nobody entered it. */
+  readonly name: string;
+  readonly email: string;
+  /** Null for somebody of several companies. */
+  readonly organisation: string | null;
+}
+
+/** What a public form fills in for one of a company's people. With `actorId`, only for that company's. */
+export async function ownDetails(visit: Visit, actorId?: string): Promise<OwnDetails | null> {
+  const all = await companyVisits(visit);
+  const [first, ...others] = all.filter(({ company }) => !actorId || company.ids.includes(actorId));
+  if (!first) return null;
+  const { ctx, company } = first;
+  const { email } = company.reader;
+  const self = (await readPeople(ctx, [company])).get(company.id)?.find((one) => one.email === email);
+  return { name: self?.name ?? '', email, organisation: others.length === 0 ? company.name : null };
 }
 
 async function visitFor(

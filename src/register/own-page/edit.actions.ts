@@ -1,14 +1,13 @@
 // A company's edits are corrections and logo proposals, as a claim link's are. They wait in the inbox, or are accepted at once.
+
 import { sql } from 'kysely';
 import { type Repeated, runAction } from '#journal/action.ts';
-import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import type { Submitted } from '#kit/fields/submitted.ts';
 import { hidden, those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { newLink, storeLinks } from '#people/writes.ts';
 import { holdValues, shownActor } from '../actors/values.queries.ts';
 import { type CompanyVisit, companyPermissions } from '../companies/company.rules.ts';
 import { readCompanySettings } from '../companies/settings.queries.ts';
@@ -17,42 +16,18 @@ import { insertLogo } from '../logos/actions.ts';
 import type { StoredLogo } from '../logos/rules.ts';
 import { contentKey } from '../model/actor-fields.rules.ts';
 import { perimeterCodes } from '../places/perimeter.queries.ts';
-import { personFaults, type SendFault, storeCorrection } from '../updates/claims.actions.ts';
+import { personFaults, type SendFault } from '../updates/claims.actions.ts';
 import { applyAnswers } from '../updates/corrections.actions.ts';
 import { answerName, findCorrection } from '../updates/corrections.queries.ts';
 import type { AskedChange } from '../updates/corrections.rules.ts';
 import { readShownLinks } from '../updates/links.queries.ts';
 import { type PageAnswers, readPageEdit } from '../updates/page-answers.rules.ts';
+import { addClaim, addCorrection, addWaitingCorrection } from './correction.writes.ts';
 import { ownPageWords } from './messages.ts';
 import { sentLogos, waitingChanges } from './queries.ts';
 import { mustWait } from './rules.ts';
 
 const ownPeople = hidden(companyPermissions, 'company.read');
-
-/** It has expired, and nobody has its link. */
-async function addClaim(tx: Tx, { ctx, lang }: Visit, actorId: string): Promise<string> {
-  const at = ctx.now();
-  const id = newId(at);
-  const link = { ...newLink('claim', at), expiresAt: at };
-  await storeLinks(tx, [{ link, id, actor_id: actorId, proof: 'account', lang, at }]);
-  return id;
-}
-
-async function addCorrection(
-  tx: Tx,
-  visit: Visit,
-  actorId: string,
-  changes: readonly AskedChange[],
-): Promise<{ readonly id: string; readonly claimId: string }> {
-  const at = visit.ctx.now();
-  const [id, claimId] = [newId(at), await addClaim(tx, visit, actorId)];
-  await storeCorrection(
-    tx,
-    { id, claim_id: claimId, actor_id: actorId, kind: 'corrects', reason: '', at },
-    changes,
-  );
-  return { id, claimId };
-}
 
 /** Answers a whole correction under the visitor's own mandate. */
 async function settle(tx: Tx, visit: Visit, id: string, answer: 'accepted' | 'refused'): Promise<void> {
@@ -100,11 +75,7 @@ export async function editOwnPage(
       if (isStillWaiting) return ok(direct);
       for (const id of new Set(earlier.map((one) => one.correctionId)))
         await settle(tx, visit, id, 'refused');
-      if (waiting.length > 0) {
-        const { claimId } = await addCorrection(tx, visit, company.id, waiting);
-        await sql`insert into register.claim_contact (claim_id, email, at)
-          values (${claimId}, ${company.reader.email}, ${ctx.now()})`.execute(tx);
-      }
+      if (waiting.length > 0) await addWaitingCorrection(tx, visit, waiting);
       return ok(read.changes);
     },
   });

@@ -1,3 +1,4 @@
+import type { CompanyVisit } from '../companies/company.rules.ts';
 import type { FigureGroup, StoredFigure } from '../company-facts/visibility.rules.ts';
 import type { AskedChange, CorrectedField } from '../updates/corrections.rules.ts';
 
@@ -24,4 +25,10 @@ export function stateOf(figures: readonly Pick<StoredFigure, 'confidential'>[]):
 
 export function hostOf(url: string): string {
   return (URL.canParse(url) && new URL(url).hostname.replace(/^www\./, '')) || url;
+}
+
+/** What an application's answers would change on the page of the company whose person files it. */
+export interface OwnCorrection {
+  readonly visit: CompanyVisit;
+  readonly changes: readonly AskedChange[];
 }

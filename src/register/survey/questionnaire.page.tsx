@@ -16,6 +16,7 @@ import type { AnswerFault } from '#kit/questionnaire/evaluate.ts';
 import { evaluateFilling, type Filling, openFilling } from '#kit/questionnaire/filling.ts';
 import { fillingQuestion } from '#kit/questionnaire/filling-view.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
+import { type OwnDetails, ownDetails } from '../companies/reader.queries.ts';
 import { contactRefusals } from '../contacts/messages.ts';
 import { AccessOffer } from '../core/access-offer.component.tsx';
 import type { Field } from '../fields/field.rules.ts';
@@ -39,6 +40,8 @@ interface Questionnaire extends Holdings {
   readonly shown: Values;
   readonly filling: Filling;
   readonly hasLogo: boolean;
+  /** Only for one of the company's people, signed in. */
+  readonly respondent: OwnDetails | null;
   readonly closed: ReturnType<typeof whyClosed>;
 }
 
@@ -78,6 +81,7 @@ async function load(visit: Visit): Promise<Questionnaire> {
     held,
     shown,
     hasLogo: Boolean(link.last?.logo) || (await actorLogos(ctx, [link.slug])).size > 0,
+    respondent: await ownDetails(visit, link.actorId),
     closed: whyClosed(ctx, link, campaign),
   };
 }
@@ -176,7 +180,7 @@ function questionsOf(
 
 function questionnairePage(visit: Visit, thing: Questionnaire): ActPage {
   const { lang } = visit;
-  const { campaign, profile, shown, closed, link } = thing;
+  const { campaign, profile, shown, closed, link, respondent } = thing;
   const { last } = link;
   const w = inLang(questionnaireWords, lang);
   const frame = {
@@ -205,6 +209,7 @@ function questionnairePage(visit: Visit, thing: Questionnaire): ActPage {
           />
         )
       ),
+    values: { author: respondent?.name ?? '', email: respondent?.email ?? '' },
     saved: {
       ...formValues([...profile, ...figureFields(campaign)], shown, lang),
       ...thing.filling.saved,

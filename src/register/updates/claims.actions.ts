@@ -26,6 +26,7 @@ import {
 } from './claims.rules.ts';
 import { findClaim } from './corrections.queries.ts';
 import { type AskedChange, type CorrectionFault, reasonMax } from './corrections.rules.ts';
+import { storeCorrection } from './corrections.writes.ts';
 import { readShownLinks } from './links.queries.ts';
 import { answerText, type PageAnswers, readPageEdit } from './page-answers.rules.ts';
 
@@ -215,24 +216,6 @@ export async function sendCorrection(ctx: Ctx, given: GivenCorrection): Promise<
     },
     constraints: { correction_once: gone },
   });
-}
-
-export async function storeCorrection(
-  tx: Tx,
-  correction: LivingTables['register.correction'],
-  changes: readonly AskedChange[],
-): Promise<void> {
-  const db = tx.withTables<LivingTables>();
-  await db.insertInto('register.correction').values(correction).execute();
-  if (changes.length === 0) return;
-  const rows = changes.map(({ field, item, before, after }) => ({
-    correction_id: correction.id,
-    field,
-    item,
-    before: before === null ? null : JSON.stringify(before),
-    after: JSON.stringify(after),
-  }));
-  await db.insertInto('register.correction_field').values(rows).execute();
 }
 
 /** No natural person enters by a form that anybody at a domain can fill in (CADA 20232868). */

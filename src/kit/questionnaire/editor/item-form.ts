@@ -7,6 +7,7 @@ import { formValue } from '../../fields/form.ts';
 import type { FormValues } from '../../forms/form-spec.ts';
 import { choicesOf, type Question } from '../../forms/questions.tsx';
 import type { Form } from '../../http/form.ts';
+import { companyFieldTypes } from '../company-fields.ts';
 import { testableFields } from '../conditions.ts';
 import {
   type AnswerType,
@@ -14,6 +15,7 @@ import {
   type BudgetItem,
   budgetChecks,
   budgetSides,
+  companyFields,
   fieldOf,
   type Item,
   isBounded,
@@ -23,7 +25,7 @@ import {
   type Questionnaire,
   unitFacts,
 } from '../definition.ts';
-import { checkNames, factNames, fillingWords, typeNames } from '../messages.ts';
+import { checkNames, companyFieldNames, factNames, fillingWords, typeNames } from '../messages.ts';
 import { jurySetting, namesBankDetails } from '../reading/for-jury.ts';
 import {
   budgetRuleValues,
@@ -51,6 +53,7 @@ interface Setting {
   readonly lang: Lang;
   readonly withoutFiles?: boolean;
   readonly hasJury?: boolean;
+  readonly hasCompanies?: boolean;
 }
 
 const prefillTypes: readonly AnswerType[] = ['text', 'long', 'day'];
@@ -71,7 +74,8 @@ export function itemQuestions(target: ItemTarget, setting: Setting): Question[] 
   );
 }
 
-function allQuestions(target: ItemTarget, { questionnaire, ownFields, lang, hasJury }: Setting): Question[] {
+function allQuestions(target: ItemTarget, setting: Setting): Question[] {
+  const { questionnaire, ownFields, lang, hasJury, hasCompanies } = setting;
   const w = inLang(editorWords, lang);
   const { kind, key, parent } = target;
   const held = locate(questionnaire, key)?.item;
@@ -98,6 +102,7 @@ function allQuestions(target: ItemTarget, { questionnaire, ownFields, lang, hasJ
   const questions: (Question | false)[] = [
     { ...text, name: 'labelFr', label: w.labelOf(kind) },
     ...(kind === 'question' ? questionSettings(target, held, fields, lang) : []),
+    kind === 'question' && !parent && hasCompanies === true && companyFieldQuestion(lang),
     ...(kind === 'budget' ? budgetSettings(held, ownFields, lang) : []),
     isAnswered && { kind: 'tick', name: 'required', label: w.required },
     isAnswered &&
@@ -192,6 +197,22 @@ function questionSettings(
   ];
 }
 
+const tiedTypes: readonly AnswerType[] = [...new Set(Object.values(companyFieldTypes).flat())];
+
+function companyFieldQuestion(lang: Lang): Question {
+  const w = inLang(editorWords, lang);
+  return {
+    kind: 'choice',
+    name: 'companyField',
+    label: w.companyField,
+    hint: w.companyFieldHint,
+    choices: choicesOf(inLang(companyFieldNames, lang), companyFields),
+    prompt: w.noCompanyField,
+    optional: true,
+    when: { name: 'type', is: tiedTypes },
+  };
+}
+
 function budgetSettings(held: Item | undefined, ownFields: readonly Field[], lang: Lang): Question[] {
   const w = inLang(editorWords, lang);
   const budget = held?.kind === 'budget' ? held : undefined;
@@ -239,6 +260,7 @@ export function itemValues(
       max: formValue(fieldOf(item), item.max ?? null, lang),
       maxLength: String(item.maxLength ?? ''),
       prefill: item.prefill && `${item.prefill.from} ${item.prefill.fact}`,
+      companyField: item.companyField ?? '',
     }),
     ...(item.kind === 'budget' && {
       ...entryValues('costs', item.costs),
@@ -261,6 +283,23 @@ function readJurySetting(read: EditorReader, label: Said, held: Item | undefined
   return isTicked || wasOn || chosen !== undefined ? isTicked : undefined;
 }
 
+/** A form without the question keeps the setting, as long as the type of answer suits it. */
+function readCompanyField(
+  read: EditorReader,
+  type: AnswerType,
+  held: Item | undefined,
+): Pick<QuestionItem, 'companyField'> {
+  if (!('companyField' in read.form.values)) {
+    const kept = held?.kind === 'question' ? held.companyField : undefined;
+    return kept && companyFieldTypes[kept].includes(type) ? { companyField: kept } : {};
+  }
+  if (!tiedTypes.includes(type) || !read.has('companyField')) return {};
+  const companyField = read.choice('companyField', companyFields);
+  if (read.sound('companyField') && !companyFieldTypes[companyField].includes(type))
+    read.object('companyField', 'COMPANY_FIELD_TYPE');
+  return { companyField };
+}
+
 function readQuestion(
   read: EditorReader,
   common: Common,
@@ -269,7 +308,8 @@ function readQuestion(
   keys: Keys,
 ): QuestionItem {
   const type = read.choice('type', typesFor(target));
-  const item: QuestionItem = { ...common, kind: 'question', type };
+  const tie = target.parent ? {} : readCompanyField(read, type, held);
+  const item: QuestionItem = { ...common, kind: 'question', type, ...tie };
   if (type === 'choice' || type === 'choices') {
     const choices = readEntries(read, 'choices', (held?.kind === 'question' && held.choices) || [], keys);
     if (choices.length === 0) read.object('choices', 'CHOICES_REQUIRED');

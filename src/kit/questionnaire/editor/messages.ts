@@ -127,6 +127,12 @@ export const editorWords = {
     fr: 'Pour un RIB ou des coordonnées personnelles. Vaut aussi pour les dossiers déjà déposés. Les types « Adresse électronique », « Téléphone » et « IBAN » sont toujours masqués.',
     en: 'For bank or personal details. It also applies to applications already submitted. The types “E-mail address”, “Phone number” and “IBAN” are always hidden.',
   },
+  companyField: { fr: 'Lier à la fiche de l’entreprise', en: 'Tie to the company’s page' },
+  companyFieldHint: {
+    fr: 'La réponse est préremplie pour l’équipe d’une entreprise de l’annuaire. Si elle la change, le territoire reçoit une proposition de correction.',
+    en: 'The answer is filled in for the people of a company in the directory. If they change it, the territory gets a proposed correction.',
+  },
+  noCompanyField: { fr: 'Ne pas lier', en: 'Do not tie' },
   noPrefill: { fr: 'Ne pas préremplir', en: 'Do not fill in' },
   open: { fr: 'Le candidat peut ajouter ses propres postes', en: 'The applicant can add their own items' },
   checks: { fr: 'Contrôles avant le dépôt', en: 'Checks before submission' },
@@ -313,6 +319,10 @@ export const editorRefusals = {
     en: 'Enter at least one item, or let the applicant add their own.',
   },
   MAX_UNDER_MIN: { fr: 'Le maximum est inférieur au minimum.', en: 'The maximum is below the minimum.' },
+  COMPANY_FIELD_TYPE: {
+    fr: 'Ce type de réponse ne convient pas. Choisissez un texte court pour le nom ou la commune, un lien pour le site, une date pour le début d’activité, un texte long pour une présentation.',
+    en: 'This type of answer does not fit. Choose a short text for the name or the town, a link for the website, a date for the start of activity, or a long text for a pitch.',
+  },
   PREFILL_NOT_A_DATE: {
     fr: 'Seule la date de création peut remplir une date.',
     en: 'Only the date of creation can fill in a date.',

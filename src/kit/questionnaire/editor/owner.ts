@@ -34,6 +34,8 @@ export interface Editing {
   readonly withoutFiles?: boolean;
   /** Jurors read the answers, so each question can be hidden from them. */
   readonly hasJury?: boolean;
+  /** Companies answer it, so a question can be tied to a field of theirs. */
+  readonly hasCompanies?: boolean;
   /** Nobody applies with it, so no eligibility rule is offered. One that came with a copy can still be removed. */
   readonly withoutEligibility?: boolean;
 }

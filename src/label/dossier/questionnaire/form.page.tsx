@@ -9,7 +9,7 @@ import { FillingNotices, stillToDo } from '#kit/questionnaire/filling-view.tsx';
 import { questionnaireField } from '#kit/questionnaire/form-fields.ts';
 import { fillingWords } from '#kit/questionnaire/messages.ts';
 import { Notice } from '#kit/ui/notice.tsx';
-import { unitFacts } from '#sirene/public.ts';
+import { siretFacts } from '#register/public.ts';
 import { ownDossier } from '../../candidatures/access.page.ts';
 import { dossierFrame } from '../../candidatures/navigation.component.tsx';
 import type { Candidature } from '../../candidatures/queries.ts';
@@ -37,7 +37,7 @@ async function load(visit: Visit): Promise<Answering> {
     filedOn,
     ...(typed && { stored: typed.texts, storedUnder: typed.under }),
     ...(postedUnder && { postedUnder }),
-    lookUp: (siret, lang) => unitFacts(ctx, siret, lang),
+    lookUp: (siret) => siretFacts(visit, siret),
   });
   return { candidature, version, filling };
 }

@@ -1,0 +1,71 @@
+import assert from 'node:assert/strict';
+import { call, form, linkSentTo, openCall, request, signUp } from '../../../test/harness/applying-steps.ts';
+import { fills } from '../../../test/harness/funding-steps.ts';
+import { storedRow, storedRows } from '../../../test/harness/stored.ts';
+import { onEmpty } from '../../../test/harness/world.ts';
+import { founderWords } from '../applications/founder.messages.ts';
+import { callWords } from '../calls/messages.ts';
+import { fundingRefusals } from '../core/refusals.messages.ts';
+import { rehearsalSirets } from '../example/example.ts';
+
+const founder = {
+  name: 'Léa (fictive)',
+  email: 'lea@projet.invalid',
+  organisation: 'Projet Ondine',
+  siret: '',
+};
+const siret = rehearsalSirets[1];
+
+onEmpty('a call takes no founder without a company unless it says so', async (world) => {
+  await openCall(world);
+  const refused = await world.visitor().post(`${call}/inscription`, founder);
+  assert.deepEqual(refused.refusals(fundingRefusals), { siret: 'SIRET_REQUIRED' });
+  const lea = await signUp(world, founder.email);
+  const held = (await lea.get(form)).form(callWords.apply).fields;
+  const filed = await lea.post(form, { ...held, ...request, siret: '', noCompany: 'yes' });
+  assert.deepEqual(filed.refusals(fundingRefusals), { siret: 'SIRET_REQUIRED' });
+});
+
+onEmpty(
+  'a founder applies without a SIRET, and gives it before the award and its agreement',
+  async (world) => {
+    const { manager } = await openCall(world, { allowsFounders: 'yes' });
+    const lea = world.visitor();
+    await fills(lea, `${call}/inscription`, founder);
+    const opened = await fills(lea, await linkSentTo(world, founder.email), {});
+    const both = await lea.send(opened.form(callWords.apply), { ...request, attests: true, siret });
+    assert.deepEqual(both.refusals(fundingRefusals), { noCompany: 'COMPANY_EXISTS' });
+    const { path } = await lea.send(both.form(callWords.apply), { siret: '' });
+    assert.equal((await storedRow(world, 'funding.application'))['siret'], null);
+    (await manager.get(path)).shows(founderWords.unknownAid);
+    const exported = await (await manager.raw('/financements/dossiers.csv')).text();
+    assert.match(exported, /Projet Ondine/);
+    assert.doesNotMatch(exported, /founder/);
+
+    await fills(manager, `${path}/proposition`, {
+      met0: 'yes',
+      'tranche-1-amount': '200 000',
+      'tranche-1-day': '2027-01-15',
+      'tranche-1-condition': 'Signature',
+      finalReportOn: '2027-12-01',
+    });
+    (await manager.get(path)).shows(fundingRefusals.SIRET_AWAITED);
+    const { id: seen } = await storedRow(world, 'funding.proposal');
+    const award = { seen: String(seen), act: 'Décision 1', reasons: 'Bon projet.' };
+    const early = await manager.post(`${path}/attribution`, award);
+    assert.deepEqual(early.refusals(fundingRefusals), { _form: 'SIRET_AWAITED' });
+
+    const asked = await lea.follow(await lea.get(path), founderWords.giveSiret);
+    const short = await lea.send(asked.form(founderWords.giveSiret), { siret: siret.slice(0, 9) });
+    assert.deepEqual(short.refusals(fundingRefusals), { siret: 'SIREN_ALONE' });
+    const given = await lea.send(short.form(founderWords.giveSiret), { siret, beneficiary: 'Ondine SAS' });
+    given.lacks(founderWords.giveSiret);
+    const { content } = await storedRow(world, 'funding.application_version');
+    assert.partialDeepStrictEqual(content, { siret, country: null, legalUnit: siret.slice(0, 9) });
+    (await lea.get(`${path}/correction?objet=siret`)).shows(founderWords.notOwed);
+    await manager.post(`${path}/attribution`, award);
+    assert.partialDeepStrictEqual(await storedRows(world, 'funding.decision'), [
+      { outcome: 'awarded', proposal_id: seen },
+    ]);
+  },
+);

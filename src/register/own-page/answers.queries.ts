@@ -1,0 +1,51 @@
+// A company's page, as the tied questions of an application read and correct it.
+import { found } from '#kit/http/stop.ts';
+import type { CompanyTexts } from '#kit/questionnaire/company-fields.ts';
+import { companyFields } from '#kit/questionnaire/definition.ts';
+import { shownActor } from '../actors/values.queries.ts';
+import type { CompanyVisit } from '../companies/company.rules.ts';
+import { isDenial, sameContent } from '../model/actor-fields.rules.ts';
+import { perimeterCodes } from '../places/perimeter.queries.ts';
+import { readCorrection } from '../updates/corrections.rules.ts';
+import { waitingChanges } from './queries.ts';
+import type { OwnCorrection } from './rules.ts';
+
+/** What the page shows, or what the company has asked it to show. */
+export async function companyTexts({ ctx, company }: CompanyVisit): Promise<CompanyTexts> {
+  const { facts } = found(await shownActor(ctx.db, company.slug));
+  const waiting = await waitingChanges(ctx.db, company);
+  return Object.fromEntries(
+    companyFields.flatMap((field) => {
+      const content = waiting.findLast((one) => one.field === field)?.after ?? facts.get(field)?.[0];
+      if (content === undefined || isDenial(content)) return [];
+      return [[field, typeof content === 'string' ? content : content.name]];
+    }),
+  );
+}
+
+/** Null for anybody but the company's people, for an application under another SIREN, and when nothing new can be read. */
+export async function changedAnswers(
+  visit: CompanyVisit | null,
+  siret: string | null,
+  answers: CompanyTexts,
+): Promise<OwnCorrection | null> {
+  if (!visit || Object.keys(answers).length === 0) return null;
+  const { ctx, company } = visit;
+  if (company.sirens.length > 0 && !company.sirens.includes(siret?.slice(0, 9) ?? '')) return null;
+  const held = await companyTexts(visit);
+  const changed = new Map<string, string>(
+    companyFields.map((field) => [field, answers[field] === held[field] ? '' : (answers[field] ?? '')]),
+  );
+  const { facts } = found(await shownActor(ctx.db, company.slug));
+  const read = readCorrection(
+    (field) => changed.get(field) ?? '',
+    facts,
+    () => [],
+    await perimeterCodes(ctx),
+  );
+  const waiting = await waitingChanges(ctx.db, company);
+  const changes = read.changes.filter(
+    ({ field, after }) => !waiting.some((one) => one.field === field && sameContent(one.after, after)),
+  );
+  return changes.length > 0 ? { visit, changes } : null;
+}

@@ -1,0 +1,59 @@
+// A correction that a company's person sends from their account.
+import { sql } from 'kysely';
+import type { JournalEvent } from '#journal/record.ts';
+import { newId } from '#kit/base/ids.ts';
+import type { Tx } from '#kit/db/database.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { newLink, storeLinks } from '#people/writes.ts';
+import type { CompanyVisit } from '../companies/company.rules.ts';
+import type { AskedChange } from '../updates/corrections.rules.ts';
+import { storeCorrection } from '../updates/corrections.writes.ts';
+import type { OwnCorrection } from './rules.ts';
+
+/** It has expired, and nobody has its link. */
+export async function addClaim(tx: Tx, { ctx, lang }: Visit, actorId: string): Promise<string> {
+  const at = ctx.now();
+  const id = newId(at);
+  const link = { ...newLink('claim', at), expiresAt: at };
+  await storeLinks(tx, [{ link, id, actor_id: actorId, proof: 'account', lang, at }]);
+  return id;
+}
+
+export async function addCorrection(
+  tx: Tx,
+  visit: Visit,
+  actorId: string,
+  changes: readonly AskedChange[],
+): Promise<{ readonly id: string; readonly claimId: string }> {
+  const at = visit.ctx.now();
+  const [id, claimId] = [newId(at), await addClaim(tx, visit, actorId)];
+  await storeCorrection(
+    tx,
+    { id, claim_id: claimId, actor_id: actorId, kind: 'corrects', reason: '', at },
+    changes,
+  );
+  return { id, claimId };
+}
+
+/** It waits in the inbox, and its sender is mailed the answer. */
+export async function addWaitingCorrection(
+  tx: Tx,
+  visit: CompanyVisit,
+  changes: readonly AskedChange[],
+): Promise<void> {
+  const { ctx, company } = visit;
+  const { claimId } = await addCorrection(tx, visit, company.id, changes);
+  await sql`insert into register.claim_contact (claim_id, email, at)
+    values (${claimId}, ${company.reader.email}, ${ctx.now()})`.execute(tx);
+}
+
+/** For the action that files an application. Its event names neither the company nor the author, so it does not tell who applied. */
+export async function proposeOwnCorrection(
+  tx: Tx,
+  correction: OwnCorrection | null,
+  at: Date,
+): Promise<JournalEvent[]> {
+  if (!correction) return [];
+  await addWaitingCorrection(tx, correction.visit, correction.changes);
+  return [{ event: 'correction.sent', subject: `register/applicant/${newId(at)}` }];
+}
