@@ -24,6 +24,7 @@ export const passkeyProtected: Readonly<Record<string, Protection>> = {
     action: 'award',
     when: (form, { kind }) => kind === juryKind && form.text('lineConfirm') !== '',
   },
+  '/financements/dossiers/:id/desistement': { action: 'decommit' },
   '/financements/dossiers/:id/degagement': { action: 'decommit' },
   '/decisions/:slug/projet': { action: 'signDecision', when: (form) => form.text('act') === 'hand-on' },
   '/decisions/:slug/reponse': { action: 'signDecision', when: (form) => form.text('answer') === 'approved' },

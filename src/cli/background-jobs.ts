@@ -7,12 +7,13 @@ import { settleConflicts } from '#label/jury/conflict-refresh.actions.ts';
 import { mailEndings } from '#people/endings/actions.ts';
 import { issueCredentials } from '#proof/credentials/actions.ts';
 import { announceMemberships } from '#register/memberships/announcements.actions.ts';
+import { remindDraftHolders } from './draft-reminders-job.ts';
 
 const startDeadlinesEveryMs = 60_000;
 
 /**
  * Works out the deadlines of labels and of awards, and the conflicts of experts, while the program runs; at its start first: what passed
- * meanwhile. It also warns of roles, tokens and webhooks that end. Answers how to stop.
+ * meanwhile. It also warns of roles, tokens and webhooks that end, and of drafts whose call closes. Answers how to stop.
  */
 export function startDeadlines(parts: AppParts): () => Promise<void> {
   const ctx = contextOf(parts, nobody);
@@ -28,6 +29,7 @@ export function startDeadlines(parts: AppParts): () => Promise<void> {
     await settleDeadlines(ctx, parts.publicUrl).catch(failed('deadlines'));
     await settleConflicts(ctx).catch(failed('conflicts'));
     await settleDay(civilDay(ctx.now())).catch(failed('dues'));
+    await remindDraftHolders(ctx, parts.publicUrl).catch(failed('drafts'));
     await mailEndings(ctx, parts.publicUrl).catch(failed('endings'));
     await announceMemberships(ctx, parts.publicUrl).catch(failed('memberships'));
     await issueCredentials(ctx, parts.publicUrl).catch(failed('credentials'));

@@ -20,9 +20,13 @@ export {
   missingDocuments,
   uploadField,
 } from './documents/forms.component.tsx';
+export { ClosedDraft } from './drafts/closed-draft.component.tsx';
+export { closedDraftWords } from './drafts/messages.ts';
 export { lateFilingScreens, lateFilingWords } from './late-filing/screens.component.tsx';
 export { notesSection } from './notes/notes.component.tsx';
+export { replyForm, writingForm } from './requests/applicant-messages.component.ts';
 export { dueField, followUpForms, messageField } from './requests/forms.component.ts';
+export { messageWords } from './requests/messages.ts';
 export {
   RequestSigns,
   RequestTurns,

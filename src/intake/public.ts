@@ -32,15 +32,19 @@ export {
 export { callMailSubject } from './core/subjects.rules.ts';
 export type { AnsweredCall, Desk, DeskKind, DeskList, JuryResult, RequestDraft } from './desk/rules.ts';
 export { documentFiles, type Upload } from './documents/rules.ts';
+export { type ClosingDraft, closesSoon } from './drafts/rules.ts';
 export { latePermissions, lateUntil } from './late-filing/queries.ts';
 export type { LateFiling, LateFilingCall } from './late-filing/rules.ts';
 export type { NotedApplication, NoteStore } from './notes/rules.ts';
+export { messageMails } from './requests/messages.ts';
 export { listRequests, requestRows } from './requests/queries.ts';
 export {
   type AnswerRefusal,
   type AskedRequest,
   answerRefusals,
   correctionReasons,
+  isMessage,
+  isOpenMessage,
   type RequestClosing,
   type RequestMessage,
   type RequestReason,

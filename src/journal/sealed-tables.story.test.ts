@@ -32,6 +32,7 @@ const unsealed: Readonly<Record<string, string>> = {
     'people.webhook_endpoint people.webhook_subscription people.webhook_record people.outbox_webhook',
   'it only keeps a warning from being mailed twice, and is deleted afterwards': 'people.ending_notice',
   'it only keeps a mail from being sent twice': 'register.membership.announced',
+  'it only keeps a reminder from being mailed twice, and drafts are private': 'intake.draft_reminder',
   'a setting that a migration writes; the deletions that it causes are sealed': 'people.retention',
   'verifying the books recomputes it': 'funding.account funding.move funding.balance funding.turnover',
   'a copy, by organisation, of the cells of a sealed change; an undo reads the change itself':

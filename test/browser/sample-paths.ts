@@ -64,6 +64,8 @@ export const samplePaths: Readonly<Record<string, string | null>> = {
   '/financements/dossiers/:id/proposition': null,
   '/financements/dossiers/:id/attribution': null,
   '/financements/dossiers/:id/retrait': null,
+  '/financements/dossiers/:id/renonciation': null,
+  '/financements/dossiers/:id/desistement': null,
   '/financements/dossiers/:id/convention': null,
   '/financements/dossiers/:id/rapport': null,
   '/financements/dossiers/:id/compte': null,

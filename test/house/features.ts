@@ -152,6 +152,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
   intake: [
     'core',
     'closing',
+    'drafts',
     'requests',
     'late-filing',
     'sign-up',

@@ -178,6 +178,7 @@ test('one throat: transactions open in the journal and in migrations only', () =
 const writesWithoutRequester = [
   'evidence/pieces/retention.actions.ts',
   'funding/applications/deadlines.actions.ts',
+  'intake/drafts/reminders.actions.ts',
   'journal/checkpoints/keys.actions.ts',
   'journal/checkpoints/timestamps.actions.ts',
   'label/deadlines/actions.ts',

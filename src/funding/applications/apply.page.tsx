@@ -36,7 +36,7 @@ import { applicationPath, applyPath, callPath, draftPath, teamPath } from '../mo
 import { questionnaireOf } from '../model/questionnaire.rules.ts';
 import { applicantMandates, fundingPermissions, isApplicant } from '../model/rights.rules.ts';
 import { saveDraft } from './drafts.actions.ts';
-import { DraftSaved, OtherDocuments } from './drafts.component.tsx';
+import { DraftAnswers, DraftSaved, OtherDocuments } from './drafts.component.tsx';
 import { draftWords } from './drafts.messages.ts';
 import { attachedFiles, type Draft, deadlineFor, findDraft } from './drafts.queries.ts';
 import { draftSetup, fillingSetup } from './filling.component.ts';
@@ -303,6 +303,9 @@ export const requestForm: FormScreens = fieldScreens<Applying, string, string, F
         </>
       ),
       closed: deadline === false ? fundingRefusals.CALL_NOT_OPEN[lang] : null,
+      after: deadline === false && draft && (
+        <DraftAnswers visit={visit} filling={filling} call={call} documentsPath={draftPath(draft.id)} />
+      ),
       hidden: {
         callVersion: String(call.version),
         ...(applicantMandates(viewer).length > 1 && { draftOf: organisationId }),

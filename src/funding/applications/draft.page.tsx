@@ -14,6 +14,7 @@ import type { Call } from '../model/call.rules.ts';
 import { applicationsPath, applyPath, draftPath } from '../model/paths.rules.ts';
 import { questionnaireOf } from '../model/questionnaire.rules.ts';
 import { attachToDraft, deleteDraft, removeDocument } from './drafts.actions.ts';
+import { DraftAnswers } from './drafts.component.tsx';
 import { draftWords } from './drafts.messages.ts';
 import { attachedFiles, type Draft, deadlineFor, draftsOf } from './drafts.queries.ts';
 import { draftSetup, fillingSetup } from './filling.component.ts';
@@ -93,6 +94,7 @@ export const showDraft: Screen = async (visit) => {
     body: (
       <>
         <documents.View visit={visit} thing={own} filling={filling} />
+        {!isOpen && <DraftAnswers visit={visit} filling={filling} call={call} documentsPath={null} />}
         <deletion.Form visit={visit} thing={own} />
       </>
     ),

@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import type { Piece } from '#evidence/public.ts';
-import { documentWords } from '#intake/parts.tsx';
+import { ClosedDraft, documentWords } from '#intake/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { fieldsOf, type Question } from '#kit/forms/questions.tsx';
@@ -17,6 +17,7 @@ import { questionnaireOf } from '../model/questionnaire.rules.ts';
 import { applicantMandates } from '../model/rights.rules.ts';
 import { draftWords } from './drafts.messages.ts';
 import { deadlineFor, draftsOf } from './drafts.queries.ts';
+import { requestField } from './request-fields.component.ts';
 
 interface Props {
   readonly visit: Visit;
@@ -79,6 +80,16 @@ export function OtherDocuments(
       ))}
     </dl>
   );
+}
+
+/** For a draft whose call has closed. */
+export function DraftAnswers(
+  props: Props & { readonly call: Call; readonly documentsPath: string | null },
+): VNode {
+  const { visit, filling, call } = props;
+  const { lang } = visit;
+  const field = requestField(call, { lang, today: actionContextOf(visit).today, filling });
+  return <ClosedDraft {...props} questions={field.parts.questions('', lang)} />;
 }
 
 /** The drafts of this person's organisations, above their applications. */

@@ -1,4 +1,6 @@
 import type { VNode } from 'preact';
+import { messageWords } from '#intake/parts.tsx';
+import { isMessage } from '#intake/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { civilDay, formatInstant } from '#kit/dates/instant.ts';
@@ -41,7 +43,8 @@ export function exchangeActions({ visit, application, reader }: Reading): [urgen
   const hand = actionContextOf(visit);
   const path = exchangesPath(application.id);
   const waits = (state: string): boolean =>
-    takesRequests(application) && application.openRequests.some((one) => one.state === state);
+    takesRequests(application) &&
+    application.openRequests.some((one) => one.state === state && !isMessage(one));
   if (withAnyMandate(hand, (one) => isApplicant(one, application))) {
     const correction = mayCorrect(application, hand.ctx.now())
       ? [{ path: `${applicationPath(application.id)}/correction`, label: w.correct }]
@@ -49,8 +52,17 @@ export function exchangeActions({ visit, application, reader }: Reading): [urgen
     const siret = owesSiret(application)
       ? [{ path: giveSiretPath(application.id), label: founderWords.giveSiret[visit.lang] }]
       : [];
-    return [[...(waits('asked') ? [{ path, label: w.answer }] : []), ...siret], correction];
+    const writing = { path: `${path}#ecrire`, label: messageWords.write[visit.lang] };
+    return [
+      [...(waits('asked') ? [{ path, label: w.answer }] : []), ...siret],
+      [...correction, writing],
+    ];
   }
+  if (
+    application.openRequests.some(isMessage) &&
+    withAnyMandate(hand, (one) => mayQuestion(one, application))
+  )
+    return [[{ path, label: messageWords.task[visit.lang] }], []];
   if (!takesRequests(application) || !withAnyMandate(hand, (one) => mayQuestion(one, application)))
     return [[], []];
   return waits('answered') ? [[{ path, label: w.read }], []] : [[], [{ path, label: w.ask }]];
@@ -61,7 +73,7 @@ export async function filingNotice({ visit, application, reader }: Reading): Pro
   const w = inLang(filingWords, visit.lang);
   if (application.decision !== null) return null;
   if (reader === 'applicant')
-    return application.openRequests.length > 0 ? null : (
+    return application.openRequests.some((one) => !isMessage(one)) ? null : (
       <Notice kind="success" title={w.submitted} text={visit.site.mail !== 'none' && w.submittedText}>
         <p>
           <a href={visit.href(`${applicationPath(application.id)}/recepisse.pdf`)} data-turbo="false">

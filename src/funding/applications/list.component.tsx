@@ -12,13 +12,19 @@ import { callWords } from '../calls/messages.ts';
 import { reminderWords } from '../core/mail.messages.ts';
 import { fundingWords, totalNames } from '../core/messages.ts';
 import { type Application, isImported, presentName } from '../model/application.rules.ts';
-import { awardTotals, isOpenTo, stateOf, waitingReport } from '../model/application-state.rules.ts';
+import {
+  awardTotals,
+  isDeclined,
+  isOpenTo,
+  stateOf,
+  waitingReport,
+} from '../model/application-state.rules.ts';
 import { type DebtStage, debtOf, publicDebt } from '../model/debt.rules.ts';
 import { finalAidOf, repaidOf } from '../model/final-aid.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
 import { copyState } from '../model/signed-copy.rules.ts';
-import { duesOf } from './deadlines.rules.ts';
-import { debtWords, expectedWords, stateNames } from './messages.ts';
+import { type Due, duesOf } from './deadlines.rules.ts';
+import { debtWords, declineWords, expectedWords, stateNames } from './messages.ts';
 
 /** An application before one reader. */
 export interface Reading {
@@ -93,6 +99,13 @@ function debtExpected(application: Application, today: string, lang: Lang, audie
   ];
 }
 
+function dueExpected({ what, stage, day, rank }: Due, lang: Lang): Expected {
+  const particulars = { day, text: `${rank}` };
+  if (stage === 'late') return { of: 'late', text: worded(reminderWords[what].late, particulars, lang) };
+  const sentence = what === 'agreement' ? expectedWords.agreeBy : reminderWords[what].soon;
+  return { of: 'applicant', text: worded(sentence, particulars, lang) };
+}
+
 /** What is expected now and of whom, the most pressing first, in the same words on every page. */
 export function expectedNow(
   application: Application,
@@ -104,12 +117,11 @@ export function expectedNow(
   const state = stateOf(application);
   const { payable, paid } = awardTotals(application);
   const isAsked = application.openRequests.some((one) => one.state === 'asked');
-  const dues = duesOf(application, today).map(
-    ({ what, stage, day, rank }): Expected => ({
-      of: stage === 'late' ? 'late' : 'applicant',
-      text: worded(reminderWords[what][stage === 'late' ? 'late' : 'soon'], { day, text: `${rank}` }, lang),
-    }),
-  );
+  // Whether a winner has accepted yet is between the two parties.
+  const isPrivate = state === 'awarded' && audience === 'public';
+  const dues = duesOf(application, today)
+    .filter((one) => !isPrivate || one.stage === 'late')
+    .map((due): Expected => dueExpected(due, lang));
   const when = (holds: boolean, of: Expected['of'], what: keyof typeof expectedWords, amount = 0n) =>
     holds ? [{ of, text: worded(expectedWords[what], { amount }, lang) }] : [];
   return [
@@ -126,7 +138,7 @@ export function expectedNow(
     ),
     ...when(state !== 'cancelled' && waitingReport(application) !== null, 'manager', 'review'),
     ...when(payable > paid, 'manager', 'pay', payable - paid),
-    ...when(state === 'awarded' && dues.length === 0, 'applicant', 'agree'),
+    ...when(state === 'awarded' && dues.length === 0 && !isPrivate, 'applicant', 'agree'),
     ...debtExpected(application, today, lang, audience),
     ...dues.filter((one) => one.of !== 'late').slice(0, 1),
   ];
@@ -159,7 +171,7 @@ export function StateBadge({
   const state = stateOf(application);
   return (
     <span class="badge" data-tone={tones[state]}>
-      {stateNames[state][lang]}
+      {(isDeclined(application) ? declineWords.declined : stateNames[state])[lang]}
     </span>
   );
 }

@@ -140,6 +140,10 @@ export const expectedWords = {
     fr: 'Le bénéficiaire doit accepter l’attribution.',
     en: 'The beneficiary has to accept the award.',
   },
+  agreeBy: {
+    fr: 'Le bénéficiaire doit accepter l’attribution d’ici le {day}.',
+    en: 'The beneficiary has to accept the award by {day}.',
+  },
   reviewCopy: {
     fr: 'Le gestionnaire vérifie la convention signée.',
     en: 'The manager is checking the signed agreement.',
@@ -184,6 +188,8 @@ export const stepTitles = {
   withdrawRefusal: { fr: 'Retirer le refus', en: 'Withdraw the refusal' },
   withdraw: { fr: 'Retirer la demande', en: 'Withdraw the application' },
   agree: { fr: 'Accepter l’attribution', en: 'Accept the award' },
+  decline: { fr: 'Renoncer à l’aide', en: 'Decline the award' },
+  recordDecline: { fr: 'Enregistrer une renonciation', en: 'Record that the winner declined' },
   sendCopy: { fr: 'Envoyer un nouvel exemplaire signé', en: 'Send a new signed copy' },
   reviewCopy: { fr: 'Vérifier la convention signée', en: 'Check the signed agreement' },
   reopenCopy: { fr: 'Annuler la vérification', en: 'Undo the check' },
@@ -208,6 +214,7 @@ export const stepTitles = {
 
 /** What the application's page says after these steps. */
 export const stepDone = {
+  decline: { fr: 'La renonciation est enregistrée.', en: 'The award has been declined.' },
   withdrawRefusal: {
     fr: 'Le refus est retiré. La demande est de nouveau en instruction.',
     en: 'The refusal has been withdrawn. The application is under review again.',
@@ -253,7 +260,25 @@ export const bulkDone = {
   },
 } as const;
 
+export const declineWords = {
+  declined: { fr: 'Renonciation', en: 'Declined' },
+  amount: { fr: 'Montant qui ne sera pas versé : {amount}.', en: 'Amount that will not be paid: {amount}.' },
+  reasons: { fr: 'Motif', en: 'Reason' },
+  reasonsHint: {
+    fr: 'Il est envoyé au gestionnaire et n’est pas publié.',
+    en: 'It is sent to the manager and is not published.',
+  },
+} as const;
+
 export const stepLeads = {
+  decline: {
+    fr: 'Vous renoncez à toute l’aide et quittez la liste des lauréats. Son montant peut aller à un candidat de la liste d’attente.',
+    en: 'You give up the whole award and leave the list of winners. Its amount may go to an applicant on the waiting list.',
+  },
+  recordDecline: {
+    fr: 'Pour un lauréat qui vous a dit renoncer. Toute l’aide revient à l’enveloppe, et peut aller à la liste d’attente. Il quitte la liste des lauréats et en est prévenu.',
+    en: 'For a winner who told you that they decline. The whole award returns to the budget, and can go to the waiting list. They leave the list of winners and are notified.',
+  },
   propose: {
     fr: 'Rien n’est encore engagé. Si vous modifiez des conditions déjà votées, il faudra un nouveau vote.',
     en: 'Nothing is committed yet. If you change terms that were voted on, a new vote is needed.',

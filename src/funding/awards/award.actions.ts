@@ -23,7 +23,7 @@ import { mailWords } from '../core/mail.messages.ts';
 import type { FundingRefusal } from '../core/refusals.messages.ts';
 import { hasAccount, statementSlot } from '../model/account-check.rules.ts';
 import { decisionRound, isAward } from '../model/application.rules.ts';
-import { advancePostings, unclaimedTranches } from '../model/application-state.rules.ts';
+import { advancePostings, awardTotals, unclaimedTranches } from '../model/application-state.rules.ts';
 import { accountEnding, isSameAccount, readAccount } from '../model/bank-account.rules.ts';
 import { awaitsSiret } from '../model/beneficiary.rules.ts';
 import { accountInForce } from '../model/order.rules.ts';
@@ -207,14 +207,15 @@ export const decommitAward = stepAction('decommit', async ({ form, application }
   const postings = left
     .filter((one) => chosen === 'all' || one.id === chosen)
     .map((one) => ({ kind: 'decommitment' as const, trancheId: one.id, cents: one.balances.committed, act }));
+  const amount = sumCents(postings.map((one) => one.cents));
   return read.result({
     event: 'award.reduced',
     postings,
     news: {
       to: ['applicant'],
-      subject: 'decommitted',
+      subject: amount === awardTotals(application).committed ? 'cancelled' : 'decommitted',
       says: mailWords.decommitted,
-      amount: sumCents(postings.map((one) => one.cents)),
+      amount,
       text: act,
     },
   });

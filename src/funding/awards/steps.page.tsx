@@ -47,6 +47,7 @@ import {
   decommitAward,
   refuseApplication,
 } from './award.actions.ts';
+import { declineForm } from './decline.page.tsx';
 import { recordReturn, valueHolding } from './investment.actions.ts';
 import { reportForm } from './report-forms.component.tsx';
 import { waiveReport } from './report-waiver.actions.ts';
@@ -115,6 +116,8 @@ export const stepForms: Readonly<Record<Step, ActScreens>> = {
       ],
     };
   }),
+  decline: declineForm('decline'),
+  recordDecline: declineForm('recordDecline'),
   sendCopy: stepForm('sendCopy', sendCopy, (reading, { w, lang }) => ({
     before: copyContext(reading),
     questions: [{ kind: 'files', name: 'files', label: w.agreement, hint: agreementWords.copyHint[lang] }],

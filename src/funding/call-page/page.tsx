@@ -12,6 +12,7 @@ import { CallHistory, CallSummary, Preparation } from '../calls/presentation.com
 import { askedVersion } from '../calls/versions.page.ts';
 import { rulesFiles } from '../calls/versions.queries.ts';
 import { rehearsalNotice } from '../core/layout.component.tsx';
+import { stateOf } from '../model/application-state.rules.ts';
 import { grantCallHead } from './head.page.ts';
 
 /** GET /financements/appels/:slug: its rules and its laureates; nothing of the other applications, not even their number. */
@@ -20,7 +21,9 @@ export const showCall: Screen = async (visit) => {
   const w = inLang(callWords, lang);
   const call = await askedVersion(visit);
   const isLast = call.version === call.versions.length;
-  const awards = await readAwards(ctx, (one) => one.id === call.id);
+  const awards = (await readAwards(ctx, (one) => one.id === call.id)).filter(
+    (one) => stateOf(one) !== 'cancelled',
+  );
   const invitation = url.searchParams.get('invitation');
   const done = new Map([
     ['version', w.versionPublished],

@@ -80,6 +80,14 @@ export const mailWords = {
     fr: '{amount} ne seront pas versés. Motif : {text}',
     en: '{amount} will not be paid. Reason: {text}',
   },
+  declined: {
+    fr: 'Le bénéficiaire renonce à l’aide de {amount}. Ce montant revient à l’enveloppe et peut être attribué à un autre candidat.',
+    en: 'The beneficiary has declined the award of {amount}. This amount returns to the budget and can be awarded to another applicant.',
+  },
+  declinedWithReasons: {
+    fr: 'Le bénéficiaire renonce à l’aide de {amount}. Ce montant revient à l’enveloppe et peut être attribué à un autre candidat. Motif : {text}',
+    en: 'The beneficiary has declined the award of {amount}. This amount returns to the budget and can be awarded to another applicant. Reason: {text}',
+  },
   lapse: { fr: 'Non acceptée dans le délai', en: 'Not accepted in time' },
 } as const;
 
@@ -145,6 +153,10 @@ export const mailSubjects = {
   costsCorrected: { fr: 'Dépenses retenues corrigées', en: 'Accepted costs corrected' },
   paid: { fr: 'Paiement effectué', en: 'Payment made' },
   decommitted: { fr: 'Aide réduite', en: 'Award reduced' },
+  cancelled: { fr: 'Aide annulée', en: 'Award cancelled' },
+  declined: { fr: 'Renonciation à l’aide', en: 'Award declined' },
+  written: { fr: 'Message du demandeur', en: 'Message from the applicant' },
+  replied: { fr: 'Réponse du gestionnaire', en: 'Reply from the manager' },
   dueSoon: { fr: 'Échéance proche', en: 'Deadline approaching' },
   late: { fr: 'Échéance dépassée', en: 'Deadline missed' },
   recoveryNotice: { fr: 'Remboursement envisagé', en: 'Notice of intended recovery' },

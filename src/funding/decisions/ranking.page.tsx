@@ -49,7 +49,7 @@ function standingOf(application: Application | undefined, lang: Lang): Standing 
   const { id, askedCents, decision, version, proposal } = application;
   if (!decision)
     return { askedCents, cents: usualAmount(application), version: `${version} ${proposal?.id}` };
-  const corrections = (['withdrawRefusal', 'amend', 'decommit'] as const)
+  const corrections = (['withdrawRefusal', 'recordDecline', 'amend', 'decommit'] as const)
     .filter((step) => isOpenTo(application, step))
     .map((step) => ({ path: `${applicationPath(id)}/${steps[step].noun}`, label: stepTitles[step][lang] }));
   if (!isAward(application)) return { outcome: 'refused', corrections };

@@ -33,10 +33,11 @@ import { type Application, type Request, storedStatements } from '../model/appli
 import { takesRequests } from '../model/application-state.rules.ts';
 import { legalUnitOf } from '../model/beneficiary.rules.ts';
 import { applicationSubject } from '../model/paths.rules.ts';
+import { fundingRequests } from '../model/requests.rules.ts';
 import { isApplicant, mayQuestion, stopIfInterested } from '../model/rights.rules.ts';
 import type { FundingTables } from '../model/tables.ts';
 import { exchangeMails } from './messages.ts';
-import { fundingRequests, requestsOf } from './queries.ts';
+import { requestsOf } from './queries.ts';
 
 const { storeRequests, addTurn, turnRequest, resolveRequests } = requestWrites(fundingRequests);
 

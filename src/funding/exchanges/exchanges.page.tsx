@@ -2,11 +2,21 @@ import {
   documentWords,
   dueField,
   followUpForms,
+  messageWords,
   RequestSigns,
   RequestTurns,
+  replyForm,
   threadWords,
+  writingForm,
 } from '#intake/parts.tsx';
-import { type AskedRequest, documentFiles, type RequestDraft, saidMax } from '#intake/public.ts';
+import {
+  type AskedRequest,
+  documentFiles,
+  isMessage,
+  isOpenMessage,
+  type RequestDraft,
+  saidMax,
+} from '#intake/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { ask } from '#kit/fields/ask.ts';
@@ -34,6 +44,7 @@ import {
   repeatRequest,
   stopUnlessSide,
 } from './actions.ts';
+import { replyToApplicant, writeToManager } from './applicant-messages.actions.ts';
 import { Corrections } from './corrections.page.tsx';
 import { exchangeWords, reasonNames, exchangeRefusals as refusals, wording } from './messages.ts';
 import { correctionsOf, requestsOf } from './queries.ts';
@@ -55,10 +66,15 @@ function threadOf(application: Application, request: AskedRequest): Thread {
   return { application, request, path: `${exchangesPath(application.id)}/${request.id}` };
 }
 
-async function loadThread(visit: Visit, side: 'manager' | 'applicant'): Promise<Thread> {
+async function loadThread(
+  visit: Visit,
+  side: 'manager' | 'applicant',
+  kind: 'request' | 'message' = 'request',
+): Promise<Thread> {
   const { application } = await privateReading(visit);
   stopUnlessSide(actionContextOf(visit), application, side);
-  const requests = await requestsOf(visit.ctx, application.id);
+  const all = await requestsOf(visit.ctx, application.id);
+  const requests = all.filter((one) => isMessage(one) === (kind === 'message'));
   return threadOf(application, found(requests.find((one) => one.id === visit.params['request'])));
 }
 
@@ -135,6 +151,27 @@ const { repetition, closing } = followUpForms({
     closeRequest(actionContextOf(visit), application, sent, request.id),
 });
 
+const writing = writingForm<Application>({
+  load: async (visit) => {
+    const { application } = await privateReading(visit);
+    stopUnlessSide(actionContextOf(visit), application, 'applicant');
+    return application;
+  },
+  target: ({ id }) => ({ path: `${applicationPath(id)}/messages` }),
+  act: (visit, application, sent) => writeToManager(actionContextOf(visit), application, sent),
+  back: ({ id }) => `${exchangesPath(id)}?fait=message`,
+});
+
+const reply = replyForm<Thread>({
+  load: (visit) => loadThread(visit, 'manager', 'message'),
+  target: ({ application, request }) => ({
+    path: `${applicationPath(application.id)}/messages/${request.id}`,
+  }),
+  act: (visit, { application, request }, sent) =>
+    replyToApplicant(actionContextOf(visit), application, request.id, sent),
+  back: ({ application }) => `${exchangesPath(application.id)}?fait=message`,
+});
+
 /** GET /financements/dossiers/:id/echanges: both sides read the same page, each with its own forms. */
 export const showExchanges: Screen = async (visit) => {
   const { ctx, lang } = visit;
@@ -144,8 +181,10 @@ export const showExchanges: Screen = async (visit) => {
   const { application } = reading;
   const path = exchangesPath(application.id);
   const requests = await requestsOf(ctx, application.id);
-  const asks = takesRequests(application) && withAnyMandate(hand, (one) => mayQuestion(one, application));
-  const answers = takesRequests(application) && withAnyMandate(hand, (one) => isApplicant(one, application));
+  const isManager = withAnyMandate(hand, (one) => mayQuestion(one, application));
+  const isAuthor = withAnyMandate(hand, (one) => isApplicant(one, application));
+  const asks = takesRequests(application) && isManager;
+  const answers = takesRequests(application) && isAuthor;
   const mustCorrect = requests.some((one) => one.reason === 'incorrect' && one.state === 'asked');
   const done = visit.url.searchParams.get('fait');
   return page(visit, {
@@ -171,8 +210,8 @@ export const showExchanges: Screen = async (visit) => {
         {requests.length === 0 && !asks && <p>{w.none}</p>}
         {requests.map((request) => {
           const thread = threadOf(application, request);
-          const isOpen = request.state !== 'resolved';
-          const about = w.request(request.number);
+          const isOpen = request.state !== 'resolved' && !isMessage(request);
+          const about = (isMessage(request) ? messageWords.thread[lang] : w.request)(request.number);
           return (
             <article key={request.id} class="panel stack" data-gap="small">
               <h2 class="panel-title">{about}</h2>
@@ -184,6 +223,7 @@ export const showExchanges: Screen = async (visit) => {
                 versionPath={(version) => `${path}#version-${version}`}
               />
               <Pieces {...reading} slot={request.id} />
+              {isOpenMessage(request) && isManager && <reply.Form visit={visit} thing={thread} />}
               {isOpen && answers && <answer.Form visit={visit} thing={thread} />}
               {isOpen && asks && (
                 <closing.Form visit={visit} thing={thread} about={about} folded={threadWords.close[lang]} />
@@ -201,6 +241,12 @@ export const showExchanges: Screen = async (visit) => {
             <newRequest.Form visit={visit} thing={application} />
           </section>
         )}
+        {isAuthor && (
+          <section id="ecrire">
+            <h2>{messageWords.write[lang]}</h2>
+            <writing.Form visit={visit} thing={application} />
+          </section>
+        )}
         <Corrections {...reading} corrections={await correctionsOf(ctx, application.id)} />
       </>
     ),
@@ -211,3 +257,5 @@ export const postRequest: Screen = newRequest.postOn(showExchanges);
 export const postAnswer: Screen = answer.postOn(showExchanges);
 export const postRepetition: Screen = repetition.postOn(showExchanges);
 export const postClosing: Screen = closing.postOn(showExchanges);
+export const postMessage: Screen = writing.postOn(showExchanges);
+export const postReply: Screen = reply.postOn(showExchanges);

@@ -10,8 +10,8 @@ export const reasonNames = {
 
 export const exchangeWords = {
   lead: {
-    fr: 'Les questions du gestionnaire et les réponses du demandeur. Cette page n’est pas publique.',
-    en: 'The manager’s questions and the applicant’s replies. Nothing on this page is published.',
+    fr: 'Les messages entre le gestionnaire et le demandeur. Cette page n’est pas publique.',
+    en: 'The messages between the manager and the applicant. Nothing on this page is published.',
   },
   none: { fr: 'Le gestionnaire n’a posé aucune question.', en: 'The manager has not asked anything.' },
   request: {

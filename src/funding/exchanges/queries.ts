@@ -1,11 +1,10 @@
-import { type AskedRequest, listRequests, type RequestStore } from '#intake/public.ts';
+import { type AskedRequest, listRequests } from '#intake/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { StoredCorrection, StoredStatements } from '../model/application.rules.ts';
+import { fundingRequests } from '../model/requests.rules.ts';
 import type { FundingTables } from '../model/tables.ts';
 
 type Db = Pick<Ctx, 'db'>;
-
-export const fundingRequests: RequestStore = { schema: 'funding', ownerColumn: 'application_id' };
 
 export function requestsOf(ctx: Db, applicationId: string): Promise<readonly AskedRequest[]> {
   return listRequests(ctx, fundingRequests, applicationId);

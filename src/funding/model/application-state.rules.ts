@@ -30,6 +30,8 @@ export const steps = {
   withdrawRefusal: { by: 'manager', from: ['refused'], noun: 'retrait-refus' },
   withdraw: { by: 'applicant', from: ['filed', 'proposed'], noun: 'retrait' },
   agree: { by: 'applicant', from: ['awarded'], noun: 'convention' },
+  decline: { by: 'applicant', from: ['awarded', 'running'], noun: 'renonciation' },
+  recordDecline: { by: 'manager', from: ['awarded', 'running'], noun: 'desistement' },
   sendCopy: { by: 'applicant', from: ['running'], noun: 'exemplaire' },
   reviewCopy: { by: 'manager', from: ['running'], noun: 'controle' },
   reopenCopy: { by: 'manager', from: ['running'], noun: 'reexamen' },
@@ -91,6 +93,8 @@ export function isOpenTo(application: Application, step: Step): boolean {
   const recovery = openRecovery(application);
   const needs: Partial<Record<Step, boolean>> = {
     reissue: !isImported(application),
+    decline: step === 'decline' && isDeclinable(application),
+    recordDecline: step === 'recordDecline' && isDeclinable(application),
     sendCopy: blocksPayment(application.signedCopies),
     reviewCopy: copy === 'waiting',
     reopenCopy: copy !== null && copy !== 'waiting' && paid === 0n,
@@ -112,6 +116,26 @@ export function isOpenTo(application: Application, step: Step): boolean {
     noteInsolvency: outstanding > 0n || application.insolvency !== null,
   };
   return needs[step] ?? true;
+}
+
+/** Nothing was paid or is being paid, and no report was accepted. */
+function isDeclinable(application: Application): boolean {
+  return (
+    awardTotals(application).paid === 0n &&
+    acceptedReports(application).length === 0 &&
+    tranchesNow(application).every((one) => one.balances.ordered === 0n)
+  );
+}
+
+/** The reason that the entries of a declined award give. It is stored, and tells them from other releases: never reword it. */
+export const declineAct = 'Renonciation du bénéficiaire / Declined by the beneficiary';
+
+/** Reversing its entries undoes it. */
+export function isDeclined(application: Application): boolean {
+  return (
+    stateOf(application) === 'cancelled' &&
+    application.entries.findLast((one) => one.kind === 'decommitment')?.act === declineAct
+  );
 }
 
 export function waitingReport({ reports }: Application): Report | null {

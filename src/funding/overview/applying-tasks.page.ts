@@ -1,5 +1,5 @@
-import { signUpWords } from '#intake/parts.tsx';
-import { latePermissions, pendingSignUps } from '#intake/public.ts';
+import { messageWords, signUpWords } from '#intake/parts.tsx';
+import { isMessage, latePermissions, pendingSignUps } from '#intake/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Task } from '#kit/http/workspace.ts';
@@ -20,12 +20,25 @@ function labelOf(what: Said, about: Said): Said {
 
 function requestTasks(applications: readonly Application[], state: 'asked' | 'answered', what: Said): Task[] {
   return applications.flatMap((one) => {
-    const waiting = one.openRequests.filter((request) => request.state === state);
+    const waiting = one.openRequests.filter((request) => request.state === state && !isMessage(request));
     if (waiting.length === 0 || !takesRequests(one)) return [];
     const name = `${one.title} (${presentName(one)})`;
     const [due = null] = state === 'asked' ? waiting.flatMap((request) => request.due ?? []).sort() : [];
     return [{ path: exchangesPath(one.id), label: labelOf(what, { fr: name, en: name }), due }];
   });
+}
+
+function messageTasks(applications: readonly Application[]): Task[] {
+  return applications
+    .filter((one) => one.openRequests.some(isMessage))
+    .map(({ id, title, beneficiary }) => {
+      const name = `${title} (${beneficiary})`;
+      return {
+        path: exchangesPath(id),
+        label: labelOf(messageWords.task, { fr: name, en: name }),
+        due: null,
+      };
+    });
 }
 
 export function applicantRequestTasks(filed: readonly Application[]): Task[] {
@@ -88,5 +101,5 @@ export async function intakeTasks(
       : [{ path: `${callPath(call)}/invitation#inscriptions`, label, due: null, count }];
   });
   const own = applications.filter((one) => one.openRequests.length > 0 && mayQuestion(hand, one));
-  return [...requestTasks(own, 'answered', filingWords.read), ...toApprove];
+  return [...requestTasks(own, 'answered', filingWords.read), ...messageTasks(own), ...toApprove];
 }

@@ -8,6 +8,8 @@ const purposes = {
   callChanged: { fr: 'Appel modifié', en: 'Call updated' },
   application: { fr: 'Votre candidature', en: 'Your application' },
   winnerLeft: { fr: 'Désistement d’un lauréat', en: 'A winner has withdrawn' },
+  draftReminder: { fr: 'Votre brouillon n’est pas déposé', en: 'Your draft has not been submitted' },
+  message: { fr: 'Message d’un candidat', en: 'Message from an applicant' },
   lateFiling: { fr: 'Votre délai de dépôt', en: 'Your deadline for applying' },
 } as const;
 

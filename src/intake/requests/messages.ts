@@ -8,6 +8,7 @@ export const reasonNames: Readonly<Record<RequestReason, Said>> = {
   outdated: { fr: 'À corriger : périmé', en: 'Correction needed: out of date' },
   missing: { fr: 'Manquant', en: 'Missing' },
   recommendation: { fr: 'Recommandation', en: 'Recommendation' },
+  message: { fr: 'Message du candidat', en: 'Message from the applicant' },
 };
 
 export const resolutionNames: Readonly<Record<Resolution, Said>> = {
@@ -35,6 +36,27 @@ export const threadWords = {
   yourAnswer: { fr: 'Votre réponse', en: 'Your answer' },
   answer: { fr: 'Répondre', en: 'Answer' },
   addAnswer: { fr: 'Compléter votre réponse', en: 'Add to your answer' },
+} as const;
+
+export const messageWords = {
+  thread: { fr: (number: number) => `Message ${number}`, en: (number: number) => `Message ${number}` },
+  write: { fr: 'Écrire au gestionnaire', en: 'Write to the manager' },
+  yourMessage: { fr: 'Votre message', en: 'Your message' },
+  send: { fr: 'Envoyer le message', en: 'Send the message' },
+  waiting: { fr: 'En attente du gestionnaire', en: 'Waiting for the manager' },
+  closed: { fr: 'Échange clos', en: 'Thread closed' },
+  reply: { fr: 'Réponse du gestionnaire', en: 'Reply from the manager' },
+  replyHint: {
+    fr: 'Laissez vide pour clore sans répondre. Le candidat peut écrire de nouveau.',
+    en: 'Leave blank to close without a reply. The applicant can write again.',
+  },
+  replyAndClose: { fr: 'Répondre et clore', en: 'Reply and close' },
+  task: { fr: 'Répondre au message', en: 'Reply to the message' },
+} as const;
+
+export const messageMails = {
+  written: { fr: 'Un candidat vous écrit :\n{text}', en: 'An applicant writes:\n{text}' },
+  replied: { fr: 'Le gestionnaire vous répond :\n{text}', en: 'The manager replies:\n{text}' },
 } as const;
 
 export const threadRefusals = {

@@ -19,8 +19,11 @@ export function tablesOf(store: RequestStore): RequestTables[] {
 
 /** Why a correction is asked, and in which words: anything else that is asked has a reason of its own. */
 export const correctionReasons = ['incorrect', 'incomplete', 'outdated'] as const;
-/** `question` calls for an answer, not for a change; `missing` comes with a refused completeness, `recommendation` after an advice. */
-const requestReasons = ['question', ...correctionReasons, 'missing', 'recommendation'] as const;
+/**
+ * `question` calls for an answer, not for a change; `missing` comes with a refused completeness, `recommendation` after an advice.
+ * The applicant starts a `message`.
+ */
+const requestReasons = ['question', ...correctionReasons, 'missing', 'recommendation', 'message'] as const;
 export type RequestReason = (typeof requestReasons)[number];
 
 export type RequestState = 'asked' | 'promised' | 'answered' | 'resolved';
@@ -129,3 +132,12 @@ export interface AskedRequest {
 
 /** The longest message of either side, in characters. */
 export const saidMax = 5000;
+
+export function isMessage({ reason }: { readonly reason: string }): boolean {
+  return reason === 'message';
+}
+
+/** The applicant wrote, and waits for the manager's reply. */
+export function isOpenMessage(request: RequestNow): boolean {
+  return isMessage(request) && request.state !== 'resolved';
+}

@@ -4,8 +4,8 @@ import { daysBetween } from '#kit/dates/calendar.ts';
 import { civilDay, formatInstant } from '#kit/dates/instant.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { TypedText } from '#kit/ui/typed-text.tsx';
-import { reasonNames, resolutionNames, threadRefusals, threadWords } from './messages.ts';
-import { type AskedRequest, type RequestState, type TurnKind, waitsForTeam } from './rules.ts';
+import { messageWords, reasonNames, resolutionNames, threadRefusals, threadWords } from './messages.ts';
+import { type AskedRequest, isMessage, type RequestState, type TurnKind, waitsForTeam } from './rules.ts';
 
 export { reasonNames, threadRefusals, threadWords };
 
@@ -30,10 +30,29 @@ interface Props {
   readonly wording: ThreadWording;
 }
 
+function turnName(
+  request: AskedRequest,
+  kind: TurnKind,
+  said: string,
+  wording: ThreadWording,
+): Said | undefined {
+  if (!isMessage(request)) return wording.turns[kind];
+  if (kind !== 'resolved') return reasonNames.message;
+  return said === '' ? messageWords.closed : messageWords.reply;
+}
+
 /** Why it was asked, whose turn it is, and until when. */
 export function RequestSigns({ visit, request, wording }: Props): VNode {
   const { lang, ctx } = visit;
   const { due, state, resolution } = request;
+  if (isMessage(request))
+    return (
+      <p class="row">
+        <span class="badge" data-tone={tones[state]}>
+          {messageWords[state === 'resolved' ? 'closed' : 'waiting'][lang]}
+        </span>
+      </p>
+    );
   const days = due === null ? null : daysBetween(civilDay(ctx.now()), due);
   const late = waitsForTeam(state) && days !== null && days < 0;
   return (
@@ -65,7 +84,7 @@ export function RequestTurns({
       {request.turns.map(({ number, kind, version, by, at, said }) => (
         <li key={number}>
           <p class="muted">
-            <strong>{wording.turns[kind]?.[lang]}</strong>
+            <strong>{turnName(request, kind, said, wording)?.[lang]}</strong>
             {version !== null && (
               <>
                 {' ('}

@@ -5,6 +5,7 @@ import { present } from '#kit/base/result.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
 import {
+  isMessage,
   type NewRequest,
   type RequestReason,
   type RequestStore,
@@ -79,14 +80,15 @@ export function requestWrites(store: RequestStore): RequestWrites {
       );
       const made: { id: string; number: number }[] = [];
       for (const { reason, item, about, clock, said, due } of asked) {
+        const isByApplicant = isMessage({ reason });
         const { rows } = await sql<{ id: string; number: number }>`
           insert into ${sql.id(store.schema, 'request')}
             (id, ${sql.id(store.ownerColumn)}, number, reason, item, about, clock, state, due, at, person_id, mandate_id)
           values (${newId(at)}, ${ownerId}, greatest(0, ${sql.join(lastNumbers)}) + 1,
-            ${reason}, ${item}, ${about}, ${clock}, 'asked', ${due}, ${at}, ${sql.join(authorOf(viewer))})
+            ${reason}, ${item}, ${about}, ${clock}, ${isByApplicant ? 'answered' : 'asked'}, ${due}, ${at}, ${sql.join(authorOf(viewer))})
           returning id, number`.execute(tx);
         const request = present(rows[0], 'the request was inserted');
-        await addTurn(tx, at, viewer, request.id, { kind: 'asked', said, due });
+        await addTurn(tx, at, viewer, request.id, { kind: isByApplicant ? 'explained' : 'asked', said, due });
         made.push(request);
       }
       return made;

@@ -222,7 +222,9 @@ async function openRequest(
   requestId: string,
 ): Promise<AskedRequest | undefined> {
   const all = await requestsOf({ db: readOnly(tx) }, application.id);
-  return all.find(({ id, state }) => id === requestId && state !== 'resolved');
+  return all.find(
+    ({ id, state, reason }) => id === requestId && state !== 'resolved' && reason !== 'message',
+  );
 }
 
 export function answerRequest(

@@ -1,8 +1,15 @@
 // One application, for its company and for the call's team.
 
 import type { VNode } from 'preact';
-import { Examination, notesSection, RequestSigns, RequestTurns, threadWords } from '#intake/parts.tsx';
-import { type AskedRequest, storedCompleteness } from '#intake/public.ts';
+import {
+  Examination,
+  messageWords,
+  notesSection,
+  RequestSigns,
+  RequestTurns,
+  threadWords,
+} from '#intake/parts.tsx';
+import { type AskedRequest, isMessage, isOpenMessage, storedCompleteness } from '#intake/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
@@ -22,10 +29,19 @@ import { type Reading, readApplication } from './access.page.ts';
 import { filedAnswers, lastCorrection, notedOf } from './answers.component.tsx';
 import { downloadFile, downloadReceipt } from './downloads.page.ts';
 import { showFiles } from './files.page.tsx';
-import { answerForm, closeForm, type Linking, leaveForm, reopenForm, withCandidates } from './forms.page.ts';
+import {
+  answerForm,
+  closeForm,
+  type Linking,
+  leaveForm,
+  messageForm,
+  messageReplyForm,
+  reopenForm,
+  withCandidates,
+} from './forms.page.ts';
 import { applicationWords, threadWording } from './messages.ts';
 import { positionsFor, requestsOf } from './queries.ts';
-import { filesPath, stateOnLeaving, takesRequests, whyNotFiled } from './rules.ts';
+import { filesPath, stateOnLeaving, takesMessages, takesRequests, whyNotFiled } from './rules.ts';
 
 const all = { ...callWords, ...applicationWords };
 
@@ -43,15 +59,17 @@ function Requests({ visit, reading, requests }: RequestsProps): VNode | null {
     <section aria-labelledby="demandes">
       <h2 id="demandes">{applicationWords.requests[lang]}</h2>
       {requests.map((request) => {
-        const about = threadWords.request[lang](request.number);
+        const about = (isMessage(request) ? messageWords.thread : threadWords.request)[lang](request.number);
+        const isOpen = request.state !== 'resolved' && !isMessage(request);
         const form = { visit, about, thing: { ...reading, request } };
         return (
           <article key={request.id} class="panel stack" data-gap="small">
             <h3>{about}</h3>
             <RequestSigns visit={visit} request={request} wording={threadWording} />
             <RequestTurns visit={visit} request={request} wording={threadWording} versionPath={() => path} />
-            {request.state !== 'resolved' && reading.isAuthor && <answerForm.Form {...form} />}
-            {request.state !== 'resolved' && reading.isTeam && <closeForm.Form {...form} />}
+            {isOpen && reading.isAuthor && <answerForm.Form {...form} />}
+            {isOpen && reading.isTeam && <closeForm.Form {...form} />}
+            {isOpenMessage(request) && reading.isTeam && <messageReplyForm.Form {...form} />}
           </article>
         );
       })}
@@ -169,6 +187,9 @@ export async function drawApplication(
         {await lastCorrection(visit, call, application)}
         {isTeam && (await notesSection(visit, notedOf(call, application)))}
         <div class="stack no-print" data-gap="small">
+          {isAuthor && takesMessages(application) && (
+            <messageForm.Form {...form} folded={messageWords.write[lang]} />
+          )}
           {stateOnLeaving(application) && <leaveForm.Form {...form} />}
           {isTeam && call.state === 'published' && !isUndecided(application) && <reopenForm.Form {...form} />}
         </div>

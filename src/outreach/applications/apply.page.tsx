@@ -1,7 +1,7 @@
 // The application form, for a company or for the team that files for one.
 
 import type { Piece } from '#evidence/public.ts';
-import { documentWords, draftFilesField } from '#intake/parts.tsx';
+import { ClosedDraft, documentWords, draftFilesField } from '#intake/parts.tsx';
 import { closingSentence, documentFiles, knownIdentity } from '#intake/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { ok, type Result } from '#kit/base/result.ts';
@@ -227,7 +227,17 @@ function pageOf(visit: Visit, applying: Applying): WithValues<ActPage, ApplyValu
       ...(isFiled ? [] : [save(w.saveDraft, 'save'), save(w.saveAndAttach, 'attach')]),
     ],
     after: application && !isFiled && (
-      <deleteForm.Form visit={visit} thing={{ call, application, isAuthor: true, isTeam: false }} />
+      <>
+        {closed && (
+          <ClosedDraft
+            visit={visit}
+            filling={filling}
+            questions={applyFields(visit, applying).parts.questions('', lang)}
+            documentsPath={applying.files.length > 0 ? filesPath(call, application.id) : null}
+          />
+        )}
+        <deleteForm.Form visit={visit} thing={{ call, application, isAuthor: true, isTeam: false }} />
+      </>
     ),
   };
 }

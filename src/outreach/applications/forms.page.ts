@@ -1,6 +1,6 @@
 // The forms of an application's page, which share its address.
 
-import { threadWords } from '#intake/parts.tsx';
+import { replyForm, threadWords, writingForm } from '#intake/parts.tsx';
 import type { AskedRequest } from '#intake/public.ts';
 import { saidMax } from '#intake/public.ts';
 import { inLang, type Said } from '#kit/base/i18n.ts';
@@ -9,6 +9,7 @@ import { ask } from '#kit/fields/ask.ts';
 import { fieldForm, hiddenField } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
 import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
+import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { actorSuggestions } from '#register/parts.tsx';
 import { kinds } from '#register/public.ts';
@@ -26,9 +27,10 @@ import {
   type NewLink,
   reopenApplication,
 } from './actions.ts';
+import { replyToApplicant, writeToTeam } from './applicant-messages.actions.ts';
 import { deleteDraft } from './files.actions.ts';
 import { applicationRefusals, applicationWords } from './messages.ts';
-import { stateOnLeaving } from './rules.ts';
+import { stateOnLeaving, takesMessages } from './rules.ts';
 
 const pathOf = ({ call, application }: Reading): string => applicationPath(call, application.id);
 const shared = {
@@ -111,6 +113,23 @@ export const closeForm: DeclaredForm<OnRequest> = fieldForm({
     button: { label: threadWords.close[lang], kind: 'secondary' },
   }),
   act: (visit, thing, { key }) => closeRequest(actionContextOf(visit), thing, thing.request.id, key),
+});
+
+export const messageForm: DeclaredForm<Reading> = writingForm<Reading>({
+  load: async (visit) => {
+    const reading = await authoredApplication(visit);
+    return found(takesMessages(reading.application) ? reading : null);
+  },
+  target: (reading) => ({ path: pathOf(reading), hidden: { act: 'write' } }),
+  act: (visit, reading, sent) => writeToTeam(actionContextOf(visit), reading, sent),
+  back: pathOf,
+});
+
+export const messageReplyForm: DeclaredForm<OnRequest> = replyForm<OnRequest>({
+  load: async (visit) => withRequest(visit, await examinedApplication(visit)),
+  target: (loaded) => ({ path: pathOf(loaded), hidden: { act: 'reply', request: loaded.request.id } }),
+  act: (visit, loaded, sent) => replyToApplicant(actionContextOf(visit), loaded, loaded.request.id, sent),
+  back: pathOf,
 });
 
 export type Linking = Reading & { readonly offered: readonly Candidate[] };

@@ -41,8 +41,21 @@ export async function openRequests({ db }: Reader, callIds: readonly string[]): 
   const { rows } =
     await sql<OpenRequest>`select a.id as "applicationId", a.call_id as "callId", r.state, r.due
     from ${requestRows(placeRequests)} as r join outreach.application as a on a.id = r.application_id
-    where a.call_id = any(${callIds}::uuid[]) and r.state <> 'resolved' and a.state in ('filed', 'chosen')
+    where a.call_id = any(${callIds}::uuid[]) and r.state <> 'resolved' and r.reason <> 'message'
+      and a.state in ('filed', 'chosen')
     order by r.due, r.id`.execute(db);
+  return rows;
+}
+
+export type Writer = Pick<Application, 'id' | 'callId' | 'organisationId' | 'name'>;
+
+/** The applications to these calls whose company waits for a reply to its message. */
+export async function waitingWriters({ db }: Reader, callIds: readonly string[]): Promise<Writer[]> {
+  const { rows } =
+    await sql<Writer>`select a.id, a.call_id as "callId", a.organisation_id as "organisationId", a.name
+    from ${requestRows(placeRequests)} as r join outreach.application as a on a.id = r.application_id
+    where a.call_id = any(${callIds}::uuid[]) and r.reason = 'message' and r.state <> 'resolved'
+    order by r.at, r.id`.execute(db);
   return rows;
 }
 

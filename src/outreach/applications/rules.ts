@@ -32,7 +32,7 @@ export function isAuthor(viewer: Viewer, call: PlaceCall, application: Applicati
 }
 
 export function asksCorrection({ reason, state }: AskedRequest): boolean {
-  return reason !== 'question' && state !== 'resolved';
+  return reason !== 'question' && reason !== 'message' && state !== 'resolved';
 }
 
 /**
@@ -77,4 +77,9 @@ export function filesPath(call: PlaceCall, id: string): string {
 /** What decides which file questions an application shows. */
 export function filedOf(call: CallWithQuestions, { name, siret, version, answers }: Application): Filed {
   return { questionnaire: questionsOf(call, version), answers, ownTexts: { name, siret: siret ?? '' } };
+}
+
+/** A company writes about what it has filed, whatever was decided. */
+export function takesMessages({ state, organisationId }: Application): boolean {
+  return state !== 'draft' && organisationId !== null;
 }

@@ -1,6 +1,13 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { cohortPath } from '#champions/public.ts';
-import { type CallHead, callFrame, callPageWords, nextStepLink, signUpApproval } from '#intake/parts.tsx';
+import {
+  type CallHead,
+  callFrame,
+  callPageWords,
+  closedDraftWords,
+  nextStepLink,
+  signUpApproval,
+} from '#intake/parts.tsx';
 import { type CallLink, type CallTabPaths, closingText, nextStepOf } from '#intake/public.ts';
 import { decisionPath, juryPath, scoringProgress } from '#jury/public.ts';
 import { inLang, untranslated } from '#kit/base/i18n.ts';
@@ -79,8 +86,9 @@ async function managerHead({ ctx, lang }: Visit, { call, chosen }: Steered): Pro
 async function applicantLinks(visit: Visit, call: PlaceCall): Promise<CallLink[]> {
   const w = inLang(reviewWords, visit.lang);
   const own = (await ownApplications(visit)).filter((one) => one.callId === call.id);
+  const draftLabel = phaseOf(call, visit.ctx.now()) === 'open' ? w.resume : closedDraftWords.read[visit.lang];
   const links = own.map((one) => {
-    const label = one.state === 'draft' ? w.resume : w.seeOwn;
+    const label = one.state === 'draft' ? draftLabel : w.seeOwn;
     return {
       path: ownPath(call, one),
       label: own.length > 1 ? `${label} (${presentName(one)})` : label,

@@ -13,6 +13,8 @@ import {
   deleteForm,
   leaveForm,
   linkForm,
+  messageForm,
+  messageReplyForm,
   reopenForm,
 } from '../applications/forms.page.ts';
 import { callsPath, newCallSlug } from '../calls/call.rules.ts';
@@ -51,6 +53,8 @@ function applicationRoutes(addActor: AddActor): Route[] {
     reopen: reopenForm,
     answer: answerForm,
     close: closeForm,
+    write: messageForm,
+    reply: messageReplyForm,
     delete: deleteForm,
     link,
   };

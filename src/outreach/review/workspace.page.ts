@@ -1,10 +1,12 @@
+import { messageWords } from '#intake/parts.tsx';
 import { pendingSignUps } from '#intake/public.ts';
 import { decisionPath, hasFreedRoom, waitingLists } from '#jury/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import type { KeyFigure, Task, WorkspaceSource } from '#kit/http/workspace.ts';
-import { juryCallOf, openRequests } from '../applications/queries.ts';
+import { juryCallOf, openRequests, waitingWriters } from '../applications/queries.ts';
+import { examines } from '../applications/rules.ts';
 import { type Application, isUndecided } from '../calls/application.rules.ts';
 import {
   applicationPath,
@@ -67,9 +69,26 @@ function nextStep(call: PlaceCall, { filed = 0, chosen = 0 }: StateCounts, at: D
   return phase === 'closed' && chosen > 0 ? [task(call, taskWords.publishWinners, callPath(call))] : [];
 }
 
+async function messageTasks(ctx: Ctx, viewer: Viewer, calls: readonly PlaceCall[]): Promise<Task[]> {
+  const writers = await waitingWriters(
+    ctx,
+    calls.map((one) => one.id),
+  );
+  return writers.flatMap((writer) => {
+    const call = calls.find((one) => one.id === writer.callId);
+    if (!call || !examines(viewer, call, writer)) return [];
+    const what = {
+      fr: `${messageWords.task.fr} (${writer.name})`,
+      en: `${messageWords.task.en} (${writer.name})`,
+    };
+    return task(call, what, applicationPath(call, writer.id));
+  });
+}
+
 async function teamTasks(ctx: Ctx, viewer: Viewer): Promise<Task[]> {
-  const calls = (await listCalls(ctx)).filter((one) => manages(viewer, one) && one.state !== 'cancelled');
-  if (calls.length === 0) return [];
+  const managed = (await listCalls(ctx)).filter((one) => manages(viewer, one));
+  if (managed.length === 0) return [];
+  const calls = managed.filter((one) => one.state !== 'cancelled');
   const counts = await stateCounts(ctx, calls);
   const requests = await openRequests(
     ctx,
@@ -77,7 +96,7 @@ async function teamTasks(ctx: Ctx, viewer: Viewer): Promise<Task[]> {
   );
   const signUps = await pendingSignUps(ctx, 'needs_approval', true);
   const waitingOf = await waitingLists(ctx, calls.map(callSubject));
-  const tasks: Task[] = [];
+  const tasks = await messageTasks(ctx, viewer, managed);
   for (const call of calls) {
     const count = counts.get(call.id) ?? {};
     const left = BigInt(call.places - (count.chosen ?? 0));

@@ -1,0 +1,75 @@
+import assert from 'node:assert/strict';
+import { decidingWords } from '#jury/deciding/messages.ts';
+import { call, openCall } from '../../../test/harness/applying-steps.ts';
+import { fills } from '../../../test/harness/funding-steps.ts';
+import { applicant, apply, jury } from '../../../test/harness/grant-jury-steps.ts';
+import { outbox } from '../../../test/harness/stored.ts';
+import { onEmpty } from '../../../test/harness/world.ts';
+import { declineWords, expectedWords, stepTitles } from '../applications/messages.ts';
+import { applicationsById } from '../applications/queries.ts';
+import { verifyBooks } from '../audit/verification.queries.ts';
+import { mailSubjects, reminderWords } from '../core/mail.messages.ts';
+import { fundingRefusals } from '../core/refusals.messages.ts';
+import { rankingWords } from '../decisions/messages.ts';
+import { rehearsalIbans } from '../example/example.ts';
+import { balancesOn } from '../ledger/entries.queries.ts';
+import { awardTotals } from '../model/application-state.rules.ts';
+import { applicationPath } from '../model/paths.rules.ts';
+
+onEmpty('a declined award returns to the envelope, and is offered to the waiting list', async (world) => {
+  const { manager } = await openCall(world, { acceptMonths: '2' });
+  const author = await applicant(world, 1);
+  const [one, two, three] = [await apply(world, 1, author), await apply(world, 2), await apply(world, 3)];
+  const preview = await manager.send((await manager.get(`${jury}/decision`)).form(decidingWords.preview), {
+    [`choice-${one}`]: 'chosen',
+    [`amount-${one}`]: '10 000,01',
+    [`choice-${two}`]: 'chosen',
+    [`amount-${two}`]: '19 000,07',
+    [`choice-${three}`]: 'waiting',
+    act: 'Décision 1',
+    reasons: 'Bon projet.',
+    advance: '30',
+    dueOn: '2027-06-30',
+    condition: 'Bilan remis',
+    finalReportOn: '2027-12-31',
+    eligible: true,
+    lineOpen: true,
+  });
+  await manager.send(preview.form(decidingWords.confirm));
+  const [path, citizen] = [applicationPath(one), world.visitor()];
+  for (const address of [call, path])
+    (await citizen.get(address))
+      .shows('Projet 1')
+      .lacks(expectedWords.agree, expectedWords.agreeBy, reminderWords.agreement.soon, stepTitles.decline);
+  (await author.get(path)).shows(expectedWords.agreeBy);
+  await fills(author, `${path}/convention`, { iban: rehearsalIbans[1], attests: 'yes' });
+  const [award = assert.fail()] = await applicationsById(world.ctx, [one]);
+  assert.equal(awardTotals(award).payable, 300_000n);
+  const { id } = award.call.envelope;
+  const available = async () => (await balancesOn(world.ctx, [id], '2027-12-31'))(id).available;
+  assert.equal(await available(), 87_099_992n);
+
+  const form = await author.follow(await author.get(path), stepTitles.decline);
+  const stale = await author.get(form.path);
+  const done = await author.send(form.form(stepTitles.decline), { reasons: 'Projet abandonné.' });
+  done.shows(declineWords.declined);
+  assert.deepEqual((await author.send(stale.form(stepTitles.decline))).refusals(fundingRefusals), {
+    _form: 'NOT_NOW',
+  });
+  assert.equal(await available(), 88_099_993n);
+  (await citizen.get(call)).shows('Projet 2').lacks('Projet 1');
+  (await citizen.get(path)).lacks('Projet abandonné.');
+  (await manager.get(`${path}/echanges`)).shows('Projet abandonné.');
+  const offered = await manager.follow(
+    await manager.get('/mon-espace'),
+    `${rankingWords.task.fr} : Amorçage`,
+  );
+  assert.equal(offered.form(decidingWords.preview).fields[`choice-${three}`], 'chosen');
+
+  const recording = await manager.follow(await manager.get(applicationPath(two)), stepTitles.recordDecline);
+  await manager.send(recording.form(stepTitles.recordDecline));
+  assert.equal(await available(), 90_000_000n);
+  assert.equal((await outbox(world, { subject: mailSubjects.declined })).length, 4);
+  assert.deepEqual(await outbox(world, { subject: mailSubjects.decommitted }), []);
+  assert.equal((await verifyBooks(world.ctx)).intact, true);
+});

@@ -1,0 +1,57 @@
+import assert from 'node:assert/strict';
+import { draftWords } from '#funding/applications/drafts.messages.ts';
+import { callWords } from '#outreach/calls/messages.ts';
+import { issuePersonalLinks } from '#people/sign-in/operator.actions.ts';
+import { form, openCall } from '../../../test/harness/applying-steps.ts';
+import { applicant, apply } from '../../../test/harness/grant-jury-steps.ts';
+import { emailOf, openPlaceCall, signUpFor } from '../../../test/harness/place-steps.ts';
+import { leadOfNewTerritory } from '../../../test/harness/site-steps.ts';
+import { outbox, storedRow } from '../../../test/harness/stored.ts';
+import { onEmpty, type World } from '../../../test/harness/world.ts';
+import { remindDraftHolders } from '../../cli/draft-reminders-job.ts';
+import { closedDraftWords, draftReminder } from './messages.ts';
+
+async function remindedAt(world: World, instant: string): Promise<string[]> {
+  world.at(instant);
+  await remindDraftHolders(world.ctx, 'http://localhost');
+  return (await outbox(world, { body: draftReminder })).map((mail) => mail.to);
+}
+
+async function signInAgain(world: World) {
+  const visitor = world.visitor();
+  await visitor.post((await issuePersonalLinks(world.ctx, emailOf(1), '')).link ?? '', {});
+  return visitor;
+}
+
+onEmpty('a grant draft is reminded once, and is read after closing', async (world) => {
+  world.at('2026-11-26T10:00:00Z');
+  await openCall(world, { closesAt: '12:00' });
+  const author = await applicant(world, 1);
+  const typed = { title: 'Bouées <b>', asked: '12 000,5x', reply1: 'Les ports.' };
+  await author.send((await author.get(form)).form(draftWords.save), typed);
+  await apply(world, 2);
+  assert.deepEqual(await remindedAt(world, '2026-11-26T22:59:00Z'), []);
+  assert.deepEqual(await remindedAt(world, '2026-11-26T23:00:00Z'), [emailOf(1)]);
+  assert.deepEqual(await remindedAt(world, '2026-11-30T10:00:00Z'), [emailOf(1)]);
+
+  world.at('2026-11-30T11:00:00Z');
+  const reader = await signInAgain(world);
+  const draft = `/financements/brouillons/${(await storedRow(world, 'funding.draft'))['id']}`;
+  for (const path of [form, draft])
+    (await reader.get(path)).shows(closedDraftWords.notSubmitted, ...Object.values(typed));
+});
+
+onEmpty('a place draft is reminded once, and is read after closing', async (world) => {
+  world.at('2026-11-28T10:00:00Z');
+  const call = await openPlaceCall(await leadOfNewTerritory(world, 'Armor'), '/territoires/armor/places', {
+    prize: 'list',
+    places: '1',
+  });
+  const { visitor, page } = await signUpFor(world, call, 1);
+  await visitor.send(page.form(callWords.saveDraft), { reply1: 'Exporter' });
+  assert.deepEqual(await remindedAt(world, '2026-12-01T10:00:00Z'), []);
+  const reader = await signInAgain(world);
+  (await reader.follow(await reader.get(call), closedDraftWords.read)).shows('Vos objectifs', 'Exporter');
+  for (const instant of ['2026-11-29T10:00:00Z', '2026-11-30T10:00:00Z'])
+    assert.deepEqual(await remindedAt(world, instant), [emailOf(1)]);
+});

@@ -1,0 +1,79 @@
+// Reminders are not journalled: the journal is public, and a draft is private.
+import { sql } from 'kysely';
+import { record } from '#journal/record.ts';
+import { addressIn } from '#kit/base/i18n.ts';
+import { translatedMail } from '#kit/base/mail-text.ts';
+import { ok } from '#kit/base/result.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { readOnly, type Tx } from '#kit/db/database.ts';
+import { worded } from '#kit/http/objection.ts';
+import { addressesOfHolders } from '#people/public.ts';
+import { addMessages } from '#people/writes.ts';
+import { closingText } from '../closing/rules.ts';
+import { callMailSubject } from '../core/subjects.rules.ts';
+import { draftReminder } from './messages.ts';
+import type { ClosingDraft } from './rules.ts';
+
+interface Reminded {
+  readonly call: string;
+  readonly organisationId: string;
+}
+
+function keyOf({ call, organisationId }: Reminded): string {
+  return `${call} ${organisationId}`;
+}
+
+/** Mails each organisation once for each call, whatever the number of processes and restarts. */
+export async function remindOfDrafts(
+  ctx: Ctx,
+  publicUrl: string,
+  drafts: readonly ClosingDraft[],
+): Promise<void> {
+  if (drafts.length === 0) return;
+  const calls = [...new Set(drafts.map((one) => one.call))];
+  const { rows } = await sql<Reminded>`select call, organisation_id as "organisationId"
+    from intake.draft_reminder where call = any(${calls}::text[])`.execute(ctx.db);
+  const reminded = new Set(rows.map(keyOf));
+  const unsent = new Map(drafts.filter((one) => !reminded.has(keyOf(one))).map((one) => [keyOf(one), one]));
+  if (unsent.size === 0) return;
+  await record<null, never>(ctx, [], async (tx) => {
+    await mailReminders(tx, ctx.now(), publicUrl, await claim(tx, [...unsent.values()]));
+    return ok(null);
+  });
+}
+
+/** Answers the drafts that no other process has reminded meanwhile. */
+async function claim(tx: Tx, drafts: readonly ClosingDraft[]): Promise<ClosingDraft[]> {
+  const [calls, ids] = [drafts.map((one) => one.call), drafts.map((one) => one.organisationId)];
+  const { rows } = await sql<Reminded>`
+    insert into intake.draft_reminder (call, organisation_id)
+    select * from unnest(${calls}::text[], ${ids}::uuid[]) order by 1, 2
+    on conflict do nothing returning call, organisation_id as "organisationId"`.execute(tx);
+  const claimed = new Set(rows.map(keyOf));
+  return drafts.filter((one) => claimed.has(keyOf(one)));
+}
+
+async function mailReminders(
+  tx: Tx,
+  at: Date,
+  publicUrl: string,
+  drafts: readonly ClosingDraft[],
+): Promise<void> {
+  if (drafts.length === 0) return;
+  const holders = await addressesOfHolders(
+    { db: readOnly(tx), now: () => at },
+    drafts.map((one) => one.organisationId),
+    [...new Set(drafts.flatMap((one) => one.roles))],
+  );
+  const byOrganisation = Map.groupBy(holders, (one) => one.organisationId);
+  const messages = drafts.flatMap(({ title, closing, organisationId, roles, path, office }) => {
+    const mail = translatedMail((lang) => ({
+      subject: callMailSubject('draftReminder', title)[lang],
+      body: `${worded(draftReminder, { text: closingText(closing, lang) }, lang)}\n${publicUrl}${addressIn(lang, path)}`,
+    }));
+    const team = (byOrganisation.get(organisationId) ?? []).filter((one) => roles.includes(one.role));
+    const recipients = [...new Set(team.map((one) => one.email))];
+    return recipients.map((recipient) => ({ recipient, ...mail, from: office, at }));
+  });
+  await addMessages(tx, messages);
+}

@@ -1,0 +1,27 @@
+import type { Said } from '#kit/base/i18n.ts';
+import type { Role } from '#kit/context/viewer.ts';
+import { daysBetween } from '#kit/dates/calendar.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { type Closing, hasClosed } from '../closing/rules.ts';
+
+/** How many days before a call's last day its drafts are reminded. */
+const reminderDays = 3;
+
+/** A draft of an open call, and who to remind of it. */
+export interface ClosingDraft {
+  /** The call's key. */
+  readonly call: string;
+  readonly title: Said;
+  readonly closing: Closing;
+  readonly organisationId: string;
+  readonly roles: readonly Role[];
+  /** Where the draft is continued. */
+  readonly path: string;
+  /** Who gets the replies. */
+  readonly office: { readonly role: Role; readonly organisationId: string | undefined };
+}
+
+export function closesSoon(closing: Closing, at: Date): boolean {
+  const { closesOn } = closing;
+  return closesOn !== null && !hasClosed(closing, at) && daysBetween(civilDay(at), closesOn) <= reminderDays;
+}
