@@ -69,7 +69,8 @@ onEmpty('a declined award returns to the envelope, and is offered to the waiting
   const recording = await manager.follow(await manager.get(applicationPath(two)), stepTitles.recordDecline);
   await manager.send(recording.form(stepTitles.recordDecline));
   assert.equal(await available(), 90_000_000n);
-  assert.equal((await outbox(world, { subject: mailSubjects.declined })).length, 4);
-  assert.deepEqual(await outbox(world, { subject: mailSubjects.decommitted }), []);
+  const subjects = (await outbox(world)).map((mail) => mail.subject.split(' – ')[0]);
+  assert.equal(subjects.filter((subject) => subject === mailSubjects.declined.fr).length, 4);
+  assert.ok(!subjects.includes(mailSubjects.decommitted.fr));
   assert.equal((await verifyBooks(world.ctx)).intact, true);
 });
