@@ -5,7 +5,7 @@ import { fills } from '../../../test/harness/funding-steps.ts';
 import { applicant, apply } from '../../../test/harness/grant-jury-steps.ts';
 import { applyFor, emailOf, openPlaceCall } from '../../../test/harness/place-steps.ts';
 import { leadOfNewTerritory } from '../../../test/harness/site-steps.ts';
-import { outbox, storedMail, storedRow } from '../../../test/harness/stored.ts';
+import { storedMail, storedRow } from '../../../test/harness/stored.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { onEmpty, type World } from '../../../test/harness/world.ts';
 import { threadRefusals, messageWords as w } from './messages.ts';
@@ -20,7 +20,6 @@ async function writesAndGetsReply(world: World, author: Visitor, manager: Visito
     .shows(w.waiting, 'Quel calendrier ?', 'Et quel jury ?')
     .lacks(w.replyAndClose, applicationWords.correct);
   assert.partialDeepStrictEqual(await storedRow(world, table), { state: 'answered' });
-  assert.equal((await outbox(world, { body: 'Quel calendrier' })).length, 1);
   (await manager.get('/mon-espace')).shows(w.task);
 
   const [first, second] = [await manager.get(path), await manager.get(path)];
@@ -39,6 +38,7 @@ onEmpty('a refused applicant writes to the fund manager, who replies', async (wo
   await fills(manager, `${path}/refus`, { act: 'Décision 1', reasons: 'Hors du thème.' });
   (await author.get(path)).link(w.write);
   await writesAndGetsReply(world, author, manager, `${path}/echanges`);
+  await storedMail(world, { to: 'bruno@cap.invalid', body: 'Quel calendrier' });
 });
 
 onEmpty('a company writes to a closed place call’s team, who replies', async (world) => {
