@@ -3,8 +3,9 @@
 import { draftWords } from '#funding/applications/drafts.messages.ts';
 import { bulkWords } from '#funding/decisions/messages.ts';
 import { rehearsalSirets } from '#funding/example/example.ts';
-import { applicationPath, bulkPaths, templatesPath } from '#funding/model/paths.rules.ts';
+import { applicationPath, bulkPaths } from '#funding/model/paths.rules.ts';
 import { pastWords } from '#funding/past/messages.ts';
+import { templatesPath } from '#intake/public.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { addDays } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';

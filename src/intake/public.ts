@@ -35,6 +35,23 @@ export { documentFiles, type Upload } from './documents/rules.ts';
 export { type ClosingDraft, closesSoon } from './drafts/rules.ts';
 export { latePermissions, lateUntil } from './late-filing/queries.ts';
 export type { LateFiling, LateFilingCall } from './late-filing/rules.ts';
+export { letterWords } from './letters/messages.ts';
+export { actingSignatory, findTemplate, offeredTemplates, savedTemplates } from './letters/queries.ts';
+export {
+  fieldsNotInPlaces,
+  type LetterKind,
+  type LetterTemplate,
+  type LetterValues,
+  letterAsMail,
+  letterKinds,
+  mergedLetter,
+  placeholders,
+  standardTemplates,
+  templatesPath,
+  unknownPlaceholders,
+  usesField,
+} from './letters/rules.ts';
+export type { TemplateTables } from './letters/tables.ts';
 export type { NotedApplication, NoteStore } from './notes/rules.ts';
 export { messageMails } from './requests/messages.ts';
 export { listRequests, requestRows } from './requests/queries.ts';

@@ -35,6 +35,7 @@ export { ownApplicant } from './panels/interest.queries.ts';
 export { lockJury } from './panels/queries.ts';
 export { missedMarks, type PassMarks } from './ranking/pass-mark.rules.ts';
 export { rankingOf } from './ranking/queries.ts';
+export { type QuotedScore, quotedScores } from './ranking/quoted-score.queries.ts';
 export {
   hundredths,
   type Placing,

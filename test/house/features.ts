@@ -153,6 +153,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'core',
     'closing',
     'drafts',
+    'letters',
     'requests',
     'late-filing',
     'sign-up',

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { readDocumentOptions } from '#funding/agreements/documents.actions.ts';
-import type { LetterKind } from '#funding/agreements/template.rules.ts';
 import { approveAmendment, draftAmendment } from '#funding/amendments/actions.ts';
 import { applicationsById } from '#funding/applications/queries.ts';
 import type { StepAction } from '#funding/applications/step.actions.ts';
@@ -16,6 +15,7 @@ import { awardTotals } from '#funding/model/application-state.rules.ts';
 import { sendOrders } from '#funding/payments/orders.actions.ts';
 import { sendableOrders } from '#funding/payments/queries.ts';
 import { abandonRecovery, issueClaim, notifyRecovery } from '#funding/recoveries/actions.ts';
+import type { LetterKind } from '#intake/public.ts';
 import { present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { fileFinal, rejectCosts, signedCrowd } from '../ledger/closings.ts';

@@ -1,5 +1,12 @@
 // Writes the text of letters, agreements and amendments.
 
+import {
+  type LetterTemplate,
+  type LetterValues,
+  letterAsMail,
+  mergedLetter,
+  usesField,
+} from '#intake/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatShare } from '#kit/base/numbers.ts';
@@ -41,13 +48,14 @@ import { budgetAnnex } from './budget-annex.actions.ts';
 import { clauses, deMinimisRegulations, documentNames, documentWords } from './documents.messages.ts';
 import { missingWords, toComplete } from './parties.messages.ts';
 import { incompleteSides, partiesWith } from './parties.rules.ts';
-import { type LetterTemplate, mergedLetter, usesField } from './template.rules.ts';
 
 /** What the manager chooses for the documents of a decision. */
 export interface DocumentOptions {
   readonly template: LetterTemplate;
   /** The name and position of whoever signs for the funder. */
   readonly signatory: string | null;
+  /** The jury's score of one application, from `withLetterDetails`. */
+  readonly score?: string;
   /** What is not typed comes from `Application.known`. */
   readonly parties: TypedParties;
   readonly inKind: string | null;
@@ -298,13 +306,13 @@ function amountClauses(award: Award, lang: Lang, inKind: string | null): (PdfBlo
   ];
 }
 
-export function letterContent(application: Decided, options: DocumentOptions): DocumentContent {
-  const { template, signatory } = options;
+function letterValues(application: Decided, options: DocumentOptions): LetterValues & { signatory: string } {
+  const { template, signatory, score = '' } = options;
   const { lang } = template;
-  const w = inLang(documentWords, lang);
   const { call, decision } = application;
   const award = isAward(application) ? application : null;
-  const values = {
+  const person = award ? representedBy(partiesWith(award, options.parties).funder, signatory) : signatory;
+  return {
     beneficiary: application.beneficiary,
     project: application.title,
     call: call.title[lang],
@@ -314,10 +322,28 @@ export function letterContent(application: Decided, options: DocumentOptions): D
     reference: decision.act ?? '',
     reasons: decision.reasons,
     date: formatPartialDate(decision.day, lang),
+    score,
+    signatory: person ?? call.envelope.funder.name,
   };
+}
+
+/** The letter's text for its mail. Null for a plain standard letter, whose mail is in each reader's language. */
+export function letterMailText(application: Decided, options: DocumentOptions): string | null {
+  const { template } = options;
+  if (template.id === template.lang) return null;
+  const values = letterValues(application, options);
+  return letterAsMail(template, values, (name) => quotedAnswer(name, application, template.lang));
+}
+
+export function letterContent(application: Decided, options: DocumentOptions): DocumentContent {
+  const { template } = options;
+  const { lang } = template;
+  const w = inLang(documentWords, lang);
+  const { decision } = application;
+  const award = isAward(application) ? application : null;
+  const values = letterValues(application, options);
   const body = mergedLetter(template, values, (name) => quotedAnswer(name, application, lang));
-  const person = award ? representedBy(partiesWith(award, options.parties).funder, signatory) : signatory;
-  const signer = { capacity: w.forFunder, name: person ?? call.envelope.funder.name };
+  const signer = { capacity: w.forFunder, name: values.signatory };
   const notices: (Section | Absent)[] = [
     !usesField(template, 'reasons') && [applicationWords.reasons[lang], paragraph(decision.reasons)],
     ...(award ? awardSections(award, options) : []),

@@ -1,3 +1,5 @@
+import type { LetterKind } from '#intake/public.ts';
+import { findTemplate } from '#intake/public.ts';
 import type { Lang } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
@@ -20,9 +22,8 @@ import {
   type DocumentOptions,
   letterContent,
 } from './content.actions.ts';
+import { withLetterDetails } from './letter-details.actions.ts';
 import { withOwnDetails } from './parties.queries.ts';
-import { findTemplate } from './queries.ts';
-import type { LetterKind } from './template.rules.ts';
 
 type Row = StepScene['row'];
 
@@ -87,10 +88,11 @@ export const reissueDocuments = stepAction('reissue', async (scene) => {
     ...(await withOwnDetails(scene, application)),
     decision: present(application.decision, 'it was decided'),
   };
+  const detailed = await withLetterDetails(scene, options.value);
   return ok({
     // The journal is public, and does not tell a refusal from a proposal.
     event: isAward(application) ? 'documents.issued' : 'application.examined',
-    documents: () => decisionDocuments(row, decided, options.value),
+    documents: () => decisionDocuments(row, decided, detailed),
     news: { to: ['applicant'], subject: 'reissued', says: mailWords.reissued },
   });
 });

@@ -1,4 +1,5 @@
 import type { VNode } from 'preact';
+import type { LetterKind, LetterTemplate } from '#intake/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
@@ -20,7 +21,6 @@ import { documentNames } from './documents.messages.ts';
 import { agreementWords, copyReviewNames, copyStateNames } from './messages.ts';
 import { partyQuestions } from './parties.component.tsx';
 import type { IssuedDocument } from './queries.ts';
-import type { LetterKind, LetterTemplate } from './template.rules.ts';
 
 /** The link to a step, for whoever may take it now. */
 export function StepLink({ visit, application, step }: Reading & { readonly step: Step }): VNode | null {
@@ -206,7 +206,7 @@ export function documentQuestions(
       name: 'signatory',
       label: w.signatory,
       optional: true,
-      ...(kind === 'award' && { hint: w.signatoryHint }),
+      hint: kind === 'award' ? w.signatoryHint : w.refusalSignatoryHint,
     },
     ...(kind === 'award' ? [clauses] : []),
   ];

@@ -30,6 +30,10 @@ export const agreementWords = {
   },
   template: { fr: 'Modèle de lettre', en: 'Letter template' },
   signatory: { fr: 'Nom et qualité du signataire', en: 'Signatory’s name and job title' },
+  refusalSignatoryHint: {
+    fr: 'Par défaut, le représentant du financeur s’il est connu, sinon vous.',
+    en: 'By default, the funder’s representative if one is known, otherwise you.',
+  },
   signatoryHint: {
     fr: 'Seulement si ce n’est pas le représentant du financeur.',
     en: 'Only if this is not the funder’s representative.',

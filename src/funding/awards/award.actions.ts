@@ -1,13 +1,16 @@
 import { buffer } from 'node:stream/consumers';
+import { letterWords } from '#intake/public.ts';
 import { attachFiles } from '#intake/writes.ts';
 import { newId } from '#kit/base/ids.ts';
 import { sumCents } from '#kit/base/money.ts';
 import { assert, ok, present, refuse } from '#kit/base/result.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { FormReader } from '#kit/forms/form-reader.ts';
+import { worded } from '#kit/http/objection.ts';
 import { letterRefusal } from '../agreements/answer-fields.rules.ts';
-import type { DocumentOptions } from '../agreements/content.actions.ts';
+import { type DocumentOptions, letterMailText } from '../agreements/content.actions.ts';
 import { decisionDocuments, readDocumentOptions } from '../agreements/documents.actions.ts';
+import { withLetterDetails } from '../agreements/letter-details.actions.ts';
 import { isDamagedPdf, stepWithCopy } from '../agreements/signed-copy.actions.ts';
 import { acceptBy } from '../applications/deadlines.rules.ts';
 import { planEnd } from '../applications/request.actions.ts';
@@ -58,9 +61,19 @@ export async function planRefusal(scene: StepScene, options: DocumentOptions): P
     vote: null,
     day: row.on_day,
   } as const;
+  const refused = { ...application, decision };
+  const detailed = await withLetterDetails(scene, options);
+  const letter = letterMailText(refused, detailed);
+  const signature = worded(letterWords.signedBy, { text: detailed.signatory ?? '' }, options.template.lang);
   return ok({
     ...ended.value,
-    documents: () => decisionDocuments(row, { ...application, decision }, options),
+    news: {
+      to: ['applicant', 'manager'],
+      subject: 'refused',
+      says: letter === null ? mailWords.refused : mailWords.refusedWithText,
+      text: letter ?? [decision.reasons, detailed.signatory && signature].filter(Boolean).join('\n'),
+    },
+    documents: () => decisionDocuments(row, refused, detailed),
   });
 }
 
@@ -91,10 +104,13 @@ export async function planAward(scene: StepScene, options: DocumentOptions): Pro
   };
   const award = { ...application, decision: { ...typed.value, vote, day: hand.today } };
   const day = acceptBy(award);
+  const detailed = await withLetterDetails(scene, options);
+  const letter = letterMailText(award, detailed);
+  const says = day ? mailWords.awardedUntil : mailWords.awarded;
   return ok({
     event: 'application.awarded',
     rows: { decision: [{ ...row, ...typed.value, ...terms, round: decisionRound(application) }] },
-    documents: () => decisionDocuments(row, award, options),
+    documents: () => decisionDocuments(row, award, detailed),
     postings: proposal.tranches.map(({ id, cents }) => ({
       kind: 'commitment',
       trancheId: id,
@@ -105,7 +121,9 @@ export async function planAward(scene: StepScene, options: DocumentOptions): Pro
       to: ['applicant'],
       subject: 'awarded',
       amount: proposal.cents,
-      ...(day ? { says: mailWords.awardedUntil, day } : { says: mailWords.awarded }),
+      ...(day && { day }),
+      says: letter === null ? says : { fr: `{text}\n\n${says.fr}`, en: `{text}\n\n${says.en}` },
+      text: letter ?? '',
     },
   });
 }

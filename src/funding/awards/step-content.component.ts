@@ -1,9 +1,9 @@
+import type { LetterTemplate } from '#intake/public.ts';
 import type { Lang } from '#kit/base/i18n.ts';
 import type { ActPage } from '#kit/forms/act-screens.tsx';
 import type { Revision } from '#kit/forms/declare-form.tsx';
 import type { Filling } from '#kit/questionnaire/filling.ts';
 import type { IssuedDocument } from '../agreements/queries.ts';
-import type { LetterTemplate } from '../agreements/template.rules.ts';
 import type { PossibleHolder } from '../amendments/queries.ts';
 import type { Reading } from '../applications/list.component.tsx';
 import type { Report } from '../model/application.rules.ts';

@@ -1,3 +1,4 @@
+import { offeredTemplates } from '#intake/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { type ActionContext, actionContextOf } from '#kit/context/action-context.ts';
 import { documentTypes } from '#kit/files/file-types.ts';
@@ -8,7 +9,7 @@ import { MailNotice } from '#people/parts.tsx';
 import { stopUnlessRecentSignIn } from '#people/public.ts';
 import { incompleteAgreementNotice, partiesParts } from '../agreements/parties.component.tsx';
 import { letterParties, withOwnDetails } from '../agreements/parties.queries.ts';
-import { agreementLang, documentsOf, offeredTemplates } from '../agreements/queries.ts';
+import { agreementLang, documentsOf } from '../agreements/queries.ts';
 import { possibleHolders } from '../amendments/queries.ts';
 import { applicationWords, stepDone, stepLeads, stepWords } from '../applications/messages.ts';
 import { ownApplications } from '../applications/queries.ts';

@@ -28,6 +28,10 @@ export const mailWords = {
     fr: 'La demande n’est pas retenue. Motifs : {text}\nLa lettre de refus est dans le dossier.',
     en: 'The application was not successful. Reasons: {text}\nThe refusal letter is on the application’s page.',
   },
+  refusedWithText: {
+    fr: '{text}\n\nLa lettre de refus est dans le dossier.',
+    en: '{text}\n\nThe refusal letter is on the application’s page.',
+  },
   refusalWithdrawn: {
     fr: 'Le refus du {day} est retiré. La demande est de nouveau en instruction et fera l’objet d’une nouvelle décision. Motifs : {text}',
     en: 'The refusal of {day} has been withdrawn. The application is under review again, and a new decision will follow. Reasons: {text}',

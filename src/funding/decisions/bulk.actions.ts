@@ -41,8 +41,7 @@ export interface Bulk {
 }
 
 /** The lines, with what is known of the parties to their agreements. */
-async function detailedLines({ ctx }: ActionContext, { lines, options }: Bulk): Promise<readonly Line[]> {
-  if (options.template.kind !== 'award') return lines;
+async function detailedLines({ ctx }: ActionContext, { lines }: Bulk): Promise<readonly Line[]> {
   const applications = await withKnownDetails(
     ctx,
     lines.map((one) => one.application),

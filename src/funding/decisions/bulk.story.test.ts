@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { templatesPath } from '#intake/public.ts';
 import { anotherFile, events, fileOf, fills, says } from '../../../test/harness/funding-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { story } from '../../../test/harness/world.ts';
@@ -9,7 +10,7 @@ import { unansweredWords } from '../applications/unanswered.component.tsx';
 import { verifyBooks } from '../audit/verification.queries.ts';
 import { rehearsalIbans } from '../example/example.ts';
 import { stateOf } from '../model/application-state.rules.ts';
-import { bulkPaths, templatesPath } from '../model/paths.rules.ts';
+import { bulkPaths } from '../model/paths.rules.ts';
 import { bulkRefusals, templateWords, bulkWords as w } from './messages.ts';
 
 const decision = { act: 'Délibération 12', reasons: 'Le projet répond à l’appel.' };

@@ -1,3 +1,4 @@
+import { letterWords } from '#intake/public.ts';
 import { counted } from '#kit/base/grammar.ts';
 import { basisNames } from '../calls/schedule.rules.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
@@ -167,10 +168,10 @@ export const rankingWords = {
 } as const;
 
 export const templateWords = {
-  templates: { fr: 'Modèles de lettres', en: 'Letter templates' },
+  templates: letterWords.templates,
   lead: {
-    fr: 'Les textes de vos lettres d’attribution et de refus.',
-    en: 'The text of your award and refusal letters.',
+    fr: 'Les textes de vos lettres et courriels d’attribution et de refus, pour une aide ou une place.',
+    en: 'The text of your award and refusal letters and emails, for a grant or a place.',
   },
   none: {
     fr: 'Vous n’avez pas encore de modèle. Les décisions utilisent la lettre standard.',
@@ -180,8 +181,8 @@ export const templateWords = {
   refusal: { fr: 'Ajouter un modèle de refus', en: 'Add a refusal template' },
   edit: { fr: 'Modifier le modèle', en: 'Edit the template' },
   formLead: {
-    fr: 'Totem ajoute l’en-tête, les références, les conditions de l’aide et les mentions légales. Les lettres déjà créées ne changent pas.',
-    en: 'Totem adds the letterhead, the references, the terms of the award and the legal notices. Existing letters do not change.',
+    fr: 'Ce texte sert au courriel de décision. Pour une aide, il sert aussi à la lettre, où Totem ajoute l’en-tête, les références, les conditions de l’aide et les mentions légales. Les lettres déjà créées ne changent pas.',
+    en: 'This text goes in the decision email. For a grant it also goes in the letter, where Totem adds the letterhead, the references, the terms of the award and the legal notices. Existing letters do not change.',
   },
   title: { fr: 'Nom du modèle', en: 'Template name' },
   kind: { fr: 'Type', en: 'Type' },

@@ -1,6 +1,6 @@
+import type { LetterKind } from '#intake/public.ts';
 import { isId } from '#kit/base/ids.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
-import type { LetterKind } from '../agreements/template.rules.ts';
 import type { RowResult } from './rules.ts';
 import type { DecisionTables } from './tables.ts';
 

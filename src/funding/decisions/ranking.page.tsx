@@ -2,7 +2,8 @@
 
 import type { VNode } from 'preact';
 import { deskWarnings } from '#intake/parts.tsx';
-import { closingSentence, storedCompleteness } from '#intake/public.ts';
+import type { LetterTemplate } from '#intake/public.ts';
+import { closingSentence, offeredTemplates, storedCompleteness } from '#intake/public.ts';
 import type { CallKind, Deciding, JuryCall, Round, RowCheck, Standing } from '#jury/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { ok, refuse } from '#kit/base/result.ts';
@@ -19,8 +20,6 @@ import { MailNotice } from '#people/parts.tsx';
 import { documentQuestions } from '../agreements/documents.component.tsx';
 import { agreementWords } from '../agreements/messages.ts';
 import { withKnownDetails } from '../agreements/parties.queries.ts';
-import { offeredTemplates } from '../agreements/queries.ts';
-import type { LetterTemplate } from '../agreements/template.rules.ts';
 import { stepTitles, stepWords } from '../applications/messages.ts';
 import { countedTogether, ownApplications } from '../applications/queries.ts';
 import { UnansweredNotice } from '../applications/unanswered.component.tsx';

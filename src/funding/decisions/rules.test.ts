@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { mergedLetter, unknownPlaceholders } from '../agreements/template.rules.ts';
+import { mergedLetter, unknownPlaceholders } from '#intake/public.ts';
 import { scaled } from './rules.ts';
 
 test('scaled instalments add up to the amount, and the last one takes the rounding', () => {

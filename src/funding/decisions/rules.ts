@@ -1,8 +1,9 @@
+import { type LetterKind, type LetterTemplate, unknownPlaceholders } from '#intake/public.ts';
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { type Cents, decimalEuros, sumCents } from '#kit/base/money.ts';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import type { Form } from '#kit/http/form.ts';
-import { type LetterKind, type LetterTemplate, unknownPlaceholders } from '../agreements/template.rules.ts';
+import { namesAnswer } from '../agreements/answer-fields.rules.ts';
 import { shareOf } from '../calls/ceilings.rules.ts';
 import { basisNames, scheduledFinalReport, scheduledTranches, scheduleOf } from '../calls/schedule.rules.ts';
 import type { Application, Tranche } from '../model/application.rules.ts';
@@ -186,7 +187,7 @@ export function readTemplate(
   kind: LetterKind,
   calls: readonly Call[],
 ): Pick<LetterTemplate, 'title' | 'lang' | 'body'> {
-  const unknown = unknownPlaceholders(form.text('body'), kind, calls);
+  const unknown = unknownPlaceholders(form.text('body'), kind, (name) => namesAnswer(name, calls));
   const template = {
     title: read.text('title', 100),
     lang: read.choice<Lang>('lang', ['fr', 'en']),

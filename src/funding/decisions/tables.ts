@@ -1,5 +1,5 @@
+import type { LetterKind } from '#intake/public.ts';
 import type { Jsonb } from '#kit/db/parameters.ts';
-import type { LetterKind } from '../agreements/template.rules.ts';
 import type { RowResult } from './rules.ts';
 
 export type DecisionTables = {

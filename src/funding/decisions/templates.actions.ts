@@ -1,3 +1,4 @@
+import type { LetterKind, TemplateTables } from '#intake/public.ts';
 import { keyWithContent, runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result } from '#kit/base/result.ts';
@@ -6,15 +7,13 @@ import type { Sent } from '#kit/forms/act-screens.tsx';
 import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { those } from '#kit/http/route-line.ts';
-import type { TemplateTables } from '../agreements/tables.ts';
-import type { LetterKind } from '../agreements/template.rules.ts';
 import type { Call } from '../model/call.rules.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
 import { readTemplate } from './rules.ts';
 
 type Refusal = Objection<'UNKNOWN_FIELD' | 'TITLE_TAKEN' | FieldRefusal>;
 
-const allowed = those(fundingPermissions, 'envelope.manage');
+const allowed = those(fundingPermissions, 'templates.edit');
 
 /** Adds a template for the manager's organisation, or changes the one with this id, which the caller found among theirs. */
 export function saveTemplate(

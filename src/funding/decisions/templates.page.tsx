@@ -1,8 +1,23 @@
+import type { VNode } from 'preact';
+import { placeAwardText, sampleValues, TextPreview } from '#intake/parts.tsx';
+import {
+  type LetterKind,
+  type LetterTemplate,
+  letterKinds,
+  letterWords,
+  mergedLetter,
+  placeholders,
+  savedTemplates,
+  standardTemplates,
+  templatesPath,
+} from '#intake/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
+import { may } from '#kit/context/viewer.ts';
 import { type ActPage, type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
-import { declareForm } from '#kit/forms/declare-form.tsx';
+import { declareForm, type Revision } from '#kit/forms/declare-form.tsx';
 import { choicesOf, type Question } from '#kit/forms/questions.tsx';
+import { postedForm } from '#kit/forms/uploaded-form.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
@@ -10,18 +25,9 @@ import { Fact } from '#kit/ui/fact.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { answerPlaceholders } from '../agreements/answer-fields.rules.ts';
 import { documentNames } from '../agreements/documents.messages.ts';
-import { savedTemplates } from '../agreements/queries.ts';
-import {
-  type LetterKind,
-  type LetterTemplate,
-  letterKinds,
-  placeholders,
-  standardTemplates,
-} from '../agreements/template.rules.ts';
 import { publishedCalls } from '../ledger/envelopes.queries.ts';
 import type { Call } from '../model/call.rules.ts';
-import { templatesPath } from '../model/paths.rules.ts';
-import { manages } from '../model/rights.rules.ts';
+import { fundingPermissions, manages } from '../model/rights.rules.ts';
 import { languageNames, templateRefusals, templateWords } from './messages.ts';
 import { kindSlugs, letterMax } from './rules.ts';
 import { deleteTemplate, saveTemplate } from './templates.actions.ts';
@@ -86,13 +92,53 @@ function answerFieldsNote(calls: readonly Call[], lang: Lang): Question[] {
   return asked.length === 0 ? [] : [{ kind: 'note', name: 'answers', label: w.answerFields, content }];
 }
 
-function templatePage(kind: LetterKind, calls: readonly Call[], lang: Lang): Omit<ActPage, 'title'> {
+interface Editing {
+  readonly calls: readonly Call[];
+  /** What was typed, once the form is sent. It is redrawn for a preview. */
+  readonly revision: Revision | null;
+}
+
+async function editingOf(visit: Visit): Promise<Editing> {
+  const form = await postedForm(visit);
+  return {
+    calls: await managedCalls(visit),
+    revision: form && { form, isRedrawn: form.text('redraw') !== '' },
+  };
+}
+
+function managesGrants({ viewer }: Visit): boolean {
+  return may(viewer, fundingPermissions, 'envelope.manage');
+}
+
+function startingText(visit: Visit, kind: LetterKind): string {
+  const { lang } = visit;
+  if (kind === 'award' && !managesGrants(visit)) return placeAwardText[lang];
+  const id = managesGrants(visit) ? lang : `${lang}-score`;
+  return standardTemplates.find((one) => one.kind === kind && one.id === id)?.body ?? '';
+}
+
+type TemplateText = Pick<LetterTemplate, 'kind' | 'lang' | 'body'>;
+
+/** Of what was just typed, or else of the stored text. */
+function previewOf({ lang }: Visit, stored: TemplateText, { revision }: Editing): VNode {
+  const body = (revision?.form.text('body') ?? stored.body).slice(0, letterMax);
+  const textLang = (revision?.form.text('lang') ?? stored.lang) === 'en' ? 'en' : 'fr';
+  const text = mergedLetter({ kind: stored.kind, body }, inLang(sampleValues, textLang));
+  const w = inLang(letterWords, lang);
+  return <TextPreview title={w.preview} lead={w.previewLead} text={text} lang={textLang} />;
+}
+
+function templatePage(visit: Visit, kind: LetterKind, calls: readonly Call[]): Omit<ActPage, 'title'> {
+  const { lang } = visit;
   const w = inLang(templateWords, lang);
-  const hint = w.bodyHint(placeholders(kind, lang).join(', '));
+  const hint = w.bodyHint(placeholders(kind, lang, managesGrants(visit)).join(', '));
   return {
     lead: w.formLead,
     crumbs: [{ path: templatesPath, label: w.templates }],
-    button: w.save,
+    button: [
+      { label: w.save },
+      { label: letterWords.preview[lang], kind: 'secondary', name: 'redraw', value: 'preview' },
+    ],
     questions: [
       { kind: 'text', name: 'title', label: w.title, maxlength: 100 },
       { kind: 'choice', name: 'lang', label: w.lang, choices: choicesOf(languageNames), prompt: false },
@@ -105,13 +151,19 @@ function templatePage(kind: LetterKind, calls: readonly Call[], lang: Lang): Omi
 export function newTemplateForm(kind: LetterKind): ActScreens {
   return actScreens({
     refusals: templateRefusals,
-    load: managedCalls,
-    page: ({ lang }, calls) => ({
-      ...templatePage(kind, calls, lang),
-      title: templateWords[kind][lang],
-      values: { lang, body: standardTemplates.find((one) => one.kind === kind && one.lang === lang)?.body },
-    }),
-    act: (visit, calls, sent) => saveTemplate(actionContextOf(visit), kind, null, calls, sent),
+    load: editingOf,
+    revise: ({ revision }) => (revision?.isRedrawn ? revision : null),
+    page: (visit, editing) => {
+      const { lang } = visit;
+      const body = startingText(visit, kind);
+      return {
+        ...templatePage(visit, kind, editing.calls),
+        title: templateWords[kind][lang],
+        values: { lang, body },
+        after: previewOf(visit, { kind, lang, body }, editing),
+      };
+    },
+    act: (visit, { calls }, sent) => saveTemplate(actionContextOf(visit), kind, null, calls, sent),
     next: () => `${templatesPath}?fait=saved`,
   });
 }
@@ -134,13 +186,19 @@ export const deletion = declareForm({
 
 export const templateForm: ActScreens = actScreens({
   refusals: templateRefusals,
-  load: async (visit) => ({ ...(await ownTemplate(visit)), calls: await managedCalls(visit) }),
+  load: async (visit) => ({ ...(await ownTemplate(visit)), ...(await editingOf(visit)) }),
+  revise: ({ revision }) => (revision?.isRedrawn ? revision : null),
   page: (visit, template) => ({
-    ...templatePage(template.kind, template.calls, visit.lang),
+    ...templatePage(visit, template.kind, template.calls),
     title: templateWords.edit[visit.lang],
     kicker: documentNames[`${template.kind}_letter`][visit.lang],
     saved: { title: template.title, lang: template.lang, body: template.body },
-    after: <deletion.Form visit={visit} thing={template} />,
+    after: (
+      <>
+        {previewOf(visit, template, template)}
+        <deletion.Form visit={visit} thing={template} />
+      </>
+    ),
   }),
   act: (visit, { kind, id, calls }, sent) => saveTemplate(actionContextOf(visit), kind, id, calls, sent),
   next: () => `${templatesPath}?fait=saved`,

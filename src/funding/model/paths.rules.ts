@@ -9,7 +9,6 @@ export const bulkPaths = {
   refusal: `${applicationsPath}/selection/refus`,
   refusalWithdrawal: `${applicationsPath}/selection/retrait-refus`,
 } as const;
-export const templatesPath = `${fundingPath}/modeles`;
 export const awardsPath = `${fundingPath}/aides`;
 export const factsPath = `${fundingPath}/faits`;
 export const paymentsPath = `${fundingPath}/paiements`;

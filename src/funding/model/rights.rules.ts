@@ -20,6 +20,7 @@ export const fundingPermissions = {
   'books.audit': ['operator', 'auditor', 'programme_office'],
   'facts.write': ['operator', 'programme_office'],
   'envelope.manage': ['fund_manager'],
+  'templates.edit': ['fund_manager', 'territory_lead', 'territory_editor', 'programme_office'],
   'payments.list': ['fund_manager', 'operator', 'auditor', 'programme_office'],
   'orders.answer': ['fund_manager', 'operator'],
   'awards.import': ['fund_manager', 'operator'],

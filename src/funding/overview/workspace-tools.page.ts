@@ -1,3 +1,4 @@
+import { templatesPath } from '#intake/public.ts';
 import { formatAmount, sumCents } from '#kit/base/money.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Role, type Viewer } from '#kit/context/viewer.ts';
@@ -29,7 +30,6 @@ import {
   fundingPath,
   paymentsPath,
   statementsPath,
-  templatesPath,
 } from '../model/paths.rules.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
 import { decisionWords, toolWords as w } from './workspace.messages.ts';

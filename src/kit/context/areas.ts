@@ -77,6 +77,7 @@ export const areas: Readonly<Record<Area, AreaDeclaration>> = {
     paths: [
       ...callList,
       '/financements',
+      '/financements/modeles',
       '/jurys/financements',
       '/evaluation',
       '/api/v1/calls',
@@ -118,7 +119,15 @@ export const areas: Readonly<Record<Area, AreaDeclaration>> = {
   events: { paths: ['/territoire/evenements', '/agenda', '/integrer/agenda', '/api/v1/events'] },
   champions: { paths: ['/champions', '/integrer/champions', '/api/v1/cohorts', '/attestations'] },
   places: {
-    paths: [...callList, '/places', '/jurys/places', '/evaluation', '/territoire/missions', ...missions],
+    paths: [
+      ...callList,
+      '/places',
+      '/jurys/places',
+      '/financements/modeles',
+      '/evaluation',
+      '/territoire/missions',
+      ...missions,
+    ],
     roles: ['beneficiary'],
   },
   reports: { paths: ['/territoire/rapports', '/rapports-annuels'] },

@@ -1,9 +1,10 @@
 // Calls that give a place, as the shared jury sees them.
 
 import { pieceStream } from '#evidence/public.ts';
-import { deskWarnings } from '#intake/parts.tsx';
-import { closingSentence, storedCompleteness } from '#intake/public.ts';
-import type { CallKind, Standing } from '#jury/public.ts';
+import { deskWarnings, letterRefusals } from '#intake/parts.tsx';
+import { closingSentence, offeredTemplates, storedCompleteness } from '#intake/public.ts';
+import type { CallKind, Deciding, Standing } from '#jury/public.ts';
+import { ok, refuse } from '#kit/base/result.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { found } from '#kit/http/stop.ts';
@@ -15,6 +16,13 @@ import { applicationPath, juryKind, phaseOf } from '../calls/call.rules.ts';
 import { callById, filedApplications, findApplication, findCall, listCalls } from '../calls/queries.ts';
 import { type AddActor, decideApplications } from '../winners/actions.ts';
 import { winnerRefusals, winnerWords } from '../winners/messages.ts';
+import {
+  decisionText,
+  type MailChoices,
+  MailPreview,
+  mailFields,
+  templateFaults,
+} from './decision-mail.page.tsx';
 import { decisionNotices } from './decision-notices.component.tsx';
 
 const outcomes: Readonly<Partial<Record<ApplicationState, Standing['outcome']>>> = {
@@ -44,7 +52,8 @@ export const placeCalls = (addActor: AddActor): CallKind => ({
     const piece = (await jurorFiles(ctx, call, application)).find((one) => one.id === fileId);
     return piece ? pieceStream(ctx, piece) : null;
   },
-  deciding: async ({ ctx, lang }, { slug }) => {
+  deciding: async (visit, { slug }): Promise<Deciding<MailChoices>> => {
+    const { ctx, lang } = visit;
     const call = found(await findCall(ctx, slug));
     const all = await filedApplications(ctx, call);
     const byId = new Map(all.map((one) => [one.id, one]));
@@ -67,9 +76,21 @@ export const placeCalls = (addActor: AddActor): CallKind => ({
         return new Map(rows.map(({ id }) => [id, { warnings: warningsOf(id) }]));
       },
       stillOpen: phaseOf(call, ctx.now()) === 'open' ? closingSentence(call, lang) : null,
-      notices: decisionNotices(call, inState(all, 'chosen').length, lang),
-      refusals: winnerRefusals,
-      decide: (visit, round) => decideApplications(actionContextOf(visit), call, round, addActor),
+      notices: decisionNotices(visit, call, inState(all, 'chosen').length),
+      refusals: { ...winnerRefusals, ...letterRefusals },
+      fields: mailFields(await offeredTemplates(ctx, visit)),
+      preview: async (round) => {
+        const choices = round.sent.values;
+        const faults = templateFaults(choices);
+        if (faults.length > 0) return refuse(...faults);
+        const text = await decisionText(visit, call, choices);
+        const view = MailPreview({ lang, round, applications: byId, text });
+        return ok({ view, version: JSON.stringify(choices) });
+      },
+      decide: async (joined, round) => {
+        const text = await decisionText(joined, call, round.sent.values);
+        return decideApplications(actionContextOf(joined), call, round, addActor, text);
+      },
     };
   },
 });

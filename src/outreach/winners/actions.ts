@@ -2,6 +2,7 @@ import { sql } from 'kysely';
 import { runAction, runForEach } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
 import type { Round } from '#jury/public.ts';
+import type { Lang } from '#kit/base/i18n.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -17,12 +18,19 @@ import { callEvent, changeCall, type Done } from '../calls/actions.ts';
 import { addressesOfApplicants } from '../calls/addresses.queries.ts';
 import { type Application, inState, isUndecided, sirenOf } from '../calls/application.rules.ts';
 import { hasPublicWinners, manages, type PlaceCall } from '../calls/call.rules.ts';
-import { mailApplicants, wordedAbout } from '../calls/mail.actions.ts';
+import { mailApplicants } from '../calls/mail.actions.ts';
 import { concernedApplications, filedApplications, lockCall } from '../calls/queries.ts';
 import { outreachPermissions } from '../core/access.rules.ts';
 import { decisionSubject, winnerMails } from './messages.ts';
 import { unlinkedAmong } from './queries.ts';
 import { updateSeats } from './seats.actions.ts';
+
+type Decided = Pick<Application, 'id' | 'name' | 'reason'> & {
+  readonly state: 'chosen' | 'refused' | 'waiting';
+};
+
+/** What an applicant is told. */
+export type DecisionText = (decided: Decided, lang: Lang) => string;
 
 /** Records a round of the jury's decision page, in that page's transaction, and tells each applicant. */
 export async function decideApplications(
@@ -30,6 +38,7 @@ export async function decideApplications(
   loaded: PlaceCall,
   round: Round,
   addActor: AddActor,
+  text: DecisionText,
 ): Done {
   const { ctx } = hand;
   if (!manages(hand.viewer, loaded)) throw new Stop('NOT_FOUND');
@@ -64,15 +73,7 @@ export async function decideApplications(
         where a.id = given.id`.execute(tx);
       for (const [id, actorId] of added.value)
         await updateRow(tx, 'outreach.application', id, { actor_id: actorId });
-      await mailApplicants(
-        tx,
-        hand,
-        call,
-        decided,
-        ({ state, name, reason }, lang) =>
-          [wordedAbout(winnerMails[state], { text: name }, lang), reason].filter(Boolean).join('\n'),
-        decisionSubject,
-      );
+      await mailApplicants(tx, hand, call, decided, text, decisionSubject);
       return ok([callEvent(call, 'decided'), ...(await updateSeats(ctx, tx, call))]);
     },
   });

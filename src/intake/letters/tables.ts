@@ -1,6 +1,7 @@
 import type { Lang } from '#kit/base/i18n.ts';
-import type { LetterKind } from './template.rules.ts';
+import type { LetterKind } from './rules.ts';
 
+/** The table is sealed under this name, and also holds the templates of place calls. */
 export type TemplateTables = {
   'funding.letter_template': {
     id: string;

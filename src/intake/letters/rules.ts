@@ -1,13 +1,14 @@
 import type { Lang } from '#kit/base/i18n.ts';
 import { fieldKey, fillPlaceholders, placeholdersIn } from '#kit/base/merge-fields.ts';
-import type { Call } from '../model/call.rules.ts';
-import { namesAnswer } from './answer-fields.rules.ts';
+
+/** Where grants and places edit their templates. Grants had them first, and the address is released. */
+export const templatesPath = '/financements/modeles';
 
 export const letterKinds = ['award', 'refusal'] as const;
 export type LetterKind = (typeof letterKinds)[number];
 
 export interface LetterTemplate {
-  /** `fr` or `en` for a standard template. */
+  /** `fr` or `en` for a plain standard template. */
   readonly id: string;
   readonly kind: LetterKind;
   /** Also the language of the agreement that goes with the letter. */
@@ -27,9 +28,13 @@ const fieldNames = {
   reference: { fr: 'reference', en: 'reference' },
   reasons: { fr: 'motifs', en: 'reasons' },
   date: { fr: 'date', en: 'date' },
+  score: { fr: 'note', en: 'score' },
+  signatory: { fr: 'signataire', en: 'signatory' },
 } as const;
 type Field = keyof typeof fieldNames;
-export type LetterValues = Readonly<Record<Field, string>>;
+export type LetterValues = Readonly<Partial<Record<Field, string>>>;
+
+const grantFields: readonly Field[] = ['asked', 'amount', 'reference'];
 
 /** A refusal has no amount. */
 function fieldsFor(kind: LetterKind): Field[] {
@@ -42,14 +47,29 @@ function fieldNamed(typed: string, kind: LetterKind): Field | undefined {
   return fieldsFor(kind).find((one) => fieldNames[one].fr === name || fieldNames[one].en === name);
 }
 
-export function placeholders(kind: LetterKind, lang: Lang): string[] {
-  return fieldsFor(kind).map((one) => `{${fieldNames[one][lang]}}`);
+export function placeholders(kind: LetterKind, lang: Lang, isForGrants: boolean): string[] {
+  return fieldsFor(kind)
+    .filter((one) => isForGrants || !grantFields.includes(one))
+    .map((one) => `{${fieldNames[one][lang]}}`);
 }
 
-/** A template may also quote the answers to `calls`. */
-export function unknownPlaceholders(body: string, kind: LetterKind, calls: readonly Call[] = []): string[] {
-  const unknown = placeholdersIn(body).filter((name) => !fieldNamed(name, kind) && !namesAnswer(name, calls));
+/** A template may also quote an applicant's answers, which `namesAnswer` recognises. */
+export function unknownPlaceholders(
+  body: string,
+  kind: LetterKind,
+  namesAnswer: (name: string) => boolean = () => false,
+): string[] {
+  const unknown = placeholdersIn(body).filter((name) => !fieldNamed(name, kind) && !namesAnswer(name));
   return [...new Set(unknown.map((name) => `{${name}}`))];
+}
+
+/** What a call that gives no money cannot fill in. */
+export function fieldsNotInPlaces({ body, kind }: LetterTemplate): string[] {
+  const foreign = placeholdersIn(body).filter((name) => {
+    const field = fieldNamed(name, kind);
+    return !field || grantFields.includes(field);
+  });
+  return [...new Set(foreign.map((name) => `{${name}}`))];
 }
 
 export function usesField({ body, kind }: LetterTemplate, field: Field): boolean {
@@ -57,14 +77,25 @@ export function usesField({ body, kind }: LetterTemplate, field: Field): boolean
 }
 
 export function mergedLetter(
-  { body, kind }: LetterTemplate,
+  { body, kind }: Pick<LetterTemplate, 'body' | 'kind'>,
   values: LetterValues,
   answer: (name: string) => string | null = () => null,
 ): string {
   return fillPlaceholders(body, (name) => {
     const field = fieldNamed(name, kind);
-    return field ? values[field] : answer(name);
+    return field ? (values[field] ?? null) : answer(name);
   });
+}
+
+/** The merged text, then the reasons and the signatory if the template leaves them out. */
+export function letterAsMail(
+  template: LetterTemplate,
+  values: LetterValues,
+  answer?: (name: string) => string | null,
+): string {
+  const added = (['reasons', 'signatory'] as const).filter((field) => !usesField(template, field));
+  const parts = [mergedLetter(template, values, answer), ...added.map((field) => values[field])];
+  return parts.filter(Boolean).join('\n\n');
 }
 
 /** Offered to everybody, and the starting text of a new template. */
@@ -116,6 +147,36 @@ Veuillez agréer, Madame, Monsieur, nos salutations distinguées.`,
     body: `Dear Sir or Madam,
 
 You submitted the project “{project}” to the call “{call}”. We regret to inform you that your application was not successful.
+
+Reasons for the decision: {reasons}
+
+Yours faithfully,`,
+  },
+  {
+    id: 'fr-score',
+    kind: 'refusal',
+    lang: 'fr',
+    title: 'Refus avec la note du jury',
+    body: `Madame, Monsieur,
+
+Nous avons le regret de vous informer que votre candidature à l’appel « {appel} » n’est pas retenue.
+
+Note du jury : {note}
+
+Motifs de la décision : {motifs}
+
+Veuillez agréer, Madame, Monsieur, nos salutations distinguées.`,
+  },
+  {
+    id: 'en-score',
+    kind: 'refusal',
+    lang: 'en',
+    title: 'Refusal with the jury’s score (English)',
+    body: `Dear Sir or Madam,
+
+We regret to inform you that your application to the call “{call}” was not successful.
+
+Jury’s score: {score}
 
 Reasons for the decision: {reasons}
 

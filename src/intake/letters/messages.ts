@@ -1,0 +1,42 @@
+export const letterWords = {
+  templates: { fr: 'Modèles de lettres', en: 'Letter templates' },
+  awardTemplate: { fr: 'Message aux lauréats', en: 'Message to the winners' },
+  refusalTemplate: { fr: 'Message de refus', en: 'Refusal message' },
+  standard: { fr: 'Message standard', en: 'Standard message' },
+  signatory: { fr: 'Signataire (nom et qualité)', en: 'Signatory (name and position)' },
+  signatoryHint: { fr: 'Par défaut, vous.', en: 'By default, you.' },
+  signedBy: { fr: 'Signataire : {text}', en: 'Signatory: {text}' },
+  preview: { fr: 'Aperçu', en: 'Preview' },
+  previewLead: {
+    fr: 'Avec un dossier fictif. L’aperçu d’une décision montre le texte d’un vrai dossier.',
+    en: 'With a fictitious application. The preview of a decision shows the text for a real one.',
+  },
+} as const;
+
+export const letterRefusals = {
+  FIELD_NOT_IN_CALL: {
+    fr: 'Cet appel ne peut pas remplir {text}. Modifiez le modèle, ou choisissez-en un autre.',
+    en: 'This call cannot fill in {text}. Edit the template, or choose another.',
+  },
+} as const;
+
+/** The starting text of a template for winners who get no money. */
+export const placeAwardText = {
+  fr: 'Bonjour,\n\nLa candidature de {beneficiaire} à l’appel « {appel} » est retenue. Si vous ne pouvez pas prendre cette place, dites-le au plus tôt.',
+  en: 'Hello,\n\nThe application of {beneficiary} to the call “{call}” has been chosen. If you cannot take this place, please say so as soon as you can.',
+} as const;
+
+/** For the preview of a template. */
+export const sampleValues = {
+  beneficiary: { fr: 'Ondine (société fictive)', en: 'Ondine (fictitious company)' },
+  project: { fr: 'Capteurs marins', en: 'Marine sensors' },
+  call: { fr: 'Appel d’essai', en: 'Sample call' },
+  funder: { fr: 'Financeur fictif', en: 'Fictitious funder' },
+  asked: { fr: '30 000 €', en: '€30,000' },
+  amount: { fr: '24 000 €', en: '€24,000' },
+  reference: { fr: 'Décision 12', en: 'Decision 12' },
+  reasons: { fr: 'Les motifs saisis avec la décision.', en: 'The reasons entered with the decision.' },
+  date: { fr: '15 mars 2027', en: '15 March 2027' },
+  score: { fr: '3,5 / 5', en: '3.5 / 5' },
+  signatory: { fr: 'Camille Exemple, directrice', en: 'Camille Example, director' },
+} as const;
