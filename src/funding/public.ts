@@ -1,6 +1,6 @@
 // The door that answers: calls and awards, with the rules by which their euros and results are read.
 
-export { closingGrantDrafts } from './applications/closing-drafts.queries.ts';
+export { closingGrantDrafts } from './applicants/closing-drafts.queries.ts';
 export { juryCallOf } from './applications/jury.queries.ts';
 export { awardsTo, ownApplications, readAwards } from './applications/queries.ts';
 export { sayVerdict } from './audit/verdict.command.ts';

@@ -20,16 +20,14 @@ export {
   missingDocuments,
   uploadField,
 } from './documents/forms.component.tsx';
-export { ClosedDraft } from './drafts/closed-draft.component.tsx';
-export { closedDraftWords } from './drafts/messages.ts';
+export { ClosedDraft, closedDraftWords } from './drafts/closed-draft.component.tsx';
 export { lateFilingScreens, lateFilingWords } from './late-filing/screens.component.tsx';
-export { letterRefusals, placeAwardText, sampleValues } from './letters/messages.ts';
-export { TextPreview } from './letters/preview.component.tsx';
+export { letterRefusals, placeAwardText, sampleValues, TextPreview } from './letters/preview.component.tsx';
 export { notesSection } from './notes/notes.component.tsx';
 export { replyForm, writingForm } from './requests/applicant-messages.component.ts';
 export { dueField, followUpForms, messageField } from './requests/forms.component.ts';
-export { messageWords } from './requests/messages.ts';
 export {
+  messageWords,
   RequestSigns,
   RequestTurns,
   reasonNames,

@@ -35,7 +35,6 @@ export { documentFiles, type Upload } from './documents/rules.ts';
 export { type ClosingDraft, closesSoon } from './drafts/rules.ts';
 export { latePermissions, lateUntil } from './late-filing/queries.ts';
 export type { LateFiling, LateFilingCall } from './late-filing/rules.ts';
-export { letterWords } from './letters/messages.ts';
 export { actingSignatory, findTemplate, offeredTemplates, savedTemplates } from './letters/queries.ts';
 export {
   fieldsNotInPlaces,
@@ -52,8 +51,9 @@ export {
   usesField,
 } from './letters/rules.ts';
 export type { TemplateTables } from './letters/tables.ts';
+export { letterWords } from './letters/words.rules.ts';
 export type { NotedApplication, NoteStore } from './notes/rules.ts';
-export { messageMails } from './requests/messages.ts';
+export { messageMails } from './requests/mail.rules.ts';
 export { listRequests, requestRows } from './requests/queries.ts';
 export {
   type AnswerRefusal,

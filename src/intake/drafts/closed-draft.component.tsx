@@ -7,6 +7,8 @@ import { Fact } from '#kit/ui/fact.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { closedDraftWords } from './messages.ts';
 
+export { closedDraftWords };
+
 interface Props {
   readonly visit: Visit;
   readonly filling: Filling;

@@ -8,7 +8,8 @@ import { applyFor, emailOf, nameOf, openPlaceCall } from '../../../test/harness/
 import { leadOfNewTerritory } from '../../../test/harness/site-steps.ts';
 import { storedMail, storedRow, storedRows } from '../../../test/harness/stored.ts';
 import { onEmpty } from '../../../test/harness/world.ts';
-import { letterRefusals, letterWords, sampleValues } from './messages.ts';
+import { letterRefusals, sampleValues } from './messages.ts';
+import { letterWords } from './words.rules.ts';
 
 onEmpty('a grant’s refusal names its signatory and quotes the score', async (world) => {
   const { manager } = await openCall(world);

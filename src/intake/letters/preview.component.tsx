@@ -1,6 +1,9 @@
 import type { VNode } from 'preact';
 import type { Lang } from '#kit/base/i18n.ts';
 import { TypedText } from '#kit/ui/typed-text.tsx';
+import { letterRefusals, placeAwardText, sampleValues } from './messages.ts';
+
+export { letterRefusals, placeAwardText, sampleValues };
 
 interface Props {
   readonly title: string;

@@ -1,14 +1,27 @@
 // The caller holds the lock of the application.
+
+import { sql } from 'kysely';
 import type { Viewer } from '#kit/context/viewer.ts';
-import { readOnly, type Tx } from '#kit/db/database.ts';
-import { listRequests } from './queries.ts';
-import { isOpenMessage, type RequestStore } from './rules.ts';
+import type { Tx } from '#kit/db/database.ts';
+import { type RequestStore, tablesOf } from './rules.ts';
 import { requestWrites } from './writes.ts';
 
-export interface Message {
+interface Message {
   readonly store: RequestStore;
   readonly applicationId: string;
   readonly said: string;
+}
+
+/** The id of the application's thread that waits for the manager, if it has one. */
+async function waitingThread(tx: Tx, store: RequestStore, applicationId: string): Promise<string | null> {
+  for (const { schema, ownerColumn } of tablesOf(store)) {
+    const { rows } = await sql<{ id: string }>`select id from ${sql.id(schema, 'request')}
+      where ${sql.id(ownerColumn)} = ${applicationId} and reason = 'message' and state <> 'resolved'`.execute(
+      tx,
+    );
+    if (rows[0]) return rows[0].id;
+  }
+  return null;
 }
 
 /** Starts a thread that waits for the manager, or adds to the one that already does. */
@@ -19,8 +32,8 @@ export async function addApplicantMessage(
   { store, applicationId, said }: Message,
 ): Promise<void> {
   const { addTurn, storeRequests } = requestWrites(store);
-  const waiting = (await listRequests({ db: readOnly(tx) }, store, applicationId)).find(isOpenMessage);
-  if (waiting) return addTurn(tx, at, viewer, waiting.id, { kind: 'explained', said });
+  const waiting = await waitingThread(tx, store, applicationId);
+  if (waiting) return addTurn(tx, at, viewer, waiting, { kind: 'explained', said });
   await storeRequests(tx, at, viewer, applicationId, [
     { reason: 'message', said, due: null, item: null, about: null, clock: null },
   ]);
@@ -33,8 +46,7 @@ export async function addManagerReply(
   viewer: Viewer,
   { store, applicationId, said, requestId }: Message & { readonly requestId: string },
 ): Promise<boolean> {
-  const all = await listRequests({ db: readOnly(tx) }, store, applicationId);
-  if (all.find(isOpenMessage)?.id !== requestId) return false;
+  if ((await waitingThread(tx, store, applicationId)) !== requestId) return false;
   const how = { requestId, resolution: 'explanation', said } as const;
   await requestWrites(store).resolveRequests(tx, at, viewer, applicationId, how);
   return true;

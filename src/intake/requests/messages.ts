@@ -54,11 +54,6 @@ export const messageWords = {
   task: { fr: 'Répondre au message', en: 'Reply to the message' },
 } as const;
 
-export const messageMails = {
-  written: { fr: 'Un candidat vous écrit :\n{text}', en: 'An applicant writes:\n{text}' },
-  replied: { fr: 'Le gestionnaire vous répond :\n{text}', en: 'The manager replies:\n{text}' },
-} as const;
-
 export const threadRefusals = {
   REASON_REQUIRED: { fr: 'Choisissez le type de demande.', en: 'Choose the type of request.' },
   RESOLUTION_REQUIRED: { fr: 'Choisissez le motif de clôture.', en: 'Choose the reason for closing.' },

@@ -7,7 +7,7 @@ import { TypedText } from '#kit/ui/typed-text.tsx';
 import { messageWords, reasonNames, resolutionNames, threadRefusals, threadWords } from './messages.ts';
 import { type AskedRequest, isMessage, type RequestState, type TurnKind, waitsForTeam } from './rules.ts';
 
-export { reasonNames, threadRefusals, threadWords };
+export { messageWords, reasonNames, threadRefusals, threadWords };
 
 /** How a module names the two sides. */
 export interface ThreadWording {

@@ -1,7 +1,6 @@
 import { counted } from '#kit/base/grammar.ts';
 
 export const rankingWords = {
-  noScoreGiven: { fr: 'aucune note attribuée', en: 'no score given' },
   definition: {
     fr: (min: number, max: number, abstention: string) =>
       `Notes de ${min} à ${max}. La note d’un juré est la moyenne pondérée des critères qu’il a notés : « ${abstention} » ne compte pas. La moyenne d’un dossier est celle de ses jurés, à deux décimales. Les ex æquo ont le même rang.`,

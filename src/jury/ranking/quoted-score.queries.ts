@@ -2,8 +2,9 @@ import type { Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import type { JuryCall, Reader } from '../model/call.rules.ts';
 import { readJury } from '../panels/queries.ts';
-import { rankingWords } from './messages.ts';
 import { finalRanking } from './queries.ts';
+
+const unscored = { fr: 'aucune note attribuée', en: 'no score given' } as const;
 
 export type QuotedScore = (applicationId: string, lang: Lang) => string;
 
@@ -17,7 +18,7 @@ export async function quotedScores(ctx: Reader, call: JuryCall): Promise<QuotedS
     const row = rows.get(applicationId);
     const mean = (row?.leftOut ?? row)?.mean ?? null;
     const jury = row?.leftOut ? first : last;
-    if (mean === null || !jury) return rankingWords.noScoreGiven[lang];
+    if (mean === null || !jury) return unscored[lang];
     return `${formatNumber(mean, lang)} / ${formatNumber(jury.panel.grid.scale.max, lang)}`;
   };
 }

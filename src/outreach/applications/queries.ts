@@ -47,7 +47,7 @@ export async function openRequests({ db }: Reader, callIds: readonly string[]): 
   return rows;
 }
 
-export type Writer = Pick<Application, 'id' | 'callId' | 'organisationId' | 'name'>;
+type Writer = Pick<Application, 'id' | 'callId' | 'organisationId' | 'name'>;
 
 /** The applications to these calls whose company waits for a reply to its message. */
 export async function waitingWriters({ db }: Reader, callIds: readonly string[]): Promise<Writer[]> {
