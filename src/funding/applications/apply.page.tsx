@@ -304,7 +304,13 @@ export const requestForm: FormScreens = fieldScreens<Applying, string, string, F
       ),
       closed: deadline === false ? fundingRefusals.CALL_NOT_OPEN[lang] : null,
       after: deadline === false && draft && (
-        <DraftAnswers visit={visit} filling={filling} call={call} documentsPath={draftPath(draft.id)} />
+        <DraftAnswers
+          visit={visit}
+          filling={filling}
+          call={call}
+          organisationId={organisationId}
+          documentsPath={draftPath(draft.id)}
+        />
       ),
       hidden: {
         callVersion: String(call.version),

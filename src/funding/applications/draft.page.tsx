@@ -94,7 +94,15 @@ export const showDraft: Screen = async (visit) => {
     body: (
       <>
         <documents.View visit={visit} thing={own} filling={filling} />
-        {!isOpen && <DraftAnswers visit={visit} filling={filling} call={call} documentsPath={null} />}
+        {!isOpen && (
+          <DraftAnswers
+            visit={visit}
+            filling={filling}
+            call={call}
+            organisationId={draft.organisationId}
+            documentsPath={null}
+          />
+        )}
         <deletion.Form visit={visit} thing={own} />
       </>
     ),

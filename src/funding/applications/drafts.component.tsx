@@ -84,11 +84,15 @@ export function OtherDocuments(
 
 /** For a draft whose call has closed. */
 export function DraftAnswers(
-  props: Props & { readonly call: Call; readonly documentsPath: string | null },
+  props: Props & {
+    readonly call: Call;
+    readonly organisationId: string;
+    readonly documentsPath: string | null;
+  },
 ): VNode {
-  const { visit, filling, call } = props;
+  const { visit, filling, call, organisationId } = props;
   const { lang } = visit;
-  const field = requestField(call, { lang, today: actionContextOf(visit).today, filling });
+  const field = requestField(call, { lang, today: actionContextOf(visit).today, filling, organisationId });
   return <ClosedDraft {...props} questions={field.parts.questions('', lang)} />;
 }
 

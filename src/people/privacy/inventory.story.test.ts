@@ -31,7 +31,8 @@ const unlisted: Readonly<Record<string, string>> = {
     outreach.application.name outreach.company_turn.name label.past_import.file_name funding.past_import.file_name
     outreach.mission_plan.name people.organisation.name register.actor.name register.actor.other_names
     register.actor.search_names register.actor.sort_name register.import.file_name register.import_file.name
-    register.company_fact_import.file_name register.company_fact_party.name totem.migration.name`,
+    register.company_fact_import.file_name register.company_fact_party.name totem.migration.name
+    network.company.name network.member.name`,
   'the import drops the names of natural persons': `sirene.establishment.trade_name sirene.legal_unit.legal_name
     sirene.legal_unit.usual_names`,
   'no person, in spite of its name or type': `council.closed_session.requested_by council.intervention.asked_by
@@ -39,7 +40,7 @@ const unlisted: Readonly<Record<string, string>> = {
     jury.assignment.application_id jury.conflict.application_id jury.waiting.application_id jury.shortlist.application_id
     outreach.application.seat intake.note.application_id intake.request.application_id champions.cohort_roster.members
     funding.questionnaire_copy.call_id funding.decision.first_of totem.import_choice.import_id
-    register.dues_receipt.membership_id register.submission.membership
+    register.dues_receipt.membership_id register.submission.membership network.member.remote_id
     register.membership.change_id events.registration.change_id register.contact.deletion_id register.note.deletion_id
     council.item_text.item_id champions.siren_choice.among champions.siren_choice.counted
     journal.entry.author_kind label.notice.reply_by label.session_need.expertises sirene.edition.persons_reason`,

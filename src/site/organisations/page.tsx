@@ -54,7 +54,7 @@ export const organisationKindCorrection: ActScreens = correctionScreens({
     record: { kind: 'people/organisation', id, title: { fr: name, en: name }, listedOn: path },
     crumbs: [{ path: kindsPath, label: organisationWords.title[lang] }],
     lead: organisationWords.lead[lang],
-    saved: { kind },
+    saved: { kind: organisationKinds.find((one) => one === kind) },
     withdrawable: false,
     isPrivate: true,
   }),
