@@ -10,6 +10,7 @@ export const readyQuestionnaire: Questionnaire = {
       type: 'long',
       required: true,
       label: { fr: 'Que fait votre entreprise ?', en: 'What does your company do?' },
+      companyField: 'summary_fr',
     },
     {
       key: '2',
@@ -38,6 +39,7 @@ export const readyQuestionnaire: Questionnaire = {
       type: 'link',
       required: false,
       label: { fr: 'Site web', en: 'Website' },
+      companyField: 'website',
     },
     {
       key: '5',

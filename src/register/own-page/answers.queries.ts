@@ -1,9 +1,11 @@
-// A company's page, as the tied questions of an application read and correct it.
+// A company's page, as its survey and the tied questions of an application read and correct it.
 import { found } from '#kit/http/stop.ts';
+import type { Visit } from '#kit/http/visit.ts';
 import type { CompanyTexts } from '#kit/questionnaire/company-fields.ts';
 import { companyFields } from '#kit/questionnaire/definition.ts';
 import { shownActor } from '../actors/values.queries.ts';
 import type { CompanyVisit } from '../companies/company.rules.ts';
+import { companyVisits } from '../companies/reader.queries.ts';
 import { isDenial, sameContent } from '../model/actor-fields.rules.ts';
 import { perimeterCodes } from '../places/perimeter.queries.ts';
 import { readCorrection } from '../updates/corrections.rules.ts';
@@ -20,6 +22,17 @@ export async function companyTexts({ ctx, company }: CompanyVisit): Promise<Comp
       if (content === undefined || isDenial(content)) return [];
       return [[field, typeof content === 'string' ? content : content.name]];
     }),
+  );
+}
+
+/** By field, the texts that the company has sent and the team has not answered. Empty for anybody but its people. */
+export async function waitingTexts(visit: Visit, actorId: string): Promise<Record<string, string>> {
+  const own = (await companyVisits(visit)).find(({ company }) => company.ids.includes(actorId));
+  const waiting = own ? await waitingChanges(own.ctx.db, own.company) : [];
+  return Object.fromEntries(
+    waiting.flatMap(({ field, after }) =>
+      isDenial(after) ? [] : [[field, typeof after === 'string' ? after : after.name]],
+    ),
   );
 }
 

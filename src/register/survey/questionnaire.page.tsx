@@ -25,13 +25,14 @@ import { storeLogo } from '../logos/actions.ts';
 import { logoRefusals, logoWords } from '../logos/messages.ts';
 import { actorLogos } from '../logos/queries.ts';
 import { logoLimits } from '../logos/rules.ts';
+import { waitingTexts } from '../own-page/answers.queries.ts';
 import { formValues, readTyped, sortValues, type TypedFault } from './answer.rules.ts';
 import { type Holdings, readHoldings } from './held.queries.ts';
 import { questionnaireWords, surveyRefusals } from './messages.ts';
 import { ownTexts, valueKey, valuesOf } from './own-questions.rules.ts';
 import { findLink, readCampaigns, type SurveyLink } from './queries.ts';
 import { saveAnswer, whyClosed } from './questionnaire.actions.ts';
-import { type Campaign, figureFields, surveyFields, type Values } from './questions.rules.ts';
+import { type Campaign, figureFields, profileKeys, surveyFields, type Values } from './questions.rules.ts';
 
 interface Questionnaire extends Holdings {
   readonly link: SurveyLink & { readonly token: string };
@@ -55,7 +56,12 @@ async function load(visit: Visit): Promise<Questionnaire> {
   if (link === null) throw new Stop('NOT_FOUND', questionnaireWords.unknown);
   const campaign = found((await readCampaigns(ctx)).find((one) => one.id === link.campaignId));
   const holdings = await readHoldings(ctx, campaign, [link.actorId], 'public');
-  const held = found(holdings.byActor.get(link.actorId)).values;
+  // An edit of its page that waits for the team is neither asked nor proposed again.
+  const waiting = Object.entries(await waitingTexts(visit, link.actorId));
+  const held = {
+    ...found(holdings.byActor.get(link.actorId)).values,
+    ...Object.fromEntries(waiting.filter(([key]) => profileKeys.includes(key))),
+  };
   const blanks = Object.fromEntries(surveyFields(campaign).map((field) => [field.key, null]));
   const shown = link.last ? { ...held, ...blanks, ...link.last.answers } : held;
   const items = campaign.questionnaire.items.map((item) => {
