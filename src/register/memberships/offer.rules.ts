@@ -29,7 +29,10 @@ export function joiningYear({ year }: Pick<CompanySettings, 'year'>, today: stri
   return Math.max(year ?? 0, Number(today.slice(0, 4)));
 }
 
-/** A member renews from November. It keeps its category at today's rate, or its last terms where the team has no rates. */
+/**
+ * A member renews from November, once it has paid for the current year. It keeps its category at today's rate, or its last terms
+ * where the team has no rates.
+ */
 export function offerFor(
   settings: CompanySettings,
   held: readonly Membership[],
@@ -38,7 +41,8 @@ export function offerFor(
   if (settings.joining === 'closed') return null;
   const open = joiningYear(settings, today);
   const isHeld = (year: number): boolean => held.some((one) => one.year === year);
-  const year = isHeld(open) && today >= `${open}-11-01` ? open + 1 : open;
+  const isSettled = held.some((one) => one.year === open && (one.paid || !one.duesCents));
+  const year = isSettled && today >= `${open}-11-01` ? open + 1 : open;
   if (isHeld(year)) return null;
   const [last] = held.toSorted((a, b) => b.year - a.year);
   const { rates } = settings;
