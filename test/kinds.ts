@@ -49,10 +49,6 @@ export const serverStories: Kind = {
 /** These tests are long, and check rights, parameters and limits, not drivers: one database is enough. */
 const onOneDatabase = /(leaks|bad-numbers|french-fallback|mail-quota|server-statements)\.test\.ts$/;
 
-export function isOnOneDatabase(file: string): boolean {
-  return onOneDatabase.test(file);
-}
-
 export function labelOf({ name, label = name }: Kind): string {
   return label;
 }

@@ -7,7 +7,6 @@ import { readChanges } from './changes.ts';
 import { withoutPdftotext } from './harness/pdf-text.ts';
 import {
   filesOf,
-  isOnOneDatabase,
   isQuick,
   type Kind,
   kindNames,
@@ -19,7 +18,7 @@ import {
   withoutServer,
   writeLeaks,
 } from './kinds.ts';
-import { type Plan, storyId } from './plan.ts';
+import type { Plan } from './plan.ts';
 import { inPool, type Job, longestFirst, processesAtOnce } from './pool.ts';
 import { postgresServer } from './postgres/server.ts';
 import { variablesFor } from './prepared.ts';
@@ -27,7 +26,14 @@ import { installDebian } from './programs.ts';
 import { gathered, inQueueOrder } from './queue.ts';
 import { runNode } from './run-node.ts';
 import { readShard, shardOf } from './shards.ts';
-import { firstSenders, type LoggedStory, readStoryLog, saveStoryLog, sourcesVersion } from './story-log.ts';
+import {
+  firstSenders,
+  type LoggedStory,
+  planAfterFirstStories,
+  readStoryLog,
+  saveStoryLog,
+  sourcesVersion,
+} from './story-log.ts';
 import { leftOutList, type Run, summary } from './summary.ts';
 import { runTestFiles, testNodeOptions } from './test-process.ts';
 import { recordedSeconds, split, type Timings, writeTimings } from './timings.ts';
@@ -50,7 +56,7 @@ const checks = [
 
 /** Each process of stories loads the program and its own databases. */
 const secondsWorthSplitting = 8;
-/** In the queue, repeats on the server share a process up to this length: each process loads the example. */
+/** In the queue, repeats of stories share a process up to this length: each process loads the example. */
 const secondsOfRepeats = 150;
 const minutesOfQueue = 60;
 
@@ -82,6 +88,8 @@ const server = needsServer ? await postgresServer({ tuned: true }) : null;
 if (needsServer)
   process.stdout.write(`PostgreSQL server for the tests: ${server?.version.split(' on ')[0] ?? 'none'}\n`);
 const selected = server ? selection.files : withoutServer(selection.files);
+/** In `.ci/run`, the later stories run on the server, where the write-leak tests need most of them, and their embedded run is queued. */
+const repeatedLater = changes && server ? (selected.get(stories) ?? []) : [];
 try {
   await runLaterTests(await runFirstTests());
 } finally {
@@ -107,7 +115,7 @@ function refuse(reason: string, failures: number): never {
 
 /** The checks, the stories on the embedded database, and the kinds that never wait in the queue. Answers the stories' log, if whole. */
 async function runFirstTests(): Promise<readonly LoggedStory[] | null> {
-  const storyFiles = selected.get(stories) ?? [];
+  const storyFiles = repeatedLater.length > 0 ? [] : (selected.get(stories) ?? []);
   const isQuickRun = args.length === 0;
   const isLogged =
     !usesProbes(stories) &&
@@ -133,26 +141,15 @@ async function runFirstTests(): Promise<readonly LoggedStory[] | null> {
 
 /** The stories on the server with the leak tests, then the queue. */
 async function runLaterTests(log: readonly LoggedStory[] | null): Promise<void> {
-  const probedBy = log ? firstSenders(log) : undefined;
   const onServer = selected.get(serverStories) ?? [];
   const queued = [...selected].filter(([kind]) => kind.queued);
   if (!changes) {
-    const probing = jobsOf(serverStories, onServer, { probedBy });
+    const probing = jobsOf(serverStories, onServer, { probedBy: log ? firstSenders(log) : undefined });
     const others = queued.flatMap(([kind, files]) => jobsOf(kind, files));
     return inPool(longestFirst([...probing, ...writeLeakJobs(probing), ...others]));
   }
-  // Without a log, nothing tells which stories the write-leak tests need, so they all run.
-  const senders = [...new Set(Object.values(probedBy ?? {}))];
-  const whole = onServer.filter((file) => !log || isOnOneDatabase(file));
-  const filesWith = (isSender: boolean): string[] =>
-    onServer.filter((file) =>
-      log?.some((one) => one.file === file && senders.includes(storyId(one)) === isSender),
-    );
-  const probing = jobsOf(serverStories, [...whole, ...filesWith(true)].sort(), {
-    probedBy,
-    only: [...whole, ...senders],
-  });
-  const items = [...queued, [serverStories, filesWith(false)] as const].flatMap(([kind, files]) =>
+  const probing = jobsOf(serverStories, onServer, planAfterFirstStories(readStoryLog() ?? []));
+  const items = [...queued, [stories, repeatedLater] as const].flatMap(([kind, files]) =>
     files.map((file) => ({ kind, file })),
   );
   process.stdout.write(
@@ -160,15 +157,11 @@ async function runLaterTests(log: readonly LoggedStory[] | null): Promise<void> 
   );
   const queue = gathered(
     inQueueOrder(items, changes),
-    ({ kind }) => kind === serverStories,
+    ({ kind }) => kind === stories,
     ({ kind, file }) => secondsOf(kind, [file]),
     secondsOfRepeats,
   );
-  await inPool([
-    ...probing,
-    ...writeLeakJobs(probing),
-    ...queue.flatMap((group) => queuedJob(group, senders)),
-  ]);
+  await inPool([...probing, ...writeLeakJobs(probing), ...queue.flatMap(queuedJob)]);
 }
 
 function writeLeakJobs(needs: readonly Job[]): Job[] {
@@ -176,13 +169,13 @@ function writeLeakJobs(needs: readonly Job[]): Job[] {
 }
 
 /** Runs the files if the deadline has not passed when their turn comes. */
-function queuedJob(group: readonly { kind: Kind; file: string }[], senders: readonly string[]): Job[] {
+function queuedJob(group: readonly { kind: Kind; file: string }[]): Job[] {
   const [first] = group;
   if (!first) return [];
   const files = group.map(({ file }) => file).sort();
   const kind = { ...first.kind, probes: false };
   const job = processJob(kind, kind.apart ? first.file : `${labelOf(kind)}, repeats`, files, {
-    except: senders,
+    first: kind.apart ? undefined : 'except',
   });
   const leaveOut = async (): Promise<void> => {
     runs.push({ label: labelOf(kind), seconds: 0, passed: 0, skipped: 0, failures: [], leftOut: files });

@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'no
 import { dirname, join } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { root } from './kinds.ts';
-import { type Story, storyId } from './plan.ts';
+import { type Plan, type Story, storyId } from './plan.ts';
 
 export interface LoggedStory extends Story {
   readonly seconds: number;
@@ -54,4 +54,17 @@ export function firstSenders(log: readonly LoggedStory[]): Record<string, string
   for (const list of ['journalled', 'forms'] as const)
     for (const story of log) for (const form of story[list]) senders[form] ??= storyId(story);
   return senders;
+}
+
+/** For the server, after `npm test`: every story but the first ones that the write-leak tests do not need. */
+export function planAfterFirstStories(log: readonly LoggedStory[]): Plan {
+  const first = log.filter((story) => story.isFirst);
+  const journalled = new Set(first.flatMap((story) => story.journalled));
+  const senders = firstSenders(first);
+  const needed = new Set(Object.values(senders));
+  return {
+    // Any story may try another form: the first one may only have locked a row with it.
+    probedBy: Object.fromEntries(Object.entries(senders).filter(([form]) => journalled.has(form))),
+    except: first.map(storyId).filter((id) => !needed.has(id)),
+  };
 }

@@ -7,7 +7,7 @@ import { test } from 'node:test';
 import { readChanges } from '../changes.ts';
 import { exampleInputs } from '../harness/example-cache.ts';
 import { gathered, inQueueOrder, testedFeatures } from '../queue.ts';
-import { firstSenders } from '../story-log.ts';
+import { firstSenders, planAfterFirstStories } from '../story-log.ts';
 
 const features = ['label/calls', 'label/jury', 'funding/awards', 'site/posts'];
 const items = features.map((feature) => ({ feature, file: `src/${feature}/a.story.test.ts` }));
@@ -106,4 +106,15 @@ test('the cached example depends on the actions, migrations and data that make i
     inputs.filter((path) => /\.(page\.tsx|test\.ts)$/.test(path)),
     [],
   );
+});
+
+test('after `npm test`, the server skips only the first stories whose forms another one sends', () => {
+  const story = (file, isFirst, forms, journalled) => ({ file, name: 'one', isFirst, forms, journalled });
+  const log = [
+    story('a', true, ['/x', '/locks'], ['/x']),
+    story('b', true, ['/x'], ['/x']),
+    story('c', false, ['/y'], ['/y']),
+  ];
+  assert.deepEqual(planAfterFirstStories(log), { probedBy: { '/x': 'a: one' }, except: ['b: one'] });
+  assert.deepEqual(planAfterFirstStories([]), { probedBy: {}, except: [] });
 });

@@ -117,7 +117,7 @@ onPeople(
     const visitor = world.visitor();
     const email = 'zoe@labs.invalid';
     await saveForm(lead, '/acteurs/brassik-labs/contacts/nouveau', { name: 'Zoé (fictive)', email });
-    await inviteCompany(world, lead, 'Brassik Labs');
+    await inviteCompany(world, lead, 'Brassik Labs', { closed: 'include' });
     const { visitor: founder } = await followSignInLink(world, email);
     const { action, fields } = (await lead.get(pair)).form(keepBuyer);
     const { sirens: _, ...released } = fields;
