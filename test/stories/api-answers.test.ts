@@ -139,6 +139,9 @@ async function sendBadRequests(check: ApiCheck, token: string | null): Promise<v
     }
   for (const address of [
     '/labels.json?au=hier',
+    '/reseau.json?au=hier',
+    '/reseau.csv?au=hier',
+    '/.well-known/totem.json?page=999',
     '/financements/tableau.json?au=hier',
     '/financements/exports/360giving.json?annee=hier',
     '/financements/exports/360giving.json?annee=1999',

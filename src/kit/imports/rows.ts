@@ -42,13 +42,10 @@ export async function readRows(
   headerLine: number,
 ): Promise<ChosenRow[]> {
   const lastOfHeader = unitRow(head, headerLine)?.line ?? headerLine;
-  // Counted, because a draft of an earlier release numbered `head` by the lines of the text.
-  let rowsAbove = head.filter((row) => row.line <= lastOfHeader).length;
   const read: SheetRow[] = [];
   const sheet = (await openSheets(bytes)).find((one) => one.name === name);
   for await (const row of sheet?.rows() ?? []) {
-    if (rowsAbove > 0) rowsAbove -= 1;
-    else if (read.push(row) > (target.rowsMax ?? sheetLimits.rows))
+    if (row.line > lastOfHeader && read.push(row) > (target.rowsMax ?? sheetLimits.rows))
       throw new SheetFault('SHEET_TOO_MANY_ROWS', { sheet: name, line: row.line });
   }
   const rows = inSections(read, head, headerLine);

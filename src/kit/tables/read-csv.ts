@@ -45,10 +45,9 @@ async function* rowsOf(
     ignore_last_delimiters: grid.columns + 1,
     max_record_size: recordLengthMax,
     on_record: (record: string[], info) => {
-      // As a spreadsheet numbers its rows: a blank line is one, and so is a record of several lines.
       const line = lastLine + 1 + info.empty_lines - blankLines;
-      [lastLine, blankLines] = [line, info.empty_lines];
-      if (record.some((cell) => swallowedRows(cell, separator)))
+      [lastLine, blankLines] = [info.lines, info.empty_lines];
+      if (info.lines > line && record.some((cell) => swallowedRows(cell, separator)))
         throw new SheetFault('SHEET_QUOTE_OPEN', { line });
       const cells = record.map(cellText);
       if (line < firstLine || cells.every((cell) => cell === '')) empty += 1;

@@ -29,7 +29,7 @@ export interface CellUnit {
   readonly scale: number;
 }
 
-/** A row that is not empty. `line` is its number in a spreadsheet, from 1; cells are trimmed text. */
+/** A row that is not empty. `line` counts from 1, as the file does; cells are trimmed text. */
 export interface SheetRow {
   readonly line: number;
   readonly cells: readonly string[];
