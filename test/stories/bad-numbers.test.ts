@@ -18,7 +18,8 @@ async function parametersOf(reader: Visitor, address: string): Promise<Map<strin
   const read = new Map<string, string>();
   const { get } = URLSearchParams.prototype;
   const spy = mock.method(URLSearchParams.prototype, 'get', function (this: URLSearchParams, name: string) {
-    read.set(name, /\/src\/.*/.exec(new Error().stack ?? '')?.[0] ?? address);
+    const [, , caller] = (new Error().stack ?? '').split('\n').filter((line) => !line.includes('node:'));
+    read.set(name, caller ?? assert.fail('the stack names no caller'));
     return get.call(this, name);
   });
   const body = await reader

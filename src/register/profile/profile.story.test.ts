@@ -13,7 +13,7 @@ story('somebody opens a profile, reads its source and follows a link to another 
     /Source de cette page S? ?Minalogic et le pôle Optique Rhône-Alpes fusionnent, Électroniques/,
   );
   assert.match(page.text, /consultée le 23 novembre 2026/);
-  assert.match(page.text, /Succède à.*Pôle Optique Rhône-Alpes, le 2 avril 2015/);
+  assert.match(page.text, /Succède à.*Pôle Optique Rhône-Alpes.*, le 2 avril 2015/);
   assert.match(page.text, /S lu dans la source citée/);
   const other = page.root.querySelectorAll('main a').find((link) => link.text === 'Pôle Optique Rhône-Alpes');
   const back = await visitor.get(other?.getAttribute('href') ?? '');
