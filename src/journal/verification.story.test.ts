@@ -164,7 +164,7 @@ onPeople('rewriting the seals names the entry that hashed them', async (world) =
 onPeople('a column added later breaks no seal, and gets its own', async (world) => {
   await run(world, `alter table people.organisation add column motto text not null default 'a'`);
   await act(world, rename('Après'));
-  const migration = `select journal.seal_table('people.organisation#2', 'mutable', 'id', 'motto');`;
+  const migration = `select journal.seal_table('people.organisation#9', 'mutable', 'id', 'motto');`;
   await run(world, `${migration} select journal.seal_existing()`);
   await act(
     world,

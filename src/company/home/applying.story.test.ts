@@ -144,6 +144,7 @@ onPeople(
       return [held['author'], held['email']];
     };
     assert.deepEqual(await respondent(manager), ['Zoé Martin (fictive)', email]);
-    for (const who of [other.manager, world.visitor()]) assert.deepEqual(await respondent(who), ['', '']);
+    for (const who of [other.manager, world.visitor()])
+      assert.deepEqual(await respondent(who), ['Zoé Martin (fictive)', ''], 'the link’s addressee');
   },
 );

@@ -2,11 +2,14 @@ import { sql } from 'kysely';
 import { newId } from '#kit/base/ids.ts';
 import type { Tx } from '#kit/db/database.ts';
 import type { Mark } from '../core/actor.rules.ts';
+import { readFigureChoices } from '../figure-data/choices.queries.ts';
+import { hidesGroup } from '../figure-data/choices.rules.ts';
 import type { FactContent } from '../figure-data/fact.rules.ts';
 import { confidentialYearlyFigures, keptConfidential, readFigures } from '../figure-data/figures.queries.ts';
 import type { YearlyType } from '../figure-data/figures.rules.ts';
 import { storeFigureVisibility } from '../figures/visibility.actions.ts';
 import { type NewFact, storeFacts, storeWithdrawals } from './facts.actions.ts';
+import { groupOf } from './visibility.rules.ts';
 
 export interface HeadcountChange {
   /** Of a listed or archived actor. */
@@ -79,6 +82,8 @@ export async function storeYearlyFigures(
     if (change.confidential === true) confidential.add(change.actorId);
     if (change.confidential === false) confidential.delete(change.actorId);
   }
+  for (const [actorId, choices] of await readFigureChoices(tx, ids))
+    if (hidesGroup(choices, groupOf({ type, measure: null }))) confidential.add(actorId);
   const factIds = before.filter((one) => one.code === null).map((one) => one.id);
   const figureIds = before.filter((one) => one.code !== null).map((one) => one.id);
   await storeWithdrawals(tx, factIds, mandateId, at);

@@ -3,9 +3,11 @@ import { among } from '#kit/db/parameters.ts';
 import { keptDuringEdits } from '../core/cache.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { confidentialYears } from '../fields/confidential-answers.queries.ts';
+import { readFigureChoices } from '../figure-data/choices.queries.ts';
+import { hidesGroup } from '../figure-data/choices.rules.ts';
 import { indicatorType, keptConfidential, kindOf } from '../figure-data/figures.queries.ts';
 import { yearKey } from '../model/figure.rules.ts';
-import type { StoredFigure, YearVisibility } from './visibility.rules.ts';
+import { groupOf, type StoredFigure, type YearVisibility } from './visibility.rules.ts';
 
 const companyMandates = sql`select id from people.mandate where role = 'company_manager'`;
 
@@ -29,9 +31,14 @@ export async function storedFigures(ctx: Reader, actorIds: readonly string[]): P
     join register.indicator as i on i.id = f.indicator_id where ${actors}
     order by rank`.execute(ctx.db);
   const answered = await confidentialYears(ctx);
+  const choices = await readFigureChoices(ctx.db, actorIds);
   return rows.map(({ kind, ...row }) => {
     const subject = kind === 'year_total' ? 'raised' : (row.type ?? '');
-    return { ...row, declared: row.declared || answered.has(yearKey(row.actorId, subject, row.year)) };
+    const isChosen = hidesGroup(choices.get(row.actorId), groupOf(row));
+    return {
+      ...row,
+      declared: row.declared || isChosen || answered.has(yearKey(row.actorId, subject, row.year)),
+    };
   });
 }
 

@@ -2,6 +2,7 @@ import { sql } from 'kysely';
 import { newId } from '#kit/base/ids.ts';
 import type { Cents } from '#kit/base/money.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { isHiddenByCompany } from '../figure-data/choices.queries.ts';
 import { allReports, type FactContent, isYearTotal } from '../figure-data/fact.rules.ts';
 import { readFacts } from '../figure-data/figures.queries.ts';
 import { type NewFact, storeFacts, storeWithdrawals } from './facts.actions.ts';
@@ -53,9 +54,10 @@ export async function restoreYearTotals(
   { mandateId, at }: FigureOrigin,
 ): Promise<void> {
   const copies = JSON.stringify(ids.map((was) => ({ was, copy: newId(at) })));
-  const shared = sql`actor_id, type, date, cents, currency, euro_cents, separate, confidential, note, source_id, mark, read_on`;
-  await sql`insert into register.company_fact (id, ${shared}, kind, mandate_id, entered_at)
-    select copy, ${shared}, 'year_total', ${mandateId}::uuid, ${at}::timestamptz
+  const shared = sql`actor_id, type, date, cents, currency, euro_cents, separate, note, source_id, mark, read_on`;
+  await sql`insert into register.company_fact (id, ${shared}, confidential, kind, mandate_id, entered_at)
+    select copy, ${shared}, confidential or ${isHiddenByCompany('actor_id', 'funding')},
+      'year_total', ${mandateId}::uuid, ${at}::timestamptz
     from jsonb_to_recordset(${copies}::jsonb) as one (was uuid, copy uuid) join register.company_fact on id = was
     order by rank`.execute(tx);
 }

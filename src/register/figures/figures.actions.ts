@@ -12,6 +12,7 @@ import { found, Stop } from '#kit/http/stop.ts';
 import { listedActor } from '../actors/lookup.queries.ts';
 import type { ValuesOrigin } from '../actors/values.actions.ts';
 import { figurePermissions } from '../core/permissions.ts';
+import { figuresHiddenByCompany } from '../figure-data/choices.queries.ts';
 import { keptConfidential } from '../figure-data/figures.queries.ts';
 import { columnsOf, type FigureContent } from '../model/figure.rules.ts';
 import type { Indicator } from '../model/indicator.rules.ts';
@@ -84,7 +85,8 @@ export async function storeFigures(
         with ordinality as one (id, actor_id, indicator_id, measure, kind, period, number, amount_cents, words, unknown_reason,
           note, replaces, line, place) order by one.place`.execute(tx);
   }
-  const hidden = rows.filter((_, index) => figures[index]?.confidential).map((row) => row.id);
+  const asked = rows.filter((_, index) => figures[index]?.confidential).map((row) => row.id);
+  const hidden = [...asked, ...(await figuresHiddenByCompany(tx, rows))];
   if (hidden.length > 0) await storeFigureVisibility(tx, await withCorrected(tx, hidden), true, origin);
   return rows.map((row) => row.id);
 }

@@ -1,4 +1,5 @@
 // What the company's people agree to show. It is theirs to decide, so it never waits for the team.
+
 import { sql } from 'kysely';
 import { runAction } from '#journal/action.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
@@ -10,7 +11,9 @@ import { storeVisibilities } from '../company-facts/visibility.actions.ts';
 import { storedFigures } from '../company-facts/visibility.queries.ts';
 import { groupOf } from '../company-facts/visibility.rules.ts';
 import { upsertContacts } from '../contacts/actions.ts';
-import type { FigureState, OwnFigureGroup } from './rules.ts';
+import { readFigureChoices } from '../figure-data/choices.queries.ts';
+import type { OwnFigureGroup } from '../figure-data/choices.rules.ts';
+import type { FigureState } from './rules.ts';
 
 export interface FounderChoice {
   readonly isShown: boolean;
@@ -48,7 +51,7 @@ export function chooseFounders(
 
 export interface FigureChoice {
   readonly group: OwnFigureGroup;
-  readonly state: FigureState;
+  readonly state: FigureState | null;
 }
 
 export function chooseFigures(
@@ -64,8 +67,10 @@ export function chooseFigures(
     work: async (tx) => {
       await holdValues(tx);
       const stored = await storedFigures({ db: tx, territory: ctx.territory }, [company.id]);
-      let count = 0;
-      for (const { group, state } of choices.filter((one) => one.state !== 'mixed')) {
+      const before = (await readFigureChoices(tx, [company.id])).get(company.id);
+      const made = choices.filter(({ state }) => state === 'public' || state === 'confidential');
+      let count = made.filter(({ group, state }) => before?.[group] !== state).length;
+      for (const { group, state } of made) {
         const confidential = state === 'confidential';
         // What only the team had hidden is stored again as the company's choice, which the team cannot reverse.
         const changed = stored.filter(
@@ -75,6 +80,11 @@ export function chooseFigures(
         await storeVisibilities(tx, changed, confidential, author);
         count += changed.length;
       }
+      const states = JSON.stringify(Object.fromEntries(made.map(({ group, state }) => [group, state])));
+      await sql`update people.organisation set figure_choices = coalesce(figure_choices, '{}') || ${states}::jsonb
+        where id in (select id from register.actor where id = ${company.id} or survivor_id = ${company.id})`.execute(
+        tx,
+      );
       return count > 0 ? ok(null) : refuse('ALREADY_DONE');
     },
   });

@@ -173,6 +173,7 @@ export const figuresForm: DeclaredForm<OwnPage> = fieldForm({
       const hint = facts.map((one) => `${factText(one, lang)} (${one.date.slice(0, 4)})`).join(' · ');
       return ask
         .choice(w[group], figureStates, { kind: 'radio', among, hint })
+        .ifBlank(null)
         .map<FigureChoice>(
           (state) => ({ group, state }),
           ({ state }) => state,

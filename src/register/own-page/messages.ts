@@ -55,12 +55,8 @@ export const ownPageWords = {
   saveFounders: { fr: 'Enregistrer mon choix', en: 'Save my choice' },
   figures: { fr: 'Chiffres publics', en: 'Public figures' },
   figuresLead: {
-    fr: 'Votre choix s’applique aussitôt aux chiffres déjà enregistrés. Seule l’équipe voit un chiffre confidentiel.',
-    en: 'Your choice applies at once to the figures already recorded. Only the team sees a confidential figure.',
-  },
-  noFigures: {
-    fr: 'Aucun chiffre n’est enregistré sur votre entreprise.',
-    en: 'No figures are recorded for your company.',
+    fr: 'Votre choix s’applique aussitôt aux chiffres déjà enregistrés. Ce que vous gardez confidentiel le reste aussi pour les prochains. Seule l’équipe voit un chiffre confidentiel.',
+    en: 'Your choice applies at once to the figures already recorded. What you keep confidential also stays so for later figures. Only the team sees a confidential figure.',
   },
   accounts: { fr: 'Chiffre d’affaires et comptes', en: 'Turnover and accounts' },
   headcount: { fr: 'Effectif', en: 'Headcount' },

@@ -1,16 +1,20 @@
 import assert from 'node:assert/strict';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { companyWithManager } from '../../../test/harness/company-steps.ts';
-import { addFact } from '../../../test/harness/fact-steps.ts';
+import { addFact, importFacts } from '../../../test/harness/fact-steps.ts';
+import { someSource } from '../../../test/harness/import-steps.ts';
 import { decide, itemKeys, openItem } from '../../../test/harness/inbox-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { lastEntry, storedRow } from '../../../test/harness/stored.ts';
+import { answerSurvey, createSurvey, downloadLinks } from '../../../test/harness/survey-steps.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { companySettingsPath } from '../companies/settings.rules.ts';
 import { storedFigures } from '../company-facts/visibility.queries.ts';
 import { figuresToChange } from '../company-facts/visibility.rules.ts';
+import { readFigures } from '../figure-data/figures.queries.ts';
 import { inboxPath } from '../inbox/decision.rules.ts';
+import { answerWords, questionnaireWords } from '../survey/messages.ts';
 import { ownPageRefusals, ownPageWords as w } from './messages.ts';
 
 const tab = '/mon-entreprise/page';
@@ -98,15 +102,43 @@ onPeople(
 );
 
 onPeople('a founder chooses to be shown, and a manager chooses which figures are public', async (world) => {
-  const { id, slug, email, manager, team } = await companyWithManager(world);
+  const { id, slug, name, email, manager, team } = await companyWithManager(world);
   const shown = () => world.visitor().get(`/acteurs/${slug}`);
   await addFact(team, slug, 'headcount', { date: '2025', value: '217' });
   (await shown()).lacks('Zoé Martin');
   (await shown()).shows('217');
   await manager.send((await manager.get(tab)).form(w.saveFounders), { shown: true, jobTitle: 'Présidente' });
-  await manager.send((await manager.get(tab)).form(w.saveFigures), { headcount: 'confidential' });
+  await manager.send((await manager.get(tab)).form(w.saveFigures), {
+    headcount: 'confidential',
+    accounts: 'public',
+  });
   (await shown()).shows('Zoé Martin (fictive), Présidente');
   (await shown()).lacks('217', email);
+
+  // The choice also holds for what the survey, the team and an import record later.
+  const survey = await createSurvey(team);
+  const [link = ''] = (
+    await downloadLinks(team, '/territoire/acteurs/selection/enquete?selection=tout')
+  ).values();
+  const asked = await world.visitor().get(link);
+  assert.deepEqual(asked.field('confidential').values, ['headcount']);
+  assert.deepEqual(asked.field('author').values, ['Zoé Martin (fictive)']);
+  asked.shows(questionnaireWords.hidden);
+  asked.lacks(email);
+  await answerSurvey(world.visitor(), link, { headcount: '318', turnover: '500', confidential: [] });
+  await team.submit(await team.get(`${survey}/reponses/decision?selection=tout`), answerWords.accept.fr);
+  await addFact(team, slug, 'headcount', { date: '2024', value: '116' });
+  await importFacts(team, `Nom;Effectif 2023\n${name};45\n`);
+  const said = { nameFr: 'Effectif', definitionFr: 'Salariés', countedFr: 'Tous', unitFr: 'personnes' };
+  const indicator = (await team.get('/acteurs/indicateurs/nouveau')).root.querySelector('main form');
+  const terms = { ...someSource, ...said, measure: 'number', kind: 'end_of_year' };
+  await team.post(indicator?.getAttribute('action') ?? '', terms);
+  const figure = { indicator: 'effectif', period: '2022', value: '14' };
+  await team.post(`/acteurs/${slug}/chiffres/nouveau`, { ...someSource, ...figure });
+  const years = async (audience: 'public' | 'team') =>
+    (await readFigures(world.ctx, audience, [id])).get(id)?.years.map(({ type, year }) => `${type} ${year}`);
+  assert.deepEqual(await years('public'), ['turnover 2026']);
+  assert.equal((await years('team'))?.length, 6);
   const publishing = { confidential: false, groups: ['headcount'], year: null } as const;
   assert.deepEqual(figuresToChange(await storedFigures(world.ctx, [id]), publishing), []);
 

@@ -124,11 +124,7 @@ export async function drawOwnPage(frame: CompanyFrame, page: OwnPage): Promise<R
         </Part>
         {company.reader.isManager && (
           <Part name="figures" lang={lang}>
-            {page.figures.length > 0 ? (
-              <figuresForm.Form {...props} />
-            ) : (
-              <p>{ownPageWords.noFigures[lang]}</p>
-            )}
+            <figuresForm.Form {...props} />
           </Part>
         )}
       </>

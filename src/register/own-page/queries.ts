@@ -4,12 +4,14 @@ import type { ListedCompany } from '../companies/company.rules.ts';
 import { storedFigures } from '../company-facts/visibility.queries.ts';
 import { groupOf } from '../company-facts/visibility.rules.ts';
 import type { Reader } from '../core/territory.queries.ts';
+import { readFigureChoices } from '../figure-data/choices.queries.ts';
+import { type OwnFigureGroup, ownFigureGroups } from '../figure-data/choices.rules.ts';
 import type { CompanyFact } from '../figure-data/fact.rules.ts';
 import { readFacts } from '../figure-data/figures.queries.ts';
 import type { StoredLogo } from '../logos/rules.ts';
 import type { AskedChange, CorrectedField } from '../updates/corrections.rules.ts';
 import { shownLinks } from '../updates/links.queries.ts';
-import { type FigureState, type OwnFigureGroup, ownFigureGroups, stateOf } from './rules.ts';
+import { type FigureState, stateOf } from './rules.ts';
 
 type Company = Pick<ListedCompany, 'id' | 'ids'>;
 
@@ -80,20 +82,20 @@ export async function sentLogos(db: ReadDb, company: Company): Promise<SentLogo[
 
 export interface OwnFigures {
   readonly group: OwnFigureGroup;
-  readonly state: FigureState;
+  /** Null while the group has no figure and the company has not chosen. */
+  readonly state: FigureState | null;
   /** The last few, so that the company knows what it publishes. */
   readonly facts: readonly CompanyFact[];
 }
 
-/** The groups in which the register holds a figure about this company. */
 export async function readOwnFigures(ctx: Reader, { id }: Company): Promise<OwnFigures[]> {
   const stored = (await storedFigures(ctx, [id])).filter((one) => one.stands);
   const facts = (await readFacts(ctx, 'team', [id])).get(id);
   const types = { accounts: 'turnover', headcount: 'headcount', funding: 'round' } as const;
-  return ownFigureGroups.flatMap((group) => {
+  const choices = (await readFigureChoices(ctx.db, [id])).get(id);
+  return ownFigureGroups.map((group) => {
     const own = stored.filter((one) => groupOf(one) === group);
-    return own.length === 0
-      ? []
-      : { group, state: stateOf(own), facts: facts?.[types[group]].slice(-3) ?? [] };
+    const state = own.length === 0 ? (choices?.[group] ?? null) : stateOf(own);
+    return { group, state, facts: facts?.[types[group]].slice(-3) ?? [] };
   });
 }

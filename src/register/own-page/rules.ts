@@ -1,5 +1,5 @@
 import type { CompanyVisit } from '../companies/company.rules.ts';
-import type { FigureGroup, StoredFigure } from '../company-facts/visibility.rules.ts';
+import type { StoredFigure } from '../company-facts/visibility.rules.ts';
 import type { AskedChange, CorrectedField } from '../updates/corrections.rules.ts';
 
 /** Under /mon-entreprise. */
@@ -11,9 +11,6 @@ const identityFields: readonly CorrectedField[] = ['name', 'siren', 'active_from
 export function mustWait({ field }: AskedChange, reviewsEdits: boolean): boolean {
   return reviewsEdits || identityFields.includes(field);
 }
-
-export const ownFigureGroups = ['accounts', 'headcount', 'funding'] as const satisfies readonly FigureGroup[];
-export type OwnFigureGroup = (typeof ownFigureGroups)[number];
 
 /** `mixed`: some years are public, and others are not. */
 export type FigureState = 'public' | 'confidential' | 'mixed';

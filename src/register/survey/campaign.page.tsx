@@ -1,4 +1,5 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { refuse } from '#kit/base/result.ts';
 import { addDays } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
@@ -10,7 +11,7 @@ import { DataTable } from '#kit/ui/data-table.tsx';
 import { type PageOptions, page } from '#kit/ui/page.tsx';
 import { actingOf } from '../table/change.actions.ts';
 import { deleteCampaign, saveCampaign } from './campaign.actions.ts';
-import { campaignPath, campaignValues, surveysPath } from './campaign.rules.ts';
+import { campaignPath, campaignValues, freeYear, surveysPath } from './campaign.rules.ts';
 import { answerWords, campaignWords, invitationWords, surveyRefusals } from './messages.ts';
 import { countWaitingAnswers, participation, readCampaigns, readInvitations } from './queries.ts';
 import type { Campaign } from './questions.rules.ts';
@@ -55,7 +56,7 @@ export const showCampaigns: Screen = async (visit) => {
   const canCopy = last && last.year < Number(civilDay(ctx.now()).slice(0, 4));
   return page(visit, {
     title: w.title,
-    heading: { lead: w.lead },
+    heading: { lead: last && !canCopy ? `${w.lead} ${w.yearAhead(last.year + 1)}` : w.lead },
     actions: [
       { path: `${surveysPath}/nouvelle`, label: w.create, main: true },
       canCopy && { path: `${surveysPath}/nouvelle?copie=${last.id}`, label: w.copy },
@@ -82,18 +83,23 @@ function campaignQuestions(lang: Lang): Question[] {
   const w = inLang(campaignWords, lang);
   return [
     { kind: 'text', name: 'title', label: w.name, hint: w.nameHint, maxlength: 150 },
-    { kind: 'number', name: 'year', label: w.year },
+    { kind: 'number', name: 'year', label: w.year, hint: w.yearHint },
     { kind: 'day', name: 'closesOn', label: w.closesOn },
     { kind: 'long', name: 'message', label: w.message, hint: w.messageHint, lines: 6, maxlength: 5000 },
   ];
 }
 
 /** The address may name the year. Otherwise, until the summer, a survey is usually about the year before. */
-function suggestedValues({ ctx, lang, url }: Visit, copied: Campaign | undefined): Record<string, string> {
+function suggestedValues(
+  { ctx, lang, url }: Visit,
+  copied: Campaign | undefined,
+  all: readonly Campaign[],
+): Record<string, string> {
   const today = civilDay(ctx.now());
   const closesOn = addDays(today, 30);
+  const thisYear = Number(today.slice(0, 4));
   if (copied) {
-    const year = copied.year + 1;
+    const year = freeYear(copied.year + 1, thisYear, all);
     const inYear = (text: string): string => text.replaceAll(String(copied.year), String(year));
     return campaignValues({
       ...copied,
@@ -104,9 +110,8 @@ function suggestedValues({ ctx, lang, url }: Visit, copied: Campaign | undefined
     });
   }
   const asked = url.searchParams.get('annee') ?? '';
-  const year = /^20\d\d$/.test(asked)
-    ? Number(asked)
-    : Number(today.slice(0, 4)) - Number(today.slice(5, 7) < '07');
+  const wanted = /^20\d\d$/.test(asked) ? Number(asked) : thisYear - Number(today.slice(5, 7) < '07');
+  const year = freeYear(wanted, thisYear, all);
   const w = inLang(campaignWords, lang);
   return { year: String(year), closesOn, title: w.usualName(year), message: w.usualMessage };
 }
@@ -116,12 +121,10 @@ export const campaignForm: ActScreens = actScreens({
   load: async (visit) => {
     actingOf(visit);
     const stored = visit.params['id'] === undefined ? null : await loadCampaign(visit);
-    const copied = (await readCampaigns(visit.ctx)).find(
-      (one) => one.id === visit.url.searchParams.get('copie'),
-    );
-    return { stored, copied };
+    const all = await readCampaigns(visit.ctx);
+    return { stored, all, copied: all.find((one) => one.id === visit.url.searchParams.get('copie')) };
   },
-  page: (visit, { stored, copied }) => {
+  page: (visit, { stored, copied, all }) => {
     const w = inLang(campaignWords, visit.lang);
     return {
       title: stored ? w.edit : w.create,
@@ -131,7 +134,7 @@ export const campaignForm: ActScreens = actScreens({
       ],
       questions: campaignQuestions(visit.lang),
       hidden: copied && { copie: copied.id },
-      values: stored ? undefined : suggestedValues(visit, copied),
+      values: stored ? undefined : suggestedValues(visit, copied, all),
       saved: stored ? campaignValues(stored) : undefined,
       button: w.save,
       after: stored && (
@@ -141,7 +144,17 @@ export const campaignForm: ActScreens = actScreens({
       ),
     };
   },
-  act: ({ ctx }, { stored }, sent) => saveCampaign(ctx, stored?.id ?? null, sent),
+  act: async ({ ctx, lang }, { stored }, sent) => {
+    const done = await saveCampaign(ctx, stored?.id ?? null, sent);
+    const year = sent.form.text('year');
+    if (done.ok || !/^\d{4}$/.test(year) || year <= civilDay(ctx.now()).slice(0, 4)) return done;
+    const sentence = campaignWords.yearAhead[lang](Number(year));
+    return refuse(
+      ...done.refusals.map((one) =>
+        typeof one === 'object' && one.field === 'year' ? { ...one, sentence } : one,
+      ),
+    );
+  },
   refusals: surveyRefusals,
   next: (id) => campaignPath({ id }, 'invitations'),
 });

@@ -121,3 +121,12 @@ function readQuestion(
 export function campaignValues({ year, title, message, closesOn }: Campaign): Record<string, string> {
   return { year: String(year), title, message, closesOn };
 }
+
+/** The `wanted` year if it has begun and has no survey; otherwise the latest such year. */
+export function freeYear(wanted: number, thisYear: number, campaigns: readonly Campaign[]): number {
+  const isFree = (year: number): boolean => year <= thisYear && !campaigns.some((one) => one.year === year);
+  if (isFree(wanted)) return wanted;
+  let year = thisYear;
+  while (!isFree(year)) year -= 1;
+  return year;
+}

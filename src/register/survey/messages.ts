@@ -30,6 +30,16 @@ export const campaignWords = {
     en: (year: number) => `Annual survey ${year}`,
   },
   year: { fr: 'Année des chiffres', en: 'Year of the figures' },
+  yearHint: {
+    fr: 'L’année en cours ou une année passée. Il y a une seule enquête par année.',
+    en: 'This year or an earlier one. There is only one survey for each year.',
+  },
+  yearAhead: {
+    fr: (year: number) =>
+      `L’enquête ${year} pourra être créée ou copiée à partir du 1er janvier ${year} : elle demande les chiffres de cette année-là.`,
+    en: (year: number) =>
+      `The ${year} survey can be created or copied from 1 January ${year}, because it asks for that year’s figures.`,
+  },
   message: { fr: 'Message', en: 'Message' },
   messageHint: {
     fr: 'Le lien personnel, la date de clôture et votre signature sont ajoutés à la fin.',
@@ -182,6 +192,10 @@ export const questionnaireWords = {
   kept: {
     fr: 'Une réponse confidentielle est enregistrée. Laissez vide pour la conserver.',
     en: 'A confidential answer is saved. Leave blank to keep it.',
+  },
+  hidden: {
+    fr: 'Votre entreprise garde ce chiffre confidentiel. Seul un responsable peut le rendre public, dans « Notre page ».',
+    en: 'Your company keeps this figure confidential. Only a manager can make it public, in “Our page”.',
   },
   confidential: { fr: 'Réponses confidentielles', en: 'Confidential answers' },
   confidentialHint: {

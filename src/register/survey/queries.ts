@@ -155,6 +155,8 @@ export interface SurveyLink extends Invited {
   readonly isAccepted: boolean;
   /** False for a link that was downloaded for an organisation without one. */
   readonly hasContact: boolean;
+  /** Of the person to whom the link was sent. */
+  readonly contactName: string | null;
   /** The last answer sent through this invitation. */
   readonly last:
     | (Pick<Answer, 'answers' | 'confidential' | 'logo' | 'state'> & {
@@ -169,6 +171,7 @@ export async function findLink(ctx: Reader, token: string): Promise<SurveyLink |
   const { rows } = await sql<SurveyLink>`
     select i.id as "invitationId", i.campaign_id as "campaignId", ${invited}, l.decision_id is not null as "isAccepted",
       l.contact_id is not null as "hasContact",
+      (select name from register.contact where id = l.contact_id and deleted_at is null) as "contactName",
       (select name from people.organisation where id = a.territory_id) as team,
       (select to_jsonb(r) from (select answers, confidential, logo, state, at, original is not null as "isCorrected" from register.survey_answer
         where invitation_id = i.id order by rank desc limit 1) as r) as last

@@ -1,4 +1,4 @@
-// The page behind a personal link. The link may have been forwarded: it shows no contact, private column or confidential value.
+// The page behind a personal link. The link may have been forwarded: it shows no address, private column or confidential value.
 
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { Result } from '#kit/base/result.ts';
@@ -21,6 +21,8 @@ import { contactRefusals } from '../contacts/messages.ts';
 import { AccessOffer } from '../core/access-offer.component.tsx';
 import type { Field } from '../fields/field.rules.ts';
 import { editFaults } from '../fields/queries.ts';
+import { readFigureChoices } from '../figure-data/choices.queries.ts';
+import type { FigureChoices } from '../figure-data/choices.rules.ts';
 import { storeLogo } from '../logos/actions.ts';
 import { logoRefusals, logoWords } from '../logos/messages.ts';
 import { actorLogos } from '../logos/queries.ts';
@@ -32,7 +34,14 @@ import { questionnaireWords, surveyRefusals } from './messages.ts';
 import { ownTexts, valueKey, valuesOf } from './own-questions.rules.ts';
 import { findLink, readCampaigns, type SurveyLink } from './queries.ts';
 import { saveAnswer, whyClosed } from './questionnaire.actions.ts';
-import { type Campaign, figureFields, profileKeys, surveyFields, type Values } from './questions.rules.ts';
+import {
+  type Campaign,
+  figureFields,
+  hiddenFigureKeys,
+  profileKeys,
+  surveyFields,
+  type Values,
+} from './questions.rules.ts';
 
 interface Questionnaire extends Holdings {
   readonly link: SurveyLink & { readonly token: string };
@@ -41,6 +50,7 @@ interface Questionnaire extends Holdings {
   readonly shown: Values;
   readonly filling: Filling;
   readonly hasLogo: boolean;
+  readonly figureChoices: FigureChoices;
   /** Only for one of the company's people, signed in. */
   readonly respondent: OwnDetails | null;
   readonly closed: ReturnType<typeof whyClosed>;
@@ -87,6 +97,7 @@ async function load(visit: Visit): Promise<Questionnaire> {
     held,
     shown,
     hasLogo: Boolean(link.last?.logo) || (await actorLogos(ctx, [link.slug])).size > 0,
+    figureChoices: (await readFigureChoices(ctx.db, [link.actorId])).get(link.actorId) ?? {},
     respondent: await ownDetails(visit, link.actorId),
     closed: whyClosed(ctx, link, campaign),
   };
@@ -128,12 +139,13 @@ export async function sirenFaults({ ctx, lang }: Visit, values: Values): Promise
 
 function questionsOf(
   lang: Lang,
-  { campaign, profile, columns, link, hasLogo, filling }: Questionnaire,
+  { campaign, profile, columns, link, hasLogo, filling, figureChoices }: Questionnaire,
 ): Question[] {
   const w = inLang(questionnaireWords, lang);
   const kept = link.last?.confidential ?? {};
   const ask = (field: Field): Question => {
     if (field.key in kept) return surveyQuestion(field, lang, w.kept);
+    if (hiddenFigureKeys(figureChoices).includes(field.key)) return surveyQuestion(field, lang, w.hidden);
     if (field.key === 'raised') return surveyQuestion(field, lang, w.raisedHint);
     return surveyQuestion(field, lang, columns.has(field.key) ? w.published : '');
   };
@@ -184,6 +196,14 @@ function questionsOf(
   ];
 }
 
+/** The answers that start as confidential. A turnover that is not public yet is, unless the company has said otherwise. */
+function tickedKeys({ link: { last }, shown, figureChoices }: Questionnaire): string[] {
+  const usual = shown['turnover'] === null && figureChoices.accounts !== 'public' ? ['turnover'] : [];
+  return [
+    ...new Set([...(last ? Object.keys(last.confidential) : usual), ...hiddenFigureKeys(figureChoices)]),
+  ];
+}
+
 function questionnairePage(visit: Visit, thing: Questionnaire): ActPage {
   const { lang } = visit;
   const { campaign, profile, shown, closed, link, respondent } = thing;
@@ -199,8 +219,6 @@ function questionnairePage(visit: Visit, thing: Questionnaire): ActPage {
     after: link.hasContact && visit.viewer.personId === null && <AccessOffer visit={visit} />,
   };
   if (closed) return { ...frame, closed: surveyRefusals[closed][lang] };
-  // A turnover that is not public yet is confidential unless the company says otherwise.
-  const confidential = last ? Object.keys(last.confidential) : shown['turnover'] === null ? ['turnover'] : [];
   return {
     ...frame,
     lead: w.lead(link.team, formatPartialDate(campaign.closesOn, lang)),
@@ -215,11 +233,11 @@ function questionnairePage(visit: Visit, thing: Questionnaire): ActPage {
           />
         )
       ),
-    values: { author: respondent?.name ?? '', email: respondent?.email ?? '' },
+    values: { author: respondent?.name ?? link.contactName ?? '', email: respondent?.email ?? '' },
     saved: {
       ...formValues([...profile, ...figureFields(campaign)], shown, lang),
       ...thing.filling.saved,
-      confidential,
+      confidential: tickedKeys(thing),
     },
   };
 }
@@ -240,7 +258,8 @@ export const questionnaireForm: ActScreens = actScreens<Questionnaire, keyof typ
   load,
   revise: ({ filling }) => filling.revision,
   page: questionnairePage,
-  act: async (visit, { link, campaign, profile, held, shown, closed, filling }, { form, files: [file] }) => {
+  act: async (visit, loaded, { form, files: [file] }) => {
+    const { link, campaign, profile, held, shown, closed, filling, figureChoices } = loaded;
     if (closed) return refuse(closed);
     const typed = readTyped(form, [...profile, ...figureFields(campaign)], shown, visit.lang);
     const own = readOwnAnswers(form, filling);
@@ -252,7 +271,7 @@ export const questionnaireForm: ActScreens = actScreens<Questionnaire, keyof typ
     const kept = form.text('forget') === '' ? (link.last?.confidential ?? {}) : {};
     const sorted = sortValues(
       { ...typed.value.values, ...own.value },
-      { profile, held, marked: form.all('confidential'), kept },
+      { profile, held, marked: [...form.all('confidential'), ...hiddenFigureKeys(figureChoices)], kept },
     );
     const faults = await sirenFaults(visit, sorted.answers);
     if (faults.length > 0) return refuse(...faults);

@@ -8,6 +8,7 @@ import { fieldRefusals } from '#kit/forms/messages.ts';
 import type { Questionnaire } from '#kit/questionnaire/definition.ts';
 import { ownField } from '../fields/describe.rules.ts';
 import type { Field } from '../fields/field.rules.ts';
+import type { FigureChoices } from '../figure-data/choices.rules.ts';
 import { readNumber } from '../figures/read-number.rules.ts';
 import { exactHeadcountField } from '../table/headcount.rules.ts';
 import { answerable, itemField, valueKey } from './own-questions.rules.ts';
@@ -60,6 +61,13 @@ export function figureFields({ year }: Campaign): Field[] {
     amountField('turnover', { fr: `Chiffre d’affaires ${year} (€)`, en: `Turnover ${year} (€)` }),
     amountField('raised', { fr: `Fonds levés en ${year} (€)`, en: `Funds raised in ${year} (€)` }),
   ];
+}
+
+/** The keys of the figures that the company keeps confidential on its page, whatever an answer says. */
+export function hiddenFigureKeys({ headcount, accounts, funding }: FigureChoices): string[] {
+  return Object.entries({ headcount, turnover: accounts, raised: funding }).flatMap(([key, state]) =>
+    state === 'confidential' ? key : [],
+  );
 }
 
 export function questionFields({ questionnaire }: Campaign): Field[] {

@@ -180,6 +180,13 @@ onPeople(
 
     const copy = await createSurvey(lead, {}, `?copie=${survey.split('/').at(-1)}`);
     assert.equal((await surveyResults(world.ctx, 2027))?.questions[4]?.label.fr, 'Embauches prévues');
+    const surveys = await lead.get('/territoire/enquetes');
+    surveys.shows(campaignWords.yearAhead.fr(2028));
+    const next = await lead.follow(surveys, campaignWords.create);
+    assert.deepEqual(next.field('year').values, ['2025']);
+    (await lead.send(next.form(campaignWords.save), { year: '2028' })).shows(
+      campaignWords.yearAhead.fr(2028),
+    );
     await press(lead, `${copy}/suppression`, campaignWords.delete.fr);
     const administrator = await world.enter('mandate/administrator');
     const found = await administrator.get(`/donnees-personnelles?q=${respondent['email']}`);
