@@ -8,6 +8,7 @@ import {
   signInAs,
 } from '../../../test/harness/company-steps.ts';
 import { openPlaceCall } from '../../../test/harness/place-steps.ts';
+import { replyAddresses } from '../../../test/harness/reply-addresses.ts';
 import { lastEntry, outbox, storedRow, storedRows } from '../../../test/harness/stored.ts';
 import { onPeople, story } from '../../../test/harness/world.ts';
 import { invitationRefusals } from '../../register/access/messages.ts';
@@ -21,6 +22,7 @@ onPeople(
     assert.match(home.path, /^\/mon-entreprise/);
     home.find('heading', name);
     home.shows(homeWords.nothingToDo);
+    assert.deepEqual(await replyAddresses(world, email), ['territory-lead@exemple.invalid']);
     const mandate = await storedRow(world, 'people.mandate', { organisation_id: id });
     assert.equal(mandate['role'], 'company_manager');
     assert.partialDeepStrictEqual(await lastEntry(world), {

@@ -17,6 +17,7 @@ import {
 import { fills, says } from '../../../test/harness/funding-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { pdfText, withoutPdftotext } from '../../../test/harness/pdf-text.ts';
+import { replyAddresses } from '../../../test/harness/reply-addresses.ts';
 import { type SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { onEmpty, type World } from '../../../test/harness/world.ts';
 import { testAmongStories as test } from '../../../test/plan.ts';
@@ -108,10 +109,9 @@ onEmpty('a start-up signs up, drafts with a colleague, submits, and answers the 
   says(filed, 200, 'Votre demande est déposée', 'kbis.pdf', 'Les ports.');
   assert.doesNotMatch(filed.text, /erreur\.pdf/);
   assert.equal(await count(world, 'funding.draft'), 0);
-  assert.match(
-    (await mailsTo(world, 'sam@ondine.invalid')).join(),
-    new RegExp(`sous le numéro ${path.split('/').at(-1)}`),
-  );
+  const mails = (await mailsTo(world, 'sam@ondine.invalid')).join();
+  assert.ok(mails.includes(path) && !mails.includes(` ${path.split('/').at(-1)}`));
+  assert.ok((await replyAddresses(world, 'sam@ondine.invalid')).includes('aides@cap.invalid'));
   says(await manager.get(path), 200, 'lea@ondine.invalid', 'sam@ondine.invalid', 'kbis.pdf');
 
   const exchanges = `${path}/echanges`;

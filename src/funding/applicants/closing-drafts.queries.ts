@@ -1,4 +1,5 @@
 import { type ClosingDraft, closesSoon } from '#intake/public.ts';
+import { firstEmailIn } from '#kit/base/email.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { among } from '#kit/db/parameters.ts';
@@ -33,6 +34,7 @@ export async function closingGrantDrafts(ctx: Ctx): Promise<ClosingDraft[]> {
         organisationId,
         roles: fundingPermissions['funding.apply'],
         path: applyPath(call, organisationId),
+        replyTo: firstEmailIn(call.rules.contact ?? ''),
         office: {
           role: 'fund_manager',
           organisationId: managerOn(call.envelope, civilDay(at))?.organisationId,

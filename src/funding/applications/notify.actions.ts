@@ -1,3 +1,4 @@
+import { firstEmailIn } from '#kit/base/email.ts';
 import { addressIn, type Said } from '#kit/base/i18n.ts';
 import { translatedMail } from '#kit/base/mail-text.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
@@ -5,7 +6,7 @@ import type { Role } from '#kit/context/viewer.ts';
 import { readOnly, sendAhead, type Tx } from '#kit/db/database.ts';
 import { type Particulars, worded } from '#kit/http/objection.ts';
 import { addressesOfHolders } from '#people/public.ts';
-import { addMessages, type MailAttachment } from '#people/writes.ts';
+import { addMessages, type MailAttachment, type Message } from '#people/writes.ts';
 import { mailSubjects } from '../core/mail.messages.ts';
 import { readEnvelopes } from '../ledger/envelopes.queries.ts';
 import type { Application } from '../model/application.rules.ts';
@@ -77,15 +78,21 @@ export async function readRecipients(
         // Several authors share this transaction, so each message names its own.
         const { mandateId } = letter.hand.ctx.author;
         const office = { role: 'fund_manager', organisationId: organisationOf(letter, 'manager') } as const;
-        // When the applicant's own action writes to its team, replies go to the manager.
+        // When the applicant's own action writes to its team, replies go to the call's contact, or else to the manager.
         const applicantId = letter.application.organisationId;
         const isByApplicant = letter.hand.viewer.acting?.organisationId === applicantId;
         const team = concerned.filter((one) => one.organisationId === applicantId).map((one) => one.email);
         const recipients = [...new Set(concerned.map((one) => one.email))];
+        const contact = firstEmailIn(letter.application.call.rules.contact ?? '');
+        const senderTo = (recipient: string): Pick<Message, 'from' | 'replyTo'> => {
+          const isToTeam = team.includes(recipient);
+          if (mandateId && !(isByApplicant && isToTeam)) return { from: { mandateId } };
+          return { from: office, ...(isToTeam && contact && { replyTo: contact }) };
+        };
         return messagesOf(letter).flatMap((message) =>
           recipients.map((recipient) => ({
             ...message,
-            from: mandateId && !(isByApplicant && team.includes(recipient)) ? { mandateId } : office,
+            ...senderTo(recipient),
             recipient,
           })),
         );

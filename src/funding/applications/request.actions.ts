@@ -96,7 +96,7 @@ export async function fileApplication(
     const application = { id, call, organisationId, title: said.title };
     const news = { hand, application, amount: askedCents, day: hand.today };
     await tell(tx, [
-      { ...news, to: ['applicant'], subject: 'receipt', says: mailWords.receipt, text: id },
+      { ...news, to: ['applicant'], subject: 'receipt', says: mailWords.receipt },
       { ...news, to: ['manager'], subject: 'filed', says: mailWords.filed },
     ]);
     await assignToJury(tx, hand, call);

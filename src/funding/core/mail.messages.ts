@@ -13,8 +13,8 @@ export const mailWords = {
     en: 'An application for {amount} was submitted on {day}.',
   },
   receipt: {
-    fr: 'Votre demande de {amount} a été déposée le {day}, sous le numéro {text}. Vous pouvez télécharger le récépissé sur la page de la demande.',
-    en: 'Your application for {amount} was submitted on {day}. Its reference number is {text}. You can download the receipt from the application’s page.',
+    fr: 'Votre demande de {amount} a été déposée le {day}. Vous pouvez télécharger le récépissé sur la page de la demande.',
+    en: 'Your application for {amount} was submitted on {day}. You can download the receipt from the application’s page.',
   },
   awarded: {
     fr: 'Une aide de {amount} vous est attribuée. Acceptez-la et indiquez votre compte bancaire. La lettre d’attribution et la convention sont dans votre dossier.',

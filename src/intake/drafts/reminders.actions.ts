@@ -66,14 +66,20 @@ async function mailReminders(
     [...new Set(drafts.flatMap((one) => one.roles))],
   );
   const byOrganisation = Map.groupBy(holders, (one) => one.organisationId);
-  const messages = drafts.flatMap(({ title, closing, organisationId, roles, path, office }) => {
+  const messages = drafts.flatMap(({ title, closing, organisationId, roles, path, office, replyTo }) => {
     const mail = translatedMail((lang) => ({
       subject: callMailSubject('draftReminder', title)[lang],
       body: `${worded(draftReminder, { text: closingText(closing, lang) }, lang)}\n${publicUrl}${addressIn(lang, path)}`,
     }));
     const team = (byOrganisation.get(organisationId) ?? []).filter((one) => roles.includes(one.role));
     const recipients = [...new Set(team.map((one) => one.email))];
-    return recipients.map((recipient) => ({ recipient, ...mail, from: office, at }));
+    return recipients.map((recipient) => ({
+      recipient,
+      ...mail,
+      from: office,
+      ...(replyTo && { replyTo }),
+      at,
+    }));
   });
   await addMessages(tx, messages);
 }

@@ -19,6 +19,8 @@ export interface ClosingDraft {
   readonly path: string;
   /** Who gets the replies. */
   readonly office: { readonly role: Role; readonly organisationId: string | undefined };
+  /** The call's own contact, if it has one. */
+  readonly replyTo?: string | undefined;
 }
 
 export function closesSoon(closing: Closing, at: Date): boolean {

@@ -46,6 +46,14 @@ async function addContacts(tx: Tx, guests: readonly Guest[], at: Date): Promise<
     where not exists (${known} and email = given.email) on conflict do nothing`.execute(tx);
 }
 
+async function authorAddress(tx: Tx): Promise<string | null> {
+  const { rows } = await sql<{ email: string | null }>`select p.email from people.mandate as m
+    join people.person as p on p.id = m.person_id where m.id = ${authorOf(tx)?.mandateId ?? null}::uuid`.execute(
+    tx,
+  );
+  return rows[0]?.email ?? null;
+}
+
 /**
  * Gives these people the company's pages at once, lists them among its contacts and mails each an invitation. The caller has checked
  * the right, and `mayInvite`. Answers the id of each message.
@@ -78,6 +86,7 @@ export async function invitePeople(tx: Tx, guests: readonly Guest[], inviter: In
     ),
   );
   const { publicUrl } = site;
+  const replyTo = await authorAddress(tx);
   return addMessages(
     tx,
     invited.map(({ company, name, email, link, demo }) => ({
@@ -92,6 +101,7 @@ export async function invitePeople(tx: Tx, guests: readonly Guest[], inviter: In
       recipient: email,
       // It holds a sign-in link, so it is not among the inviter's own messages.
       from: 'site' as const,
+      ...(replyTo && { replyTo }),
       ...(link && { usefulUntil: link.expiresAt }),
       confidential: !demo,
       at,
