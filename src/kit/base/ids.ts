@@ -10,6 +10,11 @@ export function newId(at: Date): string {
   return `${time.slice(0, 8)}-${time.slice(8)}-7${randomUUID().slice(15)}`;
 }
 
+/** When `newId` made this id. Null for any other kind of id. */
+export function timeOfId(id: string): Date | null {
+  return id[14] === '7' ? new Date(Number.parseInt(id.slice(0, 8) + id.slice(9, 13), 16)) : null;
+}
+
 /** A stable UUID version 8 (RFC 9562 §5.8) for a row of the shipped example: loading twice names the same rows. */
 export function exampleId(name: string): string {
   const bytes = createHash('sha256').update(`totem-example/${name}`).digest().subarray(0, 16);

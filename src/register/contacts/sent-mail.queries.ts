@@ -2,12 +2,20 @@ import { sql } from 'kysely';
 import { civilDay } from '#kit/dates/instant.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 
-/** The day of the last dues reminder of each of these organisations that got one, by id. Merged profiles count together. */
-export async function lastReminders(ctx: Reader, actorIds: readonly string[]): Promise<Map<string, string>> {
+/**
+ * The day of the last dues reminder of each of these organisations that got one, by id. Merged profiles count together.
+ * With `year`, only reminders about that year's dues count.
+ */
+export async function lastReminders(
+  ctx: Reader,
+  actorIds: readonly string[],
+  year?: number,
+): Promise<Map<string, string>> {
+  const isOfYear = year ? sql`coalesce(m.dues_year, extract(year from m.at)::int) = ${year}` : sql`true`;
   const { rows } = await sql<{ id: string; at: Date }>`
     select coalesce(a.survivor_id, a.id) as id, max(m.at) as at
     from register.sent_mail as m join register.actor as a on a.id = m.actor_id
-    where m.is_reminder and ${owned(ctx, 'a')}
+    where m.is_reminder and ${isOfYear} and ${owned(ctx, 'a')}
       and m.actor_id = any(${actorIds}::uuid[] || array(select id from register.actor where survivor_id = any(${actorIds}::uuid[])))
     group by 1`.execute(ctx.db);
   return new Map(rows.map((row) => [row.id, civilDay(row.at)]));

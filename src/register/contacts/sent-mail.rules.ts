@@ -16,6 +16,16 @@ export function isDuesReminder({ path, query }: ListAddress): boolean {
   return path === membersPath || [...query].some(([name, value]) => value !== '' && duesFilter.test(name));
 }
 
+/** The year whose dues the address names, as `annee=2027` or in a filter such as `membership_2027=unpaid`. */
+export function namedDuesYear({ path, query }: ListAddress): number | null {
+  const texts =
+    path === membersPath
+      ? [query.get('annee') ?? '']
+      : [...query].flatMap(([name, value]) => (value !== '' && duesFilter.test(name) ? name : []));
+  const [year] = texts.flatMap((text) => /\d{4}/.exec(text)?.[0] ?? []);
+  return year ? Number(year) : null;
+}
+
 /** The parameters that change how the rows are shown, not which. */
 const layoutParameters: ReadonlySet<string> = new Set([
   'tri',

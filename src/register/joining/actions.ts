@@ -7,7 +7,7 @@ import { hidden } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import { type CompanyVisit, companyPermissions } from '../companies/company.rules.ts';
 import { lockMemberships, revertMemberships, storeMemberships } from '../memberships/actions.ts';
-import { issueReceipt, mailMember } from '../memberships/announcements.actions.ts';
+import { issueReceipt, mailCancellation, mailMember } from '../memberships/announcements.actions.ts';
 import { offerKey, priceOf } from '../memberships/offer.rules.ts';
 import { readMemberships } from '../memberships/queries.ts';
 import { additions } from '../memberships/rules.ts';
@@ -79,7 +79,9 @@ export function cancelMembership(visit: CompanyVisit, id: string, once: string):
     visit,
     { verb: 'company.manage', event: 'membership.cancelled', once },
     async (tx, { held }) => {
-      if (!found(held.find((one) => one.id === id)).isCancellable) return refuse('NOT_CANCELLABLE');
+      const { isCancellable, year } = found(held.find((one) => one.id === id));
+      if (!isCancellable) return refuse('NOT_CANCELLABLE');
+      await mailCancellation(tx, visit.company, year, visit.ctx.now());
       const done = await revertMemberships(tx, visit.ctx, id);
       return done.ok ? ok(null) : done;
     },

@@ -4,6 +4,8 @@ import { deliverOutbox } from '#people/outbox/delivery.actions.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { companyWithManager, signInAs } from '../../../test/harness/company-steps.ts';
 import { decide, openItem, undo } from '../../../test/harness/inbox-steps.ts';
+import { exported, openMail, sendMail } from '../../../test/harness/list-steps.ts';
+import { mergeProfiles } from '../../../test/harness/merge-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { mailWithAttachments } from '../../../test/harness/sent-mail.ts';
 import { lastEntry, outbox, storedMail, storedRow, storedRows } from '../../../test/harness/stored.ts';
@@ -11,6 +13,7 @@ import { onPeople } from '../../../test/harness/world.ts';
 import { companySettingsPath, joiningPath } from '../companies/settings.rules.ts';
 import { announceMemberships } from '../memberships/announcements.actions.ts';
 import { memberWords } from '../memberships/messages.ts';
+import { historyWords } from '../panel/messages.ts';
 import { joiningRefusals, joiningWords as w } from './messages.ts';
 
 const tab = '/mon-entreprise/adhesion';
@@ -102,6 +105,31 @@ onPeople(
     await storedRow(world, 'register.membership', { actor_id: id, year: 2027 });
     await manager.send(renewed.form(w.cancel));
     assert.equal((await storedRows(world, 'register.membership')).length, 1);
+    await storedMail(world, {
+      to: email,
+      subject: 'Digital Grenoble : adhésion 2027 de Brasserie K annulée',
+    });
+    (await manager.get('/mon-entreprise/historique')).shows(historyWords.membership, historyWords.receipt);
+
+    // A reminder belongs to one year's list.
+    await other.manager.send((await other.manager.get('/mon-entreprise')).form(w.join));
+    const members = (year: number) => team.get(`/territoire/adherents?annee=${year}`);
+    await saveForm(team, '/territoire/adherents/nouvelle', { organisation: other.name, year: '2027' });
+    await sendMail(team, await openMail(team, await members(2027), 'tout'));
+    await storedRow(world, 'register.sent_mail', { dues_year: 2027 });
+    const today = /\d\d(\/11\/|\snov\S*\s)2026/;
+    assert.match((await members(2027)).text, today);
+    assert.doesNotMatch((await members(2026)).text, today);
+
+    // After a merge, the year's dues are owed once.
+    await mergeProfiles(team, [slug, other.slug], other.name);
+    const merged = await other.manager.get('/mon-entreprise');
+    merged.shows(w.paid);
+    merged.lacks(w.dues.fr(2026));
+    assert.deepEqual(
+      (await exported(team, await members(2026))).map((row) => row[memberWords.payment.fr]),
+      [memberWords.paid.fr],
+    );
   },
 );
 

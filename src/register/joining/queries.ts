@@ -9,7 +9,7 @@ import { type Offer, offerFor } from '../memberships/offer.rules.ts';
 import { readMemberships } from '../memberships/queries.ts';
 import { readReceipts } from '../memberships/receipt.queries.ts';
 import { currentReceipt } from '../memberships/receipt.rules.ts';
-import type { Membership } from '../memberships/rules.ts';
+import { type Membership, withoutDuplicates } from '../memberships/rules.ts';
 
 export interface OwnMembership extends Membership {
   readonly hasReceipt: boolean;
@@ -28,7 +28,10 @@ export async function readOwnMemberships(
   ctx: Reader & Pick<Ctx, 'now'>,
   company: ListedCompany,
 ): Promise<OwnMemberships> {
-  const [settings, all] = [await readCompanySettings(ctx), await readMemberships(ctx, [company.id])];
+  const [settings, all] = [
+    await readCompanySettings(ctx),
+    withoutDuplicates(await readMemberships(ctx, [company.id])),
+  ];
   const ids = all.map((one) => one.id);
   const receipts = await readReceipts(ctx.db, ids);
   const { rows: untouched } = await sql<{ id: string }>`

@@ -15,7 +15,7 @@ import { companyAddressees } from '../companies/people.queries.ts';
 import { readCompanySettings } from '../companies/settings.queries.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { lockMemberships } from './actions.ts';
-import { memberMail } from './member-mail.rules.ts';
+import { cancellationMail, memberMail } from './member-mail.rules.ts';
 import { findMembership } from './queries.ts';
 import { readReceipts } from './receipt.queries.ts';
 import {
@@ -85,6 +85,26 @@ export async function mailMember(
       recipient: email,
       from: { role: 'territory_lead', organisationId: territory.id } as const,
       attachment: attachment ?? undefined,
+      at,
+    })),
+  );
+}
+
+/** Tells those who were asked to pay that the membership is cancelled. Call it while the membership still gives its address. */
+export async function mailCancellation(
+  tx: Tx,
+  company: ListedCompany,
+  year: number,
+  at: Date,
+): Promise<void> {
+  const { territory } = company;
+  const addressees = await companyAddressees({ db: tx, territory }, [company.id], 'dues');
+  await addMessages(
+    tx,
+    (addressees.get(company.id) ?? []).map(({ name, email }) => ({
+      ...cancellationMail(company, year, name),
+      recipient: email,
+      from: { role: 'territory_lead', organisationId: territory.id } as const,
       at,
     })),
   );

@@ -14,12 +14,15 @@ import { closedAmong } from '../core/closure.queries.ts';
 import { changeMemberships, type Plan } from './actions.ts';
 import { askedYear, memberName, yearPath } from './list.page.tsx';
 import { memberRefusals, memberWords } from './messages.ts';
-import { additions, MemberIndex, type Membership } from './rules.ts';
+import { additions, MemberIndex, type Membership, withoutDuplicates } from './rules.ts';
 
 const refusals = { ...memberRefusals, SELECTION_CHANGED: contactRefusals.SELECTION_CHANGED };
 
 const changes = {
-  markPaid: (rows) => rows.filter((row) => !row.paid).map((row) => ({ ...row, paid: true })),
+  markPaid: (rows) =>
+    withoutDuplicates(rows)
+      .filter((row) => !row.paid)
+      .map((row) => ({ ...row, paid: true })),
   delete: (rows) => rows.map((row) => ({ ...row, deleted: true })),
 } satisfies Record<string, Plan>;
 

@@ -8,14 +8,18 @@ import { type FieldEdit, storedActors } from '../fields/queries.ts';
 import { keepImportedTerms, lockMemberships, storeMemberships } from './actions.ts';
 import { membershipCells, membershipKeys, membershipKeyYear } from './cells.rules.ts';
 import { readDeletedMemberships, readMemberships } from './queries.ts';
-import { MemberIndex, type Membership, type Terms } from './rules.ts';
+import { MemberIndex, type Membership, type Terms, withoutDuplicates } from './rules.ts';
 
 type Writer = Reader & { readonly db: Tx; readonly at: Date; now(): Date };
 
-/** A year's memberships by the id of their row in the table: their own, and for an organisation's first one, the organisation's. */
+/** A year's memberships by the id of their row in the table: their own, and for an organisation's first one that counts, the organisation's. */
 function byRow(all: readonly Membership[], year: number): Map<string, Membership> {
-  const rows = all.filter((row) => row.year === year).toReversed();
-  return new Map(rows.flatMap((row) => [row.id, row.actorId ?? row.id].map((id) => [id, row] as const)));
+  const rows = all.filter((row) => row.year === year);
+  const shown = withoutDuplicates(rows).toReversed();
+  return new Map([
+    ...rows.map((row) => [row.id, row] as const),
+    ...shown.map((row) => [row.actorId ?? row.id, row] as const),
+  ]);
 }
 
 async function namesOf(ctx: Reader, edits: readonly FieldEdit[]): Promise<Map<string, string>> {

@@ -14,7 +14,15 @@ import { memberExportNames } from './export-names.rules.ts';
 import { memberFields } from './fields.rules.ts';
 import { memberRefusals, memberWords } from './messages.ts';
 import { countChanged } from './queries.ts';
-import { isYear, type Membership, membersOfYear, membersPath, openingYear, owesDues } from './rules.ts';
+import {
+  isYear,
+  type Membership,
+  membersOfYear,
+  membersPath,
+  openingYear,
+  owesDues,
+  withoutDuplicates,
+} from './rules.ts';
 
 export function thisYear({ ctx }: Visit): number {
   return Number(civilDay(ctx.now()).slice(0, 4));
@@ -125,7 +133,8 @@ export function listOf<Row extends Membership>(visit: Visit, rows: readonly Row[
 
 export function askedRows(visit: Visit, all: readonly Membership[]): readonly Membership[] {
   const year = listedYear(visit, all);
-  return isLapsedView(visit) ? membersOfYear(all, year).notRenewed : all.filter((row) => row.year === year);
+  const rows = withoutDuplicates(all);
+  return isLapsedView(visit) ? membersOfYear(rows, year).notRenewed : rows.filter((row) => row.year === year);
 }
 
 export const undoForm: DeclaredForm<{ year: number; changeId: string }> = declareForm({

@@ -15,6 +15,18 @@ const words = {
     fr: (territory: string, year: number) => `${territory} : reçu de votre cotisation ${year}`,
     en: (territory: string, year: number) => `${territory}: receipt for your ${year} dues`,
   },
+  cancelledSubject: {
+    fr: (territory: string, company: string, year: number) =>
+      `${territory} : adhésion ${year} de ${company} annulée`,
+    en: (territory: string, company: string, year: number) =>
+      `${territory}: ${year} membership for ${company} cancelled`,
+  },
+  cancelled: {
+    fr: (company: string, year: number) =>
+      `${company} a annulé son adhésion pour ${year}. Ne réglez pas la cotisation demandée dans notre précédent message.`,
+    en: (company: string, year: number) =>
+      `${company} has cancelled its membership for ${year}. Do not pay the dues requested in our previous message.`,
+  },
   greeting: { fr: (name: string) => `Bonjour ${name},`, en: (name: string) => `Hello ${name},` },
   member: {
     fr: (territory: string, company: string, year: number) =>
@@ -78,6 +90,16 @@ export function memberMail({ company, name, publicUrl, membership, paymentUrl }:
           ? w.receiptSubject(territory, year)
           : w.memberSubject(territory, company.name, year),
       body: texts.filter(Boolean).join('\n\n'),
+    };
+  });
+}
+
+export function cancellationMail(company: ListedCompany, year: number, name: string | null): TranslatedMail {
+  return translatedMail((lang) => {
+    const w = inLang(words, lang);
+    return {
+      subject: w.cancelledSubject(company.territory.name, company.name, year),
+      body: [name && w.greeting(name), w.cancelled(company.name, year)].filter(Boolean).join('\n\n'),
     };
   });
 }

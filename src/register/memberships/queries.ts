@@ -6,7 +6,14 @@ import { ownField } from '../fields/describe.rules.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
 import { membershipCells, membershipRow, statusKey } from './cells.rules.ts';
 import { memberFields } from './fields.rules.ts';
-import { type ImportHistory, type Membership, type MembershipYear, type Terms, yearTotals } from './rules.ts';
+import {
+  type ImportHistory,
+  type Membership,
+  type MembershipYear,
+  type Terms,
+  withoutDuplicates,
+  yearTotals,
+} from './rules.ts';
 
 /** Every year's memberships, by name, of the whole territory or of some organisations. */
 export function readMemberships(ctx: Reader, actorIds?: readonly string[]): Promise<Membership[]> {
@@ -142,7 +149,7 @@ export async function withMemberships(
     (row) => row.actorId,
   );
   return actors.map((actor) => {
-    const rows = held.get(actor.id) ?? [];
+    const rows = withoutDuplicates(held.get(actor.id) ?? []);
     const values = { ...actor.values, member: isRecorded ? (statusIn(year, rows)[0] ?? null) : null };
     for (const one of years)
       Object.assign(

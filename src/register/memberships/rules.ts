@@ -75,6 +75,18 @@ export class MemberIndex {
   }
 }
 
+/**
+ * Without the duplicates that a merge leaves: a company owes its dues once a year. Of its memberships of one year, those that are
+ * paid count, or else the first.
+ */
+export function withoutDuplicates(all: readonly Membership[]): Membership[] {
+  const groups = Map.groupBy(all, ({ id, actorId, year }) => `${actorId ?? id} ${year}`);
+  const firstUnpaid = new Set(
+    [...groups.values()].flatMap((rows) => (rows.some((row) => row.paid) ? [] : rows.slice(0, 1))),
+  );
+  return all.filter((row) => row.paid || firstUnpaid.has(row));
+}
+
 /** One row for each member of the year, with what became of them. Merged profiles are one member. */
 export function membersOfYear(
   all: readonly Membership[],
@@ -122,7 +134,7 @@ export interface MembershipYear {
 }
 
 export function yearTotals(all: readonly Membership[], year: number): MembershipYear {
-  const { members, joined, notRenewed } = membersOfYear(all, year);
+  const { members, joined, notRenewed } = membersOfYear(withoutDuplicates(all), year);
   const rows = all.filter((row) => row.year === year);
   const paid = rows.filter((row) => row.paid);
   const payers = new Set(paid.flatMap((row) => [row.holder, row.actorId ?? row.holder]));

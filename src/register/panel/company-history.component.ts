@@ -1,8 +1,18 @@
 // An organisation's history as its own people read it: no note, no change of a value, no merge, and no mail but the reader's own.
+
+import { inLang } from '#kit/base/i18n.ts';
+import { timeOfId } from '#kit/base/ids.ts';
+import { formatAmount } from '#kit/base/money.ts';
 import { offered } from '#kit/context/areas.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import type { CompanyVisit } from '../companies/company.rules.ts';
+import { type CompanyVisit, companyPath } from '../companies/company.rules.ts';
 import { readContacts } from '../contacts/queries.ts';
+import { joiningWords } from '../joining/messages.ts';
+import { membershipTab, priceText } from '../memberships/offer.rules.ts';
+import { readMemberships } from '../memberships/queries.ts';
+import { readReceipts } from '../memberships/receipt.queries.ts';
+import { currentReceipt } from '../memberships/receipt.rules.ts';
+import { withoutDuplicates } from '../memberships/rules.ts';
 import { type HistoryEntry, newestFirst } from './history.rules.ts';
 import { historyWords } from './messages.ts';
 import { readAnswersOf, readMailTo } from './queries.ts';
@@ -27,6 +37,34 @@ const surveyAnswers: HistorySource = async ({ ctx, lang }, subject, limit) =>
     details: [name && historyWords.by[lang](name)],
   }));
 
+/** A payment has no date of its own, so it is listed on the day of its receipt, or else with its membership. */
+async function membershipEntries({ ctx, lang, company }: CompanyVisit): Promise<HistoryEntry[]> {
+  const w = inLang(joiningWords, lang);
+  const held = withoutDuplicates(await readMemberships(ctx, [company.id]));
+  const receipts = await readReceipts(
+    ctx.db,
+    held.map((one) => one.id),
+  );
+  const common = { kind: 'change', path: companyPath(company, membershipTab) } as const;
+  return held.flatMap((membership) => {
+    const { id, year, paid } = membership;
+    const receipt = currentReceipt(membership, receipts);
+    const recorded: HistoryEntry = {
+      ...common,
+      when: timeOfId(id) ?? String(year),
+      label: historyWords.membership[lang],
+      title: w.membership(year),
+      details: [priceText(membership, lang) || null, paid && !receipt ? w.paid : null],
+    };
+    if (!receipt) return [recorded];
+    const details = [formatAmount(receipt.cents, lang)];
+    return [
+      { ...common, when: receipt.at, label: historyWords.receipt[lang], title: w.dues(year), details },
+      recorded,
+    ];
+  });
+}
+
 /** The latest `limit` entries at most, the newest first. `sources` are those of the team's panel. */
 export async function companyHistory(
   visit: CompanyVisit,
@@ -35,8 +73,9 @@ export async function companyHistory(
 ): Promise<HistoryEntry[]> {
   const contacts = await readContacts(visit.ctx, [visit.company.id]);
   const subject = { ...visit.company, addresses: contacts.flatMap((one) => one.email ?? []) };
-  const read = await Promise.all(
-    [...sources, ownMail, introductions, surveyAnswers].map((source) => source(visit, subject, limit)),
-  );
+  const read = await Promise.all([
+    ...[...sources, ownMail, introductions, surveyAnswers].map((source) => source(visit, subject, limit)),
+    membershipEntries(visit),
+  ]);
   return newestFirst(offered(visit.ctx, read.flat()), civilDay).slice(0, limit);
 }

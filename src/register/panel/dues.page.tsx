@@ -7,7 +7,7 @@ import { hasRefusedForm } from '#kit/forms/page-forms.tsx';
 import { lastReminders } from '../contacts/sent-mail.queries.ts';
 import { memberWords } from '../memberships/messages.ts';
 import { readMemberships } from '../memberships/queries.ts';
-import { type Membership, membersPath } from '../memberships/rules.ts';
+import { type Membership, membersPath, withoutDuplicates } from '../memberships/rules.ts';
 import { Block, type BlockProps } from './block.component.tsx';
 import { duesForm, paymentForm } from './forms.page.ts';
 import { panelWords } from './messages.ts';
@@ -23,14 +23,17 @@ export async function duesBlock(props: BlockProps): Promise<VNode | null> {
   if (!hasArea(ctx, 'members')) return null;
   const memberships = (await readMemberships(ctx, [record.id])).toSorted((a, b) => b.year - a.year);
   if (memberships.length === 0 && !(await hasMemberships(ctx))) return null;
+  const counted = withoutDuplicates(memberships);
   const reminder = (await lastReminders(ctx, [record.id])).get(record.id);
   return (
     <Block id="record-dues" title={w.dues} level={level}>
-      {memberships.length > 0 && <Memberships {...props} rows={memberships.slice(0, yearsShown)} />}
+      {memberships.length > 0 && (
+        <Memberships {...props} counted={counted} rows={memberships.slice(0, yearsShown)} />
+      )}
       {memberships.length > yearsShown && (
         <details class="record-more" open={hasRefusedForm(visit)}>
           <summary>{w.earlierYears}</summary>
-          <Memberships {...props} rows={memberships.slice(yearsShown)} />
+          <Memberships {...props} counted={counted} rows={memberships.slice(yearsShown)} />
         </details>
       )}
       {reminder && <p class="muted">{w.lastReminder(formatPartialDate(reminder, lang))}</p>}
@@ -45,7 +48,13 @@ export async function duesBlock(props: BlockProps): Promise<VNode | null> {
   );
 }
 
-function Memberships({ visit, record, rows }: BlockProps & { rows: readonly Membership[] }): VNode {
+interface MembershipsProps extends BlockProps {
+  readonly rows: readonly Membership[];
+  /** Any other is a duplicate that a merge left. */
+  readonly counted: readonly Membership[];
+}
+
+function Memberships({ visit, record, rows, counted }: MembershipsProps): VNode {
   const { lang } = visit;
   const w = inLang(memberWords, lang);
   return (
@@ -54,17 +63,20 @@ function Memberships({ visit, record, rows }: BlockProps & { rows: readonly Memb
         const { id, year, category, duesCents, paid } = membership;
         const thing = { actor: record, membership };
         const about = `${w.dues} ${year}`;
+        const unpaid = counted.includes(membership) ? w.unpaid : panelWords.duplicateDues[lang];
         return (
           <li key={id}>
             <div class="record-dues">
               <strong>{year}</strong>{' '}
               <span class="badge" data-tone={paid ? 'success' : 'warning'}>
-                {paid ? w.paid : w.unpaid}
+                {paid ? w.paid : unpaid}
               </span>{' '}
               <span>
                 {[duesCents !== null && formatAmount(duesCents, lang), category].filter(Boolean).join(' · ')}
               </span>
-              {!paid && <paymentForm.Form visit={visit} thing={thing} about={about} />}
+              {!paid && counted.includes(membership) && (
+                <paymentForm.Form visit={visit} thing={thing} about={about} />
+              )}
             </div>
             <duesForm.Form
               visit={visit}

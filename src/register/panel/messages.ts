@@ -4,6 +4,7 @@ export const panelWords = {
   main: { fr: 'principal', en: 'main' },
   dues: { fr: 'Cotisations', en: 'Dues' },
   markPaid: { fr: 'Marquer comme payée', en: 'Mark as paid' },
+  duplicateDues: { fr: 'En double, rien à régler', en: 'Duplicate, nothing to pay' },
   lastReminder: {
     fr: (day: string) => `Dernière relance le ${day}`,
     en: (day: string) => `Last reminder on ${day}`,
@@ -44,6 +45,8 @@ export const historyWords = {
   table: { fr: 'Tableau', en: 'Table' },
   surveys: { fr: 'Enquêtes', en: 'Surveys' },
   introduction: { fr: 'Mise en relation transmise', en: 'Introduction forwarded' },
+  membership: { fr: 'Adhésion enregistrée', en: 'Membership recorded' },
+  receipt: { fr: 'Paiement reçu', en: 'Payment received' },
   answer: { fr: 'Réponse à l’enquête', en: 'Survey answer' },
   edited: { fr: 'Modification', en: 'Change' },
   added: { fr: 'Ajout à l’annuaire', en: 'Added to the directory' },

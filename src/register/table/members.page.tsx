@@ -12,6 +12,7 @@ import { page } from '#kit/ui/page.tsx';
 import { formerNames } from '../actors/former-names.queries.ts';
 import { companySettingsPath } from '../companies/settings.rules.ts';
 import { isContactKey } from '../contacts/cells.rules.ts';
+import { lastReminders } from '../contacts/sent-mail.queries.ts';
 import { ClosedTag } from '../core/closed-tag.component.tsx';
 import type { OpenPanel } from '../core/panel.page.ts';
 import { tableField } from '../fields/describe.rules.ts';
@@ -30,7 +31,7 @@ import {
 } from '../memberships/list.page.tsx';
 import { memberWords } from '../memberships/messages.ts';
 import { readMemberships } from '../memberships/queries.ts';
-import { type Membership, membersPath, yearTotals } from '../memberships/rules.ts';
+import { type Membership, membersPath, withoutDuplicates, yearTotals } from '../memberships/rules.ts';
 import { actingOf } from './change.actions.ts';
 import { closureOf, type GridSource, gridData, pageColumn } from './grid-data.component.tsx';
 import { choiceFilters, removedFilters } from './list.page.tsx';
@@ -60,9 +61,11 @@ async function memberRows(
   visit: Visit,
   memberships: readonly Membership[],
   keys: readonly string[],
+  year: number,
 ): Promise<MemberRow[]> {
   const ids = memberships.flatMap(({ slug, actorId }) => (slug && actorId) || []);
   const actors = new Map((await readActors(visit.ctx, { ids }, keys)).map((one) => [one.id, one]));
+  const reminders = await lastReminders(visit.ctx, ids, year);
   const met = new Set<string>();
   return memberships.map((membership) => {
     const actor = actors.get(membership.actorId ?? '');
@@ -73,6 +76,7 @@ async function memberRows(
       ...membershipRow(membership).values,
       name: memberName(membership, visit.lang),
       courriel: membership.email,
+      [reminderColumn.key]: reminders.get(membership.actorId ?? '') ?? null,
       archived: membership.actorId && !membership.slug ? 'yes' : null,
     };
     return {
@@ -108,7 +112,8 @@ export async function memberTable(visit: Visit): Promise<MemberTable> {
   const rows = await memberRows(
     visit,
     askedRows(visit, all),
-    others.map((field) => field.key),
+    others.filter((field) => field !== reminderColumn).map((field) => field.key),
+    listed,
   );
   const searched = visit.url.searchParams.get('q') ? rows : [];
   const former = await formerNames(
@@ -205,8 +210,11 @@ function YearSummary({ visit, all }: { visit: Visit; all: readonly Membership[] 
   const year = listedYear(visit, all);
   const { count, unpaid, joined, duesPaidCents, paidWithoutAmount, notRenewed } = yearTotals(all, year);
   const years = [...new Set([year, thisYear(visit), ...all.map((row) => row.year)])].sort((a, b) => b - a);
+  const rows = withoutDuplicates(all).filter((row) => row.year === year).length;
   const totals = [
     w.members(count),
+    // Merged organisations may both have paid.
+    rows > count && w.count(rows),
     w.paidAndUnpaid(count - unpaid, unpaid),
     joined !== null && w.joined(joined),
     w.duesPaid(formatAmount(duesPaidCents, lang)),

@@ -19,7 +19,7 @@ import { actorFields, someStoredValues, storedActors } from '../fields/queries.t
 import { figureDependencies } from '../figure-data/cache.queries.ts';
 import { isMembershipKey, membershipKeyYear, reminderColumn } from '../memberships/cells.rules.ts';
 import { membershipRows, membershipYears, readMemberships, withMemberships } from '../memberships/queries.ts';
-import { owesDues } from '../memberships/rules.ts';
+import { owesDues, withoutDuplicates } from '../memberships/rules.ts';
 import { isShippedKey } from '../model/shipped-fields.rules.ts';
 import { listClaimants } from '../updates/claimants.queries.ts';
 import { isFigure, tableFields } from './columns.rules.ts';
@@ -249,7 +249,11 @@ export async function actorRecipients(
         actors.map((one) => one.id),
       )
     : [];
-  const owed = new Map(memberships.filter(owesDues).map((one) => [one.actorId, one]));
+  const owed = new Map(
+    withoutDuplicates(memberships)
+      .filter(owesDues)
+      .map((one) => [one.actorId, one]),
+  );
   const isReminder = actors.every((one) => owed.has(one.id));
   const claimants = await listClaimants(ctx, ctx.now());
   const confirmed = Map.groupBy(
