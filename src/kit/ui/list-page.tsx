@@ -56,11 +56,34 @@ interface Props {
   readonly breadcrumb: ComponentChildren;
 }
 
+/** More of a page's own tabs would be cut off there, so they get a row under the title. */
+const tabsBesideTitle = 4;
+
 export function ListPageHead({ visit, title, heading, actions, tabs, head, breadcrumb }: Props): VNode {
   const isInView = head.views.some((one) => one.current);
   const own = tabs.map((one) => (isInView ? { ...one, current: false } : one));
   const hasAll = tabs.length === 0 && (head.addView !== null || head.views.length > 0);
   const all = [...(hasAll ? [head.all] : own), ...head.views];
+  const hasTabRow = tabs.length > tabsBesideTitle;
+  const nav = all.length > 0 && (
+    <nav
+      class="list-views no-print"
+      data-row={hasTabRow ? '' : undefined}
+      aria-label={frameWords.tabs[visit.lang]}
+    >
+      <ul class="view-tabs">
+        {all.map(({ path, label, count, current = path === visit.path }) => (
+          <li key={path}>
+            <a href={visit.href(path)} aria-current={current ? 'page' : undefined}>
+              {label}
+              <Count count={count ?? 0} />
+            </a>
+          </li>
+        ))}
+      </ul>
+      {head.addView}
+    </nav>
+  );
   return (
     <header id="list-head" class="list-head" data-turbo-prefetch="false">
       <div class="list-title">
@@ -68,21 +91,7 @@ export function ListPageHead({ visit, title, heading, actions, tabs, head, bread
         {heading.kicker && <p class="page-kicker">{heading.kicker}</p>}
         <h1>{heading.text ?? title}</h1>
       </div>
-      {all.length > 0 && (
-        <nav class="list-views no-print" aria-label={frameWords.tabs[visit.lang]}>
-          <ul class="view-tabs">
-            {all.map(({ path, label, count, current = path === visit.path }) => (
-              <li key={path}>
-                <a href={visit.href(path)} aria-current={current ? 'page' : undefined}>
-                  {label}
-                  <Count count={count ?? 0} />
-                </a>
-              </li>
-            ))}
-          </ul>
-          {head.addView}
-        </nav>
-      )}
+      {!hasTabRow && nav}
       {head.search}
       <Actions visit={visit} actions={actions} isFolded={head.search !== null} />
       {leadsFromTop(heading, head) && (heading.lead || heading.details) && (
@@ -91,6 +100,7 @@ export function ListPageHead({ visit, title, heading, actions, tabs, head, bread
           {heading.details}
         </div>
       )}
+      {hasTabRow && nav}
     </header>
   );
 }
