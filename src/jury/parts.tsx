@@ -1,5 +1,11 @@
 export { ConflictTable } from './conflicts/table.component.tsx';
 export {
+  despiteJury,
+  type ExclusionCheck,
+  exclusionCheck,
+  exclusionRefusals,
+} from './deciding/exclusions.component.tsx';
+export {
   addressRefusals,
   InvitedNotice,
   invitedQuery,

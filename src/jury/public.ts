@@ -26,6 +26,7 @@ export {
   juryPath,
   meetingPath,
   rankingPath,
+  type ShortlistMail,
 } from './model/call.rules.ts';
 export type { Deciding, Round, RowCheck, Standing } from './model/deciding.rules.ts';
 export { type Grid, type ReadyCriterion, readyGrid } from './model/grid.rules.ts';

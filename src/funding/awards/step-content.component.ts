@@ -1,4 +1,5 @@
 import type { LetterTemplate } from '#intake/public.ts';
+import type { ExclusionCheck } from '#jury/parts.tsx';
 import type { Lang } from '#kit/base/i18n.ts';
 import type { ActPage } from '#kit/forms/act-screens.tsx';
 import type { Revision } from '#kit/forms/declare-form.tsx';
@@ -28,6 +29,8 @@ export interface StepReading extends Reading {
   /** The call's own questions, in a report's form. */
   readonly filling: Filling | null;
   readonly preview: ReviewPreview | null;
+  /** In the forms of the terms, which only warns, and of the award. */
+  readonly exclusions: ExclusionCheck | null;
   /** In a claim's form. */
   readonly parties: LetterParties | null;
   /** Of the notice or the decision that the form issues. */

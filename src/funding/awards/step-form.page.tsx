@@ -1,5 +1,8 @@
+import type { ComponentChildren } from 'preact';
 import { offeredTemplates } from '#intake/public.ts';
+import { exclusionRefusals } from '#jury/parts.tsx';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { refuse } from '#kit/base/result.ts';
 import { type ActionContext, actionContextOf } from '#kit/context/action-context.ts';
 import { documentTypes } from '#kit/files/file-types.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
@@ -11,6 +14,7 @@ import { incompleteAgreementNotice, partiesParts } from '../agreements/parties.c
 import { letterParties, withOwnDetails } from '../agreements/parties.queries.ts';
 import { agreementLang, documentsOf } from '../agreements/queries.ts';
 import { possibleHolders } from '../amendments/queries.ts';
+import type { Reading } from '../applications/list.component.tsx';
 import { applicationWords, stepDone, stepLeads, stepWords } from '../applications/messages.ts';
 import { ownApplications } from '../applications/queries.ts';
 import { stepTitle } from '../applications/section.component.tsx';
@@ -28,6 +32,7 @@ import { mayTake, stopUnlessMayTake } from '../model/rights.rules.ts';
 import { nextWaiting } from '../model/selection.rules.ts';
 import { accountNotice } from './account.component.tsx';
 import { readingOf } from './detail.page.tsx';
+import { checkExclusions } from './exclusions.component.ts';
 import { reportFilling } from './report-forms.component.tsx';
 import { reviewPreview } from './review-form.component.tsx';
 import type { StepPage, StepReading } from './step-content.component.ts';
@@ -45,6 +50,7 @@ const files = {
 } as const;
 
 const issuingSteps: readonly Step[] = ['award', 'refuse', 'reissue'];
+const awardingSteps: readonly Step[] = ['propose', 'award'];
 const partySteps: readonly Step[] = ['award', 'reissue', 'amend'];
 const signingSteps: readonly Step[] = ['agree', 'sendCopy', 'reviewCopy'];
 const revisedSteps: readonly Step[] = ['report', 'review', 'correctCosts'];
@@ -79,6 +85,11 @@ async function nextPathOf(hand: ActionContext, current: Application, step: Step)
   return next && `${applicationPath(next.id)}/${steps[step].noun}`;
 }
 
+async function noticeOf(reading: Reading, step: Step): Promise<ComponentChildren> {
+  if (step === 'agree' || step === 'sendCopy') return (await partiesParts(reading)).notice;
+  return awardingSteps.includes(step) && deMinimisNotices(reading);
+}
+
 /** The form of one step: its rights, files, title and notices, around the questions that `own` gives. */
 export function stepForm(
   step: Step,
@@ -86,7 +97,7 @@ export function stepForm(
   own: (reading: StepReading, words: ReturnType<typeof wordsIn>) => StepPage,
 ): ActScreens {
   return actScreens({
-    refusals: fundingRefusals,
+    refusals: { ...fundingRefusals, ...exclusionRefusals },
     ...(['agree', 'sendCopy', 'report', 'replyToRecovery'].includes(step) && { files }),
     ...(step === 'approveAmendment' && { files: { ...files, maxCount: 1, allowed: ['pdf'] as const } }),
     ...((step === 'agree' || step === 'changeAccount') && { files }),
@@ -103,10 +114,8 @@ export function stepForm(
         ...(partySteps.includes(step) && {
           application: await withOwnDetails(visit.ctx, reading.application),
         }),
-        notice:
-          step === 'agree' || step === 'sendCopy'
-            ? (await partiesParts(reading)).notice
-            : (step === 'propose' || step === 'award') && (await deMinimisNotices(reading)),
+        notice: await noticeOf(reading, step),
+        exclusions: awardingSteps.includes(step) ? await checkExclusions(visit, [reading.application]) : null,
         partiesNotice: step === 'reviewCopy' && (await incompleteAgreementNotice(reading)),
         accountNotice: (step === 'reviewCopy' || step === 'review') && (await accountNotice(reading)),
         nextPath: await nextPathOf(hand, reading.application, step),
@@ -151,6 +160,7 @@ export function stepForm(
           content.button && { button: withNextButton(visit, content.button, reading.nextPath) }),
         before: (
           <>
+            {reading.exclusions?.notice}
             {reading.notice}
             {reading.partiesNotice}
             {reading.accountNotice}
@@ -163,7 +173,10 @@ export function stepForm(
         ),
       };
     },
-    act: (visit, { application }, sent) => action(actionContextOf(visit), application, sent),
+    act: async (visit, { application, exclusions }, sent) => {
+      const faults = (await exclusions?.faults(sent.form)) ?? [];
+      return faults.length > 0 ? refuse(...faults) : action(actionContextOf(visit), application, sent);
+    },
     next: async (_done, visit, { application, nextPath }) =>
       pathAfter(
         visit,

@@ -71,11 +71,12 @@ export const stepForms: Readonly<Record<Step, ActScreens>> = {
         )}
       </>
     ),
-    hidden: { seen: reading.application.proposal?.id ?? '' },
+    hidden: { seen: reading.application.proposal?.id ?? '', ...reading.exclusions?.hidden },
     questions: [
       { ...ask.reference, hint: agreementWords.referenceHint[lang] },
       ask.reasons,
       ...documentQuestions('award', reading.templates, lang, [reading.application]),
+      ...(reading.exclusions?.questions ?? []),
     ],
   })),
   refuse: stepForm('refuse', refuseApplication, ({ templates }, { ask, lang }) => ({

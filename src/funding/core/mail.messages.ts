@@ -135,6 +135,7 @@ export const mailSubjects = {
   attached: { fr: 'Pièce ajoutée', en: 'Document added' },
   awarded: { fr: 'Aide attribuée', en: 'Award made' },
   refused: { fr: 'Demande non retenue', en: 'Application not successful' },
+  shortlisted: { fr: 'Demande admise au second tour', en: 'Application shortlisted' },
   waitlisted: { fr: 'Demande en liste d’attente', en: 'Application on the waiting list' },
   withdrawn: { fr: 'Demande retirée', en: 'Application withdrawn' },
   refusalWithdrawn: { fr: 'Refus retiré', en: 'Refusal withdrawn' },

@@ -1,6 +1,7 @@
 import type { VNode } from 'preact';
 import type { LetterKind, LetterTemplate } from '#intake/public.ts';
 import { offeredTemplates, templatesPath } from '#intake/public.ts';
+import { despiteJury, type ExclusionCheck, exclusionRefusals } from '#jury/parts.tsx';
 import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { formatAmount } from '#kit/base/money.ts';
@@ -27,6 +28,7 @@ import { applicationWords, bulkTitles, stepWords } from '../applications/message
 import { ownApplications } from '../applications/queries.ts';
 import { whyClosed } from '../applications/step.actions.ts';
 import { UnansweredNotice } from '../applications/unanswered.component.tsx';
+import { checkExclusions } from '../awards/exclusions.component.ts';
 import { scheduleSentence } from '../calls/schedule.messages.ts';
 import { scheduleOf } from '../calls/schedule.rules.ts';
 import { selectionNotice } from '../de-minimis/notice.component.tsx';
@@ -63,6 +65,7 @@ interface Selection {
   readonly leftOutCount: number;
   readonly templates: readonly LetterTemplate[];
   readonly deMinimisWarning: VNode | null;
+  readonly exclusions: ExclusionCheck | null;
 }
 
 interface Previewed extends Preview {
@@ -112,6 +115,7 @@ async function loadSelection(visit: Visit, kind: LetterKind): Promise<Selection>
     lines: lines.filter((one) => mayTake(hand, one.application, 'award')),
     open: kind === 'award' ? await withKnownDetails(visit.ctx, open) : open,
     deMinimisWarning: kind === 'award' ? await selectionNotice(visit, open) : null,
+    exclusions: kind === 'award' ? await checkExclusions(visit, open) : null,
     leftOut: others
       .slice(0, leftOutShown)
       .map((application) => ({ application, fault: whyLeftOut(hand, application) })),
@@ -162,7 +166,7 @@ export function termsQuestion(open: readonly Application[], lang: Lang): Questio
   };
 }
 
-function questionsOf({ kind, open, templates }: Selection, lang: Lang): Question[] {
+function questionsOf({ kind, open, templates, exclusions }: Selection, lang: Lang): Question[] {
   const w = inLang(bulkWords, lang);
   const isAward = kind === 'award';
   const rate: Question = { kind: 'number', name: 'rate', label: w.rate, hint: w.rateHint, optional: true };
@@ -180,6 +184,7 @@ function questionsOf({ kind, open, templates }: Selection, lang: Lang): Question
     },
     ...(isAward && open.some(takesSimpleTerms) ? [termsQuestion(open, lang)] : []),
     ...documentQuestions(kind, templates, lang, open),
+    ...(exclusions?.questions ?? []),
   ];
 }
 
@@ -227,6 +232,7 @@ function bulkPage(visit: Visit, selection: Selection, preview: Previewed | null)
     crumbs: [{ path: selection.back, label: applicationWords.list[lang] }],
     before: (
       <>
+        {selection.exclusions?.notice}
         {selection.deMinimisWarning}
         <UnansweredNotice visit={visit} applications={open} />
         <MailNotice visit={visit} forNews />
@@ -241,7 +247,7 @@ function bulkPage(visit: Visit, selection: Selection, preview: Previewed | null)
       </>
     ),
     closed: obstacle && worded(bulkRefusals[obstacle.code], obstacle, lang),
-    hidden: { list: selection.query, lines: encodeLines(lines) },
+    hidden: { list: selection.query, lines: encodeLines(lines), ...selection.exclusions?.hidden },
     values: preview?.values ?? { onSignature: 'yes' },
     questions: questionsOf(selection, lang),
     button: buttonsOf(kind, preview, lang),
@@ -269,11 +275,24 @@ async function previewOrDecide(
   const options = await readDocumentOptions({ db: visit.ctx.db, hand, form }, kind);
   const obstacle = obstacleOf(lines.length);
   if (obstacle) return refuse(obstacle);
-  if (!typed.ok || !options.ok)
-    return refuse<Objection>(...(typed.ok ? [] : typed.refusals), ...(options.ok ? [] : options.refusals));
+  const excluded = (await selection.exclusions?.faults(form)) ?? [];
+  if (!typed.ok || !options.ok || excluded.length > 0)
+    return refuse<Objection>(
+      ...(typed.ok ? [] : typed.refusals),
+      ...(options.ok ? [] : options.refusals),
+      ...excluded,
+    );
   // The fields of every line, so that a row that somebody else has just decided does not outdate the preview.
   const shown = lines.map((one) => one.application);
-  const names = ['advance', 'onSignature', 'dueOn', 'condition', 'finalReportOn', 'eligible'].concat(
+  const names = [
+    'advance',
+    'onSignature',
+    'dueOn',
+    'condition',
+    'finalReportOn',
+    'eligible',
+    despiteJury,
+  ].concat(
     fieldsOf(questionsOf({ ...selection, open: shown }, visit.lang), visit.lang).map((one) => one.name),
   );
   const answers = [...new Set(names)].sort().filter((name) => form.text(name) !== '');
@@ -291,7 +310,7 @@ function screensOf(
   preview: Previewed | null,
 ): ActScreens {
   return actScreens<Selection, string, string | Previewed>({
-    refusals: bulkRefusals,
+    refusals: { ...bulkRefusals, ...exclusionRefusals },
     load,
     page: (visit, selection) => bulkPage(visit, selection, preview),
     act: previewOrDecide,

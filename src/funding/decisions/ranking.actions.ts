@@ -1,16 +1,18 @@
 // Turns a round of the jury's decision page into the awards and refusals of a selection.
-import type { Round } from '#jury/public.ts';
+import type { Round, ShortlistMail } from '#jury/public.ts';
 import type { Lang } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import type { Cents } from '#kit/base/money.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
+import { readOnly, type Tx } from '#kit/db/database.ts';
 import type { FormRefusal, WordedRefusal } from '#kit/forms/faults.ts';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import type { Form } from '#kit/http/form.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { readDocumentOptions } from '../agreements/documents.actions.ts';
 import { tell } from '../applications/notify.actions.ts';
+import { applicationsById } from '../applications/queries.ts';
 import type { Application } from '../model/application.rules.ts';
 import { type Bulk, decideLines, formWith, type PreviewLine, previewBulk } from './bulk.actions.ts';
 import { rankingWords } from './messages.ts';
@@ -120,4 +122,17 @@ export async function decideGrants(
     );
     return ok({ done: null, events: [] });
   });
+}
+
+export async function mailShortlisted(
+  tx: Tx,
+  context: ActionContext,
+  { applicationIds, says, text }: ShortlistMail,
+): Promise<void> {
+  const applications = await applicationsById({ db: readOnly(tx) }, applicationIds);
+  const news = { hand: context, to: ['applicant'], subject: 'shortlisted', says, text } as const;
+  await tell(
+    tx,
+    applications.map((application) => ({ ...news, application })),
+  );
 }

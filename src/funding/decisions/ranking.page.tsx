@@ -40,7 +40,14 @@ import { formWith, previewBulk } from './bulk.actions.ts';
 import { termsQuestion } from './bulk.page.tsx';
 import { LetterPreview } from './letter.component.tsx';
 import { bulkRefusals, bulkWords, rankingWords } from './messages.ts';
-import { type Applications, bulksOf, checkAwards, decideGrants, rowFaults } from './ranking.actions.ts';
+import {
+  type Applications,
+  bulksOf,
+  checkAwards,
+  decideGrants,
+  mailShortlisted,
+  rowFaults,
+} from './ranking.actions.ts';
 import { areScheduled, takesSimpleTerms, usualAmount } from './rules.ts';
 
 function standingOf(application: Application | undefined, lang: Lang): Standing {
@@ -213,4 +220,9 @@ async function deciding(visit: Visit, { slug }: JuryCall): Promise<Deciding<Form
   };
 }
 
-export const grantCalls: CallKind = { ...assessedCalls, changes: laterCorrections, deciding };
+export const grantCalls: CallKind = {
+  ...assessedCalls,
+  changes: laterCorrections,
+  mailShortlisted: (tx, context, _, mail) => mailShortlisted(tx, context, mail),
+  deciding,
+};

@@ -201,3 +201,23 @@ export const decidingRefusals = {
     en: 'Choose a decision for at least one application.',
   },
 } as const;
+
+export const exclusionWords = {
+  title: { fr: 'Vérifiez le résultat du jury', en: 'Check the jury’s result' },
+  text: {
+    fr: 'Un dossier qui ne franchit pas un seuil, ou qui n’est pas admis au second tour, ne devrait pas être retenu.',
+    en: 'An application that misses a pass mark, or that is not shortlisted, should not be chosen.',
+  },
+  unreadable: {
+    fr: 'Vous êtes lié à un candidat et ne pouvez pas lire ce résultat. Demandez à un autre gestionnaire de le vérifier.',
+    en: 'You have a tie with an applicant and cannot read this result. Ask another manager to check it.',
+  },
+  accept: { fr: 'Retenir malgré le résultat du jury', en: 'Choose despite the jury’s result' },
+} as const;
+
+export const exclusionRefusals = {
+  EXCLUDED_BY_JURY: {
+    fr: 'Lisez l’avertissement sur le résultat du jury. Cochez cette case pour continuer quand même.',
+    en: 'Read the warning about the jury’s result. Tick this box to continue anyway.',
+  },
+} as const;

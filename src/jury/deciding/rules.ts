@@ -65,7 +65,10 @@ export const rowField = (name: 'choice' | 'amount' | 'reasons' | 'position', id:
   `${name}-${id}`;
 
 /** Why the jury's rules keep it from being chosen or put on the waiting list. */
-export function exclusionOf({ missed, leftOut }: Scored): 'NOT_SHORTLISTED' | 'BELOW_PASS_MARK' | null {
+export function exclusionOf({
+  missed,
+  leftOut,
+}: Pick<Scored, 'missed' | 'leftOut'>): 'NOT_SHORTLISTED' | 'BELOW_PASS_MARK' | null {
   if (leftOut) return 'NOT_SHORTLISTED';
   return missed?.length ? 'BELOW_PASS_MARK' : null;
 }

@@ -2,8 +2,10 @@
 
 import type { ComponentChildren } from 'preact';
 import type { Lang, Said } from '#kit/base/i18n.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Role, Viewer } from '#kit/context/viewer.ts';
+import type { Tx } from '#kit/db/database.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { CandidatureIdentity } from '../conflicts/find-conflicts.rules.ts';
 import type { Deciding } from './deciding.rules.ts';
@@ -51,6 +53,14 @@ export interface JuryCall {
   applications(ctx: Reader): Promise<readonly JuryApplication[]>;
 }
 
+/** The mail that tells applicants that they are in the second round. */
+export interface ShortlistMail {
+  readonly applicationIds: readonly string[];
+  /** Its `{text}` is the manager's own message. */
+  readonly says: Said;
+  readonly text: string;
+}
+
 /** `app/` lists the kinds. The jury checks a juror's right before it calls `show` or `file`. */
 export interface CallKind {
   /** In addresses: `/jurys/<key>/<slug>`. */
@@ -62,6 +72,8 @@ export interface CallKind {
   changes?(visit: Visit, applicationId: string, since: Date): Promise<ComponentChildren>;
   /** One of the files that `show` lists; null for any other. */
   file(ctx: Ctx, applicationId: string, fileId: string): Promise<Response | null>;
+  /** Queues that mail, in the transaction that saves the shortlist. */
+  mailShortlisted(tx: Tx, context: ActionContext, call: JuryCall, mail: ShortlistMail): Promise<void>;
   /** Gives the kind the page that decides from the ranking. The reader manages this call. */
   deciding?(visit: Visit, call: JuryCall): Promise<Deciding>;
 }

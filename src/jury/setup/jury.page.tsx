@@ -30,6 +30,7 @@ import { rankingWords } from '../ranking/messages.ts';
 import { passMarksText } from '../ranking/pass-mark.component.tsx';
 import { hasPassMark, passMarksOf } from '../ranking/pass-mark.rules.ts';
 import { rank } from '../ranking/ranking.rules.ts';
+import { NotifiedNotice } from '../shortlist/notified.component.tsx';
 import { Conflicts } from './conflicts.component.tsx';
 import type { ManagerForms } from './forms.page.tsx';
 import { setupWords } from './messages.ts';
@@ -186,6 +187,7 @@ export function showJury(visit: Visit, { call, jury }: Managed, forms: ManagerFo
       heading: { ...frame.heading, lead: call.firstRound ? w.secondLead : w.lead },
       body: (
         <>
+          <NotifiedNotice visit={visit} />
           {visit.site.mail === 'none' && <Notice kind="info" text={w.noMail} />}
           <forms.setUp.Form visit={visit} thing={thing} />
         </>

@@ -28,9 +28,32 @@ export const shortlistWords = {
     fr: 'Parmi les dossiers cochés, seuls les mieux classés sont gardés. Laissez vide pour les garder tous.',
     en: 'Only the best ranked of those ticked are kept. Leave blank to keep them all.',
   },
-  notTold: {
-    fr: 'Les candidats ne sont pas prévenus. Pour les convoquer, écrivez-leur depuis la liste des dossiers.',
-    en: 'Applicants are not told. To invite them, write to them from the list of applications.',
+  notify: { fr: 'Prévenir par courriel', en: 'Notify by email' },
+  notifyHint: {
+    fr: 'Ils apprennent qu’ils sont admis, sans leur note. Les autres candidats ne reçoivent rien avant votre décision.',
+    en: 'They learn that they are shortlisted, but not their score. The other applicants get nothing until you decide.',
+  },
+  nobody: { fr: 'Personne pour le moment', en: 'Nobody for now' },
+  added: { fr: 'Les candidats que j’ajoute', en: 'The applicants that I am adding' },
+  all: { fr: 'Tous les candidats admis', en: 'All shortlisted applicants' },
+  message: { fr: 'Message aux candidats', en: 'Message to the applicants' },
+  messageHint: {
+    fr: 'Par exemple la date et le lieu de l’audition. Il est ajouté au courriel.',
+    en: 'For example, the date and place of the pitch. It is added to the email.',
+  },
+  mail: {
+    fr: 'Votre dossier est admis au second tour de la sélection. La décision vous sera communiquée ensuite.',
+    en: 'Your application is through to the second round of the selection. You will be told the decision afterwards.',
+  },
+  mailWithMessage: {
+    fr: 'Votre dossier est admis au second tour de la sélection.\n\n{text}\n',
+    en: 'Your application is through to the second round of the selection.\n\n{text}\n',
+  },
+  notified: {
+    fr: (count: number) =>
+      `Les dossiers admis sont enregistrés. ${counted(count, 'fr', 'candidat est prévenu', 'candidats sont prévenus')} par courriel.`,
+    en: (count: number) =>
+      `The shortlist is saved. ${counted(count, 'en', 'applicant is', 'applicants are')} notified by email.`,
   },
   stillScoring: {
     fr: 'Des notes du premier tour sont encore attendues : le classement peut changer.',

@@ -3,10 +3,11 @@ import { actionContextOf } from '#kit/context/action-context.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldForm } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
-import { Stop } from '#kit/http/stop.ts';
+import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
+import { MailNotice } from '#people/parts.tsx';
 import { applicationName, type CallKind, juryPath, shortlistPath } from '../model/call.rules.ts';
 import type { Jury } from '../model/jury.rules.ts';
 import { juryFrame, managedJury } from '../panels/access.page.ts';
@@ -17,11 +18,13 @@ import { rankingWords } from '../ranking/messages.ts';
 import { missedText } from '../ranking/pass-mark.component.tsx';
 import { type RankedApplication, rank } from '../ranking/ranking.rules.ts';
 import { scoreText } from '../ranking/reviews.component.tsx';
-import { saveShortlist } from './actions.ts';
+import { type SavedShortlist, saveShortlist } from './actions.ts';
 import { shortlistRefusals, shortlistWords } from './messages.ts';
-import { type Picked, suggestedIds } from './rules.ts';
+import { NotifiedNotice, notifiedQuery } from './notified.component.tsx';
+import { type ShortlistAnswers, suggestedIds } from './rules.ts';
 
 interface Shortlisting {
+  readonly kind: CallKind;
   readonly jury: Jury;
   /** The undecided applications, as the first round ranks them. */
   readonly open: readonly RankedApplication[];
@@ -36,8 +39,16 @@ function hintOf({ rank, mean, missed }: RankedApplication, lang: Lang): string {
     : `${placing} ${rankingWords.belowMark[lang]}. ${missedText(missed, lang)}`;
 }
 
-function fieldsOf({ open, shortlist }: Shortlisting): FormField<Picked> {
+function fieldsOf({ site }: Visit, { open, shortlist }: Shortlisting): FormField<ShortlistAnswers> {
   const w = shortlistWords;
+  const sendsMail = site.mail !== 'none';
+  const audiences = { nobody: w.nobody, added: w.added, all: w.all };
+  const notify = ask.choice(w.notify, audiences, { kind: 'radio', hint: w.notifyHint });
+  const notifyFirst = ask.choice(w.notify, audiences, {
+    kind: 'radio',
+    hint: w.notifyHint,
+    among: ['nobody', 'all'],
+  });
   const ticked = ask.several(
     w.applications,
     open,
@@ -48,7 +59,7 @@ function fieldsOf({ open, shortlist }: Shortlisting): FormField<Picked> {
     }),
     { hint: shortlist.size === 0 ? w.firstHint : w.laterHint },
   );
-  return ask.group<Picked>({
+  return ask.group<ShortlistAnswers>({
     best: ask.integer(w.best, { min: 1, hint: w.bestHint }).optional(),
     ids: ticked
       .ifBlank([])
@@ -57,6 +68,12 @@ function fieldsOf({ open, shortlist }: Shortlisting): FormField<Picked> {
         (ids) => open.filter((row) => ids.includes(row.application.id)),
       )
       .named('application'),
+    notify: (shortlist.size === 0 ? notifyFirst : notify).ifBlank('nobody').askedIf(sendsMail),
+    message: ask
+      .long(w.message, { hint: w.messageHint, lines: 4, max: 2000 })
+      .optional()
+      .when('notify', ['added', 'all'])
+      .askedIf(sendsMail),
   });
 }
 
@@ -66,23 +83,22 @@ export function shortlistScreens(kinds: readonly CallKind[]): Record<'show' | 'p
     const jury = await managedJury(kinds, visit);
     if (jury.call.firstRound) throw new Stop('NOT_FOUND');
     const open = rank(jury).filter((row) => row.application.isOpen);
-    return { jury, open, shortlist: await shortlistOf(visit.ctx, jury.call) };
+    const kind = found(kinds.find((one) => one.key === jury.call.kind));
+    return { kind, jury, open, shortlist: await shortlistOf(visit.ctx, jury.call) };
   };
-  const { Form, postOn } = fieldForm<Shortlisting, string, boolean, FormField<Picked>>({
+  const { Form, postOn } = fieldForm<Shortlisting, string, SavedShortlist, FormField<ShortlistAnswers>>({
     load,
-    fields: (_, loaded) => fieldsOf(loaded),
+    fields: fieldsOf,
     form: ({ lang }, { jury, open, shortlist }) => ({
       path: shortlistPath(jury.call),
-      intro: shortlistWords.notTold[lang],
-      ...(shortlist.size === 0
-        ? { values: { ids: suggestedIds(open) } }
-        : { saved: { ids: [...shortlist] } }),
+      values: { notify: 'nobody', ids: suggestedIds(open) },
+      saved: shortlist.size === 0 ? null : { ids: [...shortlist] },
       button: shortlistWords.save[lang],
     }),
-    act: (visit, { jury }, sent) => saveShortlist(actionContextOf(visit), jury.call, sent),
+    act: (visit, { kind, jury }, sent) => saveShortlist(actionContextOf(visit), kind, jury.call, sent),
     refusals: shortlistRefusals,
-    next: (needsJury, _, { jury: { call } }) =>
-      needsJury ? juryPath(secondRoundOf(call)) : shortlistPath(call),
+    next: ({ needsJury, notified }, _, { jury: { call } }) =>
+      (needsJury ? juryPath(secondRoundOf(call)) : shortlistPath(call)) + notifiedQuery(notified),
     back: (_, { jury }) => shortlistPath(jury.call),
   });
   const draw = (visit: Visit, loaded: Shortlisting): Response => {
@@ -101,6 +117,8 @@ export function shortlistScreens(kinds: readonly CallKind[]): Record<'show' | 'p
       ],
       body: (
         <>
+          <NotifiedNotice visit={visit} />
+          <MailNotice visit={visit} forNews />
           {isScoring && <Notice kind="warning" text={w.stillScoring} />}
           <AbstentionNotice visit={visit} call={call} rows={open} />
           {open.length === 0 ? <p class="muted">{w.nothingOpen}</p> : <Form visit={visit} thing={loaded} />}

@@ -1,11 +1,17 @@
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { RankedApplication } from '../ranking/ranking.rules.ts';
 
-/** What the form holds. */
 export interface Picked {
   readonly ids: readonly string[];
   /** Keeps only this many of them, the best ranked. */
   readonly best: number | null;
+}
+
+/** What the form holds. */
+export interface ShortlistAnswers extends Picked {
+  /** Who gets a mail: `added` are those who were not on the list. */
+  readonly notify: 'nobody' | 'added' | 'all';
+  readonly message: string | null;
 }
 
 type Row = Pick<RankedApplication, 'application' | 'rank' | 'missed'>;
@@ -49,4 +55,16 @@ export function nextShortlist(
   if (kept.length === 0 && current.size === 0) return refuse({ field: 'ids', code: 'NOBODY_SHORTLISTED' });
   const decided = ranking.filter(({ application }) => !application.isOpen && current.has(application.id));
   return ok([...kept, ...decided].map((row) => row.application.id));
+}
+
+/** Those of the next shortlist who get a mail. A decided application gets none. */
+export function notifiedIds(
+  ranking: readonly Row[],
+  current: ReadonlySet<string>,
+  next: readonly string[],
+  notify: ShortlistAnswers['notify'],
+): string[] {
+  if (notify === 'nobody') return [];
+  const open = new Set(ranking.filter((row) => row.application.isOpen).map((row) => row.application.id));
+  return next.filter((id) => open.has(id) && (notify === 'all' || !current.has(id)));
 }

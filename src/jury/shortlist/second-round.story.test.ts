@@ -1,15 +1,23 @@
 // NLnet's rule: weights of 30, 40 and 30 on a scale of 7, and a second stage above 5. The projects are fictitious.
 import assert from 'node:assert/strict';
+import { stepTitles } from '#funding/applications/messages.ts';
+import { bulkWords } from '#funding/decisions/messages.ts';
+import { steps } from '#funding/model/application-state.rules.ts';
+import { bulkPaths } from '#funding/model/paths.rules.ts';
+import { record } from '#journal/record.ts';
+import { ok } from '#kit/base/result.ts';
+import { entrustMandate } from '#people/writes.ts';
 import { openCall } from '../../../test/harness/applying-steps.ts';
+import { fills } from '../../../test/harness/funding-steps.ts';
 import { apply, criteria, jury, promised, setUp } from '../../../test/harness/grant-jury-steps.ts';
 import { assertAbsent } from '../../../test/harness/jury-leaks.ts';
 import { exported } from '../../../test/harness/list-steps.ts';
 import { ownProgramme } from '../../../test/harness/own-programme.ts';
 import { applyFor, decide, openPlaceCall } from '../../../test/harness/place-steps.ts';
-import { lastEntry, storedRow, storedRows } from '../../../test/harness/stored.ts';
+import { lastEntry, outbox, storedRow, storedRows } from '../../../test/harness/stored.ts';
 import { filled } from '../../../test/harness/wording.ts';
 import { onEmpty } from '../../../test/harness/world.ts';
-import { decidingRefusals, decidingWords } from '../deciding/messages.ts';
+import { decidingRefusals, decidingWords, exclusionRefusals, exclusionWords } from '../deciding/messages.ts';
 import { meetingRefusals, meetingWords } from '../meetings/messages.ts';
 import { juryWords } from '../panels/messages.ts';
 import { rankingWords } from '../ranking/messages.ts';
@@ -20,6 +28,18 @@ import { shortlistRefusals, shortlistWords } from './messages.ts';
 const [ana, bob, cyd] = ['ana@jury.invalid', 'bob@jury.invalid', 'cyd@jury.invalid'];
 const scores = (...all) => Object.fromEntries(all.map((one, index) => [`score-C${index + 1}`, String(one)]));
 const choicesOn = (page, ids) => ids.map((id) => page.form(decidingWords.preview).fields[`choice-${id}`]);
+
+const recipients = async (world, body) => (await outbox(world, { body })).map((mail) => mail.to).sort();
+
+async function joinsApplicant(world, email, id) {
+  const personId = (await storedRow(world, 'people.person', { email }))['id'];
+  const organisationId = (await storedRow(world, 'funding.application', { id }))['organisation_id'];
+  const { role } = await storedRow(world, 'people.mandate', { organisation_id: organisationId });
+  const mandate = { personId, organisationId, role, startsOn: '2026-01-01', grantedBy: 'test' };
+  await record(world.ctx, { event: 'mandate.granted', subject: 'people/test' }, async (tx) =>
+    ok(await entrustMandate(tx, mandate, world.ctx.now())),
+  );
+}
 
 const nlnet = {
   'criterion-1-name': 'Excellence technique',
@@ -74,7 +94,14 @@ onEmpty('NLnet sends what is above 5 to a second stage, whose ranking decides', 
   const picking = (await manager.follow(ranking, juryWords.secondRound)).shows(why).form(shortlistWords.save);
   const refused = await manager.send(picking, { application: [best, five] });
   assert.deepEqual(refused.refusals(shortlistRefusals), { application: 'BELOW_PASS_MARK' });
-  const settingUp = await manager.send(picking, { application: [best, good] });
+  const message = 'Audition le 3 décembre, {amount} <b>.';
+  const settingUp = await manager.send(picking, { application: [best, good], notify: 'all', message });
+  settingUp.notice('success').is(filled(shortlistWords.notified, 2));
+  await manager.send(picking, { application: [best, good], notify: 'all', message });
+  assert.deepEqual(await recipients(world, message), [
+    'societe-1@candidat.invalid',
+    'societe-2@candidat.invalid',
+  ]);
   assert.partialDeepStrictEqual(await lastEntry(world), { event: 'jury.shortlisted', role: 'fund_manager' });
   assert.deepEqual(choicesOn(await manager.get(`${jury}/decision`), ids), [
     'later',
@@ -103,6 +130,22 @@ onEmpty('NLnet sends what is above 5 to a second stage, whose ranking decides', 
     ...{ act: 'Décision 1', reasons: 'Bon projet.', refusalReasons: 'Note insuffisante.', eligible: 'yes' },
     ...{ dueOn: '2027-06-30', condition: 'Bilan remis', finalReportOn: '2027-12-31' },
   };
+  const selection = (...chosen) =>
+    manager.get(`${bulkPaths.award}?${chosen.map((id) => `ligne=${id}`).join('&')}`);
+  (await selection(good)).lacks(exclusionWords.title, exclusionWords.accept);
+  const several = await selection(best, good, five);
+  several
+    .notice('warning')
+    .shows('Projet 1', rankingWords.belowMark, 'Projet 3', decidingWords.notShortlisted)
+    .lacks('Projet 2');
+  const { refusalReasons: _reasons, ...terms } = letters;
+  const unticked = await manager.send(several.form(bulkWords.preview), terms);
+  assert.deepEqual(unticked.refusals(exclusionRefusals), { despiteJury: 'EXCLUDED_BY_JURY' });
+  const ticked = await manager.send(unticked.form(bulkWords.preview), { despiteJury: true });
+  assert.deepEqual(ticked.field('despiteJury').values, ['yes']);
+  const { juryAsked: _asked, ...earlier } = several.form(bulkWords.preview).fields;
+  (await manager.post(bulkPaths.award, { ...earlier, ...terms })).shows(filled(bulkWords.ready, 3));
+
   // A released post does not have the question about the open call.
   const {
     action,
@@ -118,6 +161,36 @@ onEmpty('NLnet sends what is above 5 to a second stage, whose ranking decides', 
     awards.map((one) => one['application_id']),
     [good],
   );
+});
+
+onEmpty('an award on the application’s own page asks before passing over a pass mark', async (world) => {
+  const { manager, person } = await openCall(world);
+  const ids = [await apply(world, 1), await apply(world, 2)];
+  await setUp(manager, { jurors: ana, passMark: '3' });
+  const juror = await promised(world, ana);
+  const forms = [];
+  for (const id of ids) {
+    await fills(manager, `/financements/dossiers/${id}/${steps.propose.noun}`, {
+      ...{ met0: 'yes', 'tranche-1-amount': '1000', 'tranche-1-day': '2027-01-31' },
+      ...{ 'tranche-1-condition': 'Bilan', finalReportOn: '2027-06-30' },
+    });
+    const page = await manager.get(`/financements/dossiers/${id}/${steps.award.noun}`);
+    forms.push(page.lacks(exclusionWords.title).form(stepTitles.award));
+    await juror.score(id, scores(2, 2));
+  }
+  const letter = { act: 'Décision 1', reasons: 'Bon projet.' };
+  const refused = (await manager.send(forms[0], letter)).shows(rankingWords.belowMark);
+  assert.deepEqual(refused.refusals(exclusionRefusals), { despiteJury: 'EXCLUDED_BY_JURY' });
+  assert.deepEqual(await storedRows(world, 'funding.decision'), []);
+  await manager.send(refused.form(stepTitles.award), { despiteJury: true });
+
+  const tied = await person('Odile', ['fund_manager', 'fund']);
+  await joinsApplicant(world, 'odile@cap.invalid', ids[0]);
+  (await tied.get(forms[1].action)).shows(exclusionWords.unreadable).lacks(rankingWords.belowMark);
+
+  const { juryAsked: _, ...released } = forms[1].fields;
+  await manager.post(forms[1].action, { ...released, ...letter });
+  assert.equal((await storedRows(world, 'funding.decision', { outcome: 'awarded' })).length, 2);
 });
 
 onEmpty(
@@ -163,7 +236,10 @@ onEmpty(
     const c = await promised(world, cyd);
     assert.deepEqual(await c.ids(), [one]);
     await c.score(one, scores(2));
-    await pick({ application: [one, three] });
+    assert.deepEqual(await recipients(world, shortlistWords.mail), []);
+    await pick({ application: [one, three], notify: 'added' });
+    const [mail, ...others] = await outbox(world, { body: shortlistWords.mail });
+    assert.deepEqual([mail.body.includes(three), others], [true, []]);
     await c.score(three, scores(5));
     assert.equal(
       (await storedRows(world, 'jury.assignment', { application_id: one, ended_at: null })).length,

@@ -14,7 +14,7 @@ import { juryCallOf, openRequests } from '../applications/queries.ts';
 import { type ApplicationState, inState } from '../calls/application.rules.ts';
 import { applicationPath, juryKind, phaseOf } from '../calls/call.rules.ts';
 import { callById, filedApplications, findApplication, findCall, listCalls } from '../calls/queries.ts';
-import { type AddActor, decideApplications } from '../winners/actions.ts';
+import { type AddActor, decideApplications, mailShortlisted } from '../winners/actions.ts';
 import { winnerRefusals, winnerWords } from '../winners/messages.ts';
 import {
   decisionText,
@@ -52,6 +52,7 @@ export const placeCalls = (addActor: AddActor): CallKind => ({
     const piece = (await jurorFiles(ctx, call, application)).find((one) => one.id === fileId);
     return piece ? pieceStream(ctx, piece) : null;
   },
+  mailShortlisted,
   deciding: async (visit, { slug }): Promise<Deciding<MailChoices>> => {
     const { ctx, lang } = visit;
     const call = found(await findCall(ctx, slug));

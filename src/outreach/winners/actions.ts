@@ -1,13 +1,13 @@
 import { sql } from 'kysely';
 import { runAction, runForEach } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
-import type { Round } from '#jury/public.ts';
+import type { JuryCall, Round, ShortlistMail } from '#jury/public.ts';
 import type { Lang } from '#kit/base/i18n.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
-import { readOnly } from '#kit/db/database.ts';
+import { readOnly, type Tx } from '#kit/db/database.ts';
 import { updateRow } from '#kit/fields/sql.ts';
 import type { Submitted } from '#kit/fields/submitted.ts';
 import { type Objection, worded } from '#kit/http/objection.ts';
@@ -19,9 +19,9 @@ import { addressesOfApplicants } from '../calls/addresses.queries.ts';
 import { type Application, inState, isUndecided, sirenOf } from '../calls/application.rules.ts';
 import { hasPublicWinners, manages, type PlaceCall } from '../calls/call.rules.ts';
 import { mailApplicants } from '../calls/mail.actions.ts';
-import { concernedApplications, filedApplications, lockCall } from '../calls/queries.ts';
+import { concernedApplications, filedApplications, findCall, lockCall } from '../calls/queries.ts';
 import { outreachPermissions } from '../core/access.rules.ts';
-import { decisionSubject, winnerMails } from './messages.ts';
+import { decisionSubject, shortlistSubject, winnerMails } from './messages.ts';
 import { unlinkedAmong } from './queries.ts';
 import { updateSeats } from './seats.actions.ts';
 
@@ -77,6 +77,26 @@ export async function decideApplications(
       return ok([callEvent(call, 'decided'), ...(await updateSeats(ctx, tx, call))]);
     },
   });
+}
+
+export async function mailShortlisted(
+  tx: Tx,
+  context: ActionContext,
+  { slug }: JuryCall,
+  { applicationIds, says, text }: ShortlistMail,
+): Promise<void> {
+  const reader = { db: readOnly(tx) };
+  const call = found(await findCall(reader, slug));
+  const ids = new Set(applicationIds);
+  const shortlisted = (await filedApplications(reader, call)).filter((one) => ids.has(one.id));
+  await mailApplicants(
+    tx,
+    context,
+    call,
+    shortlisted,
+    (_, lang) => worded(says, { text }, lang),
+    shortlistSubject,
+  );
 }
 
 /** A mission or a cohort would show these winners as outside the directory. */

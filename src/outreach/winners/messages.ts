@@ -73,6 +73,11 @@ export const winnerWords = {
   correct: { fr: 'Corriger la décision', en: 'Correct the decision' },
 } as const;
 
+export const shortlistSubject = {
+  fr: 'Votre candidature est admise au second tour : {text}',
+  en: 'Your application is shortlisted: {text}',
+} as const;
+
 export const decisionSubject = {
   fr: 'Réponse à votre candidature : {text}',
   en: 'Decision on your application: {text}',
