@@ -20,6 +20,7 @@ export {
   closingText,
   closingWords,
   hasClosed,
+  isMovedToPast,
 } from './closing/rules.ts';
 export { storedCompleteness } from './completeness/queries.ts';
 export {
@@ -49,6 +50,7 @@ export {
   templatesPath,
   unknownPlaceholders,
   usesField,
+  withoutSignatureLine,
 } from './letters/rules.ts';
 export type { TemplateTables } from './letters/tables.ts';
 export { letterWords } from './letters/words.rules.ts';

@@ -38,6 +38,7 @@ export { missedMarks, type PassMarks } from './ranking/pass-mark.rules.ts';
 export { rankingOf } from './ranking/queries.ts';
 export { type QuotedScore, quotedScores } from './ranking/quoted-score.queries.ts';
 export {
+  figuresOf,
   hundredths,
   type Placing,
   type RankedApplication,

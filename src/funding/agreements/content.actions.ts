@@ -6,6 +6,7 @@ import {
   letterAsMail,
   mergedLetter,
   usesField,
+  withoutSignatureLine,
 } from '#intake/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
@@ -342,8 +343,10 @@ export function letterContent(application: Decided, options: DocumentOptions): D
   const { decision } = application;
   const award = isAward(application) ? application : null;
   const values = letterValues(application, options);
-  const body = mergedLetter(template, values, (name) => quotedAnswer(name, application, lang));
-  const signer = { capacity: w.forFunder, name: values.signatory };
+  // The signatory is named once: in the signature block, unless the text names them before its last line.
+  const text = withoutSignatureLine(template);
+  const body = mergedLetter(text, values, (name) => quotedAnswer(name, application, lang));
+  const signer = { capacity: w.forFunder, name: usesField(text, 'signatory') ? '' : values.signatory };
   const notices: (Section | Absent)[] = [
     !usesField(template, 'reasons') && [applicationWords.reasons[lang], paragraph(decision.reasons)],
     ...(award ? awardSections(award, options) : []),

@@ -3,7 +3,8 @@ import { newId } from '#kit/base/ids.ts';
 import { assert, ok } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Tx } from '#kit/db/database.ts';
-import { mailWords, reminderWords } from '../core/mail.messages.ts';
+import { reminderWords } from '../core/mail.messages.ts';
+import { storedActs } from '../ledger/acts.rules.ts';
 import { holdEnvelopes } from '../ledger/locking.queries.ts';
 import { writeEntries } from '../ledger/record.actions.ts';
 import type { Application } from '../model/application.rules.ts';
@@ -72,7 +73,7 @@ async function settle(
     envelopeId: award.call.envelope.id,
     awardId: award.id,
     day: hand.today,
-    act: `${mailWords.lapse.fr} / ${mailWords.lapse.en}`,
+    act: storedActs.lapsed,
   } as const;
   const written = await writeEntries(
     tx,

@@ -16,6 +16,7 @@ export function fillingSetup(visit: Visit, { rules }: Call, files: readonly Piec
   return {
     questionnaire: questionnaireOf(rules),
     ownFields: ownFieldsOf(rules),
+    isFounder: ({ siret, registration }) => !!rules.allowsFounders && !siret?.trim() && !registration?.trim(),
     lookUp: (siret) => siretFacts(visit, siret),
     files: (key) => filesIn(files, slotOf(key)),
   };

@@ -7,7 +7,7 @@ import { readOnly, sendAhead, type Tx } from '#kit/db/database.ts';
 import { type Particulars, worded } from '#kit/http/objection.ts';
 import { addressesOfHolders } from '#people/public.ts';
 import { addMessages, type MailAttachment, type Message } from '#people/writes.ts';
-import { mailSubjects } from '../core/mail.messages.ts';
+import { mailSubjects, mailWords } from '../core/mail.messages.ts';
 import { readEnvelopes } from '../ledger/envelopes.queries.ts';
 import type { Application } from '../model/application.rules.ts';
 import { managerOn } from '../model/envelope.rules.ts';
@@ -20,6 +20,8 @@ export interface News extends Particulars {
   readonly to: readonly Side[];
   readonly subject: keyof typeof mailSubjects;
   readonly says: Said;
+  /** When `says` is written for the applicant: the manager's own text, or a copy that is marked as one. */
+  readonly toManager?: Said | 'copy' | undefined;
   /** Sent right after this one, to the same sides. */
   readonly next?: Omit<News, 'to'> | undefined;
   readonly attachment?: MailAttachment | undefined;
@@ -69,6 +71,7 @@ export async function readRecipients(
     const holders = await addresses();
     const messages = kept
       .filter((one) => one.hand.publicUrl !== null)
+      .flatMap(bySide)
       .flatMap((letter) => {
         const concerned = holders.filter(({ role, organisationId }) =>
           letter.to.some(
@@ -101,6 +104,12 @@ export async function readRecipients(
   };
 }
 
+/** One letter for each side, if the manager's differs. Only the manager's keeps `toManager`. */
+function bySide({ toManager, ...letter }: Letter): Letter[] {
+  if (!toManager) return [letter];
+  return letter.to.map((side) => ({ ...letter, to: [side], ...(side === 'manager' && { toManager }) }));
+}
+
 /** The outbox sends the oldest message first, so the first of two is dated a millisecond earlier. */
 function messagesOf(letter: Letter): ReturnType<typeof messageOf>[] {
   const { hand, application, to, next } = letter;
@@ -109,11 +118,13 @@ function messagesOf(letter: Letter): ReturnType<typeof messageOf>[] {
   return [messageOf(letter, new Date(at.getTime() - 1)), messageOf({ ...next, hand, application, to }, at)];
 }
 
-function messageOf({ hand, application, ...news }: Letter, at: Date) {
+function messageOf({ hand, application, toManager, ...news }: Letter, at: Date) {
+  const isCopy = toManager === 'copy';
+  const says = isCopy ? news.says : (toManager ?? news.says);
   const path = applicationPath(application.id);
   const mail = translatedMail((lang) => ({
-    subject: `${mailSubjects[news.subject][lang]} – ${application.call.title[lang]}${lang === 'fr' ? ' : ' : ': '}${application.title}`,
-    body: `${worded(news.says, news, lang)}\n${hand.publicUrl}${addressIn(lang, path)}`,
+    subject: `${mailSubjects[news.subject][lang]}${isCopy ? mailWords.copyMark[lang] : ''} – ${application.call.title[lang]}${lang === 'fr' ? ' : ' : ': '}${application.title}`,
+    body: `${isCopy ? `${mailWords.copyLead[lang]}\n\n` : ''}${worded(says, news, lang)}\n${hand.publicUrl}${addressIn(lang, path)}`,
   }));
   return { ...mail, attachment: news.attachment, at };
 }

@@ -1,6 +1,6 @@
 import type { JuryResult } from '#intake/public.ts';
 import { cached } from '#journal/public.ts';
-import { ownApplicant, rankingOf } from '#jury/public.ts';
+import { figuresOf, ownApplicant, rankingOf } from '#jury/public.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Application } from '../model/application.rules.ts';
@@ -21,12 +21,12 @@ const cachedRanking = cached({
   dependsOn: ['jury', 'people', 'funding/applicant', 'funding/call'],
   limit: 64,
   key: (_ctx, call, changes) => `${call.id} ${changes}`,
-  load: async (ctx: Ctx, call: Call, _changes: number) =>
-    (await rankingOf(ctx, juryCallOf(call, ctx.now())))?.applications.map(({ application, rank, mean }) => ({
-      application,
-      rank,
-      mean,
-    })) ?? null,
+  load: async (ctx: Ctx, call: Call, _changes: number) => {
+    const ranking = await rankingOf(ctx, juryCallOf(call, ctx.now()));
+    return (
+      ranking && { ranked: ranking.applications.map((one) => one.application), figures: figuresOf(ranking) }
+    );
+  },
 });
 
 /** By application, for the calls whose jury this person may open; null if there is none. `byCall` holds each call's applications. */
@@ -40,10 +40,9 @@ export async function juryResultsOf(
     if (!call || !withAnyMandate(hand, (one) => manages(one, call.envelope))) continue;
     const ranking = await cachedRanking(hand.ctx, call, changeCount(applications));
     if (!ranking) continue;
-    const ranked = ranking.map((one) => one.application);
-    if ((await ownApplicant(hand.ctx, ranked, hand.viewer.personId ?? '')) !== null) continue;
+    if ((await ownApplicant(hand.ctx, ranking.ranked, hand.viewer.personId ?? '')) !== null) continue;
     results ??= new Map();
-    for (const one of ranking) results.set(one.application.id, one);
+    for (const [id, figures] of ranking.figures) results.set(id, figures);
   }
   return results;
 }

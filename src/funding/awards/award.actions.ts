@@ -69,6 +69,7 @@ export async function planRefusal(scene: StepScene, options: DocumentOptions): P
     ...ended.value,
     news: {
       to: ['applicant', 'manager'],
+      toManager: 'copy',
       subject: 'refused',
       says: letter === null ? mailWords.refused : mailWords.refusedWithText,
       text: letter ?? [decision.reasons, detailed.signatory && signature].filter(Boolean).join('\n'),

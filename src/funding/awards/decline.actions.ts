@@ -1,4 +1,4 @@
-import { addApplicantMessage } from '#intake/writes.ts';
+import { addApplicantNotice } from '#intake/writes.ts';
 import { sumCents } from '#kit/base/money.ts';
 import { ok } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
@@ -37,12 +37,13 @@ function planDecline({ application, hand: context, row }: StepScene, reasons: st
     postings: [...reversals, ...releases],
     // The ledger is public, so the reasons go to the private thread.
     elsewhere: async (tx: Tx) => {
-      if (reasons !== '') await addApplicantMessage(tx, row.at, context.viewer, message);
+      if (reasons !== '') await addApplicantNotice(tx, row.at, context.viewer, message);
     },
     news: {
       to: ['applicant', 'manager'],
       subject: 'declined',
-      says: reasons === '' ? mailWords.declined : mailWords.declinedWithReasons,
+      says: mailWords.declineRecorded,
+      toManager: reasons === '' ? mailWords.declined : mailWords.declinedWithReasons,
       amount: sumCents(releases.map((one) => one.cents)),
       text: reasons,
     },

@@ -1,20 +1,23 @@
 import assert from 'node:assert/strict';
+import { messageWords } from '#intake/requests/messages.ts';
 import { decidingWords } from '#jury/deciding/messages.ts';
 import { call, openCall } from '../../../test/harness/applying-steps.ts';
 import { fills } from '../../../test/harness/funding-steps.ts';
 import { applicant, apply, jury } from '../../../test/harness/grant-jury-steps.ts';
+import { exported } from '../../../test/harness/list-steps.ts';
 import { outbox } from '../../../test/harness/stored.ts';
 import { onEmpty } from '../../../test/harness/world.ts';
 import { declineWords, expectedWords, stepTitles } from '../applications/messages.ts';
 import { applicationsById } from '../applications/queries.ts';
 import { verifyBooks } from '../audit/verification.queries.ts';
-import { mailSubjects, reminderWords } from '../core/mail.messages.ts';
+import { mailSubjects, mailWords, reminderWords } from '../core/mail.messages.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
 import { rankingWords } from '../decisions/messages.ts';
 import { rehearsalIbans } from '../example/example.ts';
 import { balancesOn } from '../ledger/entries.queries.ts';
-import { awardTotals } from '../model/application-state.rules.ts';
+import { awardTotals, declineAct } from '../model/application-state.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
+import { decisionWords } from '../overview/workspace.messages.ts';
 
 onEmpty('a declined award returns to the envelope, and is offered to the waiting list', async (world) => {
   const { manager } = await openCall(world, { acceptMonths: '2' });
@@ -60,11 +63,26 @@ onEmpty('a declined award returns to the envelope, and is offered to the waiting
   (await citizen.get(call)).shows('Projet 2').lacks('Projet 1');
   (await citizen.get(path)).lacks('Projet abandonné.');
   (await manager.get(`${path}/echanges`)).shows('Projet abandonné.');
+  (await manager.get('/mon-espace')).lacks(messageWords.task);
+  (await author.get('/mon-espace')).shows(decisionWords.declined).lacks(decisionWords.awarded);
+  (await citizen.get(path)).shows('Renonciation du bénéficiaire').lacks(declineAct);
+  const overview = (await citizen.get('/financements?par=beneficiaire')).lacks('Projet 1');
+  assert.equal(overview.root.querySelector('#tableau tfoot td')?.text.trim(), '1');
+  const rows = await exported(manager, await manager.get('/financements/dossiers'), 'csv');
+  assert.deepEqual(rows.map((row) => row['Montant attribué'].replace(',', '.')).sort(), [
+    '',
+    '0',
+    '19000.07',
+  ]);
+  const recipients = async (body) => (await outbox(world, { body })).map((mail) => mail.to);
+  assert.deepEqual(await recipients(mailWords.declineRecorded), ['societe-1@candidat.invalid']);
+  assert.deepEqual(await recipients(mailWords.declinedWithReasons), ['bruno@cap.invalid']);
   const offered = await manager.follow(
     await manager.get('/mon-espace'),
     `${rankingWords.task.fr} : Amorçage`,
   );
   assert.equal(offered.form(decidingWords.preview).fields[`choice-${three}`], 'chosen');
+  offered.shows(declineWords.declined);
 
   const recording = await manager.follow(await manager.get(applicationPath(two)), stepTitles.recordDecline);
   await manager.send(recording.form(stepTitles.recordDecline));

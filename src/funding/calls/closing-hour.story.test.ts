@@ -1,12 +1,12 @@
 // The i-Lab competition closes at noon. The companies are fictitious.
 
 import assert from 'node:assert/strict';
-import { closingRefusals, closingText } from '#intake/closing/rules.ts';
+import { closingRefusals, closingText, closingWords } from '#intake/closing/rules.ts';
 import { lateFilingWords } from '#intake/late-filing/messages.ts';
 import { call, form, mailsTo, openCall, request } from '../../../test/harness/applying-steps.ts';
 import { fills } from '../../../test/harness/funding-steps.ts';
 import { applicant, apply } from '../../../test/harness/grant-jury-steps.ts';
-import { storedRow, storedRows } from '../../../test/harness/stored.ts';
+import { outbox, storedRow, storedRows } from '../../../test/harness/stored.ts';
 import { onEmpty } from '../../../test/harness/world.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
 import { exchangeRefusals } from '../exchanges/messages.ts';
@@ -67,5 +67,25 @@ onEmpty(
       closesOn: '2026-11-25',
       rules: { closesAt: '17:30' },
     });
+
+    // 11:00 in Paris. The page asks before an hour that has passed, and a post without its question does not.
+    world.at('2026-11-23T10:00:00Z');
+    const hour = async () => (await findCall(world.ctx, 'amorcage')).rules.closesAt;
+    const page = (await manager.get(path)).lacks(closingWords.confirmPast);
+    const asked = await manager.send(page.form(callWords.publishVersion), {
+      reason: 'Avancé.',
+      closesOn: noon.closesOn,
+      closesAt: '9h',
+    });
+    assert.deepEqual(asked.refusals(closingRefusals), { closesAt: 'CLOSING_PASSED' });
+    assert.equal(await hour(), '17:30');
+    await manager.send(asked.form(callWords.publishVersion), { pastClosing: true });
+    assert.equal(await hour(), '09:00');
+    assert.equal(
+      (await outbox(world, { to: 'societe-1@candidat.invalid', body: closingWords.closed })).length,
+      1,
+    );
+    await fills(manager, path, { reason: 'Avancé.', closesAt: '8h', closingAsked: '' });
+    assert.equal(await hour(), '08:00');
   },
 );

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { callMailSubject, versionMail } from '#intake/public.ts';
+import { callMailSubject, hasClosed, isMovedToPast, versionMail } from '#intake/public.ts';
 import { attachFiles, mailTeams, storeFiles } from '#intake/writes.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
@@ -11,7 +11,7 @@ import { conditionProblems } from '#kit/questionnaire/conditions.ts';
 import { fingerprintOf } from '#kit/questionnaire/editor/owner.ts';
 import type { FundingAnswer, FundingRefusal } from '../core/refusals.messages.ts';
 import { type Deed, recordAct } from '../ledger/record.actions.ts';
-import type { Call, CallContent } from '../model/call.rules.ts';
+import { type Call, type CallContent, closingOf } from '../model/call.rules.ts';
 import { callPath, callSubject } from '../model/paths.rules.ts';
 import { questionnaireOf } from '../model/questionnaire.rules.ts';
 import { fundingPermissions, manages } from '../model/rights.rules.ts';
@@ -40,6 +40,12 @@ export async function correctCall(hand: ActionContext, call: Call, sent: Sent): 
     if (rules.tracks.length < call.rules.tracks.length) read.object(null, 'TRACK_REMOVED');
     if (closesOn !== call.closesOn && closesOn !== null && closesOn < hand.today)
       read.object('closesOn', 'DAY_BEFORE', { day: hand.today });
+    else if (
+      read.has('closingAsked') &&
+      !read.has('pastClosing') &&
+      isMovedToPast(closingOf(call), closingOf(typed.value), hand.ctx.now())
+    )
+      read.object('closesAt', 'CLOSING_PASSED');
     const [was, now] = [call, typed.value].map((one) => [
       callValues(one),
       fingerprintOf(questionnaireOf(one.rules)),
@@ -90,7 +96,8 @@ export async function addVersion(
   const said = reason === usual.fr || reason === usual.en ? usual : { fr: reason, en: reason };
   const hours = { closedAt: call.rules.closesAt, closesAt: rules.closesAt };
   const change = { ...hours, version, closedOn: call.closesOn, closesOn, reason: said, keepsFiled: true };
-  await mailTeams(tx, at, audience, versionMail(change));
+  const hasPassed = hasClosed(change, at);
+  await mailTeams(tx, at, audience, versionMail({ ...change, hasPassed }));
   return { event: 'funding_call.corrected', subject: callSubject(call.id), data: { version } };
 }
 

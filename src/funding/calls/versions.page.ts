@@ -1,7 +1,10 @@
 import { pieceStream } from '#evidence/public.ts';
+import { closingWords } from '#intake/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { actScreens } from '#kit/forms/act-screens.tsx';
+import { wasRefusedWith } from '#kit/forms/page-forms.tsx';
+import type { Question } from '#kit/forms/questions.tsx';
 import { download } from '#kit/http/answers.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -35,6 +38,15 @@ export async function askedVersion({ ctx, params, url }: Visit): Promise<Call> {
   return callAt(call, found(call.versions.find((one) => String(one.version) === asked)).version);
 }
 
+/** A closing that has passed is confirmed with a box, under the hour. */
+function correctionQuestions(visit: Visit): Question[] {
+  const questions = callQuestions(visit.lang);
+  if (!wasRefusedWith(visit, 'CLOSING_PASSED')) return questions;
+  const w = inLang(closingWords, visit.lang);
+  const box: Question = { kind: 'tick', name: 'pastClosing', label: w.confirmPast, hint: w.confirmPastHint };
+  return questions.flatMap((one) => (one.name === 'closesAt' ? [one, box] : [one]));
+}
+
 /** /financements/appels/:slug/modification */
 export const correctionForm = actScreens({
   refusals,
@@ -48,11 +60,11 @@ export const correctionForm = actScreens({
       lead: w.correctLead,
       crumbs: callCrumbs(lang, call),
       before: MailNotice({ visit, forNews: true }),
-      hidden: { [keepsQuestions]: 'yes' },
+      hidden: { [keepsQuestions]: 'yes', closingAsked: 'yes' },
       saved: callValues(call),
       questions: [
         { kind: 'long', name: 'reason', label: w.reason, hint: w.reasonHint, lines: 2 },
-        ...callQuestions(lang),
+        ...correctionQuestions(visit),
         {
           kind: 'files',
           name: 'files',

@@ -92,7 +92,15 @@ export const mailWords = {
     fr: 'Le bénéficiaire renonce à l’aide de {amount}. Ce montant revient à l’enveloppe et peut être attribué à un autre candidat. Motif : {text}',
     en: 'The beneficiary has declined the award of {amount}. This amount returns to the budget and can be awarded to another applicant. Reason: {text}',
   },
-  lapse: { fr: 'Non acceptée dans le délai', en: 'Not accepted in time' },
+  declineRecorded: {
+    fr: 'Votre renonciation à l’aide de {amount} est enregistrée. Cette aide ne vous sera pas versée. En cas d’erreur, écrivez au gestionnaire depuis votre dossier.',
+    en: 'We have recorded that you decline the award of {amount}. It will not be paid. If this is a mistake, write to the manager from your application’s page.',
+  },
+  copyMark: { fr: ' (copie)', en: ' (copy)' },
+  copyLead: {
+    fr: 'Pour information, voici la copie du message envoyé au demandeur.',
+    en: 'For your information, here is a copy of the message sent to the applicant.',
+  },
 } as const;
 
 /** What is owed, before its day and after: the same sentence on the page and in the reminder. */

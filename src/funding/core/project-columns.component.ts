@@ -1,4 +1,6 @@
 // The last columns of the lists of applications and of awards.
+
+import type { Cents } from '#kit/base/money.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { exportedColumns } from '#kit/lists/exported-columns.ts';
@@ -6,9 +8,16 @@ import { type DataColumn, dataColumns, type List, valueSeparator } from '#kit/li
 import { distinct } from '#kit/questionnaire/reading/shown.ts';
 import { addressesHiddenFromDemo } from '#people/public.ts';
 import { type Application, isAward, isImported } from '../model/application.rules.ts';
+import { stateOf } from '../model/application-state.rules.ts';
 import { isApplicant, oversees, withAnyMandate } from '../model/rights.rules.ts';
 import { applicantContacts, type Contact } from './contacts.queries.ts';
 import { projectExportNames } from './export-names.rules.ts';
+
+/** Zero for an award that was declined, lapsed or cancelled in full. */
+function awardedCents(application: Application): Cents | null {
+  if (!isAward(application)) return null;
+  return stateOf(application) === 'cancelled' ? 0n : application.proposal.cents;
+}
 
 /** They follow all the others, and a question with the same wording keeps its heading: programs read those. */
 export async function withProjectColumns<Listed extends List<Application>>(
@@ -30,7 +39,7 @@ export async function withProjectColumns<Listed extends List<Application>>(
     head: projectExportNames[id][lang],
   });
   const added: DataColumn<Application>[] = [
-    { ...named('attribue'), type: 'money', value: (one) => (isAward(one) ? one.proposal.cents : null) },
+    { ...named('attribue'), type: 'money', value: awardedCents },
     { ...named('cout'), type: 'money', value: (one) => (isImported(one) ? null : one.costCents) },
     { ...named('description'), type: 'text', value: (one) => one.description || null, wraps: true },
     { ...named('contact'), type: 'text', value: (one) => contacts(one, 'name') },

@@ -32,7 +32,7 @@ import { assessedCalls } from '../jury/application.component.tsx';
 import { balancesOn } from '../ledger/entries.queries.ts';
 import { publishedCalls } from '../ledger/envelopes.queries.ts';
 import { type Application, isAward } from '../model/application.rules.ts';
-import { awardTotals, isOpenTo, stateOf, steps } from '../model/application-state.rules.ts';
+import { awardTotals, isDeclined, isOpenTo, stateOf, steps } from '../model/application-state.rules.ts';
 import { callState, closingOf } from '../model/call.rules.ts';
 import { partyFields, unknownParty } from '../model/parties.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
@@ -59,6 +59,7 @@ function standingOf(application: Application | undefined, lang: Lang): Standing 
     .filter((step) => isOpenTo(application, step))
     .map((step) => ({ path: `${applicationPath(id)}/${steps[step].noun}`, label: stepTitles[step][lang] }));
   if (!isAward(application)) return { outcome: 'refused', corrections };
+  if (isDeclined(application)) return { outcome: 'declined', corrections };
   const outcome = stateOf(application) === 'cancelled' ? 'released' : 'chosen';
   return { outcome, cents: awardTotals(application).committed, corrections };
 }

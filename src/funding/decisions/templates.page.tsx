@@ -47,23 +47,52 @@ export const showTemplates: Screen = async (visit) => {
       main: rank === 0,
     })),
     body: (
-      <DataTable
-        caption={w.templates}
-        hideCaption
-        empty={w.none}
-        rows={await savedTemplates(visit.ctx, visit)}
-        columns={[
-          {
-            head: w.title,
-            cell: (one) => <a href={visit.href(`${templatesPath}/${one.id}`)}>{one.title}</a>,
-          },
-          { head: w.kind, cell: (one) => documentNames[`${one.kind}_letter`][lang] },
-          { head: w.lang, cell: (one) => languageNames[one.lang] },
-        ]}
-      />
+      <>
+        <DataTable
+          caption={w.templates}
+          hideCaption
+          empty={w.none}
+          rows={await savedTemplates(visit.ctx, visit)}
+          columns={[
+            {
+              head: w.title,
+              cell: (one) => <a href={visit.href(`${templatesPath}/${one.id}`)}>{one.title}</a>,
+            },
+            { head: w.kind, cell: (one) => documentNames[`${one.kind}_letter`][lang] },
+            { head: w.lang, cell: (one) => languageNames[one.lang] },
+          ]}
+        />
+        <SuppliedTemplates visit={visit} />
+      </>
     ),
   });
 };
+
+/** The plain standard letters are about a project and an amount, so only for grants. */
+function suppliedTemplates(visit: Visit): LetterTemplate[] {
+  return standardTemplates.filter((one) => managesGrants(visit) || one.id !== one.lang);
+}
+
+function SuppliedTemplates({ visit }: { readonly visit: Visit }): VNode {
+  const { lang } = visit;
+  const w = inLang(templateWords, lang);
+  const kindOf = (one: LetterTemplate): string => documentNames[`${one.kind}_letter`][lang];
+  const startLink = (one: LetterTemplate): VNode => (
+    <a href={visit.href(`${templatesPath}/${kindSlugs[one.kind]}?depart=${one.id}`)}>{w.startFrom}</a>
+  );
+  return (
+    <DataTable
+      caption={w.supplied}
+      rows={suppliedTemplates(visit)}
+      columns={[
+        { head: w.title, cell: (one) => <span lang={one.lang}>{one.title}</span> },
+        { head: w.kind, cell: kindOf },
+        { head: w.lang, cell: (one) => languageNames[one.lang] },
+        { head: w.edit, cell: startLink },
+      ]}
+    />
+  );
+}
 
 /** The calls whose answers a template may quote. */
 async function managedCalls(visit: Visit): Promise<Call[]> {
@@ -154,12 +183,13 @@ export function newTemplateForm(kind: LetterKind): ActScreens {
     load: editingOf,
     revise: ({ revision }) => (revision?.isRedrawn ? revision : null),
     page: (visit, editing) => {
-      const { lang } = visit;
-      const body = startingText(visit, kind);
+      const asked = visit.url.searchParams.get('depart');
+      const model = suppliedTemplates(visit).find((one) => one.kind === kind && one.id === asked);
+      const { lang, body } = model ?? { lang: visit.lang, body: startingText(visit, kind) };
       return {
         ...templatePage(visit, kind, editing.calls),
-        title: templateWords[kind][lang],
-        values: { lang, body },
+        title: templateWords[kind][visit.lang],
+        values: { lang, body, ...(model && { title: templateWords.copyTitle[lang](model.title) }) },
         after: previewOf(visit, { kind, lang, body }, editing),
       };
     },

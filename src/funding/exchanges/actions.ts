@@ -254,7 +254,9 @@ export function correctApplication(
   });
 }
 
-export type NewCompany = Required<Pick<Request, 'beneficiary' | 'deMinimisCents' | 'linkedSirens'>> & {
+export type NewCompany = Required<
+  Pick<Request, 'beneficiary' | 'replies' | 'deMinimisCents' | 'linkedSirens'>
+> & {
   readonly siret: string;
 };
 

@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict';
+import { editorWords } from '#kit/questionnaire/editor/messages.ts';
+import { answerRefusals } from '#kit/questionnaire/messages.ts';
 import { call, form, linkSentTo, openCall, request, signUp } from '../../../test/harness/applying-steps.ts';
 import { fills } from '../../../test/harness/funding-steps.ts';
 import { storedRow, storedRows } from '../../../test/harness/stored.ts';
@@ -29,13 +31,29 @@ onEmpty('a call takes no founder without a company unless it says so', async (wo
 onEmpty(
   'a founder applies without a SIRET, and gives it before the award and its agreement',
   async (world) => {
+    // A minute before midnight in Paris.
+    world.at('2026-11-23T22:59:00Z');
     const { manager } = await openCall(world, { allowsFounders: 'yes' });
+    const tooOld = { fr: 'Entreprise trop ancienne.', en: 'Entreprise trop ancienne.' };
+    const refusals = { ...fundingRefusals, ...answerRefusals, INELIGIBLE: tooOld };
+    for (const [query, answers, button] of [
+      ['ajout=question', { labelFr: 'Date de création', type: 'day', required: false }, editorWords.save],
+      ['regle=', { test1: '13 age>=', value1: '12', messageFr: tooOld.fr }, editorWords.save],
+      ['vue=publication', {}, editorWords.publish],
+    ] as const)
+      await manager.send((await manager.get(`${call}/questionnaire?${query}`)).form(button), answers);
     const lea = world.visitor();
     await fills(lea, `${call}/inscription`, founder);
     const opened = await fills(lea, await linkSentTo(world, founder.email), {});
     const both = await lea.send(opened.form(callWords.apply), { ...request, attests: true, siret });
-    assert.deepEqual(both.refusals(fundingRefusals), { noCompany: 'COMPANY_EXISTS' });
-    const { path } = await lea.send(both.form(callWords.apply), { siret: '' });
+    assert.deepEqual(both.refusals(refusals), { noCompany: 'COMPANY_EXISTS', reply13: 'AGE_DAY_REQUIRED' });
+    const future = await lea.send(both.form(callWords.apply), { noCompany: false, reply13: '2030-01-01' });
+    assert.deepEqual(future.refusals(refusals), { reply13: 'AGE_DAY_IN_FUTURE' });
+    const { path } = await lea.send(future.form(callWords.apply), {
+      siret: '',
+      noCompany: true,
+      reply13: '',
+    });
     assert.equal((await storedRow(world, 'funding.application'))['siret'], null);
     (await manager.get(path)).shows(founderWords.unknownAid);
     const exported = await (await manager.raw('/financements/dossiers.csv')).text();
@@ -57,11 +75,17 @@ onEmpty(
 
     const asked = await lea.follow(await lea.get(path), founderWords.giveSiret);
     const short = await lea.send(asked.form(founderWords.giveSiret), { siret: siret.slice(0, 9) });
-    assert.deepEqual(short.refusals(fundingRefusals), { siret: 'SIREN_ALONE' });
-    const given = await lea.send(short.form(founderWords.giveSiret), { siret, beneficiary: 'Ondine SAS' });
+    assert.deepEqual(short.refusals(refusals), { siret: 'SIREN_ALONE', reply13: 'AGE_DAY_REQUIRED' });
+    const old = await lea.send(short.form(founderWords.giveSiret), { siret, reply13: '2020-01-01' });
+    assert.deepEqual(old.refusals(refusals), { reply13: 'INELIGIBLE' });
+    // The company was created after the application was filed.
+    world.at('2026-11-23T23:01:00Z');
+    const company = { beneficiary: 'Ondine SAS', reply13: '2026-11-24' };
+    const given = await lea.send(old.form(founderWords.giveSiret), company);
     given.lacks(founderWords.giveSiret);
     const { content } = await storedRow(world, 'funding.application_version');
     assert.partialDeepStrictEqual(content, { siret, country: null, legalUnit: siret.slice(0, 9) });
+    assert.partialDeepStrictEqual(content, { replies: { 13: company.reply13 } });
     (await lea.get(`${path}/correction?objet=siret`)).shows(founderWords.notOwed);
     await manager.post(`${path}/attribution`, award);
     assert.partialDeepStrictEqual(await storedRows(world, 'funding.decision'), [

@@ -18,15 +18,19 @@ import { callWords } from '../calls/messages.ts';
 import type { Application } from '../model/application.rules.ts';
 import { applicationPath, giveSiretPath } from '../model/paths.rules.ts';
 import { giveSiret, type NewCompany } from './actions.ts';
+import { ageFields } from './age-fields.component.ts';
 import { correctionForm, ownApplication } from './correction.page.tsx';
 import { exchangeRefusals } from './messages.ts';
 
-function companyFields(visit: Visit, { call, deMinimisCents }: Application): FormField<NewCompany> {
-  const ceiling = deMinimisOn(actionContextOf(visit).today);
+function companyFields(visit: Visit, application: Application): FormField<NewCompany> {
+  const { call, deMinimisCents } = application;
+  const { today } = actionContextOf(visit);
+  const ceiling = deMinimisOn(today);
   const hint = worded(callWords.deMinimisHint, { ...ceiling, day: ceiling.since }, visit.lang);
   return ask.group<NewCompany>({
     siret: ask.text('SIRET').codes({ REQUIRED: 'SIRET_REQUIRED' }).map(identifierDigits).check(siretFault),
     beneficiary: ask.text(callWords.legalName, { max: 140 }),
+    replies: ageFields(application, today, visit.lang),
     // The declaration is now the company's.
     deMinimisCents:
       deMinimisCents === null
@@ -51,6 +55,7 @@ const siretForm = fieldScreens<Application, string, unknown, FormField<NewCompan
     closed: owesSiret(application) ? null : founderWords.notOwed[lang],
     values: {
       beneficiary: application.beneficiary,
+      replies: application.replies,
       deMinimisCents: application.deMinimisCents,
       linkedSirens: application.linkedSirens ?? null,
     },

@@ -1,4 +1,5 @@
 import type { Lang } from '#kit/base/i18n.ts';
+import { declineAct } from '../model/application-state.rules.ts';
 
 /** What Totem itself writes as an entry's act. An entry stores one text for both languages, so these must not change. */
 export const storedActs = {
@@ -8,6 +9,8 @@ export const storedActs = {
     'date du versement inconnue, daté du jour de l’attribution / payment date unknown, award date used',
   amended: 'Modification importée / Imported change',
   undone: 'Import annulé / Import undone',
+  declined: declineAct,
+  lapsed: 'Non acceptée dans le délai / Not accepted in time',
 } as const;
 
 /** An act for a page, with Totem's own words in the reader's language only. What a person typed is left as it is. */

@@ -4,6 +4,7 @@ import { FormReader } from '#kit/forms/form-reader.ts';
 import { formOf } from '#kit/http/form.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Award } from '../model/application.rules.ts';
+import { isDeclined } from '../model/application-state.rules.ts';
 import { legalUnitOf } from '../model/beneficiary.rules.ts';
 import { type Axis, managerOn } from '../model/envelope.rules.ts';
 import { type Position, totalsOfAwards } from '../model/position.rules.ts';
@@ -15,7 +16,7 @@ export type Grouping = (typeof groupings)[number];
 /** The three totals that an award has (FND-12). */
 export const spendingTotals = ['committed', 'payable', 'paid'] as const;
 
-/** Each award in one row: years in their order, otherwise the largest first. A beneficiary is a legal unit, a manager the one of that day. */
+/** Each award that was not declined, in one row: years in their order, otherwise the largest first. A beneficiary is a legal unit, a manager the one of that day. */
 export function breakdownOf({ awards, day }: Position, by: Grouping, axisName: Record<Axis, string>) {
   const groups: Record<Grouping, (award: Award) => { key: string | null; name: string | null }> = {
     axe: ({ call: { envelope } }) => ({ key: envelope.axis, name: axisName[envelope.axis] }),
@@ -28,7 +29,8 @@ export function breakdownOf({ awards, day }: Position, by: Grouping, axisName: R
     },
   };
   const groupOf = groups[by];
-  return [...Map.groupBy(awards, (one) => groupOf(one).key).values()]
+  const kept = awards.filter((one) => !isDeclined(one));
+  return [...Map.groupBy(kept, (one) => groupOf(one).key).values()]
     .map((own) => {
       const { key, name } = groupOf(present(own.at(-1), 'a group has an award'));
       return { key, name, awards: own, totals: totalsOfAwards(own) };

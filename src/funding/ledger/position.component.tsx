@@ -106,6 +106,7 @@ export function BreakdownTable({ visit, look, position }: PositionTablesProps) {
   const w = { ...inLang(fundingWords, lang), ...inLang(lookWords, lang) };
   type Row = Pick<Position, 'awards' | 'totals'> & { name?: string | null };
   const rows: readonly Row[] = breakdownOf(position, look.by, inLang(axisNames, lang));
+  const total: Row = { totals: position.totals, awards: rows.flatMap((row) => row.awards) };
   return (
     <section id="tableau" class="stack">
       <h2>{w.where}</h2>
@@ -130,12 +131,12 @@ export function BreakdownTable({ visit, look, position }: PositionTablesProps) {
         note={ledgerSource(look.day, lang)}
         empty={w.noAward}
         rows={rows}
-        total={position}
+        total={total}
         columns={[
           {
             head: groupingNames[look.by][lang],
             cell: (row) =>
-              row === position ? (
+              row === total ? (
                 w.total
               ) : (
                 <GroupAwards

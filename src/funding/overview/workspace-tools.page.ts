@@ -18,7 +18,7 @@ import { applicationWords } from '../applications/messages.ts';
 import { ownApplications } from '../applications/queries.ts';
 import { templateWords } from '../decisions/messages.ts';
 import { envelopeFormWords } from '../ledger/messages.ts';
-import { awardTotals, stateOf } from '../model/application-state.rules.ts';
+import { awardTotals, isDeclined, stateOf } from '../model/application-state.rules.ts';
 import { booksShown } from '../model/envelope.rules.ts';
 import {
   applicationPath,
@@ -114,10 +114,13 @@ export async function fundingDecisions(ctx: Ctx, viewer: Viewer): Promise<Recent
     today,
     publicUrl: null,
   });
-  return own.flatMap(({ id, title, decision, withdrawnRefusals }) => {
-    const day = (decision ?? withdrawnRefusals.at(-1))?.day;
+  return own.flatMap((application) => {
+    const { id, title, decision, withdrawnRefusals, entries } = application;
+    const release = stateOf(application) === 'cancelled' ? entries.at(-1) : undefined;
+    const day = (release ?? decision ?? withdrawnRefusals.at(-1))?.day;
     if (!day || day < since || decision?.outcome === 'withdrawn') return [];
-    const { fr, en } = decisionWords[decision?.outcome ?? 'refusalWithdrawn'];
+    const ending = isDeclined(application) ? 'declined' : 'cancelled';
+    const { fr, en } = decisionWords[release ? ending : (decision?.outcome ?? 'refusalWithdrawn')];
     return {
       path: applicationPath(id),
       label: { fr: `${fr} : ${title}`, en: `${en}: ${title}` },

@@ -18,6 +18,8 @@ export const toolWords = {
 
 export const decisionWords = {
   awarded: { fr: 'Aide attribuée', en: 'Award made' },
+  declined: { fr: 'Renonciation à l’aide', en: 'Award declined' },
+  cancelled: { fr: 'Aide annulée', en: 'Award cancelled' },
   refused: { fr: 'Demande refusée', en: 'Application refused' },
   refusalWithdrawn: {
     fr: 'Refus retiré, demande de nouveau en instruction',

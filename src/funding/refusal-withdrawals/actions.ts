@@ -30,6 +30,7 @@ function readReasons(form: Form): Result<string, Objection<FieldRefusal>> {
 function newsOf({ decision }: Refused, reasons: string): News {
   return {
     to: ['applicant', 'manager'],
+    toManager: 'copy',
     subject: 'refusalWithdrawn',
     says: mailWords.refusalWithdrawn,
     day: decision.day,

@@ -28,6 +28,12 @@ export function closingHourFault({ closesOn, closesAt }: Closing): keyof typeof 
   return closesAt === '00:00' ? 'CLOSES_AT_MIDNIGHT' : null;
 }
 
+/** Whether a correction moves the closing to a moment that has passed. The page asks before saving it. */
+export function isMovedToPast(was: Closing, now: Closing, at: Date): boolean {
+  const isMoved = now.closesOn !== was.closesOn || (now.closesAt ?? null) !== (was.closesAt ?? null);
+  return isMoved && hasClosed(now, at);
+}
+
 /** « 30 novembre 2026 à 12:00 (heure de Paris) », or the day alone. */
 export function closingText({ closesOn, closesAt }: Closing, lang: Lang): string {
   const day = formatPartialDate(closesOn, lang);
@@ -41,9 +47,22 @@ export const closingWords = {
     en: 'For example 12:00, in this site’s time zone. Without one, the call closes at the end of its last day.',
   },
   closes: { fr: 'L’appel ferme le {text}.', en: 'The call closes on {text}.' },
+  closed: { fr: 'L’appel est clos depuis le {text}.', en: 'The call closed on {text}.' },
+  confirmPast: {
+    fr: 'Enregistrer cette clôture déjà passée',
+    en: 'Save this closing time, although it has passed',
+  },
+  confirmPastHint: {
+    fr: 'Les demandes déjà déposées restent valables, même celles déposées après cette clôture. Les brouillons ne pourront plus être déposés, et leurs auteurs en seront prévenus.',
+    en: 'Applications already submitted remain valid, even those submitted after that time. Drafts can no longer be submitted, and their authors will be told.',
+  },
 } as const;
 
 export const closingRefusals = {
+  CLOSING_PASSED: {
+    fr: 'Cette clôture est déjà passée : l’appel serait fermé dès l’enregistrement. Corrigez le jour ou l’heure, ou cochez la case pour confirmer.',
+    en: 'This closing time has passed: the call would be closed as soon as you save. Correct the day or the time, or tick the box to confirm.',
+  },
   HOUR_WITHOUT_DAY: {
     fr: 'Saisissez aussi le dernier jour, ou effacez l’heure.',
     en: 'Enter the last day too, or clear the time.',
@@ -54,6 +73,6 @@ export const closingRefusals = {
   },
 } as const;
 
-export function closingSentence(closing: Closing, lang: Lang): string {
-  return closingWords.closes[lang].replace('{text}', closingText(closing, lang));
+export function closingSentence(closing: Closing, lang: Lang, hasPassed = false): string {
+  return closingWords[hasPassed ? 'closed' : 'closes'][lang].replace('{text}', closingText(closing, lang));
 }

@@ -14,6 +14,8 @@ export const deskExportNames = {
   demandes: { fr: 'Demandes ouvertes', en: 'Open requests' },
   'rang-jury': { fr: 'Rang du jury', en: 'Jury rank' },
   'moyenne-jury': { fr: 'Moyenne du jury', en: 'Jury mean' },
+  'rang-premier-tour': { fr: 'Rang au premier tour', en: 'First-round rank' },
+  'moyenne-premier-tour': { fr: 'Moyenne au premier tour', en: 'First-round mean' },
   attente: { fr: 'Position en liste d’attente', en: 'Position on the waiting list' },
   identifiant: { fr: 'Identifiant du dossier', en: 'Application ID' },
 } as const satisfies ExportNames;

@@ -28,7 +28,13 @@ import {
 } from './rules.ts';
 
 const colours = { unchecked: 'grey', incomplete: 'orange', complete: 'green' } as const;
-const juryIds = { rank: 'rang-jury', mean: 'moyenne-jury', position: 'attente' } as const;
+const juryIds = {
+  rank: 'rang-jury',
+  mean: 'moyenne-jury',
+  firstRank: 'rang-premier-tour',
+  firstMean: 'moyenne-premier-tour',
+  position: 'attente',
+} as const;
 
 interface Options {
   /** Whether the reader may read any application, and examine any. Needed when the rows are not an array. */
@@ -125,6 +131,18 @@ function progressColumns<Row>(
       value: (row) => jury?.get(list.key(row))?.[figure] ?? null,
       summed: false,
     });
+  if ([...(jury?.values() ?? [])].some((one) => one.firstRound))
+    for (const [name, figure] of [
+      ['firstRank', 'rank'],
+      ['firstMean', 'mean'],
+    ] as const)
+      columns.push({
+        type: 'number',
+        id: juryIds[name],
+        head: w[name],
+        value: (row) => jury?.get(list.key(row))?.firstRound?.[figure] ?? null,
+        summed: false,
+      });
   if (waiting?.size)
     columns.push({
       type: 'number',

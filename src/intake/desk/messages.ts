@@ -2,6 +2,8 @@ export const deskWords = {
   position: { fr: 'Position en liste d’attente', en: 'Position on the waiting list' },
   rank: { fr: 'Rang du jury', en: 'Jury rank' },
   mean: { fr: 'Moyenne du jury', en: 'Jury mean' },
+  firstRank: { fr: 'Rang au premier tour', en: 'First-round rank' },
+  firstMean: { fr: 'Moyenne au premier tour', en: 'First-round mean' },
   openRequests: { fr: 'Demandes ouvertes', en: 'Open requests' },
   application: { fr: 'Dossier', en: 'Application' },
   applicant: { fr: 'Candidat', en: 'Applicant' },

@@ -25,6 +25,8 @@ export interface AnsweredCall<Row> {
 export interface JuryResult {
   readonly rank: number | null;
   readonly mean: number | null;
+  /** Once a second round gives the two figures above. */
+  readonly firstRound?: Pick<JuryResult, 'rank' | 'mean'> | undefined;
 }
 
 /** What one reader may know of a list's applications. */

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { mailWords } from '#funding/core/mail.messages.ts';
 import { templateWords } from '#funding/decisions/messages.ts';
 import { decidingWords } from '#jury/deciding/messages.ts';
 import { openCall } from '../../../test/harness/applying-steps.ts';
@@ -6,9 +7,10 @@ import { fills } from '../../../test/harness/funding-steps.ts';
 import { apply, promised, setUp } from '../../../test/harness/grant-jury-steps.ts';
 import { applyFor, emailOf, nameOf, openPlaceCall } from '../../../test/harness/place-steps.ts';
 import { leadOfNewTerritory } from '../../../test/harness/site-steps.ts';
-import { storedMail, storedRow, storedRows } from '../../../test/harness/stored.ts';
+import { outbox, storedMail, storedRow, storedRows } from '../../../test/harness/stored.ts';
 import { onEmpty } from '../../../test/harness/world.ts';
 import { letterRefusals, sampleValues } from './messages.ts';
+import { templatesPath } from './rules.ts';
 import { letterWords } from './words.rules.ts';
 
 onEmpty('a grant’s refusal names its signatory and quotes the score', async (world) => {
@@ -16,11 +18,26 @@ onEmpty('a grant’s refusal names its signatory and quotes the score', async (w
   const id = await apply(world, 1);
   await setUp(manager, { jurors: 'ana@jury.invalid' });
   await (await promised(world, 'ana@jury.invalid')).score(id, { 'score-C1': '2', 'score-C2': '2' });
-  const refusal = { act: 'Décision 1', reasons: 'Hors du thème.', template: 'fr-score' };
+  const supplied = (await manager.get(templatesPath)).row(
+    templateWords.supplied,
+    'Refus avec la note du jury',
+  );
+  const copy = (await manager.follow(supplied, templateWords.startFrom)).form(templateWords.save);
+  await manager.send(copy, { body: `${copy.fields['body']}\n{signataire}` });
+  const template = String((await storedRow(world, 'funding.letter_template'))['id']);
+  const refusal = { act: 'Décision 1', reasons: 'Hors du thème.', template };
   await fills(manager, `/financements/dossiers/${id}/refus`, refusal);
   const letter = JSON.stringify((await storedRow(world, 'funding.document'))['content']);
   const { body } = await storedMail(world, { to: emailOf(1), body: refusal.reasons });
   for (const text of [letter, body]) assert.match(text, /2 \/ 5.*Bruno/s);
+  assert.equal(letter.match(/Bruno/g).length, 1);
+
+  await fills(manager, `/financements/dossiers/${id}/retrait-refus`, { reasons: 'Erreur de dossier.' });
+  const copies = await outbox(world, { body: mailWords.copyLead });
+  assert.deepEqual(
+    copies.map(({ to, subject }) => [to, subject.includes(mailWords.copyMark.fr)]),
+    Array(2).fill(['bruno@cap.invalid', true]),
+  );
 });
 
 onEmpty('a place call’s team previews a template, and its applicants get that text', async (world) => {

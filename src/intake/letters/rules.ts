@@ -76,6 +76,14 @@ export function usesField({ body, kind }: LetterTemplate, field: Field): boolean
   return placeholdersIn(body).some((name) => fieldNamed(name, kind) === field);
 }
 
+/** Without a last line that holds only the signatory, for a letter that ends with a signature block. */
+export function withoutSignatureLine(template: LetterTemplate): LetterTemplate {
+  const lines = template.body.trimEnd().split('\n');
+  const last = lines.pop()?.trim() ?? '';
+  const isSignature = /^\{[^{}]+\}$/.test(last) && usesField({ ...template, body: last }, 'signatory');
+  return isSignature && lines.length > 0 ? { ...template, body: lines.join('\n').trimEnd() } : template;
+}
+
 export function mergedLetter(
   { body, kind }: Pick<LetterTemplate, 'body' | 'kind'>,
   values: LetterValues,

@@ -39,6 +39,16 @@ export async function addApplicantMessage(
   ]);
 }
 
+/** Keeps a message that needs no reply. A thread that was already waiting for one stays open. */
+export async function addApplicantNotice(tx: Tx, at: Date, viewer: Viewer, message: Message): Promise<void> {
+  const { store, applicationId } = message;
+  const waiting = await waitingThread(tx, store, applicationId);
+  await addApplicantMessage(tx, at, viewer, message);
+  if (waiting) return;
+  const how = { reason: 'message', resolution: 'explanation' } as const;
+  await requestWrites(store).resolveRequests(tx, at, 'clock', applicationId, how);
+}
+
 /** Closes the thread with the manager's reply. False if it no longer waits for one. */
 export async function addManagerReply(
   tx: Tx,

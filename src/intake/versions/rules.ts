@@ -17,6 +17,8 @@ export interface NewVersion {
   /** Their closing hours, if they have one. */
   readonly closedAt?: string | null | undefined;
   readonly closesAt?: string | null | undefined;
+  /** The new closing has already passed. */
+  readonly hasPassed?: boolean;
   readonly reason: Said | null;
   /** The mail also goes to those who have filed, and whose application keeps its version. */
   readonly keepsFiled?: boolean;
@@ -40,9 +42,10 @@ export function versionMail(change: NewVersion): Said {
 }
 
 function closingChange(change: NewVersion): Said | null {
-  const { closedOn, closesOn, closedAt = null, closesAt = null } = change;
+  const { closedOn, closesOn, closedAt = null, closesAt = null, hasPassed } = change;
   if (closesOn === closedOn && closesAt === closedAt) return null;
-  if (closesAt !== null) return { fr: closingSentence(change, 'fr'), en: closingSentence(change, 'en') };
+  if (closesAt !== null)
+    return { fr: closingSentence(change, 'fr', hasPassed), en: closingSentence(change, 'en', hasPassed) };
   if (closesOn === null)
     return { fr: 'L’appel n’a plus de date de clôture.', en: 'The call no longer has a closing date.' };
   const [fr, en] = [formatPartialDate(closesOn, 'fr'), formatPartialDate(closesOn, 'en')];

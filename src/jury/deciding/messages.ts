@@ -151,6 +151,7 @@ const outcomeNames = {
   chosen: choiceNames.chosen,
   refused: choiceNames.refused,
   released: { fr: 'Retenu, puis annulé', en: 'Chosen, then cancelled' },
+  declined: { fr: 'Renonciation', en: 'Declined' },
 } as const;
 
 /** A call that gives places uses the names of its applications' states. */

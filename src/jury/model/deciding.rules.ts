@@ -22,8 +22,8 @@ export interface PageLink {
 
 /** What the kind knows of one application. `{}` is enough for an open one in a call without money. */
 export interface Standing {
-  /** For an application that is no longer open. `released`: chosen, then given up. */
-  readonly outcome?: 'chosen' | 'refused' | 'released' | undefined;
+  /** For an application that is no longer open. `released`: chosen, then given up or cancelled. `declined`: an award that its winner gave up. */
+  readonly outcome?: 'chosen' | 'refused' | 'released' | 'declined' | undefined;
   readonly askedCents?: Cents | undefined;
   /** The amount to suggest, or that which was awarded. */
   readonly cents?: Cents | undefined;

@@ -23,7 +23,12 @@ export async function finalRanking(ctx: Reader, jury: Jury): Promise<Ranking> {
   const others = first
     .filter((one) => !shortlist.has(one.application.id))
     .flatMap((leftOut) => unranked([leftOut]).map((row) => ({ ...row, leftOut })));
-  return { round, isClosed: Boolean(second?.panel.closedAt), applications: [...listed, ...others] };
+  return {
+    round,
+    isClosed: Boolean(second?.panel.closedAt),
+    applications: [...listed, ...others],
+    firstRound: first,
+  };
 }
 
 /** A call's final ranking, worked out now; null when it has no jury. Checks no right. */

@@ -76,6 +76,24 @@ export interface Ranking {
   /** Its jury can no longer change a score. */
   readonly isClosed: boolean;
   readonly applications: readonly FinalPlacing[];
+  /** Once there is a shortlist: the first round's ranking of every application. */
+  readonly firstRound?: readonly RankedApplication[];
+}
+
+type Figures = Pick<RankedApplication, 'rank' | 'mean'>;
+
+/** By application, what a list of applications shows of a ranking. */
+export function figuresOf({
+  applications,
+  firstRound = [],
+}: Ranking): Map<string, Figures & { firstRound?: Figures | undefined }> {
+  const first = new Map(firstRound.map(({ application, rank, mean }) => [application.id, { rank, mean }]));
+  return new Map(
+    applications.map(({ application: { id }, rank, mean }) => [
+      id,
+      { rank, mean, firstRound: first.get(id) },
+    ]),
+  );
 }
 
 /** Means are shown, exported and ranked to two decimals, so that two equal figures never have different ranks. */

@@ -120,6 +120,24 @@ onEmpty('NLnet sends what is above 5 to a second stage, whose ranking decides', 
   await assertAbsent(await person('Odile', ['fund_manager', 'agency']), `${jury}_2`, `${jury}-nulle-part`);
   await second.score(best, scores(9));
   await second.score(good, scores(10));
+  const listed = await exported(
+    manager,
+    await manager.get('/financements/dossiers?tri=rang-premier-tour'),
+    'csv',
+  );
+  assert.deepEqual(
+    listed.map((row) => [
+      row['Rang au premier tour'],
+      row['Moyenne au premier tour'].replace(',', '.'),
+      row['Moyenne du jury'],
+    ]),
+    [
+      ['1', '6.7', '9'],
+      ['2', '5.1', '10'],
+      ['3', '5', ''],
+      ['4', '1', ''],
+    ],
+  );
 
   const deciding = (await manager.get(`${jury}/decision`)).shows(
     decidingWords.secondRound,

@@ -8,7 +8,7 @@ import { faultOf } from '../fields/faults.ts';
 import { type CellValue, type Field, type FieldFault, isChoice } from '../fields/field.ts';
 import { readCodes } from '../fields/form.ts';
 import { type Particulars, worded } from '../http/objection.ts';
-import { ageOn } from './age.ts';
+import { ageOn, ageQuestions, dependsOnAge } from './age.ts';
 import {
   type Answer,
   type AnswerRow,
@@ -50,6 +50,10 @@ export interface AnswerContext {
   readonly hasFile?: (key: string) => boolean;
   /** The day on which ages are counted. Without it, no test on an age is met. */
   readonly filedOn?: string | undefined;
+  /** A date that gives an age cannot be later. By default, `filedOn`. */
+  readonly today?: string | undefined;
+  /** The applicant has no company yet, so its age may be unknown. */
+  readonly isFounder?: boolean | undefined;
 }
 
 export interface Evaluation {
@@ -69,7 +73,8 @@ export function readText(field: Field, text: string | undefined, lang: Lang): Re
   return isChoice(field) ? readCodes(field, (text ?? '').split('\n')) : field.parseAnswer(text ?? '', lang);
 }
 
-export function evaluate({ items, rules }: Questionnaire, texts: Texts, context: AnswerContext): Evaluation {
+export function evaluate(questionnaire: Questionnaire, texts: Texts, context: AnswerContext): Evaluation {
+  const { items, rules } = questionnaire;
   const { lang, ownFields = [], filedOn } = context;
   const known = new Map<string, { field: Field; value: CellValue }>();
   for (const field of ownFields) {
@@ -84,6 +89,7 @@ export function evaluate({ items, rules }: Questionnaire, texts: Texts, context:
     if (answer !== null) answers.set(item.key, answer);
     if (item.kind === 'question') known.set(item.key, { field: fieldOf(item), value: answer as CellValue });
   }
+  for (const item of ageQuestions(questionnaire)) if (shown.has(item.key)) reader.checkAge(item, rules);
   const hasAge = filedOn === undefined ? undefined : ageOn(filedOn);
   const brokenRules = rules.filter((one) => isMet(one.when, known, hasAge));
   const ineligible = brokenRules.map((one) => ({
@@ -124,6 +130,18 @@ class AnswerReader {
     if (item.required && this.#context.hasFile?.(item.key) === false)
       this.#refuse(item, 'DOCUMENT_MISSING', { text: item.label[this.#context.lang] });
     return null;
+  }
+
+  /** A blank or future date would pass any age limit. Call it once every answer is read. */
+  checkAge(item: QuestionItem, rules: readonly EligibilityRule[]): void {
+    const { filedOn, today = filedOn, isFounder } = this.#context;
+    if (today === undefined || this.faults.some(({ field }) => field === answerName(item.key))) return;
+    const day = this.#known.get(item.key)?.value;
+    if (typeof day === 'string') {
+      // A founder who must answer can only give the planned day.
+      if (day > today && !(isFounder && item.required)) this.#refuse(item, 'AGE_DAY_IN_FUTURE');
+    } else if (!isFounder && rules.some((rule) => dependsOnAge(rule, item.key, this.#known)))
+      this.#refuse(item, 'AGE_DAY_REQUIRED');
   }
 
   /** `line` is a budget's side and a line's key, for a fault of that line. */

@@ -42,6 +42,8 @@ export interface FillingSetup {
   readonly isFiled?: boolean;
   /** The day on which ages are counted, if not today: a correction keeps the day of filing. */
   readonly filedOn?: string;
+  /** Whether these answers are those of somebody who has no company yet. */
+  readonly isFounder?: (texts: Texts) => boolean;
   readonly lookUp?: SiretLookUp;
   /** The files of a file question. Without it, no file is required. */
   readonly files?: (key: string) => readonly { readonly id: string; readonly filename: string }[];
@@ -69,6 +71,7 @@ export interface Attachments {
 
 export interface Filling extends FillingSetup {
   readonly lang: Lang;
+  readonly today: string;
   /** Where the form is sent. */
   readonly address: string;
   readonly ownFields: readonly OwnField[];
@@ -102,10 +105,12 @@ export async function openFilling(visit: Visit, setup: FillingSetup): Promise<Fi
     : { filled: {}, suggested: {}, unknown: [] };
   const asked = posted?.text(redrawField) ?? '';
   const texts = withRowChange(questionnaire, { ...typed, ...found.filled }, stored, asked);
+  const today = civilDay(visit.ctx.now());
   return {
     ...setup,
     lang,
-    filedOn: setup.filedOn ?? civilDay(visit.ctx.now()),
+    today,
+    filedOn: setup.filedOn ?? today,
     address: visit.href(setup.path ?? visit.path),
     ownFields,
     texts,
@@ -158,11 +163,13 @@ function withRowChange({ items }: Questionnaire, texts: Texts, stored: Texts, as
 
 /** `evaluate` on what the form holds, or on other texts. */
 export function evaluateFilling(filling: Filling, texts: Texts = filling.texts): Evaluation {
-  const { questionnaire, lang, ownFields, files, filedOn } = filling;
+  const { questionnaire, lang, ownFields, files, filedOn, today } = filling;
   return evaluate(questionnaire, texts, {
     lang,
     ownFields,
     filedOn,
+    today,
+    isFounder: filling.isFounder?.(texts),
     ...(files && { hasFile: (key) => files(key).length > 0 }),
   });
 }

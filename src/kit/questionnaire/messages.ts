@@ -209,6 +209,14 @@ export const answerRefusals = {
   ROW_REQUIRED: { fr: 'Remplissez au moins une ligne.', en: 'Fill in at least one row.' },
   TOO_MANY_ROWS: { fr: 'Gardez {text} lignes au plus.', en: 'Keep no more than {text} rows.' },
   BUDGET_REQUIRED: { fr: 'Saisissez au moins un montant.', en: 'Enter at least one amount.' },
+  AGE_DAY_REQUIRED: {
+    fr: 'Saisissez cette date : elle sert à vérifier la limite d’âge de l’appel.',
+    en: 'Enter this date: it is needed to check the call’s age limit.',
+  },
+  AGE_DAY_IN_FUTURE: {
+    fr: 'Cette date ne peut pas être dans le futur : elle sert à vérifier la limite d’âge de l’appel.',
+    en: 'This date cannot be in the future: it is used to check the call’s age limit.',
+  },
   DAY_TOO_EARLY: { fr: 'Saisissez le {text} ou une date ultérieure.', en: 'Enter {text} or a later date.' },
   DAY_TOO_LATE: { fr: 'Saisissez le {text} ou une date antérieure.', en: 'Enter {text} or an earlier date.' },
   COSTS_OVER_RESOURCES: {

@@ -146,7 +146,7 @@ export function editCall(
     if (isMoved && call.state === 'published' && !call.resultsAt)
       await mailApplicants(tx, hand, call, undecided, (_, lang) =>
         closesAt
-          ? closingSentence({ closesOn, closesAt }, lang)
+          ? closingSentence({ closesOn, closesAt }, lang, hasClosed({ closesOn, closesAt }, hand.ctx.now()))
           : worded(callMails.newDate, { day: closesOn }, lang),
       );
     return ok([callEvent(call, 'edited')]);

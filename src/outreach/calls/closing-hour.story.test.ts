@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { closingRefusals, closingText } from '#intake/closing/rules.ts';
+import { closingRefusals, closingText, closingWords } from '#intake/closing/rules.ts';
 import { ownProgramme } from '../../../test/harness/own-programme.ts';
 import { applyFor, emailOf, openPlaceCall, signUpFor } from '../../../test/harness/place-steps.ts';
 import { outbox, storedRow } from '../../../test/harness/stored.ts';
@@ -29,4 +29,13 @@ onEmpty('a call that gives a place closes at its hour', async (world) => {
   assert.partialDeepStrictEqual(await storedRow(world, 'outreach.call'), { places: 3, closes_at: '14:00' });
   await storedRow(world, 'outreach.application', { state: 'filed' });
   assert.equal((await send()).status, 200);
+
+  const asked = await office.send(await editing(), { closesAt: '9h' });
+  assert.deepEqual(asked.refusals(closingRefusals), { closesOn: 'CLOSING_PASSED' });
+  await storedRow(world, 'outreach.call', { closes_at: '14:00' });
+  await office.send(asked.form(callWords.save), { pastClosing: true });
+  assert.equal((await outbox(world, { to: emailOf(2), body: closingWords.closed })).length, 1);
+  const { closingAsked: _asked, ...earlier } = (await editing()).fields;
+  await office.post(`${call}/edition`, { ...earlier, closesAt: '8h' });
+  await storedRow(world, 'outreach.call', { closes_at: '08:00' });
 });

@@ -1,7 +1,7 @@
 // The form of a call, and the editor of its questionnaire.
 
 import { StartingForms } from '#intake/parts.tsx';
-import { closingHourFault, closingRefusals, closingWords } from '#intake/public.ts';
+import { closingHourFault, closingRefusals, closingWords, isMovedToPast } from '#intake/public.ts';
 import { type Grid, gridToCopy, readyGrid } from '#jury/public.ts';
 import { inLang, type Said } from '#kit/base/i18n.ts';
 import { present } from '#kit/base/result.ts';
@@ -12,6 +12,7 @@ import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens, hiddenField } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
+import { wasRefusedWith } from '#kit/forms/page-forms.tsx';
 import { keyWithContent } from '#kit/forms/submission-keys.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -76,10 +77,24 @@ async function offeredPrizes(visit: Visit, owner: PlaceCall['owner'], call?: Pla
   return call && !(prizeKey(call) in prizes) ? { [prizeKey(call)]: w.mission, ...prizes } : prizes;
 }
 
-function callFields(prizes: Prizes): FormField<NewCall> {
-  const w = callWords;
+interface TypedCall extends NewCall {
+  /** False when the page has yet to confirm a closing that has passed. */
+  readonly allowsPast: boolean;
+}
+
+/** The box is shown once such a closing was refused. A post without `closingAsked` is not asked. */
+function pastClosingField(visit: Visit): FormField<boolean> {
+  const box = ask.tick(closingWords.confirmPast, { hint: closingWords.confirmPastHint });
   return ask
-    .group<NewCall>({
+    .group({ closingAsked: ask.hidden(), pastClosing: box.askedIf(wasRefusedWith(visit, 'CLOSING_PASSED')) })
+    .map(({ closingAsked, pastClosing }) => closingAsked === '' || pastClosing);
+}
+
+function callFields(visit: Visit, prizes: Prizes, edited?: PlaceCall): FormField<TypedCall> {
+  const w = callWords;
+  const live = edited?.state === 'published' && !edited.resultsAt ? edited : null;
+  return ask
+    .group<TypedCall>({
       title: ask.said(w.title, { max: 120 }),
       reward: ask
         .choice(w.prize, prizes, { kind: 'radio', hint: w.prizeHint })
@@ -89,6 +104,7 @@ function callFields(prizes: Prizes): FormField<NewCall> {
       opensOn: ask.day(w.opensOn),
       closesOn: ask.day(w.closesOn, { hint: w.closesHint }),
       closesAt: ask.hour(closingWords.hour, { hint: closingWords.hourHint }).optional().ifAbsent(undefined),
+      allowsPast: pastClosingField(visit),
       text: ask.said(w.text, { hint: w.textHint, lines: 8, markdown: true, max: 20_000 }),
     })
     .check(
@@ -97,6 +113,11 @@ function callFields(prizes: Prizes): FormField<NewCall> {
     .check((call) => {
       const code = closingHourFault(call);
       return code && { field: 'closesAt', code };
+    })
+    .check(({ closesOn, closesAt = live?.closesAt, allowsPast }) => {
+      if (closingHourFault({ closesOn, closesAt })) return false;
+      const isPast = live !== null && isMovedToPast(live, { closesOn, closesAt }, visit.ctx.now());
+      return isPast && !allowsPast && { field: 'closesOn', code: 'CLOSING_PASSED' };
     });
 }
 
@@ -150,7 +171,7 @@ export const newCallForm: ActScreens = fieldScreens({
     const forms = await startingForms(visit, model);
     return { owner, earlier, model, forms, prizes: await offeredPrizes(visit, owner) };
   },
-  fields: (_, { prizes }) => callFields(prizes),
+  fields: (visit, { prizes }) => callFields(visit, prizes),
   page: (visit, { owner, prizes, earlier, model, forms }) => ({
     kicker: owner.name,
     title: callWords.create[visit.lang],
@@ -188,11 +209,12 @@ export const editCallForm: ActScreens = fieldScreens({
     const call = await managedCall(visit);
     return { call, prizes: await offeredPrizes(visit, call.owner, call) };
   },
-  fields: (_, { prizes }) => callFields(prizes),
+  fields: (visit, { prizes, call }) => callFields(visit, prizes, call),
   page: ({ lang }, { call }) => ({
     title: callWords.edit[lang],
     ...(call.state === 'published' && { lead: callWords.editLead[lang] }),
     crumbs: callCrumbs(lang, call),
+    hidden: { closingAsked: 'yes' },
     saved: { ...call, reward: call },
     button: callWords.save[lang],
   }),

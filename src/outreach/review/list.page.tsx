@@ -2,7 +2,7 @@
 
 import { callTabs, deskList, deskPanel } from '#intake/parts.tsx';
 import { type DeskKind, type DeskList, type JuryResult, storedCompleteness } from '#intake/public.ts';
-import { ownApplicant, rankingOf } from '#jury/public.ts';
+import { figuresOf, ownApplicant, rankingOf } from '#jury/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -109,17 +109,10 @@ async function juryResults(
   { ctx, viewer }: Visit,
   call: CallWithQuestions,
 ): Promise<Map<string, JuryResult> | null> {
-  const ranked = (await rankingOf(ctx, juryCallOf(call)))?.applications;
-  if (
-    !ranked ||
-    (await ownApplicant(
-      ctx,
-      ranked.map((one) => one.application),
-      found(viewer.personId),
-    ))
-  )
-    return null;
-  return new Map(ranked.map(({ application, rank, mean }) => [application.id, { rank, mean }]));
+  const ranking = await rankingOf(ctx, juryCallOf(call));
+  if (!ranking) return null;
+  const ranked = ranking.applications.map((one) => one.application);
+  return (await ownApplicant(ctx, ranked, found(viewer.personId))) ? null : figuresOf(ranking);
 }
 
 export async function applicationList(visit: Visit): Promise<DeskList<Row> & { call: CallWithQuestions }> {
