@@ -20,7 +20,10 @@ story(
     const team = await world.enter('mandate/territory-editor');
     const before = await team.get(pieces);
     assert.match(before.text, /Dossier de candidature, sur le modèle fourni À joindre/);
-    assert.match(before.text, /PDF, ODT, DOCX, ODS, XLSX, CSV, PNG ou JPEG, 20 Mo au plus par fichier/);
+    assert.match(
+      before.text,
+      /PDF, ODT, DOCX, ODS, XLSX, ODP, PPTX, CSV, PNG ou JPEG, 20 Mo au plus par fichier/,
+    );
     const after = await attachFile(team, pieces, 'deliberation', pdf);
     assert.equal(after.status, 200);
     assert.match(after.text, /Délibération de l’assemblée qui porte la candidature Jointe/);
