@@ -49,6 +49,7 @@ import { candidatureThread } from '#label/overview/thread.page.ts';
 import { agendaCandidatures } from '#label/public.ts';
 import { labelRoutes } from '#label/routes.ts';
 import { labelSignUps } from '#label/sign-up/actions.ts';
+import { networkChampionsLink } from '#network/parts.tsx';
 import { pinnedIssuers } from '#network/public.ts';
 import { networkRoutes } from '#network/routes.ts';
 import { showOpenData } from '#opendata/datasets.page.tsx';
@@ -101,7 +102,7 @@ const fixedRoutes: readonly Route[] = [
   ...ownPageRoutes(companyPage),
   ...joiningRoutes(companyPage),
   ...withActorChecks(championsRoutes),
-  ...showcaseRoutes(credentialLink),
+  ...showcaseRoutes(credentialLink, networkChampionsLink),
   ...callListRoutes(callKinds),
   ...labelRoutes,
   ...guarded(deskRoutes(labelDeskKind)),

@@ -1,1 +1,2 @@
 export { labelFigures } from './members/label-figures.component.ts';
+export { networkChampionsLink, networkResults } from './national/site-links.component.tsx';

@@ -32,6 +32,9 @@ import { CohortCharts, CohortTotals, SourceList } from './totals.component.tsx';
 /** Links that a higher module adds to a company's card. */
 export type CardLinks = (visit: Visit, cohort: Cohort, company: ActorName) => ComponentChildren;
 
+/** A link that a higher module offers while no cohort is published. */
+export type EmptyLink = (visit: Visit) => Promise<ComponentChildren>;
+
 interface View {
   readonly visit: Visit;
   readonly cohort: Cohort;
@@ -55,12 +58,16 @@ async function viewOf(visit: Visit, cohorts: readonly Cohort[]): Promise<View | 
 }
 
 /** GET /champions?cohort=&q=&domain=&commune=&country=&sort=&page= */
-export async function showShowcase(visit: Visit, cardLinks?: CardLinks): Promise<Response> {
+export async function showShowcase(
+  visit: Visit,
+  cardLinks?: CardLinks,
+  emptyLink?: EmptyLink,
+): Promise<Response> {
   const { lang } = visit;
   const w = inLang(showcaseWords, lang);
   const cohorts = await listCohorts(visit.ctx);
   const view = await viewOf(visit, cohorts);
-  if (view === null) return emptyPage(visit);
+  if (view === null) return emptyPage(visit, 'site', await emptyLink?.(visit));
   const { cohort, asked, showcase, filters } = view;
   const { champions } = showcase;
   const changes = await cohortChanges(visit.ctx, cohort);
@@ -241,7 +248,7 @@ function About({ view }: { view: View }): VNode {
   );
 }
 
-function emptyPage(visit: Visit, frame: 'site' | 'lent' = 'site'): Response {
+function emptyPage(visit: Visit, frame: 'site' | 'lent', link?: ComponentChildren): Response {
   const kind = (['territory', 'programme'] as const).find((one) =>
     mayWithAny(visit.viewer, championsPermissions, `champions.${one}`),
   );
@@ -261,6 +268,7 @@ function emptyPage(visit: Visit, frame: 'site' | 'lent' = 'site'): Response {
           <h2>{w.emptyTitle}</h2>
           <p>{w.emptyWhy}</p>
           <p class="row">
+            {link}
             {kind && (
               <a class="button" href={visit.href(toolPaths[kind])}>
                 {w.manage}

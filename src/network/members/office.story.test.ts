@@ -14,7 +14,8 @@ import { lastEntry, storedRow, storedRows } from '../../../test/harness/stored.t
 import { filled } from '../../../test/harness/wording.ts';
 import { onEmpty, story } from '../../../test/harness/world.ts';
 import { membersPath, ownNetworkPath, selectionPath } from '../model/member.rules.ts';
-import { failureTexts, refusals } from '../model/messages.ts';
+import { failureTexts, measureNames, refusals } from '../model/messages.ts';
+import { nationalWords, singularNames } from '../national/messages.ts';
 import { spreadsheetWords } from '../spreadsheet/messages.ts';
 import { territoryWords } from '../territory/messages.ts';
 import { taskWords } from '../workspace/messages.ts';
@@ -65,25 +66,37 @@ onEmpty(
 );
 
 onEmpty('a territory without Totem sends a spreadsheet, which a second one corrects', async (world) => {
+  (await world.visitor().get('/reseau')).lacks(nationalWords.ownNetwork);
   const office = await (await ownProgramme(world)).person('Bruno', ['programme_office', 'office']);
+  (await office.get('/reseau')).shows(nationalWords.ownNetwork);
   const preview = async (text) => {
     const page = await office.get(`${membersPath}/import`);
     const button = page.root.querySelector('main form[enctype] button').text;
     return office.send(page.form(button), { file: new File([text], 'chiffres.csv') });
   };
-  const first = await preview(`Territoire;Année;Entreprises;Emplois;Fonds levés (k€);Département
-Causses;2025;40;1 200;2500;Lozère
-Causses;2024;35;;;48
-Landes;2025;beaucoup;;;
-Morvan;2031;3;;;
-Essai (fictif);2025;3;;;`);
+  const first = await preview(`Territoire;Année;Entreprises;Emplois;Fonds levés (k€);Département;Source
+Causses;2025;40;1 200;2500;Lozère;Enquête CCI
+Causses;2024;35;;800;48;
+Landes;2025;beaucoup;;;;
+Morvan;2031;3;;;;
+Essai (fictif);2025;3;;;;`);
   first.shows(spreadsheetWords.badYear, spreadsheetWords.fictitious, 'beaucoup');
   await office.send(first.form(filled(spreadsheetWords.apply, 1)), {});
   const causses = { name: 'Causses', url: null, departments: ['48'], companies: 40, organisations: null };
   const { territories, companiesWithoutSiren } = await networkJson(world);
   assert.partialDeepStrictEqual(territories, [{ ...causses, jobs: 1200, raisedCents: 250_000_000 }]);
   assert.deepEqual([territories.length, companiesWithoutSiren], [1, 40]);
+  const page = await world.visitor().get('/reseau');
+  page.shows(filled(nationalWords.withSource, 'Causses', 'Enquête CCI'));
+  assert.equal(page.root.querySelector('.network-totals span').text, singularNames.territories.fr);
+  assert.match(await (await office.raw('/reseau.csv')).text(), /Causses.*Enquête CCI/);
+
+  const blank = await preview('Territoire;Année;Entreprises;Fonds levés\nCausses;2025;40;\n');
+  blank.shows(filled(spreadsheetWords.erasedCount, 1), filled(spreadsheetWords.otherYear, 2024, 2025));
+  blank.shows(filled(spreadsheetWords.erased, measureNames.raised.fr));
+  blank.lacks('Enquête CCI');
   const second = await preview('Territory,Year,Companies,Jobs\ncausses,2025,41,\n');
+  second.shows(filled(spreadsheetWords.erased, `${spreadsheetWords.source.fr} Enquête CCI`));
   await office.send(second.form(filled(spreadsheetWords.apply, 1)), {});
   assert.partialDeepStrictEqual((await networkJson(world)).territories, [
     { ...causses, companies: 41, jobs: null, raisedCents: 250_000_000 },

@@ -59,8 +59,8 @@ export const definitionTexts: Readonly<Record<Definition, Said>> = {
     en: 'The year’s public funding rounds, in euros, without grants or loans.',
   },
   latest_cohort: {
-    fr: 'Les entreprises de la dernière promotion du territoire qui figurent dans son annuaire public.',
-    en: 'The companies in the territory’s latest cohort that are in its public directory.',
+    fr: 'Les entreprises de la dernière promotion du territoire qui figurent encore dans son annuaire public. Une promotion reste telle qu’elle a été publiée : sa page peut donc en compter davantage.',
+    en: 'The companies in the territory’s latest cohort that are still in its public directory. A cohort stays as it was published, so its own page may count more.',
   },
   declared: {
     fr: 'Le chiffre que le territoire a envoyé dans un tableur, selon sa propre définition.',
@@ -70,6 +70,11 @@ export const definitionTexts: Readonly<Record<Definition, Said>> = {
 
 export function measureName(measure: Measure, raisedYear: number, lang: Lang): string {
   return measure === 'raised' ? `${measureNames.raised[lang]} ${raisedYear}` : measureNames[measure][lang];
+}
+
+/** “2025”, or “2024–2025”. */
+export function yearSpan({ first, last }: NonNullable<Total['figureYears']>): string {
+  return first === last ? String(last) : `${first}–${last}`;
 }
 
 export function valueText(measure: Measure, value: number, lang: Lang): string {

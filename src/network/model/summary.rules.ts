@@ -48,7 +48,7 @@ export type Definition = (typeof definitions)[number];
 export const totalShape = z.object({
   measure: z.enum(measures),
   definition: z.enum(definitions),
-  year: z.int().nullable().describe('Null for a count of today’s directory'),
+  year: z.int().nullable().describe('Null for a count of today’s directory or of the latest cohort'),
   value: z.number().describe('In cents for `raised`'),
   known: z.int().nullable().describe('How many organisations have a figure'),
   of: z.int().nullable().describe('How many the directory lists'),

@@ -5,8 +5,8 @@ import { holderPath } from '#proof/public.ts';
 import { Logo } from '#register/parts.tsx';
 import { type Domain, domains } from '#register/public.ts';
 import { networkPath, siteLink } from '../model/member.rules.ts';
-import { measureName, measureNames, valueText } from '../model/messages.ts';
-import { latestJobs } from '../model/totals.rules.ts';
+import { measureNames, valueText, yearSpan } from '../model/messages.ts';
+import { latestJobs, sumOf } from '../model/totals.rules.ts';
 import { type Company, type Listed, logoOf } from './companies.rules.ts';
 import { companyWords } from './messages.ts';
 
@@ -83,12 +83,12 @@ export function ChampionCard({ lang, company, year }: { lang: Lang; company: Com
   const { main, listings } = company;
   const pitch = main.champion?.pitch;
   const jobs = latestJobs(main, year);
-  const [raisedIn, raised] = Object.entries(main.raised).at(-1) ?? [];
+  const raisedYears = Object.keys(main.raised).map(Number);
   const figures = [
     jobs && { name: `${measureNames.jobs[lang]} ${jobs.year}`, text: valueText('jobs', jobs.value, lang) },
-    raised !== undefined && {
-      name: measureName('raised', Number(raisedIn), lang),
-      text: valueText('raised', raised, lang),
+    raisedYears.length > 0 && {
+      name: `${measureNames.raised[lang]} ${yearSpan({ first: Math.min(...raisedYears), last: Math.max(...raisedYears) })}`,
+      text: valueText('raised', sumOf(Object.values(main.raised)), lang),
     },
   ].filter((one) => !!one);
   return (

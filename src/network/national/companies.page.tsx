@@ -11,6 +11,7 @@ import { oneLine } from '../model/summary.rules.ts';
 import { ChampionCard, CompanySearch, ProfileLink, sectorName } from './companies.component.tsx';
 import { type ChampionFilters, type Company, matching } from './companies.rules.ts';
 import { companyWords } from './messages.ts';
+import { membersIn } from './network.rules.ts';
 import { findLogo, readChampions, readNetwork, searchCompanies } from './queries.ts';
 
 export function askedText({ url }: Visit, name: string): string {
@@ -26,7 +27,7 @@ export const showSearch: Screen = async (visit) => {
   const { ctx, lang } = visit;
   const w = inLang(companyWords, lang);
   const text = askedText(visit, 'q');
-  const { companies, isCut } = await searchCompanies(ctx, await readNetwork(ctx), text);
+  const { companies, isCut } = await searchCompanies(ctx, membersIn(await readNetwork(ctx)), text);
   const { rows, links } = paged(visit, companies, { label: w.results });
   return page(visit, {
     title: w.results,

@@ -60,6 +60,14 @@ export const nationalWords = {
     fr: (count: string) => `Entreprises sans SIREN connu, qui peuvent être comptées deux fois : ${count}.`,
     en: (count: string) => `Companies with no known SIREN, which may be counted twice: ${count}.`,
   },
+  usedBy: {
+    fr: (names: string) => `S’applique à : ${names}.`,
+    en: (names: string) => `Applies to: ${names}.`,
+  },
+  withSource: {
+    fr: (name: string, source: string) => `${name} (source : ${source})`,
+    en: (name: string, source: string) => `${name} (source: ${source})`,
+  },
   knownFor: {
     fr: (count: string) => `Organisations dont le chiffre est connu : ${count}.`,
     en: (count: string) => `Organisations with a known figure: ${count}.`,
@@ -81,6 +89,14 @@ export const nationalWords = {
     fr: (names: string) => `Absents de la carte, car leur département n’est pas connu : ${names}.`,
     en: (names: string) => `Not on the map because their département is not known: ${names}.`,
   },
+} as const;
+
+/** Under a large figure that takes the singular. */
+export const singularNames = {
+  territories: { fr: 'Territoire', en: 'Territory' },
+  companies: { fr: 'Entreprise', en: 'Company' },
+  jobs: { fr: 'Emploi', en: 'Job' },
+  champions: { fr: 'Champion', en: 'Champion' },
 } as const;
 
 export const mapWords = {
@@ -131,6 +147,8 @@ export const companyWords = {
   searchHint: { fr: 'Nom, commune ou SIREN', en: 'Name, town or SIREN' },
   search: { fr: 'Rechercher', en: 'Search' },
   results: { fr: 'Recherche dans le réseau', en: 'Search the network' },
+  inNetwork: { fr: 'Organisations du réseau national', en: 'Organisations in the national network' },
+  allResults: { fr: 'Voir tous les résultats du réseau', en: 'See all the network’s results' },
   resultCount: {
     fr: (count: number) => counted(count, 'fr', 'résultat'),
     en: (count: number) => counted(count, 'en', 'result'),
@@ -201,4 +219,8 @@ export const tableExportNames = {
   readAt: { fr: 'Dernière lecture', en: 'Last read' },
   stale: { fr: 'Pas à jour', en: 'Stale' },
   source: { fr: 'Source', en: 'Source' },
+  organisationsYear: { fr: 'Année des organisations', en: 'Year of organisations' },
+  companiesYear: { fr: 'Année des entreprises', en: 'Year of companies' },
+  championsYear: { fr: 'Année des champions', en: 'Year of champions' },
+  declaredSource: { fr: 'Source déclarée', en: 'Declared source' },
 } as const satisfies ExportNames;

@@ -9,6 +9,7 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { DayChoice, dayAsked } from '#label/parts.tsx';
 import { openingDay } from '#label/public.ts';
+import { mainOrganisation } from '#people/public.ts';
 import { outlinesCredit } from '#register/public.ts';
 import { championsPath, networkPath, ownNetworkPath, siteLink } from '../model/member.rules.ts';
 import { networkWords } from '../model/messages.ts';
@@ -131,6 +132,12 @@ function DayNotice({ visit, network: { day } }: Props): VNode | null {
   );
 }
 
+/** False on the site of an office alone. */
+async function hasOwnTerritory({ ctx, site }: Visit): Promise<boolean> {
+  const hasSection = site.sections?.some((one) => one.path === '/territoire') ?? false;
+  return hasSection && Boolean(await mainOrganisation(ctx, 'territory'));
+}
+
 /** `asked` is null when the address names a day that does not exist. */
 async function networkPage(
   visit: Visit,
@@ -179,7 +186,10 @@ async function networkPage(
             await territoryTable(visit, network, ofLabels)
           ) : (
             <div>
-              {w.none} {!ofLabels && <a href={visit.href(ownNetworkPath)}>{w.ownNetwork}</a>}
+              {w.none}{' '}
+              {!ofLabels && (await hasOwnTerritory(visit)) && (
+                <a href={visit.href(ownNetworkPath)}>{w.ownNetwork}</a>
+              )}
             </div>
           )}
         </section>

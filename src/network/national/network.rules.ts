@@ -59,8 +59,9 @@ export interface Question {
   readonly scope: 'network' | 'labels';
 }
 
-/** As on a dashboard: the latest year known for at least half as many organisations as the best of the last three. */
-function usualYear(raised: readonly Total[], latest: number): number {
+/** Of the funds raised. As on a dashboard: the latest year known for at least half as many organisations as the best of the last three. */
+export function usualYear(totals: readonly Total[], latest: number): number {
+  const raised = totals.filter((one) => one.measure === 'raised');
   const weights = [...Map.groupBy(raised, (one) => one.year ?? 0)]
     .filter(([year]) => year <= latest)
     .map(([year, totals]) => ({ year, weight: sumOf(totals.map((one) => one.known ?? 1)) }))
@@ -68,6 +69,16 @@ function usualYear(raised: readonly Total[], latest: number): number {
     .slice(0, 3);
   const best = Math.max(0, ...weights.map((one) => one.weight));
   return weights.find((one) => one.weight * 2 >= best)?.year ?? latest;
+}
+
+/** A count has no year of its own, whichever is asked for: a directory is dated by its reading, and a cohort by its own date. */
+function datedTotals(member: Member | null): Total[] {
+  const readOn = member?.readAt ? civilDay(member.readAt) : null;
+  return (member?.content?.totals ?? []).map((total) => {
+    const date = total.date ?? readOn;
+    if (total.year !== null || date === null) return total;
+    return { ...total, date, figureYears: { first: yearOf(date), last: yearOf(date) } };
+  });
 }
 
 function median(values: readonly number[]): number | null {
@@ -172,7 +183,7 @@ export function networkOf(
         member,
         label,
         departments: label?.departments.length ? label.departments : (member?.content?.departments ?? []),
-        figures: figuresFor(member?.content?.totals ?? [], years),
+        figures: figuresFor(datedTotals(member), years),
         isStale: member !== null && isStale(member, question.today),
       }),
     )
@@ -194,4 +205,9 @@ export function networkOf(
 
 export function membersIn({ territories }: Network): Member[] {
   return territories.flatMap((one) => one.member ?? []);
+}
+
+/** The sources that a spreadsheet named for the figures that are shown. */
+export function declaredSources({ figures }: Territory): string[] {
+  return [...new Set(measures.flatMap((measure) => figures[measure]?.source ?? []))];
 }

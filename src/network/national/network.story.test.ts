@@ -11,8 +11,8 @@ import {
 import { filled } from '../../../test/harness/wording.ts';
 import { onEmpty, story } from '../../../test/harness/world.ts';
 import { loadNetworkExample } from '../example/example.ts';
-import { measureNames, networkWords } from '../model/messages.ts';
-import { companyWords, comparisonWords, nationalWords } from './messages.ts';
+import { definitionTexts, measureNames, networkWords } from '../model/messages.ts';
+import { companyWords, comparisonWords, nationalWords, tableExportNames } from './messages.ts';
 
 onEmpty(
   'a company counts once, unknown is not zero, and the page, the JSON and the CSV agree',
@@ -26,7 +26,11 @@ onEmpty(
     };
     const armor = new SimulatedTerritory('Armor', [
       company('Alpha', { ...shared, jobs: { 2024: 50 } }),
-      company('Beta', { jobs: { 2025: 7 }, raised: { 2024: 900, 2025: 100_000_000 }, sectors: ['energy'] }),
+      company('Beta', {
+        jobs: { 2025: 7 },
+        raised: { 2024: 50_000_000, 2025: 100_000_000 },
+        sectors: ['energy'],
+      }),
       company('Labo', { isCompany: false, jobs: { 2023: 100 }, closedIn: 2024 }),
     ]);
     const iroise = new SimulatedTerritory(
@@ -37,11 +41,14 @@ onEmpty(
     iroise.outline.indicators.jobs.code = 'emplois-salaries';
     armor.select(['alpha', 'beta']);
     iroise.select(['alpha-ouest']);
+    armor.outline.cohorts[0].asOf = '2025-03-01';
+    iroise.outline.cohorts[0].asOf = '2023-03-01';
     armor.outline.calls = [{ slug: 'salon', title: { fr: 'Salon', en: 'Show' }, closesOn: '2026-12-01' }];
     const others = ['Léon', 'Trégor', 'Penthièvre'].map(
       (name) => new SimulatedTerritory(name, [company(name)]),
     );
     const sites = await Promise.all([armor, iroise, ...others].map((one) => startSite(() => one.files())));
+    assert.doesNotMatch((await world.visitor().get('/champions')).body, /reseau\/champions/);
     for (const { url } of sites) await order(world, 'add', url);
 
     const network = await networkJson(world);
@@ -59,7 +66,7 @@ onEmpty(
         { name: 'Léon', jobs: null, raisedCents: null, champions: null },
       ],
     });
-    assert.equal((await networkJson(world, '?annee=2024')).totals.raised.value, 900);
+    assert.equal((await networkJson(world, '?annee=2024')).totals.raised.value, 50_000_000);
     assert.equal((await world.visitor().raw('/reseau.json?annee=hier')).status, 400);
 
     const visitor = world.visitor();
@@ -80,6 +87,35 @@ onEmpty(
       csv.map((one) => [one.Territory, one.Jobs]),
       names.map((name, rank) => [name, ['40', '57'][rank] ?? '']),
     );
+
+    page.shows(
+      `${definitionTexts.headcount.en} ${nationalWords.usedBy.en('Armor')}`,
+      `${definitionTexts.local_jobs.en} ${nationalWords.usedBy.en('Iroise')}`,
+      definitionTexts.latest_cohort,
+    );
+
+    // A directory and a cohort keep their own years when another is asked for.
+    assert.partialDeepStrictEqual((await networkJson(world, '?annee=2024')).totals, {
+      companies: { figureYears: { first: 2026, last: 2026 } },
+      champions: { figureYears: { first: 2023, last: 2025 } },
+    });
+    const past = await visitor.get('/reseau?annee=2024');
+    past.shows(filled(networkWords.years, 2026, 2026), filled(networkWords.years, 2023, 2025));
+    past.row(nationalWords.territories, 'Armor').cell(measureNames.champions).is('2 (2025)');
+    const [dated] = parse(await (await visitor.raw('/en/reseau.csv?annee=2024')).text(), {
+      columns: true,
+      bom: true,
+    });
+    assert.deepEqual(
+      [dated[tableExportNames.companiesYear.en], dated[tableExportNames.championsYear.en]],
+      ['2026', '2025'],
+    );
+
+    const showcase = await visitor.follow(await visitor.get('/champions'), companyWords.champions);
+    assert.match(showcase.root.querySelectorAll('.champion-figures')[1].text, /2024–2025\s*1,5\sM/);
+    const searched = await visitor.get('/recherche?q=beta');
+    assert.equal(searched.link('Beta'), `${sites[0].url}/acteurs/beta`);
+    assert.equal(searched.link(companyWords.allResults), '/reseau?q=beta');
 
     const found = await visitor.get('/reseau?q=732+829+320');
     found.row(filled(companyWords.resultCount, 1), 'Alpha').shows('Armor', 'Iroise');

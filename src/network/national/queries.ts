@@ -5,6 +5,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { listNetwork } from '#label/public.ts';
 import { activeMembers } from '../members/queries.ts';
+import type { Member } from '../model/member.rules.ts';
 import { type Company, type CompanyRow, companiesOf, searchedWords } from './companies.rules.ts';
 import { type Listing, membersIn, type Network, networkOf, type Question } from './network.rules.ts';
 
@@ -71,12 +72,11 @@ export const resultsMax = 500;
 /** The organisations whose name, town or SIREN has all these words: names that start with them first, then champions. */
 export async function searchCompanies(
   { db }: Reader,
-  network: Network,
+  members: readonly Member[],
   text: string,
 ): Promise<{ companies: Company[]; isCut: boolean }> {
   const words = searchedWords(text);
-  if (words.length === 0) return { companies: [], isCut: false };
-  const members = membersIn(network);
+  if (words.length === 0 || members.length === 0) return { companies: [], isCut: false };
   const conditions = words.map((word) => sql`strpos(searched, ${word}) > 0`);
   const { rows } = await sql<CompanyRow>`select ${companyColumns} from network.company
     where ${sql.join(conditions, sql` and `)} and member_id = any(${members.map((one) => one.id)}::uuid[])

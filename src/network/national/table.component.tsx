@@ -11,11 +11,11 @@ import { Cited, Day, labelTones, standingName } from '#label/parts.tsx';
 import { departmentNames } from '#sirene/public.ts';
 import { sourceOf } from '../members/status.rules.ts';
 import { fullAddress, networkPath, siteLink } from '../model/member.rules.ts';
-import { measureName, measureNames, networkWords } from '../model/messages.ts';
+import { measureName, measureNames, networkWords, yearSpan } from '../model/messages.ts';
 import type { Measure } from '../model/summary.rules.ts';
 import { FigureLink } from './figure.component.tsx';
 import { nationalWords, tableExportNames } from './messages.ts';
-import type { Network, Territory } from './network.rules.ts';
+import { declaredSources, type Network, type Territory } from './network.rules.ts';
 
 export const comparisonPath = '/labels/reseau/comparaison';
 export const shownMeasures = ['companies', 'jobs', 'raised', 'champions'] as const;
@@ -38,6 +38,8 @@ export function territoryList({ lang, site }: Visit, network: Network): List<Ter
     value: (row) => value(row) ?? null,
   });
   const count = (id: Measure): DataColumn<Territory> => number(id, (row) => row.figures[id]?.value);
+  const countYear = (measure: 'organisations' | 'companies' | 'champions'): DataColumn<Territory> =>
+    number(`${measure}Year`, (row) => row.figures[measure]?.figureYears?.last);
   return {
     path: networkPath,
     title: nationalWords.territories[lang],
@@ -79,6 +81,10 @@ export function territoryList({ lang, site }: Visit, network: Network): List<Ter
       },
       text('stale', (row) => row.member && String(row.isStale)),
       text('source', ({ member }) => member && sourceOf(member)),
+      countYear('organisations'),
+      countYear('companies'),
+      countYear('champions'),
+      text('declaredSource', (row) => declaredSources(row).join(' ; ') || null),
     ],
   };
 }
@@ -155,8 +161,11 @@ function columnsOf(
     head: measureName(measure, years.raised, lang),
     num: true,
     sort: sortLink(visit, measure),
-    cell: ({ member, figures }) => (
-      <FigureLink lang={lang} url={member?.url ?? null} total={figures[measure]} />
+    cell: ({ member, figures: { [measure]: total } }) => (
+      <>
+        <FigureLink lang={lang} url={member?.url ?? null} total={total} />
+        {measure !== 'raised' && total?.figureYears && <small> ({yearSpan(total.figureYears)})</small>}
+      </>
     ),
   });
   const hasMembers = territories.some((one) => one.member);

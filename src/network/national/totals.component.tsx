@@ -3,13 +3,18 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import { definitionTexts, measureName, networkWords, valueText } from '../model/messages.ts';
-import { nationalWords } from './messages.ts';
+import type { Definition, Measure } from '../model/summary.rules.ts';
+import { nationalWords, singularNames } from './messages.ts';
 import type { Network } from './network.rules.ts';
 import { shownMeasures } from './table.component.tsx';
 
 interface Props {
   readonly lang: Lang;
   readonly network: Network;
+}
+
+function isSingular(count: number, lang: Lang): boolean {
+  return lang === 'fr' ? count < 2 : count === 1;
 }
 
 /** The large figures. Each says how many territories it covers, and whether it adds unlike years or definitions. */
@@ -19,7 +24,8 @@ export function Totals({ lang, network: { territories, totals, years } }: Props)
   return (
     <ul class="network-totals" aria-label={w.totals}>
       <li>
-        <strong>{formatNumber(territories.length, lang)}</strong> <span>{w.territories}</span>
+        <strong>{formatNumber(territories.length, lang)}</strong>{' '}
+        <span>{territories.length === 1 ? singularNames.territories[lang] : w.territories}</span>
       </li>
       {shownMeasures.map((measure) => {
         const { value, figureYears, definitions, territories: covered } = totals[measure];
@@ -34,7 +40,11 @@ export function Totals({ lang, network: { territories, totals, years } }: Props)
         return (
           <li key={measure}>
             <strong>{valueText(measure, value, lang)}</strong>{' '}
-            <span>{measureName(measure, years.raised, lang)}</span>{' '}
+            <span>
+              {measure !== 'raised' && isSingular(value, lang)
+                ? singularNames[measure][lang]
+                : measureName(measure, years.raised, lang)}
+            </span>{' '}
             <a href="#definitions">{notes.filter(Boolean).join(', ')}</a>
           </li>
         );
@@ -43,7 +53,20 @@ export function Totals({ lang, network: { territories, totals, years } }: Props)
   );
 }
 
-export function Definitions({ lang, network: { totals, years, withoutSiren } }: Props): VNode | null {
+/** It names its territories when others use another definition, or when they each have their own source. */
+function definitionText({ lang, network }: Props, measure: Measure, definition: Definition): string {
+  const w = inLang(nationalWords, lang);
+  const text = definitionTexts[definition][lang];
+  if (network.totals[measure].definitions.length === 1 && definition !== 'declared') return text;
+  const names = network.territories.flatMap(({ name, figures: { [measure]: total } }) => {
+    if (total?.definition !== definition) return [];
+    return total.source ? w.withSource(name[lang], total.source) : name[lang];
+  });
+  return `${text} ${w.usedBy(names.join(', '))}`;
+}
+
+export function Definitions({ lang, network }: Props): VNode | null {
+  const { totals, years, withoutSiren } = network;
   const w = inLang(nationalWords, lang);
   const known = shownMeasures.filter((measure) => totals[measure].value !== null);
   if (known.length === 0) return null;
@@ -53,12 +76,14 @@ export function Definitions({ lang, network: { totals, years, withoutSiren } }: 
         {known.map((measure) => {
           const { definitions, known: count } = totals[measure];
           const sentences = [
-            ...definitions.map((one) => definitionTexts[one][lang]),
+            ...definitions.map((one) => definitionText({ lang, network }, measure, one)),
             ...(count === null ? [] : [w.knownFor(formatNumber(count, lang))]),
           ];
           return (
             <Fact key={measure} term={measureName(measure, years.raised, lang)}>
-              {sentences.join(' ')}
+              {sentences.map((text) => (
+                <div key={text}>{text} </div>
+              ))}
             </Fact>
           );
         })}

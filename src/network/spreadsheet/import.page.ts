@@ -10,7 +10,9 @@ import { memberWords } from '../members/messages.ts';
 import { activeMembers } from '../members/queries.ts';
 import { membersPath, yearOf } from '../model/member.rules.ts';
 import { measureNames, networkWords, refusals, valueText } from '../model/messages.ts';
-import { type Measure, measures } from '../model/summary.rules.ts';
+import { type Measure, measures, type Total } from '../model/summary.rules.ts';
+import { membersIn, type Network, usualYear } from '../national/network.rules.ts';
+import { readNetwork } from '../national/queries.ts';
 import { importFigures, lockDeclared, storeDeclared } from './actions.ts';
 import { spreadsheetWords as words } from './messages.ts';
 import { type Declared, type PlannedRow, planFigures } from './plan.rules.ts';
@@ -54,14 +56,37 @@ const target: ImportTarget = {
   ],
 };
 
-function previewRow({ line, name, outcome, totals }: PlannedRow, lang: Lang): PreviewRow {
+function figureText({ measure, value }: Total, lang: Lang): string {
+  const text = measure === 'raised' ? formatAmount(BigInt(value), lang) : valueText(measure, value, lang);
+  return `${measureNames[measure][lang]} ${text}`;
+}
+
+/** Null unless the import makes the network's page show another year's funds raised. */
+function yearChange(network: Network, items: readonly Declared[], lang: Lang): string | null {
+  const members = membersIn(network);
+  const written = new Map(items.map((one) => [one.id, one.totals]));
+  const totals = [
+    ...members.flatMap((one) => written.get(one.id) ?? one.content?.totals ?? []),
+    ...items.flatMap((one) => (one.id === null ? one.totals : [])),
+  ];
+  const [before, after] = [network.years.raised, usualYear(totals, network.years.latest)];
+  const isShown = network.totals.raised.value !== null && totals.some((one) => one.measure === 'raised');
+  return isShown && after !== before ? words.otherYear[lang](after, before) : null;
+}
+
+function previewRow(
+  { line, name, outcome, totals, erased, erasedSources }: PlannedRow,
+  lang: Lang,
+): PreviewRow {
   const w = inLang(words, lang);
   if (typeof outcome === 'string') {
-    const figures = totals.map(({ measure, value }) => {
-      const text = measure === 'raised' ? formatAmount(BigInt(value), lang) : valueText(measure, value, lang);
-      return `${measureNames[measure][lang]} ${text}`;
-    });
-    return { line, name, outcome, detail: [totals[0]?.year ?? [], ...figures].flat().join(' · ') };
+    const parts = [
+      (totals[0] ?? erased[0])?.year,
+      ...totals.map((one) => figureText(one, lang)),
+      ...erased.map((one) => w.erased(figureText(one, lang))),
+      ...erasedSources.map((source) => w.erased(`${w.source} ${source}`)),
+    ];
+    return { line, name, outcome, detail: parts.filter(Boolean).join(' · ') };
   }
   if (outcome.code !== 'badCell') return { line, name, outcome: 'skipped', detail: w[outcome.code] };
   const column = outcome.field === 'department' ? w.department : measureNames[outcome.field][lang];
@@ -92,7 +117,12 @@ export const figuresImport: UnstoredImportSpec<{ readonly isExample: boolean }, 
       members: await activeMembers(ctx),
       thisYear: yearOf(today),
     });
-    return { items, rows: rows.map((row) => previewRow(row, file.lang)) };
+    const erased = rows.flatMap((row) => row.erased).length;
+    const notes = [
+      erased > 0 ? words.erasedCount[file.lang](erased) : null,
+      yearChange(await readNetwork(ctx), items, file.lang),
+    ].filter((one) => one !== null);
+    return { items, notes, rows: rows.map((row) => previewRow(row, file.lang)) };
   },
   write: ({ ctx }, write) => importFigures(ctx, write),
   lock: lockDeclared,

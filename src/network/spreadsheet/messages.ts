@@ -14,6 +14,22 @@ export const spreadsheetWords = {
     fr: (count: number) => `Importer les chiffres de ${counted(count, 'fr', 'territoire')}`,
     en: (count: number) => `Import figures for ${counted(count, 'en', 'territory', 'territories')}`,
   },
+  erased: {
+    fr: (figure: string) => `sera effacé : ${figure}`,
+    en: (figure: string) => `will be erased: ${figure}`,
+  },
+  erasedCount: {
+    fr: (count: number) =>
+      `Des cases vides effaceront ${counted(count, 'fr', 'chiffre publié', 'chiffres publiés')}. Pour garder un chiffre, remplissez sa case ou retirez sa colonne du fichier.`,
+    en: (count: number) =>
+      `Blank cells will erase ${counted(count, 'en', 'published figure')}. To keep a figure, fill in its cell or remove its column from the file.`,
+  },
+  otherYear: {
+    fr: (after: number, before: number) =>
+      `Après cet import, la page du réseau affichera les fonds levés de ${after}, et non plus ceux de ${before}.`,
+    en: (after: number, before: number) =>
+      `After this import, the network’s page will show the funds raised in ${after} instead of ${before}.`,
+  },
   noName: { fr: 'Le nom du territoire manque.', en: 'The territory’s name is missing.' },
   badYear: {
     fr: 'Saisissez une année passée ou en cours, par exemple 2025.',

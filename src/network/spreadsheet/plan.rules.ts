@@ -25,6 +25,10 @@ export interface PlannedRow {
   readonly name: string;
   readonly outcome: 'added' | 'updated' | 'unchanged' | RowFault;
   readonly totals: readonly Total[];
+  /** The stored figures that its blank cells remove. */
+  readonly erased: readonly Total[];
+  /** The stored sources that its figures lose, when it names none. */
+  readonly erasedSources: readonly string[];
 }
 
 interface Setting {
@@ -92,6 +96,18 @@ function fingerprint(totals: readonly Total[]): string {
   );
 }
 
+function lossesOf(
+  replaced: readonly Total[],
+  totals: readonly Total[],
+): Pick<PlannedRow, 'erased' | 'erasedSources'> {
+  const next = new Map(totals.map((one) => [one.measure, one]));
+  const unsourced = replaced.filter(({ measure }) => next.has(measure) && !next.get(measure)?.source);
+  return {
+    erased: replaced.filter(({ measure }) => !next.has(measure)),
+    erasedSources: [...new Set(unsourced.flatMap((one) => one.source ?? []))],
+  };
+}
+
 function rowFault(name: string, year: number, member: Member | undefined, setting: Setting): RowFault | null {
   if (name === '') return { code: 'noName' };
   if (!(year >= 1990 && year <= setting.thisYear)) return { code: 'badYear' };
@@ -111,13 +127,20 @@ export function planFigures(
   const items = new Map<string, Declared>();
   const rows = file.rows.map((row): PlannedRow => {
     const [name, year] = [nameOf(row), /^\d{4}$/.test(row.cell('year')) ? Number(row.cell('year')) : 0];
-    const skipped = (outcome: RowFault): PlannedRow => ({ line: row.line, name, outcome, totals: [] });
+    const skipped = (outcome: RowFault): PlannedRow => ({
+      line: row.line,
+      name,
+      outcome,
+      totals: [],
+      erased: [],
+      erasedSources: [],
+    });
     const member = members.get(nameKey(name));
     const fault = rowFault(name, year, member, setting);
     if (fault) return skipped(fault);
     if (twins.get(keyOf(row))?.length !== 1) return skipped({ code: 'repeated' });
-    const [totals, departments] = [totalsIn(row, year), departmentsIn(row.cell('department'))];
-    if (!Array.isArray(totals)) return skipped(totals);
+    const [given, departments] = [totalsIn(row, year), departmentsIn(row.cell('department'))];
+    if (!Array.isArray(given)) return skipped(given);
     if (!departments) return skipped({ code: 'badCell', field: 'department', text: row.cell('department') });
     const before = items.get(nameKey(name)) ?? {
       id: member?.id ?? null,
@@ -126,6 +149,11 @@ export function planFigures(
       totals: member?.content?.totals ?? [],
     };
     const replaced = before.totals.filter((one) => one.year === year && file.has(one.measure));
+    // Without a Source column, a figure that does not change keeps its source.
+    const totals = given.map((total) => {
+      const same = replaced.find((one) => one.measure === total.measure && one.value === total.value);
+      return same && !file.has('source') ? same : total;
+    });
     if (totals.length === 0 && replaced.length === 0) return skipped({ code: 'noFigure' });
     const after: Declared = {
       ...before,
@@ -141,6 +169,7 @@ export function planFigures(
       line: row.line,
       name,
       totals,
+      ...lossesOf(replaced, totals),
       outcome: isSame ? 'unchanged' : replaced.length > 0 ? 'updated' : 'added',
     };
   });

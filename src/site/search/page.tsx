@@ -8,7 +8,9 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { askedPage, pageLinks } from '#kit/ui/paged.tsx';
+import { networkResults } from '#network/parts.tsx';
 import { canEdit } from '../core/scope.page.ts';
+import { isRoot, siteState } from '../core/site.queries.ts';
 import { kindNames, searchPageWords } from './messages.ts';
 import {
   type Results,
@@ -82,10 +84,12 @@ async function answer(search: Search): Promise<VNode> {
   const found = (await searchSite(reader, query, only ? askedPage(visit) : 1)).filter((one) => one.total > 0);
   const shown = found.filter((one) => !only || one.kind === only);
   const elsewhere = only ? [] : await searchOtherTerritories(visit.ctx, query);
+  const inNetwork =
+    !only && isRoot(await siteState(visit.ctx), visit.ctx.territory) && (await networkResults(visit, query));
   return (
     <>
       {found.length > 0 && <KindLinks {...search} found={found} />}
-      {shown.length + elsewhere.length === 0 && (
+      {shown.length + elsewhere.length === 0 && !inNetwork && (
         <div class="empty">
           <h2>
             {only && `${kindNames[only][visit.lang]} · `}
@@ -98,6 +102,7 @@ async function answer(search: Search): Promise<VNode> {
         <ResultList key={results.kind} {...search} results={results} />
       ))}
       {elsewhere.length > 0 && <OtherTerritories {...search} territories={elsewhere} />}
+      {inNetwork}
     </>
   );
 }
