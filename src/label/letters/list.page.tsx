@@ -48,9 +48,9 @@ export const invitation = fieldForm({
     });
   },
   form: ({ lang }, slug) => ({ path: lettersPath(slug), values: { lang }, button: letterWords.invite[lang] }),
-  act: (visit, slug, { values, once }) => {
+  act: (visit, slug, { values, key }) => {
     const linkTo = (secret: string): string => letterAddress(visit, secret, values.lang);
-    return inviteLetter(visit.ctx, visit.viewer, { ...values, slug, once, linkTo });
+    return inviteLetter(visit.ctx, visit.viewer, { ...values, slug, once: key, linkTo });
   },
   refusals: letterRefusals,
   next: ({ secret }, visit, slug) =>
