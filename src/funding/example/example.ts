@@ -9,6 +9,7 @@ import { civilDay } from '#kit/dates/instant.ts';
 import { submitted } from '#kit/fields/submitted.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import { type Fault, formOf } from '#kit/http/form.ts';
+import { evaluate } from '#kit/questionnaire/evaluate.ts';
 import { mandatesInForce } from '#people/public.ts';
 import { reviewCopy } from '../agreements/signed-copy.actions.ts';
 import { settleDues } from '../applications/deadlines.actions.ts';
@@ -20,6 +21,7 @@ import { recordReturn, valueHolding } from '../awards/investment.actions.ts';
 import { fileReport } from '../awards/reports.actions.ts';
 import { reviewReport } from '../awards/review.actions.ts';
 import { publishCall } from '../calls/actions.ts';
+import { ownFieldsOf } from '../calls/own-fields.messages.ts';
 import { endowEnvelope, openEnvelope } from '../envelopes/envelope.actions.ts';
 import { addFactSheets } from '../facts/actions.ts';
 import { listFactSheets } from '../facts/queries.ts';
@@ -31,6 +33,7 @@ import { tranchesNow, waitingReport } from '../model/application-state.rules.ts'
 import { identityOf } from '../model/beneficiary.rules.ts';
 import type { Call } from '../model/call.rules.ts';
 import { accountInForce } from '../model/order.rules.ts';
+import { questionnaireOf } from '../model/questionnaire.rules.ts';
 import { copyVersion } from '../model/signed-copy.rules.ts';
 import { approveOrder, confirmPayment, prepareOrder } from '../payments/orders.actions.ts';
 
@@ -352,7 +355,7 @@ function requestOf({ rules }: Call, fields: Fields): Request {
     costCents: cents('cost'),
     askedCents: cents('asked'),
     answers: rules.checklist.map((_, rank) => text(`answer${rank}`)),
-    replies: {},
+    replies: evaluate(questionnaireOf(rules), fields, { lang: 'fr', ownFields: ownFieldsOf(rules) }).answers,
     linkedSirens: fields['linkedSirens'] ?? null,
     deMinimisCents: rules.demands.includes('de_minimis') ? cents('deMinimis') : null,
   };

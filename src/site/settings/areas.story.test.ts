@@ -58,7 +58,10 @@ onEmpty('a territory alone sees nothing of a programme, a council or an unticked
   const settings = await lead.get('/reglages');
   assert.doesNotMatch(settings.text, /programme|assemblée|payer|signer/i);
   assert.equal(settings.root.querySelectorAll('a[href*="/en-tete/"]').length, 1);
-  assert.equal(home.root.querySelectorAll('a[href*="guide="]').length, 1);
+  assert.deepEqual(
+    home.root.querySelectorAll('a[href*="guide="]').map((one) => one.getAttribute('href')),
+    ['/mon-espace?guide=territory', '/mon-espace?guide=company'],
+  );
   assert.equal((await lead.get('/mon-espace?guide=fund')).status, 404);
   const guide = (await lead.get('/mon-espace?guide=territory')).text;
   assert.match(guide, /Organiser un événement/);
