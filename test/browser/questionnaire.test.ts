@@ -44,6 +44,7 @@ const items: Record<string, string>[] = [
     labelFr: 'Budget',
     costs: 'Salaires\nMatériel',
     resources: 'Aide',
+    grantLabel: '',
     open: 'yes',
     checks: 'balanced',
   }, // 20

@@ -26,7 +26,7 @@ const secret = 'Trésorerie fragile';
 /** Adds « Effectif », with the key 13, and a budget, 14, whose lines are l15 and l16. */
 async function addsQuestions(manager: Visitor): Promise<void> {
   const editor = `${call}/questionnaire`;
-  const budget = { labelFr: 'Budget : 2027/28', costs: 'Salaires', resources: 'Aide' };
+  const budget = { labelFr: 'Budget : 2027/28', costs: 'Salaires', resources: 'Aide', grantLabel: '' };
   for (const [kind, answers] of [
     ['question', { labelFr: 'Effectif', type: 'integer', required: false }],
     ['budget', budget],
