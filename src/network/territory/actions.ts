@@ -73,12 +73,13 @@ export async function refreshOffice(ctx: Ctx, reach: Reach, office: Office): Don
 }
 
 export function leaveOffice(ctx: Ctx, territoryId: string): Done {
-  return runAction<null, Refusal>(ctx, {
+  return runAction<null, Repeated>(ctx, {
     allowed: territoryLead,
     once: null,
     work: async (tx) => {
-      await sql`delete from network.office where territory_id = ${territoryId}`.execute(tx);
-      return ok(null);
+      const { numAffectedRows } =
+        await sql`delete from network.office where territory_id = ${territoryId}`.execute(tx);
+      return numAffectedRows ? ok(null) : refuse({ field: null, code: 'ALREADY_DONE' });
     },
     events: { event: 'office.left', subject: subjectOf(territoryId) },
   });

@@ -123,7 +123,7 @@ onPeople(
     const { sirens: _, ...released } = fields;
     (await lead.post(action, released)).shows(filled(purchaseWords.notFollowed, 'Brassik Labs'));
     assert.partialDeepStrictEqual(await buyerRow(world), ownIdentity);
-    assert.equal((await founder.get('/mon-entreprise')).status, 404);
+    assert.equal((await founder.get('/mon-entreprise/equipe')).status, 404);
     assert.deepEqual((await findCohort(world.ctx, 'promo'))?.members, []);
     assert.deepEqual(await validCredentials(world), ['cohorte_promo_brassik-labs']);
     assert.equal((await visitor.raw('/attestations/cohorte_promo_brassik-labs')).status, 200);

@@ -5,6 +5,7 @@ import { globSync } from 'tinyglobby';
 import { lateWords } from '#council/convocations/late.messages.ts';
 import { sittingStates } from '#council/model/sitting-state.rules.ts';
 import { deskWords } from '#council/sittings/desk.messages.ts';
+import { signUpWords } from '#intake/sign-up/messages.ts';
 import { panelWords } from '#register/panel/messages.ts';
 import { leadOfNewTerritory, newUser, setUpWith } from '../../../test/harness/site-steps.ts';
 import { onEmpty } from '../../../test/harness/world.ts';
@@ -37,6 +38,7 @@ function composedLabels(): string[] {
     ...Object.values(sittingStates.events).map(({ fr, en }) => `${capital(fr)} | ${capital(en)}`),
     `${title.fr(1)} | ${title.en(1)}`,
     `${vote.fr(1)} | ${vote.en(1)}`.replaceAll(' 1', '…'),
+    `${signUpWords.applyFor.fr('1')} | ${signUpWords.applyFor.en('1')}`.replaceAll(' 1', '…'),
     `${panelWords.fillIn.fr(1)} | ${panelWords.fillIn.en(1)}`.replaceAll(' (1)', '…'),
   ];
 }
