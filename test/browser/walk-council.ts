@@ -146,6 +146,8 @@ export async function journalIsVerified(street: Street): Promise<void> {
     await citizen.reads(done);
   const names = await wordsOf(citizen.page.getByRole('main'));
   assert.doesNotMatch(names, /Responsable 1|Siège \d|exemple\.invalid/, 'the journal names nobody');
+  // Every sealed table is read again, which is long on a busy host.
+  citizen.page.setDefaultTimeout(120_000);
   await citizen.follows('Vérifier le journal');
   await citizen.reads(/Journal intact/);
 }
