@@ -226,6 +226,8 @@ test('the reference says otherwise: read, accept by the keyboard, take back', as
   await page.getByLabel('Raccourcis clavier').uncheck();
   await page.keyboard.press('r');
   await page.getByLabel('Raccourcis clavier').check();
+  // The letter that was typed in the field is lost, so the page asks first.
+  page.once('dialog', (dialog) => dialog.accept());
   await page.keyboard.press('r');
   await lead.reads(/Refusé\s: GRAIN/);
   await opened('Métropole');
