@@ -86,7 +86,7 @@ async function publishCall(instance: Instance): Promise<void> {
     [bold('Mode de paiement')]: 'Certificat',
   });
   const manager = await signIn(instance, instance.withoutBrowser('Manager'), emails['Gestionnaire de fonds']);
-  await task(manager, bold('Publier un appel'));
+  await task(manager, 'Publier un appel');
   await manager.submit('Publier un appel', {
     Titre: call,
     'Objet de l’appel': 'Projets des communautés',
