@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { after, afterEach, before, test } from 'node:test';
+import { after, afterEach, test } from 'node:test';
 import { closeWindows, launchChromium } from './chromium.ts';
 import { startApp } from './start-app.ts';
 import { streetOf, type Walker } from './walk.ts';
@@ -18,7 +18,7 @@ after(async () => {
 let president: Walker;
 afterEach(() => closeWindows(browser, president.page));
 
-before(async () => {
+async function openVote(): Promise<void> {
   const secretariat = await street.silently('council-secretariat');
   await secretariat.opens(`${sitting}/secretariat`);
   await secretariat.presses('Noter l’arrivée de tous les membres');
@@ -28,7 +28,8 @@ before(async () => {
   for (const act of ['Ouvrir la séance', 'Ouvrir le point 1', 'Mettre aux voix le point 1'])
     await president.presses(act);
   await president.reads('0 bulletin reçu sur 124 attendus.');
-});
+}
+await openVote();
 
 async function seated(seat: number): Promise<Walker> {
   const member = await street.silently(`council-member-${seat}`);

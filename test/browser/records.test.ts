@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { after, before, test } from 'node:test';
+import { after, test } from 'node:test';
 import type { Page } from 'playwright-core';
 import { correctionWords } from '#council/corrections/messages.ts';
 import { exampleId } from '#kit/base/ids.ts';
@@ -26,7 +26,7 @@ const base = '/conseil/seances/repetition';
 const act = '/conseil/deliberations/repetition-point-2';
 
 /** Two sittings: the first closed with settled minutes, the second open to adopt them. */
-before(async () => {
+async function playSittings(): Promise<void> {
   const world = { enter, visitor: () => visitorAt(app.url) };
   const play = await rehearsal(world);
   await play.arrive(1, 70);
@@ -53,7 +53,8 @@ before(async () => {
   const next = await rehearsal(world, 'repetition-2');
   await next.arrive(1, 63);
   await next.press('Ouvrir la séance');
-});
+}
+await playSittings();
 
 async function windowOf(mandate: string | null): Promise<Page> {
   const context = await browser.newContext({ viewport: { width: 320, height: 720 } });

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { after, before, test } from 'node:test';
+import { after, test } from 'node:test';
 import { civilDay } from '#kit/dates/instant.ts';
 import { launchChromium } from './chromium.ts';
 import { startApp } from './start-app.ts';
@@ -26,13 +26,11 @@ function moment(name: string, happens: () => Promise<void>): void {
   });
 }
 
-before(async () => {
-  hall = await openHall(street, complaints);
-});
 after(async () => {
   await browser.close();
   await app.stop();
 });
+hall = await openHall(street, complaints);
 
 moment('arrivals: the desk is warned until the code of the hall brings the quorum', async () => {
   const { president, secretariat, screen, seats } = hall;
