@@ -50,7 +50,6 @@ export const claimForm: ActScreens = actScreens<ClaimPage, ClaimRefusal['code'],
       before: (
         <>
           {moved}
-          <AccessOffer visit={visit} />
           {visit.site.mail === 'none' && <MailNotice visit={visit} forCompany />}
           {own === null && <h2>{w.noneTitle}</h2>}
           <p>{own === null ? w.none : w.own(own.domain)}</p>
