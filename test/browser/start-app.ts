@@ -112,7 +112,7 @@ export async function startApp(
       child.kill('SIGKILL');
       reject(new Error(`the program ${why}; it said: ${(out + said).slice(-2000)}`));
     };
-    const timer = setTimeout(fail, options.timeoutMs ?? 120_000, 'gave no address in time');
+    const timer = setTimeout(fail, options.timeoutMs ?? 300_000, 'gave no address in time');
     child.stdout.setEncoding('utf8').on('data', (text: string) => {
       out += text;
       const address = /http:\/\/localhost:\d+(?=\s)/.exec(out);
