@@ -139,6 +139,35 @@ test('steady typing makes few entries in the journal, and leaving saves the rest
   assert.deepEqual([(await lea.get(form)).field('description').values, dialogs.asked], [['Fin'], []]);
 });
 
+test('what is typed during a slow save waits for its own pause', async () => {
+  const page = await opens(lea, form);
+  const sent: (string | null)[] = [];
+  let release = () => {};
+  const released = new Promise<void>((resolve) => {
+    release = resolve;
+  });
+  await page.route('**/*', async (route) => {
+    if (route.request().method() === 'POST') {
+      sent.push(new URLSearchParams(route.request().postData() ?? '').get('description'));
+      await released;
+    }
+    await route.continue();
+  });
+  await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 60_000);
+  for (const text of ['Un', 'Deux']) {
+    await field(page, 'description').fill(text);
+    await page.clock.fastForward(3_000);
+  }
+  const answered = page.waitForEvent('requestfinished', (request) => request.method() === 'POST');
+  release();
+  await answered;
+  await field(page, 'description').fill('Trois');
+  await page.clock.fastForward(5_000);
+  await page.clock.resume();
+  await page.locator('.saved[data-state=saved]').waitFor();
+  assert.deepEqual(sent, ['Un', 'Trois']);
+});
+
 test('a conditional question appears without the network, and takes its file in place', async () => {
   const page = await opens(lea, form);
   await page.context().setOffline(true);

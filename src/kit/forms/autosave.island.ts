@@ -87,7 +87,15 @@ function schedule(form: HTMLFormElement): void {
 function saveIn(form: HTMLFormElement, delayMs: number): void {
   const saving = savingOf(form);
   clearTimeout(saving.timer);
-  saving.timer = window.setTimeout(() => void saveNow(form), delayMs);
+  saving.timer = window.setTimeout(() => void saveAfterPause(form), delayMs);
+}
+
+/** A pause that ends during a save starts again after it, or a slow server would get one save after the other. */
+async function saveAfterPause(form: HTMLFormElement): Promise<void> {
+  const { running } = savingOf(form);
+  if (!running) return saveNow(form);
+  await running;
+  schedule(form);
 }
 
 /** With `evenUnchanged`, a draft that does not exist yet is created. */
