@@ -60,8 +60,9 @@ export async function dispatch(route: Route, asked: Visit, parts: DispatchParts)
   });
 }
 
-function isSwitchedOff({ gate, method }: Route, { ctx, path }: Visit): boolean {
-  return !isOffered(ctx, { path }) && !(method === 'GET' && gate.kind === 'public' && outlivesArea(path));
+function isSwitchedOff({ gate, method }: Route, { ctx, path, url }: Visit): boolean {
+  if (isOffered(ctx, { path })) return false;
+  return !(method === 'GET' && gate.kind === 'public' && outlivesArea(path, url.searchParams));
 }
 
 async function refuseSwitchedOff(route: Route, visit: Visit, parts: DispatchParts): Promise<Response> {

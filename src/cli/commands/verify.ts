@@ -75,5 +75,11 @@ async function ask(settings: Settings): Promise<Verdicts> {
 
 /** Not `fetch`, which gives up after five minutes: reading every file may take longer. */
 async function readJson(url: string): Promise<unknown> {
-  return json(await new Promise<IncomingMessage>((resolve, reject) => get(url, resolve).on('error', reject)));
+  const response = await new Promise<IncomingMessage>((resolve, reject) =>
+    get(url, resolve).on('error', reject),
+  );
+  // 409 is the verdict that something was altered.
+  if (response.statusCode === 200 || response.statusCode === 409) return json(response);
+  response.destroy();
+  throw new Error(`${url}: HTTP ${response.statusCode}`);
 }

@@ -196,7 +196,9 @@ export function isRoleOffered(state: AreaState, role: Role): boolean {
 }
 
 /** Others rely on what was published: public files, the API and the check of a credential answer in every case. */
-export function outlivesArea(path: string): boolean {
+export function outlivesArea(path: string, query: URLSearchParams): boolean {
+  // `totem verify` asks a running server for this verdict.
+  if (path === '/financements/verification') return query.get('format') === 'json';
   return /\.[a-z]+$|^\/(api|attestations)(\/|$)/.test(path);
 }
 

@@ -113,6 +113,8 @@ story('areas that are switched off leave no link, and come back with their data'
     pages.map(() => 404),
   );
   assert.deepEqual(await statuses(['/conseil/deliberations.csv', '/labels.json']), [200, 200]);
+  const books = '/financements/verification';
+  assert.deepEqual(await statuses([books, `${books}?format=json`]), [404, 200]);
   assert.equal((await clerk.get('/mon-espace')).root.querySelectorAll('.shell-menu a').length, 2);
 
   await saveSettings(administrator, { [areaField('applying')]: true });
