@@ -103,7 +103,7 @@ async function drawImport(visit: Visit, one: ImportNow): Promise<Response> {
 
 async function undoSection(visit: Visit, one: ImportNow): Promise<VNode> {
   const w = inLang(importStepsWords, visit.lang);
-  const blockers = await undoBlockers(visit.ctx.db, one.id);
+  const blockers = await undoBlockers(visit.ctx.db, one.id, { withFacts: true });
   return (
     <section class="stack" aria-labelledby="undo">
       <h2 id="undo">{w.undoTitle}</h2>

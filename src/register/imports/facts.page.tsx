@@ -278,7 +278,7 @@ export const previewForm: ActScreens = actScreens({
       applied: {
         title: w.applied,
         lead: w.appliedLead(formatNumber(draft.standing, visit.lang)),
-        button: w.undo,
+        button: { label: w.undo, kind: 'danger' as const },
       },
       undone: { title: w.undone, lead: draft.fileName, closed: w.undoneLead },
     };

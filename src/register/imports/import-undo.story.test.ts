@@ -1,9 +1,12 @@
 import assert from 'node:assert/strict';
 import { sql } from 'kysely';
+import { importFacts } from '../../../test/harness/fact-steps.ts';
 import { confirmImport, judgeList, sendList, someSource } from '../../../test/harness/import-steps.ts';
+import { storedRows } from '../../../test/harness/stored.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { packedZip, workbookOf } from '../../../test/harness/workbook.ts';
 import { story, type World } from '../../../test/harness/world.ts';
+import { factImportWords } from './facts.messages.ts';
 
 const list =
   'Nom;Identifiant de la fiche;Site\nCorolle;;https://corolle.invalid\nMinalogic;minalogic;https://autre.invalid\n';
@@ -103,6 +106,27 @@ story('an import that later decisions rest on is not undone, and each is named',
   assert.match((await undo(lead, first)).text, /Annulé le/);
   const twice = await lead.post(`${first.path}/annulation`, { once: 'une-autre-cle-encore' });
   assert.match(twice.text, /il est déjà annulé/);
+});
+
+story('the page offers no undo while a later import of facts is about its companies', async (world) => {
+  const lead = await team(world);
+  const companies = await confirmImport(lead, await judgeList(lead, list));
+  const facts = await importFacts(lead, 'Nom;Effectif 2023\nCorolle;40\n');
+  const undoForms = async () =>
+    (await lead.get(companies.path)).root.querySelectorAll('form[action$="/annulation"]').length;
+  assert.equal(await undoForms(), 0);
+  await lead.submit(await lead.get(facts.path), factImportWords.undo.fr);
+  assert.equal(await undoForms(), 1);
+});
+
+story('after an undo, a company that the list names twice is created once', async (world) => {
+  const lead = await team(world);
+  const twice = 'Nom;Type\nCorolle;PME\nCorolle;PME\n';
+  await undo(lead, await confirmImport(lead, await judgeList(lead, twice)));
+  const again = await confirmImport(lead, await judgeList(lead, twice));
+  const rows = await storedRows(world, 'register.import_row', { import_id: again.path.split('/').at(-1) });
+  assert.deepEqual(rows.map((row) => row.outcome).sort(), ['created', 'unchanged']);
+  assert.equal((await world.visitor().get('/acteurs/corolle')).status, 200);
 });
 
 story(

@@ -150,7 +150,9 @@ export async function matchRows(
   for (const batch of inRowBatches(list.rows, (row) => row.exportEdits?.cells ?? row.cells)) {
     const contacts = await directory.contactsOf(batch);
     for await (const row of withPauses(batch)) {
-      const one = matchRow(row, { list, terms, index, contacts, isLast: met.length >= list.firstNote });
+      const found = matchRow(row, { list, terms, index, contacts, isLast: met.length >= list.firstNote });
+      // Only the first row about a withdrawn actor brings it back.
+      const one: Met = back.has(found.actor ?? '') ? { ...found, creates: 'no' } : found;
       met.add([one, row.links]);
       const { actor, creates } = one;
       if (actor === null) continue;

@@ -329,8 +329,13 @@ const blockersMax = 30;
  * What keeps an import from being undone: a value of it that the team chose to show; values that something else brought to an actor
  * it created; a link of such an actor; a merge decided since on what it brought to either profile; a legal unit that a person said it
  * is. One line an actor and reason, the first ones only. A unit that the rule linked by itself keeps nothing: it goes with the import.
+ * `withFacts` adds later imports of facts about an actor it created. Only the page asks for that: a released post ignores them.
  */
-export async function undoBlockers(db: ReadDb, importId: string): Promise<UndoBlocker[]> {
+export async function undoBlockers(
+  db: ReadDb,
+  importId: string,
+  { withFacts = false }: { readonly withFacts?: boolean } = {},
+): Promise<UndoBlocker[]> {
   // Values, figures and links are not joined to `created`: just after an import, PostgreSQL expects few rows on both sides, and would
   // compare each with each.
   const { rows } = await sql<UndoBlocker>`
@@ -355,6 +360,13 @@ export async function undoBlockers(db: ReadDb, importId: string): Promise<UndoBl
       from register.standing_figure as f join register.actor as a on a.id = f.actor_id
       left join register.import as i on i.id = f.import_id
       where f.import_id is distinct from ${importId}::uuid and (select true
+        from (select import_id, outcome from register.import_row where actor_id = f.actor_id offset 0) as r
+        where r.import_id = ${importId}::uuid and r.outcome = 'created' limit 1)
+    union all
+    select distinct 'LATER_IMPORT', a.slug, a.name, i.number::text
+      from register.standing_company_fact as f join register.actor as a on a.id = f.actor_id
+      join register.import as i on i.id = f.import_id
+      where ${withFacts}::boolean and i.id <> ${importId}::uuid and (select true
         from (select import_id, outcome from register.import_row where actor_id = f.actor_id offset 0) as r
         where r.import_id = ${importId}::uuid and r.outcome = 'created' limit 1)
     union all
