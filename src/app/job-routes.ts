@@ -27,11 +27,18 @@ const slowPages = [
   '/territoire/rapports/:year',
 ];
 
+/** A document may read as much as a page, and then waits for its turn to be drawn. */
+const documentPath = /\.(?:pdf|docx)$/;
+
+function maySlowDown({ method, path }: Route): boolean {
+  return method === 'GET' && (slowPages.includes(path) || documentPath.test(path));
+}
+
 export function withJobs(routes: readonly Route[]): Route[] {
   return routes.map((route) => {
     if (route.method === 'GET' && /^\/connexion(?:\/|$)/.test(route.path))
       return { ...route, tellsToWait: true };
-    if (route.method === 'GET' && slowPages.includes(route.path)) return { ...route, job: 'when slow' };
+    if (maySlowDown(route)) return { ...route, job: 'when slow' };
     return jobPaths[route.method].test(route.path) ? { ...route, job: true } : route;
   });
 }

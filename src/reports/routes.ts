@@ -24,7 +24,7 @@ export const reportRoutes: readonly Route[] = [
   at('GET', teamPath, team, showTeamReports),
   ...form(`${teamPath}/nouveau`, team, reportForm),
   at('GET', report, team, showPreview),
-  at('POST', report, team, postPublication),
+  at('POST', report, team, postPublication, { job: true }),
   ...form(`${report}/modifier`, team, reportForm),
   ...form(`${report}/suppression`, team, deletionForm),
   ...form(`${report}/retrait`, team, withdrawalForm),

@@ -4,6 +4,7 @@ import { createApp } from '#app/app.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { importRefusals, importStepsWords } from '#register/imports/steps.messages.ts';
 import { tableWords } from '#register/table/messages.ts';
+import { editWords as reportEditWords } from '#reports/editing/messages.ts';
 import { addActors } from '../../../bench/many-actors.ts';
 import { confirmImport, judgeList, sendOwnFile, settled } from '../../../test/harness/import-steps.ts';
 import { storedRows } from '../../../test/harness/stored.ts';
@@ -246,6 +247,18 @@ onPeople('the workspace shows a progress page while it waits for the directory',
   const path = await site.leave(lead, '/mon-espace').finally(release);
   await site.ended();
   assert.equal((await lead.navigate(path)).withStatus(200).path, '/mon-espace');
+});
+
+onPeople('a slow document shows a progress page, which then gives the file', async (world) => {
+  const site = slowSite(world);
+  const lead = await site.enter('territory-lead');
+  await lead.submit(await lead.get('/territoire/rapports/nouveau'), reportEditWords.save.fr, {
+    Année: '2025',
+  });
+  const release = await holdStatements(world);
+  const path = await site.leave(lead, '/territoire/rapports/2025/rapport.docx').finally(release);
+  await site.ended();
+  assert.equal((await lead.download(`${path.split('?')[0]}?fichier=1`)).toString('latin1', 0, 2), 'PK');
 });
 
 onPeople('the sign-in page says to wait while an import’s statement holds the database', async (world) => {
