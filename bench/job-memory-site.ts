@@ -154,11 +154,13 @@ function watchChildren({ pid }: Program, signal: AbortSignal): { peak: number } 
   const seen = { peak: 0 };
   const parents = new Map<string, string | undefined>();
   const isChild = (other: string): boolean => {
-    if (!parents.has(other)) parents.set(other, /PPid:\s*(\d+)/.exec(statusOf(other))?.[1]);
+    if (!parents.has(other)) parents.set(other, /PPid:\s*(\d+)/.exec(procFile(other, 'status'))?.[1]);
     return parents.get(other) === String(pid);
   };
+  // Until a child runs its own command, the pages that it shows are its parent's.
+  const hasStarted = (child: string): boolean => procFile(child, 'cmdline') !== procFile(pid, 'cmdline');
   const timer = setInterval(() => {
-    const children = readdirSync('/proc').filter(isChild);
+    const children = readdirSync('/proc').filter(isChild).filter(hasStarted);
     if (children.length === 0) return;
     const held = children.reduce((sum, child) => sum + megabytes(child, 'RssAnon'), megabytes(pid, 'VmRSS'));
     seen.peak = Math.max(seen.peak, held);
@@ -168,16 +170,16 @@ function watchChildren({ pid }: Program, signal: AbortSignal): { peak: number } 
 }
 
 /** Empty once the process has ended. */
-function statusOf(pid: Program['pid'] | string): string {
+function procFile(pid: Program['pid'] | string, name: 'status' | 'cmdline'): string {
   try {
-    return readFileSync(`/proc/${pid}/status`, 'utf8');
+    return readFileSync(`/proc/${pid}/${name}`, 'utf8');
   } catch {
     return '';
   }
 }
 
 function megabytes(pid: Program['pid'] | string, field: 'VmRSS' | 'RssAnon'): number {
-  const kibibytes = new RegExp(`${field}:\\s*(\\d+)`).exec(statusOf(pid))?.[1] ?? 0;
+  const kibibytes = new RegExp(`${field}:\\s*(\\d+)`).exec(procFile(pid, 'status'))?.[1] ?? 0;
   return (Number(kibibytes) * 1024) / 1e6;
 }
 
