@@ -155,7 +155,7 @@ function factJobs(pages: Pages, count: number): MeasuredJob[] {
       run: async ({ lead }) => {
         const done = await press(lead, pageOf(pages, 'facts'), factImportWords.apply);
         pages.set('facts', done);
-        return () => void done.form(factImportWords.undo);
+        return () => void done.form(importStepsWords.undo);
       },
     },
     {
@@ -237,7 +237,7 @@ function undoJobs(pages: Pages, companies: number, facts: number): MeasuredJob[]
       size: sized(facts, 'facts'),
       needs: ['facts-writing'],
       run: async ({ lead }) => {
-        await press(lead, pageOf(pages, 'facts'), factImportWords.undo);
+        await press(lead, pageOf(pages, 'facts'), importStepsWords.undo);
         return () => assertFacts(lead, 0);
       },
     },

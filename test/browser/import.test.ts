@@ -86,6 +86,7 @@ test('without scripts, a list is sent, checked, written, and undone', async () =
   await page.getByText('Sources et provenance').click();
   await walker.reads('901 979 211');
   await page.goto(address);
+  await page.getByText('Annuler cet import', { exact: true }).click();
   await walker.presses('Annuler tout l’import');
   await walker.reads(/^Annulé le/);
   const gone = await page.goto(`${app.url}/acteurs/corolle-fictif`);

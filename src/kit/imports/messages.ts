@@ -315,7 +315,8 @@ export const storedImportWords = {
     fr: (count: number) => `Import terminé : ${counted(count, 'fr', 'ligne importée', 'lignes importées')}.`,
     en: (count: number) => `Import finished: ${counted(count, 'en', 'row')} imported.`,
   },
-  undo: { fr: 'Annuler l’import', en: 'Undo the import' },
+  undoTitle: { fr: 'Annuler cet import', en: 'Undo this import' },
+  undo: { fr: 'Annuler tout l’import', en: 'Undo the whole import' },
   wasUndone: { fr: 'Cet import a été annulé.', en: 'This import was undone.' },
   wasAbandoned: {
     fr: 'Cet import a été abandonné. Rien n’a été ajouté.',

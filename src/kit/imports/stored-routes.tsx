@@ -93,6 +93,7 @@ class StoredImportPages<Place, Source, Item, Event> {
       ...common,
       form: ({ lang }, open) => ({
         path: `${this.#path(open)}/annulation`,
+        folded: storedImportWords.undoTitle[lang],
         intro: spec.undoHint[lang],
         button: { label: storedImportWords.undo[lang], kind: 'danger' },
       }),

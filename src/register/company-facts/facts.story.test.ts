@@ -121,7 +121,7 @@ Inconnue;2023;1;;;
     assert.doesNotMatch((await lead.get(overview)).text, /Doublons à vérifier/);
 
     await importFacts(lead, 'Nom;Effectif 2023\nAlpha;40\n', { confidential: 'yes' });
-    assert.match((await lead.submit(stored, 'Annuler cet import')).text, /Import annulé/);
+    assert.match((await lead.submit(stored, 'Annuler tout l’import')).text, /Import annulé/);
     assert.match(await publicText(world), /Aucune donnée/);
     assert.match((await lead.get('/acteurs/alpha/faits/gestion')).text, /Effectif 40 Ancien Confidentiel/);
   },

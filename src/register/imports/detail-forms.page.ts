@@ -182,6 +182,8 @@ export const undoForm = declareForm({
   form: ({ lang }, { id }) => ({
     path: `${importsPath}/${id}/annulation`,
     hidden: progressField,
+    folded: importStepsWords.undoTitle[lang],
+    intro: importStepsWords.undoLead[lang],
     button: { label: importStepsWords.undo[lang], kind: 'danger' },
   }),
   act: async (visit, one, { once }) => {

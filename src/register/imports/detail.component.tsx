@@ -1,4 +1,3 @@
-import type { VNode } from 'preact';
 import { Mark } from '#evidence/parts.tsx';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatBytes, formatNumber } from '#kit/base/numbers.ts';
@@ -7,9 +6,7 @@ import { choiceWords } from '#kit/imports/messages.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
 import { Fingerprint } from '#kit/ui/fingerprint.tsx';
-import { Notice } from '#kit/ui/notice.tsx';
 import { formatSiret } from '#sirene/public.ts';
-import { ActorLink } from '../core/actor-link.component.tsx';
 import { datePhrase } from '../core/date-phrase.rules.ts';
 import { relationTypes } from '../core/vocabulary.rules.ts';
 import { siteWords } from '../links/messages.ts';
@@ -18,10 +15,10 @@ import { type DifferenceKind, type Outcome, outcomes } from '../model/import-pla
 import { SourceLine } from '../sources/citation.component.tsx';
 import { importWords } from '../sources/messages.ts';
 import { summaryWords } from './changes/summary.messages.ts';
-import type { ImportNow, ImportRow, UndoBlocker } from './queries.ts';
+import type { ImportNow, ImportRow } from './queries.ts';
 import { ChangeList, RemarkList } from './remarks.component.tsx';
 import { differenceCounts, linkKindNames, outcomeNames, rowSourceWords } from './rows.messages.ts';
-import { importRefusals, importStepsWords } from './steps.messages.ts';
+import { importStepsWords } from './steps.messages.ts';
 
 /** Where the list comes from, and which file it was. */
 export function ImportSource({ visit, one }: { visit: Visit; one: ImportNow }) {
@@ -232,28 +229,5 @@ function RowName({
     <a href={visit.href(`/acteurs/${row.slug}`)}>
       <bdi>{name}</bdi>
     </a>
-  );
-}
-
-/** The later decisions that keep an import from being undone. */
-export function UndoBlockers({ visit, blockers }: { visit: Visit; blockers: readonly UndoBlocker[] }): VNode {
-  const w = inLang(importStepsWords, visit.lang);
-  const i = inLang(importWords, visit.lang);
-  const others = (blockers[0]?.total ?? 0) - blockers.length;
-  return (
-    <Notice kind="warning" text={importRefusals.DECISIONS_REST_ON_IT[visit.lang]}>
-      <ul>
-        {blockers.map(({ code, slug, name, number }) => (
-          <li key={`${code} ${slug} ${number}`}>
-            <ActorLink visit={visit} actor={{ slug, name }} />
-            {visit.lang === 'fr' ? ' : ' : ': '}
-            {w[code]}
-            {code === 'LATER_IMPORT' && number === null && ` (${w.archiveFirst})`}
-            {number !== null && ` (${i.number(number)})`}
-          </li>
-        ))}
-        {others > 0 && <li>… {others}</li>}
-      </ul>
-    </Notice>
   );
 }

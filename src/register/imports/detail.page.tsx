@@ -23,14 +23,7 @@ import { Changes, Dropped, doubtfulCodes, Left } from './changes/summary.compone
 import { summaryWords } from './changes/summary.messages.ts';
 import { countRemarks, firstRemarkedRows, type RemarkCount } from './changes/summary.queries.ts';
 import { draftChoices } from './choices.queries.ts';
-import {
-  ChangeCounts,
-  ImportRows,
-  ImportSource,
-  OutcomeLinks,
-  rowsTitle,
-  UndoBlockers,
-} from './detail.component.tsx';
+import { ChangeCounts, ImportRows, ImportSource, OutcomeLinks, rowsTitle } from './detail.component.tsx';
 import {
   abandonForm,
   confirmForm,
@@ -51,10 +44,10 @@ import {
   lineRanges,
   listImportRows,
   listRemarkedRows,
-  undoBlockers,
 } from './queries.ts';
 import { remarkText } from './remarks.component.tsx';
 import { importRefusals, importStepsWords } from './steps.messages.ts';
+import { undoSection } from './undo/section.page.tsx';
 import { ListPublication } from './visibility/publication.component.tsx';
 import { readPublication } from './visibility/published.queries.ts';
 
@@ -99,22 +92,6 @@ async function drawImport(visit: Visit, one: ImportNow): Promise<Response> {
       </>
     ),
   });
-}
-
-async function undoSection(visit: Visit, one: ImportNow): Promise<VNode> {
-  const w = inLang(importStepsWords, visit.lang);
-  const blockers = await undoBlockers(visit.ctx.db, one.id, { withFacts: true });
-  return (
-    <section class="stack" aria-labelledby="undo">
-      <h2 id="undo">{w.undoTitle}</h2>
-      <p>{w.undoLead}</p>
-      {blockers.length > 0 ? (
-        <UndoBlockers visit={visit} blockers={blockers} />
-      ) : (
-        <undoForm.Form visit={visit} thing={one} />
-      )}
-    </section>
-  );
 }
 
 function Confirmation({ visit, judged, preview }: { visit: Visit; judged: Judged; preview: Preview }): VNode {

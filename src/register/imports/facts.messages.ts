@@ -43,10 +43,8 @@ export const factImportWords = {
   },
   applied: { fr: 'Import enregistré', en: 'Import saved' },
   appliedLead: {
-    fr: (count: string) =>
-      `Données ajoutées par cet import et non retirées depuis : ${count}. Si vous annulez l’import, elles seront retirées.`,
-    en: (count: string) =>
-      `Entries added by this import and not withdrawn since: ${count}. If you undo the import, they will be withdrawn.`,
+    fr: (count: string) => `Données ajoutées par cet import et non retirées depuis : ${count}.`,
+    en: (count: string) => `Entries added by this import and not withdrawn since: ${count}.`,
   },
   undone: { fr: 'Import annulé', en: 'Import undone' },
   undoneLead: {
@@ -55,7 +53,10 @@ export const factImportWords = {
   },
   draft: { fr: 'À confirmer', en: 'To confirm' },
   apply: { fr: 'Importer ces données', en: 'Import these entries' },
-  undo: { fr: 'Annuler cet import', en: 'Undo this import' },
+  undoLead: {
+    fr: 'Toutes les données ajoutées par cet import seront retirées.',
+    en: 'All the entries that this import added will be withdrawn.',
+  },
   nothing: { fr: 'Ce fichier ne contient aucune donnée nouvelle.', en: 'This file contains nothing new.' },
   imports: {
     fr: 'Imports précédents de levées de fonds et chiffres',
@@ -64,8 +65,8 @@ export const factImportWords = {
   facts: { fr: 'Données trouvées dans le fichier', en: 'Entries found in the file' },
   faults: { fr: 'Erreurs', en: 'Errors' },
   faultsNote: {
-    fr: 'Ces données ne seront pas importées. Corrigez le fichier et importez-le à nouveau : ce qui est déjà enregistré sera ignoré.',
-    en: 'These entries will not be imported. Correct the file and import it again: anything already saved will be skipped.',
+    fr: 'Ces données ne sont pas importées. Corrigez le fichier et importez-le à nouveau : ce qui est déjà enregistré sera ignoré.',
+    en: 'These entries are not imported. Correct the file and import it again: anything already saved will be skipped.',
   },
   line: { fr: 'Ligne', en: 'Line' },
   cell: { fr: 'Cellule', en: 'Cell' },

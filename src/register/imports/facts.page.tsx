@@ -25,7 +25,7 @@ import { codesOf } from '../core/vocabulary.rules.ts';
 import { factKinds, factTypes } from '../figure-data/fact.rules.ts';
 import { fullSource } from '../figures/forms.rules.ts';
 import { markQuestion, sourceGiven, sourceQuestions } from '../figures/source-form.page.ts';
-import { importFaultWords } from '../sources/messages.ts';
+import { importFaultWords, importWords } from '../sources/messages.ts';
 import { listedSources } from '../sources/queries.ts';
 import { importProgressPage, jobOnImport, takeImportTurn } from './batches/job.page.ts';
 import { faultsOf } from './choice-faults.messages.ts';
@@ -174,6 +174,12 @@ function Preview({ visit, draft }: { visit: Visit; draft: PlannedImport }): VNod
   const f = inLang(factWords, lang);
   const { plan, leftOut } = draft;
   const facts = plan?.facts ?? [];
+  const lineColumn = {
+    head: w.line,
+    cell: ({ line }: { readonly line: number }): VNode => (
+      <span class="nowrap">{`${w.line} ${formatNumber(line, lang)}`}</span>
+    ),
+  };
   const value = ({ content }: PlannedFact): VNode => (
     <div>
       <FactValue fact={content} lang={lang} />
@@ -192,7 +198,7 @@ function Preview({ visit, draft }: { visit: Visit; draft: PlannedImport }): VNod
         note={w.faultsNote}
         rows={leftOut.errors}
         columns={[
-          { head: w.line, cell: (one) => one.line },
+          lineColumn,
           { head: f.company, cell: (one) => one.company },
           { head: w.cell, cell: (one) => [one.column, one.text].filter(Boolean).join(' — '), text: true },
           { head: w.cause, cell: (one) => rowFaultWords[one.code][lang], text: true },
@@ -207,7 +213,7 @@ function Preview({ visit, draft }: { visit: Visit; draft: PlannedImport }): VNod
         note={w.notCompletedNote}
         rows={leftOut.notCompleted}
         columns={[
-          { head: w.line, cell: (one) => one.line },
+          lineColumn,
           { head: f.company, cell: (one) => one.company },
           { head: w.cell, cell: (one) => [one.column, one.text].filter(Boolean).join(' — '), text: true },
         ]}
@@ -225,7 +231,7 @@ function Preview({ visit, draft }: { visit: Visit; draft: PlannedImport }): VNod
             caption={w.facts}
             rows={facts}
             columns={[
-              { head: w.line, cell: (one) => one.line },
+              lineColumn,
               { head: f.company, cell: (one) => one.actor.name },
               { head: f.fact, cell: (one) => typeText(one.content, lang) },
               { head: f.date, cell: (one) => formatPartialDate(one.content.date, lang) },
@@ -267,6 +273,7 @@ export const previewForm: ActScreens = actScreens({
   },
   page: (visit, draft) => {
     const w = inLang(factImportWords, visit.lang);
+    const steps = inLang(importStepsWords, visit.lang);
     const isEmpty = ![...(draft.plan?.counts.keys() ?? [])].some(isStored);
     const texts = {
       draft: {
@@ -278,11 +285,12 @@ export const previewForm: ActScreens = actScreens({
       applied: {
         title: w.applied,
         lead: w.appliedLead(formatNumber(draft.standing, visit.lang)),
-        button: { label: w.undo, kind: 'danger' as const },
+        folded: steps.undoTitle,
+        intro: w.undoLead,
+        button: { label: steps.undo, kind: 'danger' as const },
       },
-      undone: { title: w.undone, lead: draft.fileName, closed: w.undoneLead },
+      undone: { title: w.undone, closed: w.undoneLead },
     };
-    const steps = inLang(importStepsWords, visit.lang);
     const failure = draft.state === 'applied' ? steps.undoFailed : steps.failed();
     const content = (
       <>
@@ -293,7 +301,9 @@ export const previewForm: ActScreens = actScreens({
     );
     return {
       ...texts[draft.state],
-      kicker: draft.fileName,
+      kicker: draft.upload
+        ? `${importWords.number[visit.lang](draft.upload.number)} · ${draft.fileName}`
+        : draft.fileName,
       notice: jobOnImport(visit)?.state === 'failed' && { kind: 'error', role: 'status', text: failure },
       crumbs: importCrumbs(visit),
       // Inside the form, whose button then stays in sight.

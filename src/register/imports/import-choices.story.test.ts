@@ -110,7 +110,7 @@ onPeople(
       (await lead.get('/acteurs/orvalys/faits/gestion')).text,
       /2024 850 000 USD.*chiffres-2024\.csv/,
     );
-    await lead.submit(stored, 'Annuler cet import');
+    await lead.submit(stored, 'Annuler tout l’import');
     assert.equal((await published(lead, '/acteurs/faits-entreprises.csv')).length, 2);
     assert.match(
       (await lead.get('/acteurs/imports')).text,

@@ -6,7 +6,7 @@ import { storedRows } from '../../../test/harness/stored.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { packedZip, workbookOf } from '../../../test/harness/workbook.ts';
 import { story, type World } from '../../../test/harness/world.ts';
-import { factImportWords } from './facts.messages.ts';
+import { importStepsWords } from './steps.messages.ts';
 
 const list =
   'Nom;Identifiant de la fiche;Site\nCorolle;;https://corolle.invalid\nMinalogic;minalogic;https://autre.invalid\n';
@@ -74,6 +74,10 @@ story(
   },
 );
 
+function laterWork(page: SeenPage) {
+  return page.root.querySelectorAll('[aria-labelledby="undo"] li a').map((link) => link.getAttribute('href'));
+}
+
 story('an import that later decisions rest on is not undone, and each is named', async (world) => {
   world.at('2026-11-24T09:00:00Z');
   const lead = await team(world);
@@ -90,10 +94,7 @@ story('an import that later decisions rest on is not undone, and each is named',
   await lead.post(form.action, { ...form.fields, value });
 
   const page = await lead.get(first.path);
-  assert.match(
-    page.text,
-    /Annulez-les d’abord\..*Corolle : une autre source a complété cette organisation depuis \(Import n° \d+\)/,
-  );
+  assert.deepEqual(laterWork(page), [second.path, '/acteurs/minalogic']);
   assert.match(page.text, /Minalogic : l’équipe a choisi d’afficher une valeur issue de cet import/);
   const forced = await lead.post(`${first.path}/annulation`, { once: 'une-cle-de-forcage' });
   assert.equal(forced.status, 422);
@@ -111,11 +112,16 @@ story('an import that later decisions rest on is not undone, and each is named',
 story('the page offers no undo while a later import of facts is about its companies', async (world) => {
   const lead = await team(world);
   const companies = await confirmImport(lead, await judgeList(lead, list));
-  const facts = await importFacts(lead, 'Nom;Effectif 2023\nCorolle;40\n');
+  const facts = await importFacts(lead, 'Nom;Effectif 2023;Effectif 2024\nCorolle;40;42\nMinalogic;5;6\n');
   const undoForms = async () =>
-    (await lead.get(companies.path)).root.querySelectorAll('form[action$="/annulation"]').length;
+    (await lead.get(companies.path)).root.querySelectorAll('details:not([open]) form[action$="/annulation"]')
+      .length;
   assert.equal(await undoForms(), 0);
-  await lead.submit(await lead.get(facts.path), factImportWords.undo.fr);
+  const blocked = await lead.get(companies.path);
+  const [link = '', ...others] = laterWork(blocked);
+  assert.deepEqual([link.split('/').at(-1), others], [facts.path.split('/').at(-1), []]);
+  assert.ok(blocked.root.text.includes(importStepsWords.laterImport.fr(1)), 'Minalogic was there before');
+  await lead.submit(await lead.navigate(link), importStepsWords.undo.fr);
   assert.equal(await undoForms(), 1);
 });
 

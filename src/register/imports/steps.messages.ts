@@ -1,3 +1,6 @@
+import { counted } from '#kit/base/grammar.ts';
+import { storedImportWords } from '#kit/imports/messages.ts';
+
 /** What is said where columns are chosen, where the difference is read, and after it was written. */
 export const importStepsWords = {
   storedAs: { fr: (value: string) => `, soit ${value}`, en: (value: string) => `, stored as ${value}` },
@@ -81,6 +84,14 @@ export const importStepsWords = {
     fr: 'si l’organisation a été modifiée à la main, archivez-la d’abord',
     en: 'if the organisation was edited by hand, archive it first',
   },
+  laterImport: {
+    fr: (count: number) => `il a complété depuis ${counted(count, 'fr', 'organisation')} de cette liste`,
+    en: (count: number) => `it has since added to ${counted(count, 'en', 'organisation')} from this list`,
+  },
+  moreChanges: {
+    fr: (count: number) => `et ${counted(count, 'fr', 'autre modification', 'autres modifications')}`,
+    en: (count: number) => `and ${counted(count, 'en', 'other change')}`,
+  },
   LATER_IMPORT: {
     fr: 'une autre source a complété cette organisation depuis',
     en: 'another source has since updated this organisation',
@@ -98,12 +109,12 @@ export const importStepsWords = {
     en: 'this organisation has a link to another',
   },
 
-  undoTitle: { fr: 'Annuler cet import', en: 'Undo this import' },
+  undoTitle: storedImportWords.undoTitle,
   undoLead: {
     fr: 'Les valeurs importées et les organisations créées sont retirées de l’annuaire. Ces organisations portent alors la mention « retirée ». L’historique est conservé.',
     en: 'The imported values and the new organisations are removed from the directory. These organisations are then marked as “withdrawn”. The history is kept.',
   },
-  undo: { fr: 'Annuler tout l’import', en: 'Undo the whole import' },
+  undo: storedImportWords.undo,
   appliedNotice: { fr: (day: string) => `Importé le ${day}.`, en: (day: string) => `Imported on ${day}.` },
   undoneNotice: {
     fr: (day: string) => `Annulé le ${day}. Son contenu reste consultable ci-dessous.`,

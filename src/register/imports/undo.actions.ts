@@ -21,7 +21,8 @@ import { forgetPlan } from './batches/kept-plan.actions.ts';
 import { batchLimits } from './batches/limits.rules.ts';
 import { undoImportedContacts } from './changes/contacts.actions.ts';
 import { undoOwn } from './own.actions.ts';
-import { holdImport, type ImportNow, linksOfImport, undoBlockers } from './queries.ts';
+import { holdImport, type ImportNow, linksOfImport } from './queries.ts';
+import { undoBlockers } from './undo/blockers.queries.ts';
 import { discardFile } from './upload.actions.ts';
 
 export type UndoRefusal = Repeated | 'NOT_APPLIED' | 'DECISIONS_REST_ON_IT';
@@ -57,7 +58,7 @@ export async function undoImport(
       const held = found(await holdImport(tx, acting.organisationId, given.id));
       if (!mayImport(held.state, 'undo') || held.holdsFacts) return refuse('NOT_APPLIED');
       reportProgress(ctx, 'undoing');
-      if ((await undoBlockers(tx, held.id)).length > 0) return refuse('DECISIONS_REST_ON_IT');
+      if (await undoBlockers(tx, held.id)) return refuse('DECISIONS_REST_ON_IT');
       const undone = await takeBack(ctx, await openWriter(tx, { ctx, viewer }), held, { acting, at });
       await markUndone(tx, held.id, acting.id, at);
       return ok(undone);

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { sql } from 'kysely';
 import { record } from '#journal/record.ts';
 import { verifyRecords } from '#journal/verification.queries.ts';
+import { formatNumber } from '#kit/base/numbers.ts';
 import { ok } from '#kit/base/result.ts';
 import { importFacts, sendFacts } from '../../../../test/harness/fact-steps.ts';
 import { confirmImport, judgeList } from '../../../../test/harness/import-steps.ts';
@@ -18,6 +19,7 @@ import { publicFigureRows } from '../../figure-data/cache.queries.ts';
 import { allReports } from '../../figure-data/fact.rules.ts';
 import { factImportWords as words } from '../facts.messages.ts';
 import { factsImportPath } from '../layout.page.tsx';
+import { importStepsWords } from '../steps.messages.ts';
 
 const names = ['Alpha', 'Bravo', 'Delta'];
 
@@ -48,7 +50,7 @@ onPeople(
       .rows(words.facts)
       .at(-1)
       ?.cell(words.line)
-      .is(String(length + 1));
+      .is(`${words.line.fr} ${formatNumber(length + 1, 'fr')}`);
     assert.equal(last.rows(words.facts).length, (length * 4) % 50);
 
     const done = await lead.send(preview.form(words.apply), {});
@@ -61,7 +63,7 @@ onPeople(
 
     await confirmImport(lead, await judgeList(lead, 'Nom\nOmega'));
     (await lead.get(done.path)).row(words.faults, 'Omega');
-    await lead.send(done.form(words.undo), {});
+    await lead.send(done.form(importStepsWords.undo), {});
     assert.equal(await count(world, 'standing_company_fact'), 0);
     assert.deepEqual((await verifyRecords(world.ctx)).faults, []);
   },
@@ -109,9 +111,9 @@ onPeople(
       250_000n,
     );
     assert.equal(await count(world, 'standing_company_fact'), 3);
-    await lead.send(done.form(words.undo), {});
+    await lead.send(done.form(importStepsWords.undo), {});
     assert.equal(await count(world, 'standing_company_fact'), 1);
-    await lead.send(first.form(words.undo), {});
+    await lead.send(first.form(importStepsWords.undo), {});
     assert.equal(await count(world, 'standing_company_fact'), 0);
   },
 );

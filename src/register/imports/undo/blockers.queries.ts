@@ -1,0 +1,102 @@
+// The later work that must be undone before an import of organisations can be.
+import { sql } from 'kysely';
+import type { ReadDb } from '#kit/db/database.ts';
+
+export interface LaterImport {
+  readonly id: string;
+  readonly number: string;
+  /** Only its own team can open an import. */
+  readonly isOwn: boolean;
+  /** How many of the first import's new actors it added to. */
+  readonly actorCount: number;
+}
+
+export interface BlockedActor {
+  readonly code: 'VALUE_CHOSEN' | 'LATER_IMPORT' | 'RELATION_ADDED' | 'MERGED' | 'UNIT_LINKED';
+  readonly slug: string;
+  readonly name: string;
+}
+
+export interface UndoBlockers {
+  /** The newest first, which is the order to undo them in. */
+  readonly imports: readonly LaterImport[];
+  /** The first ones, once for each reason. */
+  readonly actors: readonly BlockedActor[];
+  readonly moreActors: number;
+}
+
+const actorsMax = 30;
+
+/**
+ * What keeps an import from being undone, or null: a value of it that the team chose to show; values that something else brought to
+ * an actor it created; a link of such an actor; a later merge of a profile that it added to; a legal unit that a person matched.
+ * A unit that was matched automatically is undone with the import.
+ * `withFacts` adds later imports of facts about an actor it created. Only the page asks for that: a released post ignores them.
+ */
+export async function undoBlockers(
+  db: ReadDb,
+  importId: string,
+  { withFacts = false }: { readonly withFacts?: boolean } = {},
+): Promise<UndoBlockers | null> {
+  // Values, figures and links are not joined to `created`: just after an import, PostgreSQL expects few rows on both sides, and would
+  // compare each with each.
+  const { rows } = await sql<UndoBlockers>`
+    with created as (
+      select distinct actor_id from register.import_row
+      where import_id = ${importId}::uuid and outcome = 'created' and actor_id is not null
+    ), blocker as (
+    select distinct 'VALUE_CHOSEN' as code, a.slug, a.name, null::uuid as import_id
+      from register.standing_choice as c
+      join register.field_value as v on v.id = c.value_id and v.import_id = ${importId}::uuid
+      join register.actor as a on a.id = c.actor_id
+    union all
+    select distinct 'LATER_IMPORT', a.slug, a.name, v.import_id
+      from register.standing_value as v join register.actor as a on a.id = v.actor_id
+      where v.actor_id = any(array(select actor_id from created)) and v.import_id is distinct from ${importId}::uuid
+        and (v.import_id is not null or a.archive_reason is null)
+        and not exists (select from register.unit_decision as d where d.value_id = v.id)
+    union all
+    select distinct 'LATER_IMPORT', a.slug, a.name, f.import_id
+      from register.standing_figure as f join register.actor as a on a.id = f.actor_id
+      where f.import_id is distinct from ${importId}::uuid and (select true
+        from (select import_id, outcome from register.import_row where actor_id = f.actor_id offset 0) as r
+        where r.import_id = ${importId}::uuid and r.outcome = 'created' limit 1)
+    union all
+    select distinct 'LATER_IMPORT', a.slug, a.name, i.id
+      from register.standing_company_fact as f join register.actor as a on a.id = f.actor_id
+      join register.import as i on i.id = f.import_id
+      where ${withFacts}::boolean and i.id <> ${importId}::uuid and (select true
+        from (select import_id, outcome from register.import_row where actor_id = f.actor_id offset 0) as r
+        where r.import_id = ${importId}::uuid and r.outcome = 'created' limit 1)
+    union all
+    select 'RELATION_ADDED', slug, name, null from register.actor where id = any(array(
+      select unnest(array[from_id, to_id]) from register.standing_relation where import_id is distinct from ${importId}::uuid
+      intersect select actor_id from created))
+    union all
+    select distinct 'MERGED', a.slug, a.name, null::uuid
+      from register.import as i
+      join register.merge as m on m.at >= i.applied_at
+        and not exists (select from register.merge_undo as u where u.merge_id = m.id)
+      join register.actor as a on a.id = m.absorbed_id
+      where i.id = ${importId}::uuid and exists (select from register.field_value as v
+        where v.import_id = i.id and v.actor_id in (m.absorbed_id, m.survivor_id))
+    union all
+    select distinct 'UNIT_LINKED', a.slug, a.name, null::uuid
+      from created join register.unit_link as l on l.actor_id = created.actor_id and l.method in ('candidate', 'typed', 'online')
+      join register.actor as a on a.id = created.actor_id
+    ), by_actor as (
+      select distinct code, slug, name from blocker where import_id is null
+    ), by_import as (
+      select i.id, i.number::text as number, b.actors as "actorCount",
+        i.organisation_id = (select organisation_id from register.import where id = ${importId}::uuid) as "isOwn"
+      from (select import_id, count(distinct slug)::int as actors from blocker group by 1) as b
+      join register.import as i on i.id = b.import_id
+    )
+    select
+      (select coalesce(json_agg(one order by number::bigint desc), '[]') from by_import as one) as imports,
+      (select coalesce(json_agg(one order by code, name), '[]')
+        from (select * from by_actor order by code, name limit ${actorsMax}) as one) as actors,
+      (select greatest(count(*) - ${actorsMax}, 0)::int from by_actor) as "moreActors"`.execute(db);
+  const [blockers] = rows;
+  return blockers && blockers.imports.length + blockers.actors.length > 0 ? blockers : null;
+}
