@@ -179,11 +179,11 @@ export const confirmForm = declareForm({
 
 export const undoForm = declareForm({
   load: ownImport,
-  form: ({ lang }, { id }) => ({
+  form: ({ lang }, { id, judged }) => ({
     path: `${importsPath}/${id}/annulation`,
     hidden: progressField,
     folded: importStepsWords.undoTitle[lang],
-    intro: importStepsWords.undoLead[lang],
+    intro: importStepsWords.undoLead[lang](judged?.counts.created ?? 0),
     button: { label: importStepsWords.undo[lang], kind: 'danger' },
   }),
   act: async (visit, one, { once }) => {

@@ -299,6 +299,14 @@ export const previewForm: ActScreens = actScreens({
         <Preview visit={visit} draft={draft} />
       </>
     );
+    const draftButtons = draft.upload?.state === 'draft' && (
+      <div class="row">
+        <a class="button" data-kind="secondary" href={visit.href(`${importsPath}/${draft.id}/colonnes`)}>
+          {importStepsWords.changeColumns[visit.lang]}
+        </a>
+        <abandonForm.Form visit={visit} thing={draft.upload} />
+      </div>
+    );
     return {
       ...texts[draft.state],
       kicker: draft.upload
@@ -309,21 +317,14 @@ export const previewForm: ActScreens = actScreens({
       // Inside the form, whose button then stays in sight.
       ...(draft.state === 'draft' && !isEmpty
         ? { intro: content, data: { import: 'preview' } }
-        : { before: content }),
+        : { before: draft.state !== 'undone' && content }),
       questions: [],
       hidden: {
         ...progressField,
         act: draft.state === 'draft' ? 'apply' : 'undo',
         difference: draft.upload?.judged?.difference ?? '',
       },
-      after: draft.upload?.state === 'draft' && (
-        <div class="row">
-          <a class="button" data-kind="secondary" href={visit.href(`${importsPath}/${draft.id}/colonnes`)}>
-            {importStepsWords.changeColumns[visit.lang]}
-          </a>
-          <abandonForm.Form visit={visit} thing={draft.upload} />
-        </div>
-      ),
+      after: draft.state === 'undone' ? content : draftButtons,
     };
   },
   act: async ({ ctx, viewer }, { id }, { form }) => {

@@ -123,6 +123,7 @@ story('the page offers no undo while a later import of facts is about its compan
   assert.ok(blocked.root.text.includes(importStepsWords.laterImport.fr(1)), 'Minalogic was there before');
   await lead.submit(await lead.navigate(link), importStepsWords.undo.fr);
   assert.equal(await undoForms(), 1);
+  assert.ok((await lead.get(companies.path)).root.text.includes(importStepsWords.undoLead.fr(1)));
 });
 
 story('after an undo, a company that the list names twice is created once', async (world) => {

@@ -85,8 +85,8 @@ export const importStepsWords = {
     en: 'if the organisation was edited by hand, archive it first',
   },
   laterImport: {
-    fr: (count: number) => `il a complété depuis ${counted(count, 'fr', 'organisation')} de cette liste`,
-    en: (count: number) => `it has since added to ${counted(count, 'en', 'organisation')} from this list`,
+    fr: (count: number) => `il a ajouté des données à ${counted(count, 'fr', 'organisation')} de cette liste`,
+    en: (count: number) => `it added data to ${counted(count, 'en', 'organisation')} from this list`,
   },
   moreChanges: {
     fr: (count: number) => `et ${counted(count, 'fr', 'autre modification', 'autres modifications')}`,
@@ -111,8 +111,14 @@ export const importStepsWords = {
 
   undoTitle: storedImportWords.undoTitle,
   undoLead: {
-    fr: 'Les valeurs importées et les organisations créées sont retirées de l’annuaire. Ces organisations portent alors la mention « retirée ». L’historique est conservé.',
-    en: 'The imported values and the new organisations are removed from the directory. These organisations are then marked as “withdrawn”. The history is kept.',
+    fr: (created: number) =>
+      created === 0
+        ? 'Les valeurs importées seront retirées. Les organisations restent dans l’annuaire, et l’historique est conservé.'
+        : `Cela retire de l’annuaire les valeurs importées et ${counted(created, 'fr', 'organisation créée', 'organisations créées')} par cet import. L’historique est conservé.`,
+    en: (created: number) =>
+      created === 0
+        ? 'The imported values will be removed. The organisations stay in the directory, and the history is kept.'
+        : `This removes the imported values and the ${counted(created, 'en', 'new organisation')} from the directory. The history is kept.`,
   },
   undo: storedImportWords.undo,
   appliedNotice: { fr: (day: string) => `Importé le ${day}.`, en: (day: string) => `Imported on ${day}.` },

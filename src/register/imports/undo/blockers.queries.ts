@@ -5,8 +5,8 @@ import type { ReadDb } from '#kit/db/database.ts';
 export interface LaterImport {
   readonly id: string;
   readonly number: string;
-  /** Only its own team can open an import. */
-  readonly isOwn: boolean;
+  /** Null for another team's import, which this one cannot open. */
+  readonly fileName: string | null;
   /** How many of the first import's new actors it added to. */
   readonly actorCount: number;
 }
@@ -88,7 +88,8 @@ export async function undoBlockers(
       select distinct code, slug, name from blocker where import_id is null
     ), by_import as (
       select i.id, i.number::text as number, b.actors as "actorCount",
-        i.organisation_id = (select organisation_id from register.import where id = ${importId}::uuid) as "isOwn"
+        case when i.organisation_id = (select organisation_id from register.import where id = ${importId}::uuid)
+          then i.file_name end as "fileName"
       from (select import_id, count(distinct slug)::int as actors from blocker group by 1) as b
       join register.import as i on i.id = b.import_id
     )

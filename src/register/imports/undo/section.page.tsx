@@ -29,11 +29,17 @@ function LaterWork({ visit, blockers }: { visit: Visit; blockers: UndoBlockers }
   return (
     <Notice kind="warning" text={importRefusals.DECISIONS_REST_ON_IT[lang]}>
       <ul>
-        {blockers.imports.map(({ id, number, isOwn, actorCount }) => {
+        {blockers.imports.map(({ id, number, fileName, actorCount }) => {
           const title = importWords.number[lang](number);
           return (
             <li key={id}>
-              {isOwn ? <a href={visit.href(`${importsPath}/${id}`)}>{title}</a> : title}
+              {fileName === null ? (
+                title
+              ) : (
+                <a href={visit.href(`${importsPath}/${id}`)}>
+                  {title} (<bdi>{fileName}</bdi>)
+                </a>
+              )}
               {colon}
               {w.laterImport(actorCount)}
             </li>
