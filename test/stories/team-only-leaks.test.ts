@@ -56,7 +56,13 @@ const aimed = [
 
 /** These also tell that the journal grew, or show the mail that was sent. */
 const showsJournal = /^\/(journal|api\/(v1\/)?journal|boite-locale|financements\/(verification|rapport))/;
-const named = /zqprospect|\b7.?919\b/i;
+/** Its name or its figure. A random id can hold the same digits between two hyphens. */
+const named = /zqprospect|(?<!-[\da-f]{4}-)\b7.?919\b/i;
+
+function mention(said: string): string {
+  const at = said.search(named);
+  return said.slice(Math.max(0, at - 60), at + 60);
+}
 
 async function readAll(read: Reading, who: string, paths: readonly string[]): Promise<Map<string, string>> {
   const answers = new Map<string, string>();
@@ -111,7 +117,7 @@ story(
     const unnamed = aimed.filter((path) => !/zqpro/i.test(path));
     for (const who of outsiders) {
       for (const [path, said] of await readAll(read, who, [...closed, ...unnamed]))
-        if (named.test(said)) leaks.push(`${who} ${path}`);
+        if (named.test(said)) leaks.push(`${who} ${path}: ${mention(said)}`);
       assert.match((await read.ask(who, logo)).said, /^404/);
       assert.doesNotMatch((await read.ask(who, '/acteurs/suggestions?q=zqpro')).said, named);
     }
