@@ -39,6 +39,7 @@ export async function readFacts(
 export interface WholePlan {
   readonly facts: readonly PlannedFact[];
   readonly faults: readonly FactFileFault[];
+  readonly linesWithoutValue: readonly number[];
 }
 
 interface Register {
@@ -66,5 +67,9 @@ export async function wholePlan(
     }),
   };
   const { facts, leftOut } = await planFacts(draft, register, today, batchSize ? { batchSize } : {});
-  return { facts: [...facts], faults: [...leftOut].sort((a, b) => a.line - b.line) };
+  return {
+    facts: [...facts],
+    faults: [...leftOut].sort((a, b) => a.line - b.line),
+    linesWithoutValue: [...leftOut.linesWithoutValue],
+  };
 }

@@ -57,6 +57,8 @@ export type PlannedFact = FileFact & Decision;
 export class LeftOut {
   readonly errors = new CompactList<FactFileFault>();
   readonly notCompleted = new CompactList<FactFileFault>();
+  /** The lines that give neither a fact nor a fault. Known only while the file is read. */
+  readonly linesWithoutValue = new Set<number>();
 
   add(fault: FactFileFault): void {
     (fault.code === 'NOT_COMPLETED' ? this.notCompleted : this.errors).add(fault);
@@ -305,8 +307,13 @@ export async function readFileFacts(
   const leftOut = new LeftOut();
   const tableFaults = draft.table.faults[Symbol.iterator]();
   let next = tableFaults.next();
+  // A line whose cells hold lists comes as several rows, one after the other.
+  let lastReportedLine = 0;
   const addTableFaults = (lastLine: number): void => {
-    for (; !next.done && next.value.line <= lastLine; next = tableFaults.next()) leftOut.add(next.value);
+    for (; !next.done && next.value.line <= lastLine; next = tableFaults.next()) {
+      leftOut.add(next.value);
+      lastReportedLine = next.value.line;
+    }
   };
   let done = 0;
   for await (const row of withPauses(rows)) {
@@ -314,6 +321,9 @@ export async function readFileFacts(
     addTableFaults(row.line);
     for (const fault of faults) leftOut.add(fault);
     for (const fact of facts) keep(fact);
+    if (facts.length + faults.length > 0) lastReportedLine = row.line;
+    if (lastReportedLine === row.line) leftOut.linesWithoutValue.delete(row.line);
+    else leftOut.linesWithoutValue.add(row.line);
     done += 1;
     advance(done / rows.length);
   }

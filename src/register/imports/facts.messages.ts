@@ -72,6 +72,7 @@ export const factImportWords = {
   cell: { fr: 'Cellule', en: 'Cell' },
   cause: { fr: 'Cause', en: 'Cause' },
   outcome: { fr: 'Résultat', en: 'Result' },
+  withoutValue: { fr: 'Lignes sans valeur, ignorées', en: 'Rows with no value, skipped' },
   setAside: { fr: 'Lignes ignorées (totaux ou notes)', en: 'Rows skipped (totals or notes)' },
   otherSheets: { fr: 'Feuilles ignorées', en: 'Sheets skipped' },
 } as const;

@@ -143,6 +143,7 @@ function Counts({ lang, plan, table }: { lang: Lang; plan: FactsPlan; table: Fac
   );
   const leftOut = [
     [w.notCompleted, plan.leftOut.notCompleted.length],
+    [w.withoutValue, plan.leftOut.linesWithoutValue.size],
     [w.faults, plan.leftOut.errors.length],
   ] as const;
   const names = { ...factTypes, ...factKinds };

@@ -87,3 +87,13 @@ test('a batch holds no more than its size, unless one item does', () => {
     [[2, 3], [1], [9], [4, 1]],
   );
 });
+
+test('a line with no value is counted, unless it has an error', async () => {
+  const file = ['Entreprise;Effectif 2024;Effectif 2025', 'Alpha;;12', 'Bravo;;', 'Unknown;;', 'Delta;;'];
+  const { table } = await readFacts(file.join('\n'));
+  const plan = await wholePlan({ table, source, confidential: false }, { index }, today);
+  assert.deepEqual(
+    [plan.facts.map(({ line }) => line), plan.faults.map(({ line }) => line), plan.linesWithoutValue],
+    [[2], [4], [3, 5]],
+  );
+});
