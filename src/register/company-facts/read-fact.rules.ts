@@ -25,6 +25,7 @@ import {
   measures,
   type Party,
 } from '../figure-data/fact.rules.ts';
+import { readHeadcount } from '../figures/read-headcount.rules.ts';
 import { readNumber } from '../figures/read-number.rules.ts';
 import { type FactField, type FactKey, factFields } from './fields.rules.ts';
 
@@ -188,7 +189,7 @@ function readCount(type: FactType, text: string, { mark }: Conventions, fail: Fa
   const isShare = measures[type] === 'share';
   // People come in whole numbers, so « 1,200 » is not ambiguous.
   const bare = isShare ? text.replace(/ ?%$/, '') : text.replace(/^([1-9]\d{0,2})[.,](\d{3})$/, '$1$2');
-  const read = readNumber(bare, 'number', isShare ? 2 : 0, mark);
+  const read = isShare ? readNumber(bare, 'number', 2, mark) : readHeadcount(bare, 0, mark);
   if (read.ok && read.value.is === 'words') return fail('value', 'VALUE_NOT_EXACT');
   const number = read.ok && read.value.is === 'number' ? Number(read.value.number) : Number.NaN;
   if (Number.isInteger(number) && number >= 0 && number <= (isShare ? 10_000 : 10_000_000)) return number;

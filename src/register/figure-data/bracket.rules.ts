@@ -8,31 +8,68 @@ export interface Bracket {
   readonly high: number;
 }
 
-const count = String.raw`(\d{1,3}(?:[ .,]\d{3}){1,2}|\d{1,9})`;
-const people = '(?: (?:salari[ée]e?s?|employ[ée]e?s?|emplois?|personnes?|pers\\.?|people|staff|etp|fte))?';
-const orMore = ' (?:et|ou|or|and) (?:plus|more|over|\\+)';
+const count = String.raw`(\d{1,3}(?:[ .,'’]\d{3}){1,2}|\d{1,3} ?k|\d{1,9})`;
+const peopleNouns = [
+  'salari[ée]e?',
+  'employ[ée]e?',
+  'emploi',
+  'collaborat(?:eur|rice|or)',
+  'personne',
+  'person',
+  'pers\\.?',
+  'sal\\.?',
+  'people',
+  'staff',
+  'worker',
+  'job',
+  'etp',
+  'fte',
+];
+const people = `(?: ?(?:${peopleNouns.join('|')})(?:s|\\(s\\)|[·.]e[·.]?s)?)?`;
+const orMore = ' (?:et|ou|or|and|&) ?(?:plus|more|over|above|\\+)';
+const orFewer = ' (?:et|ou|or|and) (?:moins|less|fewer|under)';
 
 const patterns: readonly (readonly [string, (first: number, second: number) => Bracket])[] = [
   [
-    `(?:(?:de|entre|from|between) )?${count} ?(?:[-–—]|à|a|to|et|and|ou|or) ?${count}`,
+    `(?:(?:de|entre|from|between) )?${count} ?(?:[-‐‑–—−]|à|a|to|et|and|ou|or) ?${count}`,
     (low, high) => ({ low, high }),
   ],
   [`${count} ?\\+`, (low) => ({ low, high: Infinity })],
+  [`${count}${people}${orFewer}`, (high) => ({ low: 0, high })],
   [`${count}${people}${orMore}`, (low) => ({ low, high: Infinity })],
-  [`(?:≥|>=|au moins|at least) ?${count}`, (low) => ({ low, high: Infinity })],
-  [`(?:>|\\+ ?de|plus de|over|more than) ?${count}`, (under) => ({ low: under + 1, high: Infinity })],
+  [`(?:\\+|≥|>=|au moins|[àa] partir de|at least) ?${count}`, (low) => ({ low, high: Infinity })],
+  [
+    `(?:>|\\+ ?de|plus de|sup[ée]rieur [àa]|over|above|more than) ?${count}`,
+    (under) => ({ low: under + 1, high: Infinity }),
+  ],
   [`(?:≤|<=|au plus|jusqu[’']à|up to|at most) ?${count}`, (high) => ({ low: 0, high })],
-  [`(?:<|- ?de|moins de|under|(?:less|fewer) than) ?${count}`, (over) => ({ low: 0, high: over - 1 })],
+  [
+    `(?:<|-|- ?de|moins de|inf[ée]rieur [àa]|under|below|(?:less|fewer) than) ?${count}`,
+    (over) => ({ low: 0, high: over - 1 }),
+  ],
 ];
 
 const readers = patterns.map(([pattern, make]) => [new RegExp(`^${pattern}${people}$`, 'i'), make] as const);
 
+const trailingPeople = new RegExp(`(?<=\\d)${people}$`, 'i');
+
+/** « 12 » of « 12 salariés ». */
+export function withoutPeopleNoun(text: string): string {
+  return text.replace(/\s/g, ' ').replace(trailingPeople, '');
+}
+
+function countOf(text: string): number {
+  return Number(text.replace(/\D/g, '')) * (/k$/i.test(text) ? 1000 : 1);
+}
+
+/** Null for an exact number, and for any other text. A size's name may come first: « PME (10 à 249 salariés) ». */
 export function readBracket(text: string): Bracket | null {
-  const words = tidyValue(text.slice(0, 100)).replace(/\s/g, ' ');
+  if (/^\d*$/.test(text)) return null;
+  const words = tidyValue(text.slice(0, 100))
+    .replace(/\s/g, ' ')
+    .replace(/^[\p{L} -]*(?:\((.+)\)|: ?(.+))$/u, '$1$2');
   for (const [pattern, make] of readers) {
-    const [first, second = 0] = (pattern.exec(words)?.slice(1) ?? []).map((one) =>
-      Number(one.replace(/\D/g, '')),
-    );
+    const [first, second = 0] = (pattern.exec(words)?.slice(1) ?? []).map(countOf);
     if (first === undefined) continue;
     const bracket = make(first, second);
     return bracket.low <= bracket.high ? bracket : null;

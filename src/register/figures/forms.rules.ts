@@ -2,6 +2,7 @@ import { ok, type Result } from '#kit/base/result.ts';
 import { isPartialDate } from '#kit/dates/partial-date.ts';
 import { plainText } from '../core/plain-text.rules.ts';
 import { codesOf } from '../core/vocabulary.rules.ts';
+import { readBracket } from '../figure-data/bracket.rules.ts';
 import type { FigureContent } from '../model/figure.rules.ts';
 import {
   type FigureKind,
@@ -14,6 +15,8 @@ import {
   yearOf,
 } from '../model/indicator.rules.ts';
 import type { GivenSource } from '../sources/rules.ts';
+import type { TypedIndicator } from './built-in.rules.ts';
+import { readHeadcount } from './read-headcount.rules.ts';
 import { type NumberFault, readNumber } from './read-number.rules.ts';
 
 /** A source as the forms of figures give it: one that the register names already, by its slug, or a new one. */
@@ -104,7 +107,7 @@ export function readFigure(
   if (!period) faults.push({ field: 'period', code: 'PERIOD_INVALID' });
   else if (yearOf(given.period) > yearOf(today)) faults.push({ field: 'period', code: 'PERIOD_TO_COME' });
   if (given.note.length > 500) faults.push({ field: 'note', code: 'NOTE_TOO_LONG' });
-  const content = contentGiven(given, indicator?.measure ?? 'number', faults);
+  const content = contentGiven(given, indicator ?? { measure: 'number' }, faults);
   if (faults.length > 0 || indicator === undefined || content === null)
     return { ok: false, refusals: faults };
   return ok({ indicator, period: given.period, content, note: given.note === '' ? null : given.note });
@@ -112,7 +115,7 @@ export function readFigure(
 
 function contentGiven(
   given: GivenFigure,
-  measure: Indicator['measure'],
+  { measure, type }: Pick<Indicator, 'measure'> & Partial<Pick<TypedIndicator, 'type'>>,
   faults: FigureFault[],
 ): FigureContent | null {
   const { value, words, reason } = given;
@@ -121,7 +124,8 @@ function contentGiven(
   if (filled > 1) faults.push({ field: 'value', code: 'SAYS_TWO_THINGS' });
   if (words.length > 200) faults.push({ field: 'words', code: 'WORDS_TOO_LONG' });
   if (value !== '') {
-    const read = readNumber(value, measure);
+    const read = type === 'headcount' ? readHeadcount(value) : readNumber(value, measure);
+    if (type === 'headcount' && read.ok && read.value.is === 'words' && readBracket(value)) return read.value;
     if (!read.ok) faults.push(...read.refusals.map((code) => ({ field: 'value' as const, code })));
     else if (read.value.is === 'words') faults.push({ field: 'value', code: 'VALUE_IN_WORDS' });
     else if (read.value.is === 'blank') faults.push({ field: 'value', code: 'NUMBER_UNREAD' });

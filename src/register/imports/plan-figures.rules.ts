@@ -1,10 +1,13 @@
 import { decimalEuros } from '#kit/base/money.ts';
+import type { Result } from '#kit/base/result.ts';
 import { cleanCell } from '#kit/fields/cells.ts';
 import { notCalculated } from '#kit/tables/sheet.ts';
+import { readBracket } from '../figure-data/bracket.rules.ts';
 import type { ActorFigures, Figure } from '../figure-data/figures.rules.ts';
 import { byShownRule } from '../figure-data/shown.rules.ts';
 import { indicatorOfYear, type TypedIndicator } from '../figures/built-in.rules.ts';
-import { type NumberFault, readNumber } from '../figures/read-number.rules.ts';
+import { readHeadcount } from '../figures/read-headcount.rules.ts';
+import { type NumberFault, type ReadNumber, readNumber } from '../figures/read-number.rules.ts';
 import { sourceKey as keyOfSource } from '../model/actor-fields.rules.ts';
 import {
   type FigureColumn,
@@ -74,11 +77,7 @@ export function withFigures(
     for (const { figure, index, heading, indicator } of held) {
       if (row.cells[index] === notCalculated) continue;
       const { text } = cleanCell(row.cells[index] ?? '');
-      const read = readNumber(
-        indicator.unit.fr.includes('%') ? text.replace(/ ?%$/, '') : text,
-        indicator.measure,
-        figure.power,
-      );
+      const read = readCell(text, indicator, figure.power);
       const said = `${heading} : ${text}`.slice(0, 120);
       if (!read.ok) remarks.push({ code: remarkOf(read.refusals), text: said });
       if (!read.ok || read.value.is === 'blank') continue;
@@ -131,6 +130,15 @@ export function withFigures(
   });
 }
 
+function readCell(text: string, indicator: TypedIndicator, power: number): Result<ReadNumber, NumberFault> {
+  if (indicator.type === 'headcount') return readHeadcount(text, power);
+  return readNumber(
+    indicator.unit.fr.includes('%') ? text.replace(/ ?%$/, '') : text,
+    indicator.measure,
+    power,
+  );
+}
+
 function plannedFigure(
   { id, measure, kind }: TypedIndicator,
   period: string,
@@ -154,7 +162,7 @@ function figuresOfYear(
 }
 
 function wordsRemark({ type }: TypedIndicator, text: string): RowRemark {
-  return { code: type === 'headcount' ? 'HEADCOUNT_BRACKET' : 'FIGURE_IN_WORDS', text };
+  return { code: type === 'headcount' && readBracket(text) ? 'HEADCOUNT_BRACKET' : 'FIGURE_IN_WORDS', text };
 }
 
 interface FigureCell {
@@ -186,6 +194,8 @@ function effectOn(
 ): RowRemark['code'] {
   if (sameFigure(shown.content, content)) return 'FIGURE_CONFIRMS';
   if (content.is === 'words' && storedOf(shown.content)) return 'FIGURE_BESIDE';
+  // An exact headcount or turnover comes before words, whatever their sources.
+  if (type !== null && storedOf(content) && !storedOf(shown.content)) return 'FIGURE_ADDED';
   // Between two headcounts or turnovers that are as reliable, the public one is shown.
   if (type !== null && mark === shown.mark && confidential !== shown.confidential && storedOf(shown.content))
     return confidential ? 'FIGURE_BESIDE' : 'FIGURE_ADDED';

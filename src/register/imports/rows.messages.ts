@@ -318,8 +318,8 @@ export const remarkWords: Readonly<Record<RowCode, Said>> = {
     en: 'not an exact number: saved as text, not counted in totals',
   },
   HEADCOUNT_BRACKET: {
-    fr: 'ce n’est pas un nombre précis : hors des totaux ; il est visible sur la page publique et, pour les trois dernières années, dans le tableau et dans son export sous « Tranche d’effectif »',
-    en: 'not an exact number: not counted in totals; it is shown on the public page and, for the last three years, in the table and in its export under “Headcount bracket”',
+    fr: 'tranche d’effectif : faute de nombre exact, son minimum compte dans « au moins … emplois »',
+    en: 'headcount bracket: without an exact number, its lower end counts in “at least … jobs”',
   },
   FIGURE_AMBIGUOUS: {
     fr: 'séparateur ambigu, valeur ignorée : écrivez 1234 ou 1,2340',

@@ -6,7 +6,7 @@ import { tidyValue } from '#kit/base/text.ts';
 import type { CellValue } from '#kit/fields/field.ts';
 import { tableField } from '../fields/describe.rules.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
-import { readBracket } from '../figure-data/bracket.rules.ts';
+import { readBracket, withoutPeopleNoun } from '../figure-data/bracket.rules.ts';
 
 /** The same bracket has one value however it was written. Open ones, and other words, stay as they are. */
 export function headcountValue(words: string): string {
@@ -98,8 +98,9 @@ export function exactHeadcountField(year: number): Field {
   return {
     ...field,
     parse: (text) => {
+      if (readBracket(text)) return refuse(exactFault);
       // People are whole: « 1,200 » and « 1.200 » are twelve hundred.
-      const read = field.parse(text, { decimalMark: text.includes(',') ? '.' : ',' });
+      const read = field.parse(withoutPeopleNoun(text), { decimalMark: text.includes(',') ? '.' : ',' });
       return read.ok && /^\d{0,9}$/.test(String(read.value ?? '')) ? read : refuse(exactFault);
     },
   };

@@ -103,7 +103,6 @@ const warningCodes: readonly RowCode[] = [
   'STAYS_PUBLIC',
   'VERSION_MISSING',
   'FIGURE_IN_WORDS',
-  'HEADCOUNT_BRACKET',
 ];
 
 function isDropped(code: RowCode): boolean {
