@@ -22,6 +22,8 @@ export const fileOwners: readonly (readonly [table: string, key: string, hash: s
   ['people.letterhead', 'seq', `content ->> 'logo'`],
   ['reports.edition', 'id', 'pdf_fr_sha256'],
   ['reports.edition', 'id', 'pdf_en_sha256'],
+  ['reports.edition', 'id', 'docx_fr_sha256'],
+  ['reports.edition', 'id', 'docx_en_sha256'],
   ['reports.edition', 'id', reportPhotos],
   ['reports.draft', `territory_id, ', ', year`, reportPhotos],
   ['site.page_image', 'id', 'sha256'],

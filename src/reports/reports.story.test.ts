@@ -16,6 +16,7 @@ import {
   reportCard,
   reportHeadlines,
 } from '../../test/harness/report-steps.ts';
+import { storedRow } from '../../test/harness/stored.ts';
 import { answerSurvey, createSurvey, downloadLinks } from '../../test/harness/survey-steps.ts';
 import { territoryLead } from '../../test/harness/territories.ts';
 import type { Visitor } from '../../test/harness/visitor.ts';
@@ -73,7 +74,8 @@ onPeople('a report is published, frozen, compared with, corrected and withdrawn'
   (await lead.send(refused.form(publishWords.confirm))).shows(w.done.fr.publication);
   assert.equal(await hasLink(), true);
   const pdf = await checksum(reader, '/rapports-annuels/2025/rapport.pdf');
-  await checksum(reader, '/rapports-annuels/2025/rapport.docx');
+  const docx = await checksum(reader, '/rapports-annuels/2025/rapport.docx');
+  assert.partialDeepStrictEqual(await storedRow(world, 'reports.edition', {}), { docx_fr_sha256: docx });
 
   await importFacts(lead, 'Nom;Effectif 2025\nDelta;100\n');
   assert.match(reportCard(await reader.get('/rapports-annuels/2025'), 'Emplois'), /^Emplois 35 /);
@@ -113,6 +115,7 @@ onPeople('a report is published, frozen, compared with, corrected and withdrawn'
   first.shows(readingWords.replaced);
   assert.match(reportCard(first, 'Emplois'), /^Emplois 35 /);
   assert.equal(await checksum(reader, '/rapports-annuels/2025/rapport.pdf?edition=1'), pdf);
+  assert.equal(await checksum(reader, '/rapports-annuels/2025/rapport.docx?edition=1'), docx);
 
   const neighbour = await territoryLead(world, 'Armor', 'lead@armor.invalid');
   assert.equal((await neighbour.get(`${team}/2025/retrait`)).status, 404);

@@ -26,6 +26,7 @@ import type { Lang } from '../base/i18n.ts';
 import { type MarkdownNode, type MarkdownRun, markdownTree } from '../formats/markdown-tree.ts';
 import type { ImageBlock, Picture, Profile } from './brochure.ts';
 import { type DocumentColours, documentColours } from './document-colours.ts';
+import { withStableBytes } from './docx-stable.ts';
 import {
   barLengths,
   barText,
@@ -99,7 +100,7 @@ export async function packDocx(document: DocxDocument, letterhead: Letterhead | 
       },
     ],
   });
-  return Packer.toBuffer(file);
+  return withStableBytes(await Packer.toBuffer(file), document.at);
 }
 
 function titleParts({ title, subtitle, subtitleLang, centered, meta }: DocxDocument): Part[] {

@@ -20,7 +20,8 @@ interface EditionRow extends Omit<Edition, 'withdrawal'> {
 export async function readEditions({ db, territory }: Reader): Promise<Edition[]> {
   const { rows } = await sql<EditionRow>`
     select e.id, year, number, settings, content, e.reason, published_at as "publishedAt",
-      jsonb_build_object('fr', pdf_fr_sha256, 'en', pdf_en_sha256) as pdf, w.at as "withdrawnAt", w.reason as "withdrawnFor"
+      jsonb_build_object('fr', pdf_fr_sha256, 'en', pdf_en_sha256) as pdf,
+      jsonb_build_object('fr', docx_fr_sha256, 'en', docx_en_sha256) as docx, w.at as "withdrawnAt", w.reason as "withdrawnFor"
     from reports.edition as e left join reports.withdrawal as w on w.edition_id = e.id
     where territory_id = ${territory?.id ?? null}::uuid order by year desc, number desc`.execute(db);
   return rows.map(({ withdrawnAt, withdrawnFor, ...edition }) => ({

@@ -179,6 +179,8 @@ export interface Edition extends Printed, Draft {
   readonly publishedAt: Date;
   /** The hashes of its stored PDFs. Null for the example's, whose PDFs are made on request. */
   readonly pdf: Said<string | null>;
+  /** The same for its DOCX files, which earlier releases did not store either. */
+  readonly docx: Said<string | null>;
   readonly withdrawal: { readonly reason: string; readonly day: string } | null;
 }
 

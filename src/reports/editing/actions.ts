@@ -60,15 +60,17 @@ interface Publication extends Printed, Draft {
   readonly editionsSeen: number;
   /** Null for the example's report only. */
   readonly pdf: Said<Uint8Array> | null;
+  readonly docx?: Said<Uint8Array> | null;
 }
 
 /** Refused if the draft was edited, or another edition published, since the content was worked out. */
 export async function publishReport(
   ctx: Ctx,
-  { year, settings, content, number, reason, publishedAt, editionsSeen, pdf }: Publication,
+  { year, settings, content, number, reason, publishedAt, editionsSeen, pdf, docx = null }: Publication,
   once: string,
 ): Promise<Result<null, 'REPORT_CHANGED' | Repeated>> {
   for (const bytes of Object.values(pdf ?? {})) await ctx.files.put(sha256(bytes), bytes, mediaTypes.pdf);
+  for (const bytes of Object.values(docx ?? {})) await ctx.files.put(sha256(bytes), bytes, mediaTypes.docx);
   return runAction<null, 'REPORT_CHANGED'>(ctx, {
     allowed,
     once,
@@ -87,11 +89,10 @@ export async function publishReport(
       );
       if (rows.length === 0) return refuse('REPORT_CHANGED');
       await sql`insert into reports.edition (id, territory_id, rank, year, number, settings, content, reason, pdf_fr_sha256,
-          pdf_en_sha256, published_at)
+          pdf_en_sha256, docx_fr_sha256, docx_en_sha256, published_at)
         values (${newId(publishedAt)}, ${ownerOf(ctx)}, ${editionsSeen + 1}, ${year}, ${number}, ${json},
-          ${JSON.stringify(content)}::jsonb, ${reason}, ${pdf && sha256(pdf.fr)}, ${pdf && sha256(pdf.en)}, ${publishedAt})`.execute(
-        tx,
-      );
+          ${JSON.stringify(content)}::jsonb, ${reason}, ${pdf && sha256(pdf.fr)}, ${pdf && sha256(pdf.en)},
+          ${docx && sha256(docx.fr)}, ${docx && sha256(docx.en)}, ${publishedAt})`.execute(tx);
       return ok(null);
     },
   });

@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { inLang } from '#kit/base/i18n.ts';
+import { inLang, type Said } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import { ask } from '#kit/fields/ask.ts';
@@ -100,11 +100,11 @@ const publicationForm: DeclaredForm<Preview | null> = fieldForm({
     if (preview.content.sections.length === 0) return refuse('REPORT_EMPTY');
     if (seen !== versionOf(preview)) return refuse('REPORT_CHANGED');
     const edition = { ...preview, reason, publishedAt: ctx.now() };
-    const pdf = {
-      fr: await renderReport(visit, edition, 'pdf', 'fr'),
-      en: await renderReport(visit, edition, 'pdf', 'en'),
-    };
-    return publishReport(ctx, { ...edition, pdf }, once);
+    const render = async (format: Format): Promise<Said<Uint8Array>> => ({
+      fr: await renderReport(visit, edition, format, 'fr'),
+      en: await renderReport(visit, edition, format, 'en'),
+    });
+    return publishReport(ctx, { ...edition, pdf: await render('pdf'), docx: await render('docx') }, once);
   },
   refusals: editRefusals,
   back: () => `${teamPath}?fait=publication`,

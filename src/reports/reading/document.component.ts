@@ -184,7 +184,8 @@ function reportBlocks(content: Content, printing: Printing): Block[] {
   ];
 }
 
-function reportDocument(printed: Printed, printing: Printing, now: Date): Brochure {
+/** Release d53429cc did not store its DOCX files, so its editions must still be drawn the same: see `issued.test.ts`. */
+export function reportDocument(printed: Printed, printing: Printing, now: Date): Brochure {
   const { content, reason, publishedAt } = printed;
   const { year, lang } = printing;
   const w = inLang(readingWords, lang);

@@ -26,7 +26,8 @@ import {
   publicPath,
 } from '../core/rules.ts';
 import { Cover, Headlines, ReportBody } from './body.component.tsx';
-import { fileName, renderReport } from './document.component.ts';
+import { fileName } from './document.component.ts';
+import { redrawEdition } from './issued.component.ts';
 import { readingWords } from './messages.ts';
 import { editionText } from './wording.component.ts';
 
@@ -163,17 +164,17 @@ export const showReportPhoto: Screen = async (visit) => {
   return imageResponse(visit, hash, 'private, no-store', 'jpeg');
 };
 
-/** The PDF is the file stored at publication, except for the example's report. */
+/** The file stored at publication, if the edition has one. */
 export function downloadReport(format: Format): Screen {
   return async (visit) => {
     const { ctx, lang } = visit;
     const { edition } = await editionAsked(visit);
     if (edition.withdrawal) throw new Stop('NOT_FOUND');
     const name = fileName(edition, format, lang);
-    const stored = format === 'pdf' && edition.pdf[lang];
-    if (stored) return download(found(await ctx.files.get(stored)), name, mediaTypes.pdf);
+    const stored = edition[format][lang];
+    if (stored) return download(found(await ctx.files.get(stored)), name, mediaTypes[format]);
     return queued(async () =>
-      download(await renderReport(visit, edition, format, lang), name, mediaTypes[format]),
+      download(await redrawEdition(visit, edition, format, lang), name, mediaTypes[format]),
     )(visit);
   };
 }
