@@ -6,7 +6,15 @@ import type { Visit } from '../http/visit.ts';
 import type { JobRequest } from './job-request.ts';
 import type { KeptAnswer } from './kept-answer.ts';
 
-export type Phase = 'working' | 'waiting' | 'reading' | 'checking' | 'writing' | 'undoing' | 'exporting';
+export type Phase =
+  | 'working'
+  | 'waiting'
+  | 'reading'
+  | 'downloading'
+  | 'checking'
+  | 'writing'
+  | 'undoing'
+  | 'exporting';
 
 export interface Progress {
   readonly phase: Phase;

@@ -50,6 +50,7 @@ export const phaseWords = {
   working: { fr: 'traitement de votre demande', en: 'processing your request' },
   waiting: { fr: 'attente de la fin d’un autre traitement', en: 'waiting for another task to finish' },
   reading: { fr: 'lecture du fichier', en: 'reading the file' },
+  downloading: { fr: 'téléchargement', en: 'downloading' },
   checking: { fr: 'comparaison avec les données existantes', en: 'comparing with the existing data' },
   writing: { fr: 'enregistrement', en: 'saving' },
   undoing: { fr: 'annulation', en: 'undoing' },

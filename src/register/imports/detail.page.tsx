@@ -11,6 +11,7 @@ import type { JobOnRecord } from '#kit/jobs/progress.ts';
 import { Notice, type NoticeProps } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { askedPage, PageLinks } from '#kit/ui/paged.tsx';
+import { logoOffer } from '../logos/download.page.tsx';
 import { type Outcome, outcomes } from '../model/import-plan.rules.ts';
 import { isAlert, isFault } from '../model/import-row.rules.ts';
 import { importWords } from '../sources/messages.ts';
@@ -86,6 +87,7 @@ async function drawImport(visit: Visit, one: ImportNow): Promise<Response> {
     body: (
       <>
         <SameFile visit={visit} before={before} />
+        {one.state === 'applied' && (await logoOffer(visit))}
         {judged !== null && !one.holdsFacts && (await drawJudged(visit, one, judged))}
         <ImportSource visit={visit} one={one} />
         {one.state === 'applied' && (await undoSection(visit, one))}

@@ -14,7 +14,7 @@ import { registerPermissions } from '../core/permissions.ts';
 import { territoryOf } from '../core/territory.queries.ts';
 import { storedActors } from '../fields/queries.ts';
 import { insertLogo, storeLogoBytes } from './actions.ts';
-import type { BatchFile, LogoBatch } from './batch.queries.ts';
+import { type BatchFile, isDownloaded, type LogoBatch } from './batch.queries.ts';
 import { isIgnored } from './file-names.rules.ts';
 import { batchRefusals, logoRefusals } from './messages.ts';
 import { actorLogos } from './queries.ts';
@@ -57,17 +57,23 @@ export async function startBatch(
   once: string,
 ): Promise<Result<string, Refusal | Repeated>> {
   const files = await readFiles(ctx, uploads);
-  if (!files.ok) return files;
+  return files.ok ? storeBatch(ctx, 'logos.uploaded', files.value, once) : files;
+}
+
+export function storeBatch(
+  ctx: Ctx,
+  event: 'logos.uploaded' | 'logos.downloaded',
+  files: readonly BatchFile[],
+  once: string,
+): Promise<Result<string, Repeated>> {
   const id = newId(ctx.now());
   return runAction(ctx, {
     allowed,
     once,
-    events: { event: 'logos.uploaded', subject: `register/logos/${id}` },
+    events: { event, subject: `register/logos/${id}` },
     work: async (tx) => {
       await sql`insert into register.logo_batch (id, territory_id, state, files, changes)
-        values (${id}, ${territoryOf(ctx)}, 'draft', ${JSON.stringify(files.value)}::jsonb, '[]')`.execute(
-        tx,
-      );
+        values (${id}, ${territoryOf(ctx)}, 'draft', ${JSON.stringify(files)}::jsonb, '[]')`.execute(tx);
       return ok(id);
     },
   });
@@ -96,7 +102,9 @@ export function moveBatch(
       const logos = await actorLogos(reader, [...slugs.values()], { withArchived: true });
       const shown = (id: string): StoredLogo | null => logos.get(slugs.get(id) ?? '') ?? null;
       const changes = chosen
-        ? [...chosen].map(([actorId, { sha256 }]) => ({ actorId, sha256, before: shown(actorId) }))
+        ? [...chosen]
+            .map(([actorId, { sha256 }]) => ({ actorId, sha256, before: shown(actorId) }))
+            .filter(({ actorId, before }) => !isDownloaded(batch) || (slugs.has(actorId) && before === null))
         : batch.changes;
       for (const { actorId, sha256, before } of changes)
         if (chosen || shown(actorId)?.sha256 === sha256)

@@ -7,31 +7,13 @@ import { found } from '#kit/http/stop.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { requireLogoEditor } from './actions.ts';
-import { moveBatch, startBatch } from './batch.actions.ts';
-import { findBatch, namedActors } from './batch.queries.ts';
+import { moveBatch } from './batch.actions.ts';
+import { findBatch, isDownloaded, namedActors } from './batch.queries.ts';
+import { downloadWords } from './download.messages.ts';
+import { chosenDownloads, DownloadedFiles, repeatedImageQuestions } from './downloaded.component.tsx';
 import { matchFiles } from './file-names.rules.ts';
 import { batchRefusals, batchWords } from './messages.ts';
-import { batchFilesMax, logoLimits, pngAddress, type StoredLogo } from './rules.ts';
-
-/** /territoire/logos/import */
-export const batchUploadForm: ActScreens = actScreens({
-  load: ({ ctx, viewer }) => requireLogoEditor(ctx, viewer),
-  page: ({ lang }) => {
-    const w = inLang(batchWords, lang);
-    return {
-      title: w.title,
-      lead: w.lead,
-      crumbs: directoryCrumbs(lang),
-      questions: [{ kind: 'files', name: 'files', label: w.files, multiple: true }],
-      button: w.preview,
-    };
-  },
-  act: ({ ctx }, _, { files, once }) => startBatch(ctx, files, once),
-  refusals: batchRefusals,
-  faultFields: Object.fromEntries(Object.keys(batchRefusals).map((code) => [code, 'files'])),
-  next: (id) => `/territoire/logos/import/${id}`,
-  files: { ...logoLimits, maxBytes: 50_000_000, maxCount: batchFilesMax },
-});
+import { pngAddress, type StoredLogo } from './rules.ts';
 
 /** /territoire/logos/import/:id: the preview, then the undo. */
 export const batchForm: ActScreens = actScreens({
@@ -39,9 +21,11 @@ export const batchForm: ActScreens = actScreens({
     requireLogoEditor(ctx, viewer);
     return { batch: found(await findBatch(ctx, params['id'] ?? '')), actors: await namedActors(ctx) };
   },
-  page: ({ lang }, { batch, actors }) => {
+  page: (visit, { batch, actors }) => {
+    const { lang } = visit;
     const w = inLang(batchWords, lang);
-    const frame = { title: w.title, crumbs: directoryCrumbs(lang) };
+    const after = isDownloaded(batch) && <DownloadedFiles visit={visit} batch={batch} actors={actors} />;
+    const frame = { title: w.title, crumbs: directoryCrumbs(lang), after };
     if (batch.state !== 'draft')
       return {
         ...frame,
@@ -50,6 +34,16 @@ export const batchForm: ActScreens = actScreens({
         hidden: { act: 'undo' },
         button: { label: w.undo, kind: 'secondary' },
       };
+    if (isDownloaded(batch)) {
+      const count = batch.files.filter((file) => 'logo' in file).length;
+      return {
+        ...frame,
+        lead: downloadWords.previewLead[lang](count, batch.files.length),
+        closed: count === 0 ? downloadWords.nothing[lang] : null,
+        questions: repeatedImageQuestions(batch, lang),
+        button: w.publish,
+      };
+    }
     const matches = matchFiles(actors, JSON.stringify(batch.files.map((one) => one.path)));
     const values: Record<string, string> = {};
     const questions = batch.files.flatMap((file, rank): Question[] => {
@@ -83,6 +77,7 @@ export const batchForm: ActScreens = actScreens({
   },
   act: async ({ ctx }, { batch, actors }, { form }) => {
     if (form.text('act') === 'undo') return moveBatch(ctx, batch, null);
+    if (isDownloaded(batch)) return moveBatch(ctx, batch, chosenDownloads(batch, form));
     const read = new FormReader<'CHOSEN_TWICE'>(form);
     const ids = actors.map((one) => one.id);
     const chosen = new Map<string, StoredLogo>();

@@ -8,10 +8,12 @@ import { owned, type Reader } from '../core/territory.queries.ts';
 import type { NamedActor } from './file-names.rules.ts';
 import type { StoredLogo } from './rules.ts';
 
-export type BatchFile = { readonly path: string } & (
-  | { readonly logo: StoredLogo }
-  | { readonly fault: Said }
-);
+export type BatchFile = {
+  /** A file's name, or the address of a download. */
+  readonly path: string;
+  /** Whom it was downloaded for. */
+  readonly actorId?: string;
+} & ({ readonly logo: StoredLogo } | { readonly fault: Said });
 
 export interface LogoBatch {
   readonly id: string;
@@ -31,6 +33,23 @@ export async function findBatch(ctx: Reader, id: string): Promise<LogoBatch | nu
       ctx.db,
     );
   return rows[0] ?? null;
+}
+
+export function isDownloaded({ files }: LogoBatch): boolean {
+  return files[0]?.actorId !== undefined;
+}
+
+export interface BatchSummary extends Pick<LogoBatch, 'id' | 'state'> {
+  readonly at: Date;
+  readonly count: number;
+}
+
+export async function lastBatches(ctx: Reader): Promise<BatchSummary[]> {
+  const { rows } = await sql<BatchSummary>`
+    select id, state, (select min(at) from journal.entry where subject = 'register/logos/' || batch.id) as at,
+      jsonb_array_length(case when state = 'draft' then jsonb_path_query_array(files, '$[*].logo.sha256') else changes end) as count
+    from register.logo_batch as batch where ${owned(ctx)} order by id desc limit 5`.execute(ctx.db);
+  return rows;
 }
 
 /** The listed actors, by name. */

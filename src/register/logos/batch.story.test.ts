@@ -1,12 +1,17 @@
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';
-import { zipSync } from 'fflate';
+import { createServer } from 'node:http';
+import { gzipSync, zipSync } from 'fflate';
 import sharp from 'sharp';
 import { resizeImage } from '#kit/files/images.ts';
+import { FileClient } from '#kit/http/file-client.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
+import { lastEntry } from '../../../test/harness/stored.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { testAmongStories as test } from '../../../test/plan.ts';
-import { batchWords as w } from './messages.ts';
+import { downloadFaults, downloadRefusals, downloadWords } from './download.messages.ts';
+import { logoRefusals, logoWords, batchWords as w } from './messages.ts';
 import { actorLogos } from './queries.ts';
 
 const sample = (name: string) => readFile(new URL(`../../../test/fixtures/logos/${name}`, import.meta.url));
@@ -66,4 +71,108 @@ onPeople('a zip of logos is matched, previewed, published and undone', async (wo
   await lead.submit(done, w.undo.fr);
   await lead.post('/acteurs/kalray/restaurer', {});
   assert.equal(await shown(), 0);
+});
+
+/** A site of logos on loopback, which notes each request. */
+async function logoSite() {
+  const svg = await sample('clean.svg');
+  const answers = {
+    '/logo.svg': [200, {}, svg],
+    '/default.png': [200, {}, await sample('wide-margins.png')],
+    '/moved.png': [302, { location: '/logo.svg' }],
+    '/loop.png': [302, { location: '/loop.png' }],
+    '/packed.svg': [200, { 'content-encoding': 'gzip' }, gzipSync(svg)],
+    '/page.png': [200, {}, 'No image here'],
+    '/heavy.png': [200, {}, Buffer.alloc(5_000_001)],
+    '/busy.png': [429, {}],
+  };
+  const requests = [];
+  const server = createServer((request, response) => {
+    requests.push(request);
+    if (request.url === '/silent.png') return;
+    const [status, headers, body] = answers[request.url] ?? [404, {}];
+    response.writeHead(status, headers).end(body);
+  });
+  await once(server.listen(0, '127.0.0.1').unref(), 'listening');
+  return {
+    url: `http://127.0.0.1:${server.address().port}`,
+    answers,
+    requests,
+    [Symbol.dispose]: () => server.close(),
+  };
+}
+
+test('a download checks each address and redirect, and stops calling a host that keeps failing', async () => {
+  using site = await logoSite();
+  const options = { allowed: ['127.0.0.1'], timeoutMs: 60_000, bytesMax: 5_000_000, accept: '*/*' };
+  const faultOf = async (client, name) => (await client.download(`${site.url}/${name}`)).refusals?.[0];
+  assert.equal(await faultOf(new FileClient({ ...options, allowed: [] }), 'logo.svg'), 'NOT_ALLOWED');
+  assert.equal(site.requests.length, 0);
+  const client = new FileClient(options);
+  site.answers['/away.png'] = [302, { location: `${site.url.replace('//', '//user:secret@')}/logo.svg` }];
+  assert.equal(await faultOf(client, 'away.png'), 'NOT_ALLOWED');
+  assert.equal(site.requests.length, 1);
+  assert.equal(await faultOf(client, 'loop.png'), 'REDIRECTS');
+  assert.equal(await faultOf(client, 'heavy.png'), 'TOO_HEAVY');
+  assert.equal(await faultOf(new FileClient({ ...options, timeoutMs: 20 }), 'silent.png'), 'TOO_SLOW');
+  for (let count = 0; count < 10; count += 1) assert.equal(await faultOf(client, 'busy.png'), 'HTTP_ERROR');
+  assert.equal(await faultOf(client, 'logo.svg'), 'HOST_SKIPPED');
+});
+
+onPeople('a list’s logos are downloaded when the team asks, and replace none', async (world) => {
+  using site = await logoSite();
+  Object.assign(world.parts, { networkAllow: ['127.0.0.1'] });
+  const lead = await world.enter('mandate/territory-lead');
+  const files = {
+    Arvelis: 'logo.svg',
+    Brantome: 'moved.png',
+    Cordalis: 'logo.svg',
+    Dunelle: 'packed.svg',
+    Estival: 'page.png',
+    Fornax: 'absent.png',
+    Galene: 'default.png',
+    Helvia: 'default.png',
+    Isaris: 'default.png',
+    Jorane: 'default.png',
+  };
+  const rows = Object.entries(files).map(([name, file]) => `${name},${site.url}/${file}`);
+  const imported = await confirmImport(lead, await judgeList(lead, ['Nom,Visuel', ...rows].join('\n')));
+  const form = (await lead.follow(imported, downloadWords.download)).form(downloadWords.download);
+  assert.deepEqual((await lead.send(form, { columns: [] })).refusals(downloadRefusals), {
+    columns: 'NO_ADDRESS',
+  });
+  assert.equal(site.requests.length, 0);
+
+  const preview = await lead.send(form, {});
+  assert.partialDeepStrictEqual(await lastEntry(world), {
+    event: 'logos.downloaded',
+    role: 'territory_lead',
+  });
+  assert.deepEqual(
+    [...new Set(site.requests.map(({ headers }) => headers['accept-encoding']))],
+    ['identity'],
+  );
+  preview.row(downloadWords.failed, 'Dunelle').shows(downloadFaults.COMPRESSED);
+  preview.row(downloadWords.failed, 'Estival').shows(logoRefusals.IMAGE_FORMAT);
+  preview.row(downloadWords.failed, 'Fornax').shows(downloadFaults.GONE);
+  const slugs = Object.keys(files).map((name) => name.toLowerCase());
+  const shown = () => actorLogos(world.ctx, slugs);
+  assert.equal((await shown()).size, 0);
+
+  const upload = (await lead.follow(preview, 'Cordalis')).form(logoWords.save);
+  await lead.send(upload, { files: new File([await sample('wide-margins.png')], 'own.png') });
+  const uploaded = await shown();
+  const done = await lead.send(preview.form(w.publish), {});
+  assert.deepEqual([...(await shown()).keys()].sort(), ['arvelis', 'brantome', 'cordalis']);
+  assert.deepEqual((await shown()).get('cordalis'), uploaded.get('cordalis'));
+
+  const again = await lead.get('/territoire/logos/import');
+  again.row(w.last, '2').cell(w.count).is('2');
+  site.requests.length = 0;
+  const rest = await lead.send(again.form(downloadWords.download), {});
+  assert.equal(site.requests.length, 7);
+  await lead.send(done.form(w.undo), {});
+  assert.deepEqual(await shown(), uploaded);
+  await lead.send(rest.form(w.publish), { 'repeated-0': true });
+  assert.equal((await shown()).size, 5);
 });

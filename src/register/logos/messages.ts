@@ -101,6 +101,16 @@ export const batchWords = {
     fr: 'Import annulé. Les logos modifiés depuis sont conservés.',
     en: 'Import undone. Logos changed since the import have been kept.',
   },
+  last: { fr: 'Derniers imports de logos', en: 'Latest logo imports' },
+  day: { fr: 'Date', en: 'Date' },
+  count: { fr: 'Logos', en: 'Logos' },
+  state: { fr: 'État', en: 'Status' },
+} as const;
+
+export const batchStates = {
+  draft: { fr: 'Non publié', en: 'Not published' },
+  applied: { fr: 'Publié', en: 'Published' },
+  undone: { fr: 'Annulé', en: 'Undone' },
 } as const;
 
 export const batchRefusals = {

@@ -7,7 +7,7 @@ import type { ClaimProof } from '../updates/claims.rules.ts';
 import type { StoredLogo } from './rules.ts';
 
 /** The last row of the actor `a`, as `shown`; without one, the last row of a profile merged into it. */
-const shownLogo: RawBuilder<unknown> = sql`join lateral (
+export const shownLogo: RawBuilder<unknown> = sql`join lateral (
     select l.sha256, l.icon from register.logo as l
     where l.actor_id = any(array(select id from register.actor where survivor_id = a.id) || a.id)
     order by l.actor_id = a.id desc, l.rank desc limit 1

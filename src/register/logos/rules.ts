@@ -5,6 +5,17 @@ export const logoLimits: FileLimits = { maxBytes: 5_000_000, allowed: [], anyTyp
 
 export const batchFilesMax = 500;
 
+export const batchesPath = '/territoire/logos/import';
+export const downloadPath = '/territoire/logos/telechargement';
+
+/** Four downloads at once leave room in the image decoder's queue for people's uploads. */
+export const downloadLimits = {
+  organisations: 5_000,
+  atOnce: 4,
+  requestMs: 10_000,
+  totalMs: 20 * 60_000,
+} as const;
+
 /** Longest side in pixels of a stored logo, and of its icon. */
 export const logoSides = { full: 320, icon: 28 } as const;
 
