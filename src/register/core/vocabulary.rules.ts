@@ -24,6 +24,30 @@ export const layers = {
 } as const satisfies Record<string, Said>;
 export type Layer = keyof typeof layers;
 
+/** Shipped after territories could create their own sectors, so one of those may have the same name. */
+export const startupDomains = {
+  real_estate: { fr: 'Immobilier', en: 'Property' },
+  construction: { fr: 'Construction', en: 'Construction' },
+  travel: { fr: 'Tourisme et voyage', en: 'Travel and tourism' },
+  hr: { fr: 'Ressources humaines', en: 'Human resources' },
+  legal: { fr: 'Juridique', en: 'Legal' },
+  marketing: { fr: 'Marketing', en: 'Marketing' },
+  fashion: { fr: 'Mode et beauté', en: 'Fashion and beauty' },
+  food: { fr: 'Alimentation', en: 'Food' },
+  logistics: { fr: 'Logistique', en: 'Logistics' },
+  aerospace: { fr: 'Aéronautique et spatial', en: 'Aerospace' },
+  robotics: { fr: 'Robotique', en: 'Robotics' },
+  telecom: { fr: 'Télécoms', en: 'Telecoms' },
+  materials: { fr: 'Chimie et matériaux', en: 'Chemicals and materials' },
+  gaming: { fr: 'Jeux vidéo', en: 'Gaming' },
+  virtual_reality: { fr: 'Réalité virtuelle et 3D', en: 'Virtual reality and 3D' },
+  blockchain: { fr: 'Blockchain', en: 'Blockchain' },
+  culture: { fr: 'Culture et loisirs', en: 'Culture and leisure' },
+  home: { fr: 'Maison et famille', en: 'Home and family' },
+  consulting: { fr: 'Conseil et services', en: 'Consulting and services' },
+  social_impact: { fr: 'Impact social', en: 'Social impact' },
+} as const satisfies Record<string, Said>;
+
 /** The field an actor works for. An actor may have several, or none known. */
 export const domains = {
   energy: { fr: 'Énergie', en: 'Energy' },
@@ -46,11 +70,18 @@ export const domains = {
   ai: { fr: 'Intelligence artificielle', en: 'Artificial intelligence' },
   cybersecurity: { fr: 'Cybersécurité', en: 'Cybersecurity' },
   agriculture: { fr: 'Agriculture', en: 'Agriculture' },
+  ...startupDomains,
 } as const satisfies Record<string, Said>;
 export type Domain = keyof typeof domains;
 
 /** The API's field `domains` was released as a closed list, without these; its field `sectors` gives them too. */
-const laterDomains: readonly Domain[] = ['software', 'ai', 'cybersecurity', 'agriculture'];
+const laterDomains: readonly Domain[] = [
+  'software',
+  'ai',
+  'cybersecurity',
+  'agriculture',
+  ...codesOf(startupDomains),
+];
 
 export function isReleasedDomain(domain: Domain): boolean {
   return !laterDomains.includes(domain);

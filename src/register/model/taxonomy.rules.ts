@@ -190,6 +190,47 @@ export const domainDefinitions: Readonly<Record<Domain, Said>> = {
   ai: { fr: 'Apprentissage automatique et analyse de données.', en: 'Machine learning and data analysis.' },
   cybersecurity: { fr: 'Protéger les systèmes informatiques.', en: 'Protecting computer systems.' },
   agriculture: { fr: 'Cultures, élevage et alimentation.', en: 'Crops, livestock and food.' },
+  real_estate: {
+    fr: 'Acheter, louer et gérer logements et bureaux.',
+    en: 'Buying, renting and managing homes and offices.',
+  },
+  construction: {
+    fr: 'Bâtiment, rénovation et travaux publics.',
+    en: 'Building, renovation and civil engineering.',
+  },
+  travel: { fr: 'Voyages, séjours et hôtellerie.', en: 'Trips, holidays and hotels.' },
+  hr: { fr: 'Recrutement, paie et vie au travail.', en: 'Recruitment, payroll and working life.' },
+  legal: { fr: 'Droit, contrats et conformité.', en: 'Law, contracts and compliance.' },
+  marketing: {
+    fr: 'Publicité, communication et relation client.',
+    en: 'Advertising, communications and customer relations.',
+  },
+  fashion: { fr: 'Vêtements, luxe et cosmétiques.', en: 'Clothing, luxury goods and cosmetics.' },
+  food: { fr: 'Aliments, boissons et restauration.', en: 'Food, drink and catering.' },
+  logistics: { fr: 'Stocker et acheminer des marchandises.', en: 'Storing and shipping goods.' },
+  aerospace: { fr: 'Avions, drones et satellites.', en: 'Aircraft, drones and satellites.' },
+  robotics: { fr: 'Robots et machines autonomes.', en: 'Robots and autonomous machines.' },
+  telecom: {
+    fr: 'Réseaux et services de télécommunication.',
+    en: 'Telecommunication networks and services.',
+  },
+  materials: { fr: 'Chimie, matériaux et emballages.', en: 'Chemicals, materials and packaging.' },
+  gaming: { fr: 'Jeux vidéo et e-sport.', en: 'Video games and esports.' },
+  virtual_reality: {
+    fr: 'Réalité virtuelle ou augmentée, contenus en 3D.',
+    en: 'Virtual and augmented reality, 3D content.',
+  },
+  blockchain: { fr: 'Registres distribués et cryptoactifs.', en: 'Distributed ledgers and crypto-assets.' },
+  culture: { fr: 'Arts, spectacles, sorties et événements.', en: 'Arts, entertainment, outings and events.' },
+  home: {
+    fr: 'Équipement de la maison et services aux particuliers.',
+    en: 'Household goods and personal services.',
+  },
+  consulting: { fr: 'Conseil et services aux entreprises.', en: 'Consulting and business services.' },
+  social_impact: {
+    fr: 'Inclusion, accessibilité et solidarité.',
+    en: 'Inclusion, accessibility and mutual aid.',
+  },
 };
 
 /** Does a name say a field of the vocabulary already? A field of the territory’s own may not bear it. */
