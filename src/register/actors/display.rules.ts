@@ -3,7 +3,7 @@ import type { Actor, ActorRelation, OwnField } from '../core/actor.rules.ts';
 import { domains, kinds } from '../core/vocabulary.rules.ts';
 import { reconciliationTypes } from '../model/entity-types.rules.ts';
 import type { FacetNames } from '../model/facet-label.rules.ts';
-import { domainOfOwn } from '../model/subdomain.rules.ts';
+import { domainOfOwn, isParentless } from '../model/subdomain.rules.ts';
 
 /**
  * Is this a research unit, which has supervisors (« tutelles ») and no legal person of its own? Whoever is merely carried by
@@ -53,10 +53,11 @@ export function standingFields(codes: readonly string[], nameOf: FacetNames): Ow
 
 /** The fields of an actor as they are read: each of the vocabulary, then the territory’s own under it. */
 export function fieldsInOrder(actor: Pick<Actor, 'domains' | 'subdomains'>): OwnField[] {
-  return actor.domains.flatMap((domain) => [
+  const filed = actor.domains.flatMap((domain) => [
     { code: domain, name: domains[domain] },
     ...actor.subdomains.filter((own) => domainOfOwn(own.code) === domain),
   ]);
+  return [...filed, ...actor.subdomains.filter((own) => isParentless(own.code))];
 }
 
 /** The shipped kind, then the territory's own if the actor has one. */
@@ -66,10 +67,11 @@ export function kindText({ kind, ownKind }: Pick<Actor, 'kind' | 'ownKind'>, lan
 
 /** The sectors as the territory names them: its own where the actor has some, in place of the shipped one above them. */
 export function sectorsOf(actor: Pick<Actor, 'domains' | 'subdomains'>): OwnField[] {
-  return actor.domains.flatMap((domain) => {
+  const filed = actor.domains.flatMap((domain) => {
     const own = actor.subdomains.filter((one) => domainOfOwn(one.code) === domain);
     return own.length > 0 ? own : [{ code: domain, name: domains[domain] }];
   });
+  return [...filed, ...actor.subdomains.filter((own) => isParentless(own.code))];
 }
 
 /** The kind as the territory names it: its own if the actor has one. */

@@ -16,7 +16,7 @@ import {
   type ValueContent,
 } from '../model/actor-fields.rules.ts';
 import type { Difference } from '../model/import-plan.rules.ts';
-import { readField } from '../model/subdomain.rules.ts';
+import { noParent, readField } from '../model/subdomain.rules.ts';
 
 /**
  * Which of several values of a field is shown: the one that the team chose; else the profile's own rather than a merged one's; else
@@ -146,7 +146,7 @@ export function shownColumns(values: readonly FieldValue[], choices: Choices): A
     siren_source_id: siren?.sourceId ?? null,
     commune: commune?.name ?? null,
     commune_code: commune?.code ?? null,
-    domains: [...new Set(fields.map((one) => one.domain))] as Domain[],
+    domains: [...new Set(fields.map((one) => one.domain))].filter((one) => one !== noParent) as Domain[],
     subdomains: [...new Set(fields.flatMap((one) => (one.own === null ? [] : [one.own.code])))],
     source_id: told.sourceId,
     mark: told.mark,

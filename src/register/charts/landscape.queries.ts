@@ -37,7 +37,8 @@ async function readCells(ctx: Reader, filters: ActorFilters): Promise<LandscapeC
     const ofLayer = cells.get(layer) ?? new Map<string, CountedCell>();
     cells.set(layer, ofLayer);
     countIn(layers, layer);
-    for (const domain of row.domains.length > 0 ? [...row.domains, ...row.subdomains] : [unknownValue]) {
+    const sectors = [...row.domains, ...row.subdomains];
+    for (const domain of sectors.length > 0 ? sectors : [unknownValue]) {
       const cell = ofLayer.get(domain) ?? { layer, domain, count: 0, names: [] };
       ofLayer.set(domain, cell);
       countIn(domains, domain);

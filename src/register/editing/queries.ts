@@ -19,6 +19,7 @@ import {
   type StoredRow,
   selectStored,
 } from '../fields/queries.ts';
+import { withParentName } from '../model/subdomain.rules.ts';
 import { domainBox } from './rules.ts';
 
 export interface EditableActor {
@@ -75,7 +76,7 @@ export async function editableActor(ctx: Reader, slug: string | null): Promise<E
     domainNames: new Map(
       own.map(({ content, domain, nameFr, nameEn }) => [
         content,
-        { fr: `${domains[domain].fr}\u00a0: ${nameFr}`, en: `${domains[domain].en}: ${nameEn}` },
+        withParentName(domain, { fr: nameFr, en: nameEn }),
       ]),
     ),
     domains: [...byBox.values()],

@@ -38,7 +38,10 @@ type Values = (actor: IndexedActor) => readonly string[];
 export const facetValues: { readonly [F in Facet]: Values } = {
   kind: (actor) => [actor.kind],
   layer: (actor) => [actor.layer ?? unknownValue],
-  domain: (actor) => (actor.domains.length > 0 ? [...actor.domains, ...actor.subdomains] : [unknownValue]),
+  domain: (actor) =>
+    actor.domains.length + actor.subdomains.length > 0
+      ? [...actor.domains, ...actor.subdomains]
+      : [unknownValue],
   commune: (actor) => [actor.communeCode ?? unknownValue],
   // Which reasons, not of what: « member of Minalogic » would make a cell of each place and each cluster. Who has none that counts by
   // itself is unknown, as the page of the perimeter counts it.

@@ -14,7 +14,7 @@ import {
 } from '../model/filters.rules.ts';
 import { inclusionReasons } from '../model/inclusion.rules.ts';
 import { readOwnFilters } from '../model/own-filters.rules.ts';
-import { domainOfOwn } from '../model/subdomain.rules.ts';
+import { isOwnSector } from '../model/subdomain.rules.ts';
 
 /** Something in the address that was not understood, and was left out rather than guessed. */
 export interface FilterNotice {
@@ -80,7 +80,7 @@ function isValueOf(facet: Facet, value: string): boolean {
   if (facet === 'inclusion') return nameOf(inclusionReasons, value) !== null;
   // Which fields the territory added, and which communes are listed, only the database knows: here the shape of their codes, INSEE’s
   // with those of Corsica.
-  if (facet === 'domain') return nameOf(domains, value) !== null || domainOfOwn(value) !== null;
+  if (facet === 'domain') return nameOf(domains, value) !== null || isOwnSector(value);
   return /^(\d{5}|2[AB]\d{3})$/.test(value);
 }
 
