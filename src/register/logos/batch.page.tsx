@@ -77,7 +77,12 @@ export const batchForm: ActScreens = actScreens({
   },
   act: async ({ ctx }, { batch, actors }, { form }) => {
     if (form.text('act') === 'undo') return moveBatch(ctx, batch, null);
-    if (isDownloaded(batch)) return moveBatch(ctx, batch, chosenDownloads(batch, form));
+    if (isDownloaded(batch))
+      return moveBatch(
+        ctx,
+        batch,
+        chosenDownloads(batch, (name) => form.text(name) === 'yes'),
+      );
     const read = new FormReader<'CHOSEN_TWICE'>(form);
     const ids = actors.map((one) => one.id);
     const chosen = new Map<string, StoredLogo>();

@@ -1,6 +1,8 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
-import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldForm } from '#kit/fields/field-form.ts';
+import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { requireLogoEditor } from './actions.ts';
@@ -9,29 +11,29 @@ import { downloadLogos } from './download.actions.ts';
 import { downloadRefusals, downloadWords } from './download.messages.ts';
 import { batchesPath, downloadPath } from './rules.ts';
 
-export const downloadForm: DeclaredForm<readonly AddressColumn[]> = declareForm({
-  load: ({ ctx, viewer }): Promise<readonly AddressColumn[]> => {
+export const downloadForm: DeclaredForm<readonly AddressColumn[]> = fieldForm({
+  load: ({ ctx, viewer }: Visit): Promise<readonly AddressColumn[]> => {
     requireLogoEditor(ctx, viewer);
     return addressColumns(ctx);
   },
-  form: ({ lang }, columns) => {
-    const w = inLang(downloadWords, lang);
-    const choices = columns.map(({ key, label, count }) => ({
-      value: key,
-      label: w.column(label[lang], count),
-    }));
+  fields: ({ lang }: Visit, columns: readonly AddressColumn[]) => {
+    const labels = columns.map(
+      ({ key, label, count }) => [key, downloadWords.column[lang](label[lang], count)] as const,
+    );
     return {
-      path: downloadPath,
-      intro: w.lead,
-      questions: [{ kind: 'ticks', name: 'columns', label: w.columns, choices }],
-      values: { columns: columns.filter((column) => column.holdsLogos).map(({ key }) => key) },
-      button: w.download,
+      columns: ask
+        .choices(downloadWords.columns, Object.fromEntries(labels))
+        .codes({ default: 'NO_ADDRESS' }),
     };
   },
-  act: ({ ctx, site }, columns, { form, once }) => {
-    const keys = columns.map(({ key }) => key).filter((key) => form.all('columns').includes(key));
-    return downloadLogos(ctx, { keys, allowed: site.networkAllow ?? [], idempotencyKey: once });
-  },
+  form: ({ lang }, columns) => ({
+    path: downloadPath,
+    intro: downloadWords.lead[lang],
+    values: { columns: columns.filter((column) => column.holdsLogos).map(({ key }) => key) },
+    button: downloadWords.download[lang],
+  }),
+  act: ({ ctx, site }, _, { values, key }) =>
+    downloadLogos(ctx, { keys: values.columns, allowed: site.networkAllow ?? [], idempotencyKey: key }),
   refusals: downloadRefusals,
   faultFields: { NO_ADDRESS: 'columns' },
   next: (id) => `${batchesPath}/${id}`,

@@ -2,7 +2,6 @@
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { Question } from '#kit/forms/questions.tsx';
-import type { Form } from '#kit/http/form.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { paged } from '#kit/ui/paged.tsx';
@@ -43,12 +42,13 @@ export function repeatedImageQuestions(batch: LogoBatch, lang: Lang): Question[]
 }
 
 /** The logos that the answers to those questions leave to publish, by actor id. */
-export function chosenDownloads(batch: LogoBatch, form: Form): Map<string, StoredLogo> {
+export function chosenDownloads(
+  batch: LogoBatch,
+  isTicked: (name: string) => boolean,
+): Map<string, StoredLogo> {
   return new Map(
     imagesOf(batch)
-      .filter(
-        ({ actorIds }, rank) => actorIds.length <= sameImageMax || form.text(`repeated-${rank}`) === 'yes',
-      )
+      .filter(({ actorIds }, rank) => actorIds.length <= sameImageMax || isTicked(`repeated-${rank}`))
       .flatMap(({ logo, actorIds }) => actorIds.map((id) => [id, logo] as const)),
   );
 }

@@ -3,7 +3,9 @@ import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { formatDay } from '#kit/dates/instant.ts';
-import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldScreens } from '#kit/fields/field-form.ts';
+import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
@@ -35,11 +37,12 @@ function LastBatches({ visit, batches }: { visit: Visit; batches: readonly Batch
   );
 }
 
-export const batchUploadForm: ActScreens = actScreens({
+export const batchUploadForm: ActScreens = fieldScreens({
   load: async ({ ctx, viewer }) => {
     requireLogoEditor(ctx, viewer);
     return { columns: await addressColumns(ctx), batches: await lastBatches(ctx) };
   },
+  fields: { files: ask.files(batchWords.files).codes({ default: 'NO_IMAGE' }) },
   page: (visit, { columns, batches }) => {
     const { lang } = visit;
     const w = inLang(batchWords, lang);
@@ -56,12 +59,11 @@ export const batchUploadForm: ActScreens = actScreens({
         </>
       ),
       intro: w.lead,
-      questions: [{ kind: 'files', name: 'files', label: w.files, multiple: true }],
       button: { label: w.preview, kind: offersDownload ? 'secondary' : undefined },
       after: <LastBatches visit={visit} batches={batches} />,
     };
   },
-  act: ({ ctx }, _, { files, once }) => startBatch(ctx, files, once),
+  act: ({ ctx }, _, { values, key }) => startBatch(ctx, values.files, key),
   refusals: batchRefusals,
   faultFields: Object.fromEntries(Object.keys(batchRefusals).map((code) => [code, 'files'])),
   next: (id) => `${batchesPath}/${id}`,
