@@ -7,8 +7,9 @@ export { actorAddresses, countActorAddresses } from './actors/addresses.queries.
 export { kindOf, sectorsOf, summaryIn } from './actors/display.rules.ts';
 export { type ActorFinder, actorFinder, namedActors, publicActorFinder } from './actors/finder.queries.ts';
 export { formerNames } from './actors/former-names.queries.ts';
+export { nameKey } from './actors/identity-names.rules.ts';
 export { actorNames, actorSirens, holderOf, survivorOf } from './actors/lookup.queries.ts';
-export { nameKey, slugInLink } from './actors/name-index.rules.ts';
+export { slugInLink } from './actors/name-index.rules.ts';
 export { type SirenHolder, sharedSirenHolders } from './actors/shared-sirens.queries.ts';
 export { franceLayout } from './charts/france.rules.ts';
 export {

@@ -7,8 +7,22 @@ export function readWebsite(cell: string): string | null {
   if (text.includes('@') || (text.match(/https?:/gi)?.length ?? 0) > 1) return null;
   const url = webAddress(text);
   if (url === null) return null;
-  const path = url.pathname === '/' && url.search === '' ? '' : url.pathname + url.search;
+  const query = withoutTracking(url.search);
+  const path = url.pathname === '/' && query === '' ? '' : url.pathname + query;
   return `${url.protocol}//${url.host}${path}`;
+}
+
+const trackingParameter =
+  /^(?:(?:utm|mtm|pk|gad|hsa|mc)_\w+|\w*clid|[gw]braid|gclsrc|srsltid|_g[al]|_+hs\w+|igsh(?:id)?|mkt_tok|xtor|icid|trk|ref_src|referrer)(?:=|$)/i;
+
+/** A query, with its question mark, less the parameters that only say where a visitor came from. The others stay as written. */
+export function withoutTracking(query: string): string {
+  if (query === '') return '';
+  const kept = query
+    .slice(1)
+    .split(/&|\?(?=utm_)/)
+    .filter((parameter) => parameter !== '' && !trackingParameter.test(parameter));
+  return kept.length > 0 ? `?${kept.join('&')}` : '';
 }
 
 /**

@@ -2,10 +2,10 @@ import { present } from '#kit/base/result.ts';
 import { parseSiren, parseSiret } from '#kit/base/siren.ts';
 import { NumbersByKey } from '#kit/cache/numbers-by-key.ts';
 import { PackedList } from '#kit/cache/packed-list.ts';
-import { nameForm } from '#sirene/public.ts';
 import { plainText } from '../core/plain-text.rules.ts';
 import type { RowRemark } from '../model/import-row.rules.ts';
 import { emailWebsiteKey, websiteKey } from './domains.rules.ts';
+import { nameKey } from './identity-names.rules.ts';
 
 /** What an actor of the register is recognised by. */
 export interface KnownActor {
@@ -241,11 +241,6 @@ export class ActorIndex {
     if (same.length === 0) return { as: 'new', remarks: [] };
     return { as: 'new', remarks: [{ code: 'HOMONYM', field: 'name', actors: named(same) }] };
   }
-}
-
-/** How names are compared: without accents, case, legal form nor spaces; « Fit Lab » is « Fitlab ». */
-export function nameKey(name: string): string {
-  return nameForm(name)?.whole ?? plainText(name);
 }
 
 function isListed({ state }: KnownActor): boolean {

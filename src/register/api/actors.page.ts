@@ -11,7 +11,7 @@ import { sendAhead } from '#kit/db/database.ts';
 import { everybody, those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import { readSource } from '../actors/actor.queries.ts';
-import { nameKey } from '../actors/name-index.rules.ts';
+import { nameKey } from '../actors/identity-names.rules.ts';
 import { holdValues } from '../actors/values.queries.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { teamReader } from '../core/visibility.queries.ts';

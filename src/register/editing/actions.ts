@@ -11,8 +11,8 @@ import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { legalStandings } from '#sirene/public.ts';
 import { planEdit } from '../actors/edit-plan.rules.ts';
+import { nameKey } from '../actors/identity-names.rules.ts';
 import { actorIndexUnderLock, takenSlugs } from '../actors/lookup.queries.ts';
-import { nameKey } from '../actors/name-index.rules.ts';
 import {
   enterEdit,
   showValues,

@@ -13,7 +13,7 @@ import {
 import type { SheetRow } from '#kit/tables/sheet.ts';
 import type { StoredRows } from '#kit/tables/stored-rows.ts';
 import { websiteKey } from '../actors/domains.rules.ts';
-import { nameKey } from '../actors/name-index.rules.ts';
+import { nameKey } from '../actors/identity-names.rules.ts';
 import { townColumn } from '../actors/town-column.rules.ts';
 import { kinds } from '../core/vocabulary.rules.ts';
 import type { Field } from '../fields/field.rules.ts';

@@ -3,7 +3,7 @@ import { ok, refuse } from '#kit/base/result.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { signatureOf } from '#people/parts.tsx';
-import { nameKey } from '../actors/name-index.rules.ts';
+import { nameKey } from '../actors/identity-names.rules.ts';
 import { territoryUrl } from '../core/territory.page.ts';
 import { memberWords } from '../memberships/messages.ts';
 import { priceOf, priceText } from '../memberships/offer.rules.ts';

@@ -4,7 +4,7 @@ import { CompactList } from '#kit/files/compact-list.ts';
 import type { TemporaryFile } from '#kit/files/temporary-file.ts';
 import { trailingNoteCount } from '#kit/tables/layout.ts';
 import { nameForm } from '#sirene/public.ts';
-import { nameKey } from '../../actors/name-index.rules.ts';
+import { nameKey } from '../../actors/identity-names.rules.ts';
 import { headingKey } from '../../model/import-fields.rules.ts';
 import type { RowRemark } from '../../model/import-row.rules.ts';
 import type { ReadRow } from '../read-row.rules.ts';

@@ -4,12 +4,8 @@ import { lazy, withPauses } from '#kit/base/sequence.ts';
 import { runStepsWithPauses } from '#kit/base/steps.ts';
 import { likeness } from '#kit/imports/propose.ts';
 import { frenchTerritories, matchName, unitIndexBuilder } from '#sirene/public.ts';
-import {
-  type ActorIndex,
-  type ContactOwners,
-  type KnownActor,
-  nameKey,
-} from '../../actors/name-index.rules.ts';
+import { nameKey } from '../../actors/identity-names.rules.ts';
+import type { ActorIndex, ContactOwners, KnownActor } from '../../actors/name-index.rules.ts';
 import type { Reader } from '../../core/territory.queries.ts';
 import type { MappedColumn } from '../../model/import-fields.rules.ts';
 import type { RowRemark } from '../../model/import-row.rules.ts';

@@ -1,0 +1,81 @@
+// What a name says about which organisation it is.
+import { nameForm, wordClass } from '#sirene/public.ts';
+import { plainText } from '../core/plain-text.rules.ts';
+
+/** How names are compared: without accents, case, legal form nor spaces; « Fit Lab » is « Fitlab ». */
+export function nameKey(name: string): string {
+  return nameForm(name)?.whole ?? plainText(name);
+}
+
+const formerly = String.raw`(?:(?:formerly|previously)(?: known as| called| named)?|anciennement|pr[ée]c[ée]demment|auparavant|ancien nom|f/?k/?a)[\s:]+`;
+const shortFormerly = String.raw`(?:ex[\s:.‐–-]+|anc\.\s*)`;
+const formerPatterns: readonly RegExp[] = [
+  String.raw`[(\[]\s*(?:${formerly}|${shortFormerly})([^()\[\]]+)[)\]]`,
+  String.raw`(?:,|\s[-–—|/])\s*(?:${formerly}|${shortFormerly})(.+)`,
+  // Without punctuation, « ex » needs its hyphen: « Deus Ex Machina » is one name.
+  String.raw`\s(?:${formerly}|ex-)(.+)`,
+].map((ending) => new RegExp(`^(.+?)${ending}$`, 'i'));
+const renamedPattern =
+  /^(.+?)\(\s*(?:(?:rebranded|renamed)(?: as| to)?|now known as|devenue?|désormais)\s([^()]+)\)$/i;
+const nextFormerName = new RegExp(String.raw`\s*[,;/]\s*(?:${formerly}|${shortFormerly})`, 'i');
+/** A longer cell is no name, and would make the patterns slow. */
+const cellLengthMax = 300;
+
+export interface SplitName {
+  readonly name: string;
+  readonly formerNames: readonly string[];
+}
+
+/** « Ecliria (ex-Dervanne) » is Ecliria, once called Dervanne. */
+export function splitFormerNames(cell: string): SplitName {
+  const whole = { name: cell, formerNames: [] };
+  if (cell.length > cellLengthMax || !/[\s(,]/.test(cell)) return whole;
+  const [, before, after] = renamedPattern.exec(cell) ?? [];
+  if (before && after?.trim()) return { name: after.trim(), formerNames: [before.trim()] };
+  for (const pattern of formerPatterns) {
+    const [, name, former] = pattern.exec(cell) ?? [];
+    if (!name?.trim() || !former?.trim()) continue;
+    return { name: name.trim(), formerNames: former.trim().split(nextFormerName) };
+  }
+  return whole;
+}
+
+const separators = /\s[-–—|/:]\s|\sby\s|[()]/i;
+
+/** Without a slogan, an owner or a note in brackets: « Orvalys » of « Orvalys - Smart sensors ». */
+export function leadingPart(name: string): string {
+  return name.split(separators)[0]?.trim() || name;
+}
+
+/** Endings of brands that the matcher's common words lack. */
+const brandEndings: ReadonlySet<string> = new Set(
+  'ai ia io app eu org company corporation limited biosciences biotechnologies games security'.split(' '),
+);
+
+function isEnding(word: string): boolean {
+  return brandEndings.has(word) || wordClass(word) !== 'own';
+}
+
+/** The keys of the shorter names that a name holds: its parts, and each without endings such as Group, Technologies or .ai. */
+export function coreKeys(name: string): string[] {
+  if (/^[\p{L}\d]*$/u.test(name)) return [];
+  const keys: string[] = [];
+  for (const part of name.replace(/[™®]/g, ' ').split(separators)) {
+    const form = nameForm(part.replace(/^\s*groupe?\s/i, ''));
+    if (form === null || form.words.every(isEnding)) continue;
+    keys.push(form.whole, form.glued);
+    const words = [...form.words];
+    while (isEnding(words.pop() ?? '')) keys.push(words.join(''));
+  }
+  return keys.filter((key) => key.length >= 3);
+}
+
+/** True if it has both capitals and small letters. */
+export function hasMixedCase(name: string): boolean {
+  return name !== name.toUpperCase() && name !== name.toLowerCase();
+}
+
+/** Whether `name` is `other` but for its case, and is better written: « Bastivel » for « BASTIVEL ». */
+export function isBetterCased(name: string, other: string): boolean {
+  return other === other.toUpperCase() && hasMixedCase(name) && nameKey(name) === nameKey(other);
+}
