@@ -54,7 +54,20 @@ export function headerOf(target: ImportTarget, { head }: SheetHead, asked?: numb
       (['email', 'siren', 'phone'] as const).some((kind) => mostly(kind, [cell])) ||
       (mostly('website', [cell]) && mostly('website', samplesOf(below, index))),
   );
-  return isData && knownCount(cells, knownBy(target)) < 2 ? noHeader : line;
+  const known = knownCount(cells, knownBy(target));
+  return (isData && known < 2) || (known === 0 && isLikeRows(cells, below)) ? noHeader : line;
+}
+
+/** Whether a row has a year or a date above others, or a word that comes again in its column. */
+function isLikeRows(cells: readonly string[], below: readonly SheetRow[]): boolean {
+  // A printed list repeats its whole header.
+  const others = below.filter((row) => row.cells[0] !== cells[0]);
+  return cells.some((cell, index) => {
+    const column = samplesOf(others, index);
+    const isDated = (['year', 'date'] as const).some((kind) => mostly(kind, [cell]) && mostly(kind, column));
+    const isRepeated = mostly('name', [cell]) && column.includes(cell) && new Set(column).size > 1;
+    return isDated || isRepeated;
+  });
 }
 
 /** In a workbook, a column without a heading counts too. In a text file, cells beyond the header are a fault of their row. */

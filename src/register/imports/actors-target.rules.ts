@@ -12,8 +12,6 @@ import {
 } from '#kit/imports/target.ts';
 import type { SheetRow } from '#kit/tables/sheet.ts';
 import type { StoredRows } from '#kit/tables/stored-rows.ts';
-import { websiteKey } from '../actors/domains.rules.ts';
-import { nameKey } from '../actors/identity-names.rules.ts';
 import { townColumn } from '../actors/town-column.rules.ts';
 import { kinds } from '../core/vocabulary.rules.ts';
 import type { Field } from '../fields/field.rules.ts';
@@ -34,6 +32,9 @@ import { contactColumns, holdsPeople, namesColleagues, namesContacts } from './c
 import { keptAddress, noYear, withYear } from './new-columns.rules.ts';
 import { ownOf, ownTargetFields } from './own-columns.rules.ts';
 import { termVocabulary } from './own-terms.rules.ts';
+import { fieldsByValues } from './proposals/by-values.rules.ts';
+import { holdsHeadcountBrackets } from './proposals/figure-columns.rules.ts';
+import { bilingualSummary } from './proposals/summary-columns.rules.ts';
 
 /** What a territory's lists may hold beyond the shipped fields. */
 export interface TerritoryTerms {
@@ -70,16 +71,6 @@ function nameColumn(fields: Fields, headings: readonly string[], rows: readonly 
   );
 }
 
-/** A website is public, so one under an unknown heading must bear the company's name. */
-function holdsOwnWebsites(rows: readonly SheetRow[], index: number, nameAt: number): boolean {
-  const filled = rows.filter(({ cells }) => cells[index]);
-  const own = filled.filter(({ cells }) => {
-    const key = websiteKey(cells[index] ?? '') ?? '/';
-    return !key.includes('/') && key.replaceAll('-', '').includes(nameKey(cells[nameAt] || '/').slice(0, 5));
-  });
-  return own.length * 2 > filled.length;
-}
-
 /** The day on which a CRM made its record is not the start of activity. */
 function isRecordDate(headings: readonly string[], rows: readonly SheetRow[], index: number): boolean {
   const isCrm = headings.some((heading) =>
@@ -97,6 +88,7 @@ function review(
   guessed: readonly (string | null)[],
   headings: readonly string[],
   rows: readonly SheetRow[],
+  thisYear: number,
 ): Fields {
   // In an export, « Nom » is the organisation's name, whatever its values look like.
   const isExport = guessed.includes('version') || headings.includes('kind_fr');
@@ -113,7 +105,7 @@ function review(
     if (isExport) return isHeaded(index) || !importFields.some((one) => one === field) ? field : null;
     if (contacts.includes(index) && !mostly('yes-no', cells)) return 'contact_name';
     if (field === 'domains' && mostly('website', cells)) return 'website';
-    if (field === 'name' && !isHeaded(index)) return null;
+    if ((field === 'name' || field === 'website') && !isHeaded(index)) return null;
     return field?.startsWith('contact_') && !isHeaded(index) && namesColleagues(heading, cells)
       ? null
       : field;
@@ -127,12 +119,10 @@ function review(
       (['email', 'phone'] as const).some((kind) => mostly(kind, samplesOf(rows, index))),
     ),
   };
+  const valued = isExport ? fields : fieldsByValues(target, fields, { headings, rows }, thisYear);
   const kept = headings.map((heading, index) => {
-    const [field = null, cells] = [fields[index], samplesOf(rows, index)];
-    if (field === 'website' && isHeaded(index)) return field;
-    if (isExport || (field !== null && field !== 'website')) return field;
-    if (mostly('website', cells))
-      return holdsOwnWebsites(rows, index, fields.indexOf('name')) ? 'website' : null;
+    const [field = null, cells] = [valued[index], samplesOf(rows, index)];
+    if (isExport || field !== null) return field;
     if (namesColleagues(heading, cells)) return null;
     if (mostly('email', cells)) return 'contact_email';
     if (mostly('phone', cells) && !/\b(?:code|id|ref|dossier|fax)\b/.test(headingKey(heading)))
@@ -263,16 +253,29 @@ export function actorsTarget(terms: TerritoryTerms): ImportTarget {
   const target: ImportTarget = {
     name: 'actors',
     label: { fr: 'Une liste d’organisations', en: 'A list of organisations' },
-    fields: [...shipped, ...figures, raisedTarget, unit, ...own, address],
+    fields: [
+      ...shipped.toSpliced(importFields.indexOf('summary_en') + 1, 0, bilingualSummary),
+      ...figures,
+      raisedTarget,
+      unit,
+      ...own,
+      address,
+    ],
     required: [['name']],
     fillers: [...organisationWords.split(', '), 'principal', 'main', 'officiel', 'official'],
     fieldOfHeading: (heading) => suggestedField(heading, own, terms.indicators),
-    review: (fields, headings, rows) => review(target, fields, headings, rows),
+    review: (fields, headings, rows) => review(target, fields, headings, rows, terms.thisYear),
     settle: (columns, rows, ask) => {
       askKind(target, columns, rows, ask);
       return columns.map((column) =>
         column.field?.startsWith('figure:') && yearsOfHeading(column.heading).length !== 1
-          ? withYear(column, terms.thisYear, ask, true)
+          ? withYear(
+              column,
+              terms.thisYear,
+              ask,
+              true,
+              holdsHeadcountBrackets(target, column, rows.filled(column.index)),
+            )
           : column,
       );
     },
@@ -332,6 +335,7 @@ export function mappedColumns({ columns }: Pick<Choices, 'columns'>): MappedColu
       keep,
       dateOrder,
       values,
+      isBilingual: field === bilingualSummary.name || undefined,
       own: ownOf(field === keptAddress ? 'column:text:new' : field),
     };
   });

@@ -1,9 +1,9 @@
 import { present } from '#kit/base/result.ts';
 import { headerOf, headingsOf, likeness, proposeColumns, sampleRows, sheetOf } from '#kit/imports/propose.ts';
-import { type Choices, fieldOf, type ImportTarget } from '#kit/imports/target.ts';
+import type { Choices, ImportTarget } from '#kit/imports/target.ts';
 import type { SheetHead } from '#kit/tables/read-sheets.ts';
 import { fieldOfHeading, headingKey } from '../model/import-fields.rules.ts';
-import { factsTarget, groupOfHeading, isFactType } from './facts-target.rules.ts';
+import { factsTarget } from './facts-target.rules.ts';
 
 /** What the address asks for; anything else is suggested. */
 export interface AskedReading {
@@ -84,31 +84,4 @@ export function repeatsCompanies(sheet: SheetHead, { columns, headerLine }: Choi
       others.filter((cells) => cells[date] !== first?.[date] && cells[value] !== first?.[value]),
   );
   return repeats.length > 0 && repeats.length * 10 >= rows.length;
-}
-
-/** A file holds facts if it has dated amounts, or figures and nothing that describes an organisation. `namesListed`: its companies are in the directory. */
-export function looksLikeFacts(
-  asFacts: Choices,
-  asActors: Choices,
-  actors: ImportTarget,
-  namesListed: boolean,
-): boolean {
-  if (asActors.columns.some(({ field }) => field === 'version')) return false;
-  const has = (...names: readonly string[]): boolean =>
-    asFacts.columns.some((one) => names.includes(one.field ?? ''));
-  // A list of companies may also give their stage and the date of their last round.
-  const described = asActors.columns.filter(({ field }) =>
-    /^(?:website|domains|summary|active_from|contact_|column:)/.test(field ?? ''),
-  );
-  if (described.length >= (namesListed ? 3 : 1)) return false;
-  if (has('value', 'kind') && has('date', 'year')) return true;
-  const figures = asFacts.columns.filter((one) => isFactType(one.field));
-  const isOnlyNames = asActors.columns.every(
-    (column) =>
-      [null, 'name', 'siren', 'siret', 'slug', 'unit'].includes(column.field) ||
-      fieldOf(actors, column)?.creates,
-  );
-  return (
-    figures.length > 0 && (isOnlyNames || has('year') || figures.some((one) => groupOfHeading(one.heading)))
-  );
 }

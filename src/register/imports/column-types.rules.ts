@@ -10,6 +10,7 @@ import { mostly } from '#kit/imports/column-values.ts';
 import { splitNames } from '#kit/imports/rows.ts';
 import { plainText } from '../core/plain-text.rules.ts';
 import type { FieldType } from '../model/shipped-fields.rules.ts';
+import { saysMissing } from './proposals/samples.rules.ts';
 
 const unitSign = /^(-?)([€$£]) ?| ?([€$£%])$/;
 
@@ -109,6 +110,6 @@ export function columnType(heading: string, cells: Sequence<string>): FieldType 
   if (distinct.every(isDate)) return 'date';
   const isLink = (cell: string): boolean =>
     /^(?:https?:|www\.)|\.[a-z]{2,}\//i.test(cell) && readLink(cell) !== null;
-  if (distinct.every(isLink)) return 'link';
+  if (distinct.every((cell) => isLink(cell) || saysMissing(cell)) && distinct.some(isLink)) return 'link';
   return mostly('number', cells) || mostly('date', cells) ? 'text' : choiceType(cells);
 }

@@ -25,7 +25,7 @@ import { isPublicFile, withOwnSlugsOnly, withPublicSources } from './changes/oth
 import { faultsOf } from './choice-faults.messages.ts';
 import { actorsTargetOf, rowsOfFile, thisYear } from './choices.actions.ts';
 import { draftChoices, type EarlierChoices, earlierChoices } from './choices.queries.ts';
-import { type AskedReading, looksLikeFacts, proposeChoices, repeatsCompanies } from './choices.rules.ts';
+import { type AskedReading, proposeChoices, repeatsCompanies } from './choices.rules.ts';
 import { previewFacts } from './facts.actions.ts';
 import { askAboutFacts } from './facts-questions.rules.ts';
 import { factsTarget } from './facts-target.rules.ts';
@@ -33,6 +33,7 @@ import { FileNotes, SameFile } from './file-notes.component.tsx';
 import { importCrumbs, importsPath, ownImport } from './layout.page.tsx';
 import { finalColumns, withPrivateColumns } from './new-columns.rules.ts';
 import { judgeImport } from './preview.actions.ts';
+import { looksLikeFacts } from './proposals/file-content.rules.ts';
 import { type ImportNow, importOfFile } from './queries.ts';
 import { ActorsQuestions, FactsQuestions } from './questions.component.tsx';
 import { importStepsWords } from './steps.messages.ts';
@@ -63,13 +64,13 @@ async function likeliestTarget({ ctx }: Visit, { one, actors, earlier }: Draft):
   );
   if (same) return same.target === factsTarget.name ? factsTarget : actors;
   if (repeatsCompanies(asFacts.sheet, asFacts.choices)) return factsTarget;
-  if (!looksLikeFacts(asFacts.choices, asActors.choices, actors, true)) return actors;
+  if (!looksLikeFacts(asFacts, asActors.choices, actors, true)) return actors;
   const { sheet, choices } = asActors;
   const nameAt = choices.columns.findIndex(({ field }) => field === 'name');
   const index = await actorIndex(ctx);
   const names = samplesOf(sampleRows(sheet, choices.headerLine), nameAt);
   const namesListed = nameAt < 0 || names.some((name) => index.named(name).length > 0);
-  return looksLikeFacts(asFacts.choices, choices, actors, namesListed) ? factsTarget : actors;
+  return looksLikeFacts(asFacts, choices, actors, namesListed) ? factsTarget : actors;
 }
 
 type ChosenFile = Pick<Review, 'target' | 'sheet' | 'choices'>;

@@ -25,6 +25,8 @@ import { readLayer } from '../model/taxonomy.rules.ts';
 import { columnType, holdsNumbers, unitOf } from './column-types.rules.ts';
 import { raisedField, yearsOfHeading } from './column-values.rules.ts';
 import { isHeaderAgain } from './plan-import.rules.ts';
+import { mayBeYearly } from './proposals/figure-columns.rules.ts';
+import { withSummaryLanguage } from './proposals/summary-columns.rules.ts';
 
 /** The year of a figure's column that is kept as a private column instead. */
 export const noYear = 'none';
@@ -97,9 +99,11 @@ async function isRead(
   if (field === 'domains') return !mostly('number', cells);
   if (linkTypes.some((one) => one.field === field)) return namesListed(cells, names, context);
   if (!field?.startsWith('figure:')) return true;
+  if (fieldOf(context.target, column)?.isWhole && (await most((cell) => /\d/.test(cell)))) return true;
   const isUndated = yearsOfHeading(heading).length === 0;
   const isInEuros = (column.currency ?? 'EUR') === 'EUR';
   const isRaised = field === raisedField;
+  if (isRaised && isUndated && !mayBeYearly(heading, cells)) return false;
   // Under « Levée de fonds », a list may also say yes or no.
   if (isRaised && !(isInEuros && (await most((cell) => /\d/.test(cell))))) return false;
   const isClear = column.power !== null && isInEuros && (isRaised || holdsNumbers(cells));
@@ -162,7 +166,7 @@ export async function withPrivateColumns(
     if (field === 'address') return { ...column, field: keptAddress };
     return isNew && field !== null ? column : asPrivate(column, cells);
   });
-  return { ...choices, columns };
+  return { ...choices, columns: withSummaryLanguage(columns, rows) };
 }
 
 /** The choices to import with. They also note the filled columns that the team left out, so that the next file does too. */
@@ -197,12 +201,13 @@ const yearWords = {
 
 const yearsOffered = 15;
 
-/** Asks for the year of a column of figures. Where it may stay private instead, that is suggested. */
+/** Asks for the year of a column of figures. Where it may stay private instead, that is suggested, unless it `isCurrent` as a directory's brackets are. */
 export function withYear(
   column: ColumnChoice,
   thisYear: number,
   ask: Ask,
   mayBePrivate: boolean,
+  isCurrent = false,
 ): ColumnChoice {
   const years = Array.from({ length: yearsOffered }, (_, back) => String(thisYear - back));
   const year = ask({
@@ -213,7 +218,7 @@ export function withYear(
       ...(mayBePrivate ? [{ value: noYear, label: yearWords.noYear }] : []),
       ...years.map((value) => ({ value, label: { fr: value, en: value } })),
     ],
-    suggested: mayBePrivate ? noYear : undefined,
+    suggested: isCurrent ? String(thisYear) : mayBePrivate ? noYear : undefined,
   });
   return { ...column, year };
 }

@@ -15,6 +15,8 @@ import { isTableColumnName } from '../table/columns.rules.ts';
 import type { GivenTo } from './batches/given.rules.ts';
 import { dateText } from './column-values.rules.ts';
 import type { PlannedRow } from './plan-import.rules.ts';
+import { readStage, stageField } from './proposals/figure-columns.rules.ts';
+import { saysMissing } from './proposals/samples.rules.ts';
 
 const newColumnTypes: Readonly<Record<string, Said>> = {
   text: { fr: 'texte', en: 'text' },
@@ -71,9 +73,9 @@ export function ownTargetFields(fields: readonly Field[]): TargetField[] {
   return [...existing, stageTarget, ...created];
 }
 
-/** It is filled as an own column is, but takes no new choice. It is public, so a heading as vague as « Stade » is not taken for it. */
+/** It is filled as an own column is, but takes no new choice. It is public, so a heading as vague as « Stade » is taken for it only with stages below. */
 const stageTarget: TargetField = {
-  name: `column:choice:${declaredStageField.key}`,
+  name: stageField,
   label: declaredStageField.label,
   headings: [
     declaredStageField.label.fr,
@@ -83,7 +85,7 @@ const stageTarget: TargetField = {
   ],
   vocabulary: {
     options: declaredStageField.choices.map(({ code, label }) => ({ value: code, label })),
-    knows: (text) => declaredStageField.parse(text).ok,
+    knows: (text) => declaredStageField.parse(text).ok || readStage(text) !== null,
   },
 };
 
@@ -154,6 +156,8 @@ export function textOf(
   remarks: RowRemark[],
 ): string {
   if (field.type === 'date') return cleanCell(cell).text && dateText(cell, from, remarks);
+  if (field.type === 'link' && saysMissing(cell)) return '';
+  if (field === declaredStageField && chosenValue(from, cell) === undefined) return readStage(cell) ?? cell;
   if (from.values === undefined) return cell;
   const isOne = (part: string): boolean => chosenValue(from, part) !== undefined || field.parse(part).ok;
   const parts = field.many

@@ -188,7 +188,7 @@ function matchRow(row: ListRow, { list, terms, index, contacts, isLast }: Matchi
   const remarks: RowRemark[] = [
     ...(isNote ? [{ code: 'NOT_AN_ACTOR' as const }] : []),
     ...row.remarks,
-    ...nameAlerts(row.name, row.legalStanding),
+    ...nameAlerts(row.name, row.legalStanding, row.values),
     ...addressRemarks(row, list),
   ];
   const stopped = remarks.some(isFault) ? 'refused' : isHeld(row, remarks, terms) ? 'alert' : null;

@@ -22,6 +22,8 @@ import { storeRows } from './batches/stored-rows.actions.ts';
 import { actorsTargetOf, rowsOfFile, storeChoices } from './choices.actions.ts';
 import { asText, withUnits } from './column-values.rules.ts';
 import { planOfImport } from './plan.queries.ts';
+import { withListingHosts } from './proposals/listing-links.rules.ts';
+import { withUsualLanguage } from './proposals/summary-columns.rules.ts';
 import { findImport, holdImport, type Judged } from './queries.ts';
 import { withVisibility } from './visibility/questions.rules.ts';
 
@@ -49,7 +51,7 @@ export async function judgeImport(
   const nameOf = ({ index, heading, own }: MappedColumn): string =>
     own?.key ? (fieldOf(target, made.columns[index] ?? { field: null })?.label.fr ?? '') : heading;
   const mapped = withVisibility(mappedColumns(choices), { target, choices, rows: all });
-  const columns = withUnits(mapped, all, nameOf);
+  const columns = withUnits(withListingHosts(withUsualLanguage(mapped, all), all), all, nameOf);
   const kept = choices.columns.some(({ keep }) => keep) ? await all.where(rowFilter(choices.columns)) : all;
   const rows = kept.map(cellWriter(target, choices)).map((row) => asText(row, columns));
   let steps = 0;

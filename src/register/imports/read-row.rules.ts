@@ -6,7 +6,7 @@ import { notCalculated } from '#kit/tables/sheet.ts';
 import { isNoName } from '#sirene/public.ts';
 import { readSiren } from '../actors/identifier.rules.ts';
 import { readCommune } from '../actors/read-commune.rules.ts';
-import { holdsContact, isGarbled } from '../core/cells.rules.ts';
+import { isGarbled } from '../core/cells.rules.ts';
 import type { RelationType } from '../core/vocabulary.rules.ts';
 import type { ActorField, FieldContent } from '../model/actor-fields.rules.ts';
 import {
@@ -23,6 +23,9 @@ import type { GivenSite } from '../model/site.rules.ts';
 import { partsOf, readDomains, readKind, readLayer } from '../model/taxonomy.rules.ts';
 import { type RowOrigin, readOrigin } from '../sources/rules.ts';
 import { dateText, holdsDates } from './column-values.rules.ts';
+import { withoutListing } from './proposals/listing-links.rules.ts';
+import { saysMissing } from './proposals/samples.rules.ts';
+import { readSummaries } from './proposals/summaries.rules.ts';
 
 /** A link as a row gives it: the other end by the name that the cell writes. */
 export interface GivenLink {
@@ -121,7 +124,6 @@ export interface ReadRow {
 }
 
 const nameLengthMax = 300;
-const summaryLengthMax = 2_000;
 const markedFields: readonly ImportField[] = ['name', 'other_names', 'summary_fr', 'summary_en', 'commune'];
 
 /** Reads one row by the columns that were chosen: every value that is sure, and everything to say about the others. */
@@ -170,14 +172,10 @@ export function readRow(
     give('inclusion', coded(readInclusion(part), part, 'INCLUSION_UNREAD', remarks));
   for (const field of ['active_from', 'active_until'] as const)
     give(field, activityDate(field, cell(field), remarks));
-  const website = readWebsite(cell('website'));
-  give('website', coded(website, cell('website'), 'WEBSITE_UNREAD', remarks));
-  for (const field of ['summary_fr', 'summary_en'] as const) {
-    const text = cell(field);
-    if (text.length > summaryLengthMax) remarks.push({ code: 'SUMMARY_TOO_LONG', field });
-    else if (holdsContact(text)) remarks.push({ code: 'SUMMARY_HAS_CONTACT', field });
-    else give(field, text);
-  }
+  const link = withoutListing(cell('website'), name, columns, remarks);
+  const website = readWebsite(link);
+  give('website', coded(website, link, 'WEBSITE_UNREAD', remarks));
+  values.push(...readSummaries(cell, columns, remarks));
   return {
     line: row.line,
     cells: row.cells,
@@ -209,6 +207,7 @@ function cellsOf(
       remarks.push({ code: 'NOT_CALCULATED', text: column.heading });
     if (field === null || row.cells[index] === notCalculated) continue;
     const cleaned: CleanCell = cleanCell(row.cells[index] ?? '');
+    if (field !== 'name' && saysMissing(cleaned.text)) continue;
     if (cleaned.marks === 'removed') remarks.push({ code: 'HIDDEN_MARKS', field });
     if (markedFields.includes(field) && isGarbled(cleaned.text))
       remarks.push({ code: 'GARBLED', field, text: cleaned.text.slice(0, 80) });

@@ -280,6 +280,14 @@ export const remarkWords: Readonly<Record<RowCode, Said>> = {
     fr: 'résumé de plus de 2 000 caractères, laissé de côté',
     en: 'summary longer than 2,000 characters, ignored',
   },
+  SUMMARY_SHORTENED: {
+    fr: 'résumé de plus de 2 000 caractères : seul le début est gardé',
+    en: 'summary longer than 2,000 characters: only its beginning is kept',
+  },
+  WEBSITE_OF_LISTING: {
+    fr: 'page d’un annuaire ou d’un salon à la place du site, laissée de côté',
+    en: 'page of a directory or fair instead of the website, ignored',
+  },
   SUMMARY_HAS_CONTACT: {
     fr: 'résumé avec une adresse électronique ou un téléphone, laissé de côté',
     en: 'summary contains an email address or phone number, ignored',

@@ -377,6 +377,10 @@ export interface MappedColumn {
   readonly own?: { readonly type: FieldType; readonly key: string | null };
   /** The currency sign or percent sign of an own column of numbers. A new column has it in its name. */
   readonly unit?: string;
+  /** Its descriptions are in French or in English. Its field takes those that show no language. */
+  readonly isBilingual?: boolean;
+  /** For websites: the hosts of the fair or directory that the list comes from, whose pages are nobody's website. */
+  readonly listingHosts?: readonly string[];
   /** Set on one column at most: a new organisation is public only if its cell has one of these values, by `statusKey`. */
   readonly publicValues?: readonly string[];
 }

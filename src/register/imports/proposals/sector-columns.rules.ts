@@ -1,0 +1,65 @@
+// Finds a list's columns of sectors by their values.
+import { plainWords } from '#kit/base/text.ts';
+import { type Changes, type Sample, shareOf } from './samples.rules.ts';
+
+export interface KnownTerms {
+  isSector(text: string): boolean;
+  isKind(text: string): boolean;
+}
+
+const classifyingHeading =
+  /\b(?:categor|field|sect|industr|vertical|domain|them|filiere|activit|univers\b|rubrique|marche|market\b)/;
+/** Such columns name sectors too, but not the company's. */
+const otherHeading =
+  /\b(?:mots?|key ?words?|(?:hash)?tags?|etiquettes?|model\w*|besoins?|needs?|looking|cherche\w*|recherche\w*|clients?|customers?|cibles?|targets?|interets?|interests?|service|departement|department|fonction|role|poste|contact|source|origine|canal|channel|notes?|comment\w*|commission|programme?|competences?|skills?)\b/;
+const businessModel =
+  /^(?:(?:[bcd](?: ?(?:2|to) ?[bcg])+|saas|marketplace|abonnement|subscription|commission|freemium|licen[cs]e|licensing|advertising|publicite)s? ?)+$/;
+
+function isModel(cell: string): boolean {
+  return businessModel.test(plainWords(cell));
+}
+
+/** The share of cells that name a sector, alone or in a list. */
+function sectorShare({ cells }: Sample, { isSector }: KnownTerms): number {
+  return shareOf(cells, (cell) => {
+    const parts = cell.split(/[,;|/\n]/).map((part) => part.trim());
+    if (parts.some((part) => part.split(' ').length > 5)) return false;
+    return [cell, ...parts].some((part) => /\p{L}{2}/u.test(part) && !isModel(part) && isSector(part));
+  });
+}
+
+/** How well a column fits. Zero is not at all. Under a heading that classifies, most values may be new to Totem. */
+function fit(sample: Sample, known: KnownTerms): number {
+  const { field, words, cells } = sample;
+  // « Catégorie » may be a kind or a sector, and « Activité » a description or a sector.
+  const isActivity = field === 'summary_fr' && classifyingHeading.test(words);
+  if ((field !== null && field !== 'kind' && !isActivity) || otherHeading.test(words)) return 0;
+  const share = sectorShare(sample, known);
+  if (share <= shareOf(cells, known.isKind) || shareOf(cells, isModel) > 0.5) return 0;
+  if (classifyingHeading.test(words)) return share >= (isActivity ? 0.8 : 0.2) ? 1 + share : 0;
+  return share >= 0.6 && new Set(cells).size > 1 ? share : 0;
+}
+
+/** "Field_1" and "Field_2" are one list, as are « Secteur » and « Secteur secondaire ». */
+function seriesOf({ words }: Sample): string {
+  return words.replace(/\b(?:\d|principale?|secondaire|primary|secondary|main)\b| /g, '');
+}
+
+/** The columns headed as sectors, or else the one that fits best, with the others of their series. */
+export function sectorColumns(samples: readonly Sample[], known: KnownTerms): Changes {
+  const headed = samples.filter(({ field }) => field === 'domains');
+  const models = headed.filter(
+    ({ cells }) => shareOf(cells, (cell) => isModel(cell) && /2|to/i.test(cell)) > 0.8,
+  );
+  const kept = headed.filter((one) => !models.includes(one));
+  const fits = kept.length > 0 ? [] : samples.map((one) => fit(one, known));
+  const best = samples[fits.indexOf(Math.max(Number.MIN_VALUE, ...fits))];
+  const series = (best ? [best] : kept).map(seriesOf).filter(Boolean);
+  const found = samples.filter(
+    (one) => one === best || (one.field === null && series.includes(seriesOf(one))),
+  );
+  return [
+    ...models.map(({ index }) => [index, null] as const),
+    ...found.map(({ index }) => [index, 'domains'] as const),
+  ];
+}
