@@ -6,7 +6,7 @@ import { valueField } from '#kit/imports/answers.ts';
 import { planRows } from '#kit/imports/draft.ts';
 import type { PreviewRow } from '#kit/imports/preview-rows.tsx';
 import { headerOf, proposeColumns, sheetOf } from '#kit/imports/propose.ts';
-import { asksField } from '#kit/imports/questions.ts';
+import { asksAmountsField, asksField } from '#kit/imports/questions.ts';
 import { openValues, type Review, reviewChoices } from '#kit/imports/review.ts';
 import { readRows } from '#kit/imports/rows.ts';
 import type { ImportFile, ImportPlan } from '#kit/imports/spec.ts';
@@ -41,7 +41,11 @@ export async function tryFile<Item>(
   const headerLine = headerOf(target, sheet);
   const columns = proposeColumns(target, sheet, headerLine);
   const choices = { target: target.name, sheet: sheet.name, headerLine, columns, answers: {} };
-  const sent = new URLSearchParams({ [asksField]: 'yes', ...answers });
+  const sent = new URLSearchParams({
+    [asksField]: 'yes',
+    [asksAmountsField]: answers[asksField] ?? 'yes',
+    ...answers,
+  });
   for (;;) {
     const read = () => readRows(stored, target, sheet, headerLine);
     const review = await reviewChoices({ target, sheet, choices }, read, { form: formOf(sent) });

@@ -66,7 +66,7 @@ const traits: Partial<Record<FieldName, Partial<TargetField>>> = {
   siret: { holds: 'siren' },
   amount: { type: 'amount' },
   day: { type: 'date' },
-  paid: { type: 'amount', decides: true, repeats: true },
+  paid: { type: 'amount', expectsTotal: () => true, decides: true, repeats: true },
   paidOn: { type: 'date', decides: true, repeats: true },
   isPaid: {
     decides: true,

@@ -1,6 +1,6 @@
 // What the words of a list of awards mean. Each reader knows only what is certain: the page asks about the rest.
 import { parseBoolean } from '#kit/base/boolean.ts';
-import { statedUnit } from '#kit/base/currency.ts';
+import { hasFixedRate, statedUnit } from '#kit/base/currency.ts';
 import { plainWords } from '#kit/base/text.ts';
 import { type Decision, decisionOf, statusWords } from '#kit/imports/decision-words.ts';
 import { isUnit } from '#kit/imports/units.ts';
@@ -71,12 +71,12 @@ export function namesLoanTerm(heading: string): boolean {
   return term.test(words) && !ofGrant.test(words);
 }
 
-/** The currency of an amount, if it is not the euro: its ISO code, else the word that the cell uses. */
+/** The currency of an amount, if it cannot be converted to euros: its ISO code, else the word that the cell uses. */
 export function otherCurrencyIn(text: string, ofColumn?: string | null): string | null {
   const word = text.replace(/[\d\s.,'’()−–-]+/g, ' ').trim();
   const { currency = /^(?:ff?|frs?)$/i.test(word) ? null : ofColumn } = statedUnit(text);
   if (currency === null) return word.slice(0, 40) || null;
-  return currency === undefined || currency === 'EUR' ? null : currency;
+  return currency === undefined || hasFixedRate(currency) ? null : currency;
 }
 
 /** What tells one payment's columns from another's: « Date du solde » goes with « Solde », « Date 2 » with « Versement 2 ». */
@@ -88,7 +88,7 @@ export function currencyOf(text: string): 'euro' | 'other' | typeof unclear | un
   if (text === '') return unclear;
   const { currency = 'EUR' } = statedUnit(text);
   if (!isUnit(text) || currency === null) return undefined;
-  return currency === 'EUR' ? 'euro' : 'other';
+  return hasFixedRate(currency) ? 'euro' : 'other';
 }
 
 export const wholeShare = 1_000_000n;

@@ -1,4 +1,5 @@
 import { namesOtherCurrency, unitPower } from './decimal.ts';
+import { plainWords } from './text.ts';
 
 const isoCodes = new Set(Intl.supportedValuesOf('currency'));
 
@@ -27,8 +28,32 @@ const spellings: readonly (readonly [RegExp, string])[] = [
   [/₩/, 'KRW'],
   [/zł/i, 'PLN'],
 ];
+/** « F CFP », « FCFP », « francs Pacifique », "CFP francs". « CFP » alone must end the text, or come before an amount. */
+const pacificFrancs = new RegExp(
+  [
+    String.raw`(?:de )?${wordStart}(?:f|frs?|francs?)[.\s-]*(?:c\.?f\.?p\b\.?|xpf|(?:du )?pacifiques?)`,
+    String.raw`\b(?:cfp|pacific)\sfrancs?`,
+    String.raw`${wordStart}(?:xpf(?![a-z])|f?cfpf?(?=$|[)\]]|\s?(?!20\d\d\b)\d))`,
+  ].join('|'),
+  'i',
+);
+
+export function namesPacificFrancs(text: string): boolean {
+  return pacificFrancs.test(text);
+}
+
+/** Hundredths of a currency as euro cents. Null unless its rate is fixed: 1,000 Pacific francs are 8.38 euros. */
+export function inEuroCents(hundredths: bigint, currency: string | null | undefined): bigint | null {
+  if (currency === 'EUR') return hundredths;
+  return currency === 'XPF' ? (hundredths * 838n + 50_000n) / 100_000n : null;
+}
+
+export function hasFixedRate(currency: string | null | undefined): boolean {
+  return inEuroCents(0n, currency) !== null;
+}
+
 const usualCodes = new RegExp(
-  `${wordStart}(?:usd|gbp|chf|cad|aud|jpy|cny|sek|nok|dkk|pln|czk|ils|inr|sgd|hkd|brl|aed|xpf|xof|xaf)(?![a-z])`,
+  `${wordStart}(?:usd|gbp|chf|cad|aud|jpy|cny|sek|nok|dkk|pln|czk|ils|inr|sgd|hkd|brl|aed|xof|xaf)(?![a-z])`,
   'i',
 );
 /** Other codes are also words, such as TOP and ALL: they count beside a number, alone, in brackets, or after « en ». */
@@ -43,6 +68,7 @@ export interface NamedCurrency {
 
 /** The currency that a text names, and the text with `instead` in its place. `$` alone is USD. */
 export function splitCurrency(text: string, instead = ' '): NamedCurrency {
+  if (namesPacificFrancs(text)) return { currency: 'XPF', rest: text.replace(pacificFrancs, instead).trim() };
   const code = usualCodes.exec(text)?.[0];
   // In « CAD $ », the code says which dollar it is.
   if (code !== undefined)
@@ -56,6 +82,33 @@ export function splitCurrency(text: string, instead = ' '): NamedCurrency {
   return other
     ? { currency: other, rest: text.replace(other, instead).trim() }
     : { currency: null, rest: text };
+}
+
+let currencyWords: ReadonlySet<string> | undefined;
+
+/** « dirham », « peso », « ariary »: the words that a currency's French and English names share, and a few that differ. */
+function isCurrencyWord(word: string): boolean {
+  if (currencyWords === undefined) {
+    const [french, english] = ['fr', 'en'].map((lang) => new Intl.DisplayNames(lang, { type: 'currency' }));
+    const shared = [...isoCodes].flatMap((code) => {
+      const [first = ''] = plainWords(french?.of(code) ?? '').split(' ');
+      return plainWords(english?.of(code) ?? '').endsWith(` ${first}`) ? first : [];
+    });
+    const others = 'f fr dh livre roupie rupee rouble ruble lira krona krone kronor kroner reais shekel';
+    currencyWords = new Set([...shared, ...others.split(' ')]);
+  }
+  return currencyWords.has(word) || currencyWords.has(word.replace(/s$/, ''));
+}
+
+/** « (F) », « en dirhams », « Montant MAD »: not euros, though the text may not say which currency it is. */
+function suggestsCurrency(text: string): boolean {
+  const [, code = ''] = /[\p{Ll}\d][ _]([A-Z]{3})(?: \d{4})?$/u.exec(text) ?? [];
+  if (isCurrency(code) || /\b(?:devise|monnaie) locale|\blocal currency/i.test(text)) return true;
+  const [, first = '', second = ''] =
+    /(?:[([](?:[ei]n )?|\b[ei]n )(?:milli\w+ (?:de|of) )?(\p{L}+)(?: (\p{L}+))?(?:[)\]]|$)/iu.exec(text) ??
+    [];
+  const words = [first, first.replace(/^[kKM](?=[A-Z])/, ''), second];
+  return words.some((word) => word !== '' && word !== 'FR' && isCurrencyWord(plainWords(word)));
 }
 
 /** In both fields, undefined means that nothing is stated, and null that what is stated is not understood. */
@@ -72,7 +125,9 @@ export function statedUnit(text: string): StatedUnit {
   const second = splitCurrency(others).currency;
   const isUnclear =
     second === null
-      ? namesOtherCurrency(others) || /\b[km]?(?:kr|f?cfa|couronnes)\b/i.test(others)
+      ? namesOtherCurrency(others) ||
+        /\b[km]?(?:kr|f?cfa|couronnes)\b/i.test(others) ||
+        (currency === null && suggestsCurrency(text))
       : second !== currency;
   const bare = rest
     .replace(/\bde +€/, '€')

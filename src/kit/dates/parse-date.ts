@@ -59,6 +59,19 @@ function dateOf(year = '', month?: string, day?: string): Result<PartialDate, Da
   return isPartialDate(date) && year >= '1000' ? ok(date) : refuse('DATE_UNREAD');
 }
 
+/** For the date of a recent event: « 21.06.24 » and « mars-24 » with their century. "March 12" may be a day, and stays. */
+export function withCentury(text: string): string {
+  return text.replace(
+    /^(\d\d?[/.-]\d\d?[/.-]|\d\d?(?:er)?[ /.-]\p{L}{3,9}\.?[ /-]|\p{L}{3,9}\.?(?:[/-]| ?['’]))(\d\d)(?=$|\s)/u,
+    (_, start: string, year: string) => `${start.replace(/ ?['’]/, ' ')}${year < '70' ? 20 : 19}${year}`,
+  );
+}
+
+/** True for a date that lacks only its year: « mars », "Oct.", « 12 juin ». */
+export function lacksYear(text: string): boolean {
+  return /^[^\d]*(?:\d\d?)?[^\d]*$/.test(text) && /\p{L}{3}/u.test(text) && parseDate(`${text} 2000`).ok;
+}
+
 /** True for 03/04/2012; false for 23/11/2009, 04/04/2012 and 2012-03-04. */
 export function dependsOnOrder(text: string): boolean {
   const [, first = '0', second = '0'] = numeric.exec(simplified(text)) ?? [];

@@ -1,20 +1,19 @@
 // The rows of a file, read by field.
-import { statedUnit } from '../base/currency.ts';
-import { parseDecimal } from '../base/decimal.ts';
 import type { Cents } from '../base/money.ts';
 import { tidyValue } from '../base/text.ts';
+import { saysNothing } from '../base/unknown-words.ts';
 import { dateOrderOf, parseDate, parseDayNumber } from '../dates/parse-date.ts';
 import type { PartialDate } from '../dates/partial-date.ts';
 import { unguarded } from '../formats/csv.ts';
 import { notCalculated } from '../tables/sheet.ts';
+import { signedCentsOf } from './amounts.ts';
 import { type ChosenRow, cellWriter } from './rows.ts';
 import { type Choices, type ColumnChoice, fieldOf, type ImportTarget } from './target.ts';
-import { isUnit } from './units.ts';
 import { chosenValue } from './values.ts';
 
 export type UnreadRow = 'HIDDEN' | 'RAGGED' | 'NOT_CALCULATED';
 
-/** A date or an amount is null when its cell is blank, and false when it cannot be read. */
+/** A date or an amount is null when its cell is blank (or, for an amount, says "not known"), and false when it cannot be read. */
 export interface ImportCell {
   readonly column: ColumnChoice;
   readonly text: string;
@@ -50,27 +49,6 @@ export function whyUnread(row: ChosenRow, columns: readonly ColumnChoice[]): Unr
     : null;
 }
 
-function centsOf(cell: string, column: ColumnChoice): Cents | false {
-  const [, before = '', number = '', after = ''] = /^(€|EUR)? ?(\d[\d .,'’]*)(\D*)$/.exec(cell) ?? [];
-  const unit = `${after} ${before}`.trim();
-  const read = parseDecimal(number.trim());
-  if (!read.ok || (unit !== '' && !isUnit(unit))) return false;
-  const { power = unit === '' ? column.power : 0, currency = column.currency } = statedUnit(unit);
-  if (typeof power !== 'number' || currency !== 'EUR') return false;
-  const zeros = 2 + power - read.value.scale;
-  const { digits } = read.value;
-  if (zeros < 0)
-    return /^0+$/.test(digits.slice(zeros)) && digits.length <= 20 && BigInt(digits.slice(0, zeros));
-  return digits.length + zeros <= 15 && BigInt(digits + '0'.repeat(zeros));
-}
-
-/** Accountants write a negative amount as -90, (90) or 90-. */
-export function signedCentsOf(cell: string, column: ColumnChoice): Cents | false {
-  const unsigned = cell.replace(/^(€ ?)?[-−–] ?|(?<=[\d€]) ?[-−–]$/, '$1').replace(/^\((.*)\)$/, '$1');
-  const cents = centsOf(unsigned, column);
-  return cents !== false && unsigned !== cell ? -cents : cents;
-}
-
 function cellOf(row: ChosenRow, column: ColumnChoice, target: ImportTarget): ImportCell {
   const field = fieldOf(target, column);
   const written = unguarded(
@@ -89,7 +67,7 @@ function cellOf(row: ChosenRow, column: ColumnChoice, target: ImportTarget): Imp
       return read.ok ? read.value : (parseDayNumber(text) ?? false);
     },
     amount: () =>
-      text === ''
+      saysNothing(text)
         ? null
         : signedCentsOf(
             text.replace(/[０-９．，]/g, (one) => one.normalize('NFKC')),

@@ -13,7 +13,7 @@ import { MappingTable } from './mapping-table.tsx';
 import { choiceWords, previewWords } from './messages.ts';
 import { LeftOut } from './preview-rows.tsx';
 import { QuestionField, UnitFields, ValueFields } from './question-fields.tsx';
-import { asksField } from './questions.ts';
+import { asksAmountsField, asksField } from './questions.ts';
 import { isSuggested, openFaults, openValues, type Review } from './review.ts';
 import { type ColumnChoice, noHeader } from './target.ts';
 import type { UnknownValue } from './values.ts';
@@ -67,6 +67,7 @@ export function ChoicesForm(props: ChoicesFormProps & { readonly visit: Visit })
   const hidden = {
     ...props.form.hidden,
     [asksField]: 'yes',
+    [asksAmountsField]: 'yes',
     [shownField]: openFaults(review)
       .flatMap(({ field, isQuestion }) => (isQuestion ? [field] : []))
       .join(' '),

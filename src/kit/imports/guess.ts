@@ -1,4 +1,6 @@
 // Suggests what each column holds, from its heading and its values.
+
+import { namesPacificFrancs, splitCurrency } from '../base/currency.ts';
 import { memoize } from '../base/memoize.ts';
 import { plainWords } from '../base/text.ts';
 import type { SheetRow } from '../tables/sheet.ts';
@@ -49,7 +51,7 @@ const reducedHeadings = memoize(({ fields, fillers }: ImportTarget) => ({
 /** The field whose heading this is, once link words, the target's fillers and the order of words are set aside. */
 export function reducedField(target: ImportTarget, heading: string): string | null {
   const { fillers, known } = reducedHeadings(target);
-  const words = wordsOf(heading);
+  const words = wordsOf(namesPacificFrancs(heading) ? splitCurrency(heading).rest : heading);
   // As few fillers as possible are dropped: « Nom du ticket » is a name, although « nom » may be a filler too.
   const present = words.filter((word) => fillers.has(word));
   const drops = [undefined, ...present.toReversed().map((word) => new Set([word])), fillers];

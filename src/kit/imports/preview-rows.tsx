@@ -9,6 +9,7 @@ import { Notice } from '../ui/notice.tsx';
 import { columnName } from './answers.ts';
 import { FoldedRows, rowsInSight } from './folded-rows.tsx';
 import { choiceWords, previewWords } from './messages.ts';
+import { conversionNote } from './pacific-francs.ts';
 import { unreadColumns } from './propose.ts';
 import type { Review } from './review.ts';
 import type { Choices } from './target.ts';
@@ -95,6 +96,7 @@ export function LeftOut({ lang, sheet, choices, filteredOut = 0 }: LeftOutProps)
   const columns = unreadColumns(sheet, choices).map(columnName);
   const units = unitRow(sheet.head, choices.headerLine);
   const notes = [
+    ...(choices.columns.some((one) => one.hasPacificFrancs) ? [conversionNote[lang]] : []),
     ...(columns.length > 0 ? [choiceWords.unreadColumns[lang](columns.join(', '))] : []),
     ...sheet.head
       .filter(({ line }) => line < choices.headerLine)

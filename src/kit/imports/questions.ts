@@ -23,6 +23,8 @@ export interface ImportQuestion {
   readonly suggested?: string | undefined;
   /** What earlier releases did without asking. A program written for them, which cannot answer, still gets it. */
   readonly released?: string;
+  /** For a question that came with `asksAmountsField`: the answer of a form without that field. */
+  readonly unasked?: string | undefined;
   /** The answer serves the next file with the same headings. Not for a question about some rows. */
   readonly remembered?: boolean;
 }
@@ -43,6 +45,8 @@ type Answers = Readonly<Record<string, string>>;
 
 /** Sent by every form of an import. A form without it comes from a program written for an earlier release. */
 export const asksField = 'asks';
+/** Sent by the forms that ask about running totals, a title's year and the new companies of a list of rounds. */
+export const asksAmountsField = 'asksAmounts';
 /** The option of a list that is not answered yet. */
 export const unanswered = '?';
 
@@ -91,6 +95,7 @@ export class Questions {
       this.#form?.values[name],
       this.#made[name],
       question.remembered ? this.#earlier[name] : undefined,
+      this.#form?.text(asksAmountsField) === '' ? question.unasked : undefined,
       isFromProgram(this.#form) ? question.released : undefined,
     ]
       .map((answer) => (question.isDay ? dayOf(answer) : answer))

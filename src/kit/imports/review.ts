@@ -10,10 +10,13 @@ import { type ChoiceFault, choiceFaults, questionFault, valueField } from './ans
 import { askMissingColumns, askNotation, askUnreadColumns } from './doubts.ts';
 import { guessFields } from './guess.ts';
 import { choiceFaultWords } from './messages.ts';
+import { markPacificFrancs } from './pacific-francs.ts';
+import { askRunningTotals, requiredFields, withStatedYears } from './periods.ts';
 import { likeness, sampleRows, withUnit } from './propose.ts';
 import { isFromProgram, Questions } from './questions.ts';
 import { type ChosenRows, rowFilter } from './rows.ts';
 import { type Choices, type ColumnChoice, fieldOf, type ImportTarget } from './target.ts';
+import { textsAround } from './units.ts';
 import { chosenValue, type UnknownValue, unknownValues, withValues } from './values.ts';
 
 /** A file, how it is to be read, and what is asked about it. */
@@ -77,12 +80,20 @@ async function settledFields(
     return isAdded ? { ...column, field: field.name } : column;
   });
   const removed = ({ index }: ColumnChoice): boolean => Boolean(guessed[index]);
-  const complete = askMissingColumns(target, sent, ask, rows);
-  return (await askUnreadColumns(target, complete, rows, { ask, removed })).map((column) =>
+  const titles = textsAround(sheet, headerLine);
+  const complete = askMissingColumns(
+    { ...target, required: requiredFields(target, sent, titles) },
+    sent,
+    ask,
+    rows,
+  );
+  const named = await askUnreadColumns(target, complete, rows, { ask, removed });
+  const columns = askRunningTotals(target, named, { titles, ask, guessed }).map((column) =>
     column.field === choices.columns[column.index]?.field
       ? column
       : withUnit(target, sheet, headerLine, column),
   );
+  return markPacificFrancs(target, withStatedYears(target, columns, titles), rows);
 }
 
 /** Whether an unknown value has a suggested option that must be seen. In a field that the file creates, every value is new. */

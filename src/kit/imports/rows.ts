@@ -1,12 +1,13 @@
 import { parseDecimal } from '../base/decimal.ts';
 import { withPauses } from '../base/sequence.ts';
 import { plainWords } from '../base/text.ts';
-import { parseDate } from '../dates/parse-date.ts';
+import { parseDate, withCentury } from '../dates/parse-date.ts';
 import { filledCount } from '../tables/layout.ts';
 import { withDateOrder, withDecimalMark } from '../tables/notation.ts';
 import type { SheetHead, StoredSheets } from '../tables/read-sheets.ts';
 import { SheetFault, type SheetRow, sheetLimits } from '../tables/sheet.ts';
 import { type StoredRows, storeSheetRows } from '../tables/stored-rows.ts';
+import { withNamedFrancs, writtenInEuros } from './amounts.ts';
 import { type Choices, type ColumnChoice, fieldOf, type ImportTarget, noHeader } from './target.ts';
 import { unitRow, withOwnUnit } from './units.ts';
 
@@ -115,7 +116,8 @@ function inNotation(cell: string, { order, mark }: ColumnChoice['notation'] = {}
 
 /** Writes into each cell what the workbook or another column says about it, so that its text is enough to read it. */
 export function cellWriter(target: ImportTarget, { columns }: Choices): (row: ChosenRow) => ChosenRow {
-  const types = columns.map((column) => fieldOf(target, column)?.type);
+  const fields = columns.map((column) => fieldOf(target, column));
+  const types = fields.map((field) => field?.type);
   const units = columns.filter((_, index) => types[index] === 'unit');
   const keys = columns.map((column) => plainWords(column.heading));
   const precisions = keys.map((key) => keys.indexOf(`${key} precision`));
@@ -128,19 +130,17 @@ export function cellWriter(target: ImportTarget, { columns }: Choices): (row: Ch
       const { field = null, power, currency, notation } = columns[index] ?? {};
       const type = types[index];
       if (field === null) return written;
-      const cell = row.decimals?.includes(index) ? written : inNotation(written, notation);
+      const full = fields[index]?.isRecent ? withCentury(written) : written;
+      const cell = row.decimals?.includes(index) ? written : inNotation(full, notation);
       if (type === 'date') return atPrecision(cell, row.cells[precisions[index] ?? -1]);
       if (type !== 'amount' && type !== 'number') return withoutPageLinks(cell);
       // A workbook's 1.275 is a decimal: a fourth digit keeps it from being taken for thousands.
       const isDoubtful = row.decimals?.includes(index) && !parseDecimal(cell.replace(/[-%]/g, '')).ok;
       const number = isDoubtful ? cell.replace(/\.\d{3}\b/, '$&0') : cell;
       if (type === 'number') return number;
-      return withOwnUnit(
-        number,
-        { power: power ?? 0, currency: currency ?? 'EUR' },
-        row.units?.[index],
-        rowUnit,
-      );
+      const unit = { power: power ?? 0, currency: currency ?? 'EUR' };
+      const amount = withOwnUnit(withNamedFrancs(number, unit), unit, row.units?.[index], rowUnit);
+      return target.needsEuros ? writtenInEuros(amount, unit) : amount;
     });
     return { ...row, cells };
   };

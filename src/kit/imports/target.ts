@@ -50,6 +50,12 @@ export interface TargetField {
   readonly decides?: boolean;
   /** Amounts under 1,000 are usual, as dues are: their unit is not asked for. */
   readonly mayBeSmall?: boolean;
+  /** Amounts under 1,000 are rare, as funding rounds are: the unit is asked for as soon as most are. */
+  readonly isLarge?: boolean;
+  /** Tells the headings whose running total is what the field holds, such as « Versé à ce jour ». */
+  expectsTotal?(heading: string): boolean;
+  /** A date of the last decades: a year of two digits gets its century. */
+  readonly isRecent?: boolean;
   /** A number without decimals: « 1,200 » is twelve hundred. */
   readonly isWhole?: boolean;
   /** For an amount whose column may also hold counts: tells the rows where it is one. */
@@ -70,6 +76,10 @@ export interface ImportTarget {
   readonly rowsMax?: number;
   /** Each list needs a column for one of its fields. The first of them is asked for. */
   readonly required?: readonly (readonly string[])[];
+  /** The field that gives the year of a row's figures. A heading's year comes before it, and a title's stands in for its column. */
+  readonly yearField?: string;
+  /** It keeps only the text of its cells, so Pacific francs are written there in euros. */
+  readonly needsEuros?: boolean;
   /** Words that add nothing to a heading here: with « subvention », « Objet de la subvention » is « Objet ». */
   readonly fillers?: readonly string[];
   /** Tells the columns that decide nothing here, such as a ticket's name. They are left out without a question. */
@@ -97,6 +107,8 @@ export interface ColumnChoice {
   readonly power?: number | null;
   /** For an amount. Null until somebody says. */
   readonly currency?: string | null;
+  /** Its heading or some of its cells name Pacific francs. */
+  readonly hasPacificFrancs?: boolean;
   /** The unit was chosen for a file that states none, so it is suggested for the next one. */
   readonly unitGiven?: boolean;
   /** Given for this column alone, by a program. */

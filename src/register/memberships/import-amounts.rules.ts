@@ -1,8 +1,9 @@
 // The amounts of a row of a list of members: its dues, what was received, and what is still owed.
 import type { Said } from '#kit/base/i18n.ts';
 import type { Cents } from '#kit/base/money.ts';
+import { signedCentsOf } from '#kit/imports/amounts.ts';
 import { columnName } from '#kit/imports/answers.ts';
-import { type ImportCell, signedCentsOf } from '#kit/imports/cells.ts';
+import type { ImportCell } from '#kit/imports/cells.ts';
 import { type Ask, questionName } from '#kit/imports/questions.ts';
 import { cellWords, isBlank, tickOf } from '#kit/imports/status-words.ts';
 import { isUnit } from '#kit/imports/units.ts';

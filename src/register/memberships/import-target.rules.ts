@@ -190,7 +190,13 @@ export const membersTarget: ImportTarget = {
       ...deciding,
     },
     { name: 'method', label: { fr: 'Moyen de paiement', en: 'Payment method' }, ...deciding },
-    { name: 'amountPaid', label: { fr: 'Montant payé', en: 'Amount paid' }, ...amount, decides: true },
+    {
+      name: 'amountPaid',
+      label: { fr: 'Montant payé', en: 'Amount paid' },
+      ...amount,
+      decides: true,
+      expectsTotal: (heading) => /ce jour|to date|so far/i.test(heading),
+    },
     {
       name: 'owing',
       label: { fr: 'Reste à payer', en: 'Still owed' },

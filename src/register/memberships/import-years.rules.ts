@@ -2,6 +2,7 @@
 import { parseDate, parseDayNumber } from '#kit/dates/parse-date.ts';
 import { columnName } from '#kit/imports/answers.ts';
 import type { ImportCell, ImportRow } from '#kit/imports/cells.ts';
+import { askTitleYear } from '#kit/imports/periods.ts';
 import { nameKey } from '#kit/imports/person-names.ts';
 import type { Ask } from '#kit/imports/questions.ts';
 import type { ImportFile } from '#kit/imports/spec.ts';
@@ -126,9 +127,14 @@ function isAboutAnotherYear(
   return ask({ name: 'year-of-column', label, options, released: 'chosen' }) === 'chosen';
 }
 
-/** Gives a row's years: several, or none, in a file with a column for each year. `chosen` asks for the default year. */
-export function yearReader(file: ImportFile, chosen: () => number): (row: ImportRow) => RowYear[] {
+/** Gives a row's years: several, or none, in a file with a column for each year. `byDefault` asks for the default year. */
+export function yearReader(file: ImportFile, byDefault: () => number): (row: ImportRow) => RowYear[] {
   const { ask } = file;
+  let settled: number | undefined;
+  const chosen = (): number => {
+    settled ??= askTitleYear(file.titles, byDefault(), ask);
+    return settled;
+  };
   const headed = new Map(
     file.choices.columns.flatMap(({ index, field, heading }) => {
       const year = yearlyFields.includes(field ?? '') ? yearIn(heading, ask) : null;
