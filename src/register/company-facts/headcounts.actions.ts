@@ -124,7 +124,7 @@ async function enterAgain(
     select owner, copy, exists (select from register.actor_figure as f where f.id = was and ${keptConfidential}) as confidential
     from copies where copy in (table facts union all table figures)`.execute(tx);
   const kept = rows.filter((row) => row.confidential).map((row) => row.copy);
-  await storeFigureVisibility(tx, kept, true, { mandateId, at });
+  await storeFigureVisibility(tx, kept, true, { mandateId, at }, new Set(kept));
   return new Set(rows.map((row) => row.owner));
 }
 

@@ -87,7 +87,8 @@ export async function storeFigures(
   }
   const asked = rows.filter((_, index) => figures[index]?.confidential).map((row) => row.id);
   const hidden = [...asked, ...(await figuresHiddenByCompany(tx, rows))];
-  if (hidden.length > 0) await storeFigureVisibility(tx, await withCorrected(tx, hidden), true, origin);
+  if (hidden.length > 0)
+    await storeFigureVisibility(tx, await withCorrected(tx, hidden), true, origin, new Set(hidden));
   return rows.map((row) => row.id);
 }
 

@@ -11,6 +11,8 @@ interface SurveyValue {
   /** An amount in cents, a number such as "-1234.5", "yes" or "no", a date, a text, or the codes of choices. */
   readonly value: string | readonly string[];
   readonly confidential: boolean;
+  /** The company also answered without asking for confidentiality, in an answer that this one replaced. */
+  readonly wasPublic: boolean;
 }
 
 interface SurveyQuestion {
@@ -41,8 +43,11 @@ export async function surveyResults(ctx: Reader, year: number): Promise<SurveyRe
   if (!campaign) return null;
   const hidden = await teamOnlyIds(ctx);
   const isPublic = ({ actorId }: { readonly actorId: string }): boolean => !hidden.has(actorId);
-  const accepted = (await readAnswers(ctx, campaign.id)).filter(
-    (one) => one.state === 'accepted' && isPublic(one),
+  const all = await readAnswers(ctx, campaign.id);
+  const accepted = all.filter((one) => one.state === 'accepted' && isPublic(one));
+  const replaced = Map.groupBy(
+    all.filter((one) => one.state === 'replaced'),
+    (one) => one.actorId,
   );
   return {
     campaignId: campaign.id,
@@ -59,7 +64,8 @@ export async function surveyResults(ctx: Reader, year: number): Promise<SurveyRe
         choices,
         answers: accepted.flatMap(({ actorId, answers, confidential }) => {
           const value = confidential[key] ?? answers[key] ?? null;
-          return value === null ? [] : [{ actorId, value, confidential: key in confidential }];
+          const wasPublic = (replaced.get(actorId) ?? []).some((one) => (one.answers[key] ?? null) !== null);
+          return value === null ? [] : [{ actorId, value, confidential: key in confidential, wasPublic }];
         }),
       })),
   };

@@ -15,12 +15,17 @@ import {
   type Withheld,
 } from '../core/rules.ts';
 
-/** By measure, the confidential sums of this year that any of these reports published, as its own or as last year's. */
-export function publishedFingerprints(reports: readonly Content[], year: number): Map<string, string> {
-  const measures = reports.flatMap((report): Measure[] => {
+/** The measures of this year that any of these reports published, as its own or as last year's. */
+export function publishedMeasures(reports: readonly Content[], year: number): Measure[] {
+  return reports.flatMap((report): Measure[] => {
     if (report.year === year) return entriesOf(report);
     return report.year === year + 1 ? entriesOf(report).flatMap((one) => one.previous ?? []) : [];
   });
+}
+
+/** By measure, the confidential sums of this year that these reports published. */
+export function publishedFingerprints(reports: readonly Content[], year: number): Map<string, string> {
+  const measures = publishedMeasures(reports, year);
   return new Map(measures.flatMap(({ key, fingerprint }) => (fingerprint ? [[key, fingerprint]] : [])));
 }
 

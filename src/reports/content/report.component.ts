@@ -13,7 +13,13 @@ import {
   type Measure,
 } from '../core/rules.ts';
 import { commitmentMeasures, eventMeasures, goalMeasures, memberMeasures } from './activity.component.ts';
-import { type Omission, omissionsOf, publishedFingerprints, sectionsOf } from './assembly.rules.ts';
+import {
+  type Omission,
+  omissionsOf,
+  publishedFingerprints,
+  publishedMeasures,
+  sectionsOf,
+} from './assembly.rules.ts';
 import { cohortMeasures } from './cohort.component.ts';
 import { cohortShown } from './cohorts.rules.ts';
 import { availableHeadlines, defaultHeadlines, withNotesInReadingOrder } from './headlines.rules.ts';
@@ -43,7 +49,7 @@ export async function draftContent(
       ...eventMeasures(data),
       ...missionMeasures(data),
       ...introductionMeasures(data),
-      ...surveyMeasures(data, earlier),
+      ...surveyMeasures(data, earlier, publishedMeasures(reports, data.year)),
       ...cohortMeasures(data),
       ...goalMeasures(data),
       ...commitmentMeasures(data, settings.externalCommitments),

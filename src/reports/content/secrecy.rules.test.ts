@@ -71,3 +71,14 @@ test('no cell of a breakdown, nor the total less a cell, holds one or two confid
     releaseCounts(secrets([...letters].map((one) => [one])), codes).verdict;
   assert.deepEqual(['aaabbb', 'aaabbbc', 'aaaa'].map(verdict), ['included', 'unsafe', 'unsafe']);
 });
+
+test('a value that was once public is added up, but protects nobody', () => {
+  const withKnown = <T>(count: number, values: readonly T[]) =>
+    secrets(values).map((one, rank) => ({ ...one, wasPublic: rank < count }));
+  assert.equal(releaseSum(withKnown(2, [5n, 5n, 5n])).verdict, 'unsafe');
+  assert.equal(releaseSum(withKnown(1, [90n, 90n, 5n, 5n])).verdict, 'unsafe');
+  assert.equal(releaseSum(withKnown(1, [5n, 5n, 5n, 5n])).verdict, 'included');
+  const answers = ['yes', 'yes', 'yes', 'yes', 'no', 'no', 'no'].map((code) => [code]);
+  assert.equal(releaseCounts(withKnown(1, answers), ['yes', 'no']).verdict, 'included');
+  assert.equal(releaseCounts(withKnown(2, answers), ['yes', 'no']).verdict, 'unsafe');
+});

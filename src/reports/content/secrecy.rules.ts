@@ -1,5 +1,5 @@
 // INSEE's rule for business statistics: at least three companies, none above 85 % of the value. A reader knows every public value
-// and can subtract it, so the rule is applied to the confidential values alone.
+// and can subtract it, so the rule is applied to the confidential values alone, and again to those that were never public.
 import { sha256 } from '#kit/base/ids.ts';
 
 const companiesMin = 3;
@@ -9,6 +9,8 @@ const percentMax = 85;
 export interface Secret<Value> {
   readonly actorId: string;
   readonly value: Value;
+  /** The company's value was public before, so a reader may know it. */
+  readonly wasPublic?: boolean;
 }
 
 /** `none`: nothing is confidential. `unsafe`: the rule fails. `changed`: an earlier edition published another sum. */
@@ -20,14 +22,14 @@ export type Release =
  * A year's confidential sum is published with one value only, for the same companies: two editions then have no difference to take.
  * `earlier` is the fingerprint of the one already published. It hashes sums that a reader can work out, and no company's value.
  */
-function release(
-  secrets: readonly Secret<unknown>[],
+function release<Value>(
+  secrets: readonly Secret<Value>[],
   sums: readonly (bigint | number)[],
-  isSafe: boolean,
+  isSafe: (secrets: readonly Secret<Value>[]) => boolean,
   earlier: string | undefined,
 ): Release {
   if (secrets.length === 0) return { verdict: 'none' };
-  if (!isSafe) return { verdict: 'unsafe' };
+  if (!isSafe(secrets) || !isSafe(secrets.filter((one) => !one.wasPublic))) return { verdict: 'unsafe' };
   const fingerprint = sha256(`${secrets.map((one) => one.actorId).sort()} ${sums}`);
   return (earlier ?? fingerprint) === fingerprint
     ? { verdict: 'included', fingerprint }
@@ -40,13 +42,16 @@ export function sumOf(values: readonly { readonly value: bigint }[]): bigint {
 
 const abs = (value: bigint): bigint => (value < 0n ? -value : value);
 
-/** Whether these values may be added to a public total. A zero hides nobody, so it is not one of the three. */
-export function releaseSum(secrets: readonly Secret<bigint>[], earlier?: string): Release {
+/** A zero hides nobody, so it is not one of the three. */
+function isSafeSum(secrets: readonly Secret<bigint>[]): boolean {
   const sum = sumOf(secrets);
   const sizes = secrets.map((one) => abs(one.value)).filter((size) => size > 0n);
-  const isSafe =
-    sizes.length >= companiesMin && sizes.every((size) => size * 100n <= abs(sum) * BigInt(percentMax));
-  return release(secrets, [sum], isSafe, earlier);
+  return sizes.length >= companiesMin && sizes.every((size) => size * 100n <= abs(sum) * BigInt(percentMax));
+}
+
+/** Whether these values may be added to a public total. */
+export function releaseSum(secrets: readonly Secret<bigint>[], earlier?: string): Release {
+  return release(secrets, [sumOf(secrets)], isSafeSum, earlier);
 }
 
 export function countsOf(
@@ -65,13 +70,15 @@ export function releaseCounts(
   codes: readonly string[],
   earlier?: string,
 ): Release {
-  const counts = countsOf(secrets, codes);
-  const picked = counts.filter((count) => count > 0);
-  const isSafe =
-    picked.length > 0 &&
-    picked.every(
-      (count) =>
-        Math.min(count, secrets.length - count) >= companiesMin && count * 100 <= secrets.length * percentMax,
+  const isSafe = (some: typeof secrets): boolean => {
+    const picked = countsOf(some, codes).filter((count) => count > 0);
+    return (
+      picked.length > 0 &&
+      picked.every(
+        (count) =>
+          Math.min(count, some.length - count) >= companiesMin && count * 100 <= some.length * percentMax,
+      )
     );
-  return release(secrets, counts, isSafe, earlier);
+  };
+  return release(secrets, countsOf(secrets, codes), isSafe, earlier);
 }

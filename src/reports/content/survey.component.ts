@@ -88,7 +88,26 @@ function choiceResult({ label, type, choices, answers }: Question, earlier: stri
   };
 }
 
-export function surveyMeasures({ survey, today }: YearData, earlier: Fingerprints): Measure[] {
+/** Short, since an edition stores thousands. Two companies with the same digits only make the rule stricter. */
+const shortId = ({ actorId }: { readonly actorId: string }): string => actorId.slice(-8);
+
+/** An answer can be changed in place once its acceptance is undone, so only the editions tell that it was public. */
+function withPublishedAnswers(question: Question, published: readonly Measure[]): Question {
+  const seen = new Set(
+    published.filter((one) => one.key === question.key).flatMap((one) => one.publicAnswers ?? []),
+  );
+  const answers = question.answers.map((one) => ({
+    ...one,
+    wasPublic: one.wasPublic || seen.has(shortId(one)),
+  }));
+  return { ...question, answers };
+}
+
+export function surveyMeasures(
+  { survey, today }: YearData,
+  earlier: Fingerprints,
+  published: readonly Measure[],
+): Measure[] {
   if (!survey || survey.accepted === 0) return [];
   const { title, accepted, invited } = survey;
   const coverage = (count: number): Said => both((lang) => w.answeredBy[lang](w.outOf[lang](count, invited)));
@@ -106,7 +125,7 @@ export function surveyMeasures({ survey, today }: YearData, earlier: Fingerprint
     ...questions.map((question): Measure => {
       const resultOf = question.type === 'number' ? numberResult : choiceResult;
       const { label, display, basis, release, counted, definition } = resultOf(
-        question,
+        withPublishedAnswers(question, published),
         earlier.get(question.key),
       );
       const perimeter = release.fingerprint
@@ -120,6 +139,7 @@ export function surveyMeasures({ survey, today }: YearData, earlier: Fingerprint
         basis: counted === 0 ? undefined : basis,
         ...withheldOf(release),
         fingerprint: release.fingerprint,
+        publicAnswers: question.answers.filter((one) => !one.confidential).map(shortId),
         note: { ...origin, definition, perimeter, coverage: coverage(counted) },
       };
     }),

@@ -123,6 +123,8 @@ export interface Measure {
   readonly withheld?: Withheld | undefined;
   /** Set when it includes confidential values: see `release`. */
   readonly fingerprint?: string | undefined;
+  /** For a survey's question: the last digits of the ids of the companies whose public answer it counts. Never shown. */
+  readonly publicAnswers?: readonly string[];
   readonly note: Note;
 }
 
