@@ -20,9 +20,11 @@ import { paged } from '#kit/ui/paged.tsx';
 import { letterheadOf, programmeLetterhead } from '#people/public.ts';
 import {
   ageDetail,
+  asMinimum,
   figureSaid,
   kindOf,
   latestWords,
+  lowerBoundWords,
   periodSaid,
   sectorsOf,
   summaryIn,
@@ -161,7 +163,7 @@ function territoryBlocks(
     ...(rows.length > 0
       ? [{ kind: 'table', caption: w.byKind, head: [w.kind, w.number], rows } as const]
       : []),
-    ...totals.flatMap(({ indicator, total, known }) => [
+    ...totals.flatMap(({ indicator, total, latest: known }) => [
       {
         kind: 'heading',
         level: 2,
@@ -174,12 +176,13 @@ function territoryBlocks(
           known && known.ages.length > 1
             ? latestWords.name[lang]
             : periodSaid(indicator.kind, String(known?.ages[0]?.year ?? total.year), lang),
-          sumSaid(total.sum, indicator, lang),
+          asMinimum(sumSaid(total.sum, indicator, lang), total, lang),
         ],
         [w.perimeter, w.over(total.known, listed)],
         [w.source, readIn(total.sources.join(' · '), total.readOn, lang)],
       ]),
       ...said(known && known.ages.length > 1 ? ageDetail(known, lang) : null),
+      ...said(total.inBrackets ? lowerBoundWords.rule[lang] : null),
       ...said(total.contested > 0 ? w.contested : null),
     ]),
   ];

@@ -12,19 +12,16 @@ import type { Objection } from '#kit/http/objection.ts';
 import { listOrganisations, mainOrganisation } from '#people/public.ts';
 import {
   type Actor,
-  carriesOver,
   everyActor,
-  figureTotals,
   findActor,
   formerNames,
-  latestTotals,
+  keyTotals,
   listActors,
   listedTerms,
   portraitFacts,
   portraitFigures,
   slugInLink,
   survivorOf,
-  totalledIndicators,
 } from '#register/public.ts';
 import { mayWrite, missionArea, outreachPermissions } from '../core/access.rules.ts';
 import { cohortsByActor } from '../core/cohorts.queries.ts';
@@ -234,16 +231,11 @@ async function pickedActors(ctx: Ctx, { cohort, picked }: CohortChoice): Promise
   return actors;
 }
 
-/** The register as it is now: its counts, the last known total of each indicator, and the actors to present. */
+/** The register as it is now: its counts, the totals that cover enough of it, and the actors to present. */
 export async function readPressFacts(ctx: Ctx, mission: Mission | null, choice: CohortChoice | null = null) {
   const { counts, actors } = await listActors(ctx, { filters: everyActor, sort: 'linked', page: 1 });
-  const sums = await figureTotals(ctx, everyActor);
-  const latest = await latestTotals(ctx, everyActor, Number(civilDay(ctx.now()).slice(0, 4)));
-  const totals = (await totalledIndicators(ctx)).flatMap((indicator) => {
-    const known = carriesOver(indicator) ? latest.get(indicator.code) : undefined;
-    const total = known ?? sums.findLast((one) => one.code === indicator.code && one.sum !== null);
-    return total?.sum ? [{ indicator, total, known }] : [];
-  });
+  const known = await keyTotals(ctx, everyActor, Number(civilDay(ctx.now()).slice(0, 4)));
+  const totals = known.filter((one) => one.isHeadline);
   const mostLinked = actors.filter((one) => one.activeUntil === null).slice(0, portraitsMax);
   const shown = mission ? delegationOf(mission) : choice ? await pickedActors(ctx, choice) : mostLinked;
   const places = await cohortsByActor(ctx, shown);

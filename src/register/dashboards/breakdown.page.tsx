@@ -13,14 +13,17 @@ import { lookingWords } from '../charts/messages.ts';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
 import type { TypedIndicator } from '../figures/built-in.rules.ts';
 import { ageDetail, ageText, carriesOver, latestWords } from '../figures/latest.rules.ts';
+import { lowerBoundWords } from '../figures/lower-bounds.rules.ts';
 import { definitionText, FigureCell } from '../figures/table.component.tsx';
-import { sumSaid } from '../figures/totals.rules.ts';
+import { asMinimum, sumSaid } from '../figures/totals.rules.ts';
 import { periodSaid } from '../model/indicator.rules.ts';
 import { addressWith, picturePaths } from '../model/pictures.rules.ts';
 import { readLooking } from '../search/filters.queries.ts';
 import { SourceLink } from '../sources/citation.component.tsx';
 import { coverageSaid } from './cards.component.tsx';
 import { type Board, readBoard, totalOf } from './dashboard.queries.ts';
+import { FundingTables } from './funding.component.tsx';
+import { yearFunding } from './funding.queries.ts';
 import { behindWords, dashboardWords } from './messages.ts';
 import { actorsBehind, type FigureBehind, figuresBehind, linesMax } from './numbers.queries.ts';
 
@@ -45,11 +48,15 @@ async function drawFigures(visit: Visit, board: Board, indicator: TypedIndicator
   const total = latest ?? totalOf(board, indicator.code, board.year);
   const lines = await figuresBehind(visit.ctx, board.filters, indicator, total.year, isLatest);
   const told = lines.filter((one) => one.figure !== null);
+  const funding =
+    indicator.type === 'round' &&
+    told.length > 1 &&
+    (await yearFunding(visit.ctx, board.filters, total.year));
   const silent = lines.filter((one) => one.figure === null);
   return drawPage(visit, board, {
     name: indicator.name[lang],
     period: latest?.sum ? ageText(latest, lang) : periodSaid(indicator.kind, String(total.year), lang),
-    said: `${sumSaid(total.sum, indicator, lang)}, ${coverageSaid(total, board, visit)}.`,
+    said: `${asMinimum(sumSaid(total.sum, indicator, lang), total, lang)}, ${coverageSaid(total, board, visit)}.`,
     definition: definitionText(indicator, visit),
     count: lines.length,
     body: (
@@ -59,6 +66,8 @@ async function drawFigures(visit: Visit, board: Board, indicator: TypedIndicator
             {latestWords.rule[lang](latest.year)} {ageDetail(latest, lang)}
           </p>
         )}
+        {total.inBrackets && <p>{lowerBoundWords.rule[lang]}</p>}
+        {funding && <FundingTables visit={visit} funding={funding} />}
         {told.length === 0 ? (
           <p>{w.nothing}</p>
         ) : (

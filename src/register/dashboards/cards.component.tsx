@@ -8,7 +8,8 @@ import { Fact } from '#kit/ui/fact.tsx';
 import { activeIn, createdIn, isCountUnknown } from '../actors/active-years.rules.ts';
 import type { TypedIndicator } from '../figures/built-in.rules.ts';
 import { ageText, carriesOver, latestWords } from '../figures/latest.rules.ts';
-import { type FigureTotal, sumSaid, sumShort } from '../figures/totals.rules.ts';
+import { lowerBoundWords } from '../figures/lower-bounds.rules.ts';
+import { asMinimum, type FigureTotal, sumSaid, sumShort } from '../figures/totals.rules.ts';
 import { unitAfter } from '../model/figure.rules.ts';
 import { addressOf } from '../model/filters.rules.ts';
 import { figureKinds, periodSaid } from '../model/indicator.rules.ts';
@@ -121,6 +122,7 @@ function IndicatorCard({ visit, board, indicator }: Props & { indicator: TypedIn
           <span class="figure-number unknown">{said}</span>
         ) : (
           <>
+            {total.inBrackets && <span class="figure-unit">{lowerBoundWords.atLeast[lang]} </span>}
             <span class="figure-number">{value}</span> {unit && <span class="figure-unit">{unit}</span>}
           </>
         )}
@@ -132,7 +134,9 @@ function IndicatorCard({ visit, board, indicator }: Props & { indicator: TypedIn
           <span lang={untranslated(indicator.definition, lang)}>{indicator.definition[lang]}</span> (
           {figureKinds[indicator.kind][lang]})
         </Fact>
-        <Fact term={w.counted}>{indicator.counted[lang]}</Fact>
+        <Fact term={w.counted}>
+          {indicator.counted[lang]} {total.inBrackets && lowerBoundWords.rule[lang]}
+        </Fact>
         <Fact term={w.within}>{board.perimeter.name[lang]}</Fact>
         <Fact term={w.sources}>
           {total.sources.length === 0 ? w.noSource : <span lang="fr">{total.sources.join(' ; ')}</span>}
@@ -154,7 +158,7 @@ function LatestLine({ visit, board, indicator }: Props & { indicator: TypedIndic
       <a href={visit.href(`${behindAddress(board, indicator.code, latest.year)}&derniers=oui`)}>
         {latestWords.name[lang]}
         {lang === 'fr' ? ' : ' : ': '}
-        {sumShort(latest.sum, indicator.measure, lang)}
+        {asMinimum(sumShort(latest.sum, indicator.measure, lang), latest, lang)}
         <span class="visually-hidden"> ({indicator.name[lang]})</span>
       </a>{' '}
       ({ageText(latest, lang)},{' '}
@@ -178,6 +182,7 @@ export function coverageSaid(
   const number = (count: number) => formatNumber(count, lang);
   return [
     w.coverage(total.known, number(total.known), number(board.numbers.total)),
+    ...(total.inBrackets ? [w.inBrackets(number(total.inBrackets))] : []),
     ...(total.inWords > 0 ? [w.inWords(total.inWords, number(total.inWords))] : []),
     ...(total.foreign > 0 ? [w.foreign(total.foreign)] : []),
     ...(total.undisclosed > 0 ? [w.undisclosed(total.undisclosed)] : []),

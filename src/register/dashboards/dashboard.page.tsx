@@ -9,7 +9,7 @@ import { activeIn, createdIn, isCountUnknown } from '../actors/active-years.rule
 import { type Drawing, type Href, PictureKey } from '../charts/drawing.component.tsx';
 import { lookingWords } from '../charts/messages.ts';
 import { readDescription } from '../core/description.queries.ts';
-import { sumSaid, sumShort } from '../figures/totals.rules.ts';
+import { asMinimum, latestTotal, sumSaid, sumShort } from '../figures/totals.rules.ts';
 import { type ActorFilters, addressOf } from '../model/filters.rules.ts';
 import { type Indicator, periodSaid } from '../model/indicator.rules.ts';
 import { addressWith } from '../model/pictures.rules.ts';
@@ -26,12 +26,17 @@ import {
 } from './dashboard.rules.ts';
 import { behindAddress, dashboardSketch } from './drawing.component.tsx';
 import { DashboardForm } from './form.component.tsx';
+import { FundingTables } from './funding.component.tsx';
+import { yearFunding } from './funding.queries.ts';
+import { leadingLines } from './leading.queries.ts';
 import { dashboardWords } from './messages.ts';
 import { viewPerimeters } from './perimeters.queries.ts';
 
 type DashboardTablesProps = { visit: Visit; board: Board };
 
 const yearsMax = 15;
+/** A longer table is folded: the chart shows its first lines. */
+const openLinesMax = 20;
 
 /** Year by year: creations, activity, and every indicator with its coverage. */
 export function YearsTable({ visit, board }: DashboardTablesProps) {
@@ -124,7 +129,9 @@ function TotalCell({
   return (
     <td class="num">
       <a href={visit.href(behindAddress(board, indicator.code, year))}>
-        {total.sum === null ? sumSaid(null, indicator, lang) : sumShort(total.sum, indicator.measure, lang)}
+        {total.sum === null
+          ? sumSaid(null, indicator, lang)
+          : asMinimum(sumShort(total.sum, indicator.measure, lang), total, lang)}
         <span class="visually-hidden"> ({period})</span>
       </a>{' '}
       <small class="muted nowrap">
@@ -173,7 +180,7 @@ type GroupProps = {
 function GroupTable({ visit, id, title, note, lines, total }: GroupProps) {
   const { lang } = visit;
   const w = inLang(dashboardWords, lang);
-  return (
+  const table = (
     <section class="table-scroll" aria-labelledby={`by-${id}`} tabindex={0}>
       <table class="table" data-density="dense">
         <caption id={`by-${id}`}>
@@ -219,6 +226,21 @@ function GroupTable({ visit, id, title, note, lines, total }: GroupProps) {
       </table>
     </section>
   );
+  if (lines.length <= openLinesMax) return table;
+  return (
+    <details>
+      <summary>{w.allLines(title, formatNumber(lines.length, lang))}</summary>
+      {table}
+    </details>
+  );
+}
+
+/** The rounds of the year asked for, or else of the year that the home page quotes. */
+async function fundingSection(visit: Visit, board: Board): Promise<VNode> {
+  const code = board.indicators.find((one) => one.type === 'round')?.code ?? '';
+  const year = board.isYearAsked ? board.year : (latestTotal(board.numbers.totals, code)?.year ?? board.year);
+  const funding = await yearFunding(visit.ctx, board.filters, year);
+  return <FundingTables visit={visit} funding={funding} detailsPath={behindAddress(board, code, year)} />;
 }
 
 type PublishedBesideProps = { visit: Visit; board: Board; published: readonly IndicatorFigures[] };
@@ -252,7 +274,7 @@ function oursSaid(board: Board, slug: string, { lang }: Visit): string {
   const covered = w.coverage(total.known, number(total.known), number(board.numbers.total));
   return w.ours(
     `${indicator.name[lang].toLowerCase()} ${board.year}`,
-    `${sumSaid(total.sum, indicator, lang)} (${covered})`,
+    `${asMinimum(sumSaid(total.sum, indicator, lang), total, lang)} (${covered})`,
   );
 }
 
@@ -275,6 +297,7 @@ export async function drawDashboard(visit: Visit, filters: ActorFilters, href: H
       <>
         <DashboardForm visit={visit} board={board} years={yearsOfBoard(board, today)} views={views} />
         <DashboardCards visit={visit} board={board} />
+        {await fundingSection(visit, board)}
       </>
     ),
     said: w.inPerimeter(
@@ -282,7 +305,7 @@ export async function drawDashboard(visit: Visit, filters: ActorFilters, href: H
       formatNumber(board.numbers.total, lang),
       board.perimeter.name[lang],
     ),
-    sketch: dashboardSketch({ board, lang, href }),
+    sketch: dashboardSketch({ board, leading: await leadingLines(visit.ctx, board.filters), lang, href }),
     facts: factsOf(board, visit),
     legend: <Legend visit={visit} />,
     table: (

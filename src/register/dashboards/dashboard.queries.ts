@@ -3,7 +3,7 @@ import type { Reader } from '../core/territory.queries.ts';
 import type { TypedIndicator } from '../figures/built-in.rules.ts';
 import { totalledIndicators } from '../figures/indicators.queries.ts';
 import type { LatestTotal } from '../figures/latest.rules.ts';
-import { type FigureTotal, noTotal } from '../figures/totals.rules.ts';
+import { type FigureTotal, noTotal, quoted } from '../figures/totals.rules.ts';
 import type { ActorFilters } from '../model/filters.rules.ts';
 import type { Extra } from '../model/pictures.rules.ts';
 import { type DashboardNumbers, dashboardNumbers, lastFigureYear, latestTotals } from './numbers.queries.ts';
@@ -22,6 +22,7 @@ export interface Board {
   readonly perimeter: Perimeter;
   readonly places: Places;
   readonly year: number;
+  readonly isYearAsked: boolean;
   /** As the address has them. */
   readonly asked: ActorFilters;
   /** The same, within the perimeter. */
@@ -60,14 +61,16 @@ export async function readBoard(
     notices.push({ code: 'YEAR_INVALID', text: shown(params.get('annee') ?? ''), perimeter: null });
   const thisYear = Number(today.slice(0, 4));
   const typed = typeof given === 'number' ? given : null;
+  const latest = await latestTotals(ctx, filters, typed ?? thisYear);
   return {
     perimeter,
     places,
     year: typed ?? (await lastFigureYear(ctx, thisYear)) ?? thisYear - 1,
+    isYearAsked: typed !== null,
     asked,
     filters,
     numbers: await dashboardNumbers(ctx, filters),
-    latest: await latestTotals(ctx, filters, typed ?? thisYear),
+    latest: new Map([...latest].map(([code, total]) => [code, quoted(total)])),
     indicators: await totalledIndicators(ctx),
     notices,
     extra: dashboardExtra(perimeter.token, typed),
@@ -77,7 +80,9 @@ export async function readBoard(
 
 /** The total of an indicator in a year; « non connu » when nothing is there. */
 export function totalOf(board: Pick<Board, 'numbers'>, code: string, year: number): FigureTotal {
-  return board.numbers.totals.find((one) => one.code === code && one.year === year) ?? noTotal(code, year);
+  return quoted(
+    board.numbers.totals.find((one) => one.code === code && one.year === year) ?? noTotal(code, year),
+  );
 }
 
 /** The years that a dashboard can be asked for: those with a figure or a creation, of the last sixty, the most recent first. */

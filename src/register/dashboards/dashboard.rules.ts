@@ -1,6 +1,7 @@
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { activeIn, createdIn } from '../actors/active-years.rules.ts';
 import { unknownValue } from '../core/vocabulary.rules.ts';
+import { lowerBoundWords } from '../figures/lower-bounds.rules.ts';
 import { type FigureTotal, sumRaw } from '../figures/totals.rules.ts';
 import { facetLabel, inReadingOrder } from '../model/facet-label.rules.ts';
 import { type ActorFilters, everyActor, type Facet } from '../model/filters.rules.ts';
@@ -217,6 +218,9 @@ export function boardFile(board: Filed): { columns: readonly string[]; rows: rea
       ),
       ...yearRows(board, where),
       ...numbers.totals.flatMap((one) => totalRow(one, board, where)),
+      ...numbers.totals.flatMap(({ withBrackets }) =>
+        withBrackets?.inBrackets ? totalRow(withBrackets, board, where) : [],
+      ),
     ],
   };
 }
@@ -253,7 +257,7 @@ function totalRow(total: FigureTotal, { indicators, numbers }: Filed, where: str
   if (indicator === undefined) return [];
   return [
     [
-      'figure',
+      total.inBrackets ? 'figure_at_least' : 'figure',
       total.code,
       indicator.name.fr,
       String(total.year),
@@ -261,7 +265,7 @@ function totalRow(total: FigureTotal, { indicators, numbers }: Filed, where: str
       indicator.measure === 'money' ? 'EUR' : indicator.unit.fr,
       String(total.known),
       String(numbers.total),
-      `${indicator.definition.fr} ${indicator.counted.fr}`,
+      `${indicator.definition.fr} ${indicator.counted.fr}${total.inBrackets ? ` ${lowerBoundWords.rule.fr}` : ''}`,
       where,
       total.sources.join(' ; '),
     ],

@@ -2,14 +2,18 @@ import { actorSirens } from '../actors/lookup.queries.ts';
 import { type ListedRow, listedRows } from '../core/listed.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import { publicReader } from '../core/visibility.queries.ts';
+import type { Bracket } from '../figure-data/bracket.rules.ts';
 import { publicFigureRows } from '../figure-data/cache.queries.ts';
 import type { TotalledType, YearFigures } from '../figure-data/figures.rules.ts';
+import { bracketOf } from '../figures/lower-bounds.rules.ts';
 import { sumText, yearQuantity } from '../figures/totals.rules.ts';
 
 export interface DirectoryRow extends ListedRow {
   readonly siren: string | null;
   /** By year. */
   readonly headcounts: Record<string, number>;
+  /** The years whose headcount is known only as a bracket. */
+  readonly brackets: readonly (Bracket & { readonly year: number })[];
   /** By year, in cents. */
   readonly raised: Record<string, number>;
 }
@@ -37,6 +41,10 @@ export async function publicDirectory(reader: Reader): Promise<DirectoryRow[]> {
     ...row,
     siren: sirens.get(row.slug) ?? null,
     headcounts: valuesByYear(figures.get(row.id) ?? [], 'headcount'),
+    brackets: (figures.get(row.id) ?? []).flatMap((one) => {
+      const bracket = bracketOf(one);
+      return bracket ? { ...bracket, year: one.year } : [];
+    }),
     raised: valuesByYear(figures.get(row.id) ?? [], 'round'),
   }));
 }

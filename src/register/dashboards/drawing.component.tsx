@@ -4,7 +4,7 @@ import { formatNumber } from '#kit/base/numbers.ts';
 import { createdIn } from '../actors/active-years.rules.ts';
 import type { Href, Sketch } from '../charts/drawing.component.tsx';
 import { fitted, textWidth } from '../charts/placement.rules.ts';
-import { type FigureTotal, sumSaid, sumShort } from '../figures/totals.rules.ts';
+import { asMinimum, type FigureTotal, sumSaid, sumShort } from '../figures/totals.rules.ts';
 import { addressOf } from '../model/filters.rules.ts';
 import { type Indicator, periodSaid } from '../model/indicator.rules.ts';
 import { addressWith } from '../model/pictures.rules.ts';
@@ -17,6 +17,8 @@ import {
   usesLayers,
   withOwnTerms,
 } from './dashboard.rules.ts';
+import { fundingWords } from './funding.messages.ts';
+import type { LeadingLines } from './leading.queries.ts';
 import { dashboardWords } from './messages.ts';
 import { dashboardExtra } from './request.rules.ts';
 
@@ -223,35 +225,43 @@ const communesMax = 9;
 const yearsMax = 40;
 const indicatorYears = 12;
 
-type Props = { board: Board; lang: Lang; href: Href };
+type Props = { board: Board; leading: LeadingLines; lang: Lang; href: Href };
 
-/** The numbers of a perimeter as bars and columns, as a yearbook prints them: each leads to the list behind it. */
-export function dashboardSketch({ board, lang, href }: Props): Sketch | null {
-  if (board.numbers.total === 0) return null;
+/** The blocks of bars on the left, and those on the right. */
+function barSides({ board, leading, lang, href }: Props): Pick<BarsProps, 'title' | 'note' | 'bars'>[][] {
   const w = inLang(dashboardWords, lang);
-  const { numbers, filters } = board;
-  const bars = (lines: readonly BoardLine[]) => lines.map((line) => barOf(line, lang, href));
-  const facet = (name: keyof typeof numbers.groups) => bars(facetLines(name, numbers.groups[name], filters));
-  const terms = (name: 'kind' | 'domain') =>
-    bars(withOwnTerms(name, facetLines(name, numbers.groups[name], filters), numbers.terms));
-  const others = (count: number) => ({
+  const { groups, terms } = board.numbers;
+  const bars = (lines: readonly BoardLine[]): Bar[] => lines.map((line) => barOf(line, lang, href));
+  const facet = (name: keyof typeof groups): BoardLine[] => facetLines(name, groups[name], board.filters);
+  const communes = firstLines(facet('commune'), communesMax, (count) => ({
     fr: dashboardWords.others.fr(String(count)),
     en: dashboardWords.others.en(String(count)),
-  });
-  const communes = bars(
-    firstLines(facetLines('commune', numbers.groups.commune, filters), communesMax, others),
-  );
-  const sides = [
+  }));
+  const epcis = firstLines(epciLines(groups.commune, board.filters), communesMax, (count) => ({
+    fr: dashboardWords.otherGroups.fr(count),
+    en: dashboardWords.otherGroups.en(count),
+  }));
+  const stages = { title: fundingWords.companiesByStage[lang], note: '', bars: bars(leading.stages) };
+  return [
     [
-      { title: w.byKind, note: '', bars: terms('kind') },
-      { title: w.byEpci, note: '', bars: bars(epciLines(numbers.groups.commune, filters)) },
-      { title: w.byCommune, note: '', bars: communes },
+      { title: w.byKind, note: '', bars: bars(withOwnTerms('kind', facet('kind'), terms)) },
+      { title: w.byEpci, note: '', bars: bars(epcis) },
+      { title: w.byCommune, note: '', bars: bars(communes) },
     ],
     [
-      ...(usesLayers(numbers.groups) ? [{ title: w.byLayer, note: '', bars: facet('layer') }] : []),
-      { title: w.byDomain, note: w.several, bars: terms('domain') },
+      ...(usesLayers(groups) ? [{ title: w.byLayer, note: '', bars: bars(facet('layer')) }] : []),
+      { title: w.byDomain, note: w.several, bars: bars(leading.sectors) },
+      ...(stages.bars.length > 0 ? [stages] : []),
     ],
   ];
+}
+
+/** The numbers of a perimeter as bars and columns, as a yearbook prints them: each leads to the list behind it. */
+export function dashboardSketch({ board, leading, lang, href }: Props): Sketch | null {
+  if (board.numbers.total === 0) return null;
+  const w = inLang(dashboardWords, lang);
+  const { numbers } = board;
+  const sides = barSides({ board, leading, lang, href });
   const placed = sides.map((blocks, side) => {
     let y = 1;
     return blocks.map((block) => {
@@ -353,9 +363,9 @@ function indicatorColumns(board: Board, indicator: Indicator, lang: Lang, href: 
   }));
 }
 
-function columnText({ sum, expected }: FigureTotal, { measure }: Indicator, lang: Lang): string {
+function columnText({ sum, expected, inBrackets }: FigureTotal, { measure }: Indicator, lang: Lang): string {
   if (sum === null) return '';
-  return `${expected === undefined ? '' : '≥'}${sumShort(sum, measure, lang).replace(/\s?€/, '')}`;
+  return `${expected === undefined && !inBrackets ? '' : '≥'}${sumShort(sum, measure, lang).replace(/\s?€/, '')}`;
 }
 
 function columnSaid(total: FigureTotal, indicator: Indicator, board: Board, lang: Lang): string {
@@ -367,7 +377,7 @@ function columnSaid(total: FigureTotal, indicator: Indicator, board: Board, lang
     number(total.known),
     number(board.numbers.total),
   );
-  return `${dashboardWords.bar[lang](period, sumSaid(total.sum, indicator, lang))}, ${covered}${mark}`;
+  return `${dashboardWords.bar[lang](period, asMinimum(sumSaid(total.sum, indicator, lang), total, lang))}, ${covered}${mark}`;
 }
 
 /** An academic year is written short: « 13-14 ». */

@@ -50,6 +50,18 @@ export const dashboardWords = {
     en: (count: number, known: string, total: string) =>
       `known for ${known} ${count === 1 ? 'organisation' : 'organisations'} out of ${total}`,
   },
+  inBrackets: {
+    fr: (count: string) => `dont ${count} au minimum de la tranche d’effectif`,
+    en: (count: string) => `${count} of them at the lower end of a bracket`,
+  },
+  otherGroups: {
+    fr: (count: number) => counted(count, 'fr', 'autre', 'autres'),
+    en: (count: number) => counted(count, 'en', 'other'),
+  },
+  allLines: {
+    fr: (title: string, count: string) => `${title} : voir les ${count} lignes`,
+    en: (title: string, count: string) => `${title}: show all ${count} rows`,
+  },
   inWords: {
     fr: (count: number, text: string) =>
       count === 1

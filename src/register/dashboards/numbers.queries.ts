@@ -14,7 +14,8 @@ import type { TypedIndicator } from '../figures/built-in.rules.ts';
 import { type ActorWithFigures, listedFigures } from '../figures/figures.queries.ts';
 import { totalledIndicators } from '../figures/indicators.queries.ts';
 import { type LatestTotal, latestKnown, latestKnownTotal } from '../figures/latest.rules.ts';
-import { defaultYear, type FigureTotal, totalsOf, yearsOf } from '../figures/totals.rules.ts';
+import { atLowerBound } from '../figures/lower-bounds.rules.ts';
+import { defaultYear, type FigureTotal, totalsOf, yearQuantity, yearsOf } from '../figures/totals.rules.ts';
 import {
   type ActorFilters,
   countFilters,
@@ -148,7 +149,10 @@ export interface FigureBehind extends ActorName {
 
 const contentOrder = { number: 0, money: 0, words: 1, unknown: 2, none: 3 } as const;
 
-/** Who a total counts, in the order of names: first the known, then those in words, then those not known. A round has its own line. */
+/**
+ * Who a total counts, in the order of names: first the known, then those in words, then those not known. A round has its own line.
+ * If a page cannot hold all the figures, the largest come first.
+ */
 export const figuresBehind = keptByArguments(readFiguresBehind);
 
 async function readFiguresBehind(
@@ -158,15 +162,17 @@ async function readFiguresBehind(
   year: number,
   isLatest: boolean,
 ): Promise<FigureBehind[]> {
-  const lines = (await listedFigures(ctx, filters)).flatMap((actor): FigureBehind[] => {
+  const lines = (await listedFigures(ctx, filters)).flatMap((actor): (FigureBehind & { size: number })[] => {
     const { slug, name, years } = actor;
     const counted = isLatest
       ? latestKnown(actor, indicator, year)
       : yearsOf(indicator, years).find((one) => one.year === year);
-    return (counted?.shown ?? [null]).map((figure) => ({ slug, name, figure }));
+    const size = Number((counted && yearQuantity(atLowerBound(counted))) ?? -Number.MAX_VALUE);
+    return (counted?.shown ?? [null]).map((figure) => ({ slug, name, figure, size }));
   });
   const place = ({ figure }: FigureBehind): number => contentOrder[figure?.content.is ?? 'none'];
-  return lines.sort((a, b) => place(a) - place(b)).slice(0, linesMax);
+  const isCut = lines.filter((one) => one.figure !== null).length > linesMax;
+  return lines.sort((a, b) => (isCut && b.size - a.size) || place(a) - place(b)).slice(0, linesMax);
 }
 
 export interface ActorBehind extends ActorName {

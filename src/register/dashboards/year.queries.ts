@@ -12,9 +12,14 @@ import type { TotalledType } from '../figure-data/figures.rules.ts';
 import type { TypedIndicator } from '../figures/built-in.rules.ts';
 import { totalledIndicators } from '../figures/indicators.queries.ts';
 import { type LatestTotal, latestKnown } from '../figures/latest.rules.ts';
-import { compareYears, type YearComparison, yearQuantity } from '../figures/totals.rules.ts';
+import { atLowerBound } from '../figures/lower-bounds.rules.ts';
+import { compareYears, quoted, type YearComparison, yearQuantity } from '../figures/totals.rules.ts';
 import { everyActor } from '../model/filters.rules.ts';
 import type { Indicator } from '../model/indicator.rules.ts';
+import type { TermCount } from './dashboard.rules.ts';
+import { countStages, yearFunding } from './funding.queries.ts';
+import type { YearFunding } from './funding.rules.ts';
+import { leadingSectors, type SectorLine } from './leading-sectors.rules.ts';
 import { latestTotals } from './numbers.queries.ts';
 import { countTermLines, type TermLines } from './terms.queries.ts';
 
@@ -37,6 +42,9 @@ export interface RegisterTotal {
 interface YearCompanies {
   readonly total: number;
   readonly terms: TermLines;
+  /** The leading ones, then one line for the others. */
+  readonly sectors: readonly SectorLine[];
+  readonly stages: readonly TermCount[];
   /** The directory's other companies, by kind: with these, the counts are the directory's. */
   readonly leftOut: TermLines['kind'];
   readonly withDomain: number;
@@ -51,6 +59,8 @@ export interface RegisterYear {
   readonly listed: number;
   readonly companies: YearCompanies;
   readonly totals: readonly RegisterTotal[];
+  /** From public rounds only. */
+  readonly funding: YearFunding;
 }
 
 async function countCompanies(ctx: Reader, rows: readonly ListedRow[], year: number): Promise<YearCompanies> {
@@ -75,7 +85,11 @@ async function countCompanies(ctx: Reader, rows: readonly ListedRow[], year: num
   const byCommune = new Map(
     [...communeCounts(companies)].flatMap(([code, { count }]) => (code ? [[code, count] as const] : [])),
   );
-  return { ...counts, terms: await countTermLines(ctx, companies), leftOut, byCommune };
+  const terms = await countTermLines(ctx, companies);
+  const lines = terms.domain.map(({ code, name, count }) => ({ key: code, label: name, count }));
+  const { leading, others: rest } = leadingSectors(lines, companies);
+  const sectors = rest ? [...leading, rest] : leading;
+  return { ...counts, terms, sectors, stages: await countStages(ctx, companies), leftOut, byCommune };
 }
 
 /** A year of the register. It holds confidential values: the caller applies the secrecy rules. */
@@ -92,17 +106,18 @@ async function readYear(ctx: Reader, year: number): Promise<RegisterYear> {
     new Map(
       actors.flatMap(({ id, years }) => {
         const latest = latestKnown({ years, activeUntil: closings.get(id) ?? null }, indicator, asOf);
-        const quantity = latest ? yearQuantity(latest) : null;
+        const quantity = latest ? yearQuantity(atLowerBound(latest)) : null;
         return quantity === null ? [] : [[id, quantity] as const];
       }),
     );
   return {
     listed: rows.length,
+    funding: await yearFunding(ctx, everyActor, year),
     companies: await countCompanies(ctx, rows, year),
     totals: (await totalledIndicators(ctx)).flatMap((indicator): RegisterTotal | [] => {
       const { type, code } = indicator;
       if (type === null) return [];
-      const total = present(totals.get(code), 'each indicator has a total');
+      const total = quoted(present(totals.get(code), 'each indicator has a total'));
       const confidential = figures.flatMap(([actorId, own]) => {
         const value = confidentialPart(own, type, year);
         return value === null ? [] : [{ actorId, value }];

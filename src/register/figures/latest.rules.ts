@@ -1,11 +1,13 @@
 // The total that the home page, the dashboard, the press kit and the annual report quote: each organisation's latest known figure.
+
 import type { Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { YearFigures } from '../figure-data/figures.rules.ts';
 import { yearOf } from '../model/indicator.rules.ts';
 import type { TypedIndicator } from './built-in.rules.ts';
-import { type FigureTotal, totalOfYear, yearQuantity, yearsOf } from './totals.rules.ts';
+import { atLowerBound, bracketCounts, bracketOf, type CountedYear } from './lower-bounds.rules.ts';
+import { type FigureTotal, sumText, totalOfYear, yearQuantity, yearsOf } from './totals.rules.ts';
 
 interface Organisation {
   readonly activeUntil: PartialDate | null;
@@ -15,6 +17,7 @@ interface Organisation {
 export interface LatestTotal extends FigureTotal {
   /** How many of the figures added are of each year, the latest year first. */
   readonly ages: readonly { readonly year: number; readonly count: number }[];
+  readonly withBrackets?: LatestTotal;
 }
 
 /** Whether a figure describes an organisation until the next one is known. Funds raised and other yearly flows do not. */
@@ -22,17 +25,36 @@ export function carriesOver({ type, kind }: TypedIndicator): boolean {
   return type === null ? kind !== 'over_year' : type !== 'round';
 }
 
-/** The figure that counts in this year. A number comes before a later text, and an organisation that has closed keeps no earlier one. */
-export function latestKnown(
+/** The years that may count in this one, the latest first. An organisation that has closed keeps no earlier one. */
+function usableYears(
   { activeUntil, years }: Organisation,
   indicator: TypedIndicator,
   year: number,
-): YearFigures | undefined {
+): YearFigures[] {
   const carries = carriesOver(indicator) && (activeUntil === null || yearOf(activeUntil) > year);
-  const usable = yearsOf(indicator, years)
+  return yearsOf(indicator, years)
     .filter((one) => one.year === year || (carries && one.year < year))
     .sort((a, b) => b.year - a.year);
+}
+
+/** A number comes before a later text. */
+function latestExact(usable: readonly YearFigures[]): YearFigures | undefined {
   return usable.find((one) => yearQuantity(one) !== null) ?? usable[0];
+}
+
+/** The one figure that an organisation brings to the total quoted for this year. It may be a headcount bracket. */
+export function latestKnown(
+  organisation: Organisation,
+  indicator: TypedIndicator,
+  year: number,
+): YearFigures | undefined {
+  const usable = usableYears(organisation, indicator, year);
+  const [latest, inBracket] = [latestExact(usable), usable.find(bracketOf)];
+  const bracket = inBracket && bracketOf(inBracket);
+  if (!latest || !bracket) return latest;
+  const quantity = yearQuantity(latest);
+  const exact = quantity === null ? null : { year: latest.year, value: Number(sumText(quantity, 'number')) };
+  return bracketCounts({ ...bracket, year: inBracket.year }, exact) ? inBracket : latest;
 }
 
 export function latestKnownTotal(
@@ -41,6 +63,17 @@ export function latestKnownTotal(
   year: number,
 ): LatestTotal {
   const counted = organisations.flatMap((one) => latestKnown(one, indicator, year) ?? []);
+  const total = totalWithAges(indicator, year, counted.map(atLowerBound));
+  if (!total.inBrackets) return total;
+  const exact = organisations.flatMap((one) => latestExact(usableYears(one, indicator, year)) ?? []);
+  return { ...totalWithAges(indicator, year, exact), withBrackets: total };
+}
+
+function totalWithAges(
+  indicator: TypedIndicator,
+  year: number,
+  counted: readonly CountedYear[],
+): LatestTotal {
   const added = counted.filter((one) => yearQuantity(one) !== null);
   const ages = [...Map.groupBy(added, (one) => one.year)]
     .map(([of, own]) => ({ year: of, count: own.length }))

@@ -7,6 +7,7 @@ import type { Indicator } from '../model/indicator.rules.ts';
 import { sourceName } from '../sources/name.rules.ts';
 import type { TypedIndicator } from './built-in.rules.ts';
 import { incompleteYears, type YearlyValues } from './coverage.rules.ts';
+import { atLowerBound, bracketOf, type CountedYear, lowerBoundWords } from './lower-bounds.rules.ts';
 
 /**
  * What the shown figures of some actors add up to, for one indicator and one year: their sum, over how many of them it is known.
@@ -33,6 +34,24 @@ export interface FigureTotal {
   readonly isPartial?: true;
   /** Set on an incomplete year: `sum` with the missing actors at their last value. It is drawn, never quoted. */
   readonly expected?: string;
+  /** How many of `known` count at the lower end of a bracket, if any. The sum is then a minimum. */
+  readonly inBrackets?: number;
+  /** On a total of exact headcounts, where there are brackets too: the total that also counts these. */
+  readonly withBrackets?: FigureTotal;
+}
+
+/** The total that pages and documents show. */
+export function quoted<Total extends { readonly withBrackets?: Total }>(total: Total): Total {
+  return total.withBrackets ?? total;
+}
+
+/** « au moins 120 », for a total that counts brackets. */
+export function asMinimum(
+  text: string,
+  total: { readonly inBrackets?: number | undefined },
+  lang: Lang,
+): string {
+  return total.inBrackets ? `${lowerBoundWords.atLeast[lang]} ${text}` : text;
 }
 
 export function noTotal(code: string, year: number): FigureTotal {
@@ -111,7 +130,12 @@ export function yearQuantity({ shown }: YearFigures): bigint | null {
   return known.length === 0 ? null : known.reduce((sum, one) => sum + one);
 }
 
-export function totalOfYear(indicator: Indicator, year: number, years: readonly YearFigures[]): FigureTotal {
+export function totalOfYear(
+  indicator: Indicator,
+  year: number,
+  years: readonly CountedYear[],
+): Omit<FigureTotal, 'withBrackets'> {
+  const inBrackets = years.filter((one) => one.isLowerBound).length;
   const known = years.flatMap((one) => yearQuantity(one) ?? []);
   const shown = years.flatMap((one) => one.shown);
   const added = shown.filter(({ content }) => content.is === 'number' || content.is === 'money');
@@ -128,6 +152,7 @@ export function totalOfYear(indicator: Indicator, year: number, years: readonly 
     year,
     sum: known.length === 0 ? null : sumText(sum, indicator.measure),
     known: known.length,
+    ...(inBrackets > 0 && { inBrackets }),
     inWords: apart('words', false),
     toldUnknown: apart('unknown', false),
     foreign: apart('words', true),
@@ -164,25 +189,34 @@ export function totalsOf(
   actors: readonly ActorYears[],
   indicators: readonly TypedIndicator[],
 ): FigureTotal[] {
-  const years = actors.flatMap((one) => one.years);
   return indicators
     .toSorted((a, b) => (a.code < b.code ? -1 : 1))
     .flatMap((indicator) => {
-      // A year without a round is no missing answer.
-      const incomplete = incompleteYears(
-        indicator.type === 'round' ? [] : actors.map((one) => yearlyValues(indicator, one)),
-      );
-      const totals = [...Map.groupBy(yearsOf(indicator, years), (one) => one.year)]
-        .sort(([a], [b]) => a - b)
-        .map(([year, own]): FigureTotal => {
-          const [total, expected] = [totalOfYear(indicator, year, own), incomplete.get(year)];
-          return expected === undefined
-            ? total
-            : { ...total, expected: sumText(expected, indicator.measure) };
-        });
-      const { type } = indicator;
-      return type === 'headcount' || type === 'turnover' ? markPartial(actors, type, totals) : totals;
+      const totals = yearlyTotals(actors, indicator);
+      if (indicator.type !== 'headcount' || !actors.some((one) => one.years.some(bracketOf))) return totals;
+      const bounded = actors.map(({ years, activeUntil = null }) => ({
+        activeUntil,
+        years: yearsOf(indicator, years).map(atLowerBound),
+      }));
+      const minimums = yearlyTotals(bounded, indicator);
+      return totals.map((total, rank) => ({ ...total, withBrackets: minimums[rank] ?? total }));
     });
+}
+
+function yearlyTotals(actors: readonly ActorYears[], indicator: TypedIndicator): FigureTotal[] {
+  const { type, measure } = indicator;
+  const years = actors.flatMap((one) => yearsOf(indicator, one.years));
+  // A year without a round is no missing answer.
+  const incomplete = incompleteYears(
+    type === 'round' ? [] : actors.map((one) => yearlyValues(indicator, one)),
+  );
+  const totals = [...Map.groupBy(years, (one) => one.year)]
+    .sort(([a], [b]) => a - b)
+    .map(([year, own]): FigureTotal => {
+      const [total, expected] = [totalOfYear(indicator, year, own), incomplete.get(year)];
+      return expected === undefined ? total : { ...total, expected: sumText(expected, measure) };
+    });
+  return type === 'headcount' || type === 'turnover' ? markPartial(actors, type, totals) : totals;
 }
 
 /** Two years of the same actors. Sums are of `yearQuantity`. */
@@ -241,18 +275,18 @@ function markPartial(
   const years = widelyKnown(totals).map((one) => one.year);
   const [first = 0, ...later] = years.filter((year) => year >= Math.max(...years) - earlierYearsMax);
   const partial = new Set<number>();
-  let quoted = first;
+  let reference = first;
   for (const year of later) {
-    const { before, added, missing } = compareYears(actors, type, quoted, year);
+    const { before, added, missing } = compareYears(actors, type, reference, year);
     if (missing * 4n > before + added) partial.add(year);
-    else quoted = year;
+    else reference = year;
   }
   return totals.map((one) => (partial.has(one.year) ? { ...one, isPartial: true } : one));
 }
 
 /** The total to quote: that of the latest year that is widely known and not partial. */
 export function latestTotal(totals: readonly FigureTotal[], code: string): FigureTotal | undefined {
-  return widelyKnown(totals.filter((one) => one.code === code)).findLast((one) => !one.isPartial);
+  return widelyKnown(totals.filter((one) => one.code === code).map(quoted)).findLast((one) => !one.isPartial);
 }
 
 /** A headcount older than this, beside the latest figure, no longer sets the dashboard's year. */
@@ -260,7 +294,7 @@ const headcountYearsMax = 2;
 
 /**
  * The year that a dashboard opens on, not after `until`: that of the headcount to quote, else the last with a figure. Rounds come
- * last, since they are known long before a year's accounts.
+ * last, since they are known long before a year's accounts. A year known for under a tenth as many as the best is passed over.
  */
 export function defaultYear(
   totals: readonly FigureTotal[],
@@ -268,10 +302,12 @@ export function defaultYear(
   until: number,
 ): number | null {
   const codeOf = (type: TotalledType): string => indicators.find((one) => one.type === type)?.code ?? '';
-  const past = totals.filter((one) => one.year <= until);
+  const past = totals.filter((one) => one.year <= until).map(quoted);
   const yearly = past.filter((one) => one.code !== codeOf('round'));
   if (past.length === 0) return null;
-  const last = Math.max(...(yearly.length > 0 ? yearly : past).map((one) => one.year));
+  const candidates = yearly.length > 0 ? yearly : past;
+  const best = Math.max(...candidates.map((one) => one.known));
+  const last = Math.max(...candidates.filter((one) => one.known * 10 >= best).map((one) => one.year));
   const jobs = latestTotal(past, codeOf('headcount'))?.year;
   return jobs !== undefined && last - jobs <= headcountYearsMax ? jobs : last;
 }

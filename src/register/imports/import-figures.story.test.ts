@@ -45,7 +45,7 @@ story(
       updated.text,
       /chiffre ajouté « ?Effectif 2013 : 1 040|chiffre ajouté.+Effectif 2013 : 1 040/,
     );
-    assert.match(updated.text, /pas un nombre précis : hors des totaux/);
+    assert.match(updated.text, /pas un nombre précis : conservé comme texte, hors des totaux/);
     assert.match(updated.text, /nombre illisible, laissé de côté : « Effectif 2013 : beaucoup »/);
     assert.equal((await world.visitor().get('/acteurs/kalray/chiffres')).text.includes('1 040'), false);
 

@@ -13,6 +13,7 @@ import { figureShape, indicatorShape } from '../figures/export.rules.ts';
 import { actorFileColumns } from '../model/export-columns.rules.ts';
 import { filtersShape } from '../model/filters.rules.ts';
 import { matchStates } from '../model/match-state.rules.ts';
+import { totalsShape } from './totals.rules.ts';
 
 // The answers of the register, as the API describes them and as its tests check them. Null is « non connu ».
 
@@ -109,6 +110,7 @@ export const figuresShape = z.object({
   sources: z.array(sourceShape),
   indicators: z.array(indicatorShape),
   figures: z.array(figureShape),
+  totals: totalsShape.optional().describe('In /acteurs/chiffres.json with `faits=oui`'),
 });
 
 const siren = z.string().regex(/^\d{9}$/);

@@ -1,5 +1,6 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { may } from '#kit/context/viewer.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import { type Batches, csvChunks } from '#kit/formats/csv-stream.ts';
 import { download, json } from '#kit/http/answers.ts';
 import type { FileStart } from '#kit/http/early-start.ts';
@@ -33,6 +34,7 @@ import {
 import { tableSchema } from './documents.rules.ts';
 import { readmeWords } from './messages.ts';
 import { actorColumnsOf } from './queries.ts';
+import { fileTotals } from './totals.queries.ts';
 import {
   actorsGeoJsonFile,
   actorsJsonFile,
@@ -143,8 +145,14 @@ function askedFigures({ ctx, url }: Visit): Batches<FileFigure> {
 export const showFiguresCsv: Screen = (visit) =>
   tableFile(visit, 'acteurs-chiffres.csv', figureFileColumns, askedFigures(visit));
 
-/** GET /acteurs/chiffres.json: the same, with definitions, sources and attributions. */
-export const showFiguresJson: Screen = (visit) => figuresJsonFile(askedFigures(visit));
+/** GET /acteurs/chiffres.json: the same, with definitions, sources and attributions. With the facts come the totals. */
+export const showFiguresJson: Screen = async (visit) => {
+  const { ctx, url } = visit;
+  if (url.searchParams.get('faits') !== 'oui') return figuresJsonFile(askedFigures(visit));
+  const { filters } = readFilters(url.searchParams).request;
+  const totals = await fileTotals(ctx, filters, Number(civilDay(ctx.now()).slice(0, 4)));
+  return figuresJsonFile(askedFigures(visit), totals);
+};
 
 /** GET /acteurs/chiffres.schema.json: what each column of chiffres.csv holds and promises. */
 export const showFiguresSchema: Screen = (visit) => json(figureSchema(visit.lang));

@@ -1,4 +1,5 @@
 // The register's long files, from rows in batches. Downloads and published versions both come from here.
+
 import { type Batches, csvChunks } from '#kit/formats/csv-stream.ts';
 import { parquetChunks } from '#kit/formats/parquet.ts';
 import { longJson } from '#kit/http/long-json.ts';
@@ -8,6 +9,7 @@ import { registerMediaTypes } from '../core/media-types.rules.ts';
 import { type FileFigure, figureJson, figuresDocument } from '../figures/export.rules.ts';
 import type { Column } from '../model/export-columns.rules.ts';
 import { actorsGeoJson, type ListNotes, noPoints } from './documents.rules.ts';
+import type { FileTotals } from './totals.rules.ts';
 
 /** Gathers the sources of rows that are read in batches. */
 export class CitedSources {
@@ -87,7 +89,7 @@ export function relationsJsonFile(links: Batches<ActorRelation>): Promise<Respon
   });
 }
 
-export function figuresJsonFile(rows: Batches<FileFigure>): Promise<Response> {
+export function figuresJsonFile(rows: Batches<FileFigure>, totals?: FileTotals): Promise<Response> {
   return longJson(async (newRows) => {
     const [figures, cited, byIndicator] = [newRows(), new CitedSources(), new Map<string, FileFigure>()];
     for await (const some of rows) {
@@ -95,6 +97,11 @@ export function figuresJsonFile(rows: Batches<FileFigure>): Promise<Response> {
       for (const one of some) byIndicator.set(one.indicator.code, one);
       await figures.add(some.map(figureJson));
     }
-    return { ...figuresDocument([...byIndicator.values()]), ...cited.members(), figures };
+    return {
+      ...figuresDocument([...byIndicator.values()]),
+      ...cited.members(),
+      figures,
+      ...(totals && { totals }),
+    };
   });
 }

@@ -1,4 +1,4 @@
-// Headcounts written from the table. An exact one is a company fact; a bracket is a figure in words, as from an import, and is in no total.
+// Headcounts written from the table. An exact one is a company fact; a bracket is a figure in words, as from an import.
 
 import { present } from '#kit/base/result.ts';
 import { civilDay } from '#kit/dates/instant.ts';

@@ -162,5 +162,7 @@ export async function rounds(visit: Visit): Promise<Highlight | null> {
       })}
     </ol>
   );
-  return { title: highlightWords.rounds[lang], body };
+  const hasAmount = latest.some(({ fact }) => fact.euroCents !== null);
+  const more = { path: '/acteurs/tableau#funding', label: highlightWords.largestRounds[lang] };
+  return { title: highlightWords.rounds[lang], body, ...(hasAmount && { more }) };
 }

@@ -3,6 +3,8 @@ export const highlightWords = {
   totals: { fr: 'Chiffres clés', en: 'Key figures' },
   organisations: { fr: 'Organisations', en: 'Organisations' },
   startups: { fr: 'Start-up', en: 'Startups' },
+  jobs: { fr: 'Emplois', en: 'Jobs' },
+  largestRounds: { fr: 'Les plus grandes levées', en: 'Largest rounds' },
   towns: { fr: 'Communes', en: 'Towns' },
   inDirectory: { fr: 'dans l’annuaire', en: 'in the directory' },
   onMap: { fr: 'sur la carte', en: 'on the map' },

@@ -8,17 +8,16 @@ import {
   ageText,
   countActors,
   everyActor,
-  figureTotals,
   headlineWords,
-  latestTotal,
-  latestTotals,
+  keyTotals,
+  lowerBoundWords,
   quantityText,
-  totalledIndicators,
 } from '#register/public.ts';
 import { highlightWords } from './highlights.messages.ts';
 
 interface KeyFigure {
   readonly value: string;
+  readonly isMinimum?: boolean;
   readonly label: string;
   readonly note: string;
   /** The page that lists what it counts. */
@@ -46,10 +45,14 @@ export async function keyFigures(visit: Visit): Promise<VNode | null> {
   ].filter((one) => one !== false);
   return (
     <ul class="territory-figures">
-      {figures.slice(0, 4).map(({ value, label, note, path }) => (
+      {figures.slice(0, 4).map(({ value, isMinimum, label, note, path }) => (
         <li key={path}>
           <a href={visit.href(path)}>
-            <strong>{value}</strong> <span>{label}</span> <small>{note}</small>
+            <strong>
+              {isMinimum && <span class="territory-minimum">{lowerBoundWords.atLeast[visit.lang]} </span>}
+              {value}
+            </strong>{' '}
+            <span>{label}</span> <small>{note}</small>
           </a>
         </li>
       ))}
@@ -57,27 +60,22 @@ export async function keyFigures(visit: Visit): Promise<VNode | null> {
   );
 }
 
-/** Each company's latest headcount and turnover, as in the annual report, and the funds raised in one year. */
+/** Each company's latest headcount and turnover, as in the annual report, and the funds raised in one year, if they cover enough. */
 async function sums({ ctx, lang }: Visit): Promise<KeyFigure[]> {
   const w = inLang(highlightWords, lang);
   const thisYear = Number(civilDay(ctx.now()).slice(0, 4));
-  const [all, latest, indicators] = await Promise.all([
-    figureTotals(ctx, everyActor),
-    latestTotals(ctx, everyActor, thisYear),
-    totalledIndicators(ctx),
-  ]);
-  const past = all.filter((one) => one.year <= thisYear);
+  const totals = await keyTotals(ctx, everyActor, thisYear);
   return (['headcount', 'round', 'turnover'] as const).flatMap((type) => {
-    const code = indicators.find((one) => one.type === type)?.code ?? '';
-    const known = type === 'round' ? undefined : latest.get(code);
-    const total = known ?? latestTotal(past, code);
-    if (!total || total.sum === null) return [];
+    const found = totals.find((one) => one.indicator.type === type);
+    if (!found?.isHeadline) return [];
+    const { total, latest: known } = found;
     const period = known ? ageText(known, lang) : w.inYear(total.year);
     return {
       value: quantityText(type, BigInt(Math.round(Number(total.sum))), lang),
-      label: headlineWords[type][lang],
+      isMinimum: Boolean(total.inBrackets),
+      label: total.inBrackets ? w.jobs : headlineWords[type][lang],
       note: `${period}, ${counted(total.known, lang, w.company, w.companies)}`,
-      path: `/acteurs/tableau/${code}?annee=${total.year}${known ? '&derniers=oui' : ''}`,
+      path: `/acteurs/tableau/${total.code}?annee=${total.year}${known ? '&derniers=oui' : ''}`,
     };
   });
 }

@@ -204,7 +204,7 @@ export async function registerCount(
   if (!known) return null;
   return {
     ...{ ...shared, counted, value: Number(known.sum), year: known.year, known: known.known, all: total },
-    precision: known.known < total ? 'more_than' : 'exact',
+    precision: known.known < total || known.inBrackets ? 'more_than' : 'exact',
   };
 }
 

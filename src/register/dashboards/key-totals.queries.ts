@@ -1,0 +1,50 @@
+// The totals that present a directory today, on the home page, in the press kit and in its JSON file.
+import { memoize } from '#kit/base/memoize.ts';
+import { isOutsideYear } from '../actors/active-years.rules.ts';
+import type { ListedRow } from '../core/listed.queries.ts';
+import type { Reader } from '../core/territory.queries.ts';
+import { companyKinds } from '../figure-data/fact.rules.ts';
+import type { TypedIndicator } from '../figures/built-in.rules.ts';
+import { isHeadline } from '../figures/headline.rules.ts';
+import { totalledIndicators } from '../figures/indicators.queries.ts';
+import { carriesOver, type LatestTotal } from '../figures/latest.rules.ts';
+import { type FigureTotal, latestTotal, quoted } from '../figures/totals.rules.ts';
+import type { ActorFilters } from '../model/filters.rules.ts';
+import { passingRows } from '../search/passing-rows.queries.ts';
+import { figureTotals, latestTotals } from './numbers.queries.ts';
+
+export interface KeyTotal {
+  readonly indicator: TypedIndicator;
+  readonly total: FigureTotal;
+  /** The same total, if it adds each organisation's latest figure rather than one year's. */
+  readonly latest: LatestTotal | undefined;
+  /** Always true of the territory's own indicators, which may concern few organisations by their nature. */
+  readonly isHeadline: boolean;
+}
+
+const companiesIn = memoize(
+  (rows: readonly ListedRow[], year: number): number =>
+    rows.filter((row) => companyKinds.includes(row.kind) && !isOutsideYear(row, year)).length || rows.length,
+);
+
+/** One for each indicator that has a sum. */
+export async function keyTotals(ctx: Reader, filters: ActorFilters, thisYear: number): Promise<KeyTotal[]> {
+  const [yearly, latestByCode, indicators, rows] = await Promise.all([
+    figureTotals(ctx, filters),
+    latestTotals(ctx, filters, thisYear),
+    totalledIndicators(ctx),
+    passingRows(ctx, filters),
+  ]);
+  const past = yearly.filter((one) => one.year <= thisYear);
+  return indicators.flatMap((indicator): KeyTotal[] => {
+    const { code, type } = indicator;
+    const carried = carriesOver(indicator) ? latestByCode.get(code) : undefined;
+    const latest = carried && quoted(carried);
+    const total = latest ?? latestTotal(past, code);
+    if (!total || total.sum === null) return [];
+    const isCovered =
+      type === null || isHeadline(type, { known: total.known, companies: companiesIn(rows, thisYear) });
+    // « au moins 0 » says nothing.
+    return [{ indicator, total, latest, isHeadline: isCovered && !(total.inBrackets && total.sum === '0') }];
+  });
+}

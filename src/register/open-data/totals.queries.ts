@@ -1,0 +1,59 @@
+import type { Lang } from '#kit/base/i18n.ts';
+import type { Reader } from '../core/territory.queries.ts';
+import { type KeyTotal, keyTotals } from '../dashboards/key-totals.queries.ts';
+import { figureTotals, latestTotals } from '../dashboards/numbers.queries.ts';
+import { latestWords } from '../figures/latest.rules.ts';
+import { lowerBoundWords } from '../figures/lower-bounds.rules.ts';
+import type { FigureTotal } from '../figures/totals.rules.ts';
+import type { ActorFilters } from '../model/filters.rules.ts';
+import { passingRows } from '../search/passing-rows.queries.ts';
+import type { FileTotals } from './totals.rules.ts';
+
+function jobsOf(
+  { indicator, total, isHeadline }: KeyTotal,
+  exact: FigureTotal | undefined,
+): FileTotals['jobs'] {
+  const definition = (lang: Lang): string =>
+    [indicator.definition[lang], latestWords.rule[lang](total.year), lowerBoundWords.rule[lang]].join(' ');
+  return {
+    atLeast: Number(total.sum),
+    inBrackets: total.inBrackets ?? 0,
+    exact: exact?.sum ? Number(exact.sum) : null,
+    known: total.known,
+    isHeadline,
+    definition: { fr: definition('fr'), en: definition('en') },
+    sources: [...total.sources],
+    readOn: total.readOn,
+  };
+}
+
+function raisedOf(
+  { indicator, total, isHeadline }: KeyTotal,
+  yearly: readonly FigureTotal[],
+): FileTotals['raised'] {
+  return yearly.flatMap(({ code, year, sum, known, sources, readOn }) => {
+    if (code !== indicator.code || sum === null) return [];
+    return {
+      year,
+      amountCents: sum,
+      known,
+      isHeadline: isHeadline && year === total.year,
+      definition: indicator.definition,
+      sources: [...sources],
+      readOn,
+    };
+  });
+}
+
+/** The jobs of the home page, and the funds raised each year. */
+export async function fileTotals(ctx: Reader, filters: ActorFilters, thisYear: number): Promise<FileTotals> {
+  const totals = await keyTotals(ctx, filters, thisYear);
+  const jobs = totals.find((one) => one.indicator.type === 'headcount');
+  const raised = totals.find((one) => one.indicator.type === 'round');
+  const exact = await latestTotals(ctx, filters, thisYear);
+  return {
+    organisations: (await passingRows(ctx, filters)).length,
+    jobs: jobs ? jobsOf(jobs, exact.get(jobs.indicator.code)) : null,
+    raised: raised ? raisedOf(raised, await figureTotals(ctx, filters)) : [],
+  };
+}
