@@ -1,7 +1,6 @@
 // Corrects and completes what the headings of a list of organisations suggest, from the values of its first rows.
 import { fieldOf, type ImportTarget } from '#kit/imports/target.ts';
 import type { SheetRow } from '#kit/tables/sheet.ts';
-import { namesSector } from '../../model/sector-labels.rules.ts';
 import { headcountColumns, stageColumn } from './figure-columns.rules.ts';
 import { foundingColumn } from './founding-column.rules.ts';
 import { websiteColumns } from './listing-links.rules.ts';
@@ -23,7 +22,7 @@ export function fieldsByValues(
 ): (string | null)[] {
   const [sectors, kinds] = ['domains', 'kind'].map((field) => fieldOf(target, { field })?.vocabulary);
   const known = {
-    isSector: (text: string): boolean => sectors?.knows(text) === true || namesSector(text),
+    isSector: (text: string): boolean => sectors?.knows(text) === true,
     isKind: (text: string): boolean => kinds?.knows(text) === true,
   };
   const rules: readonly ((samples: readonly Sample[]) => Changes)[] = [

@@ -36,11 +36,23 @@ export function holdsHeadcountBrackets(
   return fieldOf(target, column)?.isWhole === true && holdsBrackets(cells);
 }
 
+/** Plain numbers could count anything, so their heading must say nothing else. */
+function namesStaffOnly(words: string): boolean {
+  const subject = words.replace(
+    /\b(?:\d+|n|nb|num|nombre|number|count|of|de?|l|en|total|current|actuel)\b| /g,
+    '',
+  );
+  return /^(?:employe+s?|collaborateurs|effectifs?|staff|workforce|ftes?|teamsize|tailleequipe)$/.test(
+    subject,
+  );
+}
+
 function holdsHeadcounts({ heading, words, cells }: Sample): boolean {
   if (otherCount.test(words) || /[%€$£]/.test(heading) || yearsOfHeading(heading).length > 1) return false;
   if (shareOf(cells, (cell) => /\d/.test(cell)) <= 0.5) return false;
   if (shareOf(cells, (cell) => /^\d+ \p{L}+$/u.test(cell) && staffWords.test(cell)) > 0.5) return true;
-  if (!holdsBrackets(cells)) return false;
+  if (!holdsBrackets(cells))
+    return namesStaffOnly(words) && shareOf(cells, (cell) => /^\d+$/.test(cell)) > 0.8;
   if ([words, ...cells].some((text) => staffWords.test(text)) || sizeHeading.test(words)) return true;
   const ends = [...new Set(cells.flatMap((cell) => readBracket(cell)?.high ?? []))];
   return ends.length > 1 && ends.every((end) => usualEnds.has(end)) && Math.max(...ends) >= 49;

@@ -1,7 +1,10 @@
 // Finds a list's columns of sectors by their values.
 import { plainWords } from '#kit/base/text.ts';
+import { headRows } from '#kit/tables/read-sheets.ts';
+import { isListedLabel, namesSector } from '../../model/sector-labels.rules.ts';
 import { type Changes, type Sample, shareOf } from './samples.rules.ts';
 
+/** The territory's sectors and kinds, its own included. */
 export interface KnownTerms {
   isSector(text: string): boolean;
   isKind(text: string): boolean;
@@ -19,13 +22,17 @@ function isModel(cell: string): boolean {
   return businessModel.test(plainWords(cell));
 }
 
-/** The share of cells that name a sector, alone or in a list. */
-function sectorShare({ cells }: Sample, { isSector }: KnownTerms): number {
-  return shareOf(cells, (cell) => {
-    const parts = cell.split(/[,;|/\n]/).map((part) => part.trim());
-    if (parts.some((part) => part.split(' ').length > 5)) return false;
-    return [cell, ...parts].some((part) => /\p{L}{2}/u.test(part) && !isModel(part) && isSector(part));
-  });
+/** What a company looks for is often a sector's name too. */
+const need =
+  /^(?:financements?|funding|recrutement|recruitment|hiring|talents?|formation|conseil|international)$/i;
+
+/** Whether a cell holds a sector's whole name, alone or in a list. « Banque des Cimes » only mentions one. */
+function listsSector(cell: string, { isSector }: KnownTerms): boolean {
+  const parts = cell.split(/[,;|/&\n]| and | et /).map((part) => part.trim());
+  if (parts.some((part) => part.split(' ').length > 4)) return false;
+  return [cell, ...parts]
+    .filter((part) => /\p{L}{2}/u.test(part) && !isModel(part) && !need.test(part))
+    .some((part) => (isListedLabel(part) ? namesSector(part) : isSector(part)));
 }
 
 /** How well a column fits. Zero is not at all. Under a heading that classifies, most values may be new to Totem. */
@@ -34,10 +41,12 @@ function fit(sample: Sample, known: KnownTerms): number {
   // « Catégorie » may be a kind or a sector, and « Activité » a description or a sector.
   const isActivity = field === 'summary_fr' && classifyingHeading.test(words);
   if ((field !== null && field !== 'kind' && !isActivity) || otherHeading.test(words)) return 0;
-  const share = sectorShare(sample, known);
+  const isHeaded = classifyingHeading.test(words) && !isActivity;
+  const share = shareOf(cells, (cell) => listsSector(cell, known) || (isHeaded && namesSector(cell)));
   if (share <= shareOf(cells, known.isKind) || shareOf(cells, isModel) > 0.5) return 0;
-  if (classifyingHeading.test(words)) return share >= (isActivity ? 0.8 : 0.2) ? 1 + share : 0;
-  return share >= 0.6 && new Set(cells).size > 1 ? share : 0;
+  if (isHeaded) return share >= 0.3 ? 1 + share : 0;
+  // Of two columns of sectors, the better filled is the main one.
+  return share >= (cells.length < 20 ? 0.6 : 0.4) && cells.length > 1 ? (share * cells.length) / headRows : 0;
 }
 
 /** "Field_1" and "Field_2" are one list, as are « Secteur » and « Secteur secondaire ». */

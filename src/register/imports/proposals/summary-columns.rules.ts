@@ -20,6 +20,7 @@ const offerWords =
   /\b(?:plateforme|platform|solution|logiciel|software|appli|apps?\b|marketplace|service|outil|tool|technolog|system|d[ei]velop|concoi|concep|design|fabri|manufactur|produi|produc|propos|provid|offer|offre|permet|enabl|help|aide|build|make|speciali|editeur|pour (?:les?|la|l)\b|for\b)/;
 const noteWords =
   /\b(?:rappeler|relanc\w+|recontacter|rdv|rencontree?s?|vue?s? (?:au|le|a)|a (?:revoir|suivre|surveiller)|cherche\w*|souhaite\w*|interessee?s?|impayee?s?|en difficulte|je|j ai|called|met (?:at|with|the)|follow up|call back|interested|looking for|waiting|wants?|asked)\b/;
+const attachment = /https?:|\.(?:pdf|pptx?|docx?|png|jpe?g)\b/i;
 const languageHeading = /\b(?:fr|francais|french|anglais|english)\b|\ben$/;
 
 function isSummary({ field }: { readonly field: string | null }): boolean {
@@ -38,7 +39,7 @@ function languagesOf(cells: Iterable<string>): Lang[] {
 
 /** A summary is public and a team's notes are sentences too, so the heading or the texts must speak of what the company does. */
 function holdsDescriptions({ words, cells }: Sample): boolean {
-  const isProse = shareOf(cells, (cell) => cell.split(' ').length >= 3) > 0.6;
+  const isProse = shareOf(cells, (cell) => cell.split(' ').length >= 3 && !attachment.test(cell)) > 0.6;
   if (!isProse || new Set(cells).size * 2 <= cells.length || otherHeading.test(words)) return false;
   const texts = cells.map(plainWords);
   if (shareOf(texts, (text) => noteWords.test(text)) > 0.15) return false;
