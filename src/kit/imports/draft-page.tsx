@@ -78,7 +78,7 @@ export async function draftPage<Place, Open extends { readonly place: Place }, I
     form: { path, hidden: { ...hidden, ...(plan && { seen: planHash(plan) }) } },
     notes: plan && <Notice kind={isRedrawn ? 'warning' : 'info'} text={isRedrawn ? w.changed : w.notYet} />,
     preview: plan && (
-      <ImportPreview lang={lang} review={review} rows={plan.rows} notes={plan.notes}>
+      <ImportPreview lang={lang} review={review} rows={plan.rows} notes={plan.notes} totals={plan.totals}>
         {await spec.preview?.(visit, plan.items, place)}
       </ImportPreview>
     ),

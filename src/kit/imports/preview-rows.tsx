@@ -10,6 +10,7 @@ import { columnName } from './answers.ts';
 import { FoldedRows, rowsInSight } from './folded-rows.tsx';
 import { choiceWords, previewWords } from './messages.ts';
 import { conversionNote } from './pacific-francs.ts';
+import { type PreviewTotal, PreviewTotals } from './preview-totals.tsx';
 import { unreadColumns } from './propose.ts';
 import type { Review } from './review.ts';
 import type { Choices } from './target.ts';
@@ -119,17 +120,26 @@ interface PreviewProps {
   readonly review: Review;
   readonly rows: readonly PreviewRow[];
   readonly notes?: readonly string[] | undefined;
+  readonly totals?: readonly PreviewTotal[] | undefined;
   /** The target's own totals. */
   readonly children?: ComponentChildren;
 }
 
-export function ImportPreview({ lang, review, rows, notes = [], children }: PreviewProps): VNode {
+export function ImportPreview({
+  lang,
+  review,
+  rows,
+  notes = [],
+  totals = [],
+  children,
+}: PreviewProps): VNode {
   return (
     <section class="stack" aria-labelledby="rows-read">
       <h2 id="rows-read">{previewWords.rowCount[lang](review.rows.length)}</h2>
       {notes.map((note) => (
         <Notice key={note} kind="warning" text={note} />
       ))}
+      <PreviewTotals lang={lang} totals={totals} />
       <PreviewRows lang={lang} rows={rows} />
       {children}
     </section>

@@ -119,7 +119,12 @@ export function withUnit(
   column: ColumnChoice,
   earlier?: ColumnChoice,
 ): ColumnChoice {
-  const { type, mayBeSmall = false, isAmountIn = () => true } = fieldOf(target, column) ?? {};
+  const {
+    type,
+    mayBeSmall = false,
+    isLarge = false,
+    isAmountIn = () => true,
+  } = fieldOf(target, column) ?? {};
   if (type !== 'amount' && type !== 'number') return column;
   const stated = columnUnit(sheet, headerLine, column.index, type === 'amount');
   const isUnclear = stated.power === null || stated.currency === null;
@@ -138,7 +143,8 @@ export function withUnit(
     .filter((cell) => /[1-9]/.test(cell));
   const hasOwnUnit = rows.some((row) => row.units?.[column.index]?.power || row.cells.some(isMultiple));
   // Amounts that are all under 1,000 are seldom plain euros.
-  const isSmall = cells.length > 0 && cells.every((cell) => /^\d{1,3}(?:[.,]\d\d?)?$/.test(cell));
+  const small = cells.filter((cell) => /^\d{1,3}(?:[.,]\d\d?)?$|^0[.,]\d+$/.test(cell)).length;
+  const isSmall = isLarge ? small * 2 > cells.length : small > 0 && small === cells.length;
   const isDoubtful =
     isSmall &&
     !mayBeSmall &&

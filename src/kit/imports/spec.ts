@@ -9,6 +9,7 @@ import type { FormRefusal } from '../forms/faults.ts';
 import type { Visit } from '../http/visit.ts';
 import type { ImportRow } from './cells.ts';
 import type { PreviewRow } from './preview-rows.tsx';
+import type { PreviewTotal } from './preview-totals.tsx';
 import type { Ask } from './questions.ts';
 import type { Choices, ImportTarget } from './target.ts';
 
@@ -44,6 +45,8 @@ export interface ImportPlan<Item> {
   readonly rows: readonly PreviewRow[];
   /** What the preview says of the whole file, above its rows. */
   readonly notes?: readonly string[];
+  /** What the totals of amounts gain. */
+  readonly totals?: readonly PreviewTotal[];
   /** Why nothing may be imported, for a file that must go in whole. The rows are still shown. */
   readonly blocked?: Said | undefined;
 }

@@ -3,6 +3,7 @@ import { formatAmount } from '#kit/base/money.ts';
 import { ok } from '#kit/base/result.ts';
 import { plainWords } from '#kit/base/text.ts';
 import { found } from '#kit/http/stop.ts';
+import { reducedField } from '#kit/imports/guess.ts';
 import type { PreviewRow } from '#kit/imports/preview-rows.tsx';
 import type { ImportTarget, TargetField } from '#kit/imports/target.ts';
 import type { UnstoredImportSpec } from '#kit/imports/unstored-routes.ts';
@@ -15,25 +16,36 @@ import { membersIn, type Network, usualYear } from '../national/network.rules.ts
 import { readNetwork } from '../national/queries.ts';
 import { importFigures, lockDeclared, storeDeclared } from './actions.ts';
 import { spreadsheetWords as words } from './messages.ts';
-import { type Declared, type PlannedRow, planFigures } from './plan.rules.ts';
+import { type Declared, type PlannedRow, planFigures, raisedGains } from './plan.rules.ts';
 
 export const importPath = `${membersPath}/import`;
 
 function count(name: Measure, headings: readonly string[]): TargetField {
-  return { name, label: measureNames[name], headings, type: 'number', isWhole: true };
+  return { name, label: measureNames[name], headings, type: 'number', isWhole: true, repeats: true };
+}
+
+/** A figure's heading may carry its year, and that of the funds raised its unit or its period. */
+function measureOfHeading(heading: string): string | null {
+  const plain = plainWords(heading);
+  if (
+    /^(?:(?:total|cumul|cumulative)(?: des)? )?(?:fonds leves|levees de fonds|montants? leves?|funds raised|raised)\b/.test(
+      plain,
+    )
+  )
+    return 'raised';
+  const undated = plain.replace(/ (?:en |in |fin )?(?:19|20)\d\d$/, '');
+  const field = undated === plain ? null : reducedField(target, undated);
+  return measures.find((one) => one === field) ?? null;
 }
 
 const target: ImportTarget = {
   name: 'territories',
   label: words.target,
   rowsMax: 3000,
+  yearField: 'year',
   required: [['territory'], ['year'], [...measures]],
   fillers: ['nombre', 'number', 'total'],
-  // The heading of the funds raised often carries a unit.
-  fieldOfHeading: (heading) =>
-    /^(fonds leves|levees de fonds|montants? leves?|funds raised|raised)\b/.test(plainWords(heading))
-      ? 'raised'
-      : null,
+  fieldOfHeading: measureOfHeading,
   fields: [
     {
       name: 'territory',
@@ -49,6 +61,7 @@ const target: ImportTarget = {
       name: 'raised',
       label: measureNames.raised,
       type: 'amount',
+      repeats: true,
     },
     count('champions', ['champions']),
     { name: 'department', label: words.department, headings: ['département', 'départements', 'department'] },
@@ -82,7 +95,7 @@ function previewRow(
   if (typeof outcome === 'string') {
     const parts = [
       (totals[0] ?? erased[0])?.year,
-      ...totals.map((one) => figureText(one, lang)),
+      ...totals.map((one) => figureText(one, lang) + (one.year === totals[0]?.year ? '' : ` (${one.year})`)),
       ...erased.map((one) => w.erased(figureText(one, lang))),
       ...erasedSources.map((source) => w.erased(`${w.source} ${source}`)),
     ];
@@ -112,9 +125,10 @@ export const figuresImport: UnstoredImportSpec<{ readonly isExample: boolean }, 
   owner: ({ viewer }) => found(viewer.acting).organisationId,
   target: () => target,
   plan: async ({ ctx, today }, { place }, file) => {
+    const members = await activeMembers(ctx);
     const { items, rows } = planFigures(file, {
       ...place,
-      members: await activeMembers(ctx),
+      members,
       thisYear: yearOf(today),
     });
     const erased = rows.flatMap((row) => row.erased).length;
@@ -122,7 +136,11 @@ export const figuresImport: UnstoredImportSpec<{ readonly isExample: boolean }, 
       erased > 0 ? words.erasedCount[file.lang](erased) : null,
       yearChange(await readNetwork(ctx), items, file.lang),
     ].filter((one) => one !== null);
-    return { items, notes, rows: rows.map((row) => previewRow(row, file.lang)) };
+    const totals = raisedGains(members, items).map(([year, cents]) => ({
+      label: `${measureNames.raised[file.lang]} ${year}`,
+      cents,
+    }));
+    return { items, notes, totals, rows: rows.map((row) => previewRow(row, file.lang)) };
   },
   write: ({ ctx }, write) => importFigures(ctx, write),
   lock: lockDeclared,

@@ -43,6 +43,10 @@ export const spreadsheetWords = {
     fr: 'Une autre ligne a le même territoire et la même année.',
     en: 'Another row has the same territory and year.',
   },
+  twoValues: {
+    fr: 'Le fichier donne deux valeurs pour un même chiffre de la même année.',
+    en: 'The file gives two values for the same figure and year.',
+  },
   hasSite: {
     fr: 'Les chiffres de ce territoire sont lus sur son site.',
     en: 'This territory’s figures are read from its site.',

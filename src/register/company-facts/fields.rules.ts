@@ -98,8 +98,8 @@ const declared = {
   separate: {
     type: 'boolean',
     label: {
-      fr: 'Cette opération est distincte d’une autre à la même date',
-      en: 'This deal is separate from another on the same date',
+      fr: 'Cette opération est distincte d’une autre qui lui ressemble',
+      en: 'This deal is separate from a similar one',
     },
     hint: {
       fr: 'Sinon, deux opérations qui se ressemblent ne comptent qu’une fois.',

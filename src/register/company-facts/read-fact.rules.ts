@@ -1,11 +1,12 @@
 import { parseBoolean } from '#kit/base/boolean.ts';
 import { parseCountry } from '#kit/base/countries.ts';
-import { splitCurrency } from '#kit/base/currency.ts';
+import { inEuroCents, splitCurrency } from '#kit/base/currency.ts';
 import { type DecimalMark, namesOtherCurrency } from '#kit/base/decimal.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { type Cents, decimalEuros } from '#kit/base/money.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { plainWords, tidyValue } from '#kit/base/text.ts';
+import { saysNothing } from '#kit/base/unknown-words.ts';
 import { lastDay } from '#kit/dates/calendar.ts';
 import { type DateOrder, parseDate, parseDayNumber } from '#kit/dates/parse-date.ts';
 import { earliestDay, type PartialDate } from '#kit/dates/partial-date.ts';
@@ -107,12 +108,12 @@ export const parseFactType: (text: string) => FactType | null = lookUp(factTypes
   office: 'bureau, implantation',
 });
 
-export const parseFactKind: (text: string) => FactKind | null = lookUp(factKinds, {
+const kindNamed: (text: string) => FactKind | null = lookUp(factKinds, {
   seed: 'pre-seed, preseed, business angels, pré-amorçage, angel, love money',
   series_a: 'A',
   series_b: 'B',
   series_c: 'C',
-  late_stage: 'série D, série E, série F, series D, series E, series F, D, E, F, growth',
+  late_stage: 'série D, série E, série F, series D, series E, series F, D, E, F',
   convertible: 'OC, BSA AIR, convertible note',
   crowdfunding: 'crowdequity, crowdfunding',
   year_total: 'total annuel, cumul annuel, annual total, yearly total',
@@ -121,15 +122,16 @@ export const parseFactKind: (text: string) => FactKind | null = lookUp(factKinds
   secondary: 'secondary market, secondary',
 });
 
-const undisclosed =
-  /^(?:|nc|n c|nd|n d|na|n a|inconnu|unknown|undisclosed|not disclosed|confidenti[ae]l|(?:montant )?non (?:connu|communique|divulgue|renseigne|public)e?)$/;
+const stagesWithoutSeries =
+  /^(?:growth(?: (?:equity|capital|stage))?(?: vc)?|later? (?:stage(?: vc)?|vc)|(?:capital )?(?:croissance|developpement)|expansion|scale ?up)$/;
 
-/** True for an empty cell, a dash, « n.c. » and the like. */
-export function saysNothing(text: string): boolean {
-  // « #N/A » is a formula that failed.
-  return (
-    !text.startsWith('#') && undisclosed.test(plainWords(text)) && !/[^\p{Script=Latin}\P{L}]/u.test(text)
-  );
+/** "Growth" and "late stage" are said of rounds of any size. Only Totem's own code, `late_stage`, means a series D or later. */
+export function namesNoSeries(text: string): boolean {
+  return text.toLowerCase() !== 'late_stage' && stagesWithoutSeries.test(plainWords(text));
+}
+
+export function parseFactKind(text: string): FactKind | null {
+  return namesNoSeries(text) ? null : kindNamed(text);
 }
 
 type Money = { readonly cents: Cents; readonly currency: string | null };
@@ -171,7 +173,7 @@ function readAmount(type: FactType, given: GivenFact, conventions: Conventions, 
   if (stated.rest !== '') return fail('currency', 'CURRENCY_UNKNOWN');
   const currency = stated.currency ?? read.value.currency ?? 'EUR';
   if ((read.value.currency ?? currency) !== currency) return fail('currency', 'CURRENCY_CONFLICT');
-  if (saysNothing(given.euros)) return { cents, currency, euroCents: currency === 'EUR' ? cents : null };
+  if (saysNothing(given.euros)) return { cents, currency, euroCents: inEuroCents(cents, currency) };
   const euros = readMoney(given.euros, { ...conventions, power: 0 });
   if (!euros.ok) return fail('euros', euros.refusals[0] ?? 'NUMBER_UNREAD');
   if ((euros.value.currency ?? 'EUR') !== 'EUR' || (currency === 'EUR' && euros.value.cents !== cents))
@@ -222,6 +224,7 @@ function readParties(text: string, fail: Fail): Party[] {
 function readKind(type: FactType, text: string, fail: Fail): FactKind | null {
   if (Object.keys(kindsOf(type)).length === 0 || saysNothing(text) || /^(autre|other)$/i.test(text))
     return null;
+  if (type === 'round' && namesNoSeries(text)) return null;
   const kind = parseFactKind(text);
   return kind !== null && kind in kindsOf(type) ? kind : fail('kind', 'KIND_UNKNOWN');
 }
@@ -295,7 +298,7 @@ export function factAsGiven(fact: FactContent): GivenFact {
     date: fact.date,
     value: measure in counts ? counts[measure as keyof typeof counts] : plainAmount(fact.cents),
     currency: fact.currency === 'EUR' ? '' : (fact.currency ?? ''),
-    euros: fact.currency === 'EUR' ? '' : plainAmount(fact.euroCents),
+    euros: fact.euroCents === inEuroCents(fact.cents ?? 0n, fact.currency) ? '' : plainAmount(fact.euroCents),
     kind: fact.kind ?? '',
     yearTotal: '',
     // A final semicolon keeps a name with a comma in one piece.

@@ -1,6 +1,9 @@
 // When two reports say the same thing, and how to find such a report without comparing every pair.
+
+import type { Cents } from '#kit/base/money.ts';
 import { addDays, lastDay } from '#kit/dates/calendar.ts';
 import { plainText } from '../core/plain-text.rules.ts';
+import { sourceKey } from '../model/actor-fields.rules.ts';
 import { type FactContent, isYearTotal, measures } from './fact.rules.ts';
 
 /** A round is often announced some weeks after it closes. */
@@ -15,8 +18,13 @@ function announcedBy(date: string): string {
   return end;
 }
 
+/** A fact without a source is taken to come from another source than any other. */
+export interface SourcedFact extends FactContent {
+  readonly source?: Parameters<typeof sourceKey>[0];
+}
+
 /** Whether two facts of one company report the same thing. */
-export function isSameThing(a: FactContent, b: FactContent): boolean {
+export function isSameThing(a: SourcedFact, b: SourcedFact): boolean {
   if (a.type !== b.type) return false;
   if (isYearTotal(a) || isYearTotal(b)) return a.kind === b.kind && a.date === b.date;
   if (measures[a.type] === 'deal') return !a.separate && !b.separate && isSameDeal(a, b);
@@ -26,13 +34,28 @@ export function isSameThing(a: FactContent, b: FactContent): boolean {
   return !reopened && placeOf(a) === placeOf(b);
 }
 
-function isSameDeal(a: FactContent, b: FactContent): boolean {
+/** Sources round an amount, or convert it at different rates: the smaller is at least this share of the larger. */
+const nearPercent = 90n;
+
+function areNear(a: Cents | null, b: Cents | null): boolean {
+  return a !== null && b !== null && a * 100n >= b * nearPercent && b * 100n >= a * nearPercent;
+}
+
+/** One source that lists two amounts means two rounds. */
+function areNearRounds(a: SourcedFact, b: SourcedFact): boolean {
+  if (a.type !== 'round') return false;
+  const isNear =
+    areNear(a.euroCents, b.euroCents) || (a.currency === b.currency && areNear(a.cents, b.cents));
+  return isNear && (!a.source || !b.source || sourceKey(a.source) !== sourceKey(b.source));
+}
+
+function isSameDeal(a: SourcedFact, b: SourcedFact): boolean {
   const [first, second] = a.date <= b.date ? [a.date, b.date] : [b.date, a.date];
   const overlap = second.startsWith(first);
   const sameAmount =
     (a.euroCents !== null && a.euroCents === b.euroCents) ||
     (a.cents !== null && a.cents === b.cents && a.currency === b.currency);
-  if (sameAmount) return overlap || (first.length > 4 && announcedBy(first) >= second);
+  if (sameAmount || areNearRounds(a, b)) return overlap || (first.length > 4 && announcedBy(first) >= second);
   if (!overlap) return false;
   const oneUndisclosed = a.cents === null || b.cents === null;
   // Two funders may each give a grant or a loan on one day.
@@ -47,7 +70,7 @@ function placeOf({ country, city }: FactContent): string {
 }
 
 /** Where a fact is kept. Facts of one variant in a bucket match the same facts, so the bucket needs only one of them. */
-type Slot = readonly [bucket: string, variant: string];
+type Slot = readonly [bucket: string, variant: string, isPreferredTo?: (kept: FactContent) => boolean];
 
 function range(first: number, last: number): number[] {
   return Array.from({ length: Math.max(last - first + 1, 0) }, (_, index) => first + index);
@@ -72,13 +95,51 @@ function amountsOf({ euroCents, cents, currency }: FactContent): string[] {
   return euroCents === null ? own : [...own, `${euroCents} EUR`];
 }
 
-function dealSlots(deal: FactContent): Slot[] {
+/** Amounts of one band are near each other, and a near amount is at most two bands away. */
+const bandWidth = Math.log(1.1);
+const nearBands = [-2, -1, 0, 1, 2];
+
+interface Band {
+  readonly currency: string | null;
+  readonly rank: number;
+  readonly amount: 'cents' | 'euroCents';
+}
+
+function bandsOf(deal: FactContent): Band[] {
+  if (deal.type !== 'round') return [];
+  const band = (amount: Band['amount'], currency: string | null): Band[] =>
+    deal[amount] ? [{ currency, amount, rank: Math.floor(Math.log(Number(deal[amount])) / bandWidth) }] : [];
+  return [...band('euroCents', 'EUR'), ...(deal.currency === 'EUR' ? [] : band('cents', deal.currency))];
+}
+
+/** Of one source's rounds of a date and a band, the smallest and the largest match all that the others do. */
+function bandSlots(deal: SourcedFact): Slot[] {
+  return bandsOf(deal).flatMap(({ currency, rank, amount }): Slot[] => {
+    const bucket = `near ${currency} ${rank} ${yearOf(deal.date)}`;
+    const variant = `${deal.date} ${deal.source ? sourceKey(deal.source) : ''}`;
+    const cents = deal[amount] ?? 0n;
+    return [
+      [bucket, `smallest ${variant}`, (kept) => cents < (kept[amount] ?? 0n)],
+      [bucket, `largest ${variant}`, (kept) => cents > (kept[amount] ?? 0n)],
+    ];
+  });
+}
+
+function bandBuckets(deal: FactContent, months: readonly number[]): string[] {
+  const years = [...new Set(months.map((month) => Math.floor(month / 12)))];
+  return bandsOf(deal).flatMap(({ currency, rank }) =>
+    years.flatMap((year) => nearBands.map((step) => `near ${currency} ${rank + step} ${year}`)),
+  );
+}
+
+function dealSlots(deal: SourcedFact): Slot[] {
   const { date } = deal;
   const variant = `${deal.kind} ${deal.cents === null}`;
   return [
     [`on ${date}`, variant],
     ...periodsAround(date).map((period): Slot => [`during ${period}`, variant]),
     ...amountsOf(deal).map((amount): Slot => [`${amount} ${monthOf(date)}`, date]),
+    ...bandSlots(deal),
   ];
 }
 
@@ -95,6 +156,7 @@ function dealBuckets(deal: FactContent): string[] {
     ...[...periodsAround(date), date].map((period) => `on ${period}`),
     `during ${date}`,
     ...amountsOf(deal).flatMap((amount) => months.map((one) => `${amount} ${one}`)),
+    ...bandBuckets(deal, months),
   ];
 }
 
@@ -117,7 +179,7 @@ function isOpenLonger(a: FactContent, b: FactContent): boolean {
   return a.until === null || a.until > b.until;
 }
 
-function slotsOf(fact: FactContent): Slot[] {
+function slotsOf(fact: SourcedFact): Slot[] {
   if (isYearTotal(fact)) return [[`total ${fact.date}`, '']];
   if (measures[fact.type] === 'deal') return fact.separate ? [] : dealSlots(fact);
   return fact.type === 'office' ? officeSlots(fact) : [[fact.date, '']];
@@ -135,7 +197,7 @@ interface Entry<Fact> {
 }
 
 /** One company's facts. A search reads a few buckets, each bounded by the days of a year, and `isSameThing` decides. */
-export class SameThingIndex<Fact extends FactContent> {
+export class SameThingIndex<Fact extends SourcedFact> {
   readonly #buckets = new Map<string, Map<string, Entry<Fact>>>();
   #count = 0;
   #lastYear = 0;
@@ -143,17 +205,17 @@ export class SameThingIndex<Fact extends FactContent> {
   add(fact: Fact): void {
     const entry = { fact, order: this.#count++ };
     this.#lastYear = Math.max(this.#lastYear, yearOf(fact.date));
-    for (const [name, variant] of slotsOf(fact)) {
+    for (const [name, variant, isPreferredTo] of slotsOf(fact)) {
       const key = `${fact.type} ${name}`;
       const bucket = this.#buckets.get(key) ?? new Map<string, Entry<Fact>>();
       this.#buckets.set(key, bucket);
       const kept = bucket.get(variant);
-      if (!kept || isOpenLonger(fact, kept.fact)) bucket.set(variant, entry);
+      if (!kept || isPreferredTo?.(kept.fact) || isOpenLonger(fact, kept.fact)) bucket.set(variant, entry);
     }
   }
 
   /** A fact that reports the same thing. If no two facts of the index are the same thing, it is the first one added. */
-  find(fact: FactContent): Fact | undefined {
+  find(fact: SourcedFact): Fact | undefined {
     if (this.#count === 0) return undefined;
     let first: Entry<Fact> | undefined;
     for (const name of bucketsOf(fact, this.#lastYear))

@@ -1,6 +1,7 @@
 import { type Decimal, type DecimalMark, parseDecimal, unitPower } from '#kit/base/decimal.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { tidyValue } from '#kit/base/text.ts';
+import { saysNothing } from '#kit/base/unknown-words.ts';
 import { plainNumber } from '../model/figure.rules.ts';
 import type { Measure } from '../model/indicator.rules.ts';
 
@@ -13,8 +14,6 @@ export type ReadNumber =
   | { readonly is: 'words'; readonly words: string }
   | { readonly is: 'blank' };
 
-const blanks =
-  /^(?:[-–—]|n\.?\s?[acdr]\.?|n\/a|non (?:connu|communiqu[ée]|renseign[ée])e?|inconnu|unknown|\?)$/i;
 const roughly =
   /^(?:env(?:\.|iron)?|~|≈|±|>|<|≥|≤|\+ ?de|plus de|moins de|pr[èe]s de|about|around|over|under|nearly|more than|less than)\s*\d/i;
 const between =
@@ -34,7 +33,7 @@ export function readNumber(
   mark: DecimalMark | null = null,
 ): Result<ReadNumber, NumberFault> {
   const said = tidyValue(text);
-  if (said === '' || blanks.test(said)) return ok({ is: 'blank' });
+  if (saysNothing(said) && /^$|[\p{L}?–—-]/u.test(said)) return ok({ is: 'blank' });
   if (said.length <= 200 && (roughly.test(said) || between.test(said)))
     return ok({ is: 'words', words: said });
   const match = written.exec(said);

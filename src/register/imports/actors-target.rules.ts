@@ -1,3 +1,4 @@
+import { hasFixedRate, namesPacificFrancs, splitCurrency } from '#kit/base/currency.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { withFewerRepeats } from '#kit/base/sequence.ts';
 import { mostly, samplesOf } from '#kit/imports/column-values.ts';
@@ -262,6 +263,7 @@ export function actorsTarget(terms: TerritoryTerms): ImportTarget {
       address,
     ],
     required: [['name']],
+    needsEuros: true,
     fillers: [...organisationWords.split(', '), 'principal', 'main', 'officiel', 'official'],
     fieldOfHeading: (heading) => suggestedField(heading, own, terms.indicators),
     review: (fields, headings, rows) => review(target, fields, headings, rows, terms.thisYear),
@@ -296,7 +298,8 @@ const filler =
   /^(?:\d+|x\d*|d|de|des|du|en|au|fin|in|of|nb|nombre|number|total|totaux|moyen|annuel|annual|annee|exercice|ht|[km]|mds?|bn|mio|(?:[km]|mds?)?eur(?:os?)?|milliers?|millions?|milliards?|thousands?|billions?)$/;
 
 function subjectOf(heading: string): string {
-  const words = headingKey(heading.replace(/(?<!\d)(?:19|20)\d{2}(?!\d)/g, ' ')).split(' ');
+  const bare = namesPacificFrancs(heading) ? splitCurrency(heading).rest : heading;
+  const words = headingKey(bare.replace(/(?<!\d)(?:19|20)\d{2}(?!\d)/g, ' ')).split(' ');
   return words.filter((word) => !filler.test(word)).join(' ');
 }
 
@@ -351,7 +354,7 @@ export function actorsColumnFaults(choices: Choices): ActorsChoiceFault[] {
   const seen = new Set<string>();
   return mappedColumns(choices).flatMap(({ figure, index }): ActorsChoiceFault[] => {
     if (!figure || figure.year === noYear) return [];
-    if ((choices.columns[index]?.currency ?? 'EUR') !== 'EUR')
+    if (!hasFixedRate(choices.columns[index]?.currency ?? 'EUR'))
       return [{ code: 'FIGURE_UNIT', column: index }];
     const key = `${figure.code} ${figure.year}`;
     if (seen.has(key)) return [{ code: 'FIGURE_TWICE', column: index }];

@@ -2,7 +2,8 @@ import { splitCurrency } from '#kit/base/currency.ts';
 import { type DecimalMark, decimalMarkOf } from '#kit/base/decimal.ts';
 import { withPauses } from '#kit/base/sequence.ts';
 import { parseSiren, parseSiret } from '#kit/base/siren.ts';
-import { type DateOrder, dateOrderOf } from '#kit/dates/parse-date.ts';
+import { saysNothing } from '#kit/base/unknown-words.ts';
+import { type DateOrder, dateOrderOf, parseDate } from '#kit/dates/parse-date.ts';
 import { CompactList } from '#kit/files/compact-list.ts';
 import { TemporaryFile } from '#kit/files/temporary-file.ts';
 import { questionName } from '#kit/imports/questions.ts';
@@ -15,10 +16,15 @@ import {
   parseFactKind,
   parseFactType,
   readFact,
-  saysNothing,
 } from '../company-facts/read-fact.rules.ts';
 import { factsAtOnce } from '../figure-data/batches.rules.ts';
-import { exitKinds, type FactContent, type FactType, isAccounts } from '../figure-data/fact.rules.ts';
+import {
+  exitKinds,
+  type FactContent,
+  type FactType,
+  isAccounts,
+  measures,
+} from '../figure-data/fact.rules.ts';
 import type { ImportSource } from '../model/import-plan.rules.ts';
 import { readOrigin, sourceOfRow } from '../sources/rules.ts';
 import { type Decision, decideFacts, type FactsStore, type Outcome } from './facts/outcomes.rules.ts';
@@ -151,6 +157,15 @@ interface Entry {
   readonly at: number;
 }
 
+const zero = /^\p{Sc}? ?0(?:[.,]0+)? ?[km]?\p{Sc}?$/iu;
+
+/** A heading's year comes first. A deal keeps its row's day or month within that year. */
+function dateUnder(year: string | null, type: FactType, cell: Cell): string {
+  if (year === null) return dateOfRow(type, cell);
+  const date = dateOfRow(type, (name) => (name === 'year' ? year : cell(name)));
+  return measures[type] === 'deal' && date.includes(year) && parseDate(date).ok ? date : year;
+}
+
 function entriesOf(
   columns: readonly FileColumn[],
   cells: readonly string[],
@@ -160,14 +175,16 @@ function entriesOf(
   const row = givenFact(cell);
   const entry = (of: FactType, at: number, more: Partial<GivenFact>): Entry => {
     const column = columns[at];
-    const value = cells[at] ?? '';
+    // Trackers write 0 for a deal whose amount they do not know.
+    const isZero = column?.name === 'value' && measures[of] === 'deal' && zero.test(cells[at] ?? '');
+    const value = isZero ? '' : (cells[at] ?? '');
     const ofRow = column?.name === 'value' || !column?.currency ? row.currency : '';
     // A cell that names its own currency is not in the heading's.
     const currency = ofRow || (splitCurrency(value).currency ?? column?.currency ?? '');
     return {
       type: of,
       at,
-      given: { ...row, ...more, value, currency, date: column?.year ?? dateOfRow(of, cell) },
+      given: { ...row, ...more, value, currency, date: dateUnder(column?.year ?? null, of, cell) },
     };
   };
   const kind = parseFactType(row.kind) === null ? row.kind || (parseFactKind(cell('type')) ?? '') : '';
@@ -246,7 +263,7 @@ async function rowReader(
   return ({ line, cells, separate }) => {
     const facts: ReadFact[] = [];
     const faults: FactFileFault[] = [];
-    const year = cells.find((text, at) => text !== '' && columns[at]?.name === 'year') ?? '';
+    const year = cells.find((text, at) => text !== '' && columns[at]?.name === 'year') ?? table.year ?? '';
     const cell: Cell = (name) => (name === 'year' ? year : (cells[places.get(name) ?? -1] ?? ''));
     const company = cell('company') || cell('slug') || cell('siren') || cell('website') || cell('email');
     const fail = (code: RowFaultCode, at = -1): void => {

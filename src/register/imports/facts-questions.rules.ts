@@ -8,6 +8,7 @@ import type { Review } from '#kit/imports/review.ts';
 import type { ActorClues, FoundActor } from '../actors/name-index.rules.ts';
 import { type FactType, factTypes, isYearly } from '../figure-data/fact.rules.ts';
 import { yearsOfHeading } from './column-values.rules.ts';
+import { askYear } from './facts/year-question.rules.ts';
 import { companyQuestion } from './facts-plan.rules.ts';
 import { factsQuestions, isFactType } from './facts-target.rules.ts';
 import { withYear } from './new-columns.rules.ts';
@@ -89,7 +90,9 @@ export async function askAboutFacts(
   find: (clues: ActorClues) => FoundActor,
 ): Promise<Review> {
   const { sheet, choices, questions } = review;
-  const answers = { ...choices.answers, factType: askType(review) };
+  const factType = askType(review);
+  const year = isYearly(factType as FactType) ? {} : askYear(review, thisYear);
+  const answers = { ...choices.answers, ...year, factType };
   if (factsQuestions(sheet, { ...choices, answers }).undisclosed)
     questions.ask({
       name: 'undisclosed',

@@ -3,7 +3,7 @@ import { recentResults } from '#kit/base/recent-results.ts';
 import { type Sequence, withPauses } from '#kit/base/sequence.ts';
 import { plainWords, tidyValue } from '#kit/base/text.ts';
 import { TextCounts } from '#kit/base/text-counts.ts';
-import { parseDate } from '#kit/dates/parse-date.ts';
+import { lacksYear, parseDate } from '#kit/dates/parse-date.ts';
 import { CompactList } from '#kit/files/compact-list.ts';
 import { unguarded } from '#kit/formats/csv.ts';
 import { type ChosenRow, cellWriter, rowFilter, splitNames } from '#kit/imports/rows.ts';
@@ -76,6 +76,8 @@ export interface FactsLayout {
   readonly type?: FactType;
   /** New accounts are confidential, unless their row says that they are not. */
   readonly hidesAccounts?: boolean;
+  /** The year of the dates that have none. */
+  readonly year?: string | undefined;
   readonly dateOrder?: ColumnChoice['dateOrder'];
 }
 
@@ -84,6 +86,9 @@ export interface FactsTable extends FactsLayout {
   readonly rows: Sequence<TableRow>;
   readonly faults: Sequence<RowFault>;
 }
+
+/** The question on the year of a file that gives only months. */
+export const monthsYearField = 'monthsYear';
 
 /** The preview names no more lines or types than this. */
 export const namedMax = 50;
@@ -357,6 +362,7 @@ export async function factsTable(
     renamedKinds: builder.renamedKinds,
     type: isFactType(type) ? type : undefined,
     ...(choices.answers['accounts'] === 'confidential' && { hidesAccounts: true }),
+    year: choices.answers[monthsYearField],
     dateOrder: choices.columns.find((one) => one.field === 'date')?.dateOrder,
   };
 }
@@ -365,6 +371,7 @@ export async function factsTable(
 export function dateOfRow(type: FactType, cell: (name: ColumnName) => string): string {
   const [date, month, year] = [cell('date'), cell('month'), cell('year')];
   if (isYearly(type) || /^[qt][1-4]$/i.test(date)) return year || date;
+  if (year !== '' && lacksYear(date)) return `${date} ${year}`;
   const start = date || year;
   if (month === '' || !/^\d{4}$/.test(start)) return start || month;
   return /\d{4}/.test(month) ? month : `${month}/${start}`;
@@ -375,11 +382,15 @@ export type FactsChoiceFault =
   | { readonly code: 'FIGURE_TWICE'; readonly column: number };
 
 /** What keeps these columns from being read as facts. */
-export function factsColumnFaults({ columns }: Choices): FactsChoiceFault[] {
+export function factsColumnFaults({ columns, answers }: Choices): FactsChoiceFault[] {
   const origins = columns.flatMap(originsOf);
   const has = (...names: readonly string[]): boolean => origins.some((one) => names.includes(one.name));
   const faults: FactsChoiceFault[] = [];
-  if (!has('date', 'year', 'month') && origins.every((one) => one.year === null && !('year' in one.from)))
+  if (
+    !has('date', 'year', 'month') &&
+    !answers[monthsYearField] &&
+    origins.every((one) => one.year === null && !('year' in one.from))
+  )
     faults.push({ code: 'NO_DATE_COLUMN' });
   const same = Map.groupBy(
     origins.filter(isFactColumn) as Origin[],

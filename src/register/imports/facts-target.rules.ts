@@ -1,6 +1,7 @@
 import { splitCurrency, statedUnit } from '#kit/base/currency.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { plainWords } from '#kit/base/text.ts';
+import { saysNothing } from '#kit/base/unknown-words.ts';
 import { mostly, samplesOf } from '#kit/imports/column-values.ts';
 import { holdsYesOrNo, sampleRows, unreadColumns } from '#kit/imports/propose.ts';
 import {
@@ -14,9 +15,10 @@ import { textsAround } from '#kit/imports/units.ts';
 import type { SheetHead } from '#kit/tables/read-sheets.ts';
 import { headingReader } from '#kit/tables/read-table.ts';
 import type { SheetRow } from '#kit/tables/sheet.ts';
-import { parseFactKind, parseFactType, saysNothing } from '../company-facts/read-fact.rules.ts';
+import { namesNoSeries, parseFactKind, parseFactType } from '../company-facts/read-fact.rules.ts';
 import { codesOf } from '../core/vocabulary.rules.ts';
 import { type FactType, factKinds, factTypes, isAmount, measures } from '../figure-data/fact.rules.ts';
+import { withColumnsByValues } from './facts/column-values.rules.ts';
 
 /** Each column's name in French and English, then its other headings. */
 const columns = {
@@ -144,6 +146,7 @@ export function readTypeOrKind(cell: string): string | null {
   );
   const [, letter] = /^series? ([a-z])\d?$/.exec(bare) ?? [];
   if (letter !== undefined) return letter < 'd' ? `series_${letter}` : 'late_stage';
+  if (parseFactKind(cell) === null && namesNoSeries(bare)) return 'round';
   const exact = parseFactType(cell) ?? parseFactKind(cell) ?? parseFactType(bare) ?? parseFactKind(bare);
   if (exact !== null) return exact;
   if (/\b(?:grants?|subventions?)\b/.test(bare)) return 'grant';
@@ -234,10 +237,12 @@ function dealDateColumn(
 
 /** « Devise » may hold « k€ », and a column of types may have any heading. */
 function review(
-  fields: readonly (string | null)[],
+  named: readonly (string | null)[],
   headings: readonly string[],
   rows: readonly SheetRow[],
 ): (string | null)[] {
+  const hasFigures = named.some((field) => isFactType(field) && field !== 'round');
+  const fields = withColumnsByValues(named, headings, rows, hasFigures);
   const namesTypes = (field: string | null, index: number): boolean => {
     const cells = field === null ? samplesOf(rows, index) : [];
     return cells.filter((cell) => parseFactType(cell) !== null).length * 2 > cells.length;
@@ -277,6 +282,8 @@ export const factsTarget: ImportTarget = {
       holds: kindsOfValues[name],
       decides: ['status', 'type', 'kind', 'currency'].includes(name),
       type: types[name],
+      isLarge: name === 'value',
+      isRecent: ['date', 'month', 'year', 'until'].includes(name),
       isAmountIn: ({ cells }: SheetRow) =>
         cells.map(parseFactType).every((type) => type === null || isAmount(type)),
       repeats: name === 'year' || name === 'unit',
@@ -289,6 +296,7 @@ export const factsTarget: ImportTarget = {
           name,
           label: { fr: `valeur : ${factTypes[name].fr}`, en: `value: ${factTypes[name].en}` },
           type: isAmount(name) ? 'amount' : undefined,
+          isLarge: measures[name] === 'deal',
           holds: name === 'held_share' ? 'number' : undefined,
           repeats: true,
         }),

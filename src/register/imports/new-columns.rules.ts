@@ -1,4 +1,6 @@
 // The columns of a list of organisations that no field would keep whole become private columns.
+
+import { hasFixedRate } from '#kit/base/currency.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import {
   lazy,
@@ -101,7 +103,7 @@ async function isRead(
   if (!field?.startsWith('figure:')) return true;
   if (fieldOf(context.target, column)?.isWhole && (await most((cell) => /\d/.test(cell)))) return true;
   const isUndated = yearsOfHeading(heading).length === 0;
-  const isInEuros = (column.currency ?? 'EUR') === 'EUR';
+  const isInEuros = hasFixedRate(column.currency ?? 'EUR');
   const isRaised = field === raisedField;
   if (isRaised && isUndated && !mayBeYearly(heading, cells)) return false;
   // Under « Levée de fonds », a list may also say yes or no.

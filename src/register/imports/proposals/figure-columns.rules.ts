@@ -1,8 +1,8 @@
 // Finds a list's headcounts and stages, and tells the amounts that are no year's figure.
 import type { Sequence } from '#kit/base/sequence.ts';
+import { saysNothing } from '#kit/base/unknown-words.ts';
 import { testedMax } from '#kit/imports/column-values.ts';
 import { type ColumnChoice, fieldOf, type ImportTarget } from '#kit/imports/target.ts';
-import { saysNothing } from '../../company-facts/read-fact.rules.ts';
 import { readBracket } from '../../figure-data/bracket.rules.ts';
 import { declaredStageKey, furthestStage, type Stage } from '../../figure-data/stage.rules.ts';
 import { yearsOfHeading } from '../column-values.rules.ts';

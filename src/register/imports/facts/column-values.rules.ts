@@ -1,0 +1,56 @@
+// Tells the columns of a list of rounds by their values, where their headings say nothing.
+import { plainWords } from '#kit/base/text.ts';
+import { saysNothing } from '#kit/base/unknown-words.ts';
+import { lacksYear } from '#kit/dates/parse-date.ts';
+import { mostly, samplesOf } from '#kit/imports/column-values.ts';
+import { namesRunningTotal } from '#kit/imports/periods.ts';
+import type { SheetRow } from '#kit/tables/sheet.ts';
+import { readMoney } from '../../company-facts/read-fact.rules.ts';
+
+const stageWords =
+  /^(?:pre ?)?(?:seed|amorcage|series? [a-z])\b|^(?:growth|bridge|(?:late|early) stage|(?:business )?angels?)\b/;
+const otherAmountWords =
+  /\b(?:valo\w*|valuation|(?:pre|post) money|total|capital social|ca|chiffres?|revenues?|[am]rr|resultat|ebitda|prix|price|cotisations?|score|note|lat\w*|lon\w*|lng|part|share)\b|^capital$/;
+
+function most(cells: readonly string[], test: (cell: string) => boolean): boolean {
+  return cells.filter(test).length * 2 > cells.length;
+}
+
+function isMoney(cell: string): boolean {
+  return /[\p{L}\p{Sc}]/u.test(cell) && readMoney(cell, { power: 0, mark: '.' }).ok;
+}
+
+/** Gives the stage, the month and the amount the one free column whose values are such. `hasFigures`: other columns hold amounts. */
+export function withColumnsByValues(
+  named: readonly (string | null)[],
+  headings: readonly string[],
+  rows: readonly SheetRow[],
+  hasFigures: boolean,
+): (string | null)[] {
+  const columns = headings.map((_, index) => samplesOf(rows, index).filter((cell) => !saysNothing(cell)));
+  const holdsStages = (cells: readonly string[]): boolean =>
+    most(cells, (cell) => stageWords.test(plainWords(cell)));
+  const fields = named.map((field, index) =>
+    (field === 'status' || field === 'round') && holdsStages(columns[index] ?? []) ? null : field,
+  );
+  const give = (field: string, test: (cells: readonly string[], heading: string) => boolean): void => {
+    const [only, other] = headings.flatMap((heading, index) =>
+      fields[index] === null && test(columns[index] ?? [], heading) ? index : [],
+    );
+    if (only !== undefined && other === undefined && !fields.includes(field)) fields[only] = field;
+  };
+  if (hasFigures && !fields.includes('value')) return fields;
+  give('kind', holdsStages);
+  if (!fields.includes('date')) give('month', (cells) => most(cells, lacksYear));
+  const hasStages = fields.includes('kind');
+  const isDated = fields.includes('month') || columns.some((cells) => mostly('date', cells));
+  give('value', (cells, heading) => {
+    if (fields.includes('round') || otherAmountWords.test(plainWords(heading)) || namesRunningTotal(heading))
+      return false;
+    if (most(cells, isMoney)) return hasStages || fields.includes('date') || fields.includes('month');
+    return (
+      hasStages && isDated && mostly('number', cells) && cells.some((cell) => /^\d+[.,]\d\d?$/.test(cell))
+    );
+  });
+  return fields;
+}
