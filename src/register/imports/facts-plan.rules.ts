@@ -27,7 +27,14 @@ import {
 } from '../figure-data/fact.rules.ts';
 import type { ImportSource } from '../model/import-plan.rules.ts';
 import { readOrigin, sourceOfRow } from '../sources/rules.ts';
-import { type Decision, decideFacts, type FactsStore, type Outcome } from './facts/outcomes.rules.ts';
+import type { Gain } from './facts/gains.rules.ts';
+import {
+  type Decision,
+  decideFacts,
+  type FactsStore,
+  isStored,
+  type Outcome,
+} from './facts/outcomes.rules.ts';
 import {
   dateOfRow,
   type FactsTable,
@@ -82,11 +89,14 @@ export type TypeCounts = ReadonlyMap<FactType, number>;
 export interface FactsPlan {
   /** In the order of the file. */
   readonly facts: CompactList<PlannedFact>;
+  /** Those of them that report something again. */
+  readonly repeats: CompactList<PlannedFact>;
   readonly leftOut: LeftOut;
   readonly counts: ReadonlyMap<Outcome, number>;
   /** The facts that it stores: those that anybody will see, and the others. */
   readonly published: TypeCounts;
   readonly kept: TypeCounts;
+  readonly gains: readonly Gain[];
 }
 
 export interface FactsDraft {
@@ -103,10 +113,7 @@ export interface Directory {
   readonly contacts?: ContactOwners;
 }
 
-export interface FactsRegister extends Directory, FactsStore {
-  /** The ids of the actors that only the team sees. */
-  readonly teamOnly: ReadonlySet<string>;
-}
+export type FactsRegister = Directory & FactsStore;
 
 /** The form field that asks which company a row is about. */
 export function companyQuestion(cell: Cell): string {
@@ -244,8 +251,8 @@ function linked(index: ActorIndex, content: FactContent): FactContent {
 }
 
 interface ReadFact extends FileFact {
-  /** Its row does not say whether it is confidential. */
-  readonly isUnmarked: boolean;
+  /** It is of the accounts that the team keeps confidential, and its row does not say otherwise. */
+  readonly isHiddenIfNew: boolean;
 }
 
 type RowReader = (row: TableRow) => { readonly facts: ReadFact[]; readonly faults: FactFileFault[] };
@@ -304,7 +311,7 @@ async function rowReader(
           actor: { id: actor.id, name: actor.name },
           source,
           content: linked(directory.index, fact.value),
-          isUnmarked: given.confidential === '',
+          isHiddenIfNew: Boolean(table.hidesAccounts) && given.confidential === '' && isAccounts(of),
         });
     }
     return { facts, faults };
@@ -348,10 +355,6 @@ export async function readFileFacts(
   return leftOut;
 }
 
-export function isStored(outcome: Outcome): boolean {
-  return outcome === 'new' || outcome === 'repeat' || outcome === 'hidden';
-}
-
 function countIn<Key>(counts: Map<Key, number>, key: Key): void {
   counts.set(key, (counts.get(key) ?? 0) + 1);
 }
@@ -378,23 +381,25 @@ export async function planFacts(
       countIn(read.counts, fact.actor.id);
     };
     const leftOut = await readFileFacts(draft, register, today, (share) => advance(share * 0.5), keep);
-    const decisionAt = await decideFacts(read, register, batchSize, (share) => advance(0.5 + share * 0.4));
+    const { decisionAt, gains } = await decideFacts(read, register, batchSize, (share) =>
+      advance(0.5 + share * 0.4),
+    );
     const facts = new CompactList<PlannedFact>();
+    const repeats = new CompactList<PlannedFact>();
     const counts = new Map<Outcome, number>();
     const [published, kept] = [new Map<FactType, number>(), new Map<FactType, number>()];
-    for await (const { line, actor, source, content: given, isUnmarked } of withPauses(read.facts)) {
+    for await (const { line, actor, source, content: given, isHiddenIfNew } of withPauses(read.facts)) {
       const { outcome, replaces } = decisionAt(facts.length);
-      // It was compared as the file gives it, so that the default hides nothing that is already public.
-      const isHidden =
-        draft.table.hidesAccounts && isUnmarked && isAccounts(given.type) && outcome !== 'known';
+      const isHidden = isHiddenIfNew && outcome !== 'known';
       const content = isHidden ? { ...given, confidential: true } : given;
       facts.add({ line, actor, source, content, outcome, replaces });
+      if (outcome === 'repeat') repeats.add({ line, actor, source, content, outcome, replaces });
       countIn(counts, outcome);
       if (isStored(outcome))
         countIn(content.confidential || register.teamOnly.has(actor.id) ? kept : published, content.type);
       advance(0.9 + (facts.length / read.facts.length) * 0.1);
     }
-    return { facts, leftOut, counts, published, kept };
+    return { facts, repeats, leftOut, counts, published, kept, gains };
   } finally {
     await file.close();
   }

@@ -68,6 +68,12 @@ export const factImportWords = {
     fr: 'Ces données ne sont pas importées. Corrigez le fichier et importez-le à nouveau : ce qui est déjà enregistré sera ignoré.',
     en: 'These entries are not imported. Correct the file and import it again: anything already saved will be skipped.',
   },
+  allYears: { fr: 'toutes années', en: 'all years' },
+  repeats: { fr: 'Doublons, comptés une fois', en: 'Duplicates, counted once' },
+  repeatsNote: {
+    fr: 'Ces lignes ressemblent à une autre donnée de la même entreprise. Les deux sont gardées, et une seule compte. Après l’import, vous pourrez séparer deux opérations dans « Doublons à vérifier ».',
+    en: 'These rows resemble another entry of the same company. Both are kept, and only one counts. After the import, you can separate two deals under “Duplicates to check”.',
+  },
   line: { fr: 'Ligne', en: 'Line' },
   cell: { fr: 'Cellule', en: 'Cell' },
   cause: { fr: 'Cause', en: 'Cause' },

@@ -17,7 +17,7 @@ import { reportProgress, takeTurn } from '#kit/jobs/progress.ts';
 import { sheetKindOf, tableExtensions, tableUpload } from '#kit/tables/upload.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
-import { typeText } from '../company-facts/display.rules.ts';
+import { factText, typeText } from '../company-facts/display.rules.ts';
 import { FactDetails, FactValue } from '../company-facts/facts.component.tsx';
 import { factFields } from '../company-facts/fields.rules.ts';
 import { factFaultWords, factWords } from '../company-facts/messages.ts';
@@ -33,6 +33,8 @@ import { draftChoices, earlierChoices } from './choices.queries.ts';
 import { proposeChoices } from './choices.rules.ts';
 import { reviewOf } from './columns.page.tsx';
 import { abandonForm } from './detail-forms.page.ts';
+import { isStored } from './facts/outcomes.rules.ts';
+import { FactsTotals } from './facts/totals.component.tsx';
 import { applyFactsImport, previewFacts, undoFactsImport } from './facts.actions.ts';
 import { factImportWords, outcomeWords, rowFaultWords, templateText } from './facts.messages.ts';
 import {
@@ -42,7 +44,7 @@ import {
   type PlannedImport,
   plannedImport,
 } from './facts.queries.ts';
-import { type FactsPlan, isStored, type PlannedFact } from './facts-plan.rules.ts';
+import type { FactsPlan, PlannedFact } from './facts-plan.rules.ts';
 import { type FactsLayout, namedMax } from './facts-table.rules.ts';
 import { factsTarget } from './facts-target.rules.ts';
 import { FactsLayouts, FileLeftOut } from './file-notes.component.tsx';
@@ -169,6 +171,31 @@ function Counts({ lang, plan, table }: { lang: Lang; plan: FactsPlan; table: Fac
   );
 }
 
+function PlanSummary({ visit, plan, table }: { visit: Visit; plan: FactsPlan; table: FactsLayout }): VNode {
+  const { lang } = visit;
+  const w = inLang(factImportWords, lang);
+  return (
+    <>
+      <FactsTotals lang={lang} gains={plan.gains} />
+      <Counts lang={lang} plan={plan} table={table} />
+      <PagedTable<PlannedFact>
+        visit={visit}
+        id="doublons"
+        size={rowsInSight}
+        dense
+        caption={w.repeats}
+        note={w.repeatsNote}
+        rows={plan.repeats}
+        columns={[
+          { head: factWords.company[lang], cell: (one) => one.actor.name },
+          { head: w.line, cell: (one) => formatNumber(one.line, lang) },
+          { head: factWords.fact[lang], cell: (one) => factText(one.content, lang), text: true },
+        ]}
+      />
+    </>
+  );
+}
+
 function Preview({ visit, draft }: { visit: Visit; draft: PlannedImport }): VNode {
   const { lang } = visit;
   const w = inLang(factImportWords, lang);
@@ -189,7 +216,7 @@ function Preview({ visit, draft }: { visit: Visit; draft: PlannedImport }): VNod
   );
   return (
     <>
-      {plan && <Counts lang={lang} plan={plan} table={draft.layout} />}
+      {plan && <PlanSummary visit={visit} plan={plan} table={draft.layout} />}
       <PagedTable
         visit={visit}
         id="erreurs"

@@ -13,9 +13,11 @@ import {
   type FactsByType,
   isYearTotal,
 } from '../../figure-data/fact.rules.ts';
-import { SameThingIndex } from '../../figure-data/same-thing.rules.ts';
+import { SameThingIndex, type SourcedFact } from '../../figure-data/same-thing.rules.ts';
 import { yearKey } from '../../model/figure.rules.ts';
+import type { ImportSource } from '../../model/import-plan.rules.ts';
 import type { RemovedFact } from '../changes/removed.rules.ts';
+import { type Gain, Gains, isTotalled, plannedReport } from './gains.rules.ts';
 
 const outcomes = ['new', 'repeat', 'known', 'hidden', 'removed', 'withheld'] as const;
 
@@ -43,6 +45,8 @@ export interface FactsStore {
   readonly counts: ReadonlyMap<string, number>;
   /** The `yearKey` of the figures that companies answered in confidence. */
   readonly confidential: ReadonlySet<string>;
+  /** The ids of the actors that only the team sees. */
+  readonly teamOnly: ReadonlySet<string>;
   read(actorIds: readonly string[]): Promise<StoredFacts>;
 }
 
@@ -62,7 +66,7 @@ interface Copies {
 class HeldFacts {
   readonly #stored = new Map<string, Copies>();
   readonly #planned = new TextCounts();
-  readonly #things = new SameThingIndex<FactContent>();
+  readonly #things = new SameThingIndex<SourcedFact>();
   readonly #removed: ReadonlyMap<string, readonly RemovedFact[]>;
 
   constructor(stored: readonly FactReport[], removed: readonly RemovedFact[]) {
@@ -78,7 +82,7 @@ class HeldFacts {
   }
 
   /** Decides on the file's next fact, and holds it. */
-  plan(content: FactContent, isWithheld: boolean): Decision {
+  plan(content: SourcedFact, isWithheld: boolean): Decision {
     const key = identity(content);
     const copies = this.#stored.get(key);
     if (copies && content.confidential && (copies.publicIds.length > 0 || copies.inPublicFigure)) {
@@ -101,14 +105,26 @@ class HeldFacts {
   }
 }
 
+export function isStored(outcome: Outcome): boolean {
+  return outcome === 'new' || outcome === 'repeat' || outcome === 'hidden';
+}
+
+interface GivenFact {
+  readonly actor: { readonly id: string };
+  readonly content: FactContent;
+  readonly source: ImportSource;
+  /** It is compared as the file gives it, so that this default hides nothing that is already public. */
+  readonly isHiddenIfNew: boolean;
+}
+
 export interface FileFacts {
   /** In the order of the file. */
-  readonly facts: CompactList<{ readonly actor: { readonly id: string }; readonly content: FactContent }>;
+  readonly facts: CompactList<GivenFact>;
   /** How many of them each actor has. */
   readonly counts: ReadonlyMap<string, number>;
 }
 
-type Numbered = readonly [position: number, actorId: string, content: FactContent];
+type Numbered = readonly [position: number, fact: GivenFact];
 
 interface Batch {
   readonly actorIds: readonly string[];
@@ -135,30 +151,52 @@ async function byBatch(
   );
   const batchOf = new Map(batches.flatMap((batch) => batch.actorIds.map((id) => [id, batch] as const)));
   let position = 0;
-  for await (const { actor, content } of withPauses(facts)) {
+  for await (const fact of withPauses(facts)) {
+    const { actor, content } = fact;
     const batch = present(batchOf.get(actor.id), 'each company of the file has a batch');
-    batch[content.confidential ? 'confidential' : 'others'].add([position, actor.id, content]);
+    batch[content.confidential ? 'confidential' : 'others'].add([position, fact]);
     position += 1;
   }
   return batches;
 }
 
-async function* decideBatch(batch: Batch, store: FactsStore): AsyncGenerator<[number, Decision]> {
+async function* decideBatch(
+  batch: Batch,
+  store: FactsStore,
+  gains: Gains,
+): AsyncGenerator<[number, Decision]> {
   const stored = await store.read(batch.actorIds);
   const removed = Map.groupBy(stored.removed, (one) => one.actor);
   const held = new Map<string, HeldFacts>();
+  const added = new Map<string, FactReport[]>();
+  const replaced = new Set<string>();
   // Confidential rows first: a public copy of one, anywhere in the file, is then skipped.
   for (const list of [batch.confidential, batch.others])
-    for await (const [position, id, content] of withPauses(list)) {
+    for await (const [position, { actor, content, source, isHiddenIfNew }] of withPauses(list)) {
+      const { id } = actor;
       const own = held.get(id) ?? new HeldFacts(allReports(stored.facts.get(id)), removed.get(id) ?? []);
       held.set(id, own);
       const subject = yearKey(id, isYearTotal(content) ? 'raised' : content.type, content.date);
-      yield [position, own.plan(content, !content.confidential && store.confidential.has(subject))];
+      const report = plannedReport(content, source, position);
+      const decision = own.plan(report, !content.confidential && store.confidential.has(subject));
+      yield [position, decision];
+      if (!isStored(decision.outcome) || !isTotalled(content)) continue;
+      for (const one of decision.replaces) replaced.add(one);
+      if (!added.has(id)) added.set(id, []);
+      added.get(id)?.push(isHiddenIfNew ? { ...report, confidential: true } : report);
     }
+  for await (const [id, reports] of withPauses(added)) {
+    const before = allReports(stored.facts.get(id)).filter(isTotalled);
+    gains.add(
+      before,
+      [...before.filter((one) => !replaced.has(one.id)), ...reports],
+      !store.teamOnly.has(id),
+    );
+  }
 }
 
 /**
- * Answers the decision on the fact at each position. `size` is the number of facts, of the file or stored, that are held at once; it
+ * Answers the decision on the fact at each position, and what the totals gain. `size` is the number of facts, of the file or stored, that are held at once; it
  * changes no decision. `advance` is told the share that is done.
  */
 export async function decideFacts(
@@ -166,14 +204,15 @@ export async function decideFacts(
   store: FactsStore,
   size: number,
   advance: (share: number) => void,
-): Promise<(position: number) => Decision> {
+): Promise<{ decisionAt(position: number): Decision; readonly gains: readonly Gain[] }> {
+  const gains = new Gains();
   const codes = new Uint8Array(read.facts.length);
   const replaced = new Map<number, readonly string[]>();
   const file = new TemporaryFile('facts');
   try {
     const batches = await byBatch(read, store, size, file);
     for (const [rank, batch] of batches.entries()) {
-      for await (const [position, { outcome, replaces }] of decideBatch(batch, store)) {
+      for await (const [position, { outcome, replaces }] of decideBatch(batch, store, gains)) {
         codes[position] = outcomes.indexOf(outcome);
         if (replaces.length > 0) replaced.set(position, replaces);
       }
@@ -182,8 +221,9 @@ export async function decideFacts(
   } finally {
     await file.close();
   }
-  return (position) => ({
+  const decisionAt = (position: number): Decision => ({
     outcome: present(outcomes[codes[position] ?? -1], 'each fact of the file is decided'),
     replaces: replaced.get(position) ?? [],
   });
+  return { decisionAt, gains: gains.list() };
 }
