@@ -110,6 +110,8 @@ export function readActor(row: ActorDbRow, nameOf: FacetNames): Actor {
     mark: row.mark,
     inclusion: row.inclusion,
     relationCount: row.relation_count,
+    ...(row.city ? { city: row.city } : {}),
+    ...(row.country ? { country: row.country } : {}),
   };
 }
 

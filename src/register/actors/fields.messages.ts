@@ -41,7 +41,7 @@ export const importFieldNames: Readonly<Record<ImportField, Said>> = {
   commune_code: { fr: 'Code INSEE de la commune', en: 'INSEE code of the town' },
   postcode: { fr: 'Code postal', en: 'Postcode' },
   department: { fr: 'Département', en: 'Department' },
-  address: { fr: 'Adresse (vérifiée, non publiée)', en: 'Address (checked, not published)' },
+  address: { fr: 'Adresse (seule la commune est gardée)', en: 'Address (only the town is kept)' },
   latitude: { fr: 'Latitude', en: 'Latitude' },
   longitude: { fr: 'Longitude', en: 'Longitude' },
   slug: { fr: 'Identifiant de la fiche', en: 'Profile ID' },

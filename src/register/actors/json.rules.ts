@@ -78,7 +78,11 @@ export function jsonLd(actor: Actor, publicUrl: string, lang: Lang): Record<stri
         : { '@type': 'PropertyValue', propertyID: 'SIREN', value: actor.siren },
     address:
       actor.commune === null
-        ? undefined
+        ? actor.country && {
+            '@type': 'PostalAddress',
+            addressLocality: actor.city,
+            addressCountry: actor.country,
+          }
         : { '@type': 'PostalAddress', addressLocality: actor.commune, addressCountry: 'FR' },
     url: website,
     sameAs: website,

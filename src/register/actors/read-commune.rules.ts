@@ -99,14 +99,16 @@ function namedCommunes(
     // Namesakes of today are not settled by one that merged away.
     if (inPlace.length === 0) continue;
     const namesakes = inPlace.filter((one) => wholeKey(one.name) === wholeKey(written));
-    const inside = namesakes.filter(({ code }) =>
-      perimeter.some((place) => findTerritory(place)?.communes.includes(code)),
-    );
+    const inside = namesakes.filter((one) => isInPerimeter(one, perimeter));
     if (inside.length === 1)
       remarks.push({ code: 'COMMUNE_IN_PERIMETER', field: 'commune', text: namesText(inside) });
     return [inside, namesakes].find((candidates) => candidates.length > 0) ?? inPlace;
   }
   return [];
+}
+
+export function isInPerimeter({ code }: Commune, perimeter: readonly string[]): boolean {
+  return perimeter.some((place) => findTerritory(place)?.communes.includes(code));
 }
 
 /** Unlike `communeKey`, it keeps « sur Loire » and « les Bains ». */
@@ -116,12 +118,12 @@ function wholeKey(name: string): string {
 
 const namesakesShown = 12;
 
-function namesText(communes: readonly Commune[]): string {
+export function namesText(communes: readonly Commune[]): string {
   const names = communes.slice(0, namesakesShown).map(({ name, department }) => `${name} (${department})`);
   return names.join(', ') + (communes.length > namesakesShown ? '…' : '');
 }
 
-function readPostcode(cell: string, remarks: RowRemark[]): string {
+export function readPostcode(cell: string, remarks: RowRemark[]): string {
   const digits = cell.replace(/\s|\.0+$/g, '').replace(/^F-?/i, '');
   if (digits === '') return '';
   if (/^\d{5}$/.test(digits)) return digits;
@@ -140,7 +142,7 @@ function readPostcode(cell: string, remarks: RowRemark[]): string {
 }
 
 /** « 38 », « 038 », « 1 », « Isère (38) »: the code of a department. */
-function departmentOf(cell: string): string {
+export function departmentOf(cell: string): string {
   const [code = ''] = /\b(?:\d{1,3}|2[AB])\b/i.exec(cell) ?? [];
   if (code === '') return '';
   const bare = code.toUpperCase().replace(/^0(?=\d{2}$)/, '');

@@ -1,4 +1,5 @@
 import { Mark } from '#evidence/parts.tsx';
+import { countryName } from '#kit/base/countries.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
@@ -138,6 +139,7 @@ export function contentText(field: ActorField, content: ValueContent, lang: Lang
   if (field === 'layer') return nameOf(layers, content)?.[lang] ?? content;
   if (field === 'domains') return fieldText(content, lang);
   if (field === 'inclusion') return inclusionText(content, lang);
+  if (field === 'country') return countryName(content, lang);
   if (field === 'siren') return formatSiren(content);
   if (field === 'active_from' || field === 'active_until') return formatPartialDate(content, lang);
   return content;

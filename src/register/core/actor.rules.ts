@@ -49,6 +49,9 @@ export interface Actor extends Readonly<Record<PlainProperty, string | null>> {
   readonly sirenSource: FactSource | null;
   readonly commune: string | null;
   readonly communeCode: string | null;
+  /** Absent unless it is abroad. The country is an ISO 3166 code. */
+  readonly city?: string;
+  readonly country?: string;
   readonly layer: Layer | null;
   readonly domains: readonly Domain[];
   /** Under these, those of the territory’s own that stand. */

@@ -5,6 +5,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { fieldsInOrder, kindOf, legalFormName, summaryIn } from '../actors/display.rules.ts';
 import type { Actor } from '../core/actor.rules.ts';
 import { closureText } from '../core/closed-tag.component.tsx';
+import { placeText } from '../core/country.rules.ts';
 import { listWords } from '../core/messages.ts';
 import { type FactsByType, roundKinds } from '../figure-data/fact.rules.ts';
 import { shortAmount } from '../figure-data/short-amount.rules.ts';
@@ -38,7 +39,7 @@ export function ActorCard({ visit, actor, logo, namesake, facts, needs, stage, m
   const closure = closureText(visit, actor);
   const about = [
     kindOf(actor).name[lang],
-    actor.commune,
+    placeText(actor, lang),
     namesake !== undefined && legalFormName(namesake)[lang],
   ];
   return (

@@ -5,6 +5,7 @@ import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
 import { found } from '#kit/http/stop.ts';
 import { importFieldNames } from '../actors/fields.messages.ts';
+import { abroadKeys } from '../core/country.rules.ts';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { cacheKey, type Reader } from '../core/territory.queries.ts';
 import { visibilityKey } from '../core/visibility.rules.ts';
@@ -81,6 +82,7 @@ function factQuestions({ fields, domains, domainNames }: EditableActor, lang: La
   const hints: Readonly<Record<string, string>> = {
     [visibilityKey]: w.visibilityHint,
     position: w.positionHint,
+    city: w.cityHint,
     other_names: w.onePerLine,
     active_from: w.dateHint,
     inclusion: w.inclusionHint,
@@ -98,7 +100,7 @@ function factQuestions({ fields, domains, domainNames }: EditableActor, lang: La
     folded: 'always',
     questions,
   });
-  const placed = [...mainKeys, ...moreKeys, 'domains', 'position'];
+  const placed = [...mainKeys, ...moreKeys, ...abroadKeys, 'domains', 'position'];
   const others = fields
     .filter((field) => !field.own && !placed.includes(field.key))
     .map((field) => field.key);
@@ -119,6 +121,7 @@ function factQuestions({ fields, domains, domainNames }: EditableActor, lang: La
       { kind: 'number', name: 'postcode', label: postcode, hint: w.postcodeHint, optional: true },
       ...ask(['position']),
     ]),
+    folded('abroad', w.abroad, ask(abroadKeys)),
     folded('more', w.more, ask([...moreKeys, ...others])),
   ];
 }

@@ -18,6 +18,11 @@ export const editWords = {
   },
   save: { fr: 'Enregistrer', en: 'Save' },
   place: { fr: 'Localisation précise', en: 'Exact location' },
+  abroad: { fr: 'Hors de France', en: 'Outside France' },
+  cityHint: {
+    fr: 'Laissez la commune vide : sinon, c’est elle qui paraît sur la carte.',
+    en: 'Leave the town blank, or the map will show it instead.',
+  },
   privateHint: { fr: 'Visible seulement par l’équipe.', en: 'Only the team can see this.' },
   more: { fr: 'Autres informations', en: 'More details' },
   onePerLine: { fr: 'Un par ligne.', en: 'One per line.' },

@@ -1,3 +1,4 @@
+import { countryName } from '#kit/base/countries.ts';
 import { type Lang, languages } from '#kit/base/i18n.ts';
 import { cleanCell, isPlaceholder } from '#kit/fields/cells.ts';
 import type { CellValue } from '#kit/fields/field.ts';
@@ -6,6 +7,7 @@ import type { Form } from '#kit/http/form.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { isNoName } from '#sirene/public.ts';
 import { addsUp, type ShownFacts } from '../actors/values.rules.ts';
+import { abroadKeys } from '../core/country.rules.ts';
 import { visibilityKey } from '../core/visibility.rules.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
 import { declaredStageKey } from '../figure-data/stage.rules.ts';
@@ -14,6 +16,7 @@ import { headingKey } from '../model/import-fields.rules.ts';
 import { inclusionText, readInclusion } from '../model/inclusion.rules.ts';
 import { shippedFields } from '../model/shipped-fields.rules.ts';
 import { type CorrectionFaultCode, mayBeRemoved, readField } from '../updates/corrections.rules.ts';
+import { movedAbroad } from './abroad.rules.ts';
 
 export type ActorFormCode =
   | CorrectionFaultCode
@@ -71,8 +74,9 @@ interface Edited {
 }
 
 export function actorFormChanges(form: Form, actor: Edited, lang: Lang): ActorChanges {
-  // A program written before the position existed does not send it, and must not erase it.
-  const sent = typedFields.filter((field) => field !== 'position' || field in form.values);
+  // A program written before these fields existed does not send them, and must not erase them.
+  const added = ['position', ...abroadKeys];
+  const sent = typedFields.filter((field) => !added.includes(field) || field in form.values);
   const textsOf = (field: TypedField): string[] =>
     addsUp(field)
       ? form.text(field).split('\n')
@@ -97,8 +101,9 @@ export function changedFacts(
   const wanted = new Map<ActorField, FieldContent[]>();
   const faults = new Map<ActorField, ActorFormCode>();
   const placeholders: Objection<'NO_VALUE'>[] = [];
+  const texts = { ...changes.texts, ...movedAbroad(changes.texts, changes.postcode, shown, perimeter) };
   for (const field of typedFields) {
-    const typed = changes.texts[field];
+    const typed = texts[field];
     const held = shown.get(field) ?? [];
     if (typed === undefined && held.length > 0) {
       wanted.set(field, [...held]);
@@ -149,6 +154,7 @@ function readText(
 
 function textOf(field: ActorField, content: FieldContent, lang: Lang): string {
   if (typeof content !== 'string') return content.name;
+  if (field === 'country') return countryName(content, lang);
   return field === 'inclusion' ? inclusionText(content, lang) : content;
 }
 

@@ -167,6 +167,8 @@ async function storeAll(tx: Tx, example: Example): Promise<number> {
         siren: one.siren,
         siren_source_id: one.sirenSource === null ? null : sourceId(one.sirenSource),
         commune: one.commune,
+        city: null,
+        country: null,
         commune_code: one.communeCode,
         layer: one.layer,
         domains: one.domains,

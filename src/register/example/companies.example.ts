@@ -111,6 +111,8 @@ function actorOf(one: FictitiousActor): NewActor {
       siren: null,
       siren_source_id: null,
       commune: one.commune,
+      city: null,
+      country: null,
       commune_code: one.communeCode,
       layer: one.layer,
       domains: [one.domain],

@@ -1,6 +1,8 @@
 // The words of one piece of news, in a feed and in a mail.
+
 import type { Lang } from '#kit/base/i18n.ts';
 import { kindOf, sectorsOf, summaryIn } from '../actors/display.rules.ts';
+import { placeText } from '../core/country.rules.ts';
 import { untilText } from '../need-data/cells.rules.ts';
 import { type Need, needText } from '../need-data/need.rules.ts';
 import type { NewsItem } from './rules.ts';
@@ -20,7 +22,11 @@ function needLine(need: Need, lang: Lang): string {
 }
 
 export function newsLines({ actor, need, needs }: NewsItem, lang: Lang): string[] {
-  const about = [kindOf(actor).name[lang], actor.commune, ...sectorsOf(actor).map((one) => one.name[lang])];
+  const about = [
+    kindOf(actor).name[lang],
+    placeText(actor, lang),
+    ...sectorsOf(actor).map((one) => one.name[lang]),
+  ];
   return [
     about.filter(Boolean).join(' · '),
     summaryIn(actor, lang)?.text ?? '',

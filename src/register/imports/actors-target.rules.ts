@@ -13,7 +13,7 @@ import {
 } from '#kit/imports/target.ts';
 import type { SheetRow } from '#kit/tables/sheet.ts';
 import type { StoredRows } from '#kit/tables/stored-rows.ts';
-import { townColumn } from '../actors/town-column.rules.ts';
+import { withPlaceColumns } from '../actors/town-column.rules.ts';
 import { kinds } from '../core/vocabulary.rules.ts';
 import type { Field } from '../fields/field.rules.ts';
 import type { TypedIndicator } from '../figures/built-in.rules.ts';
@@ -33,6 +33,7 @@ import { contactColumns, holdsPeople, namesColleagues, namesContacts } from './c
 import { keptAddress, noYear, withYear } from './new-columns.rules.ts';
 import { ownOf, ownTargetFields } from './own-columns.rules.ts';
 import { termVocabulary } from './own-terms.rules.ts';
+import { type PlacedColumn, withPlaceRoles } from './places/columns.rules.ts';
 import { fieldsByValues } from './proposals/by-values.rules.ts';
 import { holdsHeadcountBrackets } from './proposals/figure-columns.rules.ts';
 import { bilingualSummary } from './proposals/summary-columns.rules.ts';
@@ -112,8 +113,7 @@ function review(
       : field;
   });
   if (!fields.includes('name')) fields[nameColumn(fields, headings, rows)] = 'name';
-  const townAt = isExport ? -1 : townColumn(fields, headings, rows);
-  if (townAt >= 0) fields[townAt] = 'commune';
+  if (!isExport) Object.assign(fields, withPlaceColumns(fields, headings, rows));
   const file = {
     nameAt: fields.indexOf('name'),
     hasAddresses: headings.some((_, index) =>
@@ -247,7 +247,7 @@ export function actorsTarget(terms: TerritoryTerms): ImportTarget {
   };
   const address: TargetField = {
     name: keptAddress,
-    label: { fr: 'privée : adresse (à créer)', en: 'private: address (new)' },
+    label: { fr: 'Commune, et adresse privée (à créer)', en: 'Town, and private address (new)' },
     repeats: true,
     creates: true,
   };
@@ -269,7 +269,7 @@ export function actorsTarget(terms: TerritoryTerms): ImportTarget {
     review: (fields, headings, rows) => review(target, fields, headings, rows, terms.thisYear),
     settle: (columns, rows, ask) => {
       askKind(target, columns, rows, ask);
-      return columns.map((column) =>
+      return withPlaceRoles(columns, rows, ask).map((column) =>
         column.field?.startsWith('figure:') && yearsOfHeading(column.heading).length !== 1
           ? withYear(
               column,
@@ -325,8 +325,8 @@ function indicatorOfHeading(heading: string, indicators: readonly Indicator[]): 
 }
 
 /** The chosen columns, as the planner reads them and as an import keeps them. */
-export function mappedColumns({ columns }: Pick<Choices, 'columns'>): MappedColumn[] {
-  return columns.map(({ index, heading, field, power, keep, dateOrder, values, year: asked }) => {
+export function mappedColumns({ columns }: { readonly columns: readonly PlacedColumn[] }): MappedColumn[] {
+  return columns.map(({ index, heading, field, power, keep, dateOrder, values, placeRole, year: asked }) => {
     const code = /^figure:(.+)/.exec(field ?? '')?.[1];
     const year = asked ?? yearsOfHeading(heading)[0] ?? '';
     const figure = code === undefined ? undefined : { code, year, power: power ?? 0 };
@@ -338,6 +338,7 @@ export function mappedColumns({ columns }: Pick<Choices, 'columns'>): MappedColu
       keep,
       dateOrder,
       values,
+      placeRole,
       isBilingual: field === bilingualSummary.name || undefined,
       own: ownOf(field === keptAddress ? 'column:text:new' : field),
     };

@@ -48,8 +48,6 @@ export function asText(row: ChosenRow, columns: readonly MappedColumn[]): Chosen
     // Airtable quotes a choice that holds a comma.
     if ((own?.type === 'choices' || field === 'domains') && cell.includes('"'))
       return splitNames(cell).join(' | ');
-    // Crunchbase writes "Grenoble, Rhone-Alpes, France".
-    if (field === 'commune') return /\bFrance$/.test(cell) ? cell.replace(/,.*/s, '') : cell;
     if (own?.type === 'link') return readLink(cell) === null ? (row.links?.[index] ?? cell) : cell;
     const isLink = field === 'website' || field === 'source_url';
     return isLink && readWebsite(cell) === null ? (row.links?.[index] ?? cell) : cell;

@@ -250,6 +250,24 @@ export const remarkWords: Readonly<Record<RowCode, Said>> = {
     en: 'town and INSEE code do not match, ignored',
   },
   COMMUNE_FROM_POSTCODE: { fr: 'commune tirée du code postal', en: 'town taken from the postcode' },
+  COMMUNE_READ_AS: { fr: 'nom de commune complété', en: 'town name completed' },
+  COMMUNE_LARGEST: {
+    fr: 'plusieurs communes portent ce nom, celle qui est de loin la plus peuplée est retenue',
+    en: 'several towns have this name, so the one that is by far the largest is used',
+  },
+  COMMUNE_FIRST: {
+    fr: 'plusieurs villes, la première en France est retenue, sinon la première',
+    en: 'several towns: the first in France is used, or else the first',
+  },
+  CITY_ABROAD: {
+    fr: 'lue comme une ville étrangère. Pour la commune française de ce nom, ajoutez le code postal',
+    en: 'read as a city abroad. For the French town of this name, add the postcode',
+  },
+  CITY_AMBIGUOUS: {
+    fr: 'ville laissée de côté, plusieurs pays en ont une de ce nom. Ajoutez le pays',
+    en: 'city ignored, as several countries have one of this name. Add the country',
+  },
+  COUNTRY_UNKNOWN: { fr: 'pays non reconnu, laissé de côté', en: 'country not recognised, ignored' },
   COMMUNE_MERGED: { fr: 'commune fusionnée, lue comme', en: 'merged town, read as' },
   DATE_UNREAD: { fr: 'date illisible, laissée de côté', en: 'invalid date, ignored' },
   DATE_AMBIGUOUS: {

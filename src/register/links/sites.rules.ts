@@ -2,7 +2,7 @@ import { identifierDigits } from '#kit/base/siren.ts';
 import { earliestDay } from '#kit/dates/partial-date.ts';
 import { readDate } from '#kit/fields/cells.ts';
 import { isSiret } from '#sirene/public.ts';
-import { readCommune } from '../actors/read-commune.rules.ts';
+import { typedCommune } from '../actors/read-place.rules.ts';
 import type { ActorSite } from '../model/site.rules.ts';
 import { type GivenSource, sourceFaults } from '../sources/rules.ts';
 import type { LinkFaultCode } from './links.rules.ts';
@@ -39,7 +39,7 @@ export function readSiteForm(
   const faults: SiteFault[] = [];
   const siret = identifierDigits(given.siret);
   if (siret !== '' && !isSiret(siret)) faults.push({ field: 'siret', code: 'SIRET_WRONG' });
-  const { commune } = readCommune({ ...given, communeCode: '', department: '' }, perimeter);
+  const commune = typedCommune(given.commune, given.postcode, perimeter);
   const written = given.commune !== '' || given.postcode !== '';
   if (written && commune === null) faults.push({ field: 'commune', code: 'COMMUNE_UNKNOWN' });
   if (siret === '' && !written) faults.push({ field: 'siret', code: 'PLACE_REQUIRED' });

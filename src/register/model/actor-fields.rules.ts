@@ -83,6 +83,8 @@ export interface ActorColumns extends Readonly<Record<PlainKey, string | null>> 
   readonly siren_source_id: string | null;
   readonly commune: string | null;
   readonly commune_code: string | null;
+  readonly city: string | null;
+  readonly country: string | null;
   readonly layer: Layer | null;
   readonly domains: readonly Domain[];
   /** Those of the territory’s own, as filters name them. */

@@ -119,6 +119,17 @@ const linksColumn = listColumn<Actor>(
   (a) => (a.otherLinks ?? []).map((link) => link.replaceAll('|', '%7C')),
 );
 
+/** The last columns of a territory that lists an actor abroad. */
+export const abroadColumns: readonly Column<Actor>[] = [
+  column('city_abroad', 'Ville, hors de France', 'City, outside France', (a) => a.city ?? null),
+  column(
+    'country',
+    'Pays, hors de France : code ISO 3166',
+    'Country, outside France: ISO 3166 code',
+    (a) => a.country ?? null,
+  ),
+];
+
 export function actorColumnsWith({ hasKinds, hasLinks, columns }: OwnFileColumns): readonly Column<Actor>[] {
   const kindColumns = [
     column<Actor>(

@@ -22,6 +22,8 @@ export const actorExportNames = {
   },
   siren: { fr: 'SIREN', en: 'SIREN' },
   commune: { fr: 'Commune', en: 'Town' },
+  city: { fr: 'Ville (hors de France)', en: 'City (outside France)' },
+  country: { fr: 'Pays (hors de France)', en: 'Country (outside France)' },
   position: { fr: 'Position (latitude, longitude)', en: 'Position (latitude, longitude)' },
   layer: {
     fr: 'Couche',

@@ -83,6 +83,8 @@ export const importFields = [
   'postcode',
   'department',
   'address',
+  'city',
+  'country',
   'latitude',
   'longitude',
   'position',
@@ -199,6 +201,8 @@ export const fieldHeadings: Readonly<Record<ImportField, readonly string[]>> = {
   postcode: ['code postal', 'cp', 'postcode', 'zip', 'zip code', 'postal code', 'codepostal'],
   department: ['departement', 'code departement', 'dept', 'dep', 'department', 'n departement'],
   address: ['adresse', 'address', 'rue', 'voie', 'adresse postale', 'adresse siege'],
+  city: ['ville hors de france', 'city outside france', 'city abroad'],
+  country: ['pays', 'country', 'pays hors de france', 'country outside france'],
   latitude: ['latitude', 'lat', 'latitude wgs84'],
   longitude: ['longitude', 'lon', 'lng', 'long', 'longitude wgs84'],
   position: [
@@ -373,6 +377,11 @@ export interface MappedColumn {
   /** The order of day and month that a program gave for this column. */
   readonly dateOrder?: DateOrder;
   readonly values?: ColumnChoice['values'];
+  /**
+   * How it helps to place a row, besides filling its field: its towns are in several countries, it names the row's region or country,
+   * or it gives the town where no other column does.
+   */
+  readonly placeRole?: 'international' | 'area' | 'country' | 'fallback' | undefined;
   /** Set where it fills one of the territory's own columns. The key is null until the import creates it. */
   readonly own?: { readonly type: FieldType; readonly key: string | null };
   /** The currency sign or percent sign of an own column of numbers. A new column has it in its name. */

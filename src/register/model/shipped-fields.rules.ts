@@ -87,6 +87,18 @@ const declared = {
     property: 'inclusionReasons',
     apiNote: 'The stated reasons for being listed: "member_of: " and the name of a network',
   },
+  city: {
+    label: { fr: 'Ville (hors de France)', en: 'City (outside France)' },
+    type: 'text',
+    column: 'text',
+    apiNote: 'For an actor abroad, which has no commune',
+  },
+  country: {
+    label: { fr: 'Pays (hors de France)', en: 'Country (outside France)' },
+    type: 'text',
+    column: 'text',
+    apiNote: 'For an actor abroad: an ISO 3166 code such as "DE". A French or English name is also accepted',
+  },
 } as const satisfies Record<string, ShippedField>;
 
 export type ShippedKey = keyof typeof declared;

@@ -69,6 +69,9 @@ export const actorShape = z.object({
   inclusion: z.array(z.string()),
   relationCount: z.int().min(0),
   profile: z.url(),
+  /** Absent unless it is abroad. */
+  city: z.string().optional(),
+  country: z.string().optional(),
 });
 
 export const relationShape = z.object({

@@ -10,6 +10,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { inStep } from '#kit/jobs/export-progress.ts';
 import { attributionsOf } from '../actors/json.rules.ts';
 import type { Actor, FactSource } from '../core/actor.rules.ts';
+import { abroadKeys } from '../core/country.rules.ts';
 import { registerMediaTypes } from '../core/media-types.rules.ts';
 import { importPermissions } from '../core/permissions.ts';
 import { profileWords } from '../core/profile.messages.ts';
@@ -20,8 +21,9 @@ import { rowVersion } from '../fields/version.rules.ts';
 import { declaredStageKey } from '../figure-data/stage.rules.ts';
 import { type FileFigure, figureFileColumns, figureSchema } from '../figures/export.rules.ts';
 import { figureBatches } from '../figures/figures.queries.ts';
-import { type Column, relationFileColumns } from '../model/export-columns.rules.ts';
+import { abroadColumns, type Column, relationFileColumns } from '../model/export-columns.rules.ts';
 import { everyActor } from '../model/filters.rules.ts';
+import { actorsAbroad } from '../places/abroad.queries.ts';
 import { readFilters } from '../search/read-filters.rules.ts';
 import { aboutInFiles } from './about.page.ts';
 import {
@@ -47,9 +49,8 @@ import {
 /** The team's copy has one more column, so that it can be edited and imported again without undoing later changes. */
 async function versionedFields({ ctx, viewer }: Visit): Promise<Field[] | null> {
   if (!ctx.territory || !may(viewer, importPermissions, 'import.keep', ctx.territory.id)) return null;
-  return (await actorFields(ctx)).filter(
-    (field) => field.public && !['position', declaredStageKey].includes(field.key),
-  );
+  const absent = ['position', declaredStageKey, ...((await actorsAbroad(ctx)).length > 0 ? [] : abroadKeys)];
+  return (await actorFields(ctx)).filter((field) => field.public && !absent.includes(field.key));
 }
 
 function askedActors({ ctx, url }: Visit): Promise<ChosenActors> {
@@ -76,10 +77,15 @@ export const showActorsCsv: Screen = async (visit) => {
     await askedActors(visit),
   ];
   if (!fields) return tableFile(visit, 'acteurs.csv', columns, actorBatches(ctx, chosen));
-  const [heads, url] = [[...columns.map((one) => one.name), 'row_version'], territoryUrl(visit)];
+  // The version was the last column before those for abroad existed, and keeps its place.
+  const versionAt = columns.filter((one) => !abroadColumns.includes(one)).length;
+  const [heads, url] = [
+    columns.map((one) => one.name).toSpliced(versionAt, 0, 'row_version'),
+    territoryUrl(visit),
+  ];
   const chunks = csvChunks(heads, storedBatches(ctx, chosen), ({ actor, stored }) => {
     const cells = columns.map((one) => one.cell(actor, url));
-    cells.push(rowVersion(stored, fields));
+    cells.splice(versionAt, 0, rowVersion(stored, fields));
     return cells;
   });
   return download(streamOf(chunks), 'acteurs.csv', registerMediaTypes.csv);

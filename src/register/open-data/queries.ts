@@ -5,14 +5,16 @@ import { ownKinds } from '../actors/own-kinds.queries.ts';
 import type { Actor } from '../core/actor.rules.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { ownFields } from '../fields/queries.ts';
-import { actorColumnsWith, type Column } from '../model/export-columns.rules.ts';
+import { abroadColumns, actorColumnsWith, type Column } from '../model/export-columns.rules.ts';
+import { actorsAbroad } from '../places/abroad.queries.ts';
 import { type PublishedVersion, versionSubject } from './versions.rules.ts';
 
 /** The columns of the territory's public files. */
 export async function actorColumnsOf(ctx: Reader): Promise<readonly Column<Actor>[]> {
   const columns = (await ownFields(ctx)).filter((field) => field.public);
   const hasLinks = (await actorsWithLinks(ctx)).length > 0;
-  return actorColumnsWith({ hasKinds: (await ownKinds(ctx)).length > 0, hasLinks, columns });
+  const usual = actorColumnsWith({ hasKinds: (await ownKinds(ctx)).length > 0, hasLinks, columns });
+  return (await actorsAbroad(ctx)).length > 0 ? [...usual, ...abroadColumns] : usual;
 }
 
 /** The version published last; null before the first. */

@@ -6,6 +6,7 @@ export interface Commune {
   readonly name: string;
   readonly department: string;
   readonly postcodes: readonly string[];
+  readonly population: number;
 }
 
 interface Communes {
@@ -31,6 +32,7 @@ interface Row {
   readonly collectivite?: string;
   readonly codesPostaux?: readonly string[];
   readonly chefLieu?: string;
+  readonly population?: number;
 }
 
 let read: Communes | null = null;
@@ -48,7 +50,13 @@ function readCommunes(): Communes {
   for (const row of rows) {
     if (row.type !== 'commune-actuelle') continue;
     const department = row.departement ?? row.collectivite ?? row.code.slice(0, 2);
-    const commune = { code: row.code, name: row.nom, department, postcodes: row.codesPostaux ?? [] };
+    const commune = {
+      code: row.code,
+      name: row.nom,
+      department,
+      postcodes: row.codesPostaux ?? [],
+      population: row.population ?? 0,
+    };
     byCode.set(row.code, commune);
     for (const postcode of commune.postcodes) add(byPostcode, postcode, commune);
   }

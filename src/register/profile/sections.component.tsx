@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { Mark } from '#evidence/parts.tsx';
+import { countryName } from '#kit/base/countries.ts';
 import { inLang, type Lang, untranslated } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
@@ -92,6 +93,8 @@ export function ActorFacts({ visit, actor, unitHref, told, sharing, supervised, 
         </Fact>
       )}
       {fact('commune', w.commune, commune, w.unknownPlace)}
+      {fact('city', actorFieldNames.city[lang], actor.city, w.unknownPlace)}
+      {fact('country', actorFieldNames.country[lang], actor.country && countryName(actor.country, lang))}
       {fact('layer', w.layer, actor.layer && layers[actor.layer][lang], w.unknownPlace)}
       {fact('domains', w.domains, fields, w.unknownPlural)}
       {plainFields.map(({ key, label, type, property }) =>

@@ -24,6 +24,7 @@ import { followUpColumns, followUpFilters, isFollowUpKey } from '../contacts/fol
 import { contactWords } from '../contacts/messages.ts';
 import { isDuesReminder } from '../contacts/sent-mail.rules.ts';
 import { ClosedTag } from '../core/closed-tag.component.tsx';
+import { abroadKeys } from '../core/country.rules.ts';
 import { teamReader } from '../core/visibility.queries.ts';
 import { visibilities, visibilityKey } from '../core/visibility.rules.ts';
 import { unknownValue } from '../core/vocabulary.rules.ts';
@@ -35,6 +36,7 @@ import { statusKey } from '../memberships/cells.rules.ts';
 import { memberWords } from '../memberships/messages.ts';
 import { needCountriesKey } from '../need-data/cells.rules.ts';
 import { currentNeeds } from '../need-data/queries.ts';
+import { actorsAbroad } from '../places/abroad.queries.ts';
 import { frenchCommunes } from '../places/communes.rules.ts';
 import { actingOf } from './change.actions.ts';
 import { tablePath } from './change.rules.ts';
@@ -94,6 +96,7 @@ async function tableWith(visit: Visit, only: readonly string[] | null): Promise<
   const w = inLang(tableWords, lang);
   const years = await readTableYears(ctx);
   const { fields, hidden, filters } = await withFollowUps(visit, tableFields(await actorFields(ctx), years));
+  const hasAbroad = (await actorsAbroad(ctx)).length > 0;
   const keys = only ?? fields.map((field) => field.key);
   let order: Promise<TableOrder> | undefined;
   const ordered = (): Promise<TableOrder> => {
@@ -136,12 +139,15 @@ async function tableWith(visit: Visit, only: readonly string[] | null): Promise<
     name: nameOf,
     columns: [
       { id: 'id', head: w.id, type: 'text', isId: true, sortable: false, value: (actor) => actor.slug },
-      ...fields.map((field) => ({
-        ...pageColumn(field, lang, years),
-        ...(field.key === 'name' && { cell: link }),
-        ...(isFollowUpKey(field.key) && { exportOnly: hidden, pageOnly: hidden }),
-      })),
+      ...fields
+        .filter(({ key }) => !abroadKeys.includes(key))
+        .map((field) => ({
+          ...pageColumn(field, lang, years),
+          ...(field.key === 'name' && { cell: link }),
+          ...(isFollowUpKey(field.key) && { exportOnly: hidden, pageOnly: hidden }),
+        })),
       versionColumn(lang, (actor) => rowVersion(actor, exported)),
+      ...abroadColumns(fields, lang, years, hasAbroad),
     ],
     filters: [...(await choiceFilters(visit, fields)), ...membershipFilters(visit, years), ...filters],
     ...(await removedFilters(visit)),
@@ -174,9 +180,21 @@ async function tableWith(visit: Visit, only: readonly string[] | null): Promise<
       actorRecipients(ctx, actors, isDuesReminder({ path: tablePath, query: visit.url.searchParams })),
   };
   const query = readQuery(list, visit.url.searchParams);
-  const exported = exportedFields(fields, years, query);
+  const exported = exportedFields(fields, years, query, hasAbroad);
   const address = withParameters(tablePath, queryParameters(query));
   return { ...list, rows, groups, fields, years, query, address };
+}
+
+/** They are only offered until an organisation is abroad, and come last so that an export's other columns keep their places. */
+function abroadColumns(
+  fields: readonly Field[],
+  lang: Lang,
+  years: TableYears,
+  isUsed: boolean,
+): DataColumn<StoredActor>[] {
+  return fields
+    .filter(({ key }) => abroadKeys.includes(key))
+    .map((field) => ({ ...pageColumn(field, lang, years), exportOnly: !isUsed, pageOnly: !isUsed }));
 }
 
 function versionColumn(lang: Lang, value: (actor: StoredActor) => string): DataColumn<StoredActor> {
@@ -187,10 +205,12 @@ function exportedFields(
   fields: readonly Field[],
   years: TableYears,
   { columns }: ListQuery<StoredActor>,
+  hasAbroad: boolean,
 ): Field[] {
+  const isDefault = (key: string): boolean =>
+    abroadKeys.includes(key) ? hasAbroad : isExportedByDefault(key, years);
   return fields.filter(
-    ({ key }) =>
-      !isFollowUpKey(key) && (columns?.includes(listId(key, years)) ?? isExportedByDefault(key, years)),
+    ({ key }) => !isFollowUpKey(key) && (columns?.includes(listId(key, years)) ?? isDefault(key)),
   );
 }
 

@@ -177,8 +177,12 @@ export const claimWords = {
     en: 'This SIREN belongs to a sole trader, and the directory does not list individuals. Explain your situation in the reason field.',
   },
   COMMUNE_UNKNOWN: {
-    fr: 'Cette commune n’est pas reconnue, ou plusieurs communes portent ce nom. Ajoutez le code postal.',
-    en: 'Town not recognised, or several towns have this name. Add the postcode.',
+    fr: 'Cette commune n’est pas reconnue, ou plusieurs communes portent ce nom. Vérifiez le nom et le code postal. Hors de France, indiquez la ville et le pays.',
+    en: 'Town not recognised, or several towns have this name. Check the name and the postcode. Outside France, give the city and the country.',
+  },
+  COUNTRY_UNKNOWN: {
+    fr: 'Pays inconnu. Saisissez son nom ou son code : Allemagne, DE.',
+    en: 'Unknown country. Enter its name or its code: Germany, DE.',
   },
   DATE_INVALID: {
     fr: 'Saisissez une date, par exemple 2024, juin 2024 ou 24/06/2024.',

@@ -1,9 +1,10 @@
+import { parseCountry } from '#kit/base/countries.ts';
 import { readWebsite } from '#kit/base/web-address.ts';
 import { cleanCell, readDate } from '#kit/fields/cells.ts';
 import { isNoName } from '#sirene/public.ts';
 import { readSiren } from '../actors/identifier.rules.ts';
 import { nameAlerts } from '../actors/name-alerts.rules.ts';
-import { readCommune } from '../actors/read-commune.rules.ts';
+import { typedCommune } from '../actors/read-place.rules.ts';
 import { addsUp, type ShownFacts } from '../actors/values.rules.ts';
 import { holdsContact } from '../core/cells.rules.ts';
 import {
@@ -40,6 +41,7 @@ export type CorrectionFaultCode =
   | 'CODE_UNKNOWN'
   | 'SIREN_INVALID'
   | 'COMMUNE_UNKNOWN'
+  | 'COUNTRY_UNKNOWN'
   | 'DATE_INVALID'
   | 'WEBSITE_INVALID'
   | 'LINKS_INVALID'
@@ -139,10 +141,10 @@ export function readField(
       return or(isOfNoBody(text) ? null : text, 'NAME_INVALID');
     case 'siren':
       return or(readSiren(text, '').siren, 'SIREN_INVALID');
-    case 'commune': {
-      const cells = { commune: text, communeCode: '', postcode: cleanCell(postcode).text, department: '' };
-      return or(readCommune(cells, perimeter).commune, 'COMMUNE_UNKNOWN');
-    }
+    case 'commune':
+      return or(typedCommune(text, cleanCell(postcode).text, perimeter), 'COMMUNE_UNKNOWN');
+    case 'country':
+      return or(parseCountry(text), 'COUNTRY_UNKNOWN');
     case 'position':
       return or(parsePosition(text), 'POSITION_INVALID');
     case 'summary_fr':

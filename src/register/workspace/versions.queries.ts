@@ -1,4 +1,5 @@
 // A short hash of each record of a territory, for webhooks to tell which ones changed. It covers private values too.
+
 import { type RawBuilder, sql } from 'kysely';
 import { sha256 } from '#kit/base/ids.ts';
 import { memoize } from '#kit/base/memoize.ts';
@@ -7,6 +8,7 @@ import { otherLinks } from '../actors/links.queries.ts';
 import { factRows } from '../api/facts.rules.ts';
 import { companiesWithConfidentialFacts } from '../company-facts/facts.queries.ts';
 import { cachedRows, type Those } from '../core/cache.queries.ts';
+import { abroadKeys } from '../core/country.rules.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import type { Company } from '../figure-data/fact.rules.ts';
 import { storedColumns } from '../model/actor-fields.rules.ts';
@@ -32,10 +34,16 @@ const identifiers = sql`jsonb_build_object('actorId', a.id) as identifiers`;
 
 export const actorVersions: (ctx: Reader) => Promise<readonly RecordVersion[]> = cachedRows(
   async (ctx: Reader, those: Those) => {
-    const columns = sql.raw(storedColumns.map((name) => `a.${name}`).join(', '));
+    const columns = sql.raw(
+      storedColumns
+        .filter((name) => !abroadKeys.includes(name))
+        .map((name) => `a.${name}`)
+        .join(', '),
+    );
     const values = sql`a.slug, a.archive_reason, ${columns}, own.cells, reasons.cells, p.latitude, p.longitude`;
-    // A public actor without other links or needs keeps the version that endpoints stored before actors had those.
-    const added = sql`replace(a.visibility, 'public', '') || array_to_string(${otherLinks}, ' ') || coalesce(needs.cells, '')`;
+    // A public actor without other links, needs or a place abroad keeps the version that endpoints stored before actors had those.
+    const added = sql`replace(a.visibility, 'public', '') || array_to_string(${otherLinks}, ' ') || coalesce(needs.cells, '')
+      || concat_ws(' ', a.city, a.country)`;
     const { rows } = await sql<RecordVersion>`
       select a.id, ${hashOf(values, added)} as version
       from register.actor as a
