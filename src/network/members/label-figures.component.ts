@@ -4,6 +4,7 @@ import type { ReportedFigure, Visit } from '#kit/http/visit.ts';
 import { fullAddress } from '../model/member.rules.ts';
 import { definitionTexts, measureNames, totalDetail, valueText } from '../model/messages.ts';
 import { measures } from '../model/summary.rules.ts';
+import { shownTotals } from '../model/totals.rules.ts';
 import { sourceNames } from './messages.ts';
 import { memberOfLabel } from './queries.ts';
 import { sourceOf } from './status.rules.ts';
@@ -18,7 +19,7 @@ export async function labelFigures({ ctx, site, lang }: Visit, slug: string): Pr
   if (!member?.content || !member.readAt) return [];
   const [url, readOn] = [fullAddress(member.url, site.publicUrl), civilDay(member.readAt)];
   // A year whose jobs are all carried over from earlier ones adds nothing.
-  const totals = member.content.totals.filter(
+  const totals = shownTotals(member.content).filter(
     ({ year, figureYears }) => year === null || figureYears?.last === year,
   );
   return measures
@@ -33,7 +34,7 @@ export async function labelFigures({ ctx, site, lang }: Visit, slug: string): Pr
       name: measureNames[total.measure],
       value: total.value,
       text: inBoth((one) => valueText(total.measure, total.value, one)),
-      isMinimum: (total.known ?? 0) < (total.of ?? 0),
+      isMinimum: Boolean(total.inBrackets) || (total.known ?? 0) < (total.of ?? 0),
       definition: definitionTexts[total.definition],
       coverage: inBoth((one) => totalDetail(total, one)),
       asOf: String(total.year ?? total.date ?? readOn),

@@ -12,7 +12,7 @@ import {
   yearOf,
 } from '../model/member.rules.ts';
 import type { Directory } from '../model/summary.rules.ts';
-import { totalsOf } from '../model/totals.rules.ts';
+import { jobsAtLeastOf, totalsOf } from '../model/totals.rules.ts';
 
 export const memberConstraints = {
   member_url: 'ALREADY_MEMBER',
@@ -62,10 +62,12 @@ async function storeCompanies(tx: Tx, id: string, { entries, champions }: Stored
   );
   for (let from = 0; from < added.length; from += rowsPerStatement)
     await sql`insert into network.company
-        (member_id, slug, name, is_company, siren, commune, sectors, closed_in, jobs, raised, champion, searched, hash)
+        (member_id, slug, name, is_company, siren, commune, sectors, closed_in, jobs, raised, champion, searched, hash, job_brackets)
       select ${id}::uuid, one.* from jsonb_to_recordset(${JSON.stringify(added.slice(from, from + rowsPerStatement))}::jsonb)
         as one (slug text, name text, "isCompany" boolean, siren text, commune text, sectors jsonb, "closedIn" integer,
-          jobs jsonb, raised jsonb, champion jsonb, searched text, hash text)`.execute(tx);
+          jobs jsonb, raised jsonb, champion jsonb, searched text, hash text, "jobBrackets" jsonb)`.execute(
+      tx,
+    );
 }
 
 async function storeLogos(tx: Tx, id: string, { bySlug, logos }: StoredReading['champions']): Promise<void> {
@@ -82,6 +84,7 @@ export async function storeReading(tx: Tx, id: string, reading: StoredReading, a
   const content: Content = {
     departments: territory.departments,
     totals: totalsOf(reading, yearOf(civilDay(at))),
+    jobsAtLeast: jobsAtLeastOf(reading, yearOf(civilDay(at))),
     withoutSiren: reading.entries.filter((one) => one.isCompany && one.siren === null).length,
     cohort: cohorts[0] ?? null,
     calls,

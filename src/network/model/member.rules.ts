@@ -50,6 +50,8 @@ export interface Issuer {
 export interface Content {
   readonly departments: readonly string[];
   readonly totals: readonly Total[];
+  /** Absent from a spreadsheet, and from a reading by an earlier release. */
+  readonly jobsAtLeast?: readonly Total[];
   readonly withoutSiren: number | null;
   readonly cohort: Outline['cohorts'][number] | null;
   readonly calls: Outline['calls'];

@@ -60,8 +60,14 @@ export const totalShape = z.object({
   date: z.iso.date().nullable().describe('When its sources were last read, or the date of the cohort'),
   path: z.string().nullable().describe('Its page, below the territory’s address'),
   source: z.string().optional().describe('For a figure from a spreadsheet'),
+  inBrackets: z
+    .int()
+    .optional()
+    .describe('In `jobsAtLeast`: how many of `known` count at the lower end of a bracket'),
 });
 export type Total = z.output<typeof totalShape>;
+
+const peopleShape = z.int().min(0).max(limits.people);
 
 export const entryShape = z.object({
   slug: slugShape,
@@ -76,6 +82,10 @@ export const entryShape = z.object({
   closedIn: z.int().min(0).max(9999).nullable(),
   jobs: z.record(yearKey, z.number().min(0).max(limits.people)).describe('By year'),
   raised: z.record(yearKey, z.int().min(0).max(limits.cents)).describe('By year, in euro cents'),
+  jobBrackets: z
+    .record(yearKey, z.object({ low: peopleShape, high: peopleShape.nullable() }))
+    .nullish()
+    .describe('The years whose headcount is known only as a bracket. `high` is null for an open one'),
 });
 export type Entry = z.output<typeof entryShape>;
 
@@ -117,6 +127,12 @@ export const summaryShape = z.object({
   format: z.literal(summaryFormat),
   ...outlineShape.shape,
   totals: z.array(totalShape).max(200),
+  jobsAtLeast: z
+    .array(totalShape)
+    .max(200)
+    .describe(
+      'The jobs of `totals` with headcount brackets at their lower end, for the years in which any counts',
+    ),
   pages: z
     .array(hashShape)
     .max(limits.pages)
@@ -126,7 +142,7 @@ export const summaryShape = z.object({
 });
 
 /** A reader adds the totals up itself, from the directory, so that later releases may publish others. */
-export const readSummaryShape = summaryShape.omit({ totals: true });
+export const readSummaryShape = summaryShape.omit({ totals: true, jobsAtLeast: true });
 
 export interface Directory {
   readonly outline: Outline;

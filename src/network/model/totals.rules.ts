@@ -1,6 +1,6 @@
 // A territory's totals, from its directory. Its summary and the office's reading both use this.
 import { isFictitiousName } from '#champions/public.ts';
-import { companyKinds, departmentOf } from '#register/public.ts';
+import { bracketCounts, companyKinds, departmentOf } from '#register/public.ts';
 import type { Directory, Entry, Measure, Total } from './summary.rules.ts';
 
 const yearsKept = 15;
@@ -8,18 +8,31 @@ const yearsKept = 15;
 export interface YearValue {
   readonly year: number;
   readonly value: number;
+  readonly isLowerBound?: true;
 }
 
-/** As on the territory's dashboard: the latest headcount up to this year. An organisation that has closed keeps no earlier one. */
-export function latestJobs(
-  { jobs, closedIn }: Pick<Entry, 'jobs' | 'closedIn'>,
-  year: number,
-): YearValue | null {
+type Employer = Pick<Entry, 'jobs' | 'jobBrackets' | 'closedIn'>;
+
+/** The latest of these years up to this one. An organisation that has closed keeps no earlier one. */
+function latestYear(years: readonly string[], closedIn: number | null, year: number): number | undefined {
   const carries = closedIn === null || closedIn > year;
-  const last = Object.keys(jobs)
-    .map(Number)
-    .findLast((one) => one === year || (carries && one < year));
+  return years.map(Number).findLast((one) => one === year || (carries && one < year));
+}
+
+/** The latest exact headcount up to this year. */
+export function latestJobs({ jobs, closedIn }: Employer, year: number): YearValue | null {
+  const last = latestYear(Object.keys(jobs), closedIn, year);
   return last === undefined ? null : { year: last, value: jobs[last] ?? 0 };
+}
+
+/** As on the territory's dashboard: that headcount, or the lower end of a bracket. */
+export function minimumJobs(entry: Employer, year: number): YearValue | null {
+  const exact = latestJobs(entry, year);
+  const last = latestYear(Object.keys(entry.jobBrackets ?? {}), entry.closedIn, year) ?? year;
+  const bracket = entry.jobBrackets?.[last];
+  if (!bracket || !bracketCounts({ low: bracket.low, high: bracket.high ?? Infinity, year: last }, exact))
+    return exact;
+  return { year: last, value: bracket.low, isLowerBound: true };
 }
 
 /** Exact to the six decimals that a figure may have. */
@@ -76,15 +89,21 @@ function counts({ outline, entries }: Directory): Total[] {
   return totals;
 }
 
-function yearTotal({ outline, entries }: Directory, measure: 'jobs' | 'raised', year: number): Total[] {
+function yearTotal(
+  { outline, entries }: Directory,
+  measure: 'jobs' | 'raised',
+  year: number,
+  jobsOf: typeof latestJobs = latestJobs,
+): Total[] {
   const values = entries.flatMap((entry): YearValue | [] => {
-    if (measure === 'jobs') return latestJobs(entry, year) ?? [];
+    if (measure === 'jobs') return jobsOf(entry, year) ?? [];
     const value = entry.raised[year];
     return value === undefined ? [] : { year, value };
   });
   if (values.length === 0) return [];
   const { code, date } = outline.indicators[measure];
   const years = [...new Set(values.map((one) => one.year))];
+  const inBrackets = values.filter((one) => one.isLowerBound).length;
   const jobsDefinition = code === 'emplois-salaries' ? 'local_jobs' : 'headcount';
   const query = `annee=${year}${measure === 'jobs' ? '&derniers=oui' : ''}`;
   return [
@@ -95,6 +114,7 @@ function yearTotal({ outline, entries }: Directory, measure: 'jobs' | 'raised', 
       value: sumOf(values.map((one) => one.value)),
       known: values.length,
       of: entries.length,
+      ...(inBrackets > 0 && { inBrackets }),
       figureYears: { first: Math.min(...years), last: Math.max(...years) },
       date,
       path:
@@ -103,9 +123,35 @@ function yearTotal({ outline, entries }: Directory, measure: 'jobs' | 'raised', 
   ];
 }
 
+function keptYears(thisYear: number): number[] {
+  return Array.from({ length: yearsKept }, (_, rank) => thisYear - yearsKept + 1 + rank);
+}
+
+/** The jobs of the years in which a bracket counts. */
+export function jobsAtLeastOf(directory: Directory, thisYear: number): Total[] {
+  if (!directory.entries.some((one) => one.jobBrackets)) return [];
+  return keptYears(thisYear)
+    .flatMap((year) => yearTotal(directory, 'jobs', year, minimumJobs))
+    .filter((one) => one.inBrackets);
+}
+
+export interface AllTotals {
+  /** Their jobs are the exact headcounts alone. */
+  readonly totals: readonly Total[];
+  readonly jobsAtLeast?: readonly Total[];
+}
+
+/** The totals that pages show, oldest first: jobs count brackets wherever there are some. */
+export function shownTotals({ totals, jobsAtLeast = [] }: AllTotals): Total[] {
+  const kept = totals.filter(
+    (one) => one.measure !== 'jobs' || !jobsAtLeast.some(({ year }) => year === one.year),
+  );
+  return [...kept, ...jobsAtLeast].sort((a, b) => (a.year ?? 0) - (b.year ?? 0));
+}
+
 /** A year without a figure has no total. */
 export function totalsOf(directory: Directory, thisYear: number): Total[] {
-  const years = Array.from({ length: yearsKept }, (_, rank) => thisYear - yearsKept + 1 + rank);
+  const years = keptYears(thisYear);
   return [
     ...counts(directory),
     ...years.flatMap((year) => yearTotal(directory, 'jobs', year)),

@@ -6,7 +6,7 @@ import { Logo } from '#register/parts.tsx';
 import { type Domain, domains } from '#register/public.ts';
 import { networkPath, siteLink } from '../model/member.rules.ts';
 import { measureNames, valueText, yearSpan } from '../model/messages.ts';
-import { latestJobs, sumOf } from '../model/totals.rules.ts';
+import { minimumJobs, sumOf } from '../model/totals.rules.ts';
 import { type Company, type Listed, logoOf } from './companies.rules.ts';
 import { companyWords } from './messages.ts';
 
@@ -82,10 +82,13 @@ function Credential({ lang, row: { champion, member } }: { lang: Lang; row: List
 export function ChampionCard({ lang, company, year }: { lang: Lang; company: Company; year: number }): VNode {
   const { main, listings } = company;
   const pitch = main.champion?.pitch;
-  const jobs = latestJobs(main, year);
+  const jobs = minimumJobs(main, year);
   const raisedYears = Object.keys(main.raised).map(Number);
   const figures = [
-    jobs && { name: `${measureNames.jobs[lang]} ${jobs.year}`, text: valueText('jobs', jobs.value, lang) },
+    jobs && {
+      name: `${measureNames.jobs[lang]} ${jobs.year}`,
+      text: (jobs.isLowerBound ? '≥\u00a0' : '') + valueText('jobs', jobs.value, lang),
+    },
     raisedYears.length > 0 && {
       name: `${measureNames.raised[lang]} ${yearSpan({ first: Math.min(...raisedYears), last: Math.max(...raisedYears) })}`,
       text: valueText('raised', sumOf(Object.values(main.raised)), lang),

@@ -68,6 +68,10 @@ export const nationalWords = {
     fr: (name: string, source: string) => `${name} (source : ${source})`,
     en: (name: string, source: string) => `${name} (source: ${source})`,
   },
+  partialTotal: {
+    fr: (value: string) => `Total très partiel : ${value}.`,
+    en: (value: string) => `Total from very few companies: ${value}.`,
+  },
   knownFor: {
     fr: (count: string) => `Organisations dont le chiffre est connu : ${count}.`,
     en: (count: string) => `Organisations with a known figure: ${count}.`,
@@ -224,4 +228,9 @@ export const tableExportNames = {
   companiesYear: { fr: 'Année des entreprises', en: 'Year of companies' },
   championsYear: { fr: 'Année des champions', en: 'Year of champions' },
   declaredSource: { fr: 'Source déclarée', en: 'Declared source' },
+  jobsAtLeast: { fr: 'Emplois au minimum, tranches comprises', en: 'Minimum jobs, brackets included' },
+  jobsAtLeastKnown: {
+    fr: 'Organisations comptées, tranches comprises',
+    en: 'Organisations counted, brackets included',
+  },
 } as const satisfies ExportNames;

@@ -12,7 +12,7 @@ import {
   summaryFormat,
   totalShape,
 } from '../model/summary.rules.ts';
-import type { Network, Territory } from './network.rules.ts';
+import { type Network, type Territory, withExactJobs } from './network.rules.ts';
 
 const figure = z.number().nullable();
 
@@ -44,6 +44,7 @@ const territoryShape = z.object({
   stale: z
     .boolean()
     .describe('The last attempt failed, or the reading is over two days old; a year for a spreadsheet'),
+  jobsAtLeast: totalShape.nullable().describe('Its jobs, with headcount brackets at their lower end'),
 });
 
 const nationalShape = z.object({
@@ -54,6 +55,7 @@ const nationalShape = z.object({
   figureYears: totalShape.shape.figureYears,
   definitions: z.array(z.enum(definitions)),
   median: figure,
+  inBrackets: totalShape.shape.inBrackets,
 });
 
 const byMeasure = <Shape extends z.ZodType>(shape: Shape) =>
@@ -72,6 +74,7 @@ const contentShape = z.object({
   territories: z.array(territoryShape),
   labelsWithoutFigures: z.array(labelShape).describe('The labels that no territory above is linked to'),
   totals: byMeasure(nationalShape),
+  jobsAtLeast: nationalShape.describe('As `totals.jobs`, with headcount brackets at their lower end'),
   companiesWithoutSiren: z.int(),
   statusLists: publishedListsShape,
 });
@@ -86,6 +89,7 @@ export const readNetworkFileShape = contentShape
     statusLists: publishedListsShape.optional(),
     territories: z.array(territoryShape.pick({ territoryId: true, label: true })),
     totals: byMeasure(nationalShape.pick({ median: true, territories: true })),
+    jobsAtLeast: nationalShape.pick({ median: true, territories: true }).optional(),
   });
 
 export type NetworkFile = z.output<typeof readNetworkFileShape>;
@@ -112,7 +116,7 @@ export function networkFile(
       credential: credentials.get(label.slug) ?? null,
     };
   const territories = network.territories.flatMap((territory) => {
-    const { member, figures } = territory;
+    const { member, figures } = withExactJobs(territory);
     if (!member) return [];
     return {
       id: member.id,
@@ -131,6 +135,7 @@ export function networkFile(
       figures: measures.flatMap((measure) => figures[measure] ?? []),
       readAt: member.readAt?.toISOString() ?? null,
       stale: territory.isStale,
+      jobsAtLeast: territory.figures.jobs,
     };
   });
   return {
@@ -140,7 +145,8 @@ export function networkFile(
     raisedYear: network.years.raised,
     territories,
     labelsWithoutFigures: network.territories.flatMap((one) => (!one.member && labelOf(one)) || []),
-    totals: network.totals,
+    totals: { ...network.totals, jobs: network.exactJobs },
+    jobsAtLeast: network.totals.jobs,
     companiesWithoutSiren: network.withoutSiren,
   };
 }

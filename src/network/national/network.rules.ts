@@ -1,10 +1,21 @@
 // The network on one day: its territories, its totals and its medians. The page, the JSON and the CSV all show this.
+
 import type { Said } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { isMember, type NetworkRow } from '#label/public.ts';
+import { isHeadline } from '#register/public.ts';
 import { isStale, type Member, yearOf } from '../model/member.rules.ts';
 import { type Definition, type Entry, type Measure, measures, type Total } from '../model/summary.rules.ts';
-import { type Figures, figuresFor, latestJobs, sumOf, type Years } from '../model/totals.rules.ts';
+import {
+  type Figures,
+  figuresFor,
+  latestJobs,
+  minimumJobs,
+  shownTotals,
+  sumOf,
+  type Years,
+  type YearValue,
+} from '../model/totals.rules.ts';
 
 /** A member, a label that no member is linked to, or both. */
 export interface Territory {
@@ -15,11 +26,13 @@ export interface Territory {
   readonly label: NetworkRow | null;
   readonly departments: readonly string[];
   readonly figures: Figures;
+  /** Without headcount brackets, as files give it under `jobs`. */
+  readonly exactJobs: Total | null;
   readonly isStale: boolean;
 }
 
 /** One listing of a company whose SIREN is listed more than once. */
-export interface Listing extends Pick<Entry, 'jobs' | 'raised' | 'closedIn'> {
+export interface Listing extends Pick<Entry, 'jobs' | 'jobBrackets' | 'raised' | 'closedIn'> {
   readonly memberId: string;
   readonly isChampion: boolean;
 }
@@ -37,6 +50,8 @@ export interface NationalTotal {
   readonly definitions: Definition[];
   /** Among the territories that have it. */
   readonly median: number | null;
+  /** How many organisations count at the lower end of a bracket, if any. */
+  readonly inBrackets?: number;
 }
 
 export interface Network {
@@ -46,6 +61,7 @@ export interface Network {
   readonly raisedYears: readonly number[];
   readonly territories: readonly Territory[];
   readonly totals: Readonly<Record<Measure, NationalTotal>>;
+  readonly exactJobs: NationalTotal;
   /** Companies that cannot be told from another territory's: those without a SIREN, and those that a spreadsheet counts. */
   readonly withoutSiren: number;
 }
@@ -59,12 +75,13 @@ export interface Question {
   readonly scope: 'network' | 'labels';
 }
 
-/** Of the funds raised. As on a dashboard: the latest year known for at least half as many organisations as the best of the last three. */
+/** Of the funds raised. As on a dashboard: the latest year known for at least half as many organisations as the best of the last three. Years under a tenth of the best of all are passed over. */
 export function usualYear(totals: readonly Total[], latest: number): number {
   const raised = totals.filter((one) => one.measure === 'raised');
   const weights = [...Map.groupBy(raised, (one) => one.year ?? 0)]
     .filter(([year]) => year <= latest)
     .map(([year, totals]) => ({ year, weight: sumOf(totals.map((one) => one.known ?? 1)) }))
+    .filter(({ weight }, _rank, all) => all.every((other) => weight * 10 >= other.weight))
     .sort((a, b) => b.year - a.year)
     .slice(0, 3);
   const best = Math.max(0, ...weights.map((one) => one.weight));
@@ -74,7 +91,7 @@ export function usualYear(totals: readonly Total[], latest: number): number {
 /** A count has no year of its own, whichever is asked for: a directory is dated by its reading, and a cohort by its own date. */
 function datedTotals(member: Member | null): Total[] {
   const readOn = member?.readAt ? civilDay(member.readAt) : null;
-  return (member?.content?.totals ?? []).map((total) => {
+  return (member?.content ? shownTotals(member.content) : []).map((total) => {
     const date = total.date ?? readOn;
     if (total.year !== null || date === null) return total;
     return { ...total, date, figureYears: { first: yearOf(date), last: yearOf(date) } };
@@ -88,9 +105,9 @@ function median(values: readonly number[]): number | null {
 }
 
 /** What a listing brought to its territory's total. */
-function shareOf(listing: Listing, total: Total): { readonly year: number; readonly value: number } | null {
+function shareOf(listing: Listing, total: Total): YearValue | null {
   const year = total.year ?? 0;
-  if (total.measure === 'jobs') return latestJobs(listing, year);
+  if (total.measure === 'jobs') return (total.inBrackets ? minimumJobs : latestJobs)(listing, year);
   if (total.measure === 'champions' && !listing.isChampion) return null;
   const value = total.measure === 'raised' ? listing.raised[year] : 1;
   return value === undefined ? null : { year, value };
@@ -117,6 +134,8 @@ function nationalTotal(
       .sort((a, b) => b.year - a.year || b.value - a.value)
       .slice(1),
   );
+  const inBrackets =
+    sumOf(totals.map((one) => one.inBrackets ?? 0)) - repeated.filter((one) => one.isLowerBound).length;
   const values = totals.map((one) => one.value);
   const known = totals.flatMap((one) => one.known ?? []);
   const years = totals.flatMap(({ figureYears }) =>
@@ -130,6 +149,7 @@ function nationalTotal(
     figureYears: years.length === 0 ? null : { first: Math.min(...years), last: Math.max(...years) },
     definitions: [...new Set(totals.map((one) => one.definition))].sort(),
     median: median(values),
+    ...(inBrackets > 0 && { inBrackets }),
   };
 }
 
@@ -184,6 +204,7 @@ export function networkOf(
         label,
         departments: label?.departments.length ? label.departments : (member?.content?.departments ?? []),
         figures: figuresFor(datedTotals(member), years),
+        exactJobs: figuresFor(member?.content?.totals ?? [], years).jobs,
         isStale: member !== null && isStale(member, question.today),
       }),
     )
@@ -195,12 +216,29 @@ export function networkOf(
     raisedYears: [...new Set(raised.flatMap((one) => one.year ?? []))].sort((a, b) => b - a),
     territories,
     totals: Object.fromEntries(totals) as Network['totals'],
+    exactJobs: nationalTotal(territories.map(withExactJobs), 'jobs', shared),
     withoutSiren: sumOf(
       territories.map(
         ({ member, figures }) => member?.content?.withoutSiren ?? figures.companies?.value ?? 0,
       ),
     ),
   };
+}
+
+export function withExactJobs(territory: Territory): Territory {
+  return { ...territory, figures: { ...territory.figures, jobs: territory.exactJobs } };
+}
+
+/** Whether a total covers enough companies to be a key figure. One that a spreadsheet declares covers all of its territory's. */
+export function isKeyFigure({ territories, totals }: Network, measure: Measure): boolean {
+  const { known, value, inBrackets } = totals[measure];
+  if (known === null) return true;
+  if (inBrackets && value === 0) return false;
+  const declared = territories.filter(({ figures }) => figures[measure]?.known === null);
+  return isHeadline(measure === 'raised' ? 'round' : 'headcount', {
+    known: known + sumOf(declared.map(({ figures }) => figures.companies?.value ?? 0)),
+    companies: totals.companies.value || (totals.organisations.value ?? 0),
+  });
 }
 
 export function membersIn({ territories }: Network): Member[] {

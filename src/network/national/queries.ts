@@ -26,7 +26,7 @@ const sharedCompanies = cached({
   load: async ({ db }: Reader): Promise<Listing[][]> => {
     const { rows } = await sql<{ listings: Listing[] }>`
       select jsonb_agg(jsonb_build_object('memberId', member_id, 'jobs', jobs, 'raised', raised, 'closedIn', closed_in,
-        'isChampion', champion is not null)) as listings
+        'jobBrackets', job_brackets, 'isChampion', champion is not null)) as listings
       from network.company
       where is_company and siren collate "C" in (
         select siren collate "C" from network.company where is_company and siren is not null group by 1 having count(*) > 1)
@@ -55,7 +55,7 @@ export function readNetwork(
 }
 
 const companyColumns = sql`member_id as "memberId", slug, name, is_company as "isCompany", siren, commune, sectors,
-  closed_in as "closedIn", jobs, raised, champion, searched`;
+  closed_in as "closedIn", jobs, job_brackets as "jobBrackets", raised, champion, searched`;
 
 const championRows = cached({
   dependsOn: directories,

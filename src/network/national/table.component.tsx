@@ -61,7 +61,7 @@ export function territoryList({ lang, site }: Visit, network: Network): List<Ter
       },
       count('organisations'),
       count('companies'),
-      count('jobs'),
+      number('jobs', (row) => row.exactJobs?.value),
       {
         ...named('raised'),
         type: 'money',
@@ -69,11 +69,11 @@ export function territoryList({ lang, site }: Visit, network: Network): List<Ter
       },
       count('champions'),
       number('raisedYear', (row) => row.figures.raised?.year),
-      text('jobsDefinition', (row) => row.figures.jobs?.definition ?? null),
-      text('jobsYears', ({ figures: { jobs } }) =>
+      text('jobsDefinition', (row) => row.exactJobs?.definition ?? null),
+      text('jobsYears', ({ exactJobs: jobs }) =>
         jobs?.figureYears ? `${jobs.figureYears.first}/${jobs.figureYears.last}` : null,
       ),
-      number('jobsKnown', (row) => row.figures.jobs?.known),
+      number('jobsKnown', (row) => row.exactJobs?.known),
       {
         ...named('readAt'),
         type: 'date',
@@ -85,6 +85,8 @@ export function territoryList({ lang, site }: Visit, network: Network): List<Ter
       countYear('companies'),
       countYear('champions'),
       text('declaredSource', (row) => declaredSources(row).join(' ; ') || null),
+      number('jobsAtLeast', (row) => row.figures.jobs?.value),
+      number('jobsAtLeastKnown', (row) => row.figures.jobs?.known),
     ],
   };
 }
@@ -187,8 +189,10 @@ function columnsOf(
 export async function territoryTable(visit: Visit, network: Network, ofLabels: boolean): Promise<VNode> {
   const { lang } = visit;
   const w = inLang(nationalWords, lang);
-  // The page has no filters: only the order is taken from its address.
-  const order = new URLSearchParams({ tri: visit.url.searchParams.get('tri') ?? '' });
+  // The page has no filters: only the order is taken from its address. Its jobs include brackets.
+  const order = new URLSearchParams({
+    tri: visit.url.searchParams.get('tri')?.replace(/jobs$/, 'jobsAtLeast') ?? '',
+  });
   const rows = await matchingRows(
     { ...visit, url: new URL(`?${order}`, visit.url) },
     territoryList(visit, network),

@@ -1,11 +1,13 @@
 import type { VNode } from 'preact';
+import { counted } from '#kit/base/grammar.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { Fact } from '#kit/ui/fact.tsx';
+import { asMinimum, lowerBoundWords } from '#register/public.ts';
 import { definitionTexts, measureName, networkWords, valueText } from '../model/messages.ts';
 import type { Definition, Measure } from '../model/summary.rules.ts';
 import { nationalWords, singularNames } from './messages.ts';
-import type { Network } from './network.rules.ts';
+import { isKeyFigure, type Network } from './network.rules.ts';
 import { shownMeasures } from './table.component.tsx';
 
 interface Props {
@@ -18,7 +20,8 @@ function isSingular(count: number, lang: Lang): boolean {
 }
 
 /** The large figures. Each says how many territories it covers, and whether it adds unlike years or definitions. */
-export function Totals({ lang, network: { territories, totals, years } }: Props): VNode | null {
+export function Totals({ lang, network }: Props): VNode | null {
+  const { territories, totals, years } = network;
   if (territories.length === 0) return null;
   const w = inLang(nationalWords, lang);
   return (
@@ -28,18 +31,22 @@ export function Totals({ lang, network: { territories, totals, years } }: Props)
         <span>{territories.length === 1 ? singularNames.territories[lang] : w.territories}</span>
       </li>
       {shownMeasures.map((measure) => {
-        const { value, figureYears, definitions, territories: covered } = totals[measure];
-        if (value === null) return null;
+        const { value, figureYears, definitions, known, inBrackets, territories: covered } = totals[measure];
+        if (value === null || !isKeyFigure(network, measure)) return null;
         const notes = [
           w.covers(covered, territories.length),
           measure !== 'raised' &&
             figureYears &&
             networkWords.years[lang](figureYears.first, figureYears.last),
           definitions.length > 1 && w.mixed,
+          known !== null && !definitions.includes('declared') && counted(known, lang, 'organisation'),
         ];
         return (
           <li key={measure}>
-            <strong>{valueText(measure, value, lang)}</strong>{' '}
+            <strong>
+              {inBrackets && <small>{lowerBoundWords.atLeast[lang]} </small>}
+              {valueText(measure, value, lang)}
+            </strong>{' '}
             <span>
               {measure !== 'raised' && isSingular(value, lang)
                 ? singularNames[measure][lang]
@@ -74,9 +81,13 @@ export function Definitions({ lang, network }: Props): VNode | null {
     <>
       <dl class="facts">
         {known.map((measure) => {
-          const { definitions, known: count } = totals[measure];
+          const { definitions, known: count, value, inBrackets } = totals[measure];
           const sentences = [
             ...definitions.map((one) => definitionText({ lang, network }, measure, one)),
+            ...(inBrackets ? [lowerBoundWords.rule[lang]] : []),
+            ...(value === null || isKeyFigure(network, measure)
+              ? []
+              : [w.partialTotal(asMinimum(valueText(measure, value, lang), { inBrackets }, lang))]),
             ...(count === null ? [] : [w.knownFor(formatNumber(count, lang))]),
           ];
           return (

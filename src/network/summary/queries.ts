@@ -31,7 +31,13 @@ import {
   oneLine,
   type Total,
 } from '../model/summary.rules.ts';
-import { mainDepartment, totalsOf, withListedChampions, withoutFictitious } from '../model/totals.rules.ts';
+import {
+  jobsAtLeastOf,
+  mainDepartment,
+  totalsOf,
+  withListedChampions,
+  withoutFictitious,
+} from '../model/totals.rules.ts';
 
 export interface OwnSite {
   readonly publicUrl: string;
@@ -40,6 +46,7 @@ export interface OwnSite {
 
 export interface OwnSummary extends Directory {
   readonly totals: Total[];
+  readonly jobsAtLeast: Total[];
   /** The text of each page of the directory. */
   readonly pages: readonly string[];
   readonly hashes: string[];
@@ -54,6 +61,9 @@ function within(values: Record<string, number>, most: number): Record<string, nu
 }
 
 function entryOf(row: DirectoryRow): Entry {
+  const brackets = row.brackets.map(
+    ({ year, low, high }) => [year, { low, high: Number.isFinite(high) ? high : null }] as const,
+  );
   return {
     slug: row.slug,
     name: oneLine(row.name, 300),
@@ -64,6 +74,7 @@ function entryOf(row: DirectoryRow): Entry {
     closedIn: row.activeUntil === null ? null : yearOf(row.activeUntil),
     jobs: within(row.headcounts, limits.people),
     raised: within(row.raised, limits.cents),
+    ...(brackets.length > 0 && { jobBrackets: Object.fromEntries(brackets) }),
   };
 }
 
@@ -71,7 +82,7 @@ async function indicatorsOf(ctx: TerritoryCtx): Promise<Outline['indicators']> {
   const [indicators, totals] = [await totalledIndicators(ctx), await figureTotals(ctx, everyActor)];
   const of = (type: string): Outline['indicators']['jobs'] => {
     const code = indicators.find((one) => one.type === type)?.code ?? null;
-    const dates = totals.flatMap((one) => (one.code === code && one.readOn) || []);
+    const dates = totals.flatMap((one) => (one.code === code && (one.withBrackets ?? one).readOn) || []);
     return { code, date: dates.sort().at(-1) ?? null };
   };
   return { jobs: of('headcount'), raised: of('round') };
@@ -133,7 +144,13 @@ async function readSummary(ctx: TerritoryCtx, site: OwnSite): Promise<OwnSummary
   const pages = Array.from({ length: Math.ceil(directory.entries.length / size) }, (_, rank) =>
     JSON.stringify({ organisations: directory.entries.slice(rank * size, (rank + 1) * size) }),
   );
-  return { ...directory, totals: totalsOf(directory, yearOf(today)), pages, hashes: pages.map(sha256) };
+  return {
+    ...directory,
+    totals: totalsOf(directory, yearOf(today)),
+    jobsAtLeast: jobsAtLeastOf(directory, yearOf(today)),
+    pages,
+    hashes: pages.map(sha256),
+  };
 }
 
 export const ownSummary: (ctx: TerritoryCtx, site: OwnSite) => Promise<OwnSummary> = cached({

@@ -12,7 +12,7 @@ export const showSummary: Screen = async ({ ctx, site, url, lang }) => {
   const { territory } = ctx;
   const notFound = (): Response => json({ error: 'NOT_FOUND' }, 404);
   if (!territory) return notFound();
-  const { outline, totals, pages, hashes } = await ownSummary({ ...ctx, territory }, site);
+  const { outline, totals, jobsAtLeast, pages, hashes } = await ownSummary({ ...ctx, territory }, site);
   const asked = url.searchParams.get('page');
   if (asked !== null) {
     const text = /^\d+$/.test(asked) ? pages[Number(asked) - 1] : undefined;
@@ -24,6 +24,7 @@ export const showSummary: Screen = async ({ ctx, site, url, lang }) => {
     format: summaryFormat,
     ...outline,
     totals,
+    jobsAtLeast,
     pages: hashes,
     statusLists,
   });

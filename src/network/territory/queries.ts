@@ -56,7 +56,8 @@ export async function readOffice(
   if (answer === null) throw new ReadError('NOT_TOTEM');
   const { document, publicKey, keys } = verified(answer.body, readNetworkFileShape, target.publicKey);
   checkClaims(target.url, document, reach);
-  const { name, raisedYear, totals, statusLists } = document;
+  const { name, raisedYear, statusLists } = document;
+  const totals = { ...document.totals, jobs: document.jobsAtLeast ?? document.totals.jobs };
   const issuer = { origin: issuerOrigin(document.url), keys, statusLists };
   const own = document.territories.find((one) => one.territoryId === target.territoryId);
   let label = null;

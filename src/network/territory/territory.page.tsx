@@ -11,7 +11,7 @@ import { holderPath } from '#proof/public.ts';
 import { networkPath, siteLink, yearOf } from '../model/member.rules.ts';
 import { measureName, networkWords, valueText } from '../model/messages.ts';
 import type { Total } from '../model/summary.rules.ts';
-import { figuresFor } from '../model/totals.rules.ts';
+import { figuresFor, shownTotals } from '../model/totals.rules.ts';
 import { FigureLink } from '../national/figure.component.tsx';
 import { membersIn } from '../national/network.rules.ts';
 import { readNetwork } from '../national/queries.ts';
@@ -61,8 +61,8 @@ async function comparedOf({ ctx, site }: Visit, office: Office | undefined): Pro
   // A team that applied here may keep its directory on another site.
   const linked = network?.territories.find((one) => one.label?.organisationId === territory.id)?.member;
   if (linked?.content && linked.kind !== 'hosted')
-    return { medians, totals: linked.content.totals, url: linked.url };
-  const { totals } = await ownSummary({ ...ctx, territory }, site);
+    return { medians, totals: shownTotals(linked.content), url: linked.url };
+  const totals = shownTotals(await ownSummary({ ...ctx, territory }, site));
   return { medians, totals, url: scopedPath('territory', territory, '/').replace(/\/$/, '') };
 }
 
