@@ -14,6 +14,7 @@ import {
   sectionKeys,
   type Withheld,
 } from '../core/rules.ts';
+import { isComparable } from './comparable.rules.ts';
 
 /** The measures of this year that any of these reports published, as its own or as last year's. */
 export function publishedMeasures(reports: readonly Content[], year: number): Measure[] {
@@ -60,7 +61,12 @@ export interface Material {
   readonly computed: readonly Measure[];
 }
 
-function previousOf(measure: Measure, { published, computed }: Material): Entry['previous'] {
+function previousOf(measure: Measure, material: Material): Entry['previous'] {
+  const previous = lastYearOf(measure, material);
+  return previous && isComparable(measure, previous) ? previous : null;
+}
+
+function lastYearOf(measure: Measure, { published, computed }: Material): Entry['previous'] {
   if (measure.display.kind !== 'figure' && measure.display.kind !== 'chart') return null;
   const matches = (one: Measure): boolean => isSame(measure, one) && isKnown(one);
   const entry = published.find(matches);

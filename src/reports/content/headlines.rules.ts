@@ -12,10 +12,10 @@ export const defaultHeadlines: readonly string[] = [
   'cohort',
 ];
 
-/** The chosen figures that the report has, in the team's order. */
+/** The chosen figures that the report has and that cover enough, in the team's order. */
 export function headlines(content: Content): Entry[] {
   const figures = entriesOf(content).filter(
-    ({ display }) => display.kind === 'figure' && display.text !== null,
+    ({ display, isSparse }) => display.kind === 'figure' && display.text !== null && !isSparse,
   );
   if (content.headlines)
     return content.headlines.flatMap((key) => figures.find((one) => one.key === key) ?? []);
@@ -24,9 +24,11 @@ export function headlines(content: Content): Entry[] {
   return usual.length < 3 ? [] : usual;
 }
 
-/** A total is printed with its confidential values, without them, or both ways. One that is absent is replaced by the other. */
+/** A total is printed with its confidential values, without them, or both ways. One that is absent or sparse is replaced by the other. */
 export function availableHeadlines(chosen: readonly string[], sections: readonly Section[]): string[] {
-  const printed = new Set(sections.flatMap(({ entries }) => entries.map((one) => one.key)));
+  const printed = new Set(
+    sections.flatMap(({ entries }) => entries.filter((one) => !one.isSparse).map((one) => one.key)),
+  );
   const keys = chosen.map(
     (key) => [key, key.replace(/-all$/, ''), `${key}-all`].find((one) => printed.has(one)) ?? key,
   );

@@ -29,6 +29,33 @@ export const measureNames = {
       'The year’s companies. A company with several sectors is counted in each of them.',
     ],
   },
+  stages: {
+    fr: [
+      'Entreprises par stade',
+      'Stade atteint à la date du relevé : le plus avancé entre le stade déclaré et celui des levées publiques.',
+    ],
+    en: [
+      'Companies by stage',
+      'Stage reached when the figures were read: the further of the declared stage and that of public rounds.',
+    ],
+  },
+  fundsByStage: {
+    fr: [
+      'Montants par stade',
+      'Levées publiques de l’année connues en euros, selon le stade indiqué par leur source.',
+    ],
+    en: [
+      'Amounts by stage',
+      'The year’s public rounds known in euros, by the stage that their source gives.',
+    ],
+  },
+  largestRounds: {
+    fr: [
+      'Les plus grandes levées',
+      'Les plus grandes levées publiques de l’année connues en euros, dix au plus.',
+    ],
+    en: ['Largest rounds', 'Up to ten of the year’s largest public rounds known in euros.'],
+  },
   map: {
     fr: [
       'Entreprises par commune',
@@ -214,6 +241,20 @@ export const measureWords = {
     fr: (share: string) => `domaine connu pour ${share}`,
     en: (share: string) => `sector known for ${share}`,
   },
+  stageShare: {
+    fr: (share: string) => `stade connu pour ${share}`,
+    en: (share: string) => `stage known for ${share}`,
+  },
+  inBrackets: {
+    fr: (count: number) => `Organisations comptées d’après leur tranche : ${formatNumber(count, 'fr')}.`,
+    en: (count: number) => `Organisations counted from their bracket: ${formatNumber(count, 'en')}.`,
+  },
+  sparse: {
+    fr: (count: number, all: number) =>
+      `pour ${counted(count, 'fr', 'organisation')} sur ${formatNumber(all, 'fr')}`,
+    en: (count: number, all: number) =>
+      `from ${formatNumber(count, 'en')} of ${counted(all, 'en', 'organisation')}`,
+  },
   categoryShare: {
     fr: (share: string) => `catégorie connue pour ${share}`,
     en: (share: string) => `category known for ${share}`,
@@ -227,14 +268,6 @@ export const measureWords = {
       `À périmètre constant (${share} organisations), le total passe de ${before} en ${year - 1} à ${after} en ${year}.`,
     en: (share: string, year: number, before: string, after: string) =>
       `Like for like (${share} organisations), the total went from ${before} in ${year - 1} to ${after} in ${year}.`,
-  },
-  onlyOneComparable: {
-    fr: 'Une seule organisation a une valeur pour les deux années : l’évolution n’est pas calculée.',
-    en: 'Only one organisation has a value for both years, so the change is not calculated.',
-  },
-  notComparable: {
-    fr: 'Aucune organisation n’a de valeur pour les deux années : les totaux ne sont pas comparables.',
-    en: 'No organisation has a value for both years, so the totals cannot be compared.',
   },
   publicChangeOnly: {
     fr: 'Les organisations comptées peuvent changer d’une année à l’autre. L’évolution à périmètre constant est calculée sur les seules données publiques.',

@@ -23,7 +23,7 @@ import {
   type SurveyResults,
   surveyResults,
 } from '#register/public.ts';
-import type { Edition } from '../core/rules.ts';
+import type { Draft, Edition } from '../core/rules.ts';
 import { cohortBefore, cohortOfYear, reportedYears } from './cohorts.rules.ts';
 
 /** Everything that a report of one year draws on, confidential values included. */
@@ -54,26 +54,32 @@ export async function yearReader(
   ctx: Ctx,
   territoryId: string,
   editions: readonly Edition[],
+  draft: Draft,
 ): Promise<(year: number) => Promise<YearData>> {
   const cohorts = (await listCohorts(ctx)).filter((one) => one.owner.id === territoryId);
-  const shared = { cohorts, reportedIn: reportedYears(cohorts, editions), goals: await followGoals(ctx) };
-  return (year) => readYear(ctx, territoryId, year, shared);
+  const [reportedIn, goals] = [reportedYears(cohorts, editions), await followGoals(ctx)];
+  const picked = cohorts.find((one) => one.slug === draft.settings.cohort);
+  // A picked cohort is compared with an earlier one only.
+  const candidates = picked ? cohorts.slice(cohorts.indexOf(picked) + 1) : cohorts;
+  return (year) => {
+    const cohort = picked && year === draft.year ? picked : cohortOfYear(candidates, year, reportedIn);
+    return readYear(ctx, territoryId, year, { cohorts, cohort, goals });
+  };
 }
 
 interface SharedData extends Pick<YearData, 'goals'> {
   readonly cohorts: readonly Cohort[];
-  readonly reportedIn: ReadonlyMap<Cohort, number>;
+  readonly cohort: Cohort | undefined;
 }
 
 async function readYear(
   ctx: Ctx,
   territoryId: string,
   year: number,
-  { cohorts, reportedIn, goals }: SharedData,
+  { cohorts, cohort, goals }: SharedData,
 ): Promise<YearData> {
   const today = civilDay(ctx.now());
   const until = today < `${year}-12-31` ? today : `${year}-12-31`;
-  const cohort = cohortOfYear(cohorts, year, reportedIn);
   const earlier = cohort && cohortBefore(cohorts, cohort);
   const members = cohort ? withoutTeamOnlyNames(await membersOf(ctx, cohort)) : [];
   const listed = members.filter((one) => one.status === 'listed').map((one) => one.slug);

@@ -1,8 +1,19 @@
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatNumber, formatShare } from '#kit/base/numbers.ts';
-import { ageDetail, ageText, latestWords, type RegisterTotal, sumShort, sumText } from '#register/public.ts';
-import { both, type Measure, noText } from '../core/rules.ts';
+import {
+  ageDetail,
+  ageText,
+  asMinimum,
+  coversEnough,
+  isHeadline,
+  latestWords,
+  lowerBoundWords,
+  type RegisterTotal,
+  sumShort,
+  sumText,
+} from '#register/public.ts';
+import { both, type Measure, type Note, noText } from '../core/rules.ts';
 import { type Fingerprints, figure, measuresFrom, orderedChart, withheldOf } from './measure.component.ts';
 import { measureWords as w } from './messages.ts';
 import type { YearData } from './queries.ts';
@@ -10,7 +21,7 @@ import { releaseSum, sumOf } from './secrecy.rules.ts';
 
 /** For last year's column, a directory that is mostly undated cannot tell which companies existed. */
 export function companyMeasures({ register, today, year }: YearData, isLastYear: boolean): Measure[] {
-  const { total, dated, created, terms, withDomain, leftOut } = register.companies;
+  const { total, dated, created, terms, sectors, stages, withDomain, leftOut } = register.companies;
   const isMostlyUndated = dated * 2 < total;
   if (total === 0 || (isLastYear && isMostlyUndated)) return [];
   const measure = measuresFrom('companies', {
@@ -19,11 +30,22 @@ export function companyMeasures({ register, today, year }: YearData, isLastYear:
     coverage: dated < total ? both((lang) => w.dated[lang](w.outOf[lang](dated, total))) : noText,
     day: today,
   });
-  const chart = (key: 'kinds' | 'sectors', counts: typeof terms.kind, coverage?: Said): Measure => ({
-    ...measure(key, orderedChart(counts.map(({ name, count }) => ({ label: name, value: count }))), coverage),
+  const chart = (key: 'kinds' | 'sectors', lines: typeof sectors, coverage?: Said): Measure => ({
+    ...measure(key, orderedChart(lines.map(({ label, count }) => ({ label, value: count }))), coverage),
     // Earlier editions counted own terms under the shipped ones, or apart from them, so their bars do not compare with these.
-    key: counts.some((one) => one.isOwn) ? `${key}-with-own` : key,
+    key: terms[key === 'kinds' ? 'kind' : 'domain'].some((one) => one.isOwn) ? `${key}-with-own` : key,
   });
+  const kindLines = terms.kind.map(({ code, name, count }) => ({ key: code, label: name, count }));
+  const withStage = stages.reduce((sum, one) => sum + one.count, 0);
+  const stageChart = {
+    ...measure(
+      'stages',
+      orderedChart(stages.map(({ name, count }) => ({ label: name, value: count }))),
+      noText,
+    ),
+    basis: both((lang) => w.stageShare[lang](w.outOf[lang](withStage, total))),
+    covered: withStage,
+  };
   const others = both((lang) => {
     const kinds = leftOut.map(({ name, count }) => `${name[lang]} (${formatNumber(count, lang)})`);
     return w.alsoListed[lang](year, kinds.join(', '));
@@ -35,12 +57,13 @@ export function companyMeasures({ register, today, year }: YearData, isLastYear:
     {
       ...measure('created', figure(isCreatedKnown ? created : null)),
       basis: isCreatedKnown && dated < total ? datedShare : undefined,
+      isSparse: !coversEnough({ known: dated, companies: total }),
     },
-    { ...chart('kinds', terms.kind), remark: leftOut.length > 0 && !isLastYear ? others : undefined },
+    { ...chart('kinds', kindLines), remark: leftOut.length > 0 && !isLastYear ? others : undefined },
     {
       ...chart(
         'sectors',
-        terms.domain,
+        sectors,
         withDomain < total ? both((lang) => w.withSector[lang](w.outOf[lang](withDomain, total))) : noText,
       ),
       basis:
@@ -48,23 +71,22 @@ export function companyMeasures({ register, today, year }: YearData, isLastYear:
           ? both((lang) => w.sectorShare[lang](w.outOf[lang](withDomain, total)))
           : undefined,
     },
+    ...(stages.length > 1 && !isLastYear ? [stageChart] : []),
   ];
 }
 
 const sourcesMax = 5;
 
-function sourcesText(titles: readonly string[], lang: Lang): string {
+export function sourcesText(titles: readonly string[], lang: Lang): string {
   const others = titles.length > sourcesMax ? [w.otherSources[lang](titles.length - sourcesMax)] : [];
   return [...titles.slice(0, sourcesMax), ...others].join(lang === 'fr' ? ' ; ' : '; ') || w.directory[lang];
 }
 
-/** From public values only: a second sum of confidential ones could be subtracted from the first. */
+/** From public values only: a second sum of confidential ones could be subtracted from the first. None if too few are known in both years. */
 function likeForLike({ change, indicator: { measure }, total }: RegisterTotal): Said | undefined {
   if (!change || total.sum === null) return undefined;
   const { common, before, after, isSameActors } = change;
-  if (common === 0) return w.notComparable;
-  if (common === 1)
-    return both((lang) => `${isSameActors ? '' : `${w.otherCoverage[lang]} `}${w.onlyOneComparable[lang]}`);
+  if (common < 2 || !coversEnough({ known: common, companies: total.known })) return undefined;
   const percent = before > 0n ? Math.round((100 * Number(after - before)) / Number(before)) || 0 : null;
   return both((lang) => {
     const sum = (quantity: bigint): string => sumShort(sumText(quantity, measure), measure, lang);
@@ -79,57 +101,83 @@ function likeForLike({ change, indicator: { measure }, total }: RegisterTotal): 
   });
 }
 
+/** A total of public values, or the one that also has confidential ones. */
+interface Sum {
+  readonly sum: string | null;
+  readonly known: number;
+  readonly isPublic: boolean;
+}
+
+function totalNote(
+  data: YearData,
+  { type, indicator, total }: RegisterTotal,
+  { sum, known, isPublic }: Sum,
+): Note {
+  const { inBrackets = 0 } = total;
+  const apart = total.inWords + total.toldUnknown + total.foreign + total.undisclosed;
+  const sentences = (say: (lang: Lang) => (string | false)[]): Said =>
+    both((lang) => say(lang).filter(Boolean).join(' '));
+  return {
+    definition: sentences((lang) => [
+      indicator.definition[lang],
+      type !== 'round' && latestWords.rule[lang](data.year),
+      inBrackets > 0 && lowerBoundWords.rule[lang],
+    ]),
+    perimeter: sentences((lang) => [w.allListed[lang], (isPublic ? indicator.counted : w.included)[lang]]),
+    source: both((lang) =>
+      sourcesText([...(isPublic ? [] : [w.confidentialSource[lang]]), ...total.sources], lang),
+    ),
+    coverage: sentences((lang) => [
+      w.knownFor[lang](w.outOf[lang](known, data.register.listed)),
+      isPublic && inBrackets > 0 && w.inBrackets[lang](inBrackets),
+      isPublic && total.ages.some((one) => one.year < data.year) && ageDetail(total, lang),
+      apart > 0 && w.notAdded[lang](apart),
+      indicator.measure === 'money' && sum !== null && w.exact[lang](formatAmount(BigInt(sum), lang)),
+    ]),
+    day: data.today,
+  };
+}
+
+function totalMeasure(data: YearData, own: RegisterTotal, counted: Sum): Measure {
+  const { type, indicator, total } = own;
+  const { sum, known, isPublic } = counted;
+  const { companies, listed } = data.register;
+  const isSparse = !isHeadline(type, { known, companies: companies.total || listed });
+  const age = (lang: Lang): string | false =>
+    isPublic
+      ? type !== 'round' && ageText(total, lang)
+      : total.ages.some((one) => one.year < data.year) && w.latestKnown[lang];
+  const coverage = (lang: Lang): string =>
+    isSparse ? w.sparse[lang](known, listed) : w.organisations[lang](known);
+  // « au moins 0 » says nothing.
+  const isKnown = sum !== null && !(total.inBrackets && sum === '0');
+  return {
+    key: type,
+    section: type === 'round' ? 'funding' : 'jobs',
+    label: type === 'headcount' ? w.jobs : indicator.name,
+    display: {
+      kind: 'figure',
+      text: isKnown ? both((lang) => asMinimum(sumShort(sum, indicator.measure, lang), total, lang)) : null,
+    },
+    basis: isKnown ? both((lang) => [coverage(lang), age(lang)].filter(Boolean).join(', ')) : undefined,
+    covered: known,
+    isSparse,
+    note: totalNote(data, own, counted),
+  };
+}
+
 /** The home page's total, then the total with confidential facts where the secrecy rules allow it. */
 export function totalMeasures(data: YearData, own: RegisterTotal, earlier: Fingerprints): Measure[] {
   const { type, indicator, total, confidential } = own;
   const isMoney = indicator.measure === 'money';
-  const label = type === 'headcount' ? w.jobs : indicator.name;
-  const apart = total.inWords + total.toldUnknown + total.foreign + total.undisclosed;
-  const isLatest = type !== 'round';
-  const hasEarlier = total.ages.some((one) => one.year < data.year);
-  const measure = (
-    sum: string | null,
-    known: number,
-    counted: Said,
-    sources: Said[],
-    age: (lang: Lang) => string | false,
-  ): Measure => ({
-    key: type,
-    section: type === 'round' ? 'funding' : 'jobs',
-    label,
-    display: {
-      kind: 'figure',
-      text: sum === null ? null : both((lang) => sumShort(sum, indicator.measure, lang)),
-    },
-    basis:
-      sum === null
-        ? undefined
-        : both((lang) => [w.organisations[lang](known), age(lang)].filter(Boolean).join(', ')),
-    note: {
-      definition: isLatest
-        ? both((lang) => `${indicator.definition[lang]} ${latestWords.rule[lang](data.year)}`)
-        : indicator.definition,
-      perimeter: both((lang) => `${w.allListed[lang]} ${counted[lang]}`),
-      source: both((lang) => sourcesText([...sources.map((one) => one[lang]), ...total.sources], lang)),
-      coverage: both((lang) =>
-        [
-          w.knownFor[lang](w.outOf[lang](known, data.register.listed)),
-          hasEarlier && sources.length === 0 && ageDetail(total, lang),
-          apart > 0 && w.notAdded[lang](apart),
-          isMoney && sum !== null && w.exact[lang](formatAmount(BigInt(sum), lang)),
-        ]
-          .filter(Boolean)
-          .join(' '),
-      ),
-      day: data.today,
-    },
-  });
+  const comparison = likeForLike(own);
   const key = `${type}-all`;
   const release = releaseSum(confidential, earlier.get(key));
   const open = {
-    ...measure(total.sum, total.known, indicator.counted, [], (lang) => isLatest && ageText(total, lang)),
+    ...totalMeasure(data, own, { sum: total.sum, known: total.known, isPublic: true }),
     ...withheldOf(release),
-    comparison: likeForLike(own),
+    comparison,
+    isIncomparable: type !== 'round' && !comparison,
   };
   if (release.verdict !== 'included') return [open];
   const added = sumOf(confidential);
@@ -140,15 +188,9 @@ export function totalMeasures(data: YearData, own: RegisterTotal, earlier: Finge
   return [
     open,
     {
-      ...measure(
-        String(sum),
-        own.knownInAll,
-        w.included,
-        [w.confidentialSource],
-        (lang) => hasEarlier && w.latestKnown[lang],
-      ),
+      ...totalMeasure(data, own, { sum: String(sum), known: own.knownInAll, isPublic: false }),
       key,
-      label: both((lang) => w.inAll[lang](label[lang])),
+      label: both((lang) => w.inAll[lang](open.label[lang])),
       comparison: own.change ? w.publicChangeOnly : undefined,
       fingerprint: release.fingerprint,
     },

@@ -22,6 +22,7 @@ import {
 } from './assembly.rules.ts';
 import { cohortMeasures } from './cohort.component.ts';
 import { cohortShown } from './cohorts.rules.ts';
+import { fundingMeasures } from './funding.component.ts';
 import { availableHeadlines, defaultHeadlines, withNotesInReadingOrder } from './headlines.rules.ts';
 import { introductionMeasures } from './introductions.component.ts';
 import { mapMeasures } from './map.component.ts';
@@ -39,12 +40,13 @@ export async function draftContent(
   const { year, settings } = draft;
   const territory = found(await findOrganisation(ctx, found(ctx.territory).slug));
   const reports = editions.map((one) => one.content);
-  const readYear = await yearReader(ctx, territory.id, editions);
+  const readYear = await yearReader(ctx, territory.id, editions, draft);
   const measuresOf = (data: YearData): Measure[] => {
     const earlier = publishedFingerprints(reports, data.year);
     return [
       ...companyMeasures(data, data.year < year),
       ...data.register.totals.flatMap((total) => totalMeasures(data, total, earlier)),
+      ...fundingMeasures(data),
       ...memberMeasures(data),
       ...eventMeasures(data),
       ...missionMeasures(data),

@@ -51,6 +51,8 @@ export interface Settings {
   readonly internalFigures?: boolean;
   /** The keys of the figures that open the report, in order. */
   readonly headlines?: readonly string[];
+  /** The slug of the cohort to show. Blank for the year's own. */
+  readonly cohort?: string;
   /** Who signs the foreword. */
   readonly signedBy?: string;
   readonly highlights?: readonly Highlight[];
@@ -115,6 +117,12 @@ export interface Measure {
   readonly display: Display;
   /** How many organisations or answers it rests on, shown beside it. */
   readonly basis?: Said | undefined;
+  /** For a total, how many organisations it covers. Older editions say so only in `basis`. */
+  readonly covered?: number | undefined;
+  /** It covers too little of the directory to be a headline figure. */
+  readonly isSparse?: boolean | undefined;
+  /** Last year's value would say nothing of a change, and is left out. */
+  readonly isIncomparable?: boolean | undefined;
   /** The like-for-like change, shown wherever last year's total is. */
   readonly comparison?: Said | undefined;
   /** Says in its note what was left out, such as confidential values. */

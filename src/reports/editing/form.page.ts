@@ -1,5 +1,7 @@
+import { type Cohort, listCohorts } from '#champions/public.ts';
 import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
@@ -41,6 +43,7 @@ interface Editing {
   /** The years that may be chosen, each with its survey's questions. */
   readonly years: ReadonlyMap<number, ReturnType<typeof reportedQuestions>>;
   readonly hasExternalCalls: boolean;
+  readonly cohorts: readonly Cohort[];
 }
 
 async function load(visit: Visit): Promise<Editing> {
@@ -61,6 +64,7 @@ async function load(visit: Visit): Promise<Editing> {
     stored,
     suggestedYear: isLastYearDone || today >= `${thisYear}-11` ? thisYear : thisYear - 1,
     years,
+    cohorts: (await listCohorts(ctx)).filter((one) => one.owner.id === ctx.territory?.id),
     hasExternalCalls: (await externalApplications(ctx, [found(ctx.territory).id])).length > 0,
   };
 }
@@ -133,6 +137,18 @@ function internalField(stored: boolean | undefined): FormField<boolean> {
     .named('internal');
 }
 
+/** A post without it keeps the draft's. */
+function cohortField({ cohorts, stored }: Editing, lang: Lang): FormField<string> {
+  const choices = cohorts.map(
+    ({ slug, title, asOf }) => [slug, `${title[lang]} (${formatPartialDate(asOf, lang)})`] as const,
+  );
+  return ask
+    .choice(editWords.cohort, Object.fromEntries(choices), { prompt: editWords.cohortOfYear })
+    .ifBlank('')
+    .ifAbsent(stored?.settings.cohort ?? '')
+    .askedIf(cohorts.length > 0);
+}
+
 function illustrationFields(
   visit: Visit,
   draft: Draft,
@@ -159,6 +175,7 @@ function draftFields(visit: Visit, editing: Editing): FormField<Draft> {
       .tick(w.external, { hint: w.externalHint })
       .named('external')
       .askedIf(hasExternalCalls),
+    cohort: cohortField(editing, lang),
   };
   const foreword = {
     introduction: textField('introduction', lang),
@@ -199,6 +216,7 @@ function draftFields(visit: Visit, editing: Editing): FormField<Draft> {
         year,
         introduction: settings.texts.introduction ?? noText,
         signedBy: settings.signedBy ?? '',
+        cohort: settings.cohort ?? '',
         headlines: settings.headlines ?? defaultHeadlines,
         internalFigures: settings.internalFigures ?? false,
         highlights: settings.highlights ?? [],

@@ -19,6 +19,14 @@ export const editWords = {
     fr: (labels: string) => `Chiffres à la une que ce rapport n’a pas\u00a0: ${labels}.`,
     en: (labels: string) => `Headline figures that this report does not have: ${labels}.`,
   },
+  sparseHeadlines: {
+    fr: (labels: string) =>
+      `Connus pour trop peu d’entreprises, ces chiffres restent dans leur partie et ne sont pas à la une\u00a0: ${labels}.`,
+    en: (labels: string) =>
+      `These figures are known for too few companies to open the report, and stay in their section: ${labels}.`,
+  },
+  cohort: { fr: 'Promotion de champions présentée', en: 'Cohort of champions to show' },
+  cohortOfYear: { fr: 'La dernière de l’année du rapport', en: 'The last one of the report’s year' },
   chooseOthers: { fr: 'En choisir d’autres', en: 'Choose others' },
   signedBy: { fr: 'Signature de l’édito', en: 'Foreword signed by' },
   signedByHint: { fr: 'Un nom et une fonction.', en: 'A name and a job title.' },

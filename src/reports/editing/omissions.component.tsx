@@ -8,7 +8,7 @@ import { headlineChoices } from '../content/headline-choices.component.ts';
 import { headlines } from '../content/headlines.rules.ts';
 import { lacksOutcomes } from '../content/introductions.component.ts';
 import { sectionTitles } from '../core/messages.ts';
-import { type Content, type DataSection, teamPath } from '../core/rules.ts';
+import { type Content, type DataSection, entriesOf, teamPath } from '../core/rules.ts';
 import { readingWords } from '../reading/messages.ts';
 import { editWords } from './messages.ts';
 
@@ -60,6 +60,11 @@ export function Omissions({ visit, content, omissions }: Props): VNode | null {
   const named = omissions.filter((one) => !one.measure || one.withheld || remedies(one).length > 0);
   const shown = headlines(content).map((one) => one.key);
   const missing = (content.headlines ?? []).filter((key) => !shown.includes(key));
+  const printed = entriesOf(content).map((one) => one.key);
+  const notShown = [
+    { say: w.missingHeadlines, keys: missing.filter((key) => !printed.includes(key)) },
+    { say: w.sparseHeadlines, keys: missing.filter((key) => printed.includes(key)) },
+  ].filter(({ keys }) => keys.length > 0);
   const isOutcomeLeftOut = lacksOutcomes(content);
   if (named.length === 0 && missing.length === 0 && !isOutcomeLeftOut) return null;
   const colon = readingWords.colon[lang];
@@ -85,12 +90,12 @@ export function Omissions({ visit, content, omissions }: Props): VNode | null {
           </li>
         ))}
         {isOutcomeLeftOut && <li>{w.outcomesTooFew}</li>}
-        {missing.length > 0 && (
-          <li>
-            {w.missingHeadlines(missing.map((key) => headlineChoices.get(key)?.[lang] ?? key).join(', '))}{' '}
+        {notShown.map(({ say, keys }) => (
+          <li key={keys[0]}>
+            {say(keys.map((key) => headlineChoices.get(key)?.[lang] ?? key).join(', '))}{' '}
             <a href={visit.href(`${teamPath}/${content.year}/modifier`)}>{w.chooseOthers}</a>
           </li>
-        )}
+        ))}
       </ul>
     </Notice>
   );
