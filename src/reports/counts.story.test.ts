@@ -1,12 +1,15 @@
 import assert from 'node:assert/strict';
 import { listWords } from '#register/core/messages.ts';
-import { headlineWords } from '#register/public.ts';
+import { remarkWords } from '#register/imports/rows.messages.ts';
+import { fundingWords, headlineWords, lowerBoundWords } from '#register/public.ts';
 import { saveForm } from '../../test/harness/actor-steps.ts';
+import { caseBytes } from '../../test/harness/cases.ts';
 import { criteriaFields, publishCohort, writeRules } from '../../test/harness/champions-steps.ts';
 import { importFacts } from '../../test/harness/fact-steps.ts';
 import { confirmImport, judgeList } from '../../test/harness/import-steps.ts';
-import { draftReport, publishReport, reportCard } from '../../test/harness/report-steps.ts';
+import { draftReport, publishReport, reportCard, reportHeadlines } from '../../test/harness/report-steps.ts';
 import { storedRow } from '../../test/harness/stored.ts';
+import type { Visitor } from '../../test/harness/visitor.ts';
 import { filled } from '../../test/harness/wording.ts';
 import { onPeople } from '../../test/harness/world.ts';
 import { testAmongStories as test } from '../../test/plan.ts';
@@ -14,6 +17,7 @@ import { eventItems } from './content/activity.component.ts';
 import { cohortBefore, cohortOfYear } from './content/cohorts.rules.ts';
 import { townBars } from './content/map.component.ts';
 import { measureNames, measureWords } from './content/messages.ts';
+import { editWords } from './editing/messages.ts';
 
 test('a list that is cut ends with a line for the rest', () => {
   const towns = Array.from({ length: 11 }, (_, rank) => ({ name: `Town ${rank}`, count: 2 }));
@@ -116,3 +120,87 @@ onPeople('a bracket meets a threshold, and a year with few answers is not a fall
   );
   assert.match((await visitor.get('/acteurs/tableau')).body, /≥206/);
 });
+
+async function jsonAt(visitor: Visitor, path: string): Promise<unknown> {
+  return (await visitor.raw(path)).json();
+}
+
+async function homeFigures(visitor: Visitor): Promise<string[]> {
+  const { root } = await visitor.get('/');
+  return root.querySelectorAll('.territory-figures strong').map((one) => one.text.replace(/\D/g, ''));
+}
+
+onPeople('brackets count at their lower end everywhere, until an exact number is known', async (world) => {
+  const [lead, visitor] = [await world.enter('mandate/territory-lead'), world.visitor()];
+  const totalsPath = '/acteurs/chiffres.json?faits=oui';
+  await confirmImport(lead, await judgeList(lead, caseBytes('directories/open-bracket.csv')));
+  assert.partialDeepStrictEqual(await jsonAt(visitor, totalsPath), {
+    totals: { jobs: { atLeast: 1512, exact: null, known: 3, inBrackets: 3 } },
+  });
+  const preview = await judgeList(lead, caseBytes('directories/exact-after-bracket.csv'));
+  const updated = await lead.get(`${preview.path}?voir=updated`);
+  updated.shows(remarkWords.FIGURE_ADDED);
+  updated.lacks(remarkWords.FIGURE_BESIDE);
+  await confirmImport(lead, preview);
+
+  await importFacts(lead, 'Nom;Effectif 2025\nWalgrine;777\n', { confidential: 'yes' });
+  assert.partialDeepStrictEqual(await jsonAt(visitor, totalsPath), {
+    totals: { jobs: { atLeast: 1524, exact: 23, known: 3, inBrackets: 2 } },
+  });
+  assert.partialDeepStrictEqual(await jsonAt(visitor, '/.well-known/totem.json'), {
+    totals: [{ measure: 'jobs', year: 2025, value: 23, known: 1 }],
+    jobsAtLeast: [{ year: 2025, value: 1524, known: 3 }],
+  });
+  assert.deepEqual(await homeFigures(visitor), ['3', '1524']);
+  const report = await draftReport(lead, 2026);
+  for (const page of [
+    report,
+    await visitor.get('/acteurs/tableau'),
+    await visitor.get('/acteurs/tableau/effectif'),
+  ]) {
+    page.shows(`${lowerBoundWords.atLeast.fr} 1 524`);
+    page.lacks('777', '1 801');
+  }
+  assert.doesNotMatch(reportCard(report, measureWords.jobs.fr), /2025 : /);
+
+  await confirmImport(lead, await judgeList(lead, 'Nom;Type\nZéphire;PME\n'));
+  await importFacts(lead, 'Nom;Effectif 2025\nXandrive;1200\nZéphire;100\n', { confidential: 'yes' });
+  const inAll = reportCard(await draftReport(lead, 2025), measureWords.inAll.fr(measureWords.jobs.fr));
+  assert.match(inAll, / 2 100 /);
+});
+
+onPeople(
+  'a sparse total is no headline, and the report names public rounds and the picked cohort',
+  async (world) => {
+    world.at('2027-01-15T10:00:00Z');
+    const [lead, visitor] = [await world.enter('mandate/territory-lead'), world.visitor()];
+    const rows = ['Alpha', 'Beta', 'Gamma', 'Delta', 'Kappa', 'Sigma'].map((name) => `${name};PME\n`);
+    await confirmImport(lead, await judgeList(lead, `Nom;Type\n${rows.join('')}`));
+    await importFacts(lead, 'Nom;Effectif 2026\nAlpha;40\n');
+    const head = 'Entreprise;Date;Montant;Tour\n';
+    const rounds = [
+      'Alpha;2026-03-20;1 M€;Seed',
+      'Beta;2026-04-20;9 M€;Série A',
+      'Gamma;2026-05-20;2 M€;Seed',
+      'Delta;2027-01-14;5 M€;Seed',
+    ];
+    await importFacts(lead, head + rounds.join('\n'));
+    await importFacts(lead, `${head}Kappa;2026-06-20;70 M€;Série B\n`, { confidential: 'yes' });
+    assert.deepEqual(await homeFigures(visitor), ['6', '12']);
+
+    await publishCohort(lead, await writeRules(lead, 'Promotion', criteriaFields('headcount >= 10')));
+    const { slug } = await storedRow(world, 'champions.cohort');
+    const report = await draftReport(lead, 2026, { cohort: slug });
+    assert.match(reportCard(report, measureNames.cohortNames.fr[0]), /Alpha/);
+    assert.ok(!reportHeadlines(report).includes(measureWords.jobs.fr));
+    report.notice('info').shows(filled(editWords.sparseHeadlines, measureWords.jobs.fr));
+    assert.ok(reportCard(report, measureWords.jobs.fr).includes(' 40 '));
+    assert.match(reportCard(report, measureNames.fundsByStage.fr[0]), /Amorçage 3 M€ Série A 9 M€/);
+    for (const page of [report, await visitor.get('/acteurs/tableau')]) {
+      const largest = page.rows(fundingWords.largest);
+      assert.equal(largest.length, 3);
+      largest[0].shows('Beta', '9 M€');
+      page.lacks('Kappa', 'Série B');
+    }
+  },
+);

@@ -53,13 +53,10 @@ onPeople('a report is published, frozen, compared with, corrected and withdrawn'
   const hasLink = async () => (await reader.get('/acteurs')).body.includes('href="/rapports-annuels"');
   const stale = await draftReport(lead, 2025, { introductionFr: 'Une **bonne** année <b>' });
   assert.match(stale.body, /<strong>bonne<\/strong> année &lt;b/);
-  assert.match(
-    reportCard(stale, 'Emplois'),
-    /30 pour 2 organisations, chiffres de 2025 2024 : 8 \(pour 1 organisation, chiffres de 2024\).*2 sur 6/,
-  );
-  stale.shows(filled(readingWords.computed, 2024));
+  assert.match(reportCard(stale, 'Emplois'), /30 pour 2 organisations, chiffres de 2025 .*2 sur 6/);
+  stale.lacks(filled(readingWords.computed, 2024));
   stale.lacks(readingWords.unknown, '%)');
-  assert.ok(reportCard(stale, 'Emplois').includes(measureWords.onlyOneComparable.fr.replace(/\s/g, ' ')));
+  assert.doesNotMatch(reportCard(stale, 'Emplois'), /2024 : /);
   assert.equal(stale.root.querySelector('#jobs h2')?.text, measureWords.jobs.fr);
   stale.notice('info').shows(sectionTitles.cohort, w.whyLeftOut.fr.cohort);
   stale.notice('info').shows('Chiffre d’affaires', measureNames.sectors.fr[0], w.noData);

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { parse } from 'csv-parse/sync';
+import { lowerBoundWords } from '#register/public.ts';
 import {
   allowLoopback,
   company,
@@ -150,4 +151,33 @@ story('the example shows a fictitious network, which has no address to read', as
     [true, 6, []],
   );
   assert.deepEqual(await order(world, 'refresh'), { territories: [] });
+});
+
+onEmpty('brackets count once beside the exact jobs, and a sparse total is no key figure', async (world) => {
+  allowLoopback(world);
+  const add = async (territory: SimulatedTerritory): Promise<unknown> =>
+    order(world, 'add', (await startSite(() => territory.files())).url);
+  const alpha = company('Alpha', { siren: '732829320', jobBrackets: { 2025: { low: 250, high: null } } });
+  await add(new SimulatedTerritory('Armor', [alpha, company('Beta', { jobs: { 2025: 7 } })]));
+  await add(new SimulatedTerritory('Iroise', [alpha]));
+  assert.partialDeepStrictEqual(await networkJson(world), {
+    totals: { jobs: { value: 7, known: 1 } },
+    jobsAtLeast: { value: 257, known: 2, inBrackets: 1, duplicates: 1 },
+    territories: [
+      { jobs: 7, jobsAtLeast: { value: 257 } },
+      { jobs: null, jobsAtLeast: { value: 250 } },
+    ],
+  });
+  const total = `${lowerBoundWords.atLeast.fr} 257`;
+  (await world.visitor().get('/reseau')).find('list', nationalWords.totals).shows(total);
+
+  await add(
+    new SimulatedTerritory(
+      'Léon',
+      Array.from({ length: 9 }, (_, rank) => company(`Gamma${rank}`)),
+    ),
+  );
+  const page = await world.visitor().get('/reseau');
+  page.find('list', nationalWords.totals).lacks(total);
+  page.shows(filled(nationalWords.partialTotal, total));
 });

@@ -1,0 +1,75 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { combineFigures } from '../figure-data/figures.rules.ts';
+import { withBuiltIn } from '../figures/built-in.rules.ts';
+import { isHeadline } from '../figures/headline.rules.ts';
+import { latestKnownTotal } from '../figures/latest.rules.ts';
+import { defaultYear, quoted, totalsOf } from '../figures/totals.rules.ts';
+import { leadingSectors } from './leading-sectors.rules.ts';
+
+const indicators = withBuiltIn([]);
+const source = { slug: 'list', title: 'List', publisher: 'Team' };
+
+/** A text is a figure in words. */
+function company(headcounts: Record<number, number | string>, activeUntil: string | null = null) {
+  const figures = Object.entries(headcounts).map(([period, value], rank) => ({
+    id: period,
+    code: 'effectif',
+    type: 'headcount',
+    period,
+    content:
+      typeof value === 'number' ? { is: 'number', number: String(value) } : { is: 'words', words: value },
+    source,
+    mark: 'S',
+    readOn: '2026-01-01',
+    rank,
+  }));
+  return { years: combineFigures([], figures).years, activeUntil };
+}
+
+test('a company counts once, at its exact headcount or at the lower end of its bracket', () => {
+  const cases = [
+    [company({ 2025: '11-50 employees' }), null, '11'],
+    [company({ 2024: '51-200', 2025: 23 }), '23', '23'],
+    [company({ 2024: 23, 2025: '11-50' }), '23', '23'],
+    [company({ 2020: 5, 2025: '51-200' }), '5', '51'],
+    [company({ 2020: 300, 2025: '11-50' }), '300', '11'],
+    [company({ 2024: '10 à 19', 2025: 'env. 40' }), null, '10'],
+    [company({ 2024: '11-50' }, '2025'), null, null],
+    [company({ 2027: '11-50' }), null, null],
+  ];
+  for (const [one, exact, atLeast] of cases) {
+    const total = latestKnownTotal([one], indicators[0], 2026);
+    assert.deepEqual([total.sum, quoted(total).sum], [exact, atLeast]);
+  }
+});
+
+test('a later year with three figures does not replace one with three hundred brackets', () => {
+  const many = Array.from({ length: 300 }, () => company({ 2025: '2-10' }));
+  for (const year of [2026, 2029]) {
+    const totals = totalsOf([...many, ...[1, 2, 3].map((count) => company({ [year]: count }))], indicators);
+    assert.partialDeepStrictEqual(totals[0], { sum: null, withBrackets: { sum: '600', inBrackets: 300 } });
+    assert.equal(defaultYear(totals, indicators, year), 2025);
+  }
+});
+
+test('a key figure covers a fifth of the companies; rounds, a hundredth or thirty', () => {
+  const cases = [
+    ['headcount', 200, 1000],
+    ['round', 10, 1000],
+    ['round', 30, 100_000],
+  ];
+  for (const [type, known, companies] of cases) {
+    assert.equal(isHeadline(type, { known, companies }), true);
+    assert.equal(isHeadline(type, { known: known - 1, companies }), false);
+  }
+});
+
+test('small sectors are grouped, and an organisation counts once among them', () => {
+  const counts = { a: 1, b: 2, c: 4, 'c.big': 3, 'c.small': 1, d: 1, e: 1, f: 1 };
+  const lines = Object.entries(counts).map(([key, count]) => ({ key, count, label: { fr: key, en: key } }));
+  const rows = [['a', 'd', 'e'], ['f', 'c'], ['b']].map((domains) => ({ domains, subdomains: [] }));
+  const { leading, others } = leadingSectors(lines, rows);
+  assert.deepEqual([leading.map((one) => one.key), others.count], [['c', 'c.big', 'b'], 2]);
+  assert.equal(leadingSectors(lines.slice(0, 5), rows).others, null);
+});
