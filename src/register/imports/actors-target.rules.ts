@@ -3,6 +3,7 @@ import type { Said } from '#kit/base/i18n.ts';
 import { withFewerRepeats } from '#kit/base/sequence.ts';
 import { mostly, samplesOf } from '#kit/imports/column-values.ts';
 import { reducedField } from '#kit/imports/guess.ts';
+import { yearsOfHeading } from '#kit/imports/periods.ts';
 import type { Ask } from '#kit/imports/questions.ts';
 import {
   type Choices,
@@ -28,7 +29,7 @@ import {
 } from '../model/import-fields.rules.ts';
 import type { Indicator } from '../model/indicator.rules.ts';
 import { readKind } from '../model/taxonomy.rules.ts';
-import { holdsDates, raisedField, yearsOfHeading } from './column-values.rules.ts';
+import { holdsDates, raisedField } from './column-values.rules.ts';
 import { contactColumns, holdsPeople, namesColleagues, namesContacts } from './contact-columns.rules.ts';
 import { keptAddress, noYear, withYear } from './new-columns.rules.ts';
 import { ownOf, ownTargetFields } from './own-columns.rules.ts';

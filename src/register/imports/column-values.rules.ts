@@ -55,17 +55,6 @@ export function asText(row: ChosenRow, columns: readonly MappedColumn[]): Chosen
   return { line: row.line, cells, hidden: row.hidden, ragged: row.ragged };
 }
 
-/** The years that a heading names. A financial year such as « 2023/2024 », « 2023-24 » or "FY24" is the year in which it ends. */
-export function yearsOfHeading(heading: string): string[] {
-  const text = heading
-    .replace(/\bfy ?(\d\d)\b/i, '20$1')
-    .replace(/((?:19|20)\d\d) ?[/–_-] ?(\d\d(?:\d\d)?)(?!\d)/g, (whole, first: string, last: string) => {
-      const next = String(Number(first) + 1);
-      return next.endsWith(last) ? next : whole;
-    });
-  return text.match(/(?<!\d)(?:19|20)\d\d(?!\d)/g) ?? [];
-}
-
 /** A cell of a date column in ISO form. Empty, with a remark, when it could be two dates. */
 export function dateText(text: string, column: MappedColumn, remarks: RowRemark[]): string {
   // `cellWriter` has already written in ISO form the dates that the file's order settles.

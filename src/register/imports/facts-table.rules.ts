@@ -6,13 +6,13 @@ import { TextCounts } from '#kit/base/text-counts.ts';
 import { lacksYear, parseDate } from '#kit/dates/parse-date.ts';
 import { CompactList } from '#kit/files/compact-list.ts';
 import { unguarded } from '#kit/formats/csv.ts';
+import { yearsOfHeading } from '#kit/imports/periods.ts';
 import { type ChosenRow, cellWriter, rowFilter, splitNames } from '#kit/imports/rows.ts';
 import { type Choices, type ColumnChoice, fieldOf } from '#kit/imports/target.ts';
 import { chosenValue } from '#kit/imports/values.ts';
 import { isSummaryRow, trailingNoteCount } from '#kit/tables/layout.ts';
 import { notCalculated } from '#kit/tables/sheet.ts';
 import { type FactKind, type FactType, factKinds, factTypes, isYearly } from '../figure-data/fact.rules.ts';
-import { yearsOfHeading } from './column-values.rules.ts';
 import {
   type ColumnName,
   factsTarget,

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
+import { yearsOfHeading } from '#kit/imports/periods.ts';
 import { beginImport, checkColumns, confirmImport } from '../../../test/harness/import-steps.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { story } from '../../../test/harness/world.ts';
 import { testAmongStories as test } from '../../../test/plan.ts';
-import { yearsOfHeading } from './column-values.rules.ts';
 
 const list = [
   'Nom;Effectif 2013;Effectif 2014;CA 2014 (k€)',

@@ -2,10 +2,10 @@
 import type { Sequence } from '#kit/base/sequence.ts';
 import { saysNothing } from '#kit/base/unknown-words.ts';
 import { testedMax } from '#kit/imports/column-values.ts';
+import { yearsOfHeading } from '#kit/imports/periods.ts';
 import { type ColumnChoice, fieldOf, type ImportTarget } from '#kit/imports/target.ts';
 import { readBracket } from '../../figure-data/bracket.rules.ts';
 import { declaredStageKey, furthestStage, type Stage } from '../../figure-data/stage.rules.ts';
-import { yearsOfHeading } from '../column-values.rules.ts';
 import { readTypeOrKind } from '../facts-target.rules.ts';
 import { type Changes, type Sample, shareOf } from './samples.rules.ts';
 
