@@ -42,6 +42,8 @@ export interface FieldChoice {
   readonly exportLabel?: Said | undefined;
   /** The choice under which this one is listed. */
   readonly parent: string | null;
+  /** The codes of the choices that became this one. */
+  readonly formerCodes?: readonly string[] | undefined;
   /** By default, one by its rank. */
   readonly colour?: ChoiceColour | undefined;
 }

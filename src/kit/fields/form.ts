@@ -37,8 +37,9 @@ export function formName({ key, names }: Field): string {
 
 /** The question that asks for a field. A choice follows the one that it belongs to. */
 export function fieldQuestion(field: Field, lang: Lang, hint = field.hint?.[lang] ?? ''): Question {
+  const codes = new Set(field.choices.map(({ code }) => code));
   const choices = field.choices
-    .filter((choice) => choice.parent === null)
+    .filter(({ parent }) => parent === null || !codes.has(parent))
     .flatMap(({ code, label }) => [
       { value: code, label: label[lang] },
       ...field.choices

@@ -38,7 +38,7 @@ export function columnName({ index, heading }: Pick<ColumnChoice, 'index' | 'hea
   return `${columnLetters(index + 1)} ${heading}`.trim();
 }
 
-export function valueField({ column, key }: UnknownValue): string {
+export function valueField({ column, key }: Pick<UnknownValue, 'column' | 'key'>): string {
   return `v${column}-${sha256(key).slice(0, 10)}`;
 }
 

@@ -1,4 +1,5 @@
 // The form of an import: what is doubtful first, then the preview, the columns above the file's first rows, and the rest folded.
+
 import type { ComponentChildren, VNode } from 'preact';
 import { inLang, type Lang } from '../base/i18n.ts';
 import { ErrorSummary, SelectField, type Sentences, TextField } from '../forms/fields.tsx';
@@ -15,6 +16,7 @@ import { LeftOut } from './preview-rows.tsx';
 import { QuestionField, UnitFields, ValueFields } from './question-fields.tsx';
 import { asksAmountsField, asksField } from './questions.ts';
 import { isSuggested, openFaults, openValues, type Review } from './review.ts';
+import { SuggestionSummary } from './suggestion-summary.tsx';
 import { type ColumnChoice, noHeader } from './target.ts';
 import type { UnknownValue } from './values.ts';
 
@@ -92,6 +94,7 @@ export function ChoicesForm(props: ChoicesFormProps & { readonly visit: Visit })
         <input type="hidden" name="feuille" value={sheet.name} />
       )}
       <QuestionList {...part} sent={sent} />
+      <SuggestionSummary lang={lang} review={review} />
       {props.preview}
       <MappingTable {...part} note={props.origin ?? w.guessed} />
       <LeftOut lang={lang} sheet={sheet} choices={choices} filteredOut={review.filteredOut} />
@@ -126,7 +129,10 @@ function QuestionList({ sent, ...part }: PartProps & { readonly sent: Form | und
   const isNew = (value: UnknownValue): boolean =>
     open.has(value) || (sent?.values[valueField(value)] === undefined && isSuggested(review, value));
   const questions = Map.groupBy(asked, (one) => one.answer === undefined || one.isSuggested);
-  const values = Map.groupBy(review.unknown, isNew);
+  const values = Map.groupBy(
+    review.unknown.filter((one) => one.isAsked !== false),
+    isNew,
+  );
   const units = review.choices.columns.filter(lacksUnit);
   const count = (isOpen: boolean): number =>
     (questions.get(isOpen)?.length ?? 0) + (values.get(isOpen)?.length ?? 0);

@@ -89,6 +89,16 @@ export const choiceWords = {
     fr: (name: string) => `Valeurs non reconnues de la colonne ${name}`,
     en: (name: string) => `Unrecognised values in column ${name}`,
   },
+  suggested: {
+    fr: (field: string, count: number) =>
+      `${field} : ${count} ${count < 2 ? 'valeur classée' : 'valeurs classées'} automatiquement`,
+    en: (field: string, count: number) =>
+      `${field}: ${count} ${count === 1 ? 'value' : 'values'} filed automatically`,
+  },
+  suggestedHint: {
+    fr: 'Pour classer une valeur autrement, cochez-la puis continuez : la question vous sera posée. Vous pourrez aussi le faire après l’import, dans les réglages.',
+    en: 'To file a value differently, tick it and continue: you will be asked about it. You can also do this after the import, in the settings.',
+  },
   unknownValuesHint: {
     fr: 'Indiquez à quoi correspond chaque valeur. Vos choix seront repris au prochain import.',
     en: 'Choose what each value stands for. Your choices will be reused for the next import.',

@@ -72,6 +72,11 @@ export function ValueFields({ lang, state, review: { target, choices }, values }
         <p class="field-hint">{w.unknownValuesHint}</p>
         {own.map((value) => {
           const chosen = chosenValue(column, value.text);
+          const { suggestion } = value;
+          const offered =
+            suggestion && !options.some((one) => one.value === suggestion.option)
+              ? [{ value: suggestion.option, label: suggestion.label[lang] }, ...options]
+              : options;
           return (
             <SelectField
               key={value.key}
@@ -80,7 +85,7 @@ export function ValueFields({ lang, state, review: { target, choices }, values }
               name={valueField(value)}
               label={value.text === '' ? w.blankValue(value.count) : w.value(value.text, value.count)}
               value={chosen ?? unanswered}
-              choices={chosen === undefined ? [{ value: unanswered, label: w.choose }, ...options] : options}
+              choices={chosen === undefined ? [{ value: unanswered, label: w.choose }, ...offered] : offered}
             />
           );
         })}

@@ -1,4 +1,5 @@
 // Takes a file's columns as they were suggested, stored or sent, and works out what is left to ask.
+
 import { withFewerRepeats } from '../base/sequence.ts';
 import type { Form } from '../http/form.ts';
 import { isSummaryRow } from '../tables/layout.ts';
@@ -15,6 +16,7 @@ import { askRunningTotals, requiredFields, withStatedYears } from './periods.ts'
 import { likeness, sampleRows, withUnit } from './propose.ts';
 import { isFromProgram, Questions } from './questions.ts';
 import { type ChosenRows, rowFilter } from './rows.ts';
+import { withSuggestions } from './suggestions.ts';
 import { type Choices, type ColumnChoice, fieldOf, type ImportTarget } from './target.ts';
 import { textsAround } from './units.ts';
 import { chosenValue, type UnknownValue, unknownValues, withValues } from './values.ts';
@@ -102,7 +104,7 @@ export function isSuggested(
   value: UnknownValue,
 ): boolean {
   const field = fieldOf(target, choices.columns[value.column] ?? { field: null });
-  return !field?.vocabulary?.read && !field?.creates;
+  return value.isAsked !== false && !field?.vocabulary?.read && !field?.creates;
 }
 
 /** What a sent form left open: half a filter, or unknown values that it did not show and that would get a default. */
@@ -159,14 +161,17 @@ export async function reviewChoices(
   const settled = target.settle?.(fields, data, questions.ask) ?? fields;
   const columns = await askNotation(target, settled, all, questions.ask);
   const answered = { ...chosen, columns, answers: { ...chosen.answers, ...questions.answers() } };
-  const unknown = await unknownValues(target, answered, data);
+  const found = await unknownValues(target, answered, data, (value) =>
+    Boolean(form?.values[valueField(value)] ?? made?.columns[value.column]?.values?.[value.key]),
+  );
+  const { unknown, choices: suggested } = withSuggestions(target, answered, found, { form, made, earlier });
   const released = releasedOptions(target, isFromProgram(form) ? columns : [], data);
   const before = made ? [made, ...earlier] : earlier;
   const choices = skipsValues
     ? answered
     : withValues(
         target,
-        answered,
+        suggested,
         unknown,
         before,
         (value) => form?.values[valueField(value)] ?? released.get(value.column),

@@ -12,6 +12,28 @@ import type { Ask, ValueOption } from './questions.ts';
 
 export type { ValueOption };
 
+/** What an unknown value becomes unless somebody says otherwise. */
+export interface Suggestion {
+  readonly option: string;
+  /** What the option does, in the summary. */
+  readonly label: Said;
+  /** The same for all spellings of one value, which share one answer. */
+  readonly group: string;
+  readonly isDoubtful: boolean;
+  /** The value as it is stored. */
+  readonly text: string;
+}
+
+/** For a field that understands most values by itself. The page sums them up, and asks about a few doubtful ones. */
+export interface Suggester {
+  /** One for each of the file's values, in their order. */
+  suggest(values: readonly { readonly text: string; readonly count: number }[]): Suggestion[];
+  /** Whether this piece of a cell is a value by itself. */
+  standsAlone(piece: string): boolean;
+  /** What an option chosen for an earlier file is now, if it still holds. */
+  reuse(option: string): string | undefined;
+}
+
 /** The values that a field accepts. The page asks what each other value of the file stands for. */
 export interface Vocabulary {
   readonly options: readonly ValueOption[];
@@ -22,6 +44,7 @@ export interface Vocabulary {
   readonly weakSeparators?: RegExp;
   /** The option suggested for an unknown value. Without it, the value is left out. */
   propose?(text: string): string;
+  readonly suggester?: Suggester;
   /** The option that a known value stands for. With it, every other value, a blank included, waits for an answer. */
   read?(text: string): string | undefined;
   /** The option that a program gets, as in earlier releases, for a column of which no value is known. */

@@ -5,7 +5,14 @@ import { CompactList } from '../files/compact-list.ts';
 import { notCalculated } from '../tables/sheet.ts';
 import type { StoredRows } from '../tables/stored-rows.ts';
 import { splitNames, withoutPageLinks } from './rows.ts';
-import { type Choices, type ColumnChoice, fieldOf, type ImportTarget, type Vocabulary } from './target.ts';
+import {
+  type Choices,
+  type ColumnChoice,
+  fieldOf,
+  type ImportTarget,
+  type Suggestion,
+  type Vocabulary,
+} from './target.ts';
 
 /** A value of the file that its field does not know. */
 export interface UnknownValue {
@@ -13,10 +20,15 @@ export interface UnknownValue {
   readonly key: string;
   readonly text: string;
   readonly count: number;
+  readonly suggestion?: Suggestion;
+  /** For a value with a suggestion: whether the page shows its menu. */
+  readonly isAsked?: boolean;
 }
 
 /** More than this in a column, and it holds free text: the rarest values are left out and reported on their rows. */
-const valuesMax = 150;
+export const valuesMax = 150;
+/** The same where values need no menu. */
+const suggestedMax = 2_000;
 
 /** The same whatever the case and the accents. Signs such as « ✓ » and « ? » stay apart; a blank is empty. */
 export function valueKey(text: string): string {
@@ -32,6 +44,7 @@ export async function unknownValues(
   target: ImportTarget,
   { columns }: Choices,
   rows: StoredRows,
+  isAnswered: (value: Pick<UnknownValue, 'column' | 'key'>) => boolean = () => false,
 ): Promise<UnknownValue[]> {
   const byColumn = await mapWithPauses(columns, async (column) => {
     const vocabulary = fieldOf(target, column)?.vocabulary;
@@ -40,7 +53,8 @@ export async function unknownValues(
       .column(column.index)
       .map(withoutPageLinks)
       .filter((cell) => cell !== notCalculated && cell !== column.heading);
-    return (await unknownIn(cells, vocabulary)).map((value) => ({ column: column.index, ...value }));
+    const found = await unknownIn(cells, vocabulary, (key) => isAnswered({ column: column.index, key }));
+    return found.map((value) => ({ column: column.index, ...value }));
   });
   return byColumn.flat();
 }
@@ -79,16 +93,24 @@ async function partsIn(
 
 type CountedValue = Omit<UnknownValue, 'column'>;
 
-async function unknownIn(cells: Sequence<string>, vocabulary: Vocabulary): Promise<CountedValue[]> {
+async function unknownIn(
+  cells: Sequence<string>,
+  vocabulary: Vocabulary,
+  isAnswered: (key: string) => boolean,
+): Promise<CountedValue[]> {
   const { distinct, counts, uses, blankCount } = await partsIn(cells, vocabulary);
   // A piece is a value by itself if it is known, is alone in some cell, or is found in three different lists.
   const standsAlone = (piece: string): boolean =>
     counts.get(piece) > 0 || vocabulary.knows(piece) || uses.get(plainWords(piece)) > 2;
+  const { suggester } = vocabulary;
+  const isList = (part: string, pieces: readonly string[]): boolean =>
+    pieces.some(standsAlone) ||
+    (suggester !== undefined && pieces.every(suggester.standsAlone) && !isAnswered(plainWords(part)));
   const found = new CompactList<readonly [key: string, text: string]>();
   const totals = new TextCounts();
   for await (const part of withPauses(distinct)) {
     const [own, count] = [partsOf(part, vocabulary.weakSeparators), counts.get(part)];
-    for (const text of !vocabulary.knows(part) && own.some(standsAlone) ? own : [part]) {
+    for (const text of !vocabulary.knows(part) && isList(part, own) ? own : [part]) {
       if (text.length > 100) continue;
       const key = vocabulary.read ? valueKey(text) : plainWords(text);
       if (key !== '' && !vocabulary.knows(text) && totals.add(key, count) === 0) found.add([key, text]);
@@ -102,7 +124,7 @@ async function unknownIn(cells: Sequence<string>, vocabulary: Vocabulary): Promi
   for await (const batch of withPauses(found.batches(1_000)))
     first = [...first, ...batch.map(([key, text]) => ({ key, text, count: totals.get(key) }))]
       .sort((a, b) => b.count - a.count)
-      .slice(0, valuesMax);
+      .slice(0, suggester ? suggestedMax : valuesMax);
   return first;
 }
 
@@ -122,7 +144,7 @@ export function withValues(
 ): Choices {
   const columns = choices.columns.map((column) => {
     const vocabulary = fieldOf(target, column)?.vocabulary;
-    if (vocabulary === undefined) return column;
+    if (vocabulary === undefined || vocabulary.suggester) return column;
     // « Oui » under « Remboursé » is not « Oui » under « Payé ».
     const isSame = (one: ColumnChoice): boolean =>
       one.field === column.field &&

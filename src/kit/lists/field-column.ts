@@ -24,11 +24,12 @@ export function fieldColumn<Row>(field: Field, lang: Lang, read: (row: Row) => C
     };
   const shown = (row: Row): string | null => field.show(read(row), lang) || null;
   const listed = (code: string): string => (field.type === 'boolean' && yesNoValues[code]) || code;
-  const choices = field.choices.map(({ code, label, exportLabel, parent, colour }) => ({
+  const choices = field.choices.map(({ code, label, exportLabel, parent, formerCodes, colour }) => ({
     value: listed(code),
     label: label[lang],
     exportLabel: exportLabel?.[lang],
     parent,
+    formerCodes,
     colour: colour ?? (field.type === 'boolean' ? yesNoColours[code] : undefined),
   }));
   if (field.type === 'choices')

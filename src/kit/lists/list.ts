@@ -16,6 +16,8 @@ export const valueSeparator = ' ; ';
 export interface ListChoice extends Choice {
   /** A filter on that choice keeps the rows that have this one too. */
   readonly parent?: string | null;
+  /** An address or a saved view that names one of these means this choice. */
+  readonly formerCodes?: readonly string[] | undefined;
   /** Shown without a colour, as a town is. */
   readonly plain?: boolean;
   /** In files. It comes before the one in `exportNames`. */

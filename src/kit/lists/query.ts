@@ -34,12 +34,27 @@ export interface ListQuery<Row> {
 /** What clearing the filters changes in a query. */
 export const noFilters = { search: '', conditions: [], unapplied: [], any: false } as const;
 
+function withCurrentChoices<Row>(
+  filters: readonly Filter<Row>[],
+  parameters: readonly [string, string][],
+): URLSearchParams {
+  const current = new URLSearchParams();
+  const byId = new Map(filters.map((filter) => [filter.id, filter]));
+  for (const [name, value] of parameters) {
+    const filter = byId.get(name.replace(/-sauf$/, ''));
+    const choices = filter?.type === 'choice' ? filter.choices : [];
+    current.append(name, choices.find((one) => one.formerCodes?.includes(value))?.value ?? value);
+  }
+  return current;
+}
+
 /** An unknown order or group is ignored. */
 export function readQuery<Row>(list: List<Row>, address: URLSearchParams): ListQuery<Row> {
   const undated = Object.entries(list.datedIds ?? {}).map(([id, dated]) => [dated, id]);
-  const parameters = new URLSearchParams(withIdsReplaced([...address], Object.fromEntries(undated)));
+  const declared = filtersOf(list);
+  const parameters = withCurrentChoices(declared, withIdsReplaced([...address], Object.fromEntries(undated)));
   const text = (name: string): string => (parameters.get(name) ?? '').trim().slice(0, 100);
-  const filters = filtersOf(list).map((filter) => withAskedChoices(list, filter, parameters));
+  const filters = declared.map((filter) => withAskedChoices(list, filter, parameters));
   const conditions = filters.flatMap((filter) => readCondition(filter, parameters) ?? []);
   const unapplied = readUnapplied(list, filters, parameters);
   const sorted = dataColumns(list).find(

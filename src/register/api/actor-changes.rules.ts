@@ -122,8 +122,14 @@ function readCommune(
   return { commune: typeof held === 'object' ? held.name : held, postcode: typed };
 }
 
-function readSectors({ domains }: Edited, sectors: Given['domains'], faults: Fault[]): string[] | undefined {
-  if (sectors === undefined) return undefined;
+function readSectors(
+  { domains, fields }: Edited,
+  given: Given['domains'],
+  faults: Fault[],
+): string[] | undefined {
+  if (given === undefined) return undefined;
+  const former = fields.find(({ key }) => key === 'domains')?.formerSectors ?? [];
+  const sectors = given.map((code) => former.find((one) => one.code === code)?.into || code);
   const offered = new Map(domains.map((one) => [readField(one).own?.code ?? one, one]));
   if (sectors.some((code) => !offered.has(code))) faults.push({ field: 'sectors', code: 'CODE_UNKNOWN' });
   const wanted = new Set(sectors);

@@ -26,9 +26,10 @@ import { memberBadges } from '../memberships/queries.ts';
 import { type ActorRequest, addressOf, countFilters, withoutValues } from '../model/filters.rules.ts';
 import { addressWith } from '../model/pictures.rules.ts';
 import { EmptyList, FacetForm, FiltersOn, ListNotices } from '../search/filters.component.tsx';
+import { readCurrentFilters } from '../search/filters.queries.ts';
 import { languageHint } from '../search/language-hint.component.tsx';
 import { type ActorList, listActors, pageSize } from '../search/list.queries.ts';
-import { ignoredNotices, readFilters } from '../search/read-filters.rules.ts';
+import { ignoredNotices } from '../search/read-filters.rules.ts';
 import { untranslatedNotice } from '../settings/translations.page.tsx';
 import { ShortlistBar, shortlistFields, withShortlist } from '../shortlist-links/links.component.tsx';
 import { ActorCard } from './card.component.tsx';
@@ -38,7 +39,7 @@ import { countOutsideYear } from './outside-year.queries.ts';
 
 /** What the address asks for, read the same way for the page and the frame. */
 async function readDirectory(visit: Visit): Promise<Shown & { finder: VNode }> {
-  const asked = readFilters(visit.url.searchParams);
+  const asked = await readCurrentFilters(visit.ctx, visit.url.searchParams);
   const list = await listActors(visit.ctx, asked.request);
   const { ignored } = list.counts;
   const filters = withoutValues(asked.request.filters, ignored);

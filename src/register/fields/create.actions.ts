@@ -6,18 +6,21 @@ import type { Tx } from '#kit/db/database.ts';
 import { subdomains } from '../actors/subdomains.queries.ts';
 import { holdValues } from '../actors/values.queries.ts';
 import { owned, type Reader, territoryOf } from '../core/territory.queries.ts';
-import { nameOf } from '../core/vocabulary.rules.ts';
+import { kinds, nameOf } from '../core/vocabulary.rules.ts';
 import { headingKey } from '../model/import-fields.rules.ts';
-import { type FieldType, shippedFields } from '../model/shipped-fields.rules.ts';
+import type { FieldType } from '../model/shipped-fields.rules.ts';
+import { isSectorParent } from '../model/subdomain.rules.ts';
+import { isStartupDomain } from '../model/taxonomy.rules.ts';
 import { type NameFault, nameFault, withChoices } from './names.rules.ts';
 import { actorFields } from './queries.ts';
+import { storeSectors } from './sectors.actions.ts';
 import type { FieldAuthor } from './values.actions.ts';
 
 export interface NewTerm {
   /** For a caller whose journal entry names it. */
   readonly id?: string;
   readonly field: 'domains' | 'kind';
-  /** The code of the shipped sector or kind that it belongs to. */
+  /** The code of the shipped sector or kind that it belongs to; `noParent` for a sector under none. */
   readonly parent: string;
   readonly label: Said;
   readonly definition?: Said;
@@ -30,11 +33,15 @@ export async function createTerm(
   { id: givenId, field, parent, label, definition }: NewTerm,
   { acting, at }: FieldAuthor,
 ): Promise<Result<string, NameFault | 'PARENT_UNKNOWN'>> {
-  if (nameOf(shippedFields[field].vocabulary ?? {}, parent) === null) return refuse('PARENT_UNKNOWN');
+  if (field === 'kind' ? nameOf(kinds, parent) === null : !isSectorParent(parent))
+    return refuse('PARENT_UNKNOWN');
   await holdValues(tx);
   const reader = { db: tx, territory };
   const choices = (await actorFields(reader)).find(({ key }) => key === field)?.choices ?? [];
-  const fault = nameFault(label, choices);
+  const fault = nameFault(
+    label,
+    choices.filter((choice) => !isStartupDomain(choice.code)),
+  );
   if (fault) return refuse(fault);
   const key = headingKey(label.fr);
   const code = `${parent}.${key.replaceAll(' ', '-')}`;
@@ -51,12 +58,7 @@ export async function createTerm(
     return ok(code);
   }
   if ((await subdomains(reader)).some((one) => one.key === key)) return refuse('NAME_TAKEN');
-  await sql`insert into register.subdomain
-      (id, domain, name_fr, name_en, definition_fr, definition_en, key, turn, added_at, mandate_id, territory_id)
-    select ${id}::uuid, ${parent}, ${label.fr}, ${nameEn}, ${definition?.fr || null}, ${definition?.en || definition?.fr || null},
-      ${key}, 1 + count(w.subdomain_id)::int, ${at}::timestamptz, ${acting.id}::uuid, ${territoryOf(reader)}
-    from register.subdomain as s join register.subdomain_withdrawal as w on w.subdomain_id = s.id
-    where s.key = ${key} and ${owned(reader, 's')}`.execute(tx);
+  await storeSectors(tx, reader, [{ id, parent, label, definition }], { acting, at });
   return ok(code);
 }
 

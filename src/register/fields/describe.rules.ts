@@ -1,5 +1,6 @@
 import { type ChoiceColour, colourByRank } from '#kit/base/colours.ts';
 import type { Lang, Said } from '#kit/base/i18n.ts';
+import { memoize } from '#kit/base/memoize.ts';
 import { describeField } from '#kit/fields/describe.ts';
 import {
   type Field as BaseField,
@@ -11,11 +12,14 @@ import {
 } from '#kit/fields/field.ts';
 import { plainText } from '../core/plain-text.rules.ts';
 import { visibilities, visibilityKey } from '../core/visibility.rules.ts';
+import { codesOf, domains } from '../core/vocabulary.rules.ts';
 import { roundKinds } from '../figure-data/fact.rules.ts';
 import { declaredStageKey, stages } from '../figure-data/stage.rules.ts';
 import { actorExportNames } from '../model/export-names.rules.ts';
 import { inclusionText } from '../model/inclusion.rules.ts';
+import type { FormerSector } from '../model/sector-names.rules.ts';
 import { type ShippedKey, shippedFields } from '../model/shipped-fields.rules.ts';
+import { isStartupDomain, readDomain } from '../model/taxonomy.rules.ts';
 import { frenchCommunes } from '../places/communes.rules.ts';
 import type { Field, OwnChoice, OwnColumn, StoredActor } from './field.rules.ts';
 import { actorChoiceParser, communeContent, fieldFault, shippedParsers, townParser } from './parse.rules.ts';
@@ -36,6 +40,38 @@ export function shippedField(
   const choices = [...shipped, ...own];
   const names = { label, exportName: actorExportNames[key] };
   return describe({ key, ...names, type, choices, many, long, required, own: false, public: true }, parseOne);
+}
+
+/** The sectors of a territory that has, or had, its own. */
+export function sectorField(own: readonly FieldChoice[], former: readonly FormerSector[]): Field {
+  // An own sector keeps a name that was shipped later. The shipped one is marked, so that cells and files tell them apart.
+  const taken = new Set(own.flatMap(({ label }) => [label.fr, label.en].map(readDomain)));
+  const marked = Object.fromEntries(
+    codesOf(domains)
+      .filter((code) => taken.has(code) && isStartupDomain(code))
+      .map((code) => [code, { fr: `${domains[code].fr} (standard)`, en: `${domains[code].en} (standard)` }]),
+  );
+  const shipped = Object.entries({ ...domains, ...marked }).map(([code, label]) => ({
+    code,
+    label,
+    parent: null,
+  }));
+  const byTarget = Map.groupBy(former, (one) => one.into);
+  const choices = [...shipped, ...own].map((one) => ({
+    ...one,
+    formerCodes: byTarget.get(one.code)?.map(({ code }) => code),
+  }));
+  const exportName = {
+    ...actorExportNames.domains,
+    values: { ...actorExportNames.domains.values, ...marked },
+  };
+  const { label, type } = shippedFields.domains;
+  const traits = { many: true, long: false, required: false, own: false, public: true };
+  const field = describe(
+    { key: 'domains', label, type, exportName, choices, ...traits },
+    actorChoiceParser(choices, 'domains', former),
+  );
+  return { ...field, formerSectors: former };
 }
 
 /** The town, for a territory with this perimeter. */
@@ -147,22 +183,31 @@ function describe(declared: Declared, special?: Parser): Field {
   };
 }
 
+const choicesByCode = memoize(
+  (choices: readonly FieldChoice[]) =>
+    new Map(
+      choices.flatMap((one) => [one.code, ...(one.formerCodes ?? [])].map((code) => [code, one] as const)),
+    ),
+);
+
 /** A choice that was removed is left out; a shipped sector or kind is left out when one of the territory's own under it says more. */
 function read({ key, choices, many, type }: BaseField, actor: Pick<StoredActor, 'values'>): CellValue {
   const value = actor.values[key] ?? null;
   if (value === null || (type !== 'choice' && type !== 'choices')) return value;
-  const codes = valueList(value).filter((code) => choices.some((choice) => choice.code === code));
-  const isParent = (code: string): boolean =>
-    choices.some((one) => one.parent === code && codes.includes(one.code));
-  const kept = codes.length > 1 ? codes.filter((code) => !isParent(code)) : codes;
+  const byCode = choicesByCode(choices);
+  const held = valueList(value).flatMap((code) => byCode.get(code) ?? []);
+  const kept = held
+    .filter((one, at) => held.indexOf(one) === at && !held.some(({ parent }) => parent === one.code))
+    .map(({ code }) => code);
   return many && kept.length > 0 ? kept : (kept[0] ?? null);
 }
 
-function isSame({ key, type }: Declared, held: string, wanted: string): boolean {
+function isSame({ key, type, choices }: Declared, held: string, wanted: string): boolean {
   if (key === 'commune') return communeContent(held).code === communeContent(wanted).code;
   if (type === 'text') return plainText(held) === plainText(wanted);
   // One of the territory's own sectors or kinds is also the shipped one that it belongs to.
-  return held === wanted || (type !== 'link' && held.startsWith(`${wanted}.`));
+  const code = choicesByCode(choices).get(wanted)?.code ?? wanted;
+  return held === code || (type !== 'link' && held.startsWith(`${code}.`));
 }
 
 /** The name alone, or with its department when other towns have the same. */

@@ -1,6 +1,7 @@
 import type { ChoiceColour } from '#kit/base/colours.ts';
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import type { Field as BaseField, CellValue } from '#kit/fields/field.ts';
+import type { FormerSector } from '../model/sector-names.rules.ts';
 import type { FieldType } from '../model/shipped-fields.rules.ts';
 
 /** An actor with the value of each field, private ones included: show only what a `Field` reads from it. */
@@ -16,6 +17,8 @@ export interface StoredActor {
  * says nothing of a private name. A town's value is "Sète (34301)".
  */
 export interface Field extends BaseField {
+  /** On the field of sectors. */
+  readonly formerSectors?: readonly FormerSector[];
   readonly type: FieldType;
   readonly own: boolean;
   readonly editable: boolean;

@@ -12,8 +12,14 @@ import type { CommuneContent } from '../model/actor-fields.rules.ts';
 import { headingKey } from '../model/import-fields.rules.ts';
 import { readInclusion } from '../model/inclusion.rules.ts';
 import { parsePosition } from '../model/position.rules.ts';
+import {
+  type FormerSector,
+  type SectorNames,
+  sectorNames,
+  typedSector,
+} from '../model/sector-names.rules.ts';
 import type { ShippedKey } from '../model/shipped-fields.rules.ts';
-import { readDomain, readKind } from '../model/taxonomy.rules.ts';
+import { readKind } from '../model/taxonomy.rules.ts';
 
 const faultMessages = {
   REQUIRED: { fr: 'Ce champ est obligatoire.', en: 'This field is required.' },
@@ -50,12 +56,24 @@ export function fieldFault(code: keyof typeof faultMessages): FieldFault {
 }
 
 /** The territory's own names come first; a shipped sector or kind is also known by other words. */
-export function actorChoiceParser(choices: readonly FieldChoice[], key: string): Parser {
+export function actorChoiceParser(
+  choices: readonly FieldChoice[],
+  key: string,
+  former: readonly FormerSector[] = [],
+): Parser {
   const byName = choiceParser(choices, headingKey);
+  let names: SectorNames | undefined;
+  const readSector = (text: string): string | null => {
+    names ??= sectorNames(
+      choices.filter(({ parent }) => parent !== null),
+      former,
+    );
+    return typedSector(text, names);
+  };
   return (text, notation) => {
     const named = byName(text, notation);
     if (named.ok) return named;
-    const code = key === 'kind' ? readKind(text) : key === 'domains' ? readDomain(text) : null;
+    const code = key === 'kind' ? readKind(text) : key === 'domains' ? readSector(text) : null;
     return code === null ? named : ok(code);
   };
 }

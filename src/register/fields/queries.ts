@@ -2,20 +2,28 @@ import { type RawBuilder, sql } from 'kysely';
 import { present } from '#kit/base/result.ts';
 import { prepared } from '#kit/db/connection.ts';
 import { idList, rowsOf } from '#kit/db/parameters.ts';
-import { type CellValue, type FieldChoice, type FieldFault, valueList } from '#kit/fields/field.ts';
+import { type CellValue, type FieldFault, valueList } from '#kit/fields/field.ts';
 import { legalStandings } from '#sirene/public.ts';
 import { type OwnKind, ownKindsQuery } from '../actors/own-kinds.queries.ts';
 import {
-  readSubdomains,
+  readOwnSectors,
   type Subdomain,
   type SubdomainRow,
+  sectorLabel,
   subdomainsQuery,
 } from '../actors/subdomains.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { codesOf } from '../core/vocabulary.rules.ts';
 import { shippedFields } from '../model/shipped-fields.rules.ts';
 import { perimeterCodesValue } from '../places/perimeter.queries.ts';
-import { declaredStageField, ownField, shippedField, townField, visibilityField } from './describe.rules.ts';
+import {
+  declaredStageField,
+  ownField,
+  sectorField,
+  shippedField,
+  townField,
+  visibilityField,
+} from './describe.rules.ts';
 import type { Field, OwnColumn, StoredActor } from './field.rules.ts';
 import { communeValue, fieldFault } from './parse.rules.ts';
 
@@ -73,19 +81,13 @@ export function fieldsColumns(ctx: Reader): RawBuilder<unknown> {
 const plainShipped = new Map(codesOf(shippedFields).map((key) => [key, shippedField(key)]));
 
 export function readFieldsRow(row: FieldsRow): FieldsAndSectors {
-  const sectors = readSubdomains(row.sectors);
-  const own: Readonly<Record<string, readonly FieldChoice[]>> = {
-    kind: row.kinds,
-    domains: sectors.map((one) => ({
-      code: one.code,
-      label: { fr: one.nameFr, en: one.nameEn },
-      parent: one.domain,
-    })),
-  };
+  const { standing: sectors, moved } = readOwnSectors(row.sectors);
+  const ownSectors = sectors.map((one) => ({ code: one.code, label: sectorLabel(one), parent: one.domain }));
   const { perimeter } = row;
   const shipped = [...plainShipped].map(([key, plain]) => {
     if (key === 'commune' && perimeter.length > 0) return townField(perimeter);
-    return own[key]?.length ? shippedField(key, own[key]) : plain;
+    if (key === 'domains' && row.sectors.length > 0) return sectorField(ownSectors, moved);
+    return key === 'kind' && row.kinds.length > 0 ? shippedField(key, row.kinds) : plain;
   });
   return {
     fields: [...shipped, declaredStageField, visibilityField, ...fieldsOf(row.columns)],

@@ -3,8 +3,10 @@ import { cleanCell } from '#kit/fields/cells.ts';
 import type { Vocabulary } from '#kit/imports/target.ts';
 import type { Field } from '../fields/field.rules.ts';
 import { headingKey, type MappedColumn } from '../model/import-fields.rules.ts';
-import { readDomain, readKind } from '../model/taxonomy.rules.ts';
-import { likelyParent } from './sector-parent.rules.ts';
+import { sectorKey } from '../model/sector-labels.rules.ts';
+import { noParent } from '../model/subdomain.rules.ts';
+import { isDomainName, isStartupDomain, readKind } from '../model/taxonomy.rules.ts';
+import { sectorSuggester } from './sector-suggestions.rules.ts';
 
 const groups: Readonly<Record<'existing' | 'domains' | 'kind', Said>> = {
   existing: { fr: 'Remplacer par', en: 'Replace with' },
@@ -12,7 +14,13 @@ const groups: Readonly<Record<'existing' | 'domains' | 'kind', Said>> = {
   kind: { fr: 'Créer ce type', en: 'Create this type' },
 };
 
-/** An unknown sector or kind is replaced by a known one, or created under a shipped one. A sector is created unless the team says otherwise. */
+const withoutParent = {
+  value: `new:${noParent}`,
+  label: { fr: 'Créer, sans domaine parent', en: 'Create without a parent' },
+  group: groups.domains,
+};
+
+/** An unknown sector or kind is replaced by a known one, or created under a shipped one. A sector may also have no parent. */
 export function termVocabulary(field: Field): Vocabulary {
   const isSector = field.key === 'domains';
   const created = field.choices
@@ -23,18 +31,21 @@ export function termVocabulary(field: Field): Vocabulary {
       group: isSector ? groups.domains : groups.kind,
     }));
   const existing = field.choices.map(({ code, label }) => ({ value: code, label, group: groups.existing }));
+  // The sectors shipped last are suggested rather than known, so that a program's answer about one of their names still counts.
   const names = new Set(
-    field.choices.flatMap(({ code, label }) => [code, label.fr, label.en].map(headingKey)),
+    field.choices
+      .filter(({ code }) => !isStartupDomain(code))
+      .flatMap(({ code, label }) => [code, label.fr, label.en].map(headingKey)),
   );
   return {
-    options: [...existing, ...created],
+    options: [...existing, ...(isSector ? [withoutParent] : []), ...created],
     separators: isSector ? /[|;\n]/ : undefined,
     weakSeparators: isSector ? /[,/]/ : undefined,
     knows: (text) =>
       names.has(headingKey(text)) ||
       cleanCell(text).text === '' ||
-      (isSector ? readDomain(text) : readKind(text)) !== null,
-    propose: (text) => (isSector ? `new:${likelyParent(text)}` : ''),
+      (isSector ? isDomainName(text) : readKind(text) !== null),
+    ...(isSector && { suggester: sectorSuggester(field) }),
   };
 }
 
@@ -42,6 +53,7 @@ export function termVocabulary(field: Field): Vocabulary {
 export interface ChosenTerm {
   readonly key: string;
   readonly name: string;
+  /** For sectors it may be several codes between spaces, or none. */
   readonly code: string;
   /** The shipped one under which it is to be created; null when it exists. */
   readonly parent: string | null;
@@ -49,17 +61,16 @@ export interface ChosenTerm {
 
 export function chosenTerms(columns: readonly MappedColumn[], field: 'domains' | 'kind'): ChosenTerm[] {
   const values = columns.flatMap((one) => (one.field === field ? Object.values(one.values ?? {}) : []));
+  const firstSpellings = new Map<string, string>();
   const terms = values
-    .filter(({ option }) => option !== '')
+    .filter(({ option }) => option !== '' || field === 'domains')
     .map(({ text, option }) => {
-      const key = headingKey(text);
       const parent = /^new:(.+)/.exec(option)?.[1] ?? null;
-      return {
-        key,
-        name: text,
-        parent,
-        code: parent === null ? option : `${parent}.${key.replaceAll(' ', '-')}`,
-      };
+      const spelling = `${option} ${field === 'domains' ? sectorKey(text) : text}`;
+      const name = firstSpellings.get(spelling) ?? text;
+      firstSpellings.set(spelling, name);
+      const code = parent === null ? option : `${parent}.${headingKey(name).replaceAll(' ', '-')}`;
+      return { key: headingKey(text), name, parent, code };
     });
   return [...new Map(terms.map((term) => [term.key, term])).values()];
 }

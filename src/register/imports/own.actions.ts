@@ -8,10 +8,10 @@ import type { Reader } from '../core/territory.queries.ts';
 import { createColumn, createTerm } from '../fields/create.actions.ts';
 import { withChoices } from '../fields/names.rules.ts';
 import { actorFields, type FieldEdit, ownColumns, storedActors } from '../fields/queries.ts';
+import { storeSectors } from '../fields/sectors.actions.ts';
 import { type FieldAuthor, writeOwnValues } from '../fields/values.actions.ts';
 import type { MappedColumn } from '../model/import-fields.rules.ts';
-import { ownFieldContent } from '../model/subdomain.rules.ts';
-import { isDomain } from '../model/taxonomy.rules.ts';
+import { isSectorParent, ownFieldContent } from '../model/subdomain.rules.ts';
 import { filledColumns } from './own-columns.rules.ts';
 import { chosenTerms } from './own-terms.rules.ts';
 import type { PlannedRow } from './plan-import.rules.ts';
@@ -35,7 +35,12 @@ async function usedNewTerms(
     chosenTerms(columns, field).flatMap(({ name, code, parent }): NewTerm[] => {
       if (parent === null) return [];
       return [
-        { field, parent, name, contents: isDomain(parent) ? [code, ownFieldContent(parent, name)] : [code] },
+        {
+          field,
+          parent,
+          name,
+          contents: isSectorParent(parent) ? [code, ownFieldContent(parent, name)] : [code],
+        },
       ];
     }),
   );
@@ -56,9 +61,18 @@ export async function createOwn(
   rows: Iterable<PlannedRow>,
   author: FieldAuthor,
 ): Promise<MappedColumn[]> {
+  const terms = (await usedNewTerms(columns, rows)).map((one) => ({
+    ...one,
+    label: { fr: one.name, en: one.name },
+  }));
+  await storeSectors(
+    tx,
+    scope,
+    terms.filter(({ field }) => field === 'domains'),
+    author,
+  );
   // It is refused only if it exists already, perhaps under a later name.
-  for (const { field, parent, name } of await usedNewTerms(columns, rows))
-    await createTerm(tx, scope, { field, parent, label: { fr: name, en: name } }, author);
+  for (const kind of terms.filter(({ field }) => field === 'kind')) await createTerm(tx, scope, kind, author);
   const reader = { db: tx, territory: scope.territory };
   const keys = new Map<number, string>();
   for (const { from, field, stored, newChoices } of filledColumns(

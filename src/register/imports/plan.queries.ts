@@ -9,7 +9,7 @@ import type { Field } from '../fields/field.rules.ts';
 import { fieldsAndSectors } from '../fields/queries.ts';
 import { headingKey, type MappedColumn } from '../model/import-fields.rules.ts';
 import { type Outcome, outcomes } from '../model/import-plan.rules.ts';
-import { ownFieldContent } from '../model/subdomain.rules.ts';
+import { isSectorParent, ownFieldContent } from '../model/subdomain.rules.ts';
 import type { OutcomeCounts } from '../model/tables.ts';
 import { isDomain } from '../model/taxonomy.rules.ts';
 import type { TableReader } from '../table/rows.queries.ts';
@@ -44,14 +44,15 @@ async function termsOf(
   columns: readonly MappedColumn[],
   fields: readonly Field[],
 ): Promise<Pick<Required<ImportTerms>, 'ownDomains' | 'ownKinds'>> {
-  const ownDomains = new Map(await subdomainWords(ctx));
+  const stored = await subdomainWords(ctx);
+  const ownDomains = new Map(stored);
+  const contentOf = (code: string): string => (isDomain(code) ? code : (stored.get(headingKey(code)) ?? ''));
   for (const { key, name, code, parent } of chosenTerms(columns, 'domains')) {
     const content =
-      parent !== null && isDomain(parent)
-        ? ownFieldContent(parent, name)
-        : (ownDomains.get(headingKey(code)) ?? code);
-    if (!ownDomains.has(key) && (parent !== null || content !== code || isDomain(code)))
-      ownDomains.set(key, content);
+      parent !== null && isSectorParent(parent)
+        ? (stored.get(headingKey(name)) ?? ownFieldContent(parent, name))
+        : code.split(' ').map(contentOf).join('\n');
+    if (!stored.has(key)) ownDomains.set(key, content);
   }
   const own = fields.find(({ key }) => key === 'kind')?.choices.filter(({ parent }) => parent !== null) ?? [];
   const ownKinds = new Map([

@@ -7,8 +7,9 @@ import { askMissingColumns } from '#kit/imports/doubts.ts';
 import { importFieldNames } from '../actors/fields.messages.ts';
 import { nameAlerts } from '../actors/name-alerts.rules.ts';
 import { isGarbled } from '../core/cells.rules.ts';
+import { readDomains } from '../model/sector-names.rules.ts';
 import { ownFieldContent } from '../model/subdomain.rules.ts';
-import { partsOf, readDomains, readKind, readLayer } from '../model/taxonomy.rules.ts';
+import { partsOf, readKind, readLayer } from '../model/taxonomy.rules.ts';
 import { actorsColumnFaults, actorsTarget } from './actors-target.rules.ts';
 import { proposeChoices } from './choices.rules.ts';
 

@@ -19,8 +19,9 @@ import {
 import type { RowRemark } from '../model/import-row.rules.ts';
 import { readInclusion } from '../model/inclusion.rules.ts';
 import { parsePosition, readPosition } from '../model/position.rules.ts';
+import { readDomains } from '../model/sector-names.rules.ts';
 import type { GivenSite } from '../model/site.rules.ts';
-import { partsOf, readDomains, readKind, readLayer } from '../model/taxonomy.rules.ts';
+import { partsOf, readKind, readLayer } from '../model/taxonomy.rules.ts';
 import { type RowOrigin, readOrigin } from '../sources/rules.ts';
 import { dateText, holdsDates } from './column-values.rules.ts';
 import { withoutListing } from './proposals/listing-links.rules.ts';

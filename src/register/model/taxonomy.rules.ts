@@ -1,6 +1,14 @@
 import type { Said } from '#kit/base/i18n.ts';
 import { memoize } from '#kit/base/memoize.ts';
-import { type Domain, domains, type Kind, kinds, type Layer, layers } from '../core/vocabulary.rules.ts';
+import {
+  type Domain,
+  domains,
+  type Kind,
+  kinds,
+  type Layer,
+  layers,
+  startupDomains,
+} from '../core/vocabulary.rules.ts';
 import { actorExportNames } from './export-names.rules.ts';
 import { headingKey } from './import-fields.rules.ts';
 
@@ -69,30 +77,6 @@ export function readDomain(cell: string): Domain | null {
     otherDomains.get(headingKey(cell)) ??
     null
   );
-}
-
-export interface ReadDomains {
-  /** As values are kept: a code of the vocabulary, or the territory’s own (`subdomain.rules.ts`). */
-  readonly domains: readonly string[];
-  /** What names no field of the register. */
-  readonly unknown: readonly string[];
-}
-
-/** The fields that a cell names, separated as people do; `own` gives each of the territory’s own as it is kept, by their key. */
-export function readDomains(cell: string, own: ReadonlyMap<string, string> = new Map()): ReadDomains {
-  const known = new Set<string>();
-  const unknown: string[] = [];
-  // The territory's own come first: one may be older than a shipped sector of the same name.
-  const read = (name: string): string | null => own.get(headingKey(name)) ?? readDomain(name);
-  // A name may hold a comma.
-  for (const part of partsOf(cell, 'bars only').flatMap((whole) =>
-    read(whole) ? [whole] : partsOf(whole),
-  )) {
-    const domain = read(part);
-    if (domain === null) unknown.push(part);
-    else known.add(domain);
-  }
-  return { domains: [...known], unknown };
 }
 
 /** The values of one cell: separated by a bar, a semicolon or a line; by commas or slashes too where they are words alone. */
@@ -233,9 +217,14 @@ export const domainDefinitions: Readonly<Record<Domain, Said>> = {
   },
 };
 
-/** Does a name say a field of the vocabulary already? A field of the territory’s own may not bear it. */
+/** Whether this names a shipped sector that no own one may be named after. Programs may still create namesakes of the later ones. */
 export function isDomainName(name: string): boolean {
-  return readDomains(name).unknown.length === 0;
+  const code = readDomain(name);
+  return code !== null && !isStartupDomain(code);
+}
+
+export function isStartupDomain(code: string): boolean {
+  return Object.hasOwn(startupDomains, code);
 }
 
 export function isDomain(code: string): code is Domain {

@@ -9,7 +9,7 @@ import {
   facets,
   withoutValues,
 } from '../model/filters.rules.ts';
-import { domainOfOwn } from '../model/subdomain.rules.ts';
+import { isOwnSector } from '../model/subdomain.rules.ts';
 import { addDoc, type DocSet, eachDoc, intersectCounted, someDoc } from './doc-set.rules.ts';
 import { allPass, type CellCounts, countCells } from './facets.rules.ts';
 import { type DocGroup, type Found, findDocuments } from './find-documents.rules.ts';
@@ -178,7 +178,7 @@ export function selectActors(
   const exists: Partial<Record<Facet, (value: string) => boolean>> = {
     // Where nobody is listed, the register knows of no town.
     commune: (code) => code === unknownValue || known.counts.facets.commune.has(code),
-    domain: (code) => domainOfOwn(code) === null || own.has(code),
+    domain: (code) => !isOwnSector(code) || own.has(code),
   };
   const ignored = facets.flatMap((facet) =>
     filters[facet].filter((value) => exists[facet]?.(value) === false).map((value) => ({ facet, value })),

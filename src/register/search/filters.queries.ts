@@ -1,4 +1,5 @@
 import type { Said } from '#kit/base/i18n.ts';
+import { movedSectorCodes } from '../actors/subdomains.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import {
   type ActorFilters,
@@ -9,12 +10,31 @@ import {
   withoutValues,
 } from '../model/filters.rules.ts';
 import type { OwnFacet } from '../model/own-filters.rules.ts';
-import { domainOfOwn } from '../model/subdomain.rules.ts';
+import { isOwnSector } from '../model/subdomain.rules.ts';
 import { searchIndex } from '../search-index/queries.ts';
 import { type Selection, selectActors } from '../search-index/select-actors.rules.ts';
 import { withinLimits } from './figure-filters.queries.ts';
 import { ownFacets, withOwnFilters } from './own-filters.queries.ts';
 import { type FilterNotice, ignoredNotices, readFilters } from './read-filters.rules.ts';
+
+/** An address or a saved view may name a sector that was merged or refiled since. */
+async function withCurrentSectors(ctx: Reader, filters: ActorFilters): Promise<ActorFilters> {
+  if (!filters.domain.some(isOwnSector)) return filters;
+  const moved = await movedSectorCodes(ctx);
+  return { ...filters, domain: [...new Set(filters.domain.map((code) => moved.get(code) ?? code))] };
+}
+
+/** `readFilters`, for a page that shows its filters. */
+export async function readCurrentFilters(
+  ctx: Reader,
+  params: URLSearchParams,
+): Promise<ReturnType<typeof readFilters>> {
+  const asked = readFilters(params);
+  return {
+    ...asked,
+    request: { ...asked.request, filters: await withCurrentSectors(ctx, asked.request.filters) },
+  };
+}
 
 /**
  * Who answers the filters, and every count: the one door of the list, the files and each picture, so that the same filters show the
@@ -27,8 +47,9 @@ export async function matchedActors(
 ): Promise<Selection> {
   const passing = await withOwnFilters(ctx, filters.own, await withinLimits(ctx, filters));
   const only = amongRanks ? new Set(amongRanks.filter((rank) => passing?.has(rank) ?? true)) : passing;
+  const current = await withCurrentSectors(ctx, filters);
   const { index, ownFields } = await searchIndex(ctx);
-  return selectActors(index, filters, ownFields, only);
+  return selectActors(index, current, ownFields, only);
 }
 
 /** One value of a facet, and how many actors it would show with the search and the other facets as they are. */
@@ -78,7 +99,7 @@ export function readCounts(
     const found = counts.facets[facet];
     // Who was filed under a field of the territory’s own keeps it; it is offered while it stands.
     const shown = [...found.keys()].filter(
-      (value) => facet !== 'domain' || domainOfOwn(value) === null || nameOf(facet, value) !== null,
+      (value) => facet !== 'domain' || !isOwnSector(value) || nameOf(facet, value) !== null,
     );
     // Values that would show somebody, and those that are chosen even so: a chosen value must stay in reach to be taken off.
     return [...new Set([...shown, ...heard[facet]])].map((value) => ({
@@ -109,7 +130,7 @@ export interface Looking {
 
 /** Reads the filters of an address, the same for the list and for every picture. */
 export async function readLooking(ctx: Reader, params: URLSearchParams): Promise<Looking> {
-  const asked = readFilters(params);
+  const asked = await readCurrentFilters(ctx, params);
   const own = await countOwnFacets(ctx, asked.request.filters);
   const counts = { ...(await countActors(ctx, asked.request.filters)), own };
   return {

@@ -6,6 +6,7 @@ import { domains, nameOf } from '../core/vocabulary.rules.ts';
 import type { Field } from '../fields/field.rules.ts';
 import { stages } from '../figure-data/stage.rules.ts';
 import { type ActorSort, isFieldSort } from '../model/filters.rules.ts';
+import { ownFieldSaid } from '../model/subdomain.rules.ts';
 import { linkCounts } from '../search-index/queries.ts';
 import { sortableFigures } from './figure-filters.queries.ts';
 import { publicFields } from './own-filters.queries.ts';
@@ -34,7 +35,10 @@ function placesOf<Row extends { readonly rank: number }>(
 
 const byListed = {
   domain: memoize((rows: readonly ListedRow[]) =>
-    placesOf(rows, (row) => nameOf(domains, row.domains[0] ?? '')?.fr),
+    placesOf(
+      rows,
+      (row) => nameOf(domains, row.domains[0] ?? '')?.fr ?? ownFieldSaid(row.subdomains[0] ?? '')?.fr,
+    ),
   ),
   commune: memoize((rows: readonly ListedRow[]) => placesOf(rows, (row) => row.commune)),
 };

@@ -136,10 +136,11 @@ export function cellText(field: Field, actor: StoredActor, lang: Lang): string {
 }
 
 export function listChoices(field: Field, lang: Lang): ListChoice[] {
-  return field.choices.map(({ code, label, parent, colour }) => ({
+  return field.choices.map(({ code, label, parent, formerCodes, colour }) => ({
     value: code,
     label: label[lang],
     parent,
+    formerCodes,
     colour: colour ?? (field.type === 'boolean' ? yesNoColours[code] : undefined),
   }));
 }

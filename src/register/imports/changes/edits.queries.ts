@@ -4,7 +4,7 @@ import { withPauses } from '#kit/base/sequence.ts';
 import type { ChosenRow } from '#kit/imports/rows.ts';
 import type { KnownActor } from '../../actors/name-index.rules.ts';
 import type { Standing } from '../../actors/values.rules.ts';
-import { shippedField } from '../../fields/describe.rules.ts';
+import { sectorField, shippedField } from '../../fields/describe.rules.ts';
 import type { Field, StoredActor } from '../../fields/field.rules.ts';
 import { communeValue } from '../../fields/parse.rules.ts';
 import { editFaults, ownColumns, storedActors } from '../../fields/queries.ts';
@@ -42,10 +42,16 @@ export function isExport(one: ImportNow, columns: readonly MappedColumn[]): bool
 /** With the sectors and kinds that the import will create. */
 function withNewTerms(field: Field, columns: readonly MappedColumn[]): Field {
   if (field.key !== 'domains' && field.key !== 'kind') return field;
-  const created = chosenTerms(columns, field.key)
+  const terms = chosenTerms(columns, field.key);
+  const created = terms
     .filter(({ parent }) => parent !== null)
     .map(({ code, name, parent }) => ({ code, label: { fr: name, en: name }, parent }));
-  return shippedField(field.key, [...field.choices.filter(({ parent }) => parent !== null), ...created]);
+  const own = [...field.choices.filter(({ parent }) => parent !== null), ...created];
+  if (field.key === 'kind') return shippedField('kind', own);
+  const replaced = terms
+    .filter(({ parent, code }) => parent === null && /^\S+$/.test(code))
+    .map(({ key, name, code }) => ({ code: `.${key}`, label: { fr: name, en: name }, into: code }));
+  return sectorField(own, [...(field.formerSectors ?? []), ...replaced]);
 }
 
 /** With the membership columns of the years in the file's headings: it may have been exported in another year. */

@@ -16,6 +16,7 @@ import { membershipKeyYear } from '../../memberships/cells.rules.ts';
 import { headingKey, type MappedColumn } from '../../model/import-fields.rules.ts';
 import type { RowRemark } from '../../model/import-row.rules.ts';
 import { isShippedKey } from '../../model/shipped-fields.rules.ts';
+import { isParentless } from '../../model/subdomain.rules.ts';
 import { yearlyAmountOf } from '../../table/amounts/rules.ts';
 import { headcountField, headcountYear, isExact } from '../../table/headcount.rules.ts';
 import { type FilledColumn, textOf } from '../own-columns.rules.ts';
@@ -128,6 +129,7 @@ function readGroup(
   const [first = [], ...others] = values;
   const isOrphan = (code: string): boolean =>
     valueList(now).includes(code) &&
+    !isParentless(code) &&
     field.choices.some((one) => one.code === code && one.parent !== null && !first.includes(one.parent));
   return ok(normal([...first, ...others.flat().filter((code) => !isOrphan(code))]));
 }

@@ -1,0 +1,47 @@
+import type { Lang, Said } from '#kit/base/i18n.ts';
+import type { Suggester } from '#kit/imports/target.ts';
+import { domains } from '../core/vocabulary.rules.ts';
+import type { Field } from '../fields/field.rules.ts';
+import { type Filing, fileLabels } from '../model/sector-filing.rules.ts';
+import { isListedLabel } from '../model/sector-labels.rules.ts';
+import { sectorNames } from '../model/sector-names.rules.ts';
+import { noParent } from '../model/subdomain.rules.ts';
+
+function outcomeOf({ codes, parent }: Filing, labels: ReadonlyMap<string, Said>): Said {
+  if (parent === noParent)
+    return { fr: 'Nouveaux domaines, sans parent', en: 'New sectors, without a parent' };
+  if (parent !== null)
+    return {
+      fr: `Nouveaux sous-domaines de « ${domains[parent].fr} »`,
+      en: `New sub-sectors of “${domains[parent].en}”`,
+    };
+  if (codes.length === 0) return { fr: 'Aucun domaine', en: 'No sector' };
+  const joined = (lang: Lang): string => codes.map((code) => labels.get(code)?.[lang]).join(' + ');
+  return { fr: joined('fr'), en: joined('en') };
+}
+
+/** An option is `new:` and a parent, or the codes of existing sectors between spaces. */
+export function sectorSuggester({ choices, formerSectors = [] }: Field): Suggester {
+  return {
+    suggest: (values) => {
+      const names = sectorNames(
+        choices.filter(({ parent }) => parent !== null),
+        formerSectors,
+      );
+      const labels = new Map(choices.map(({ code, label }) => [code, label]));
+      return fileLabels(values, names).map((filed) => ({
+        option: filed.parent === null ? filed.codes.join(' ') : `new:${filed.parent}`,
+        label: outcomeOf(filed, labels),
+        group: filed.key,
+        isDoubtful: filed.isDoubtful,
+        text: filed.name,
+      }));
+    },
+    standsAlone: isListedLabel,
+    // A sector that was created and is unknown again has been merged or removed since.
+    reuse: (option) =>
+      option.startsWith('new:')
+        ? undefined
+        : (formerSectors.find(({ code }) => code === option)?.into ?? option),
+  };
+}

@@ -1,0 +1,56 @@
+// Where the labels of a list go: to existing sectors, to new ones, or nowhere.
+import { readLabel, sectorKey } from './sector-labels.rules.ts';
+import { namedSector, type SectorNames } from './sector-names.rules.ts';
+import { noParent, type SectorParent } from './subdomain.rules.ts';
+
+export interface Filing {
+  /** The existing sectors that the label stands for. */
+  readonly codes: readonly string[];
+  /** Set where it becomes a sector itself. */
+  readonly parent: SectorParent | null;
+  readonly isDoubtful: boolean;
+}
+
+export interface FiledLabel extends Filing {
+  readonly key: string;
+  readonly name: string;
+}
+
+/** A list with more sub-sectors than this holds free tags: the rare ones give only their shipped sector. */
+const subsectorsMax = 40;
+
+export function fileLabel(text: string, names: SectorNames = new Map()): Filing {
+  const named = namedSector(text, names);
+  if (named !== undefined) return { codes: named === '' ? [] : [named], parent: null, isDoubtful: false };
+  const { kind, sectors } = readLabel(text);
+  if (kind === 'same' || kind === 'empty') return { codes: sectors, parent: null, isDoubtful: false };
+  return { codes: [], parent: sectors[0] ?? noParent, isDoubtful: kind === 'unknown' || sectors.length > 1 };
+}
+
+/** « MOBILITÉ DURABLE » becomes « Mobilité durable ». Short words may be acronyms. */
+function withoutCapitals(text: string): string {
+  const isCapitals = text === text.toUpperCase() && /\p{Lu}{5}/u.test(text);
+  return isCapitals ? text.slice(0, 1) + text.slice(1).toLowerCase() : text;
+}
+
+/** Files each label of one list. Spellings of one name share a `key`, and go where the first of them does. */
+export function fileLabels(
+  labels: readonly { readonly text: string; readonly count: number }[],
+  names: SectorNames,
+): FiledLabel[] {
+  const groups = new Map<string, { filing: Filing; count: number }>();
+  const grouped = labels.map(({ text, count }) => {
+    const key = sectorKey(text);
+    const group = groups.get(key) ?? { filing: fileLabel(text, names), count: 0 };
+    groups.set(key, group);
+    group.count += count;
+    return { key, name: withoutCapitals(text), group };
+  });
+  const subsectors = [...groups.values()].filter(({ filing }) => filing.parent && filing.parent !== noParent);
+  const countMin = Math.max(3, labels.reduce((sum, one) => sum + one.count, 0) / 300);
+  for (const group of subsectors.length > subsectorsMax ? subsectors : []) {
+    const { parent, isDoubtful } = group.filing;
+    if (parent && group.count < countMin) group.filing = { codes: [parent], parent: null, isDoubtful };
+  }
+  return grouped.map(({ key, name, group }) => ({ key, name, ...group.filing }));
+}
