@@ -188,7 +188,7 @@ onPeople(
     await importFacts(lead, `${head}Kappa;2026-06-20;70 M€;Série B\n`, { confidential: 'yes' });
     assert.deepEqual(await homeFigures(visitor), ['6', '12']);
 
-    await publishCohort(lead, await writeRules(lead, 'Promotion', criteriaFields('headcount >= 10')));
+    await publishCohort(lead, await writeRules(lead, 'Promotion', criteriaFields('headcount >= 10'), 2026));
     const { slug } = await storedRow(world, 'champions.cohort');
     const report = await draftReport(lead, 2026, { cohort: slug });
     assert.match(reportCard(report, measureNames.cohortNames.fr[0]), /Alpha/);

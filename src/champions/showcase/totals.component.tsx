@@ -8,6 +8,7 @@ import {
   growthText,
   headlineTypes,
   headlineWords,
+  isHeadline,
   quantityText,
   sourceName,
   type YearTotal,
@@ -29,7 +30,8 @@ export function CohortTotals({ lang, cohort, showcase: { totals } }: Props): VNo
       </li>
       {headlineTypes.map((type) => {
         const { total, companies, year, growth, isMinimum } = totals[type];
-        if (total === null) return null;
+        if (total === null || !isHeadline(type, { known: companies, companies: cohort.selected }))
+          return null;
         return (
           <li key={type}>
             <span>

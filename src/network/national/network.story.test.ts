@@ -169,7 +169,8 @@ onEmpty('brackets count once beside the exact jobs, and a sparse total is no key
     ],
   });
   const total = `${lowerBoundWords.atLeast.fr} 257`;
-  (await world.visitor().get('/reseau')).find('list', nationalWords.totals).shows(total);
+  const covered = await world.visitor().get('/reseau');
+  assert.ok(covered.root.querySelector('.network-totals').text.includes(total));
 
   await add(
     new SimulatedTerritory(
@@ -178,6 +179,6 @@ onEmpty('brackets count once beside the exact jobs, and a sparse total is no key
     ),
   );
   const page = await world.visitor().get('/reseau');
-  page.find('list', nationalWords.totals).lacks(total);
+  assert.ok(!page.root.querySelector('.network-totals').text.includes(total));
   page.shows(filled(nationalWords.partialTotal, total));
 });

@@ -11,6 +11,7 @@ import { page } from '#kit/ui/page.tsx';
 import { activeIn, createdIn, isCountUnknown } from '../actors/active-years.rules.ts';
 import { lookingWords } from '../charts/messages.ts';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
+import { shortAmount } from '../figure-data/short-amount.rules.ts';
 import type { TypedIndicator } from '../figures/built-in.rules.ts';
 import { ageDetail, ageText, carriesOver, latestWords } from '../figures/latest.rules.ts';
 import { lowerBoundWords } from '../figures/lower-bounds.rules.ts';
@@ -61,6 +62,9 @@ async function drawFigures(visit: Visit, board: Board, indicator: TypedIndicator
     count: lines.length,
     body: (
       <>
+        {indicator.measure === 'money' && total.sum && (
+          <p>{w.rounded(shortAmount(BigInt(total.sum), lang))}</p>
+        )}
         {latest?.sum && (
           <p>
             {latestWords.rule[lang](latest.year)} {ageDetail(latest, lang)}

@@ -202,6 +202,10 @@ export const behindWords = {
     fr: (shown: string, all: string) => `Seules les ${shown} premières lignes sur ${all} sont affichées.`,
     en: (shown: string, all: string) => `Only the first ${shown} of ${all} rows are shown.`,
   },
+  rounded: {
+    fr: (amount: string) => `Total arrondi : ${amount}.`,
+    en: (amount: string) => `Rounded total: ${amount}.`,
+  },
   back: { fr: 'Revenir au tableau de bord', en: 'Back to the dashboard' },
   silent: {
     fr: (count: number, text: string) =>

@@ -7,6 +7,7 @@ import type { Actor } from '../core/actor.rules.ts';
 import { closureText } from '../core/closed-tag.component.tsx';
 import { placeText } from '../core/country.rules.ts';
 import { listWords } from '../core/messages.ts';
+import { shortBracket, type YearBracket } from '../figure-data/bracket.rules.ts';
 import { type FactsByType, roundKinds } from '../figure-data/fact.rules.ts';
 import { shortAmount } from '../figure-data/short-amount.rules.ts';
 import type { Stage } from '../figure-data/stage.rules.ts';
@@ -25,6 +26,7 @@ interface CardProps {
   /** The code of its legal form, where another one of the page bears the same name; undefined elsewhere. */
   readonly namesake?: string | null | undefined;
   /** Public ones only. */
+  readonly bracket?: YearBracket | undefined;
   readonly facts?: FactsByType | undefined;
   readonly needs?: readonly Need[] | undefined;
   readonly stage?: Stage | undefined;
@@ -33,7 +35,8 @@ interface CardProps {
 }
 
 /** An actor in the list, without what is unknown. The whole card is its link; the profile has the rest, and the sources. */
-export function ActorCard({ visit, actor, logo, namesake, facts, needs, stage, memberIn }: CardProps): VNode {
+export function ActorCard(props: CardProps): VNode {
+  const { visit, actor, logo, namesake, facts, bracket, needs, stage, memberIn } = props;
   const { lang } = visit;
   const summary = summaryIn(actor, lang);
   const closure = closureText(visit, actor);
@@ -60,7 +63,7 @@ export function ActorCard({ visit, actor, logo, namesake, facts, needs, stage, m
           {summary.text}
         </p>
       )}
-      {facts && <CardFigures lang={lang} facts={facts} />}
+      {facts && <CardFigures lang={lang} facts={facts} bracket={bracket} />}
       <NeedTags needs={needs} lang={lang} />
       <ul class="tags">
         {closure && (
@@ -89,11 +92,13 @@ export function ActorCard({ visit, actor, logo, namesake, facts, needs, stage, m
   );
 }
 
-function CardFigures({ lang, facts }: { lang: Lang; facts: FactsByType }): VNode | null {
+type FiguresProps = Pick<CardProps, 'bracket'> & { readonly lang: Lang; readonly facts: FactsByType };
+
+function CardFigures({ lang, facts, bracket }: FiguresProps): VNode | null {
   const w = inLang(listWords, lang);
   const { headcount, raised } = latestOf(facts);
   const people = headcount?.number ?? null;
-  if (raised.euroCents === null && people === null) return null;
+  if (raised.euroCents === null && people === null && !bracket) return null;
   return (
     <p class="actor-figures">
       {raised.euroCents !== null && (
@@ -105,7 +110,12 @@ function CardFigures({ lang, facts }: { lang: Lang; facts: FactsByType }): VNode
           {w.raisedAfter}
         </span>
       )}{' '}
-      {headcount && people !== null && (
+      {bracket && (
+        <span>
+          <strong>{shortBracket(bracket, lang)}</strong> {w.peopleIn(bracket.high, String(bracket.year))}
+        </span>
+      )}
+      {!bracket && headcount && people !== null && (
         <span>
           <strong>{formatNumber(people, lang)}</strong> {w.peopleIn(people, headcount.date)}
         </span>

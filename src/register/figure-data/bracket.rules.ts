@@ -1,4 +1,6 @@
 // A headcount given as a bracket, such as « 10-19 » or « plus de 250 ».
+import type { Lang } from '#kit/base/i18n.ts';
+import { formatNumber } from '#kit/base/numbers.ts';
 import { tidyValue } from '#kit/base/text.ts';
 import type { YearFigures } from './figures.rules.ts';
 
@@ -75,6 +77,11 @@ export function readBracket(text: string): Bracket | null {
     return bracket.low <= bracket.high ? bracket : null;
   }
   return null;
+}
+
+/** « 11–50 » or « 250+ », whatever the source's words and language. */
+export function shortBracket({ low, high }: Bracket, lang: Lang): string {
+  return formatNumber(low, lang) + (Number.isFinite(high) ? `–${formatNumber(high, lang)}` : '+');
 }
 
 export interface YearBracket extends Bracket {

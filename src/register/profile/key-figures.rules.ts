@@ -1,7 +1,9 @@
 import type { Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
+import { readBracket, shortBracket } from '../figure-data/bracket.rules.ts';
 import type { FactsByType } from '../figure-data/fact.rules.ts';
 import { shortAmount } from '../figure-data/short-amount.rules.ts';
+import type { TypedIndicator } from '../figures/built-in.rules.ts';
 import { type ActorFigure, unitAfter } from '../model/figure.rules.ts';
 import { type Indicator, periodSaid } from '../model/indicator.rules.ts';
 import {
@@ -26,7 +28,7 @@ export interface KeyFigure {
 }
 
 interface IndicatorYears {
-  readonly indicator: Indicator;
+  readonly indicator: Indicator & Partial<Pick<TypedIndicator, 'type'>>;
   /** The most recent first, each with its shown figure first. */
   readonly years: readonly { readonly figures: readonly ActorFigure[] }[];
 }
@@ -78,6 +80,8 @@ export function keyFigures(
       trend: [],
     };
     if (content.is === 'money') return { ...told, value: shortAmount(content.cents, lang), detail: null };
+    const bracket = indicator.type === 'headcount' && content.is === 'words' && readBracket(content.words);
+    if (bracket) return { ...told, value: shortBracket(bracket, lang), detail: indicator.unit[lang] };
     if (content.is !== 'number') return [];
     return {
       ...told,

@@ -1,6 +1,6 @@
 import { memoize } from '#kit/base/memoize.ts';
 import type { Reader } from '../core/territory.queries.ts';
-import { type Bracket, headcountBrackets } from '../figure-data/bracket.rules.ts';
+import { headcountBrackets, type YearBracket } from '../figure-data/bracket.rules.ts';
 import { type FiguresRow, publicFigureRows } from '../figure-data/cache.queries.ts';
 import type { FactsByType } from '../figure-data/fact.rules.ts';
 import { latestOf } from '../figure-data/summary.rules.ts';
@@ -34,7 +34,7 @@ const sortableOf = memoize((rows: readonly FiguresRow[]): SortableFigures => {
 });
 
 /** By rank, the latest headcounts that are brackets. */
-const latestBrackets = memoize((rows: readonly FiguresRow[]): ReadonlyMap<number, Bracket> => {
+const latestBrackets = memoize((rows: readonly FiguresRow[]): ReadonlyMap<number, YearBracket> => {
   const latest = rows.flatMap((row) => {
     const bracket = headcountBrackets(row.years).at(-1);
     const exactYear = Number(latestOfRow(row).headcount?.date ?? 0);
@@ -42,6 +42,10 @@ const latestBrackets = memoize((rows: readonly FiguresRow[]): ReadonlyMap<number
   });
   return new Map(latest);
 });
+
+export async function bracketsByRank(ctx: Reader): Promise<ReadonlyMap<number, YearBracket>> {
+  return latestBrackets(await publicFigureRows(ctx));
+}
 
 /**
  * The ranks of the actors within the limits; null when none is set. An unknown figure is within no limit, and a bracket only if
@@ -51,7 +55,7 @@ export async function withinLimits(ctx: Reader, filters: FigureFilters): Promise
   const limits = figureLimits(filters);
   if (limits.length === 0) return null;
   const { headcount, raised } = await sortableFigures(ctx);
-  const brackets = latestBrackets(await publicFigureRows(ctx));
+  const brackets = await bracketsByRank(ctx);
   const passes = (rank: number): boolean =>
     limits.every(([name, limit]) => {
       const bracketEnd = brackets.get(rank)?.[name === 'headcountMax' ? 'high' : 'low'];
