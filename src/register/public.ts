@@ -10,6 +10,7 @@ export { formerNames } from './actors/former-names.queries.ts';
 export { nameKey } from './actors/identity-names.rules.ts';
 export { actorNames, actorSirens, holderOf, survivorOf } from './actors/lookup.queries.ts';
 export { slugInLink } from './actors/name-index.rules.ts';
+export { readPlace } from './actors/read-place.rules.ts';
 export { type SirenHolder, sharedSirenHolders } from './actors/shared-sirens.queries.ts';
 export { franceLayout } from './charts/france.rules.ts';
 export {
@@ -57,6 +58,7 @@ export {
 export type { Actor, ActorName, ActorRelation, FactSource, Mark } from './core/actor.rules.ts';
 export { cachedForActors } from './core/cache.queries.ts';
 export { closureWords, isClosedOn } from './core/closure.rules.ts';
+export { placeText } from './core/country.rules.ts';
 export { registerPermissions } from './core/permissions.ts';
 export { actorOwner } from './core/territory.queries.ts';
 export {
@@ -128,6 +130,9 @@ export {
   type HistorySubject,
   withOlderEntries,
 } from './panel/history.rules.ts';
+export { territoryAbroad } from './places/abroad.queries.ts';
+export type { PlaceAbroad } from './places/abroad.rules.ts';
+export { gazetteerCredit } from './places/gazetteer.rules.ts';
 export { departmentOf, outlinesCredit } from './places/outlines.rules.ts';
 export { territoryPerimeter } from './places/perimeter.queries.ts';
 export {
@@ -145,6 +150,7 @@ export {
   type TerritoryKind,
   territoriesNamed,
 } from './places/territory-codes.rules.ts';
+export { pointAbroad } from './places/world-cities.rules.ts';
 export {
   growthOf,
   growthText,

@@ -11,6 +11,7 @@ import {
   type Headline,
   headlineText,
   headlineTypes,
+  placeText,
   sectorsOf,
   summaryIn,
 } from '#register/public.ts';
@@ -37,7 +38,7 @@ export function ChampionCard({ visit, champion, isNew, isInDirectory, children }
   const known = headlineTypes.filter((type) => headlineText(headlines[type], lang).value !== null);
   const summary = summaryIn(actor, lang);
   const place = [
-    actor.commune,
+    placeText(actor, lang),
     actor.activeFrom && w.founded(actor.activeFrom.slice(0, 4)),
     actor.activeUntil && w.closed(actor.activeUntil.slice(0, 4)),
   ];

@@ -25,6 +25,7 @@ import {
   logoBytes,
   monogramOf,
   needText,
+  placeText,
   type Stage,
   sectorsOf,
   sourceName,
@@ -137,7 +138,7 @@ function factsOf({ champion, cohort, stage, lang }: Sheet): PdfFact[] {
         .map((one) => one.name[lang])
         .join(', '),
     ],
-    [w.commune, actor.commune],
+    [w.commune, placeText(actor, lang)],
     [w.since, actor.activeFrom && formatPartialDate(actor.activeFrom, lang)],
     [w.fundingStage, stage ? factKinds[stage][lang] : null],
     ...figures,

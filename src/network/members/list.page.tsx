@@ -9,6 +9,7 @@ import { meaningsOfTones, stateChoices } from '#kit/lists/states.ts';
 import type { NoticeProps } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { isMember } from '#label/public.ts';
+import { placeText } from '#register/public.ts';
 import {
   fullAddress,
   isRead,
@@ -76,6 +77,12 @@ async function columnsOf(visit: Visit): Promise<ListColumn<Member>[]> {
       value: (row) => (row.state === 'asked' ? null : sourceOf(row)),
     },
     { id: 'adresse', head: w.address, type: 'text', value: (row) => fullAddress(row.url, site.publicUrl) },
+    {
+      id: 'etranger',
+      head: w.abroad,
+      type: 'text',
+      value: (row) => placeText(row.content?.abroad ?? {}, lang),
+    },
   ];
 }
 

@@ -2,6 +2,7 @@ import { counted } from '#kit/base/grammar.ts';
 import type { ExportNames } from '#kit/fields/export-names.ts';
 
 export const memberWords = {
+  abroad: { fr: 'Hors de France', en: 'Outside France' },
   title: { fr: 'Territoires du réseau', en: 'Network territories' },
   lead: {
     fr: 'Les sites sont relus chaque nuit. Si une lecture échoue, la précédente reste affichée, avec sa date.',
@@ -114,4 +115,5 @@ export const memberExportNames = {
     },
   },
   adresse: { fr: 'Adresse', en: 'Address' },
+  etranger: { fr: 'Hors de France', en: 'Outside France' },
 } as const satisfies ExportNames;

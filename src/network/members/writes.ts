@@ -83,6 +83,7 @@ export async function storeReading(tx: Tx, id: string, reading: StoredReading, a
   const { territory, cohorts, calls } = reading.outline;
   const content: Content = {
     departments: territory.departments,
+    abroad: territory.abroad,
     totals: totalsOf(reading, yearOf(civilDay(at))),
     jobsAtLeast: jobsAtLeastOf(reading, yearOf(civilDay(at))),
     withoutSiren: reading.entries.filter((one) => one.isCompany && one.siren === null).length,

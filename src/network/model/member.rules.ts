@@ -49,6 +49,7 @@ export interface Issuer {
 /** What is kept of a reading, beside the directory. */
 export interface Content {
   readonly departments: readonly string[];
+  readonly abroad?: Outline['territory']['abroad'];
   readonly totals: readonly Total[];
   /** Absent from a spreadsheet, and from a reading by an earlier release. */
   readonly jobsAtLeast?: readonly Total[];

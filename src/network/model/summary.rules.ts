@@ -101,6 +101,11 @@ const championShape = z.object({
 });
 export type AnnouncedChampion = z.output<typeof championShape>;
 
+export const abroadShape = z
+  .object({ city: lineShape.nullable(), country: z.string().regex(/^[A-Z]{2}$/) })
+  .optional()
+  .describe('Absent for a territory in France. The country is an ISO 3166 code');
+
 /** What describes a territory beside its directory, however it was read. */
 const outlineShape = z.object({
   example: z.boolean().describe('The site holds Totem’s example, which no real network reads'),
@@ -109,6 +114,7 @@ const outlineShape = z.object({
     name: lineShape.min(1),
     url: z.url({ protocol: /^https?$/ }).max(500),
     departments: z.array(z.string().regex(/^(\d{2,3}|2[AB])$/)).max(120),
+    abroad: abroadShape,
   }),
   indicators: z.object({ jobs: indicatorShape, raised: indicatorShape }),
   cohorts: z

@@ -104,6 +104,11 @@ export const singularNames = {
 } as const;
 
 export const mapWords = {
+  abroad: { fr: 'Hors de France', en: 'Outside France' },
+  abroadSaid: {
+    fr: 'Carte des territoires hors de France. Le détail est dans la liste.',
+    en: 'Map of the territories outside France. See the list for details.',
+  },
   mapSaid: {
     fr: (count: number) =>
       `Carte des départements de France : ${counted(count, 'fr', 'département')} avec un territoire du réseau à cette date. Le détail est dans la liste.`,
@@ -233,4 +238,6 @@ export const tableExportNames = {
     fr: 'Organisations comptées, tranches comprises',
     en: 'Organisations counted, brackets included',
   },
+  city: { fr: 'Ville', en: 'City' },
+  country: { fr: 'Pays', en: 'Country' },
 } as const satisfies ExportNames;

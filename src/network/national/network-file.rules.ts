@@ -1,9 +1,11 @@
 // /reseau.json: for other programs, and for the territories that compare themselves with the network.
+
 import { z } from 'zod';
 import { signedShape } from '#journal/public.ts';
 import { type PublishedLists, publishedListsShape } from '#proof/public.ts';
 import { fullAddress } from '../model/member.rules.ts';
 import {
+  abroadShape,
   definitions,
   lineShape,
   measures,
@@ -44,6 +46,7 @@ const territoryShape = z.object({
   stale: z
     .boolean()
     .describe('The last attempt failed, or the reading is over two days old; a year for a spreadsheet'),
+  abroad: abroadShape,
   jobsAtLeast: totalShape.nullable().describe('Its jobs, with headcount brackets at their lower end'),
 });
 
@@ -135,6 +138,7 @@ export function networkFile(
       figures: measures.flatMap((measure) => figures[measure] ?? []),
       readAt: member.readAt?.toISOString() ?? null,
       stale: territory.isStale,
+      ...(territory.abroad && { abroad: territory.abroad }),
       jobsAtLeast: territory.figures.jobs,
     };
   });

@@ -13,6 +13,7 @@ import { mainOrganisation } from '#people/public.ts';
 import { outlinesCredit } from '#register/public.ts';
 import { championsPath, networkPath, ownNetworkPath, siteLink } from '../model/member.rules.ts';
 import { networkWords } from '../model/messages.ts';
+import { AbroadMap } from './abroad-map.component.tsx';
 import { ChampionLogos, CompanySearch } from './companies.component.tsx';
 import { askedText, showSearch } from './companies.page.tsx';
 import { type Company, featured } from './companies.rules.ts';
@@ -93,7 +94,7 @@ function About({ visit, network, asked }: Props & { readonly asked: string | nul
   const { lang } = visit;
   const w = inLang(nationalWords, lang);
   const offMap = network.territories
-    .filter((one) => one.departments.length === 0)
+    .filter((one) => one.departments.length === 0 && one.abroad === null)
     .map((one) => one.name[lang]);
   const given = { ...(asked !== null && asked !== civilDay(visit.ctx.now()) && { au: asked }) };
   const query = queryWith(visit, yearAsked(visit) ? ['annee', 'tri'] : ['tri'], given);
@@ -171,6 +172,7 @@ async function networkPage(
           <FranceMap lang={lang} network={network} />
         </header>
         {members.some((one) => one.kind === 'example') && <p class="showcase-fictitious">{w.fictitious}</p>}
+        <AbroadMap lang={lang} network={network} />
         {champions.length > 0 && (
           <section class="network-section" aria-labelledby="champions">
             <h2 id="champions">{companyWords.champions[lang]}</h2>

@@ -3,7 +3,7 @@
 import type { Said } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { isMember, type NetworkRow } from '#label/public.ts';
-import { isHeadline } from '#register/public.ts';
+import { isHeadline, type PlaceAbroad } from '#register/public.ts';
 import { isStale, type Member, yearOf } from '../model/member.rules.ts';
 import { type Definition, type Entry, type Measure, measures, type Total } from '../model/summary.rules.ts';
 import {
@@ -25,6 +25,7 @@ export interface Territory {
   readonly member: Member | null;
   readonly label: NetworkRow | null;
   readonly departments: readonly string[];
+  readonly abroad: PlaceAbroad | null;
   readonly figures: Figures;
   /** Without headcount brackets, as files give it under `jobs`. */
   readonly exactJobs: Total | null;
@@ -203,6 +204,7 @@ export function networkOf(
         member,
         label,
         departments: label?.departments.length ? label.departments : (member?.content?.departments ?? []),
+        abroad: label?.abroad ?? member?.content?.abroad ?? null,
         figures: figuresFor(datedTotals(member), years),
         exactJobs: figuresFor(member?.content?.totals ?? [], years).jobs,
         isStale: member !== null && isStale(member, question.today),

@@ -1,4 +1,5 @@
 // The table of territories. One list gives its order on the page and its CSV file.
+
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { isOffered } from '#kit/context/areas.ts';
@@ -8,6 +9,7 @@ import type { DataColumn, List } from '#kit/lists/list.ts';
 import { matchingRows } from '#kit/lists/rows.ts';
 import { type Column, DataTable } from '#kit/ui/data-table.tsx';
 import { Cited, Day, labelTones, standingName } from '#label/parts.tsx';
+import { placeText } from '#register/public.ts';
 import { departmentNames } from '#sirene/public.ts';
 import { sourceOf } from '../members/status.rules.ts';
 import { fullAddress, networkPath, siteLink } from '../model/member.rules.ts';
@@ -87,6 +89,12 @@ export function territoryList({ lang, site }: Visit, network: Network): List<Ter
       text('declaredSource', (row) => declaredSources(row).join(' ; ') || null),
       number('jobsAtLeast', (row) => row.figures.jobs?.value),
       number('jobsAtLeastKnown', (row) => row.figures.jobs?.known),
+      ...(network.territories.some((row) => row.abroad)
+        ? [
+            text('city', (row) => row.abroad?.city ?? null),
+            text('country', (row) => row.abroad?.country ?? null),
+          ]
+        : []),
     ],
   };
 }
@@ -116,7 +124,8 @@ function labelColumns(visit: Visit): Record<'place' | 'since' | 'until', Column<
       <Day visit={visit} date={label && 'since' in label.standing ? label.standing[end] : null} />
     ),
   });
-  const cell = ({ departments }: Territory): VNode | string =>
+  const cell = ({ departments, abroad }: Territory): VNode | string =>
+    (abroad && placeText(abroad, visit.lang)) ||
     departments.map((code) => `${departmentNames().get(code) ?? code} (${code})`).join(', ') || (
       <span class="unknown">{networkWords.unknown[visit.lang]}</span>
     );
@@ -173,7 +182,7 @@ function columnsOf(
   const hasMembers = territories.some((one) => one.member);
   return [
     { head: w.territory, sort: sortLink(visit, 'name'), cell: nameOf },
-    ofLabels && own.place,
+    (ofLabels || territories.some((one) => one.abroad)) && own.place,
     territories.some((one) => one.label) && { head: w.label, sort: sortLink(visit, 'label'), cell: labelOf },
     ofLabels && own.since,
     ofLabels && own.until,

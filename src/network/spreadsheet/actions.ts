@@ -27,13 +27,14 @@ export async function lockDeclared(tx: Tx): Promise<void> {
 
 export async function storeDeclared(tx: Tx, items: readonly Declared[], at: Date): Promise<string[]> {
   const ids: string[] = [];
-  for (const { id: known, name, departments, totals } of items) {
+  for (const { id: known, name, departments, abroad, totals } of items) {
     const id = known ?? newId(at);
     const unlinked = { url: null, territoryId: null, labelSlug: null };
     if (known === null)
       await insertMember(tx, { ...unlinked, id, name, kind: 'spreadsheet', state: 'active' }, at);
     const content: Content = {
       departments,
+      abroad,
       totals,
       withoutSiren: null,
       cohort: null,

@@ -7,6 +7,7 @@ import { reducedField } from '#kit/imports/guess.ts';
 import type { PreviewRow } from '#kit/imports/preview-rows.tsx';
 import type { ImportTarget, TargetField } from '#kit/imports/target.ts';
 import type { UnstoredImportSpec } from '#kit/imports/unstored-routes.ts';
+import { placeText } from '#register/public.ts';
 import { memberWords } from '../members/messages.ts';
 import { activeMembers } from '../members/queries.ts';
 import { membersPath, yearOf } from '../model/member.rules.ts';
@@ -66,6 +67,8 @@ const target: ImportTarget = {
     count('champions', ['champions']),
     { name: 'department', label: words.department, headings: ['département', 'départements', 'department'] },
     { name: 'source', label: words.source, headings: ['source'] },
+    { name: 'city', label: words.city, headings: ['ville', 'city', 'town', 'commune'] },
+    { name: 'country', label: words.country, headings: ['pays', 'country'] },
   ],
 };
 
@@ -88,7 +91,7 @@ function yearChange(network: Network, items: readonly Declared[], lang: Lang): s
 }
 
 function previewRow(
-  { line, name, outcome, totals, erased, erasedSources }: PlannedRow,
+  { line, name, outcome, totals, erased, erasedSources, abroad, unread }: PlannedRow,
   lang: Lang,
 ): PreviewRow {
   const w = inLang(words, lang);
@@ -96,6 +99,8 @@ function previewRow(
     const parts = [
       (totals[0] ?? erased[0])?.year,
       ...totals.map((one) => figureText(one, lang) + (one.year === totals[0]?.year ? '' : ` (${one.year})`)),
+      abroad && placeText(abroad, lang),
+      unread && w.unreadPlace(unread),
       ...erased.map((one) => w.erased(figureText(one, lang))),
       ...erasedSources.map((source) => w.erased(`${w.source} ${source}`)),
     ];

@@ -3,12 +3,18 @@ import { counted } from '#kit/base/grammar.ts';
 export const spreadsheetWords = {
   title: { fr: 'Importer des chiffres', en: 'Import figures' },
   lead: {
-    fr: 'Pour les territoires qui n’utilisent pas Totem. Une ligne par territoire et par année, avec les colonnes Territoire, Année, Organisations, Entreprises, Emplois, Fonds levés, Champions, Département et Source. Ces chiffres seront publics.',
-    en: 'For territories that do not use Totem. One row for each territory and year, with the columns Territory, Year, Organisations, Companies, Jobs, Funds raised, Champions, Département and Source. These figures will be public.',
+    fr: 'Pour les territoires qui n’utilisent pas Totem. Une ligne par territoire et par année, avec les colonnes Territoire, Année, Organisations, Entreprises, Emplois, Fonds levés, Champions, Département et Source. Hors de France, ajoutez Ville et Pays. Ces chiffres seront publics.',
+    en: 'For territories that do not use Totem. One row for each territory and year, with the columns Territory, Year, Organisations, Companies, Jobs, Funds raised, Champions, Département and Source. Outside France, add City and Country. These figures will be public.',
   },
   target: { fr: 'Les chiffres de territoires', en: 'Figures for territories' },
   year: { fr: 'Année', en: 'Year' },
   department: { fr: 'Département', en: 'Département' },
+  city: { fr: 'Ville', en: 'City' },
+  country: { fr: 'Pays', en: 'Country' },
+  unreadPlace: {
+    fr: (text: string) => `lieu non reconnu, laissé de côté : ${text}`,
+    en: (text: string) => `place not recognised, ignored: ${text}`,
+  },
   source: { fr: 'Source', en: 'Source' },
   apply: {
     fr: (count: number) => `Importer les chiffres de ${counted(count, 'fr', 'territoire')}`,

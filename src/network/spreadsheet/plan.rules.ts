@@ -1,4 +1,5 @@
 // The figures that a territory without Totem sends: one row for each year.
+
 import { isFictitiousName } from '#champions/public.ts';
 import { parseDecimal } from '#kit/base/decimal.ts';
 import { saysNothing } from '#kit/base/unknown-words.ts';
@@ -7,13 +8,13 @@ import type { ImportFile } from '#kit/imports/spec.ts';
 import { departmentNames } from '#sirene/public.ts';
 import { type Member, nameKey } from '../model/member.rules.ts';
 import { limits, type Measure, measures, oneLine, type Total } from '../model/summary.rules.ts';
+import { isSamePlace, placeAfter, type TerritoryPlace } from './place.rules.ts';
 
 /** A territory with all its figures, once the file is applied. */
-export interface Declared {
+export interface Declared extends TerritoryPlace {
   /** Null for a new one. */
   readonly id: string | null;
   readonly name: string;
-  readonly departments: readonly string[];
   readonly totals: readonly Total[];
 }
 
@@ -30,6 +31,9 @@ export interface PlannedRow {
   readonly erased: readonly Total[];
   /** The stored sources that its figures lose, when it names none. */
   readonly erasedSources: readonly string[];
+  readonly abroad?: TerritoryPlace['abroad'];
+  /** The city or country that was not understood. */
+  readonly unread?: string | undefined;
 }
 
 interface Setting {
@@ -204,6 +208,7 @@ export function planFigures(
       id: member?.id ?? null,
       name,
       departments: member?.content?.departments ?? [],
+      abroad: member?.content?.abroad,
       totals: member?.content?.totals ?? [],
     };
     const replaced = before.totals.filter((one) => cells.some((cell) => isSameFigure(one, cell)));
@@ -213,21 +218,23 @@ export function planFigures(
       return same && !file.has('source') ? same : total;
     });
     if (totals.length === 0 && replaced.length === 0) return skipped({ code: 'noFigure' });
+    const { unread, ...place } = placeAfter(before, row, departments);
     const after: Declared = {
       ...before,
-      departments: departments.length > 0 ? departments : before.departments,
+      ...place,
       totals: [...before.totals.filter((one) => !replaced.includes(one)), ...totals].sort(
         (a, b) => (a.year ?? 0) - (b.year ?? 0),
       ),
     };
-    const isSame =
-      fingerprint(replaced) === fingerprint(totals) && after.departments.join() === before.departments.join();
+    const isSame = fingerprint(replaced) === fingerprint(totals) && isSamePlace(before, after);
     if (!isSame) items.set(nameKey(name), after);
     return {
       line: row.line,
       name,
       totals,
       ...lossesOf(replaced, totals),
+      abroad: place.abroad,
+      unread,
       outcome: isSame ? 'unchanged' : replaced.length > 0 ? 'updated' : 'added',
     };
   });

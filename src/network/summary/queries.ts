@@ -18,6 +18,7 @@ import {
   figureTotals,
   listedActors,
   publicDirectory,
+  territoryAbroad,
   territoryPerimeter,
   totalledIndicators,
 } from '#register/public.ts';
@@ -112,7 +113,8 @@ async function championsOf(ctx: TerritoryCtx, cohort: Cohort): Promise<Announced
 async function outlineOf(ctx: TerritoryCtx, site: OwnSite, rows: readonly DirectoryRow[]): Promise<Outline> {
   const { id, slug } = ctx.territory;
   const communes = (await territoryPerimeter(ctx, id)).flatMap((one) => one.communes);
-  const main = mainDepartment(communes.length > 0 ? communes : rows.map((row) => row.communeCode));
+  const abroad = await territoryAbroad(ctx, id);
+  const main = mainDepartment(communes.length > 0 || abroad ? communes : rows.map((row) => row.communeCode));
   // A selection of champions comes before the winners of a call.
   const cohorts = (await listCohorts(ctx))
     .filter((one) => one.owner.id === id)
@@ -127,6 +129,7 @@ async function outlineOf(ctx: TerritoryCtx, site: OwnSite, rows: readonly Direct
       name: (await findOrganisation(ctx, slug))?.name ?? slug,
       url: site.publicUrl + scopedPath('territory', ctx.territory, '/').replace(/\/$/, ''),
       departments: [...new Set([...main, ...communes.map(departmentOf)])],
+      ...(abroad && { abroad }),
     },
     indicators: await indicatorsOf(ctx),
     cohorts: cohorts.slice(0, limits.cohorts).map(({ slug, title, asOf }) => ({ slug, title, asOf })),

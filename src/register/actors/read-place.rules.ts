@@ -4,6 +4,7 @@ import { isAbroad, overseasDepartments } from '../core/country.rules.ts';
 import type { RowRemark } from '../model/import-row.rules.ts';
 import {
   cityWithState,
+  homeCountry,
   knownCityIn,
   majorCityOf,
   namesakesAbroad,
@@ -164,10 +165,28 @@ function inCountry(address: Address, country: string, { isTown }: Context): Read
   };
 }
 
+/** A French city of this size is meant even in a country that has a namesake. */
+const largeCity = 100_000;
+
+/** For a territory in Canada, « Laval » is in Canada. */
+function inHomeCountry(
+  address: Address,
+  town: NamedTown | undefined,
+  { perimeter }: Context,
+): ReadPlace | null {
+  const country = homeCountry(perimeter);
+  if (country === undefined || town?.communes.some((one) => one.population >= largeCity)) return null;
+  const isElsewhere = (majorCityOf(address)?.country ?? country) !== country;
+  const city = isElsewhere ? null : knownCityIn(address, country);
+  return city === null ? null : { ...nowhere, abroad: { city, country } };
+}
+
 /** An address that names no country other than France. */
 function withoutCountry(address: Address, context: Context): ReadPlace | null {
   const town = namedTown(address, context.departments);
   const mayBeAbroad = context.country === null && context.departments.length + context.area.length === 0;
+  const atHome = mayBeAbroad ? inHomeCountry(address, town, context) : null;
+  if (atHome) return atHome;
   if (town) {
     // « Porto » is not short for Porto-Vecchio.
     const isLarge = town.communes.some((one) => one.population >= largeTown && isWholeName(town.name, one));

@@ -29,6 +29,15 @@ export function PictureBody({ visit, drawing }: { visit: Visit; drawing: Drawing
       {drawing.facts.map((sentence) => (
         <p key={sentence}>{sentence}</p>
       ))}
+      {drawing.second && (
+        <>
+          <h2>{drawing.second.title}</h2>
+          <div class="picture-frame">
+            {drawing.second.sketch.node}
+            {drawing.second.sketch.narrow}
+          </div>
+        </>
+      )}
     </div>
   );
 }

@@ -1,10 +1,12 @@
 import type { VNode } from 'preact';
 import { formatNumber } from '#kit/base/numbers.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { placeText } from '../core/country.rules.ts';
 import { everyActor } from '../model/filters.rules.ts';
 import { gazetteerCredit } from '../places/gazetteer.rules.ts';
 import { outlinesCredit } from '../places/outlines.rules.ts';
 import type { MapView } from '../places/views.rules.ts';
+import { abroadSketch, cityAddress, isMostlyAbroad } from './abroad.component.tsx';
 import { mapSketch } from './map.component.tsx';
 import { type CommuneMap, communeMap } from './map.queries.ts';
 
@@ -14,9 +16,17 @@ const townsShown = 7;
 export async function mapOverview({ ctx, lang, href }: Visit): Promise<VNode | null> {
   const whole = await communeMap(ctx, everyActor);
   const map = { ...whole, views: mainView(whole), actors: [] };
-  const sketch = mapSketch({ map, filters: everyActor, lang, href });
+  const world = isMostlyAbroad(whole) ? abroadSketch(whole, lang) : null;
+  const sketch = world ?? mapSketch({ map, filters: everyActor, lang, href });
   if (!sketch) return null;
-  const towns = map.communes
+  const places = world
+    ? map.cities.map((one) => ({
+        name: placeText(one, lang),
+        count: one.count,
+        path: cityAddress(one, everyActor, lang),
+      }))
+    : map.communes.map(({ code, name, count }) => ({ name, count, path: `/acteurs?commune=${code}` }));
+  const towns = places
     .filter((one) => one.count > 0)
     .sort((a, b) => b.count - a.count)
     .slice(0, townsShown);
@@ -32,9 +42,9 @@ export async function mapOverview({ ctx, lang, href }: Visit): Promise<VNode | n
       </div>
       {towns.length > 0 && (
         <ol class="map-towns">
-          {towns.map(({ code, name, count }) => (
-            <li key={code}>
-              <a href={href(`/acteurs?commune=${code}`)}>
+          {towns.map(({ path, name, count }) => (
+            <li key={path}>
+              <a href={href(path)}>
                 {name} <strong>{formatNumber(count, lang)}</strong>
               </a>
             </li>

@@ -2,20 +2,26 @@ import type { ComponentChildren } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { DataTable } from '#kit/ui/data-table.tsx';
+import { PagedTable } from '#kit/ui/paged-table.tsx';
 import { unknownValue } from '../core/vocabulary.rules.ts';
 import { type ActorFilters, addressOf } from '../model/filters.rules.ts';
+import { CityTable } from './abroad.component.tsx';
+import { abroadWords } from './abroad.messages.ts';
 import type { CommuneMap, MapCommune } from './map.queries.ts';
 import { mapWords } from './messages.ts';
 
+/** Also the query parameters of their pages. */
+export const mapTableIds: readonly string[] = ['communes', 'groups', 'etranger'];
+
 type TableProps = { visit: Visit; map: CommuneMap; filters: ActorFilters };
 
-/** What the map draws, in rows: the communes that hold somebody, then their groups. */
+/** What the map draws, in rows: the communes that hold somebody, their groups and the cities abroad, the fullest first. */
 export function MapTables({ visit, map, filters }: TableProps) {
   return (
     <>
       <CommuneTable visit={visit} map={map} filters={filters} />
-      <EpciTable visit={visit} map={map} filters={filters} />
+      {map.communes.length > 0 && <EpciTable visit={visit} map={map} filters={filters} />}
+      <CityTable visit={visit} map={map} filters={filters} />
     </>
   );
 }
@@ -41,9 +47,12 @@ function CommuneTable({ visit, map, filters }: TableProps) {
     code: one.code,
     count: one.count,
   }));
-  if (map.unplaced > 0) rows.push({ name: link(unknownValue, w.unplaced), count: map.unplaced });
+  const others = map.cities.length > 0 ? abroadWords.unplacedOrAbroad[lang] : w.unplaced;
+  if (map.unplaced > 0) rows.push({ name: link(unknownValue, others), count: map.unplaced });
   return (
-    <DataTable<CommuneRow>
+    <PagedTable<CommuneRow>
+      visit={visit}
+      size={20}
       id="communes"
       caption={w.caption}
       dense
@@ -64,7 +73,9 @@ function EpciTable({ visit, map, filters }: TableProps) {
   const { lang } = visit;
   const w = inLang(mapWords, lang);
   return (
-    <DataTable
+    <PagedTable
+      visit={visit}
+      size={10}
       id="groups"
       caption={w.epciCaption}
       dense

@@ -13,6 +13,8 @@ import { gazetteerCredit } from '../places/gazetteer.rules.ts';
 import type { ContourSource } from '../places/ground.queries.ts';
 import { mainland, outlinesCredit } from '../places/outlines.rules.ts';
 import { readLooking } from '../search/filters.queries.ts';
+import { abroadSketch, countAbroad, isMostlyAbroad } from './abroad.component.tsx';
+import { abroadWords } from './abroad.messages.ts';
 import { type Drawing, type Href, PictureKey, type Sign } from './drawing.component.tsx';
 import { LiveMap } from './live-map.component.tsx';
 import { mapSketch, paint, shownViews } from './map.component.tsx';
@@ -27,7 +29,10 @@ export async function drawMap(visit: Visit, filters: ActorFilters, href: Href): 
   const { lang } = visit;
   const w = inLang(mapWords, lang);
   const map = await communeMap(visit.ctx, filters);
-  const sketch = mapSketch({ map, filters, lang, href });
+  const france = mapSketch({ map, filters, lang, href });
+  const world = abroadSketch(map, lang);
+  const isWorldFirst = world !== null && isMostlyAbroad(map);
+  const [sketch, second] = isWorldFirst ? [world, map.total > map.unplaced ? france : null] : [france, world];
   const basemap = visit.site.basemap ?? (await onlineBasemap(visit));
   const geojson = addressWith('/acteurs/carte.geojson', filters);
   return {
@@ -42,8 +47,12 @@ export async function drawMap(visit: Visit, filters: ActorFilters, href: Href): 
         </p>
       ),
     sketch,
+    second: second && {
+      title: isWorldFirst ? abroadWords.inFrance[lang] : abroadWords.abroad[lang],
+      sketch: second,
+    },
     facts: factsOf(map, lang),
-    legend: sketch && <PictureKey signs={signsOf(map, w)} />,
+    legend: sketch && !isWorldFirst && <PictureKey signs={signsOf(map, w)} />,
     table: <MapTables visit={visit} map={map} filters={filters} />,
     file: {
       columns: ['commune_code', 'commune', 'epci_code', 'epci', 'organisations'],
@@ -63,7 +72,9 @@ export async function drawMap(visit: Visit, filters: ActorFilters, href: Href): 
       ...(sketch ? [w.gazetteer(gazetteerCredit, outlinesCredit)] : []),
       ...(map.actors.some((one) => one.geocoded) ? [w.geocoded] : []),
     ],
-    live: sketch && <LiveMap visit={visit} filters={filters} views={shownViews(map)} basemap={basemap} />,
+    live: sketch && !isWorldFirst && (
+      <LiveMap visit={visit} filters={filters} views={shownViews(map)} basemap={basemap} />
+    ),
     moreFiles: [{ path: geojson, label: lookingWords.geojson[lang] }],
   };
 }
@@ -71,10 +82,16 @@ export async function drawMap(visit: Visit, filters: ActorFilters, href: Href): 
 function factsOf(map: CommuneMap, lang: Lang): string[] {
   const w = inLang(mapWords, lang);
   const drawn = map.communes.filter((one) => one.centre !== null);
-  const facts = [w.coverage(formatNumber(map.total - map.unplaced, lang), formatNumber(map.total, lang))];
+  const [placed, total] = [formatNumber(map.total - map.unplaced, lang), formatNumber(map.total, lang)];
+  const abroad = countAbroad(map);
+  const facts = [
+    abroad > 0
+      ? abroadWords.coverageWithAbroad[lang](placed, formatNumber(abroad, lang), total)
+      : w.coverage(placed, total),
+  ];
   const contours = drawn.filter((one) => one.shape !== null).length;
   const approximate = drawn.filter((one) => one.approximate && one.count > 0).length;
-  if (drawn.length === 0) facts.push(w.noPlace);
+  if (drawn.length === 0 && abroad === 0) facts.push(w.noPlace);
   if (contours > 0) facts.push(`${w.ground(contours)}.`);
   if (approximate > 0) facts.push(w.approximateCount(approximate));
   if (map.actors.length > 0)

@@ -1,12 +1,16 @@
+import { runStepsWithPauses } from '#kit/base/steps.ts';
+import { isAbroad } from '../core/country.rules.ts';
 import { keptByArguments } from '../core/last-change.queries.ts';
 import { communeCounts } from '../core/listed.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import type { ActorFilters } from '../model/filters.rules.ts';
+import { actorsAbroad } from '../places/abroad.queries.ts';
 import type { Position, Shape } from '../places/contours.rules.ts';
 import type { Epci } from '../places/epci.rules.ts';
 import { type ActorPoint, type ContourSource, registerGround } from '../places/ground.queries.ts';
 import type { MapView } from '../places/views.rules.ts';
 import { passingRows } from '../search/passing-rows.queries.ts';
+import { type CityCount, countByCity } from './abroad.rules.ts';
 
 /** A commune of the perimeter, and how many of the actors asked for are there. */
 export interface MapCommune {
@@ -31,6 +35,8 @@ export interface CommuneMap {
   readonly sources: readonly ContourSource[];
   readonly views: readonly MapView[];
   readonly actors: readonly ActorPoint[];
+  /** Where those of the `unplaced` actors are that have a country. */
+  readonly cities: readonly CityCount[];
 }
 
 /** The actors asked for, counted by commune, on the ground of the whole register. */
@@ -41,12 +47,18 @@ async function readMap(ctx: Reader, filters: ActorFilters): Promise<CommuneMap> 
   const counts = communeCounts(rows);
   const { communes, sources, views, actors } = await registerGround(ctx);
   const ids = new Set(actors.length === 0 ? [] : rows.map((row) => row.id));
+  const abroad = await actorsAbroad(ctx);
+  const unplaced = new Set(abroad.length === 0 ? [] : rows.flatMap((row) => (row.communeCode ? [] : row.id)));
+  const places = abroad.flatMap(({ id, city, country }) =>
+    country && isAbroad(country) && unplaced.has(id) ? { city, country } : [],
+  );
   return {
     total: rows.length,
     unplaced: counts.get(null)?.count ?? 0,
     communes: communes.map((one) => ({ ...one, count: counts.get(one.code)?.count ?? 0 })),
     sources,
     views,
+    cities: await runStepsWithPauses(countByCity(places)),
     actors: actors.filter((one) => ids.has(one.id)),
   };
 }

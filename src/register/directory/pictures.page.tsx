@@ -13,6 +13,7 @@ import { creditLines, PictureBody, PictureFoot, ViewTabs, viewMenu } from '../ch
 import { drawGraph } from '../charts/graph.page.tsx';
 import { drawLandscape } from '../charts/landscape.page.tsx';
 import { drawMap } from '../charts/map.page.tsx';
+import { mapTableIds } from '../charts/map-tables.component.tsx';
 import { lookingWords } from '../charts/messages.ts';
 import { drawTimeline } from '../charts/timeline.page.tsx';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
@@ -158,7 +159,7 @@ export const showFrame: Screen = async (visit) => {
           </p>
         </header>
         <PictureBody visit={visit} drawing={drawing} />
-        <details>
+        <details open={mapTableIds.some((id) => visit.url.searchParams.has(id))}>
           <summary>{w.table}</summary>
           {drawing.table}
         </details>

@@ -2,6 +2,7 @@ import { parseCountry } from '#kit/base/countries.ts';
 import { readPlace, typedCommune } from '../actors/read-place.rules.ts';
 import type { ShownFacts } from '../actors/values.rules.ts';
 import { isAbroad } from '../core/country.rules.ts';
+import { homeCountry } from '../places/abroad.rules.ts';
 
 type PlaceTexts = Partial<Record<'commune' | 'city' | 'country', readonly string[]>>;
 
@@ -21,7 +22,7 @@ export function movedAbroad(
   const code = parseCountry(country);
   if (country !== '' && (code === null || !isAbroad(code))) return {};
   const isNewCountry = code !== null && code !== shown.get('country')?.[0];
-  if (!isNewCountry && typedCommune(commune, postcode, perimeter)) return {};
+  if (!isNewCountry && !homeCountry(perimeter) && typedCommune(commune, postcode, perimeter)) return {};
   const { abroad } = readPlace({ commune, postcode, country }, { perimeter });
   return abroad?.city ? { commune: [], city: [abroad.city], country: [abroad.country] } : {};
 }

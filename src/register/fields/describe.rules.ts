@@ -1,4 +1,5 @@
 import { type ChoiceColour, colourByRank } from '#kit/base/colours.ts';
+import { countryName } from '#kit/base/countries.ts';
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { memoize } from '#kit/base/memoize.ts';
 import { describeField } from '#kit/fields/describe.ts';
@@ -118,6 +119,7 @@ const faults = { REQUIRED: fieldFault('REQUIRED'), TOO_LONG: fieldFault('TEXT_TO
 const shippedTexts: Readonly<Record<string, (value: string, lang: Lang) => string>> = {
   inclusion: inclusionText,
   commune: showTown,
+  country: countryName,
 };
 
 const visibilityChoice = describe({

@@ -1,3 +1,4 @@
+import { parseCountry } from '#kit/base/countries.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { ok } from '#kit/base/result.ts';
 import { readWebsite } from '#kit/base/web-address.ts';
@@ -7,6 +8,7 @@ import { parser } from '#kit/fields/parse-basic.ts';
 import { isNoName } from '#sirene/public.ts';
 import { readSiren } from '../actors/identifier.rules.ts';
 import { readCommune } from '../actors/read-commune.rules.ts';
+import { typedCommune } from '../actors/read-place.rules.ts';
 import { holdsContact } from '../core/cells.rules.ts';
 import type { CommuneContent } from '../model/actor-fields.rules.ts';
 import { headingKey } from '../model/import-fields.rules.ts';
@@ -36,6 +38,10 @@ const faultMessages = {
   COMMUNE_UNKNOWN: {
     fr: 'Commune inconnue, ou nom porté par plusieurs communes. Ajoutez le code postal : 34200 Sète.',
     en: 'Unknown town, or several towns have this name. Add the postcode: 34200 Sète.',
+  },
+  COUNTRY_UNKNOWN: {
+    fr: 'Pays inconnu. Saisissez son nom ou son code : Allemagne, DE.',
+    en: 'Unknown country. Enter its name or its code: Germany, DE.',
   },
   POSITION_INVALID: {
     fr: 'Saisissez la latitude puis la longitude, par exemple 45.1885, 5.7245.',
@@ -96,7 +102,9 @@ function readTown(text: string, perimeter: readonly string[]): string | null {
   const cells = { commune, communeCode: '', postcode: '', department: '' };
   const byCode = readCommune({ ...cells, communeCode: number.length === 5 ? number : '' }).commune;
   const byPostcode = readCommune({ ...cells, postcode: number }, number === '' ? perimeter : []).commune;
-  const found = text.endsWith(`(${byCode?.code})`) ? byCode : (byPostcode ?? byCode);
+  const found = text.endsWith(`(${byCode?.code})`)
+    ? byCode
+    : (byPostcode ?? typedCommune(text, '', perimeter) ?? byCode);
   return found && communeValue(found);
 }
 
@@ -113,6 +121,7 @@ export const shippedParsers: Readonly<Partial<Record<ShippedKey, Parser>>> = {
   other_names: name,
   siren: parser((text) => readSiren(text, '').siren, 'SIREN_INVALID'),
   commune: townParser([]),
+  country: parser(parseCountry, fieldFault('COUNTRY_UNKNOWN')),
   position: parser(parsePosition, fieldFault('POSITION_INVALID')),
   website: parser(readWebsite, 'WEBSITE_INVALID'),
   summary_fr: summary,

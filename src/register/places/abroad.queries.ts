@@ -3,6 +3,7 @@ import { cachedRows, type Those } from '../core/cache.queries.ts';
 import { byName } from '../core/listed.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { listedFor } from '../core/visibility.queries.ts';
+import type { PlaceAbroad } from './abroad.rules.ts';
 
 export interface ActorAbroad {
   readonly id: string;
@@ -24,3 +25,15 @@ export const actorsAbroad: (ctx: Reader) => Promise<readonly ActorAbroad[]> = ca
   },
   { compare: byName, hasTeamCopy: true },
 );
+
+/** Null for a territory in France. */
+export async function territoryAbroad(
+  { db }: Pick<Reader, 'db'>,
+  territoryId: string,
+): Promise<PlaceAbroad | null> {
+  const { rows } = await sql<PlaceAbroad>`
+    select city, country from register.map_setting where territory_id = ${territoryId}::uuid and country is not null`.execute(
+    db,
+  );
+  return rows[0] ?? null;
+}

@@ -1,6 +1,8 @@
 // Reads the country of an address, and its city when that country is not France.
-import { parseCountry } from '#kit/base/countries.ts';
+
+import { countryName, parseCountry } from '#kit/base/countries.ts';
 import { isAbroad } from '../core/country.rules.ts';
+import { plainText } from '../core/plain-text.rules.ts';
 import { type Address, type AddressPart, endingsOf } from './address.rules.ts';
 import { departmentsNamed } from './areas.rules.ts';
 import { majorCity } from './major-cities.rules.ts';
@@ -97,4 +99,16 @@ export function namesakesAbroad({ parts }: Address): PlaceAbroad[] {
   const code = parts.at(-1)?.key.toUpperCase() ?? '';
   const coded = isAbroad(code) ? byCountry.get(code) : undefined;
   return coded ? [coded] : [...byCountry.values()];
+}
+
+/** The other names by which a search finds a place abroad, as plain text. */
+export function searchedNames(city: string | null, country: string): string {
+  const major = majorCity(city ?? '');
+  const cities = major?.country === country ? major.names : [];
+  return plainText([...cities, countryName(country, 'fr'), countryName(country, 'en')].join(' '));
+}
+
+/** The country of a territory abroad, which is among the codes of its perimeter. */
+export function homeCountry(perimeter: readonly string[]): string | undefined {
+  return perimeter.find((code) => /^[A-Z]{2}$/.test(code));
 }

@@ -13,9 +13,10 @@ export async function territoryPerimeter(
   return (rows[0]?.codes ?? []).flatMap((code) => findTerritory(code) ?? []);
 }
 
-/** The INSEE codes of these places, as an SQL value. */
+/** The INSEE codes of these places, then the country's code for a territory abroad, as an SQL value. */
 export function perimeterCodesValue(ctx: Reader): RawBuilder<string[]> {
-  return sql`coalesce((select codes from register.perimeter where ${owned(ctx)}), '{}')`;
+  return sql`(coalesce((select codes from register.perimeter where ${owned(ctx)}), '{}')
+    || array(select country from register.map_setting where country is not null and ${owned(ctx)}))`;
 }
 
 export async function perimeterCodes(ctx: Reader): Promise<string[]> {

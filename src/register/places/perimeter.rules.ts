@@ -111,8 +111,8 @@ function nameIndex(): NameIndex {
 }
 
 export const perimeterHint: Said = {
-  fr: 'Intercommunalités, communes ou départements, un par ligne, par leur nom ou leur code Insee. Pour un homonyme, ajoutez le département : Saint-Denis (974).',
-  en: 'Groups of towns (EPCI), towns or French départements, one per line, by name or INSEE code. If several places share a name, add the département code: Saint-Denis (974).',
+  fr: 'Intercommunalités, communes ou départements, un par ligne, par leur nom ou leur code Insee. Pour un homonyme, ajoutez le département : Saint-Denis (974). Hors de France, laissez vide.',
+  en: 'Groups of towns (EPCI), towns or French départements, one per line, by name or INSEE code. If several places share a name, add the département code: Saint-Denis (974). Outside France, leave this blank.',
 };
 
 export const perimeterRefusals: Readonly<Record<PerimeterRefusal, Said>> = {

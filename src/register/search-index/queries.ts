@@ -8,6 +8,7 @@ import { subdomainNames } from '../actors/subdomains.queries.ts';
 import { cachedByActor, cachedRows, type Those, thoseActors } from '../core/cache.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { listedFor, namesPublicActor } from '../core/visibility.queries.ts';
+import { searchedNames } from '../places/abroad.rules.ts';
 import type { IndexedActor } from './documents.rules.ts';
 import { createSearchIndex, type SearchIndex } from './search-index.rules.ts';
 import type { LinkCounts } from './select-actors.rules.ts';
@@ -97,10 +98,10 @@ function isWorn({ documents }: SearchIndex): boolean {
 const columns = (
   ctx: Reader,
 ): RawBuilder<unknown> => sql`a.rank, ${listedFor(ctx, 'a')} as listed, a.sort_name as "sortName", a.search_names as names,
-  register.plain(coalesce(a.commune, '')) as town,
+  register.plain(concat_ws(' ', a.commune, a.city)) as town, a.city, a.country,
   substr(a.search_text, length(a.search_names) + 1) as texts,
   a.kind, a.layer, a.domains, a.subdomains, a.commune, a.commune_code as "communeCode", a.active_from as "activeFrom"`;
-type ActorRow = Omit<IndexedActor, 'reasons'>;
+type ActorRow = Omit<IndexedActor, 'reasons'> & Readonly<Record<'city' | 'country', string | null>>;
 
 async function readWhole(ctx: Reader, sectors: SectorNames): Promise<SearchIndex> {
   const index = createSearchIndex();
@@ -193,6 +194,7 @@ function completed(rows: readonly ActorRow[], { reasons, former, tags, sectors }
       .flatMap((code) => sectors.get(code) ?? [])
       .map((name) => sectorWords(name));
     const texts = [row.texts, ...ownSectors, tags.get(row.rank) ?? ''].join(' | ');
-    return Object.assign(row, { names, texts, reasons: reasons.get(row.rank) ?? [] });
+    const town = row.country ? `${row.town} ${searchedNames(row.city, row.country)}` : row.town;
+    return Object.assign(row, { names, town, texts, reasons: reasons.get(row.rank) ?? [] });
   });
 }

@@ -1,12 +1,15 @@
 import { sql } from 'kysely';
 import { runAction } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
-import { ok, type Result } from '#kit/base/result.ts';
+import { parseCountry } from '#kit/base/countries.ts';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
+import { cleanCell } from '#kit/fields/cells.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
+import { isAbroad } from '../core/country.rules.ts';
 import type { Description } from '../core/description.queries.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { type PerimeterRefusal, parsePerimeter } from '../places/perimeter.rules.ts';
@@ -31,20 +34,33 @@ export function describeRegister(ctx: Ctx, given: Description): Promise<Result<n
   });
 }
 
-/** Replaces the territory's perimeter with the places typed. */
+/** Replaces the territory's perimeter with the places typed, and its city and country if they were sent. */
 export async function setPerimeter(
   ctx: Ctx,
   viewer: Viewer,
   text: string,
-): Promise<Result<JournalEvent, Objection<PerimeterRefusal>>> {
+  abroad?: { readonly city: string; readonly country: string },
+): Promise<Result<JournalEvent, Objection<PerimeterRefusal | 'COUNTRY_UNKNOWN' | 'CITY_TOO_LONG'>>> {
   const { id } = found(ctx.territory);
   if (!may(viewer, registerPermissions, 'register.configure', id)) throw new Stop('NOT_FOUND');
   const places = parsePerimeter(text);
   if (!places.ok) return places;
+  const city = cleanCell(abroad?.city ?? '').text.replaceAll('\n', ' ') || null;
+  const country = abroad?.country ? parseCountry(abroad.country) : null;
+  if (city && city.length > 100) return refuse({ field: 'city', code: 'CITY_TOO_LONG' });
+  if ((city || abroad?.country) && (country === null || !isAbroad(country)))
+    return refuse({ field: 'country', code: 'COUNTRY_UNKNOWN' });
   return runAction<JournalEvent, never>(ctx, {
     allowed: those(registerPermissions, 'register.configure'),
     once: null,
     events: (event) => event,
-    work: async (tx) => ok(await storePerimeter(tx, ctx, id, places.value)),
+    work: async (tx) => {
+      if (abroad)
+        await sql`insert into register.map_setting (territory_id, online, city, country) values (${id}::uuid, false, ${city}, ${country})
+          on conflict (territory_id) do update set city = excluded.city, country = excluded.country`.execute(
+          tx,
+        );
+      return ok(await storePerimeter(tx, ctx, id, places.value));
+    },
   });
 }

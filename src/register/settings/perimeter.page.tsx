@@ -1,3 +1,4 @@
+import { countryName } from '#kit/base/countries.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { may } from '#kit/context/viewer.ts';
@@ -7,7 +8,9 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { paged } from '#kit/ui/paged.tsx';
+import { actorFieldNames } from '../actors/fields.messages.ts';
 import { ActorLink } from '../core/actor-link.component.tsx';
+import { placeText } from '../core/country.rules.ts';
 import { territoryWords } from '../core/messages.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { inclusionWords } from '../core/profile.messages.ts';
@@ -15,10 +18,12 @@ import { settingsWords } from '../core/settings.messages.ts';
 import { editWords } from '../editing/messages.ts';
 import { addressOf, everyActor } from '../model/filters.rules.ts';
 import { inclusionReasons } from '../model/inclusion.rules.ts';
+import { territoryAbroad } from '../places/abroad.queries.ts';
 import { territoryPerimeter } from '../places/perimeter.queries.ts';
 import { perimeterHint, perimeterRefusals, perimeterText } from '../places/perimeter.rules.ts';
 import { setPerimeter } from './actions.ts';
 import { type Perimeter, type PerimeterPart, perimeter, perimeterParts } from './inclusion.queries.ts';
+import { abroadRefusals } from './map.messages.ts';
 
 const path = '/territoire/perimetre';
 
@@ -31,6 +36,7 @@ export const showPerimeter: Screen = async (visit) => {
   const found = await perimeter(visit.ctx, part);
   const { rows, links } = paged(visit, found.actors, { label: w.title, size: 100, anchor: 'actors' });
   const places = visit.ctx.territory ? await territoryPerimeter(visit.ctx, visit.ctx.territory.id) : [];
+  const abroad = visit.ctx.territory && (await territoryAbroad(visit.ctx, visit.ctx.territory.id));
   const without = found.counts.none + found.counts.activity_alone;
   return page(visit, {
     title: w.title,
@@ -49,10 +55,11 @@ export const showPerimeter: Screen = async (visit) => {
     ],
     body: (
       <>
-        {places.length > 0 && (
+        {(places.length > 0 || abroad) && (
           <section class="stack" aria-labelledby="places">
             <h2 id="places">{settingsWords.places[lang]}</h2>
             <ul>
+              {abroad && <li>{placeText(abroad, lang)}</li>}
               {places.map(({ code, name }) => (
                 <li key={code}>{name}</li>
               ))}
@@ -129,8 +136,11 @@ function PartTable({ visit, found, part }: { visit: Visit; found: Perimeter; par
 
 /** /territoire/perimetre/modifier */
 export const perimeterForm: ActScreens = actScreens({
-  load: ({ ctx }) => territoryPerimeter(ctx, found(ctx.territory).id),
-  page: ({ lang }, places) => ({
+  load: async ({ ctx }) => ({
+    places: await territoryPerimeter(ctx, found(ctx.territory).id),
+    abroad: await territoryAbroad(ctx, found(ctx.territory).id),
+  }),
+  page: ({ lang }, { places, abroad }) => ({
     title: settingsWords.editPerimeter[lang],
     lead: settingsWords.perimeterLead[lang],
     crumbs: [{ path: '/territoire/perimetre', label: inclusionWords.title[lang] }],
@@ -143,10 +153,20 @@ export const perimeterForm: ActScreens = actScreens({
         hint: perimeterHint[lang],
         optional: true,
       },
+      { kind: 'text', name: 'city', label: actorFieldNames.city[lang], maxlength: 100, optional: true },
+      { kind: 'text', name: 'country', label: actorFieldNames.country[lang], optional: true },
     ],
-    saved: { perimeter: perimeterText(places) },
+    saved: {
+      perimeter: perimeterText(places),
+      city: abroad?.city ?? '',
+      country: abroad ? countryName(abroad.country, lang) : '',
+    },
     button: editWords.save[lang],
   }),
-  act: ({ ctx, viewer }, _places, { form }) => setPerimeter(ctx, viewer, form.text('perimeter')),
-  refusals: perimeterRefusals,
+  act: ({ ctx, viewer }, _places, { form }) => {
+    const abroad =
+      'country' in form.values ? { city: form.text('city'), country: form.text('country') } : undefined;
+    return setPerimeter(ctx, viewer, form.text('perimeter'), abroad);
+  },
+  refusals: { ...perimeterRefusals, ...abroadRefusals },
 });

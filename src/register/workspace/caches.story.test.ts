@@ -28,6 +28,7 @@ import { namedActors } from '../logos/batch.queries.ts';
 import { matchQueue, matchTotals } from '../matching/queue.queries.ts';
 import { everyActor } from '../model/filters.rules.ts';
 import { actorBatches, chooseActors } from '../open-data/batches.queries.ts';
+import { actorsAbroad } from '../places/abroad.queries.ts';
 import { knownActors } from '../reconciliation/queries.ts';
 import { sortableFigures } from '../search/figure-filters.queries.ts';
 import { countActors } from '../search/filters.queries.ts';
@@ -51,6 +52,7 @@ const now = () => new Date('2026-11-27');
 /** Every value that is updated from the changed actors, or drawn from one that is. */
 const reads: Record<string, (ctx: Reader) => Promise<unknown>> = {
   listedRows,
+  actorsAbroad,
   linkCounts,
   listDuplicates,
   listedSources,

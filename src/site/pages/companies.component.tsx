@@ -16,6 +16,7 @@ import {
   headlineOf,
   headlineText,
   listedActors,
+  placeText,
   type StoredLogo,
   summaryIn,
   youngestCompanies,
@@ -100,7 +101,7 @@ function CompanyCards({ visit, companies, first }: CardsProps): VNode {
                 <h3 class="card-title">
                   <a href={visit.href(`/acteurs/${actor.slug}`)}>{actor.name}</a>
                 </h3>
-                {actor.commune && <p class="card-meta">{actor.commune}</p>}
+                {placeText(actor, lang) && <p class="card-meta">{placeText(actor, lang)}</p>}
               </div>
             </div>
             {summary && (

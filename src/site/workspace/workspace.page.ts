@@ -13,7 +13,7 @@ import {
   type WorkspaceSource,
 } from '#kit/http/workspace.ts';
 import { holdersOf } from '#people/public.ts';
-import { countActors, everyActor, territoryPerimeter } from '#register/public.ts';
+import { countActors, everyActor, territoryAbroad, territoryPerimeter } from '#register/public.ts';
 import { callListings } from '../core/calls.queries.ts';
 import { pageNames } from '../core/editor.messages.ts';
 import { type PageName, pages } from '../core/page.rules.ts';
@@ -128,7 +128,8 @@ async function stepsOf(ctx: Ctx, viewer: Viewer, state: SiteState): Promise<Step
         [
           'perimeter',
           '/territoire/perimetre/modifier',
-          (await territoryPerimeter(ctx, viewer.acting.organisationId)).length > 0,
+          (await territoryPerimeter(ctx, viewer.acting.organisationId)).length > 0 ||
+            (await territoryAbroad(ctx, viewer.acting.organisationId)) !== null,
         ],
         ['actors', '/acteurs/imports/nouveau', (await countActors(ctx, everyActor)).total > 0],
         [
