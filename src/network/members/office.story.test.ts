@@ -15,7 +15,7 @@ import { filled } from '../../../test/harness/wording.ts';
 import { onEmpty, story } from '../../../test/harness/world.ts';
 import { membersPath, ownNetworkPath, selectionPath } from '../model/member.rules.ts';
 import { failureTexts, measureNames, refusals } from '../model/messages.ts';
-import { nationalWords, singularNames } from '../national/messages.ts';
+import { mapWords, nationalWords, singularNames } from '../national/messages.ts';
 import { spreadsheetWords } from '../spreadsheet/messages.ts';
 import { territoryWords } from '../territory/messages.ts';
 import { taskWords } from '../workspace/messages.ts';
@@ -149,3 +149,23 @@ story(
     assert.ok(!(await world.visitor().get('/reseau?q=alpha')).text.includes('Armor'));
   },
 );
+
+onEmpty('a spreadsheet puts a territory abroad, and the next one corrects it', async (world) => {
+  const office = await (await ownProgramme(world)).person('Bruno', ['programme_office', 'office']);
+  const imported = async (row: string): Promise<unknown[]> => {
+    const page = await office.get(`${membersPath}/import`);
+    const file = new File([`Territoire;Année;Entreprises;Ville;Pays\n${row}`], 'chiffres.csv');
+    const preview = await office.send(page.form(page.root.querySelector('main form[enctype] button').text), {
+      file,
+    });
+    await office.send(preview.form(filled(spreadsheetWords.apply, 1)), {});
+    const [{ abroad, departments }] = JSON.parse((await office.get('/reseau.json')).body).territories;
+    return [abroad, departments];
+  };
+  const inCanada = [{ city: 'Laval', country: 'CA' }, []];
+  assert.deepEqual(await imported('Rives;2025;40;Laval;Canada'), inCanada);
+  assert.ok((await office.get('/reseau')).has('heading', mapWords.abroad));
+  assert.match((await office.get('/reseau.csv')).body, /Laval.CA\s*$/);
+  assert.deepEqual(await imported('Rives;2025;41;;'), inCanada);
+  assert.deepEqual(await imported('Rives;2025;41;Laval;France'), [undefined, ['53']]);
+});

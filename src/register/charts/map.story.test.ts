@@ -1,11 +1,16 @@
 import assert from 'node:assert/strict';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
-import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
+import { caseBytes } from '../../../test/harness/cases.ts';
+import { checkColumns, confirmImport, judgeList, sendOwnFile } from '../../../test/harness/import-steps.ts';
 import { addressFound, contoursAround } from '../../../test/harness/map-mock.ts';
 import { type Played, playRegister } from '../../../test/harness/online-register.ts';
+import { storedRow, storedRows } from '../../../test/harness/stored.ts';
 import { territoryLead } from '../../../test/harness/territories.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople, type World, worldOn } from '../../../test/harness/world.ts';
+import { frenchCommunes } from '../places/communes.rules.ts';
+import { abroadWords } from './abroad.messages.ts';
+import { mapWords } from './messages.ts';
 
 const list = 'Nom,Code INSEE\nAlgolab,29019\nBrume,29019\nCorail,97411\n';
 
@@ -193,3 +198,103 @@ async function sendAddresses(lead: Visitor, addresses: string): Promise<SeenPage
     'Organisations et adresses': addresses,
   });
 }
+
+async function importOwn(
+  lead: Visitor,
+  content: string | Uint8Array<ArrayBuffer>,
+  name: string,
+): Promise<void> {
+  await confirmImport(lead, await checkColumns(lead, await sendOwnFile(lead, content, name)));
+}
+
+async function placesByName(world: World): Promise<Record<string, string>> {
+  const rows = await storedRows(world, 'register.actor');
+  return Object.fromEntries(
+    rows.map((row) => [
+      row['name'],
+      [row['commune_code'], row['city'], row['country']].filter(Boolean).join(' '),
+    ]),
+  );
+}
+
+onPeople('addresses, departments and postcodes place the rows of one list after another', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  for (const name of ['addresses.csv', 'department-name.csv', 'overseas-towns.csv'])
+    await importOwn(lead, caseBytes(`directories/${name}`), name);
+  await importOwn(lead, 'Société;Adresse;Région\nZelvia;3 rue Haute, Valence;Occitanie\n', 'suite.csv');
+  await saveForm(lead, '/acteurs/nouveau', {
+    name: 'Ombrix',
+    kind: 'startup',
+    commune: 'Sophia Antipolis',
+    postcode: '06560',
+  });
+  assert.partialDeepStrictEqual(await placesByName(world), {
+    Gorvelle: '75056',
+    'Halmont Optique': '63113',
+    Isquerre: '38565',
+    Jaspeline: '49007',
+    Opaldis: '92007',
+    'Pervanche Data': '26362',
+    'Rava Drones': '98715',
+    'Vacoa Jeux': '97411',
+    Zelvia: '82186',
+    Ombrix: '06152',
+  });
+  (await lead.get('/acteurs/gorvelle')).shows('Tanneurs');
+  (await world.visitor().get('/acteurs/gorvelle')).lacks('Tanneurs');
+});
+
+onPeople('a company abroad is imported, typed, mapped, exported and corrected', async (world) => {
+  const [lead, visitor] = [await world.enter('mandate/territory-lead'), world.visitor()];
+  await importOwn(
+    lead,
+    'Nom;Ville;Pays\nAlgolab;Brest;France\nBrume;Londres;UK\nCorail;London;GB\nDunea;Vienne;Autriche\n',
+    'a.csv',
+  );
+  await saveForm(lead, '/acteurs/nouveau', { name: 'Ombrix', kind: 'startup', commune: 'Berlin, Allemagne' });
+  assert.equal((await saveForm(lead, '/acteurs/ombrix/modifier', { country: 'Zorglub' })).status, 422);
+  const [london, ...others] = (await visitor.get('/acteurs/carte')).rows(abroadWords.abroadCaption);
+  assert.equal(others.length, 2);
+  london.cell(mapWords.count).is('2');
+  const listed = await visitor.follow(london, 'Londres, Royaume-Uni');
+  listed.shows('Brume', 'Corail');
+  listed.lacks('Dunea');
+  const exported = (await lead.get('/acteurs.csv')).body;
+  assert.match(exported, /,row_version,city_abroad,country\r?\n/);
+  await importOwn(lead, exported.replace('Vienne,AT', 'Lugano,CH'), 'acteurs.csv');
+  const table = (await lead.get('/territoire/acteurs.csv')).body;
+  await importOwn(lead, table.replace('Londres', 'Leeds'), 'organisations.csv');
+  const {
+    action,
+    fields: { city: _city, country: _country, ...released },
+  } = (await lead.get('/acteurs/ombrix/modifier')).form('Enregistrer');
+  await lead.post(action, { ...released, name: 'Ombrix Labs' });
+  assert.deepEqual(await placesByName(world), {
+    Algolab: '29019',
+    Brume: 'Leeds GB',
+    Corail: 'London GB',
+    Dunea: 'Lugano CH',
+    'Ombrix Labs': 'Berlin DE',
+  });
+});
+
+onPeople('a territory abroad says where it is, and its towns are read in its country', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  const [path, abroad] = ['/territoire/perimetre/modifier', { city: 'Montréal', country: 'CA' }];
+  assert.equal((await saveForm(lead, path, { city: 'Montréal' })).status, 422);
+  await saveForm(lead, path, { city: 'Montréal', country: 'Canada' });
+  await lead.post(path, { perimeter: '' });
+  assert.partialDeepStrictEqual(await storedRow(world, 'register.map_setting'), abroad);
+  await importOwn(lead, 'Nom;Ville\nAlgolab;Laval\nBrume;Paris\n', 'a.csv');
+  assert.deepEqual(await placesByName(world), { Algolab: 'Laval CA', Brume: '75056' });
+  const { territory } = JSON.parse((await world.visitor().get('/.well-known/totem.json')).body);
+  assert.deepEqual([territory.abroad, territory.departments], [abroad, []]);
+});
+
+onPeople('the map lists its leading towns, and the others on further pages', async (world) => {
+  const rows = [...frenchCommunes().byCode.keys()].slice(0, 25).map((code) => `Atelier${code};${code}`);
+  await importOwn(await world.enter('mandate/territory-lead'), `Nom;Code INSEE\n${rows.join('\n')}`, 'a.csv');
+  const townsAt = async (query: string): Promise<number> =>
+    (await world.visitor().get(`/acteurs/carte${query}`)).find('table', mapWords.caption).all('link').length;
+  assert.deepEqual([await townsAt(''), await townsAt('?communes=2')], [20, 5]);
+});
