@@ -12,8 +12,8 @@ const shortFormerly = String.raw`(?:ex[\s:.‐–-]+|anc\.\s*)`;
 const formerPatterns: readonly RegExp[] = [
   String.raw`[(\[]\s*(?:${formerly}|${shortFormerly})([^()\[\]]+)[)\]]`,
   String.raw`(?:,|\s[-–—|/])\s*(?:${formerly}|${shortFormerly})(.+)`,
-  // Without punctuation, « ex » needs its hyphen: « Deus Ex Machina » is one name.
-  String.raw`\s(?:${formerly}|ex-)(.+)`,
+  // Without punctuation, « ex » needs its hyphen, and no article: « Deus Ex Machina » and « Club des ex-mineurs » are whole.
+  String.raw`(?<!\b(?:des?|du|les?|la|aux?|of|the))\s(?:${formerly}|ex-)(.+)`,
 ].map((ending) => new RegExp(`^(.+?)${ending}$`, 'i'));
 const renamedPattern =
   /^(.+?)\(\s*(?:(?:rebranded|renamed)(?: as| to)?|now known as|devenue?|désormais)\s([^()]+)\)$/i;

@@ -55,7 +55,7 @@ export type IdentityVerdict =
   | { readonly is: 'different'; readonly reason: IdentityReason | 'NOTHING_SHARED' };
 
 /** A SIREN that more profiles have says nothing: a university has dozens of institutions. */
-export const sirenBearersMax = 6;
+const sirenBearersMax = 6;
 
 /** The verdict does not depend on the order of the two. Similar spelling counts for nothing, and a town never decides alone. */
 export function compareIdentities(a: Identity, b: Identity, context: IdentityContext): IdentityVerdict {

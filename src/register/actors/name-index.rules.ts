@@ -3,9 +3,22 @@ import { parseSiren, parseSiret } from '#kit/base/siren.ts';
 import { NumbersByKey } from '#kit/cache/numbers-by-key.ts';
 import { PackedList } from '#kit/cache/packed-list.ts';
 import { plainText } from '../core/plain-text.rules.ts';
+import { identityReasons, type MatchReason } from '../model/identity.rules.ts';
 import type { RowRemark } from '../model/import-row.rules.ts';
 import { emailWebsiteKey, websiteKey } from './domains.rules.ts';
+import {
+  compareIdentities,
+  compareNames,
+  type Identity,
+  type IdentityContext,
+  type IdentityRecord,
+  type IdentityVerdict,
+  identityKeys,
+  identityOf,
+  soughtKeys,
+} from './identity.rules.ts';
 import { nameKey } from './identity-names.rules.ts';
+import { SiteBearers } from './site-bearers.rules.ts';
 
 /** What an actor of the register is recognised by. */
 export interface KnownActor {
@@ -54,13 +67,44 @@ export function slugInLink(text: string): string | undefined {
 export interface Sought extends Pick<ActorClues, 'website' | 'email'> {
   readonly slug: string;
   readonly name: string;
+  readonly formerNames?: readonly string[];
+  readonly otherNames?: readonly string[];
   readonly siren: string | null;
   readonly communeCode: string | null;
 }
 
+/** What the whole of a list says about one of its rows. */
+export interface ListClues {
+  /** The SIREN to which it gives several names. */
+  readonly sharedSirens: ReadonlySet<string>;
+  readonly sites: Pick<SiteBearers, 'isShared'>;
+}
+
+const noList: ListClues = { sharedSirens: new Set(), sites: new SiteBearers() };
+
+export interface Match {
+  readonly actor: KnownActor;
+  readonly reason: MatchReason;
+}
+
+type Compared = IdentityVerdict & { readonly actor: KnownActor; readonly isNamesake: boolean };
+
+/** A key that more actors have is not looked up, so that a row is never compared with the whole directory. */
+const comparedMax = 50;
+/** Of names, SIREN and websites together, for one actor. */
+const learntMax = 40;
+
+/** `doubts`: the listed actors that it may be instead, the likeliest first. */
 export type Recognised =
-  | { readonly as: 'known'; readonly actor: KnownActor; readonly remarks: readonly RowRemark[] }
-  | { readonly as: 'new'; readonly remarks: readonly RowRemark[] }
+  | {
+      readonly as: 'known';
+      readonly actor: KnownActor;
+      readonly remarks: readonly RowRemark[];
+      /** Absent when it is named by its slug. */
+      readonly reason?: MatchReason;
+      readonly doubts?: readonly Match[];
+    }
+  | { readonly as: 'new'; readonly remarks: readonly RowRemark[]; readonly doubts?: readonly Match[] }
   | {
       readonly as: 'refused';
       readonly remarks: readonly RowRemark[];
@@ -70,18 +114,15 @@ export type Recognised =
 const named = (actors: readonly KnownActor[]) => actors.slice(0, 5).map((one) => one.name);
 
 /**
- * Who a row is about. By the address of the profile; by SIREN with the same name, one SIREN serving several institutions; by SIREN
- * alone where one actor bears it and the list gives it one name; by exact name where neither SIREN nor commune speaks against.
- * Nothing is merged on less: a double is seen and undone, a wrong merge spoils both.
+ * Who a row is about: by the address of the profile, else by `compareIdentities` among the actors that share a key with it.
  * The actors are kept outside the heap. One that is found again is the same object, as long as the caller holds it.
  */
 export class ActorIndex {
   readonly #actors = new PackedList<KnownActor>();
   readonly #byId = new NumbersByKey();
   readonly #bySlug = new NumbersByKey();
-  readonly #bySiren = new NumbersByKey();
-  readonly #byName = new NumbersByKey();
-  readonly #byWebsite = new NumbersByKey();
+  readonly #byKey = new NumbersByKey();
+  readonly #sites = new SiteBearers();
 
   constructor(actors: readonly KnownActor[]) {
     for (const actor of actors) this.add(actor);
@@ -96,23 +137,30 @@ export class ActorIndex {
     for (const actor of actors) this.#store(actor);
   }
 
-  /** Puts `fresh` in the place of the actors with these ids. Not for use after `learn`. */
+  /** Puts `fresh` in the place of the actors with these ids. */
   replace(ids: Iterable<string>, fresh: readonly KnownActor[]): void {
     for (const position of [...ids].flatMap((id) => this.#byId.get(id))) {
       const actor = this.#actors.at(position);
-      if (actor) this.#eachKey(actor, (index, key) => index.remove(key, position));
+      if (!actor) continue;
+      const identity = identityOf(actor);
+      this.#eachKey(actor, identity, (index, key) => index.remove(key, position));
+      this.#sites.remove(identity);
     }
     this.addCopies(fresh);
   }
 
-  /** Another name or number was learnt on the way through the list. */
+  /** Adds what a row says of an actor, so that the rows below are compared with that too. */
   learn(actor: KnownActor, sought: Sought): void {
-    const position = this.#byId.get(actor.id).at(-1);
-    const note = (index: NumbersByKey, key: string): void => {
-      if (position !== undefined && !index.get(key).includes(position)) index.add(key, position);
+    const given = recordOf(sought);
+    const learnt = {
+      ...actor,
+      names: [...new Set([...actor.names, ...given.names])],
+      sirens: [...new Set([...actor.sirens, ...given.sirens])],
+      websites: [...new Set([...(actor.websites ?? []), ...(given.websites ?? [])])],
+      communeCode: actor.communeCode ?? given.communeCode,
     };
-    if (sought.siren !== null) note(this.#bySiren, sought.siren);
-    note(this.#byName, nameKey(sought.name));
+    const count = clueCount(learnt);
+    if (count > clueCount(actor) && count <= learntMax) this.replace([actor.id], [learnt]);
   }
 
   slugs(): ReadonlySet<string> {
@@ -127,23 +175,31 @@ export class ActorIndex {
 
   /** Those who bear this name or one of these SIRENs, in any state, by slug. */
   bearing(name: string | null, sirens: readonly string[]): KnownActor[] {
-    const namesakes = name === null ? [] : this.#all(this.#byName, nameKey(name));
-    const bearers = sirens.flatMap((siren) => this.#all(this.#bySiren, siren));
+    const namesakes = name === null ? [] : this.#namesakes(name);
+    const bearers = sirens.flatMap((siren) => this.#bearers(siren));
     return [...new Set([...namesakes, ...bearers])].sort((a, b) => (a.slug < b.slug ? -1 : 1));
   }
 
   #store(actor: KnownActor): number {
     const position = this.#actors.add(actor);
-    this.#eachKey(actor, (index, key) => index.add(key, position));
+    const identity = identityOf(actor);
+    this.#eachKey(actor, identity, (index, key) => index.add(key, position));
+    this.#sites.add(identity);
     return position;
   }
 
-  #eachKey(actor: KnownActor, visit: (index: NumbersByKey, key: string) => void): void {
+  #eachKey(actor: KnownActor, identity: Identity, visit: (index: NumbersByKey, key: string) => void): void {
     visit(this.#byId, actor.id);
     for (const slug of [actor.slug, ...actor.aliases]) visit(this.#bySlug, slug);
-    for (const siren of new Set(actor.sirens)) visit(this.#bySiren, siren);
-    for (const key of new Set([...new Set(actor.names)].map(nameKey))) visit(this.#byName, key);
-    for (const key of new Set(websiteKeys(actor))) visit(this.#byWebsite, key);
+    for (const key of identityKeys(identity)) visit(this.#byKey, key);
+  }
+
+  #namesakes(name: string): KnownActor[] {
+    return this.#all(this.#byKey, `name ${nameKey(name)}`);
+  }
+
+  #bearers(siren: string | null): KnownActor[] {
+    return this.#all(this.#byKey, `siren ${siren}`);
   }
 
   #all(index: NumbersByKey, key: string): KnownActor[] {
@@ -155,12 +211,12 @@ export class ActorIndex {
     const bySlug = this.#all(this.#bySlug, slugInLink(text) ?? text).at(-1);
     if (bySlug !== undefined) return [bySlug];
     const { candidates } = this.find({ name: text });
-    return candidates.length > 0 ? candidates : this.#all(this.#byName, nameKey(text));
+    return candidates.length > 0 ? candidates : this.#namesakes(text);
   }
 
   /**
-   * The listed organisation that these clues mean: by its profile's link, its SIREN, its name or a former one, its website, a
-   * contact's address, or that address's domain. A weaker clue only chooses among namesakes, or serves when no name is known.
+   * The listed organisation that these clues mean: by its profile's link, by the rule of identity, then by a contact's address or
+   * that address's domain. The caller renames nobody, so a website that only one has is enough under an unknown name.
    */
   find(clues: ActorClues, contacts: ContactOwners = noContacts): FoundActor {
     const sought = soughtOf(clues);
@@ -168,26 +224,34 @@ export class ActorIndex {
       const candidates = actors.filter(isListed).sort((a, b) => (a.slug < b.slug ? -1 : 1));
       return { actor: isSure && candidates.length === 1 ? (candidates[0] ?? null) : null, candidates };
     };
-    const met = this.recognise(sought, 1, contacts);
+    // A name that reads like a website, as « Algolab.io » does, speaks against no other website.
+    const met = this.recognise({ ...sought, website: clues.website }, noList, contacts);
     if (met.as === 'refused') return among(met.among ?? [], false);
     if (met.as === 'known' && (isListed(met.actor) || sought.slug !== '')) return among([met.actor]);
-    const bearers = this.#all(this.#bySiren, sought.siren ?? '');
-    const doubtful = [...bearers, ...this.#all(this.#byName, nameKey(sought.name))].filter(isListed);
-    if (doubtful.length > 0) return among([...new Set(doubtful)], false);
+    // A name typed alone that only holds another is a new organisation: forms would otherwise refuse it.
+    const doubts = clues.website ? (met.doubts ?? []).map(({ actor }) => actor) : [];
+    const doubtful = [...this.#bearers(sought.siren), ...this.#namesakes(sought.name)].filter(isListed);
+    if (doubtful.length > 0) return among([...new Set([...doubtful, ...doubts])], false);
     const bySlug = this.#all(this.#bySlug, sought.name).at(-1);
     if (bySlug) return among([bySlug]);
-    const { actors, by } = this.atAddress(sought, contacts);
+    const { actors, by } = this.#atAddress(sought, contacts);
+    if (actors.length === 0) return among(doubts, false);
     // A person may work for another organisation than the one that gave them their address.
     const isSure = by === 'website' || actors.every((one) => mayBeNameOf(sought.name, one));
-    return among(actors, isSure && actors.every((one) => fits(one, { ...sought, communeCode: null })));
+    return among(actors, isSure && actors.every((one) => !hasOtherSiren(one, sought)));
   }
 
   /** The listed actors with this website, else with this contact, else whose website is this address's domain. */
-  atAddress(
+  #atAddress(
     { website, email }: Pick<ActorClues, 'website' | 'email'>,
     contacts: ContactOwners,
   ): { readonly by: 'website' | 'email'; readonly actors: readonly KnownActor[] } {
-    const at = (key: string | null): KnownActor[] => this.#all(this.#byWebsite, key ?? '').filter(isListed);
+    const at = (key: string | null): KnownActor[] =>
+      key === null || this.#sites.isShared(key)
+        ? []
+        : this.#all(this.#byKey, `site ${key}`).filter(
+            (one) => isListed(one) && websiteKeys(one).includes(key),
+          );
     const sites = website ? at(websiteKey(website)) : [];
     if (sites.length > 0 || !email) return { by: 'website', actors: sites };
     const ids = contacts.get(email.trim().toLowerCase()) ?? [];
@@ -195,52 +259,145 @@ export class ActorIndex {
     return { by: 'email', actors: owners.length > 0 ? owners : at(emailWebsiteKey(email)) };
   }
 
-  /** For a list that may create the actor. `namesOfSiren`: how many names this list gives to the SIREN. */
-  recognise(sought: Sought, namesOfSiren: number, contacts: ContactOwners = noContacts): Recognised {
+  /** For a list that may create the actor. */
+  recognise(sought: Sought, list: ListClues, contacts: ContactOwners): Recognised {
     if (sought.slug !== '') {
       const actor = this.#all(this.#bySlug, sought.slug).at(-1);
       if (actor !== undefined) return known(actor);
       return { as: 'refused', remarks: [{ code: 'SLUG_UNKNOWN', field: 'slug', text: sought.slug }] };
     }
-    const met =
-      (sought.siren === null ? null : this.#bySirenOf(sought, namesOfSiren)) ?? this.#byNameOf(sought);
-    if (met.as !== 'refused') return met;
-    const [only, other] = this.atAddress(sought, contacts).actors.filter((one) => met.among?.includes(one));
-    if (only && !other) return known(only);
-    // « Alpha SAS » is not « Alpha SARL », nor the company that was once called so.
-    const namesakes = listedFirst(this.#all(this.#byName, nameKey(sought.name)));
-    const [spelt, twin] = namesakes.filter((one) => plainText(one.name) === plainText(sought.name));
-    return spelt && !twin && met.among?.includes(spelt) ? known(spelt) : met;
+    const compared = this.#compare(sought, list);
+    const same = strongestMatches(compared);
+    const [first] = same;
+    const doubts = first && isListed(first.actor) ? [] : this.#doubts(compared, sought, contacts);
+    if (!first) return { as: 'new', remarks: newcomerRemarks(compared), doubts };
+    const actors = same.map(({ actor }) => actor);
+    const actor = isAlone(same, compared) ? first.actor : this.#choose(actors, compared, sought, contacts);
+    if (actor) {
+      const isRenamed = first.reason === 'SIREN' && !first.isNamesake;
+      const remarks: RowRemark[] = isRenamed
+        ? [{ code: 'NAME_DIFFERS', field: 'name', actors: [actor.name] }]
+        : [];
+      return { ...known(actor, remarks), reason: first.reason, doubts };
+    }
+    // Profiles of undone imports are listed nowhere, so nobody could choose among them.
+    if (actors.every((one) => one.state === 'withdrawn')) return { as: 'new', remarks: [], doubts };
+    const remark: RowRemark = { code: 'ACTOR_AMBIGUOUS', field: 'name', actors: named(actors) };
+    return { as: 'refused', remarks: [remark], among: actors };
   }
 
-  #bySirenOf(sought: Sought, namesOfSiren: number): Recognised | null {
-    const bearers = listedFirst(this.#all(this.#bySiren, sought.siren ?? ''));
-    if (bearers.length === 0) return null;
-    const key = nameKey(sought.name);
-    const same = bearers.filter(
-      (one) => one.names.some((name) => nameKey(name) === key) || this.#bears(one, key),
+  #compare(sought: Sought, list: ListClues): Compared[] {
+    const identity = identityOf(recordOf(sought));
+    const positions = new Set<number>();
+    for (const own of identityKeys(identity))
+      for (const key of soughtKeys(own)) {
+        const count = this.#byKey.count(key);
+        if (count > 0 && count <= comparedMax) for (const one of this.#byKey.get(key)) positions.add(one);
+      }
+    const context: IdentityContext = {
+      isShared: (address) => this.#sites.isShared(address) || list.sites.isShared(address),
+      sirenBearers: (siren) => {
+        const count = this.#byKey.count(`siren ${siren}`);
+        const bearers = count > comparedMax ? count : listedFirst(this.#bearers(siren)).length;
+        return bearers + Number(list.sharedSirens.has(siren));
+      },
+    };
+    return [...positions].map((position) => {
+      const actor = present(this.#actors.shared(position), 'a key names an actor');
+      const other = identityOf(actor);
+      const isNamesake = compareNames(identity, other) === 'equal';
+      return { ...compareIdentities(identity, other, context), actor, isNamesake };
+    });
+  }
+
+  /** What two SIRENs or a shared one mean is left to the inbox, which can also record a purchase. */
+  #doubts(compared: readonly Compared[], sought: Sought, contacts: ContactOwners): Match[] {
+    const asked = compared
+      .filter(isMatch)
+      .filter(({ is }) => is === 'ask')
+      .sort(byStrength);
+    // One person may be the contact of two companies, so rows of one list are not compared by it.
+    const owners = this.#atAddress({ email: sought.email }, contacts).actors.filter(
+      ({ id }) => !id.startsWith('line:'),
     );
-    const [only] = same;
-    if (only !== undefined) return same.length === 1 ? known(only) : narrowed(same, sought);
-    const [bearer] = bearers;
-    if (bearer !== undefined && bearers.length === 1 && namesOfSiren <= 1)
-      return known(bearer, [{ code: 'NAME_DIFFERS', field: 'name', actors: named(bearers) }]);
-    return { as: 'new', remarks: [{ code: 'SIREN_SHARED', field: 'siren', actors: named(bearers) }] };
+    return [...asked, ...owners.map((actor): Match => ({ actor, reason: 'CONTACT' }))].filter(
+      ({ actor }) => isListed(actor) && (sought.siren === null || actor.sirens.length === 0),
+    );
   }
 
-  #bears(actor: KnownActor, key: string): boolean {
-    return this.#all(this.#byName, key).includes(actor);
+  /** Of several that fit, the only one in this town, else at this address, else spelt so. */
+  #choose(
+    actors: readonly KnownActor[],
+    compared: readonly Compared[],
+    sought: Sought,
+    contacts: ContactOwners,
+  ): KnownActor | undefined {
+    const here = actors.filter(
+      ({ communeCode }) => communeCode !== null && communeCode === sought.communeCode,
+    );
+    const atAddress = this.#atAddress(sought, contacts).actors.filter((one) => actors.includes(one));
+    // « Alpha SAS » is not « Alpha SARL », nor the company that was once called so.
+    const spelt = listedFirst(compared.flatMap(({ actor, isNamesake }) => (isNamesake ? actor : []))).filter(
+      ({ name }) => plainText(name) === plainText(sought.name),
+    );
+    return [here, atAddress, spelt].find((some) => some.length === 1)?.find((one) => actors.includes(one));
   }
+}
 
-  #byNameOf(sought: Sought): Recognised {
-    const same = listedFirst(this.#all(this.#byName, nameKey(sought.name)));
-    const fitting = same.filter((one) => fits(one, sought));
-    const [only] = fitting;
-    // Among namesakes, that nothing speaks against is no evidence: the place must speak for.
-    if (only !== undefined) return same.length === 1 ? known(only) : narrowed(fitting, sought);
-    if (same.length === 0) return { as: 'new', remarks: [] };
-    return { as: 'new', remarks: [{ code: 'HOMONYM', field: 'name', actors: named(same) }] };
-  }
+function recordOf({
+  name,
+  formerNames = [],
+  otherNames,
+  siren,
+  website,
+  communeCode,
+}: Sought): IdentityRecord {
+  const [sirens, websites] = [siren === null ? [] : [siren], website ? [website] : []];
+  return { name, names: [name, ...formerNames], otherNames, sirens, websites, communeCode };
+}
+
+function clueCount({ names, sirens, websites = [], communeCode }: KnownActor): number {
+  return new Set(names).size + sirens.length + websites.length + Number(communeCode !== null);
+}
+
+type Matching = Compared & { readonly is: 'same' | 'ask' };
+
+function isMatch(one: Compared): one is Matching {
+  return one.is !== 'different';
+}
+
+function byStrength(a: Matching, b: Matching): number {
+  const reason = identityReasons.indexOf(a.reason) - identityReasons.indexOf(b.reason);
+  const state = Number(isListed(b.actor)) - Number(isListed(a.actor));
+  return reason || state || Number(b.isNamesake) - Number(a.isNamesake);
+}
+
+/** Those that are the same for the strongest reason. Another website does not bring back one that was archived or asked to leave. */
+function strongestMatches(compared: readonly Compared[]): Matching[] {
+  const hasListed = compared.some(({ actor, isNamesake }) => isNamesake && isListed(actor));
+  const same = compared.filter(isMatch).filter(({ is, reason, actor, isNamesake }) => {
+    if (isListed(actor) || reason === 'SIREN' || reason === 'WEBSITE') return is === 'same';
+    return !hasListed && (is === 'same' || (isNamesake && reason === 'OTHER_WEBSITE'));
+  });
+  const [best] = same.sort(byStrength);
+  return best ? same.filter((one) => byStrength(one, best) === 0) : [];
+}
+
+/** Among namesakes, a name is enough only if the others have another website. */
+function isAlone([first, second]: readonly Matching[], compared: readonly Compared[]): boolean {
+  if (second || first?.reason !== 'NAME') return !second;
+  return !compared.some(
+    (one) => one !== first && one.isNamesake && isListed(one.actor) && one.reason !== 'OTHER_WEBSITE',
+  );
+}
+
+function newcomerRemarks(compared: readonly Compared[]): RowRemark[] {
+  const names = (isMeant: (one: Compared) => boolean): string[] =>
+    named(listedFirst(compared.filter(isMeant).map(({ actor }) => actor)));
+  const bearers = names(({ reason }) => reason === 'SHARED_SIREN');
+  if (bearers.length > 0) return [{ code: 'SIREN_SHARED', field: 'siren', actors: bearers }];
+  const namesakes = names(({ isNamesake }) => isNamesake);
+  return namesakes.length > 0 ? [{ code: 'HOMONYM', field: 'name', actors: namesakes }] : [];
 }
 
 function isListed({ state }: KnownActor): boolean {
@@ -277,23 +434,11 @@ function mayBeNameOf(name: string, { names }: KnownActor): boolean {
   return name === '' || names.map(nameKey).some((own) => isPart(key, own) || isPart(own, key));
 }
 
-function fits(actor: KnownActor, { siren, communeCode }: Sought): boolean {
-  if (siren !== null && actor.sirens.length > 0 && !actor.sirens.includes(siren)) return false;
-  return communeCode === null || actor.communeCode === null || actor.communeCode === communeCode;
+function hasOtherSiren({ sirens }: KnownActor, { siren }: Sought): boolean {
+  return siren !== null && sirens.length > 0 && !sirens.includes(siren);
 }
 
-/** Of several that fit, the one whose commune is known to be this one; else a person must say which. */
-function narrowed(actors: readonly KnownActor[], { communeCode }: Sought): Recognised {
-  const here = actors.filter((one) => communeCode !== null && one.communeCode === communeCode);
-  const [only] = here;
-  if (only !== undefined && here.length === 1) return known(only);
-  // Profiles of undone imports are listed nowhere, so nobody could choose among them.
-  if (actors.every((one) => one.state === 'withdrawn')) return { as: 'new', remarks: [] };
-  const remark: RowRemark = { code: 'ACTOR_AMBIGUOUS', field: 'name', actors: named(actors) };
-  return { as: 'refused', remarks: [remark], among: actors };
-}
-
-function known(actor: KnownActor, remarks: readonly RowRemark[] = []): Recognised {
+function known(actor: KnownActor, remarks: readonly RowRemark[] = []): Extract<Recognised, { as: 'known' }> {
   const back: RowRemark[] = actor.state === 'withdrawn' ? [{ code: 'LISTED_AGAIN' }] : [];
   return { as: 'known', actor, remarks: [...remarks, ...back] };
 }

@@ -17,12 +17,13 @@ import {
 } from '../model/actor-fields.rules.ts';
 import type { Difference } from '../model/import-plan.rules.ts';
 import { noParent, readField } from '../model/subdomain.rules.ts';
+import { isBetterCased } from './identity-names.rules.ts';
 
 /**
  * Which of several values of a field is shown: the one that the team chose; else the profile's own rather than a merged one's; else
  * the best established (S read in the source, over P read in the press, over I inferred); else the one read most recently; else the one
  * entered first. One rule for pages, files, search and map: the others stay beside it, with their source and date.
- * A denial that is picked shows the fact as not known.
+ * A name in capitals gives way to the same name better written. A denial that is picked shows the fact as not known.
  */
 export type ShownBecause = 'only' | 'agreed' | 'chosen' | 'kept' | 'mark' | 'latest' | 'first';
 
@@ -46,9 +47,16 @@ export function shownValue<V extends FieldValue>(
   if (values.length === 1) return { value: first, because: 'only' };
   const rival = ordered.find((one) => !sameContent(one.content, first.content));
   if (rival === undefined) return { value: first, because: 'agreed' };
+  const better =
+    first.field === 'name' && ordered.find(({ content }) => isBetterName(content, first.content));
+  if (better) return { value: better, because: 'agreed' };
   if (mergeOrder(rival) !== mergeOrder(first)) return { value: first, because: 'kept' };
   if (rival.mark !== first.mark) return { value: first, because: 'mark' };
   return { value: first, because: rival.readOn !== first.readOn ? 'latest' : 'first' };
+}
+
+function isBetterName(name: ValueContent, other: ValueContent): boolean {
+  return typeof name === 'string' && typeof other === 'string' && isBetterCased(name, other);
 }
 
 function mergeOrder({ mergedFrom }: FieldValue): number {

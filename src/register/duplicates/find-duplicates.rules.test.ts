@@ -3,20 +3,11 @@ import { test } from 'node:test';
 import { mergedLinks } from '../links/links.rules.ts';
 import { byConsequence, type DuplicatePair, recognisedBy, standingVerdict } from '../model/pair.rules.ts';
 import { linkKey } from './find-duplicates.rules.ts';
-import {
-  type ComparedActor,
-  createPairIndex,
-  type DuplicateReach,
-  keyBearersMax,
-  rarestAmong,
-} from './pair-index.rules.ts';
+import { type ComparedActor, keyBearersMax, PairIndex } from './pair-index.rules.ts';
 
 /** Every pair of a register, in the order in which they are to be looked at. */
-function findDuplicates(
-  actors: readonly ComparedActor[],
-  reach: DuplicateReach = 'near names',
-): DuplicatePair[] {
-  const index = createPairIndex(reach, rarestAmong(actors.length));
+function findDuplicates(actors: readonly ComparedActor[]): DuplicatePair[] {
+  const index = new PairIndex();
   for (const actor of actors) index.add(actor);
   return actors.flatMap(({ id }) => index.pairsOf(id, () => true)).sort(byConsequence);
 }
@@ -45,7 +36,6 @@ const actor = (name: string, more: Partial<ComparedActor> & { other?: string } =
 };
 const grenoble = { commune: 'Grenoble', communeCode: '38185' };
 const meylan = { commune: 'Meylan', communeCode: '38229' };
-/** Others, so that words are rare or not as in a register. */
 const others = () =>
   [
     'Kalray',
@@ -80,7 +70,6 @@ test('the same name alone is likely, never most certain; another town lowers it 
   assert.equal(only(actor('Zenvia'), actor('ZENVIA SAS'))[0]?.certainty, 'fair');
   const [apart] = only(actor('Zenvia', grenoble), actor('Zenvia', meylan));
   assert.equal(apart?.certainty, 'fair');
-  assert.ok((apart?.score ?? 1) < 0.84);
   assert.ok(apart?.reasons.some(({ code }) => code === 'OTHER_COMMUNE'));
 });
 
@@ -95,7 +84,7 @@ test('common words, a town, a legal form never make a pair', () => {
   assert.deepEqual(codes(actor('Zenvia (Grenoble)', grenoble), actor('Orphelys (Grenoble)', grenoble)), []);
   assert.deepEqual(codes(actor('Institut Zenvia', grenoble), actor('Institut Orphelys', grenoble)), []);
   assert.deepEqual(codes(actor('Le Studio'), actor('Studio')), [], 'even the same, without anything beside');
-  assert.equal(codes(actor('Le Studio', grenoble), actor('Studio', grenoble)).length, 1);
+  assert.equal(codes(actor('Le Studio', grenoble), actor('LE STUDIO', grenoble)).length, 1);
 });
 
 test('one SIREN serves several institutions: with names apart it is a hint, beyond six bearers nothing', () => {
@@ -104,7 +93,7 @@ test('one SIREN serves several institutions: with names apart it is a hint, beyo
   assert.equal(hint?.certainty, 'low');
   assert.deepEqual(
     hint?.reasons.map(({ code }) => code),
-    ['SAME_SIREN', 'NAMES_APART'],
+    ['NAMES_APART', 'SAME_SIREN'],
   );
   const many = ['Un', 'Deux', 'Trois', 'Quatre', 'Cinq', 'Six', 'Sept'].map((name) =>
     actor(`Unite ${name}zenvia`, siren),
@@ -118,7 +107,7 @@ test('two SIREN, or a link that names them apart, speak against', () => {
     actor('Zenvia', { ...grenoble, sirens: ['552032534'] }),
     actor('Zenvia', { ...grenoble, sirens: ['732829320'] }),
   );
-  assert.ok((two?.score ?? 1) < (alone?.score ?? 0));
+  assert.deepEqual([alone?.certainty, two?.certainty], ['high', 'low']);
   const [a, b] = [actor('Zenvia', grenoble), actor('Zenvia', grenoble)];
   const [linked] = findDuplicates([...others(), { ...a, linkedTo: [b.id] }, { ...b, linkedTo: [a.id] }]);
   assert.equal(linked?.certainty, 'low');
@@ -138,11 +127,9 @@ test('a website both have counts, unless it is a platform, or that of many, or o
   );
 });
 
-test('initials need a town, a website or a SIREN', () => {
-  assert.deepEqual(codes(actor('ZOQ'), actor('Zenvia Orphelys Quasar')), []);
-  assert.deepEqual(codes(actor('ZOQ', grenoble), actor('Zenvia Orphelys Quasar', grenoble)), [
-    'INITIALS SAME_COMMUNE',
-  ]);
+test('initials and similar spelling make no pair, even in one town', () => {
+  assert.deepEqual(codes(actor('ZOQ', grenoble), actor('Zenvia Orphelys Quasar', grenoble)), []);
+  assert.deepEqual(codes(actor('Zenvia', grenoble), actor('Zenvya', grenoble)), []);
 });
 
 test('names that are written as nothing, or as hostile text, make no pair and break nothing', () => {
@@ -164,18 +151,18 @@ test('the order of the register changes no pair, and each is found once', () => 
   ];
   const keyed = (actors: readonly ComparedActor[]) =>
     findDuplicates(actors)
-      .map(({ a, b, score }) => `${linkKey(a, b)} ${score}`)
+      .map(({ a, b, certainty }) => `${linkKey(a, b)} ${certainty}`)
       .sort();
   assert.deepEqual(keyed(all), keyed([...all].reverse()));
   assert.equal(new Set(keyed(all)).size, keyed(all).length);
 });
 
 test('the most certain come first; among those, the ones that more links and sources depend on', () => {
-  const pair = (score: number, certainty: 'high' | 'fair', links: number) => {
+  const pair = (certainty: 'high' | 'fair', links: number) => {
     const [a, b] = [actor('A', { links }), actor('B')];
-    return { a, b, score, certainty, reasons: [] };
+    return { a, b, certainty, reasons: [] };
   };
-  const sorted = [pair(0.7, 'fair', 90), pair(0.9, 'high', 1), pair(0.86, 'high', 7)].sort(byConsequence);
+  const sorted = [pair('fair', 90), pair('high', 1), pair('high', 7)].sort(byConsequence);
   assert.deepEqual(
     sorted.map((one) => one.a.links),
     [7, 1, 90],
@@ -199,23 +186,10 @@ test('five thousand actors are compared without comparing everybody with everybo
   assert.ok(spent < 30, `${spent} s of processor`);
 });
 
-test('a register too long for near names is looked through by shared keys, which many bear of none', () => {
-  const keyed = (...actors: ComparedActor[]) =>
-    findDuplicates([...others(), ...actors], 'same keys').filter(({ a, b }) =>
-      [a, b].every(({ id }) => actors.some((one) => one.id === id)),
-    );
-  assert.equal(keyed(actor('Zenvia', grenoble), actor('ZENVIA SAS', grenoble))[0]?.certainty, 'high');
-  assert.equal(
-    keyed(actor('Zenvia', grenoble), actor('Zenvia Partenaires', grenoble)).length,
-    1,
-    'a rare word',
-  );
-  const site = { website: 'https://www.zenvia.example' };
-  assert.equal(keyed(actor('Zenvia', site), actor('Orphelys', site)).length, 1);
-  assert.equal(keyed(actor('Zenvia', grenoble), actor('Zenvya', grenoble)).length, 0, 'one letter apart');
-  assert.equal(findDuplicates([...others(), actor('Zenvia', grenoble), actor('Zenvya', grenoble)]).length, 1);
+test('a name that very many have makes pairs only in a town where few have it', () => {
   const many = Array.from({ length: keyBearersMax + 1 }, () => actor('Zenvia', grenoble));
-  assert.equal(keyed(...many).length, 0, 'what more bear than that tells nobody apart');
+  assert.equal(only(...many).length, 0);
+  assert.equal(only(...many, actor('Zenvia', meylan), actor('ZENVIA SAS', meylan)).length, 1);
 });
 
 test('twenty thousand actors are looked through by shared keys', () => {
@@ -224,7 +198,7 @@ test('twenty thousand actors are looked through by shared keys', () => {
   );
   const doubled = all.map((one) => actor(`${one.name.toUpperCase()} SAS`, grenoble));
   const before = process.cpuUsage();
-  const pairs = findDuplicates([...all, ...doubled], 'same keys').length;
+  const pairs = findDuplicates([...all, ...doubled]).length;
   const spent = process.cpuUsage(before).user / 1e6;
   assert.ok(pairs >= 10_000, `${pairs} pairs`);
   assert.ok(spent < 10, `${spent} s of processor`);
@@ -295,11 +269,11 @@ test('after each of many edits, the updated index gives the pairs of a new one',
       sirens: pick([[], [], [], [], [], ['552032534']]),
       website: pick([null, null, null, null, null, null, null, null, 'https://zenvia.example']),
     });
-  for (const reach of ['near names', 'same keys'] as const) {
-    const all = Array.from({ length: 40 }, drawn);
-    const index = createPairIndex(reach, rarestAmong(all.length));
+  for (const length of [40, 80]) {
+    const all = Array.from({ length }, drawn);
+    const index = new PairIndex();
     for (const one of all) index.add(one);
-    let pairs = findDuplicates(all, reach);
+    let pairs = findDuplicates(all);
     for (let edit = 0; edit < 40; edit += 1) {
       const old = pick(all);
       const edited = { ...drawn(), id: old.id, slug: old.slug };
@@ -309,7 +283,7 @@ test('after each of many edits, the updated index gives the pairs of a new one',
         ...pairs.filter(({ a, b }) => !affected.has(a.id) && !affected.has(b.id)),
         ...[...affected].flatMap((id) => index.pairsOf(id, (other) => affected.has(other))),
       ].sort(byConsequence);
-      assert.deepEqual(pairs, findDuplicates(all, reach), `${reach}, edit ${edit}`);
+      assert.deepEqual(pairs, findDuplicates(all), `${length} actors, edit ${edit}`);
     }
     assert.ok(pairs.length > 10);
   }

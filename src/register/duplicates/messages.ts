@@ -7,12 +7,11 @@ export const mergeWords = {
   title: { fr: 'Doublons possibles', en: 'Possible duplicates' },
   why: { fr: 'Pourquoi', en: 'Why' },
   whyNot: { fr: 'Indice contraire', en: 'Evidence against' },
-  score: { fr: (text: string) => `score ${text} sur 1`, en: (text: string) => `score ${text} out of 1` },
   emptyWhy: {
     fr: (count: string) =>
-      `Organisations comparées (noms, sigles, sites, SIREN, communes) : ${count}. Aucun nouveau doublon n’a été trouvé.`,
+      `Organisations comparées (SIREN, sites, noms) : ${count}. Aucun nouveau doublon n’a été trouvé.`,
     en: (count: string) =>
-      `Organisations compared (names, acronyms, websites, SIREN, towns): ${count}. No new duplicate was found.`,
+      `Organisations compared (SIREN, websites, names): ${count}. No new duplicate was found.`,
   },
   tooMany: {
     fr: (count: string, most: string) =>
@@ -33,9 +32,13 @@ export const mergeWords = {
     en: (actors: string, near: string, bearers: string) =>
       `The directory has ${actors} organisations. With more than ${near}, similar names (differing by one letter) are not compared. The search only covers names, acronyms, websites, SIREN numbers and words shared by no more than ${bearers} organisations.`,
   },
+  commonNames: {
+    fr: (most: string) => `Un nom que portent plus de ${most} organisations d’une même commune est ignoré.`,
+    en: (most: string) => `A name shared by more than ${most} organisations in one town is ignored.`,
+  },
   limits: {
-    fr: 'Si une marque et une raison sociale n’ont aucun mot en commun, seul le site ou le SIREN permet de détecter le doublon. Un SIREN commun à plus de six organisations, ou un site commun à plus de trois, est ignoré. Des noms proches ne suffisent pas pour classer un doublon « très probable ».',
-    en: 'A brand name and a legal name with no words in common can only be matched by website or SIREN. A SIREN shared by more than six organisations, or a website shared by more than three, is ignored. Similar names alone do not make a duplicate “very likely”.',
+    fr: 'Si une marque et une raison sociale n’ont aucun mot en commun, seul le site ou le SIREN permet de détecter le doublon. Un SIREN commun à plus de six organisations, ou un site commun à plus de trois, est ignoré. Une orthographe proche ne suffit pas.',
+    en: 'A brand name and a legal name with no words in common can only be matched by website or SIREN. A SIREN shared by more than six organisations, or a website shared by more than three, is ignored. Similar spelling alone is not enough.',
   },
 
   pairTitle: { fr: 'Comparer deux organisations', en: 'Compare two organisations' },
@@ -102,19 +105,13 @@ export const reasonWords: {
     en: ({ names: [a, b] }) =>
       a === b ? `same name: "${a}"` : `same name, spelled differently: "${a}", "${b}"`,
   },
-  NEAR_NAME: {
-    fr: ({ names: [a, b], letters: count }) =>
-      `noms qui diffèrent de ${counted(count, 'fr', 'lettre')} : « ${a} », « ${b} »`,
-    en: ({ names: [a, b], letters: count }) =>
-      `names differ by ${counted(count, 'en', 'letter')}: "${a}", "${b}"`,
+  CORE_NAME: {
+    fr: ({ names: [a, b] }) => `même nom, avec des mots en plus : « ${a} », « ${b} »`,
+    en: ({ names: [a, b] }) => `same name, with extra words: "${a}", "${b}"`,
   },
-  SHARED_WORDS: {
-    fr: ({ names: [a, b], words }) => `mots communs (${words}) : « ${a} », « ${b} »`,
-    en: ({ names: [a, b], words }) => `words in common (${words}): "${a}", "${b}"`,
-  },
-  INITIALS: {
-    fr: ({ names: [a, b] }) => `« ${a} » est le sigle de « ${b} »`,
-    en: ({ names: [a, b] }) => `"${a}" is the acronym of "${b}"`,
+  NAME_IS_DOMAIN: {
+    fr: () => 'le site de l’une porte le nom de l’autre',
+    en: () => 'one’s website has the other’s name',
   },
   SAME_HOST: { fr: ({ host }) => `même site : ${host}`, en: ({ host }) => `same website: ${host}` },
   SAME_SIREN: {
@@ -128,8 +125,8 @@ export const reasonWords: {
     en: ({ commune }) => `same town: ${commune}`,
   },
   NAMES_APART: {
-    fr: () => 'leurs noms n’ont rien en commun',
-    en: () => 'their names have nothing in common',
+    fr: () => 'noms différents',
+    en: () => 'different names',
   },
   OTHER_HOST: {
     fr: ({ hosts: [a, b] }) => `sites différents : ${a}, ${b}`,

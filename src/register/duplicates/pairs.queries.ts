@@ -25,13 +25,7 @@ import {
   standingVerdict,
 } from '../model/pair.rules.ts';
 import { linkKey } from './find-duplicates.rules.ts';
-import {
-  type ComparedActor,
-  createPairIndex,
-  type DuplicateReach,
-  type PairIndex,
-  rarestAmong,
-} from './pair-index.rules.ts';
+import { type ComparedActor, PairIndex } from './pair-index.rules.ts';
 
 /** Every listed actor as doubles are looked for, or those of these ids; in the order of their slugs. */
 export async function duplicateActors(
@@ -90,9 +84,7 @@ export async function pairsSaid(
   return rows;
 }
 
-/** Beyond, names near each other would take the program from everybody for too long: only those who share a key are compared. */
-export const nearMax = 20_000;
-/** Beyond, not even those: a register of this size is of a country, and would not hold in memory beside the rest. */
+/** Beyond, nobody is compared: a register of this size is of a country, and would not hold in memory beside the rest. */
 export const actorsMax = 200_000;
 /** Between two actors of this many, others are served. A page waits for so many at each of its statements. */
 const atOnce = 2;
@@ -100,7 +92,7 @@ const atOnce = 2;
 const readAtOnce = 500;
 
 export interface FoundPairs {
-  /** How many actors were looked at; more than `nearMax`: by shared keys alone; more than `actorsMax`: none was. */
+  /** How many actors were looked at; more than `actorsMax`: none was. */
   readonly actors: number;
   /** The most certain first, then the most links and sources. */
   readonly pairs: readonly DuplicatePair[];
@@ -121,28 +113,21 @@ export const foundPairs: (ctx: Reader) => Promise<FoundPairs> = cachedByActor({
     const affected = new Set<string>();
     for (const ids of partsOf([...changed]))
       for (const id of index.replace(new Set(ids), await duplicateActors(ctx, ids))) affected.add(id);
-    if (scaleOf(index.size) !== scaleOf(before.actors)) return searchAll(ctx);
+    if (index.size > actorsMax) return searchAll(ctx);
     const fresh = await pairsOf(index, affected);
     const isOutdated = ({ a, b }: DuplicatePair): boolean => affected.has(a.id) || affected.has(b.id);
     return { index, actors: index.size, pairs: replaceRows(before.pairs, isOutdated, fresh, byConsequence) };
   },
 });
 
-function reachOf(actors: number): DuplicateReach {
-  return actors > nearMax ? 'same keys' : 'near names';
-}
-
-function scaleOf(actors: number): string {
-  return `${actors > actorsMax} ${reachOf(actors)} ${rarestAmong(actors)}`;
-}
-
 async function searchAll(ctx: Reader): Promise<IndexedPairs> {
   const { rows } = await sql<{ ids: string[] }>`select to_json(array(select id from register.actor
     where state = 'listed' and ${owned(ctx)} order by slug collate "C")) as ids`.execute(ctx.db);
   const ids = rows[0]?.ids ?? [];
   if (ids.length > actorsMax) return { index: null, actors: ids.length, pairs: [] };
-  const index = createPairIndex(reachOf(ids.length), rarestAmong(ids.length));
-  for (const some of partsOf(ids)) await withPauses(await duplicateActors(ctx, some), index.add);
+  const index = new PairIndex();
+  for (const some of partsOf(ids))
+    await withPauses(await duplicateActors(ctx, some), (actor) => index.add(actor));
   const pairs = await pairsOf(index, new Set(ids));
   return { index, actors: ids.length, pairs: await runStepsWithPauses(sortInSteps(pairs, byConsequence)) };
 }
@@ -243,3 +228,5 @@ function sideOf(profile: ActorProfile, own: ActorReadings, other: ActorReadings,
     imports: [...imports],
   };
 }
+
+export const nearMax = 20_000;

@@ -1,5 +1,4 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
-import { formatNumber } from '#kit/base/numbers.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { type DuplicatePair, type DuplicateReason, speaksAgainst } from '../model/pair.rules.ts';
 import { certaintyNames, mergeWords, reasonWords } from './messages.ts';
@@ -37,22 +36,11 @@ export function DuplicateReasons({ visit, reasons }: { visit: Visit; reasons: re
   );
 }
 
-/** How certain a pair is, in a word, with its score. */
-export function CertaintyBadge({
-  visit,
-  pair,
-}: {
-  visit: Visit;
-  pair: Pick<DuplicatePair, 'certainty' | 'score'>;
-}) {
-  const { lang } = visit;
-  const w = inLang(mergeWords, lang);
+/** How certain a pair is, in a word. */
+export function CertaintyBadge({ visit, pair }: { visit: Visit; pair: Pick<DuplicatePair, 'certainty'> }) {
   return (
-    <>
-      <span class="badge" data-tone={pair.certainty === 'high' ? 'warning' : undefined}>
-        {certaintyNames[pair.certainty][lang]}
-      </span>{' '}
-      <small class="muted">{w.score(formatNumber(pair.score, lang))}</small>
-    </>
+    <span class="badge" data-tone={pair.certainty === 'high' ? 'warning' : undefined}>
+      {certaintyNames[pair.certainty][visit.lang]}
+    </span>
   );
 }

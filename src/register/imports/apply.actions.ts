@@ -18,6 +18,7 @@ import type { Ticked } from './batches/identify.queries.ts';
 import { takePlan } from './batches/kept-plan.actions.ts';
 import { readStoredRows } from './batches/stored-rows.actions.ts';
 import { writePlan } from './batches/write-plan.actions.ts';
+import { storeKeptApart } from './identity/kept-apart.actions.ts';
 import { createOwn } from './own.actions.ts';
 import { type ImportPlan, planOfImport } from './plan.queries.ts';
 import { storeJudged } from './preview.actions.ts';
@@ -76,6 +77,7 @@ export async function applyImport(
         isTicked: hasTicks(given),
         tell: (done, total) => reportProgress(ctx, 'writing', done, total),
       });
+      if (given.apart?.size) await storeKeptApart(tx, ctx, held.id, { at, mandateId: acting.id });
       await storeJudged(tx, held.id, { ...chosen, columns });
       await settleImport(tx, held.id, plan.counts, sourceId, acting.id, at);
       await discardFile(tx, held, at);
@@ -92,8 +94,8 @@ async function analyzeActors(tx: Tx): Promise<void> {
   if (rows.length > 0) await sql`analyze register.actor (territory_id, state, survivor_id)`.execute(tx);
 }
 
-function hasTicks({ accepted, same, replaced, which }: Confirmation): boolean {
-  return [accepted, same, replaced, which].some((lines) => lines?.size);
+function hasTicks({ accepted, same, apart, replaced, which }: Confirmation): boolean {
+  return [accepted, same, apart, replaced, which].some((lines) => lines?.size);
 }
 
 /** The plan on the register as it is now; refused when it is no longer what was shown. */

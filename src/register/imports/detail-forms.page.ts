@@ -11,11 +11,13 @@ import { redirectProgramsTo } from '#kit/jobs/progress.ts';
 import { isAcceptable, isAlert } from '../model/import-row.rules.ts';
 import { applyImport } from './apply.actions.ts';
 import { takeImportTurn } from './batches/job.page.ts';
-import { type DoubtfulRow, doubtfulRows, rowsRemarked } from './changes/same-list.queries.ts';
+import { type DoubtfulRow, rowsRemarked } from './changes/same-list.queries.ts';
 import { summaryWords } from './changes/summary.messages.ts';
 import { countRemarks, type RemarkCount } from './changes/summary.queries.ts';
 import { draftChoices } from './choices.queries.ts';
 import { nameInRow } from './detail.component.tsx';
+import { type RowPairs, rowPairs } from './identity/pairs.queries.ts';
+import { doubtQuestions, linesWithReasons, matchQuestions } from './identity/questions.page.ts';
 import { importsPath, ownImport } from './layout.page.tsx';
 import { judgeImport } from './preview.actions.ts';
 import { type ImportNow, type ImportRow, listImportRows } from './queries.ts';
@@ -29,7 +31,9 @@ export interface Preview {
   readonly draft: ImportNow;
   /** The rows set aside that the team may tick to import them anyway. */
   readonly acceptable: readonly ImportRow[];
-  readonly doubtful: readonly DoubtfulRow[];
+  readonly doubtful: RowPairs;
+  /** The rows that were taken for a known organisation by its website or its name. */
+  readonly matched: RowPairs;
   /** The values typed in Totem that the file would replace, and the rows that name several profiles. */
   readonly asked: readonly DoubtfulRow[];
   /** Drawn inside the form, before and after its questions, so that its button stays in sight. */
@@ -51,18 +55,9 @@ export async function previewOf({ ctx }: Visit, draft: ImportNow): Promise<Previ
     draft,
     asked,
     acceptable: alerts.filter((row) => isAcceptable(row.remarks)),
-    doubtful: await doubtfulRows(ctx, draft.id),
+    doubtful: await rowPairs(ctx, draft, ['MAY_BE_KNOWN']),
+    matched: await rowPairs(ctx, draft, ['MATCHED', 'FOUND_AGAIN']),
   };
-}
-
-function sameQuestions({ lang }: Visit, { draft: { judged }, doubtful }: Preview): Question[] {
-  if (judged === null || doubtful.length === 0) return [];
-  const w = inLang(summaryWords, lang);
-  const choices = doubtful.map(({ line, cells, remark }) => ({
-    value: String(line),
-    label: w.same(line, nameInRow(cells, judged.columns).slice(0, 120), remark.actors?.[0] ?? ''),
-  }));
-  return [{ kind: 'ticks', name: 'same', label: w.sameTitle, hint: w.sameHint, choices }];
 }
 
 function whichQuestions({ lang }: Visit, { draft: { judged }, asked }: Preview): Question[] {
@@ -136,7 +131,8 @@ export const confirmForm = declareForm({
       data: { import: 'preview' },
       intro: content?.summary,
       questions: [
-        ...foldedIfMany(sameQuestions(visit, preview), summaryWords.sameTitle[lang]),
+        ...doubtQuestions(preview.doubtful, lang),
+        ...matchQuestions(preview.matched, lang),
         ...foldedIfMany(whichQuestions(visit, preview), summaryWords.whichTitle[lang]),
         ...foldedIfMany(replaceQuestions(visit, preview), summaryWords.replaceTitle[lang]),
         ...foldedIfMany(confirmQuestions(visit, preview), w.acceptTitle),
@@ -151,7 +147,7 @@ export const confirmForm = declareForm({
           : w.confirm(created, updated, [formatNumber(created, lang), formatNumber(updated, lang)]),
     };
   },
-  act: async (visit, { draft, asked }, { form, once }) => {
+  act: async (visit, { draft, asked, doubtful }, { form, once }) => {
     const { ctx, viewer } = visit;
     const { id } = draft;
     const lines = (name: string): Set<number> =>
@@ -160,7 +156,14 @@ export const confirmForm = declareForm({
     const which = new Map(
       asked.map(({ line }) => [line, form.text(`which-${line}`)] as const).filter(([, slug]) => slug),
     );
-    const ticked = { accepted: lines('accept'), same: lines('same'), replaced: lines('replace'), which };
+    const same = new Set([...lines('same'), ...linesWithReasons(doubtful, form.all('sameAll'))]);
+    const ticked = {
+      accepted: lines('accept'),
+      same,
+      apart: lines('apart'),
+      replaced: lines('replace'),
+      which,
+    };
     const path = `${importsPath}/${id}`;
     redirectProgramsTo(visit, path);
     await takeImportTurn(visit, draft);

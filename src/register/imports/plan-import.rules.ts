@@ -28,6 +28,8 @@ import { type CitedSource, sourceOfRow } from '../sources/rules.ts';
 import type { GivenTo } from './batches/given.rules.ts';
 import { inRowBatches } from './batches/limits.rules.ts';
 import { addressRemarks, type ListRow, type RowList } from './batches/row-list.rules.ts';
+import { withBetterKept } from './identity/better-values.rules.ts';
+import { identityRemarks, soughtOfRow } from './identity/remarks.rules.ts';
 import type { GivenLink, GivenValue, ReadRow } from './read-row.rules.ts';
 import { type FoundLink, findLinks, planLinks } from './resolve-links.rules.ts';
 import { rowVisibility } from './visibility/rules.ts';
@@ -77,6 +79,8 @@ export interface ImportTerms {
   readonly accepted: ReadonlySet<number>;
   /** The slug of the listed actor that a line is about, where its cells do not say it. */
   readonly sameAs?: ReadonlyMap<number, string>;
+  /** The lines whose match the team refused, each with the remark that says so. */
+  readonly apart?: ReadonlyMap<number, RowRemark>;
   /** The codes of the territory's places. */
   readonly perimeter?: readonly string[];
 }
@@ -128,7 +132,7 @@ export interface Matches {
   readonly newCount: number;
 }
 
-export async function indexOf(actors: Iterable<KnownActor>): Promise<ActorIndex> {
+async function indexOf(actors: Iterable<KnownActor>): Promise<ActorIndex> {
   const index = new ActorIndex([]);
   for await (const actor of withPauses(actors)) index.addCopies([actor]);
   return index;
@@ -146,11 +150,19 @@ export async function matchRows(
   const met = new CompactList<readonly [Met, readonly GivenLink[]]>(file);
   const [present, repeated] = [new Map<string, number>(), new Map<string, ActorLines>()];
   const [hidden, back] = [new Set<string>(), new Set<string>()];
+  const above = new Map([...(terms.sameAs?.values() ?? [])].map((slug) => [slug, slug]));
   let newCount = 0;
   for (const batch of inRowBatches(list.rows, (row) => row.exportEdits?.cells ?? row.cells)) {
     const contacts = await directory.contactsOf(batch);
     for await (const row of withPauses(batch)) {
-      const found = matchRow(row, { list, terms, index, contacts, isLast: met.length >= list.firstNote });
+      const found = matchRow(row, {
+        list,
+        terms,
+        index,
+        contacts,
+        above,
+        isLast: met.length >= list.firstNote,
+      });
       // Only the first row about a withdrawn actor brings it back.
       const one: Met = back.has(found.actor ?? '') ? { ...found, creates: 'no' } : found;
       met.add([one, row.links]);
@@ -175,11 +187,13 @@ interface Matching {
   readonly terms: ImportTerms;
   readonly index: ActorIndex;
   readonly contacts: ContactOwners;
+  /** For each slug of `sameAs`, who it turned out to be: a line that was new may be matched this time. */
+  readonly above: Map<string, string>;
   /** The row is one of the free notes that end the list. */
   readonly isLast: boolean;
 }
 
-function matchRow(row: ListRow, { list, terms, index, contacts, isLast }: Matching): Met {
+function matchRow(row: ListRow, { list, terms, index, contacts, above, isLast }: Matching): Met {
   if (isHeaderAgain(row, terms.columns))
     return { remarks: [{ code: 'HEADER_REPEATED' }], outcome: 'unchanged', actor: null, creates: 'no' };
   // Without a kind, such a row is refused further on.
@@ -193,10 +207,13 @@ function matchRow(row: ListRow, { list, terms, index, contacts, isLast }: Matchi
   ];
   const stopped = remarks.some(isFault) ? 'refused' : isHeld(row, remarks, terms) ? 'alert' : null;
   if (stopped !== null) return { remarks, outcome: stopped, actor: null, creates: 'no' };
-  const slug = terms.sameAs?.get(row.line);
-  const namesOfSiren = list.sharedSirens.has(row.siren ?? '') ? 2 : 1;
-  const found = index.recognise(slug === undefined ? row : { ...row, slug }, namesOfSiren, contacts);
-  return settle(row, [...remarks, ...found.remarks], found, index, terms);
+  const apart = terms.apart?.get(row.line);
+  const slug = above.get(terms.sameAs?.get(row.line) ?? '') ?? row.slug;
+  const found: Recognised = apart
+    ? { as: 'new', remarks: [apart] }
+    : index.recognise(soughtOfRow(row, slug), list, contacts);
+  if (found.as === 'known' && above.has(`line:${row.line}`)) above.set(`line:${row.line}`, found.actor.slug);
+  return settle(row, [...remarks, ...found.remarks, ...identityRemarks(found)], found, index, terms);
 }
 
 interface WholeList {
@@ -285,7 +302,10 @@ function settle(
     aliases: [],
     communeCode: row.communeCode,
   };
-  index.addCopies([added]);
+  // The rows below keep the match that the preview showed, so none may find a row that was kept apart.
+  index.addCopies([
+    terms.apart?.has(row.line) ? { ...added, name: '', names: [], sirens: [], websites: [] } : added,
+  ]);
   return { remarks, outcome: 'goes on', actor: id, creates: 'new' };
 }
 
@@ -315,7 +335,8 @@ export function planRows(
     const given = givenTo(actor);
     const origin = source === null ? listOrigin : originOf(source);
     const standing = stored.values.get(actor) ?? nothingStored;
-    const changes = changesOf(valuesOf(row, creates, terms), standing, given.values, origin);
+    const values = withBetterKept(valuesOf(row, creates, terms), standing, origin.sourceKey);
+    const changes = changesOf(values, standing, given.values, origin);
     const links = planLinks(found, [...(stored.links.get(actor) ?? []), ...given.links]);
     for (const { type, toId, fromDate } of links) given.links.push({ type, toId, fromDate });
     const sites = [...(stored.sites.get(actor) ?? []), ...given.sites];

@@ -15,6 +15,7 @@ import { isDomain } from '../model/taxonomy.rules.ts';
 import type { TableReader } from '../table/rows.queries.ts';
 import { identifyRows, type Ticked } from './batches/identify.queries.ts';
 import { plannedBatches } from './batches/plan-batch.queries.ts';
+import { withoutMatch } from './identity/remarks.rules.ts';
 import { chosenTerms } from './own-terms.rules.ts';
 import type { ActorLines, ImportTerms, PlannedRow } from './plan-import.rules.ts';
 import type { ImportNow } from './queries.ts';
@@ -110,7 +111,8 @@ async function gather(
   for await (const batch of batches) {
     hash.update((rows.length > 0 ? ',' : '') + JSON.stringify(batch.map(hashedPart)).slice(1, -1));
     for (const row of batch) {
-      rows.add(row);
+      // A match that changes nothing is not worth a look.
+      rows.add(row.outcome === 'unchanged' ? { ...row, remarks: withoutMatch(row.remarks) } : row);
       counts[row.outcome] += 1;
       citesSources ||= row.source !== null;
       const name = row.changes.find(({ field, kind }) => field === 'name' && kind === 'shown');
@@ -121,5 +123,5 @@ async function gather(
 }
 
 function hashedPart({ line, outcome, actor, changes, remarks, links, site, source }: PlannedRow): unknown[] {
-  return [line, outcome, actor, changes, remarks, links, site, source];
+  return [line, outcome, actor, changes, withoutMatch(remarks), links, site, source];
 }

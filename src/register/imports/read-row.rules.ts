@@ -5,6 +5,7 @@ import type { ChosenRow } from '#kit/imports/rows.ts';
 import { notCalculated } from '#kit/tables/sheet.ts';
 import { isNoName } from '#sirene/public.ts';
 import { readSiren } from '../actors/identifier.rules.ts';
+import { splitFormerNames } from '../actors/identity-names.rules.ts';
 import { readCommune } from '../actors/read-commune.rules.ts';
 import { isGarbled } from '../core/cells.rules.ts';
 import type { RelationType } from '../core/vocabulary.rules.ts';
@@ -111,6 +112,8 @@ export interface ReadRow {
   readonly line: number;
   readonly cells: readonly string[];
   readonly name: string;
+  /** Those that the name's cell gives, as in « Ecliria (ex-Dervanne) ». */
+  readonly formerNames: readonly string[];
   readonly slug: string;
   readonly siren: string | null;
   readonly communeCode: string | null;
@@ -141,12 +144,12 @@ export function readRow(
   const give = (field: ActorField, content: FieldContent | null | '') => {
     if (content !== null && content !== '') values.push({ field, content });
   };
-  const name = cell('name').replace(/\n/g, ' ');
+  const { name, formerNames } = splitFormerNames(cell('name').replace(/\n/g, ' '));
   if (name === '' || (isNoName(name) && !/^(?:https?:|www)/i.test(name)))
     remarks.push({ code: 'NAME_MISSING', field: 'name' });
   if (name.length > nameLengthMax) remarks.push({ code: 'NAME_TOO_LONG', field: 'name' });
   give('name', name);
-  for (const other of partsOf(cell('other_names'), 'bars only'))
+  for (const other of [...formerNames, ...partsOf(cell('other_names'), 'bars only')])
     if (other !== name && !isNoName(other)) give('other_names', other.slice(0, nameLengthMax));
   const chosenKind = ownKinds.get(headingKey(cell('kind')))?.split('.')[0];
   give('kind', coded(readKind(chosenKind || cell('kind')), cell('kind'), 'KIND_UNKNOWN', remarks));
@@ -181,6 +184,7 @@ export function readRow(
     line: row.line,
     cells: row.cells,
     name,
+    formerNames,
     slug: cell('slug'),
     siren: identifier.siren,
     communeCode: place.commune?.code ?? null,

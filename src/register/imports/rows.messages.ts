@@ -176,6 +176,11 @@ export const remarkWords: Readonly<Record<RowCode, Said>> = {
     en: 'organisation merged since the export, so its cells are ignored',
   },
   FOUND_AGAIN: { fr: 'renommée ou déménagée', en: 'renamed or moved' },
+  MATCHED: { fr: 'organisation reconnue', en: 'matched with a known organisation' },
+  KEPT_APART: {
+    fr: 'déclarée distincte d’une autre organisation',
+    en: 'marked as different from another organisation',
+  },
   MAY_BE_KNOWN: { fr: 'ressemble à une organisation existante', en: 'resembles an existing organisation' },
   NOTHING_SHOWN: { fr: 'aucun changement visible sur la page', en: 'no visible change on the page' },
   CONTACT: { fr: 'contact privé', en: 'private contact' },

@@ -1,4 +1,5 @@
 import type { Said } from '#kit/base/i18n.ts';
+import type { MatchReason } from './identity.rules.ts';
 import type { ImportField } from './import-fields.rules.ts';
 
 /** Why a row is refused: it comes back in a file, to be corrected and sent again. */
@@ -97,6 +98,8 @@ export type RowNoteCode =
   | 'PROFILE_MERGED'
   | 'FOUND_AGAIN'
   | 'MAY_BE_KNOWN'
+  | 'MATCHED'
+  | 'KEPT_APART'
   | 'NOTHING_SHOWN'
   | 'CONTACT'
   | 'EMAIL_UNREAD'
@@ -139,6 +142,7 @@ export interface RowRemark<Code extends RowCode = RowCode> {
   };
   /** The listed actor that the row is, or may be. */
   readonly slug?: string;
+  readonly reason?: MatchReason;
   /** The listed actors among which the team must choose, by slug. */
   readonly candidates?: readonly string[];
   /** Other lines of the file. */

@@ -22,9 +22,8 @@ export interface DuplicateActor {
 /** Why two actors may be one, or may not: each is told in words. */
 export type DuplicateReason =
   | { readonly code: 'SAME_NAME'; readonly names: readonly [string, string] }
-  | { readonly code: 'NEAR_NAME'; readonly names: readonly [string, string]; readonly letters: number }
-  | { readonly code: 'SHARED_WORDS'; readonly names: readonly [string, string]; readonly words: string }
-  | { readonly code: 'INITIALS'; readonly names: readonly [string, string] }
+  | { readonly code: 'CORE_NAME'; readonly names: readonly [string, string] }
+  | { readonly code: 'NAME_IS_DOMAIN' }
   | { readonly code: 'SAME_HOST'; readonly host: string }
   | { readonly code: 'SAME_SIREN'; readonly siren: string; readonly bearers: number }
   | { readonly code: 'SAME_COMMUNE'; readonly commune: string }
@@ -52,8 +51,6 @@ export function speaksAgainst(reason: DuplicateReason): boolean {
 export interface DuplicatePair {
   readonly a: DuplicateActor;
   readonly b: DuplicateActor;
-  /** 0 to 1; comparable between pairs of one register. */
-  readonly score: number;
   readonly certainty: Certainty;
   readonly reasons: readonly DuplicateReason[];
 }
@@ -62,22 +59,18 @@ export interface DuplicatePair {
 export const certainties = ['high', 'fair', 'low'] as const;
 export type Certainty = (typeof certainties)[number];
 
-export function certaintyOf(score: number): Certainty {
-  return score >= 0.85 ? 'high' : score >= 0.65 ? 'fair' : 'low';
-}
-
 /** Links and sources that a double cuts in two: what a wrong map, graph or count rests on. */
 export function consequenceOf({ a, b }: Pick<DuplicatePair, 'a' | 'b'>): number {
   return a.links + b.links + a.sources + b.sources;
 }
 
-/** The most certain first; among those, the one with the most links and sources; then by score and name. */
+/** The most certain first; among those, the one with the most links and sources; then by name. */
 export function byConsequence(x: DuplicatePair, y: DuplicatePair): number {
   const certainty = certainties.indexOf(x.certainty) - certainties.indexOf(y.certainty);
   if (certainty !== 0) return certainty;
   const consequence = consequenceOf(y) - consequenceOf(x);
   if (consequence !== 0) return consequence;
-  return y.score - x.score || (x.a.slug + x.b.slug < y.a.slug + y.b.slug ? -1 : 1);
+  return x.a.slug + x.b.slug < y.a.slug + y.b.slug ? -1 : 1;
 }
 
 /** What a pair is recognised by, as one text: the same text, nothing that could change an opinion has changed. */

@@ -14,7 +14,8 @@ import { thoseInBatches } from '../../core/cache.queries.ts';
 import type { RowRemark } from '../../model/import-row.rules.ts';
 import type { TableReader } from '../../table/rows.queries.ts';
 import { type ExportReader, exportReader, isExport } from '../changes/edits.queries.ts';
-import { findRenamed } from '../changes/same-list.queries.ts';
+import { type EarlierFindings, findInEarlierEditions } from '../changes/same-list.queries.ts';
+import { doubtOf, lineOfActor } from '../identity/remarks.rules.ts';
 import {
   type ActorLines,
   type Directory,
@@ -34,6 +35,8 @@ export interface Ticked {
   readonly accepted: ReadonlySet<number>;
   /** They are the listed actor that they resemble. */
   readonly same?: ReadonlySet<number>;
+  /** They are not the actor that they were matched with. */
+  readonly apart?: ReadonlySet<number>;
   /** They replace what was typed in Totem since the last import. */
   readonly replaced?: ReadonlySet<number>;
   /** The slug of the one that they are, among namesakes. */
@@ -55,7 +58,7 @@ export interface IdentifiedRows {
   readonly repeated: ReadonlyMap<string, ActorLines>;
 }
 
-/** Finds who each row is about, then again with those that were renamed or moved. */
+/** Finds who each row is about, then again with what earlier editions and the team's answers settle. */
 export async function identifyRows(
   ctx: TableReader,
   planned: PlannedImport,
@@ -66,14 +69,15 @@ export async function identifyRows(
   const directory: Directory = { actors, contactsOf: (some) => contactsOf(ctx, some) };
   const list = await listRows(readBatches(ctx, planned, rows, actors), scratch);
   const first = await matchRows(list, terms, directory, scratch);
-  const found = await findRenamed(ctx, one, terms.columns, first, directory);
-  const sameAs = await chosenActors(first, found, ticked);
-  const last = sameAs.size > 0 ? await matchRows(list, { ...terms, sameAs }, directory, scratch) : first;
+  const earlier = await findInEarlierEditions(ctx, one, terms.columns, first, directory);
+  const { sameAs, apart, said } = await settledLines(first, earlier, ticked);
+  const last =
+    sameAs.size + apart.size > 0
+      ? await matchRows(list, { ...terms, sameAs, apart }, directory, scratch)
+      : first;
   const withRenaming = (met: MatchedRow): MatchedRow => {
-    const remark = found.get(met.row.line);
-    if (!remark) return met;
-    const code = sameAs.has(met.row.line) ? 'FOUND_AGAIN' : remark.code;
-    return { ...met, remarks: [...met.remarks, { ...remark, code }] };
+    const remark = said.get(met.row.line);
+    return remark ? { ...met, remarks: [...met.remarks, remark] } : met;
   };
   return { rows: last.rows.map(withRenaming), repeated: last.repeated };
 }
@@ -126,18 +130,41 @@ async function* readBatches(
   }
 }
 
-/** By line, the slug of the actor that was found again, or that the team chose. */
-async function chosenActors(
+/** Each by line. */
+interface SettledLines {
+  readonly sameAs: Map<number, string>;
+  readonly apart: Map<number, RowRemark>;
+  /** A remark to add to the row. */
+  readonly said: Map<number, RowRemark>;
+}
+
+async function settledLines(
   first: Matches,
-  found: ReadonlyMap<number, RowRemark>,
-  { same, which = new Map() }: Ticked,
-): Promise<Map<number, string>> {
-  const sameAs = new Map<number, string>();
-  for (const [line, { code, slug = '' }] of found)
-    if (code === 'FOUND_AGAIN' || same?.has(line)) sameAs.set(line, slug);
-  for await (const { row, remarks } of withPauses(which.size > 0 ? first.rows : [])) {
-    const slug = which.get(row.line);
-    if (slug && remarks.some(({ candidates }) => candidates?.includes(slug))) sameAs.set(row.line, slug);
+  { repeated, renamed }: EarlierFindings,
+  ticked: Ticked,
+): Promise<SettledLines> {
+  const settled: SettledLines = { sameAs: new Map(repeated), apart: new Map(), said: new Map() };
+  const { sameAs, apart, said } = settled;
+  if (![repeated, renamed, ticked.same, ticked.apart, ticked.which].some((lines) => lines?.size))
+    return settled;
+  for await (const { row, remarks, actor } of withPauses(first.rows)) {
+    const { line } = row;
+    const remark = renamed.get(line) ?? doubtOf(remarks) ?? remarks.find(({ code }) => code === 'MATCHED');
+    const chosen = ticked.which?.get(line);
+    if (remark && remark.code !== 'MAY_BE_KNOWN' && ticked.apart?.has(line)) {
+      apart.set(line, { ...remark, code: 'KEPT_APART' });
+    } else if (remark?.slug && (remark.code === 'FOUND_AGAIN' || ticked.same?.has(line))) {
+      sameAs.set(line, remark.slug);
+      said.set(line, remark.code === 'FOUND_AGAIN' ? remark : { ...remark, code: 'MATCHED' });
+    } else if (remark && renamed.has(line)) {
+      said.set(line, remark);
+    } else if (chosen && remarks.some(({ candidates }) => candidates?.includes(chosen))) {
+      sameAs.set(line, chosen);
+    } else if (actor !== null && !sameAs.has(line)) {
+      // A row that repeats a row above goes where that one goes.
+      const above = lineOfActor(actor) ?? line;
+      if (sameAs.has(above) || apart.has(above)) sameAs.set(line, actor);
+    }
   }
-  return sameAs;
+  return settled;
 }

@@ -4,7 +4,9 @@ import { CompactList } from '#kit/files/compact-list.ts';
 import type { TemporaryFile } from '#kit/files/temporary-file.ts';
 import { trailingNoteCount } from '#kit/tables/layout.ts';
 import { nameForm } from '#sirene/public.ts';
+import { readSite } from '../../actors/domains.rules.ts';
 import { nameKey } from '../../actors/identity-names.rules.ts';
+import { SiteBearers } from '../../actors/site-bearers.rules.ts';
 import { headingKey } from '../../model/import-fields.rules.ts';
 import type { RowRemark } from '../../model/import-row.rules.ts';
 import type { ReadRow } from '../read-row.rules.ts';
@@ -28,6 +30,7 @@ export interface RowList {
   readonly firstNote: number;
   /** The SIREN to which the list gives several names: they stand for several institutions. */
   readonly sharedSirens: ReadonlySet<string>;
+  readonly sites: SiteBearers;
   /** By `addressKey`, the first lines of each address that stands on unrelated rows. */
   readonly sharedAddresses: ReadonlyMap<string, readonly number[]>;
 }
@@ -59,10 +62,13 @@ export async function listRows(
 ): Promise<RowList> {
   const rows = new CompactList<ListRow>(file);
   const [sirens, addresses] = [new Map<string, number>(), new Map<string, number>()];
+  const sites = new SiteBearers();
   let tail: ListRow[] = [];
   for await (const batch of batches) {
     for await (const row of withPauses(batch)) {
       rows.add(row);
+      const site = readSite(row.website ?? '');
+      if (site) sites.add({ name: nameKey(row.name), sites: [site] });
       count(sirens, row.siren);
       count(addresses, addressKey(row));
     }
@@ -70,6 +76,7 @@ export async function listRows(
   }
   return {
     rows,
+    sites,
     firstNote: rows.length - trailingNoteCount(tail.map(({ line, cells }) => ({ line, cells }))),
     sharedSirens: await withSeveralNames(rows, keysFrom(sirens, 2)),
     sharedAddresses: await onUnrelatedRows(rows, keysFrom(addresses, unrelatedMin)),

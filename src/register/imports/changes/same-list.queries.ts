@@ -1,17 +1,19 @@
 // A list's earlier edition: who was renamed or moved since, and who left.
 import { type RawBuilder, sql } from 'kysely';
-import { lazy, withPauses } from '#kit/base/sequence.ts';
+import { withPauses } from '#kit/base/sequence.ts';
 import { runStepsWithPauses } from '#kit/base/steps.ts';
 import { likeness } from '#kit/imports/propose.ts';
 import { frenchTerritories, matchName, unitIndexBuilder } from '#sirene/public.ts';
 import { nameKey } from '../../actors/identity-names.rules.ts';
-import type { ActorIndex, ContactOwners, KnownActor } from '../../actors/name-index.rules.ts';
+import type { KnownActor } from '../../actors/name-index.rules.ts';
 import type { Reader } from '../../core/territory.queries.ts';
 import type { MappedColumn } from '../../model/import-fields.rules.ts';
 import type { RowRemark } from '../../model/import-row.rules.ts';
 import { sourceWords } from '../../sources/rules.ts';
 import { inRowBatches } from '../batches/limits.rules.ts';
-import { type Directory, indexOf, type Matches } from '../plan-import.rules.ts';
+import { importedBefore } from '../identity/earlier-rows.queries.ts';
+import { doubtOf, matchRemark } from '../identity/remarks.rules.ts';
+import type { Directory, Matches } from '../plan-import.rules.ts';
 import { type ImportNow, listImports } from '../queries.ts';
 import type { ReadRow } from '../read-row.rules.ts';
 import { isExport } from './edits.queries.ts';
@@ -56,7 +58,7 @@ export async function departures(ctx: Reader, one: ImportNow): Promise<Departure
   const previous = await previousEdition(ctx, one);
   if (previous === null) return null;
   const named = await namesOutside(ctx, one);
-  const asked = one.state === 'draft' ? await doubtfulRows(ctx, one.id) : [];
+  const asked = one.state === 'draft' ? await rowsRemarked(ctx, one.id, 'MAY_BE_KNOWN') : [];
   const { rows } = await sql<Departures['actors'][number]>`select slug, name, rank from register.actor
     where id = any(array(${actorsOf(previous.id)} except ${actorsOf(one.id)})) and state = 'listed'
       and slug <> all(${asked.map(({ remark }) => remark.slug)}::text[])
@@ -95,11 +97,6 @@ export interface DoubtfulRow {
   readonly remark: RowRemark;
 }
 
-/** The new rows that may be an organisation already listed. */
-export function doubtfulRows(ctx: Pick<Reader, 'db'>, importId: string): Promise<DoubtfulRow[]> {
-  return rowsRemarked(ctx, importId, 'MAY_BE_KNOWN');
-}
-
 /** The first remarks with this code, each with its row. */
 export async function rowsRemarked(
   ctx: Pick<Reader, 'db'>,
@@ -114,71 +111,78 @@ export async function rowsRemarked(
   return rows;
 }
 
-/** Above this many new rows, a file is a first load, and near names are left to the search for duplicates. */
+/** Above this many new rows, a file is a first load, and near names are not looked for. */
 const nearNamesMax = 2_000;
 
-function valuesOf(row: ReadRow, field: string): string[] {
-  return row.values.flatMap((one) => (one.field === field ? String(one.content) : []));
+export interface EarlierFindings {
+  /** By line, the slug that the same row was given before. */
+  readonly repeated: ReadonlyMap<number, string>;
+  /** By line, what replaces the row's doubt: `FOUND_AGAIN`, or a doubt of its own. */
+  readonly renamed: ReadonlyMap<number, RowRemark>;
 }
 
-/** Notes the first of the candidates that a row may be. `isExact`: by its website or a name, rather than a likeness. */
-type Propose = (row: ReadRow, candidates: readonly KnownActor[], isExact: boolean) => void;
-
 /**
- * For each row that would add an organisation, the listed one that it may be, among those that no other row names. It is taken as
- * such if it was in the previous edition and alone has the row's website, name or former name; otherwise the team is asked.
+ * Settles the doubts that a list's earlier editions can. An organisation that the previous one had, and that no row names, was
+ * renamed or has moved if it is a row's only candidate. If a new row merely has a name close to its own, the team is asked.
  */
-export async function findRenamed(
+export async function findInEarlierEditions(
   ctx: Reader,
   one: ImportNow,
   columns: readonly MappedColumn[],
   { rows, present, newCount }: Matches,
   directory: Directory,
-): Promise<Map<number, RowRemark>> {
-  const found = new Map<number, RowRemark>();
-  const absent = newCount === 0 ? [] : await absentPositions(directory, present);
-  if (absent.length === 0) return found;
-  const previous = await previousActors(ctx, await earlierEditions(ctx, one, columns), present);
-  const taken = new Set<string>();
-  const propose: Propose = (row, candidates, isExact) => {
-    const possible = candidates.filter(
-      (actor) => !taken.has(actor.id) && (row.siren === null || actor.sirens.length === 0),
-    );
-    const [actor] = possible;
-    if (!actor) return;
-    taken.add(actor.id);
-    const isSure = isExact && possible.every(({ id }) => id === actor.id) && previous.has(actor.id);
-    found.set(row.line, {
-      code: isSure ? 'FOUND_AGAIN' : 'MAY_BE_KNOWN',
-      actors: [actor.name],
-      slug: actor.slug,
-    });
-  };
-  const actorAt = (position = -1): KnownActor[] => [directory.actors.at(position) ?? []].flat();
-  const others = lazy(() => absent).flatMap(actorAt);
+): Promise<EarlierFindings> {
+  const [repeated, renamed] = [new Map<number, string>(), new Map<number, RowRemark>()];
+  const editions = await earlierEditions(ctx, one, columns);
+  if (editions.length === 0) return { repeated, renamed };
+  const absent = await positionsBySlug(
+    directory,
+    newCount > 0 ? await previousActors(ctx, editions, present) : new Set(),
+  );
+  const actorOf = (slug = ''): KnownActor | undefined => directory.actors.at(absent.get(slug) ?? -1);
   const added: ReadRow[] = [];
-  const index = await indexOf(others);
-  for await (const batch of withPauses(
-    inRowBatches(rows, ({ row }) => row.exportEdits?.cells ?? row.cells),
-  )) {
-    const some = batch.flatMap(({ row, creates }) => (creates === 'new' ? row : []));
-    proposeExact(some, index, await directory.contactsOf(some), propose);
-    if (newCount <= nearNamesMax)
-      added.push(...some.flatMap((row) => (found.has(row.line) ? [] : { ...row, cells: [], values: [] })));
+  for await (const batch of withPauses(inRowBatches(rows, ({ row }) => row.cells))) {
+    for (const [line, slug] of await importedBefore(ctx, editions, columns, batch)) {
+      repeated.set(line, slug);
+      absent.delete(slug);
+    }
+    for (const { row, remarks, creates } of batch) {
+      if (creates !== 'new' || repeated.has(row.line)) continue;
+      const doubt = doubtOf(remarks);
+      if (!doubt && newCount <= nearNamesMax) added.push({ ...row, cells: [], values: [] });
+      const actor = actorOf(doubt?.slug);
+      if (!doubt || !actor) continue;
+      if (isRenamedOrMoved(row, doubt)) renamed.set(row.line, { ...doubt, code: 'FOUND_AGAIN' });
+      absent.delete(actor.slug);
+    }
   }
-  if (added.length > 0) await proposeNear(added, others, (unit) => actorAt(absent[unit]), propose);
-  return found;
+  for await (const [line, actor] of nearNames(added, [...absent.keys()], actorOf)) {
+    renamed.set(line, matchRemark('MAY_BE_KNOWN', { actor, reason: 'PREVIOUS_EDITION' }));
+    absent.delete(actor.slug);
+  }
+  return { repeated, renamed };
 }
 
-/** Where the listed actors that no row names are in the directory. */
-async function absentPositions({ actors }: Directory, present: Matches['present']): Promise<number[]> {
-  const absent: number[] = [];
+/** Another website is always a question, and so is a first website together with another town. */
+function isRenamedOrMoved({ website }: ReadRow, { reason, candidates }: RowRemark): boolean {
+  if (candidates) return false;
+  return (
+    reason === 'WEBSITE_ONLY' || reason === 'OTHER_NAME' || (reason === 'OTHER_TOWN' && website === null)
+  );
+}
+
+/** Where the listed actors with these ids are in the directory. */
+async function positionsBySlug(
+  { actors }: Directory,
+  ids: ReadonlySet<string>,
+): Promise<Map<string, number>> {
+  const positions = new Map<string, number>();
   let position = 0;
-  for await (const { id, state } of withPauses(actors)) {
-    if (state === 'listed' && !present.has(id)) absent.push(position);
+  for await (const { id, slug, state } of withPauses(ids.size > 0 ? actors : [])) {
+    if (state === 'listed' && ids.has(id)) positions.set(slug, position);
     position += 1;
   }
-  return absent;
+  return positions;
 }
 
 /** The actors that this list lacks, of the last edition that shares one with it. */
@@ -195,38 +199,24 @@ async function previousActors(
   return new Set();
 }
 
-function proposeExact(
+/** Each line with the actor whose name is nearest, unless both have a SIREN or a website: those did not agree. */
+async function* nearNames(
   rows: readonly ReadRow[],
-  others: ActorIndex,
-  contacts: ContactOwners,
-  propose: Propose,
-): void {
-  for (const row of rows) {
-    const named = [row.name, ...valuesOf(row, 'other_names')].flatMap((name) => others.named(name));
-    const { actors, by } = others.atAddress(row, contacts);
-    // One person may be the contact of two companies.
-    const isExact = by === 'website' || named.length > 0;
-    propose(row, [...named, ...(by === 'website' || !isExact ? actors : [])], isExact);
-  }
-}
-
-async function proposeNear(
-  rows: readonly ReadRow[],
-  others: Iterable<KnownActor>,
-  otherAt: (position: number) => KnownActor[],
-  propose: Propose,
-): Promise<void> {
+  slugs: readonly string[],
+  actorOf: (slug: string | undefined) => KnownActor | undefined,
+): AsyncGenerator<readonly [number, KnownActor], void, undefined> {
+  if (rows.length === 0 || slugs.length === 0) return;
   const nowhere = { commune: '', postcode: '', department: '', region: '', website: '' };
   const builder = unitIndexBuilder();
-  for await (const { slug, name, names } of withPauses(others))
+  for await (const slug of withPauses(slugs)) {
+    const { name = '', names = [] } = actorOf(slug) ?? {};
     builder.add({ siren: slug, legalName: name, acronym: '', tradeNames: names, ...nowhere });
+  }
   const index = await runStepsWithPauses(builder.builtInSteps());
-  for await (const row of withPauses(rows)) {
-    const { candidates } = matchName(index, frenchTerritories(), { ...nowhere, name: row.name, kind: '' });
-    propose(
-      row,
-      candidates.slice(0, 1).flatMap(({ unit }) => otherAt(unit)),
-      false,
-    );
+  for await (const { line, name, siren, website } of withPauses(rows)) {
+    const [nearest] = matchName(index, frenchTerritories(), { ...nowhere, name, kind: '' }).candidates;
+    const actor = nearest && actorOf(slugs[nearest.unit]);
+    if (actor && !(siren && actor.sirens.length > 0) && !(website && actor.websites?.length))
+      yield [line, actor];
   }
 }

@@ -78,14 +78,4 @@ export const summaryWords = {
     fr: (count: number) => `Archiver ${counted(count, 'fr', 'organisation')}`,
     en: (count: number) => `Archive ${counted(count, 'en', 'organisation')}`,
   },
-  sameTitle: { fr: 'Organisations peut-être déjà connues', en: 'Organisations that may already be listed' },
-  sameHint: {
-    fr: 'Cochez une ligne pour mettre à jour l’organisation existante. Sinon, une nouvelle organisation est créée.',
-    en: 'Select a row to update the existing organisation. Otherwise a new organisation is created.',
-  },
-  same: {
-    fr: (line: number, name: string, known: string) =>
-      `Ligne ${line} : « ${name} » correspond à « ${known} »`,
-    en: (line: number, name: string, known: string) => `Row ${line}: “${name}” matches “${known}”`,
-  },
 } as const;

@@ -1,0 +1,66 @@
+// The preview's questions about who a row is. None needs an answer.
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import type { Choice } from '#kit/forms/fields.tsx';
+import type { Question } from '#kit/forms/questions.tsx';
+import { rowsInSight } from '#kit/imports/folded-rows.tsx';
+import { identityWords, matchReasonNames } from './messages.ts';
+import type { PairSide, RowPair, RowPairs } from './pairs.queries.ts';
+
+const textLengthMax = 90;
+
+function shortened(text: string): string {
+  const line = text.replace(/\s+/g, ' ');
+  return line.length > textLengthMax ? `${line.slice(0, textLengthMax).toWellFormed()}…` : line;
+}
+
+function describe(where: string, { website, town, summary }: PairSide): string[] {
+  const details = [website?.replace(/^https?:\/\/(?:www\.)?/, ''), town, summary].flatMap((one) => one || []);
+  return details.length > 0 ? [`${where} ${details.map(shortened).join(' · ')}`] : [];
+}
+
+function choiceOf({ line, reason, row, other, otherLine }: RowPair, lang: Lang): Choice {
+  const w = inLang(identityWords, lang);
+  const names = w.pair(line, shortened(row.name), shortened(other.name));
+  const where = otherLine === null ? w.inDirectory : w.atLine(otherLine);
+  return {
+    value: String(line),
+    label: reason ? `${names} (${matchReasonNames[reason][lang]})` : names,
+    hint: [...describe(w.inFile, row), ...describe(where, other)].join('\n'),
+  };
+}
+
+function boxes(name: 'same' | 'apart', { pairs, total }: RowPairs, lang: Lang): Question {
+  const w = inLang(identityWords, lang);
+  const more = total > pairs.length ? ` ${w.firstOnly(pairs.length, total)}` : '';
+  const choices = pairs.map((pair) => choiceOf(pair, lang));
+  return { kind: 'ticks', name, label: w[`${name}Label`], hint: w[`${name}Hint`] + more, choices };
+}
+
+/** `same`: lines. With many, also `sameAll`: reasons, each for all its listed lines. */
+export function doubtQuestions(doubtful: RowPairs, lang: Lang): Question[] {
+  if (doubtful.pairs.length === 0) return [];
+  const w = inLang(identityWords, lang);
+  const choices = [...Map.groupBy(doubtful.pairs, ({ reason }) => reason)].flatMap(([reason, { length }]) =>
+    reason ? { value: reason, label: w.group(matchReasonNames[reason][lang], length) } : [],
+  );
+  const folded = doubtful.total > rowsInSight;
+  const groups: Question[] =
+    folded && choices.length > 0 ? [{ kind: 'ticks', name: 'sameAll', label: w.sameAll, choices }] : [];
+  const questions = [...groups, boxes('same', doubtful, lang)];
+  return [
+    { kind: 'group', name: 'all-same', label: `${w.sameTitle} (${doubtful.total})`, folded, questions },
+  ];
+}
+
+/** `apart`: the lines whose match is refused. */
+export function matchQuestions(matched: RowPairs, lang: Lang): Question[] {
+  if (matched.pairs.length === 0) return [];
+  const label = `${identityWords.apartTitle[lang]} (${matched.total})`;
+  return [
+    { kind: 'group', name: 'all-apart', label, folded: true, questions: [boxes('apart', matched, lang)] },
+  ];
+}
+
+export function linesWithReasons({ pairs }: RowPairs, reasons: readonly string[]): number[] {
+  return pairs.flatMap(({ line, reason }) => (reason && reasons.includes(reason) ? line : []));
+}
