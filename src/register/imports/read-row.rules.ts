@@ -6,7 +6,6 @@ import { notCalculated } from '#kit/tables/sheet.ts';
 import { isNoName } from '#sirene/public.ts';
 import { readSiren } from '../actors/identifier.rules.ts';
 import { splitFormerNames } from '../actors/identity-names.rules.ts';
-import { readCommune } from '../actors/read-commune.rules.ts';
 import { isGarbled } from '../core/cells.rules.ts';
 import type { RelationType } from '../core/vocabulary.rules.ts';
 import type { ActorField, FieldContent } from '../model/actor-fields.rules.ts';
@@ -25,6 +24,7 @@ import type { GivenSite } from '../model/site.rules.ts';
 import { partsOf, readKind, readLayer } from '../model/taxonomy.rules.ts';
 import { type RowOrigin, readOrigin } from '../sources/rules.ts';
 import { dateText, holdsDates } from './column-values.rules.ts';
+import { rowPlace } from './places/row.rules.ts';
 import { withoutListing } from './proposals/listing-links.rules.ts';
 import { saysMissing } from './proposals/samples.rules.ts';
 import { readSummaries } from './proposals/summaries.rules.ts';
@@ -155,17 +155,11 @@ export function readRow(
   give('kind', coded(readKind(chosenKind || cell('kind')), cell('kind'), 'KIND_UNKNOWN', remarks));
   const identifier = readSiren(cell('siren'), cell('siret'));
   give('siren', identifier.siren);
-  const place = readCommune(
-    {
-      commune: cell('commune').replace(/\n/g, ' '),
-      communeCode: cell('commune_code'),
-      postcode: cell('postcode'),
-      department: cell('department'),
-    },
-    perimeter,
-  );
+  const place = rowPlace(cell, row.cells, columns, perimeter);
   remarks.push(...identifier.remarks, ...place.remarks);
   give('commune', place.commune);
+  give('city', place.abroad?.city ?? null);
+  give('country', place.abroad?.country ?? null);
   give('position', positionOf(cell, remarks));
   give('layer', coded(readLayer(cell('layer')), cell('layer'), 'LAYER_UNKNOWN', remarks));
   const read = readDomains(cell('domains'), ownDomains);
