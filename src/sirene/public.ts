@@ -25,17 +25,14 @@ export {
 export { matchColumns, matchRows, sayReason } from './matching/match-rows.command.ts';
 export { isNoName, nameForm, wordClass } from './matching/name-form.rules.ts';
 export { communeKey, departmentOfPostcode } from './matching/place.rules.ts';
-export { type NamesScored, scoreNames } from './matching/score.rules.ts';
 export { departmentNames, frenchTerritories } from './matching/territories.rules.ts';
 export { type KnownUnit, type UnitDifference, unitDifferences } from './matching/unit-differences.rules.ts';
 export { knownUnitIndex } from './matching/unit-index.queries.ts';
 export {
   buildUnitIndex,
-  type KnownName,
   type LegalUnit,
   type NameStarts,
   nameStarts,
-  namesOf,
   type UnitIndex,
   unitIndexBuilder,
 } from './matching/unit-index.rules.ts';

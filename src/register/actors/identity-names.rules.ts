@@ -65,6 +65,8 @@ export function coreKeys(name: string): string[] {
     if (form === null || form.words.every(isEnding)) continue;
     keys.push(form.whole, form.glued);
     const words = [...form.words];
+    // A place may come first or last: « Lyon Orvalys » and « Orvalys Lyon ».
+    if (wordClass(words[0] ?? '') === 'place') keys.push([...words.slice(1), words[0]].join(''));
     while (isEnding(words.pop() ?? '')) keys.push(words.join(''));
   }
   return keys.filter((key) => key.length >= 3);

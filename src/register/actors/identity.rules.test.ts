@@ -36,6 +36,7 @@ const verdicts = [
   ['Orvalys;a.example;Sète', 'Orvalys;;Agde', 'ask OTHER_TOWN'],
   ['Orvalys (ex-Talvenor)', 'Talvenor', 'same NAME'],
   ['Orvalys;;Sète', 'Talvenor;orvalys.example;Agde', 'ask NAME_IS_DOMAIN'],
+  ['Lyon Orvalys', 'Orvalys Lyon', 'ask CORE_NAME'],
   ['Orvalys', 'Orvalys.ai', 'ask CORE_NAME'],
   ['Orvalys', 'Orvalys - Capteurs marins', 'ask CORE_NAME'],
   ['Orvalys;;Sète', 'Orvalys Labs;;Agde', 'different NOTHING_SHARED'],

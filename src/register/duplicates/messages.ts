@@ -106,8 +106,8 @@ export const reasonWords: {
       a === b ? `same name: "${a}"` : `same name, spelled differently: "${a}", "${b}"`,
   },
   CORE_NAME: {
-    fr: ({ names: [a, b] }) => `même nom, avec des mots en plus : « ${a} », « ${b} »`,
-    en: ({ names: [a, b] }) => `same name, with extra words: "${a}", "${b}"`,
+    fr: ({ names: [a, b] }) => `variante du même nom : « ${a} », « ${b} »`,
+    en: ({ names: [a, b] }) => `variant of the same name: "${a}", "${b}"`,
   },
   NAME_IS_DOMAIN: {
     fr: () => 'le site de l’une porte le nom de l’autre',

@@ -139,9 +139,12 @@ onPeople(
     world.at('2026-11-25T09:00:00Z');
     lead = await world.enter('mandate/territory-lead');
     const typed = ['C7', 'https://neuf.example', '15', '01 99 00 00 02'];
-    await confirmImport(lead, await preview(file('A1', 'ancien.example'), 'liste (1).csv'));
+    await confirmWith(lead, await preview(file('A1', 'ancien.example'), 'liste (1).csv'), { same: '2' });
     assert.deepEqual(await state(), [...typed, 'A1']);
-    await confirmWith(lead, await preview(file('A1', 'autre.example'), 'liste (2).csv'), { replace: '2' });
+    await confirmWith(lead, await preview(file('A1', 'autre.example'), 'liste (2).csv'), {
+      same: '2',
+      replace: '2',
+    });
     assert.deepEqual(await state(), ['A1', 'https://autre.example', '12', '01 99 00 00 01', 'A1']);
 
     const effective = async (): Promise<unknown> => (await state())[2];
@@ -149,7 +152,7 @@ onPeople(
     const corrected = [{ id: now?.id, cells: [{ column: headcount, text: '99', seen: '12' }] }];
     await lead.post('/territoire/acteurs/cellules.json', { rows: JSON.stringify(corrected) });
     const repeated = await preview('Nom;Site;Effectif 2025\nOrvalys;autre.example;12', 'liste (2).csv');
-    assert.deepEqual(await remarksOf(world, repeated), ['NOTHING_SHOWN', 'TYPED_KEPT']);
+    assert.deepEqual(await remarksOf(world, repeated), ['MATCHED', 'NOTHING_SHOWN', 'TYPED_KEPT']);
     await confirmWith(lead, repeated, { replace: '2' });
     assert.equal(await effective(), '12');
 

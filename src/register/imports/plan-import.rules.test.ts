@@ -158,7 +158,7 @@ test('a name is enough where nothing speaks against it, and never among namesake
     { known },
   );
   assert.equal(same?.actor, 'a');
-  assert.deepEqual([elsewhere?.outcome, codes(elsewhere)], ['created', ['HOMONYM']]);
+  assert.deepEqual([elsewhere?.outcome, codes(elsewhere)], ['created', ['HOMONYM', 'MAY_BE_KNOWN']]);
   assert.deepEqual([another?.outcome, codes(another)], ['refused', ['ACTOR_AMBIGUOUS']]);
 });
 

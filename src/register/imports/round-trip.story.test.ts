@@ -7,6 +7,7 @@ import { onPeople } from '../../../test/harness/world.ts';
 import { readContacts } from '../contacts/queries.ts';
 import { tableWords } from '../table/messages.ts';
 import { summaryWords } from './changes/summary.messages.ts';
+import { identityWords } from './identity/messages.ts';
 import { remarkWords } from './rows.messages.ts';
 import { importStepsWords } from './steps.messages.ts';
 
@@ -162,7 +163,7 @@ onPeople(
         'Delvora / Commune / Sète / Agde',
       ],
     );
-    says(page, summaryWords.same.fr(6, 'Estavele Robotique', 'Estavelle Robotique'));
+    says(page, identityWords.pair.fr(6, 'Estavele Robotique', 'Estavelle Robotique'));
     const form = page.form(importStepsWords.confirm.fr(2, 4, ['2', '4']).replace(/\s/g, ' '));
     const done = await lead.post(form.action, { ...form.fields, same: '6' });
     assert.deepEqual(

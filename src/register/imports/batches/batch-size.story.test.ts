@@ -54,8 +54,8 @@ const firstList = [
 
 const secondList = [
   header,
-  'Algolab;;;algolab2.example;Zephyria;A4;14;3 M€;Léa Morvaz;lea@algolab.example;;',
-  'Dynamix Robotique;;;dynamix.example;;D2;41;;;;;',
+  'Algolab;;;algolab.example/fr;Zephyria;A4;14;3 M€;Léa Morvaz;lea@algolab.example;;',
+  'Dynavolt;;;dynamix.example;;D2;41;;;;;',
   'Cobaltis;200018166;;cobaltis2.example;;C2;7;600 k€;;;;',
   'Zephyrria;;;;;;;;;;;',
   'Bioxa;200040715;;;;B2;6;;Paul Quinsol;quinsol@bioxa.example;;',

@@ -48,7 +48,7 @@ export const matchReasonNames: Readonly<Record<MatchReason, Said>> = {
     fr: 'le site de l’une porte le nom de l’autre',
     en: 'one’s website has the other’s name',
   },
-  CORE_NAME: { fr: 'même nom, avec des mots en plus', en: 'same name, with extra words' },
+  CORE_NAME: { fr: 'variante du même nom', en: 'variant of the same name' },
   SHARED_SIREN: { fr: 'même SIREN, autre nom', en: 'same SIREN, different name' },
   OTHER_SIREN: { fr: 'autre SIREN', en: 'different SIREN' },
   CONTACT: { fr: 'même contact', en: 'same contact' },
