@@ -20,12 +20,14 @@ export interface PairScores {
 /** A town that an import would not resolve is unknown here too. */
 function sideOf(row: PairRow, side: 'a' | 'b'): Identity {
   const place = { commune: row[`town_${side}`] ?? '', communeCode: '', postcode: '', department: '' };
+  const { commune, abroad } = readCommune(place, []);
   return identityOf({
     name: row[`name_${side}`] ?? '',
     names: [],
     sirens: [],
     websites: [row[`site_${side}`] ?? ''],
-    communeCode: readCommune(place, []).commune?.code ?? null,
+    communeCode: commune?.code ?? null,
+    country: abroad?.country,
   });
 }
 

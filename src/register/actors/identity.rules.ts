@@ -13,6 +13,8 @@ export interface IdentityRecord {
   readonly sirens: readonly string[];
   readonly websites?: readonly string[];
   readonly communeCode: string | null;
+  /** Stands for the town of an organisation abroad. */
+  readonly country?: string | null | undefined;
 }
 
 /** The same, ready to be compared. Names are keys. */
@@ -38,7 +40,7 @@ export function identityOf(record: IdentityRecord): Identity {
     cores: texts.flatMap(coreKeys).filter((key) => !names.includes(key)),
     sirens: record.sirens,
     sites: record.websites?.flatMap((website) => readSite(website) ?? []) ?? [],
-    town: record.communeCode,
+    town: record.communeCode ?? (record.country === 'FR' ? null : (record.country ?? null)),
   };
 }
 

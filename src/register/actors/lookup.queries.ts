@@ -185,6 +185,7 @@ interface Row {
   readonly state: KnownActor['state'];
   readonly name: string;
   readonly commune_code: string | null;
+  readonly country: string | null;
   readonly names: readonly string[];
   readonly sirens: readonly string[];
   readonly websites: readonly string[];
@@ -216,7 +217,7 @@ export async function readActorIndex(ctx: Reader): Promise<ActorIndex> {
 
 async function readKnownActors(ctx: Reader, those: Those): Promise<KnownActor[]> {
   const { rows } = await sql<Row>`
-    select a.id, a.slug, case when a.archive_reason is not null then 'archived' when gone.actor_id is null then a.state else 'left' end as state, a.name, a.commune_code,
+    select a.id, a.slug, case when a.archive_reason is not null then 'archived' when gone.actor_id is null then a.state else 'left' end as state, a.name, a.commune_code, a.country,
       coalesce(v.names, '{}') as names, case when a.siren is null then '{}' else coalesce(v.sirens, '{}') end as sirens,
       case when a.website is null then '{}' else coalesce(v.websites, '{}') end as websites,
       array(select m.slug from register.actor as m where m.survivor_id = a.id order by m.slug collate "C") as aliases
@@ -243,6 +244,7 @@ async function readKnownActors(ctx: Reader, those: Those): Promise<KnownActor[]>
     websites: row.websites,
     aliases: row.aliases,
     communeCode: row.commune_code,
+    country: row.country,
   }));
 }
 

@@ -21,7 +21,7 @@ import { nameKey } from './identity-names.rules.ts';
 import { SiteBearers } from './site-bearers.rules.ts';
 
 /** What an actor of the register is recognised by. */
-export interface KnownActor {
+export interface KnownActor extends IdentityRecord {
   readonly id: string;
   readonly slug: string;
   /** `left`: withdrawn because it asked to; no list brings it back, nor one that the team `archived`. */
@@ -64,11 +64,12 @@ export function slugInLink(text: string): string | undefined {
   return /\/acteurs\/([a-z0-9-]+)/.exec(text)?.[1];
 }
 
-export interface Sought extends Pick<ActorClues, 'website' | 'email'> {
+export interface Sought
+  extends Pick<ActorClues, 'website' | 'email'>,
+    Pick<IdentityRecord, 'otherNames' | 'country'> {
   readonly slug: string;
   readonly name: string;
   readonly formerNames?: readonly string[];
-  readonly otherNames?: readonly string[];
   readonly siren: string | null;
   readonly communeCode: string | null;
 }
@@ -344,16 +345,10 @@ export class ActorIndex {
   }
 }
 
-function recordOf({
-  name,
-  formerNames = [],
-  otherNames,
-  siren,
-  website,
-  communeCode,
-}: Sought): IdentityRecord {
+function recordOf(sought: Sought): IdentityRecord {
+  const { name, formerNames = [], otherNames, siren, website, communeCode, country } = sought;
   const [sirens, websites] = [siren === null ? [] : [siren], website ? [website] : []];
-  return { name, names: [name, ...formerNames], otherNames, sirens, websites, communeCode };
+  return { name, names: [name, ...formerNames], otherNames, sirens, websites, communeCode, country };
 }
 
 function clueCount({ names, sirens, websites = [], communeCode }: KnownActor): number {

@@ -37,7 +37,7 @@ export async function duplicateActors(
   const linked =
     ids === 'all' ? sql`true` : sql`(r.from_id = any(${idArray(ids)}) or r.to_id = any(${idArray(ids)}))`;
   const { rows } = await sql<ComparedActor>`
-    select a.id, a.slug, a.name, a.kind, a.siren, a.commune, a.commune_code as "communeCode", a.website,
+    select a.id, a.slug, a.name, a.kind, a.siren, a.commune, a.commune_code as "communeCode", a.country, a.website,
       array_prepend(a.name, coalesce(v.names, '{}')) as names, case when a.siren is null then '{}' else coalesce(v.sirens, '{}') end as sirens,
       coalesce(v.sources, 0) as sources, coalesce(l.links, 0) as links, coalesce(l.others, '{}') as "linkedTo"
     from register.actor as a

@@ -29,7 +29,7 @@ import type { GivenTo } from './batches/given.rules.ts';
 import { inRowBatches } from './batches/limits.rules.ts';
 import { addressRemarks, type ListRow, type RowList } from './batches/row-list.rules.ts';
 import { withBetterKept } from './identity/better-values.rules.ts';
-import { identityRemarks, soughtOfRow } from './identity/remarks.rules.ts';
+import { countryOf, identityRemarks, soughtOfRow } from './identity/remarks.rules.ts';
 import type { GivenLink, GivenValue, ReadRow } from './read-row.rules.ts';
 import { type FoundLink, findLinks, planLinks } from './resolve-links.rules.ts';
 import { rowVisibility } from './visibility/rules.ts';
@@ -301,6 +301,7 @@ function settle(
     websites: row.website === null ? [] : [row.website],
     aliases: [],
     communeCode: row.communeCode,
+    country: countryOf(row),
   };
   // The rows below keep the match that the preview showed, so none may find a row that was kept apart.
   index.addCopies([

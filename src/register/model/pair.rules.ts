@@ -12,6 +12,7 @@ export interface DuplicateActor {
   readonly siren?: string | null;
   readonly commune: string | null;
   readonly communeCode: string | null;
+  readonly country?: string | null;
   readonly website: string | null;
   readonly kind: Kind;
   /** Links with other actors, and sources: what is shown twice, or in halves, while two profiles are one. */

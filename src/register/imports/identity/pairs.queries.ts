@@ -79,7 +79,7 @@ async function sidesOf(
   slugs: readonly string[],
 ): Promise<Map<string, PairSide>> {
   const stored = await sql<PairSide & { slug: string }>`
-    select slug, name, website, commune as town, coalesce(summary_fr, summary_en) as summary
+    select slug, name, website, coalesce(commune, city, country) as town, coalesce(summary_fr, summary_en) as summary
     from register.actor where slug = any(${slugs}::text[]) and ${owned(ctx)}`.execute(ctx.db);
   const lines = slugs.flatMap((slug) => lineOfActor(slug) ?? []);
   const above = await sql<Pick<Remarked, 'line' | 'cells'>>`select line, cells from register.import_row

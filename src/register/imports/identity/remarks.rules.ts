@@ -13,7 +13,12 @@ export function soughtOfRow(row: ReadRow, slug: string): Sought {
   const otherNames = values
     .filter(({ field }) => field === 'other_names')
     .map(({ content }) => String(content));
-  return { slug, name, formerNames, otherNames, siren, website, email, communeCode };
+  return { slug, name, formerNames, otherNames, siren, website, email, communeCode, country: countryOf(row) };
+}
+
+export function countryOf({ values }: ReadRow): string | null {
+  const content = values.find(({ field }) => field === 'country')?.content;
+  return typeof content === 'string' ? content : null;
 }
 
 /** A match by slug or by SIREN needs no second look. */
