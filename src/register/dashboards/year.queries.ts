@@ -9,6 +9,7 @@ import { publicFigureRows } from '../figure-data/cache.queries.ts';
 import { companyKinds, type FactsByType } from '../figure-data/fact.rules.ts';
 import { confidentialYearlyFigures, readFacts } from '../figure-data/figures.queries.ts';
 import type { TotalledType } from '../figure-data/figures.rules.ts';
+import { oncePublic } from '../figure-data/once-public.queries.ts';
 import type { TypedIndicator } from '../figures/built-in.rules.ts';
 import { totalledIndicators } from '../figures/indicators.queries.ts';
 import { type LatestTotal, latestKnown } from '../figures/latest.rules.ts';
@@ -29,7 +30,11 @@ export interface RegisterTotal {
   /** The home page's total, as of this year. */
   readonly total: LatestTotal;
   /** Each company's confidential value of this year, in people or cents. None is carried over: two years' sums could be subtracted. */
-  readonly confidential: readonly { readonly actorId: string; readonly value: bigint }[];
+  readonly confidential: readonly {
+    readonly actorId: string;
+    readonly value: bigint;
+    readonly wasPublic: boolean;
+  }[];
   /** The earlier public figures in `total` that those values replace, as a sum of `yearQuantity`. */
   readonly replaced: bigint;
   /** The organisations that bring a public or a confidential value. */
@@ -98,6 +103,11 @@ export const registerYear: (ctx: Reader, year: number) => Promise<RegisterYear> 
 async function readYear(ctx: Reader, year: number): Promise<RegisterYear> {
   const [rows, totals] = [await listedRows(ctx), await latestTotals(ctx, everyActor, year)];
   const figures = [...(await withConfidentialFacts(ctx, year))];
+  const seen = await oncePublic(
+    ctx.db,
+    figures.map(([id]) => id),
+    year,
+  );
   const actors = await publicFigureRows(ctx);
   const closings = new Map(
     rows.flatMap(({ id, activeUntil }) => (activeUntil === null ? [] : [[id, activeUntil] as const])),
@@ -120,7 +130,7 @@ async function readYear(ctx: Reader, year: number): Promise<RegisterYear> {
       const total = quoted(present(totals.get(code), 'each indicator has a total'));
       const confidential = figures.flatMap(([actorId, own]) => {
         const value = confidentialPart(own, type, year);
-        return value === null ? [] : [{ actorId, value }];
+        return value === null ? [] : [{ actorId, value, wasPublic: seen.get(type)?.has(actorId) ?? false }];
       });
       const counted = quantitiesOf(indicator, year);
       const knownInAll = total.known + confidential.filter((one) => !counted.has(one.actorId)).length;
