@@ -188,15 +188,32 @@ export function withoutTeamOnlyNames(members: readonly CohortMember[]): CohortMe
   );
 }
 
-/** Every member as published, whatever became of its profile. Link only those whose `status` is `listed`. */
+/** For the cohort's owner: a territory's team also reads the slug of a team-only member. */
+export async function membersForOwner(ctx: Reader, cohort: Cohort): Promise<CohortMember[]> {
+  return cohort.owner.kind === 'territory'
+    ? anonymised(await readMembers(ctx, cohort))
+    : membersOf(ctx, cohort);
+}
+
+/**
+ * Every member as published, whatever became of its profile. Link only those whose `status` is `listed`. A team-only one has a
+ * placeholder for its slug, so nothing more can be looked up.
+ */
 export async function membersOf(ctx: Reader, cohort: Cohort): Promise<CohortMember[]> {
-  return anonymised(await readMembers(ctx, cohort));
+  let count = 0;
+  return anonymised(await readMembers(ctx, cohort)).map((one) =>
+    one.isTeamOnly && one.status !== 'unnamed' ? { ...one, slug: `sans_fiche_${++count}` } : one,
+  );
 }
 
 /** Reads one cohort at a time, for a file. */
-export async function* withSirens(ctx: Reader, cohorts: readonly Cohort[]): AsyncGenerator<CohortWithSirens> {
+export async function* withSirens(
+  ctx: Reader,
+  cohorts: readonly Cohort[],
+  read: typeof membersOf = membersOf,
+): AsyncGenerator<CohortWithSirens> {
   for (const cohort of cohorts) {
-    const members = await membersOf(ctx, cohort);
+    const members = await read(ctx, cohort);
     const slugs = members.map((one) => one.slug);
     yield { ...cohort, members, sirens: await actorSirens(ctx, slugs) };
   }

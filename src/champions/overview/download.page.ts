@@ -4,7 +4,7 @@ import { jsonText } from '#kit/http/answers.ts';
 import { streamOf } from '#kit/http/stream-of.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { cohortsCsv, cohortsJson } from '../cohorts/export.rules.ts';
-import { cohortsOfOwner, membersOf, withSirens } from '../cohorts/queries.ts';
+import { cohortsOfOwner, membersForOwner, withSirens } from '../cohorts/queries.ts';
 import type { Cohort, Owner } from '../core/cohort.rules.ts';
 import { listGoals } from '../goals/queries.ts';
 import { withFieldLabels } from '../rule-sets/field-criteria.rules.ts';
@@ -44,7 +44,7 @@ export async function* championFiles(visit: Visit): AsyncGenerator<ZipEntry> {
   if (byHand.length > 0) yield file('decisions.csv', spreadsheetText(toCsv(handDecisionColumns, byHand)));
   const inForce: Cohort[] = [];
   for (const cohort of await cohortsOfOwner(ctx, owner)) {
-    const whole = { ...cohort, members: await membersOf(ctx, cohort) };
+    const whole = { ...cohort, members: await membersForOwner(ctx, cohort) };
     if (cohort.withdrawn === null) inForce.push(cohort);
     const record = {
       ...cohortsJson([whole], visit.site.publicUrl).cohorts[0],
@@ -54,5 +54,5 @@ export async function* championFiles(visit: Visit): AsyncGenerator<ZipEntry> {
     };
     yield file(`promotion-${cohort.slug}.json`, jsonText(record));
   }
-  yield file('promotions.csv', streamOf(cohortsCsv(withSirens(ctx, inForce))));
+  yield file('promotions.csv', streamOf(cohortsCsv(withSirens(ctx, inForce, membersForOwner))));
 }

@@ -203,6 +203,7 @@ onPeople(
   async (world) => {
     const [lead, visitor] = [await world.enter('mandate/territory-lead'), world.visitor()];
     await add(lead, 'Zqalpha', 'public');
+    await save(lead, [(await rowsOf(lead, 'q=zqalpha'))[0], { siren: '500000062' }]);
     await add(lead, 'Zqbeta', 'team');
     await add(lead, 'Gamma', 'public');
     await importFacts(lead, 'Nom;CA 2025\nZqalpha;9000 M€\nZqbeta;9000 M€\n', { confidential: '' });
@@ -232,7 +233,16 @@ onPeople(
     };
     assert.deepEqual(await naming([...frozen, showcase]), [...frozen, showcase]);
 
+    assert.match((await visitor.get('/champions/cohortes.csv')).body, /zqalpha,Zqalpha,500000062/);
     const told = await setForSelection(lead, 'q=zqalpha', 'team');
+    for (const path of [
+      '/champions/cohortes.csv',
+      '/champions/cohortes.json',
+      '/champions/cohortes/promotion-figee',
+      '/attestations/cohortes/promotion-figee',
+      '/api/v1/cohorts',
+    ])
+      assert.doesNotMatch((await visitor.get(path)).withStatus(200).body, /zqalpha|500000062/, path);
     for (const page of [told, await lead.get('/acteurs/zqalpha')])
       for (const path of ['/donnees/registre/1', frozen[0], '/rapports-annuels/2026?edition=1'])
         assert.ok(page.root.querySelector(`.notice a[href="${path}"]`), `${page.path} ${path}`);
