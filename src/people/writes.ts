@@ -63,6 +63,8 @@ export interface Message extends TranslatedMail {
   readonly confidential?: boolean;
   /** Its text stays readable in the organisation's history, without its personal links. That of bulk mail always does. */
   readonly keepsText?: boolean;
+  /** The company as one of whose people the recipient gets it. It does not leave once they are no longer one. */
+  readonly companyId?: string;
   readonly attachment?: MailAttachment | undefined;
 }
 
@@ -87,17 +89,17 @@ export async function addMessages(
   }));
   await sql`
     ${prepared} insert into people.outbox_message (id, recipient, subject, body, state, created_at, next_attempt_at, useful_until,
-      attempts, confidential, bulk, mandate_id, office_role, organisation_id, reply_to, attachment, kept_text)
+      attempts, confidential, bulk, mandate_id, office_role, organisation_id, reply_to, attachment, kept_text, company_id)
     select given.id, recipient,
       case when "namesSite" then replace(coalesce(own ->> 'subject', subject), '{site}', people.site_name())
         else coalesce(own ->> 'subject', subject) end,
       coalesce(own ->> 'body', body), 'waiting', at, at, "usefulUntil",
       0, confidential is true, bulk is true, "mandateId", role, "organisationId", "replyTo", attachment,
-      coalesce(own ->> 'kept', kept)
+      coalesce(own ->> 'kept', kept), "companyId"
     from jsonb_to_recordset(${rowsAsJson(rows)}::jsonb)
       as given (id uuid, recipient text, subject text, body text, versions jsonb, at timestamptz, "usefulUntil" timestamptz,
         confidential boolean, bulk boolean, "mandateId" uuid, role text, "organisationId" uuid, "replyTo" text, attachment jsonb,
-        "namesSite" boolean, kept text)
+        "namesSite" boolean, kept text, "companyId" uuid)
     left join lateral (select versions -> coalesce(mail_lang, sign_in_lang) as own
       from people.person where versions is not null and email = lower(recipient)) as reader on true`.execute(
     tx,

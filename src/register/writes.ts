@@ -13,13 +13,13 @@ export {
 } from './companies/applicants.writes.ts';
 export {
   clearMemberAddress,
-  closeAddress,
   contactIdOf,
   lockCompany,
   removeContact,
   updateContact,
 } from './companies/people.writes.ts';
 export { addAccessRequest, answerAccessRequest } from './companies/requests.writes.ts';
+export { endAddresses } from './contacts/access.writes.ts';
 export { proposeOwnCorrection } from './own-page/correction.writes.ts';
 
 /** Replaces a territory's perimeter. The caller records the returned event, which keeps the history. */

@@ -147,5 +147,5 @@ export async function tell(
     subject: noticeMail.subject[lang](company.name, territory.name),
     body: `${text(lang)}\n${hasAccess ? visit.site.publicUrl + addressIn(lang, companyPath({ slug, territory })) : ''}`,
   }));
-  await addMessage(tx, { recipient: email, ...mail }, at);
+  await addMessage(tx, { recipient: email, companyId: company.id, ...mail }, at);
 }

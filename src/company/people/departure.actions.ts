@@ -51,13 +51,13 @@ export function removePerson(
     if (isSelf(editor, leaver) && !values.shares && readAlone(people, leaver).length > 0)
       return refuse({ field: 'shares', code: 'LAST_READER' });
     const heir = successor && { ...successor, contactId: await contactIdOf(tx, company, successor, at) };
-    await removeContact(tx, company, leaver, heir ?? null, at);
+    const ended = await removeContact(tx, company, leaver, heir ?? null, at);
     const given = heir
       ? await takeOver(change, leaver, heir, values.shares ? passedOn(editor, leaver) : [])
       : ok([]);
     if (!given.ok || leaver.email === null) return given;
-    const organisations = [...company.ids, ...(editor ? leaver.applicantIds : [])];
-    return ok([...given.value, ...(await endRolesIn(tx, leaver.email, organisations, at))]);
+    const applicants = editor ? leaver.applicantIds : [];
+    return ok([...given.value, ...ended, ...(await endRolesIn(tx, leaver.email, applicants, at))]);
   });
 }
 

@@ -4,7 +4,7 @@ import type { Submitted } from '#kit/fields/submitted.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { endRolesIn } from '#people/writes.ts';
 import type { CompanyPerson } from '#register/public.ts';
-import { clearMemberAddress, closeAddress, contactIdOf, updateContact } from '#register/writes.ts';
+import { clearMemberAddress, contactIdOf, endAddresses, updateContact } from '#register/writes.ts';
 import {
   type Change,
   type Changed,
@@ -49,9 +49,10 @@ async function leaveAddress(
   { email }: PersonValues,
 ): Promise<JournalEvent[]> {
   if (!person?.email || person.email === email) return [];
-  await closeAddress(tx, company, person.email, at);
+  const former = { actorId: company.id, contactId: person.contactId, email: person.email, isRemoved: true };
+  const ended = await endAddresses(tx, [former], at);
   if (email === null) await clearMemberAddress(tx, company, person.email);
-  return endRolesIn(tx, person.email, [...company.ids, ...person.applicantIds], at);
+  return [...ended, ...(await endRolesIn(tx, person.email, person.applicantIds, at))];
 }
 
 async function saveDetails(

@@ -42,7 +42,14 @@ const eventRecord = z.object({
     .describe('For the team'),
   url: z.string(),
 });
-const eventPatch = z.strictObject({ state: state.optional(), ...api.patch });
+const eventPatch = z.strictObject({
+  state: state.optional(),
+  ...api.patch,
+  notify: z
+    .boolean()
+    .optional()
+    .describe('With false, no registrant is mailed about this change. Not stored'),
+});
 type EventRecord = z.output<typeof eventRecord>;
 type EventInput = z.output<typeof eventPatch>;
 
@@ -66,7 +73,7 @@ function recordOf(request: ApiRequest, territory: Scope, event: TerritoryEvent):
 }
 
 /** A start given with `"allDay": true` loses its hour. An end at another hour than midnight, given alone, makes an event timed again. */
-function changesOf(input: EventInput): Changes<EventValues> {
+function changesOf({ notify: _, ...input }: EventInput): Changes<EventValues> {
   const { values, faults } = api.changesOf(input);
   const { startsAt, endsAt, allDay } = values;
   if (allDay && startsAt) return { values: { ...values, startsAt: startOfDay(civilDay(startsAt)) }, faults };
@@ -76,8 +83,8 @@ function changesOf(input: EventInput): Changes<EventValues> {
 
 const fieldNames = { ...api.names, STATE_CHANGED: 'state' };
 
-function senderOf({ ctx, site }: WriteRequest): Sender {
-  return { ctx, site: present(site, 'a resource that sends mail gets the site') };
+function senderOf({ ctx, site }: WriteRequest, { notify }: EventInput = {}): Sender {
+  return { ctx, site: present(site, 'a resource that sends mail gets the site'), isSilent: notify === false };
 }
 
 async function saveValues(
@@ -85,14 +92,19 @@ async function saveValues(
   current: EventRecord | null,
   input: EventInput,
 ): Promise<Written> {
-  const done = await saveEvent(senderOf(request), current?.id ?? null, changesOf(input), crypto.randomUUID());
+  const done = await saveEvent(
+    senderOf(request, input),
+    current?.id ?? null,
+    changesOf(input),
+    crypto.randomUUID(),
+  );
   return done.ok ? done : refuse(...faultsFrom(done.refusals, editRefusals, request.lang, fieldNames));
 }
 
 async function save(request: WriteRequest, current: EventRecord | null, input: EventInput): Promise<Written> {
   const { state: wanted, ...changes } = input;
   const saved =
-    current && Object.keys(changes).length === 0
+    current && Object.keys(changes).every((key) => key === 'notify')
       ? ok(current.id)
       : await saveValues(request, current, changes);
   if (!saved.ok || wanted === undefined || wanted === (current?.state ?? 'draft')) return saved;
@@ -101,7 +113,7 @@ async function save(request: WriteRequest, current: EventRecord | null, input: E
     note: '',
     once: crypto.randomUUID(),
   } as const;
-  const isTaken = wanted !== 'draft' && (await takeStep(senderOf(request), saved.value, step)).ok;
+  const isTaken = wanted !== 'draft' && (await takeStep(senderOf(request, input), saved.value, step)).ok;
   return isTaken ? saved : refuse(...faultsFrom(['STATE_CHANGED'], stateRefusals, request.lang, fieldNames));
 }
 

@@ -16,6 +16,8 @@ import { placed, promotions, type RegistrationValues } from './rules.ts';
 export interface Sender {
   readonly ctx: Ctx;
   readonly site: Pick<SiteFrame, 'publicUrl' | 'mail' | 'identity'>;
+  /** Nobody is mailed. */
+  readonly isSilent?: boolean;
 }
 
 export interface Locked extends Sender {
@@ -52,12 +54,12 @@ export async function addLinks(tx: Tx, ids: readonly string[], at: Date): Promis
 
 /** Mails these people about an event that is public and not over. A mail repeats nothing that a stranger typed. */
 export async function tell(
-  { ctx, site, tx, event }: Locked,
+  { ctx, site, tx, event, isSilent }: Locked,
   rows: readonly RegistrationValues[],
   kind: keyof typeof mailWords,
   note = '',
 ): Promise<void> {
-  const reached = rows.filter((row) => row.email !== null);
+  const reached = isSilent ? [] : rows.filter((row) => row.email !== null);
   if (reached.length === 0 || site.mail === 'none' || event.state === 'draft' || isOver(event, ctx.now()))
     return;
   const links = await addLinks(

@@ -1,5 +1,5 @@
 // Which release was running when something was written, for documents that are drawn again at each download.
-import { sql } from 'kysely';
+import { type RawBuilder, sql } from 'kysely';
 import type { Ctx } from './ctx.ts';
 
 /** The number of each release's last migration. */
@@ -21,3 +21,10 @@ export async function ranReleaseAt(
   );
   return rows.length > 0;
 }
+
+const appliedAt = (number: string): RawBuilder<Date> =>
+  sql`(select min(applied_at) from totem.migration where name like ${`${number}-%`})`;
+
+/** Whether this instance came from b8768ae6 or an earlier release without ever running d53429cc, whose last migration is 1325. */
+export const skippedFormat5: RawBuilder<boolean> = sql`(${appliedAt('1325')} = ${appliedAt('1400')}
+  and ${appliedAt('1325')} <> (select applied_at from totem.migration order by name limit 1))`;

@@ -94,6 +94,8 @@ export function confirmEmail(ctx: Ctx, given: Confirmation): Promise<Result<null
       if (link?.state !== 'open') return refuse('LINK_CLOSED');
       await closeRequests(tx, personId, at);
       const { email } = link.row;
+      // The account's contacts follow it, so a survey link would show the new address.
+      await revokeLinksOf(tx, { email: before.email }, at, ['survey', 'claim']);
       await db.updateTable('people.person').set({ email }).where('id', '=', personId).execute();
       await revokeLinksOf(tx, { personId }, at, ['signIn']);
       await db

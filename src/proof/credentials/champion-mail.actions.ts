@@ -50,7 +50,13 @@ export async function mailChampions(
     const from = { role, organisationId: owner.id } as const;
     await addMessages(
       tx,
-      (await addresseesOf(tx, company)).map((recipient) => ({ ...mail, recipient, from, at: now })),
+      (await addresseesOf(tx, company)).map((recipient) => ({
+        ...mail,
+        recipient,
+        companyId: company.id,
+        from,
+        at: now,
+      })),
     );
   }
 }

@@ -1,4 +1,5 @@
 // The team's answer to a request for access, or to a proposed link between an applicant and a company.
+
 import { sql } from 'kysely';
 import { type Repeated, runAction } from '#journal/action.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
@@ -18,6 +19,7 @@ import { type CompanyPerson, roleForNewcomer } from '../companies/people.rules.t
 import { lockCompany } from '../companies/people.writes.ts';
 import type { Proposal } from '../companies/requests.queries.ts';
 import { answerAccessRequest } from '../companies/requests.writes.ts';
+import { endAddresses, type FormerAddress } from '../contacts/access.writes.ts';
 import { registerPermissions } from '../core/permissions.ts';
 
 /** What undoes a decision. It holds no name or address, since an erasure does not reach it. */
@@ -108,8 +110,12 @@ export async function reopenProposal(ctx: Ctx, receipt: AccessReceipt): Promise<
       if (company) await lockCompany(tx, company);
       for (const { personId, email } of company ? await peopleIn(tx, ctx, company) : [])
         if (email && personIds.includes(personId ?? '')) await endRolesIn(tx, email, company?.ids ?? [], at);
-      await sql`update register.contact set deletion_id = id, deleted_at = ${at}
-        where id = any(${contactIds}::uuid[]) and deleted_at is null`.execute(tx);
+      const { rows } =
+        await sql<FormerAddress>`update register.contact set deletion_id = id, deleted_at = ${at}
+        where id = any(${contactIds}::uuid[]) and deleted_at is null returning id as "contactId", actor_id as "actorId", email`.execute(
+          tx,
+        );
+      await endAddresses(tx, rows, at);
       if (organisationId) await linkApplicant(tx, { organisationId, actorId }, 'proposed', at);
       else
         await sql`update register.access_request as r set state = 'waiting' where id = ${id} and not exists (

@@ -1,10 +1,17 @@
 import type { Route } from '#kit/http/route.ts';
-import { form, those } from '#kit/http/route-line.ts';
-import { registerPermissions } from '../core/permissions.ts';
+import { at, form, those } from '#kit/http/route-line.ts';
+import { mergePermissions, registerPermissions } from '../core/permissions.ts';
 import { invitationForm } from './invitation.page.tsx';
+import { postSeparation, showSeparation } from './separation.page.tsx';
 
-export const accessRoutes: readonly Route[] = form(
-  '/territoire/acteurs/selection/invitation',
-  those(registerPermissions, 'actor.edit'),
-  invitationForm,
-);
+const merge = those(mergePermissions, 'actors.merge');
+
+export const accessRoutes: readonly Route[] = [
+  ...form(
+    '/territoire/acteurs/selection/invitation',
+    those(registerPermissions, 'actor.edit'),
+    invitationForm,
+  ),
+  at('GET', '/acteurs/:slug/separation', merge, showSeparation),
+  at('POST', '/acteurs/:slug/separation', merge, postSeparation),
+];

@@ -29,7 +29,14 @@ const membershipRecord = z.object({
   actorId: z.uuid().nullable(),
   ...api.record,
 });
-const membershipPatch = z.strictObject({ actorId: actorReference.nullable().optional(), ...api.patch });
+const membershipPatch = z.strictObject({
+  actorId: actorReference.nullable().optional(),
+  ...api.patch,
+  notify: z
+    .boolean()
+    .optional()
+    .describe('With false, the company is not mailed about this change. Not stored'),
+});
 type MembershipRecord = z.output<typeof membershipRecord>;
 type MembershipInput = z.output<typeof membershipPatch>;
 
@@ -42,7 +49,7 @@ const fieldNames = { ...api.names, ALREADY_MEMBER: 'year' };
 async function save(
   request: ApiRequest,
   current: MembershipRecord | null,
-  input: MembershipInput,
+  { notify, ...input }: MembershipInput,
 ): Promise<Written> {
   const { ctx, lang } = request;
   const profile = await referredActor(request, input.actorId ?? undefined);
@@ -51,7 +58,12 @@ async function save(
   const changes = api.changesOf({ ...unlinked, ...input });
   if (typeof input.actorId === 'string' && (!profile || profile.archived))
     return refuse(...unknownActor(request), ...faultsFrom(changes.faults, {}, lang, fieldNames));
-  const done = await saveMembership(ctx, { id: current?.id ?? null, profile }, changes, crypto.randomUUID());
+  const done = await saveMembership(
+    ctx,
+    { id: current?.id ?? null, profile, notify },
+    changes,
+    crypto.randomUUID(),
+  );
   return done.ok
     ? ok(done.value.id)
     : refuse(...faultsFrom(done.refusals, membershipRefusals, lang, fieldNames));

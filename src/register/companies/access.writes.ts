@@ -99,6 +99,7 @@ export async function invitePeople(tx: Tx, guests: readonly Guest[], inviter: In
         publicUrl,
       }),
       recipient: email,
+      companyId: company.id,
       // It holds a sign-in link, so it is not among the inviter's own messages.
       from: 'site' as const,
       ...(replyTo && { replyTo }),

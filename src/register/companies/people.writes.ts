@@ -1,9 +1,10 @@
 // Changes to a company's list of people. The caller has checked the right, and holds `lockCompany`.
 import { sql } from 'kysely';
+import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
-import { revokeLinksWhere } from '#people/writes.ts';
+import { endAddresses } from '../contacts/access.writes.ts';
 import { firstNameAfter } from '../contacts/fields.rules.ts';
 import type { ListedCompany } from './company.rules.ts';
 import type { CompanyPerson, ListedContact } from './people.rules.ts';
@@ -51,20 +52,6 @@ export async function clearMemberAddress(tx: Tx, { ids }: Profiles, email: strin
     where actor_id = any(${ids}::uuid[]) and email = ${email}`.execute(tx);
 }
 
-/** Closes the company's survey, claim and invitation links that went to this address, and its mail that has not left. */
-export async function closeAddress(tx: Tx, { ids }: Profiles, email: string, at: Date): Promise<void> {
-  const own = sql`actor_id = any(${ids}::uuid[])`;
-  const contacts = sql`select id from register.contact where ${own} and email = ${email}`;
-  const applicants = sql`select organisation_id from register.applicant_link where ${own} and state = 'confirmed'`;
-  const claims = sql`select claim_id from register.claim_contact where email = ${email}`;
-  await revokeLinksWhere(tx, 'survey', sql`contact_id in (${contacts})`, at);
-  await revokeLinksWhere(tx, 'claim', sql`${own} and id in (${claims})`, at);
-  await revokeLinksWhere(tx, 'signUp', sql`email = ${email} and organisation_id in (${applicants})`, at);
-  await sql`delete from register.access_request where ${own} and email = ${email}`.execute(tx);
-  await sql`update people.outbox_message set useful_until = ${at} where state = 'waiting' and lower(recipient) = ${email}
-    and id in (select message_id from register.sent_mail where ${own})`.execute(tx);
-}
-
 /** Takes a person off the list. The successor gets their open surveys, and the mail about applications that the team filed. */
 export async function removeContact(
   tx: Tx,
@@ -72,11 +59,11 @@ export async function removeContact(
   { contactId, email }: CompanyPerson,
   successor: { readonly contactId: string; readonly email: string } | null,
   at: Date,
-): Promise<void> {
+): Promise<JournalEvent[]> {
   const own = sql`actor_id = any(${company.ids}::uuid[])`;
   const theirs = sql`select id from register.contact where ${own} and (id = ${contactId} or email = ${email})`;
   if (email !== null) {
-    await closeAddress(tx, company, email, at);
+    await sql`delete from register.access_request where ${own} and email = ${email}`.execute(tx);
     await clearMemberAddress(tx, company, email);
     await sql`update outreach.application set contact_email = ${successor?.email ?? null}
       where ${own} and contact_email = ${email}`.execute(tx);
@@ -88,4 +75,5 @@ export async function removeContact(
           where campaign_id = i.campaign_id and contact_id = ${successor.contactId})`.execute(tx);
   await sql`update register.contact set deletion_id = ${newId(at)}, deleted_at = ${at}, billing = false
     where id in (${theirs}) and deleted_at is null`.execute(tx);
+  return endAddresses(tx, [{ actorId: company.id, contactId, email, isRemoved: true }], at);
 }

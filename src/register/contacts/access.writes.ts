@@ -1,22 +1,122 @@
-import { sql } from 'kysely';
+// What an address loses when it is no longer a company's. Every writer that changes or removes a contact calls `endAddresses`.
+import { type RawBuilder, sql } from 'kysely';
+import type { JournalEvent } from '#journal/record.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { among, rowsAsJson } from '#kit/db/parameters.ts';
+import { revokeLinksWhere } from '#people/writes.ts';
+
+export interface FormerAddress {
+  /** Any profile of the company. */
+  readonly actorId: string;
+  readonly email: string | null;
+  /** The contact that had it, if it now has another or is in the bin. */
+  readonly contactId?: string | null;
+  /** The person is taken off the company's list, even if a contact of a merged profile has the address too. */
+  readonly isRemoved?: boolean;
+}
+
+/** A query for `actor_id` and `email`. */
+type Addresses = RawBuilder<unknown>;
 
 /**
- * After contacts were deleted, or one lost its `former` address: whoever held that address no longer sees the company's pages,
- * unless another of its contacts has it. Their applications stay theirs.
+ * Ends these addresses' roles, links and waiting mail, each for its company only. Call it after the write: an address that another of
+ * the company's contacts still has keeps them. Roles in applications are not ended. Answers an event for each role ended.
  */
-export async function endUnlistedAccess(
+export async function endAddresses(
   tx: Tx,
-  contactIds: readonly string[],
+  former: readonly FormerAddress[],
   at: Date,
-  former: string | null = null,
-): Promise<void> {
-  const lastDay = sql`greatest(m.starts_on, ${civilDay(at)}::date)`;
-  await sql`update people.mandate as m set ends_on = ${lastDay}
-    from register.contact as c join people.person as p on p.email = coalesce(${former}::text, c.email)
-    where c.id = any(${contactIds}::uuid[]) and m.person_id = p.id and (m.ends_on is null or m.ends_on > ${lastDay})
-      and register.survivor(m.organisation_id) = register.survivor(c.actor_id)
-      and not exists (select from register.contact as other where other.email = p.email and other.deleted_at is null
-        and register.survivor(other.actor_id) = register.survivor(c.actor_id))`.execute(tx);
+): Promise<JournalEvent[]> {
+  await resetContacts(
+    tx,
+    former.flatMap((one) => one.contactId ?? []),
+    at,
+  );
+  const ended = await unlistedAddresses(
+    tx,
+    former.filter((one) => one.email !== null),
+  );
+  if (!ended) return [];
+  // The mail first, since some of it is found through its link.
+  await cancelMail(tx, ended, at);
+  await revokeLinks(tx, ended, at);
+  const lastDay = sql`greatest(starts_on, ${civilDay(at)}::date)`;
+  const { rows } = await sql<{ id: string }>`update people.mandate set ends_on = ${lastDay}
+    where (organisation_id, person_id) in (select actor_id, p.id from (${ended}) as ended join people.person as p using (email))
+      and (ends_on is null or ends_on > ${lastDay}) returning id`.execute(tx);
+  return rows.map(({ id }) => ({ event: 'mandate.ended', subject: `people/mandate/${id}` }));
+}
+
+/** These links name a contact, and would show its new address. That address can then be invited to the survey. */
+async function resetContacts(tx: Tx, ids: readonly string[], at: Date): Promise<void> {
+  if (ids.length === 0) return;
+  await revokeLinksWhere(tx, 'survey', among('contact_id', ids), at);
+  await revokeLinksWhere(tx, 'need', among('contact_id', ids), at);
+  await sql`update register.survey_invitation set mailed = false where mailed and ${among('contact_id', ids)}`.execute(
+    tx,
+  );
+  await sql`update register.contact set first_merge = null
+    where first_merge is not null and deleted_at is null and ${among('id', ids)}`.execute(tx);
+}
+
+/** With every profile of their company. An import's addresses were mostly never used: those are left out. Null if none remains. */
+async function unlistedAddresses(tx: Tx, former: readonly FormerAddress[]): Promise<Addresses | null> {
+  if (former.length === 0) return null;
+  const { rows } = await sql<{ actor_id: string; email: string }>`with used as materialized (
+      select register.survivor("actorId") as id, email, "isRemoved"
+      from jsonb_to_recordset(${rowsAsJson(former)}::jsonb) as given ("actorId" uuid, email text, "isRemoved" boolean)
+      where "isRemoved" or exists (select from people.person where email = given.email)
+        or exists (select from people.outbox_message where lower(recipient) = given.email and erased_at is null)
+        or email in (select email from register.claim_contact union all select email from register.access_request
+          union all select email from register.introduction_link))
+    select unnest(profiles.ids) as actor_id, email
+    from used, lateral (select used.id || array(select id from register.actor where survivor_id = used.id) as ids) as profiles
+    where "isRemoved" or not exists (
+      select from register.contact where actor_id = any(profiles.ids) and email = used.email and deleted_at is null)`.execute(
+    tx,
+  );
+  if (rows.length === 0) return null;
+  return sql`select actor_id, email from jsonb_to_recordset(${rowsAsJson(rows)}::jsonb) as one (actor_id uuid, email text)`;
+}
+
+async function cancelMail(tx: Tx, ended: Addresses, at: Date): Promise<void> {
+  await sql`update people.outbox_message as m set useful_until = least(useful_until, ${at}) from (${ended}) as ended
+    where lower(m.recipient) = ended.email and m.erased_at is null and m.state <> 'sent' and ended.actor_id in (
+      select m.company_id
+      union all select actor_id from register.sent_mail where message_id = m.id
+      union all select c.actor_id from register.claim_message join register.claim as c on c.id = claim_id where message_id = m.id
+      union all select i.actor_id from register.introduction_link join register.introduction as i on i.id = introduction_id
+        where message_id = m.id and side = 'company')`.execute(tx);
+}
+
+async function revokeLinks(tx: Tx, ended: Addresses, at: Date): Promise<void> {
+  const from = sql`from (${ended}) as ended`;
+  const ofContact = sql`contact_id in (select c.id ${from} join register.contact as c using (actor_id, email))`;
+  const conditions = [
+    ['survey', ofContact],
+    ['need', ofContact],
+    [
+      'claim',
+      sql`(actor_id, id) in (select actor_id, claim_id ${from} join register.claim_contact using (email))`,
+    ],
+    [
+      'introduction',
+      sql`side = 'company' and (introduction_id, email) in (
+        select i.id, ended.email ${from} join register.introduction as i using (actor_id))`,
+    ],
+    [
+      'eventInvitation',
+      sql`(message_id, email) in (select message_id, ended.email ${from} join register.sent_mail using (actor_id))`,
+    ],
+    [
+      'signUp',
+      sql`(organisation_id, email) in (
+        select organisation_id, ended.email ${from} join register.applicant_link using (actor_id) where state = 'confirmed')`,
+    ],
+  ] as const;
+  for (const [kind, condition] of conditions) await revokeLinksWhere(tx, kind, condition, at);
+  await sql`delete from register.access_request where state = 'waiting' and (actor_id, email) in (${ended})`.execute(
+    tx,
+  );
 }

@@ -19,7 +19,7 @@ import { registerPermissions } from '../core/permissions.ts';
 import { plainText } from '../core/plain-text.rules.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import { markUndone, storeOwnChange } from '../fields/history.actions.ts';
-import { endUnlistedAccess } from './access.writes.ts';
+import { endAddresses, type FormerAddress } from './access.writes.ts';
 import type { ContactValues } from './fields.rules.ts';
 import { changedContact, contactFields, firstNameAfter } from './fields.rules.ts';
 import { moveToBin, takeFromBin, withHistory } from './history.actions.ts';
@@ -93,7 +93,7 @@ export async function saveContact(
       writeContact(tx, { ...changed.value, id, actorId }, before === null),
     );
     if (before?.email && before.email !== changed.value.email)
-      await endUnlistedAccess(tx, [id], ctx.now(), before.email);
+      await endAddresses(tx, [{ actorId, contactId: id, email: before.email }], ctx.now());
     return null;
   });
   return done.ok ? ok({ id, changeId }) : done;
@@ -243,19 +243,27 @@ async function insertContacts(tx: Tx, rows: readonly Row[], edited: boolean): Pr
 }
 
 /** Undoes `upsertContacts`. A contact that was deleted or erased since does not come back. */
-export async function undoContacts(tx: Tx, changes: readonly ContactChange[]): Promise<void> {
+export async function undoContacts(tx: Tx, changes: readonly ContactChange[], at: Date): Promise<void> {
   const added = changes.flatMap(({ id, before }) => (before ? [] : id));
   const edited = changes.flatMap(({ id, before }) => (before ? { ...before, id } : []));
-  if (added.length > 0) await sql`delete from register.contact where ${among('id', added)}`.execute(tx);
+  if (added.length > 0) {
+    const { rows } = await sql<FormerAddress>`
+      delete from register.contact where ${among('id', added)} returning actor_id as "actorId", email`.execute(
+      tx,
+    );
+    await endAddresses(tx, rows, at);
+  }
   if (edited.length === 0) return;
-  await sql`update register.contact as c set name = one.name, job_title = one."jobTitle", email = one.email, phone = one.phone,
-      first_name = one."firstName"
-    from jsonb_to_recordset(${rowsAsJson(edited)}::jsonb)
-      as one (id uuid, name text, "firstName" text, "jobTitle" text, email text, phone text)
-    where c.id = one.id and ${among(
-      'c.id',
-      edited.map((one) => one.id),
-    )}`.execute(tx);
+  const ids = edited.map((one) => one.id);
+  const { rows } = await sql<FormerAddress>`with restored as (
+      update register.contact as c set name = one.name, job_title = one."jobTitle", email = one.email, phone = one.phone,
+        first_name = one."firstName"
+      from jsonb_to_recordset(${rowsAsJson(edited)}::jsonb)
+        as one (id uuid, name text, "firstName" text, "jobTitle" text, email text, phone text)
+      where c.id = one.id and ${among('c.id', ids)} returning c.id, c.email)
+    select id as "contactId", was.actor_id as "actorId", was.email from restored join register.contact as was using (id)
+    where was.email is not null and was.email is distinct from restored.email`.execute(tx);
+  await endAddresses(tx, rows, at);
 }
 
 /** Removes the contacts and notes that were deleted a month ago, old requests for access, and the contacts, notes and mail history of organisations that left the directory long ago. */

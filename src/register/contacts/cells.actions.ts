@@ -3,11 +3,10 @@
 import { sql } from 'kysely';
 import { newId } from '#kit/base/ids.ts';
 import type { Tx } from '#kit/db/database.ts';
-import { revokeLinksWhere } from '#people/writes.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import type { ChangedCell } from '../fields/change.rules.ts';
 import type { FieldEdit } from '../fields/queries.ts';
-import { endUnlistedAccess } from './access.writes.ts';
+import { endAddresses, type FormerAddress } from './access.writes.ts';
 import { writeContact } from './actions.ts';
 import { contactKeys, isContactKey } from './cells.rules.ts';
 import { type ContactValues, firstNameAfter } from './fields.rules.ts';
@@ -62,6 +61,7 @@ export async function writeContactCells(
   const { db: tx, at } = writer;
   const held = await contactsByActor(writer, cells);
   const written: ChangedCell[] = [];
+  const former: FormerAddress[] = [];
   for (const [actorId, own] of Map.groupBy(cells, (one) => one.actorId)) {
     const contacts = held.get(actorId) ?? [];
     const before = contacts.find((one) => one.main);
@@ -78,13 +78,13 @@ export async function writeContactCells(
       await sql`update register.contact set deletion_id = ${newId(at)}, deleted_at = ${at} where id = ${before.id}`.execute(
         tx,
       );
-      await revokeLinksWhere(tx, 'survey', sql`contact_id = ${before.id}`, at);
     } else if (!isEmpty && (before || !(await restoreDeleted(tx, actorId, after))))
       await writeContact(tx, { ...after, id: before?.id ?? newId(at), actorId }, before === undefined);
-    if (before?.email && before.email !== after.email)
-      await endUnlistedAccess(tx, [before.id], at, before.email);
+    if (before && (isEmpty || (before.email && before.email !== after.email)))
+      former.push({ actorId, contactId: before.id, email: before.email });
     const about = [before?.email, after.email].filter(Boolean).join(' ');
     written.push(...possible.map((cell) => ({ ...cell, about })));
   }
+  await endAddresses(tx, former, at);
   return written;
 }

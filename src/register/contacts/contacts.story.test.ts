@@ -81,7 +81,7 @@ onPeople(
       ];
       const changes = await upsertContacts({ db, at: ctx.now() }, given);
       assert.deepEqual(await jobs(), ['PDG', 'DAF']);
-      await undoContacts(db, changes);
+      await undoContacts(db, changes, ctx.now());
       assert.deepEqual(await jobs(), [null]);
       return ok(null);
     });

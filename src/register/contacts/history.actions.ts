@@ -4,10 +4,9 @@ import { sql } from 'kysely';
 import { newId } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Tx } from '#kit/db/database.ts';
-import { revokeLinksWhere } from '#people/writes.ts';
 import type { ChangedCell } from '../fields/change.rules.ts';
 import { storeOwnChange } from '../fields/history.actions.ts';
-import { endUnlistedAccess } from './access.writes.ts';
+import { endAddresses, type FormerAddress } from './access.writes.ts';
 import { noteJson, undoNoteSaves } from './note-history.actions.ts';
 
 export type RecordKind = 'contact' | 'note';
@@ -66,8 +65,13 @@ export async function moveToBin(
     where id = any(${ids}::uuid[]) and deleted_at is null returning id as "recordId", actor_id as "actorId"`.execute(
     tx,
   );
-  await revokeLinksWhere(tx, 'survey', sql`contact_id = any(${ids}::uuid[])`, at);
-  if (kind === 'contact') await endUnlistedAccess(tx, ids, at);
+  if (kind === 'contact') {
+    const former = await sql<FormerAddress>`
+      select id as "contactId", actor_id as "actorId", email from register.contact where id = any(${ids}::uuid[])`.execute(
+      tx,
+    );
+    await endAddresses(tx, former.rows, at);
+  }
   return rows.map((row) => ({ ...row, key: `${kind}Deleted`, before: null, value: deletionId }));
 }
 
@@ -124,13 +128,17 @@ async function undoSave(
   const others = sql`select from register.contact where actor_id = r.actor_id and id <> r.id and deleted_at is null`;
   if (before === null) await moveToBin(tx, 'contact', [id], { deletionId: newId(at), at });
   else {
-    const { numAffectedRows } =
-      await sql`update register.contact as r set name = earlier.name, first_name = earlier.first_name, job_title = earlier.job_title,
+    const {
+      rows: [restored],
+    } =
+      await sql<FormerAddress>`update register.contact as r set name = earlier.name, first_name = earlier.first_name, job_title = earlier.job_title,
         email = earlier.email, phone = earlier.phone, main = earlier.main and not exists (${others} and main)
-      from ${earlier} where r.id = ${id} and not exists (${others} and email = earlier.email)`.execute(tx);
-    if (!numAffectedRows) return false;
+      from ${earlier} where r.id = ${id} and not exists (${others} and email = earlier.email)
+      returning r.actor_id as "actorId", r.email`.execute(tx);
+    if (!restored) return false;
     const { email } = JSON.parse(String(value)) as { email: string | null };
-    if (email) await endUnlistedAccess(tx, [id], at, email);
+    if (email && email !== restored.email)
+      await endAddresses(tx, [{ ...restored, contactId: id, email }], at);
   }
   await sql`update register.contact as r set main = true
     where id = any(${replaced}::uuid[]) and deleted_at is null and not exists (${others} and main)`.execute(

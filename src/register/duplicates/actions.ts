@@ -156,6 +156,13 @@ function standingRefusals(survivor: ProfileNow, absorbed: ProfileNow): MergeRefu
 
 export type UnmergeRefusal = Repeated | 'NOT_MERGED' | 'DECISIONS_REST_ON_IT';
 
+/** Calls `undo` between reading the companies' people and placing them. */
+type PlacePeople = (
+  tx: Tx,
+  profiles: { readonly absorbedId: string; readonly shownId: string },
+  undo: () => Promise<unknown>,
+) => Promise<void>;
+
 /**
  * Takes a merge back: both profiles are what they were, with their addresses, values, links and choices, since none of them moved. What
  * was entered since on the one that stood stays with it. Refused while a later decision rests on the merge: it is to be undone first.
@@ -165,6 +172,7 @@ export async function unmergeActors(
   ctx: Ctx,
   viewer: Viewer,
   given: { readonly slug: string; readonly once: string },
+  placePeople: PlacePeople,
 ): Promise<Result<null, UnmergeRefusal>> {
   const { acting } = viewer;
   if (acting === null || !may(viewer, mergePermissions, 'actors.merge')) throw new Stop('NOT_FOUND');
@@ -180,11 +188,13 @@ export async function unmergeActors(
       const standing = await standingMerge(tx, absorbed.id);
       if (standing === null) return refuse('NOT_MERGED');
       if ((await mergeBlockers(tx, absorbed.id)).length > 0) return refuse('DECISIONS_REST_ON_IT');
-      await tx
-        .withTables<MergeTables>()
-        .insertInto('register.merge_undo')
-        .values({ merge_id: standing.id, at, mandate_id: acting.id })
-        .execute();
+      await placePeople(tx, { absorbedId: absorbed.id, shownId: standing.shown }, () =>
+        tx
+          .withTables<MergeTables>()
+          .insertInto('register.merge_undo')
+          .values({ merge_id: standing.id, at, mandate_id: acting.id })
+          .execute(),
+      );
       await showValues(tx, [absorbed.id, standing.shown]);
       return ok({ survivor: standing.survivor, absorbed: absorbed.id });
     },

@@ -4,7 +4,6 @@ import { mergePermissions } from '../core/permissions.ts';
 import { showMergeWith } from './list.page.tsx';
 import { type MergeWarnings, pairScreens } from './pair.page.tsx';
 import { leadOn } from './redirect.page.tsx';
-import { postSeparation, showSeparation } from './unmerge.page.tsx';
 
 const merge = those(mergePermissions, 'actors.merge');
 
@@ -16,8 +15,6 @@ export function registerMergeRoutes(warnings: MergeWarnings): Route[] {
     at('POST', '/acteurs/doublons/:a/:b/fusion', merge, postMerge),
     at('POST', '/acteurs/doublons/:a/:b/decision', merge, postVerdict),
     at('GET', '/acteurs/:slug/fusion', merge, showMergeWith),
-    at('GET', '/acteurs/:slug/separation', merge, showSeparation),
-    at('POST', '/acteurs/:slug/separation', merge, postSeparation),
   ];
 }
 

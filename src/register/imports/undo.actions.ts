@@ -88,7 +88,7 @@ async function takeBack(ctx: Ctx, writer: Writer, held: ImportNow, author: Field
   };
   await step(shares.decisions, await linksOfImport(tx, held.id), (ids) => endDecisions(tx, ids, held.id, by));
   await revertChange(writer, held.id);
-  await undoImportedContacts(tx, held.id);
+  await undoImportedContacts(tx, held.id, writer.at);
   percent += shares.edits;
   // First, or undoing their own values would write these actors a second time.
   const created = await actorsOfRows(tx, held.id, sql`outcome = 'created'`);

@@ -5,9 +5,10 @@ import { civilDay } from '#kit/dates/instant.ts';
 import { readValues } from '#kit/fields/submitted.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
+import { separateCompanies } from '../access/separation.actions.ts';
 import { actorFieldNames } from '../actors/fields.messages.ts';
 import { profilesNow, profilesPrint } from '../actors/lookup.queries.ts';
-import { decidePair, mergeActors, unmergeActors } from '../duplicates/actions.ts';
+import { decidePair, mergeActors } from '../duplicates/actions.ts';
 import { doublesPath } from '../duplicates/list.page.tsx';
 import { mergeRefusals, purchaseWords } from '../duplicates/merge.messages.ts';
 import { certaintyNames, mergeWords } from '../duplicates/messages.ts';
@@ -195,7 +196,7 @@ export const duplicates: Origin<ListedPair, Receipt> = {
   undo: async (visit, receipt, once) => {
     const { ctx, viewer } = visit;
     if ('absorbed' in receipt)
-      return unlessRepeated(await unmergeActors(ctx, viewer, { slug: receipt.absorbed, once }));
+      return unlessRepeated(await separateCompanies(ctx, viewer, { slug: receipt.absorbed, once }));
     const { a, b, linkId } = receipt;
     if (linkId && (await isStandingLink(ctx.db, linkId, b)))
       await withdrawLink(ctx, viewer, { slug: b, linkId });

@@ -19,6 +19,7 @@ import type { ImportResult, ImportWrite } from '#kit/imports/spec.ts';
 import { contactRetentionYears, undoDays } from '#people/public.ts';
 import { actorFinder } from '../actors/finder.queries.ts';
 import { describeNamesakes } from '../actors/lookup.queries.ts';
+import { endAddresses } from '../contacts/access.writes.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { owned, type Reader, territoryOf } from '../core/territory.queries.ts';
 import { markUndone, storeOwnChange } from '../fields/history.actions.ts';
@@ -102,10 +103,17 @@ export async function keepImportedTerms(tx: Tx, ids: readonly string[]): Promise
     where id = any(${ids}::uuid[]) and imported is null`.execute(tx);
 }
 
+interface SavedMembership {
+  readonly id: string | null;
+  readonly profile?: Profile | null;
+  /** False: the company is not told. */
+  readonly notify?: boolean | undefined;
+}
+
 /** Adds a membership, or corrects the one with this id. Without a `profile`, the organisation is looked up in the directory. */
 export function saveMembership(
   ctx: Ctx,
-  { id, profile = null }: { readonly id: string | null; readonly profile?: Profile | null },
+  { id, profile = null, notify = true }: SavedMembership,
   changes: Changes<MemberValues>,
   once: string,
 ): Done<Pick<Membership, 'id' | 'year'>, FaultAt | MemberFault> {
@@ -129,22 +137,28 @@ export function saveMembership(
       const columns = {
         ...columnsOf(memberFields, actorId ? { ...values, organisation: null } : values),
         ...(!isSameProfile && { actor_id: actorId, holder: known[0]?.holder ?? corrected }),
+        ...(!notify && { announced: values.paid ? 'paid' : 'member' }),
       };
       await keepImportedTerms(tx, [savedId]);
       await (before
         ? updateRow(tx, 'register.membership', savedId, { ...columns, change_id: null, earlier: null })
         : insertRow(tx, 'register.membership', { id: savedId, territory_id: territoryOf(ctx), ...columns }));
+      if (before?.actorId && before.email !== values.email)
+        await endAddresses(tx, [{ actorId: before.actorId, email: before.email }], ctx.now());
       return ok({ id: savedId, year });
     },
   );
 }
+
+/** Of the membership `m`. If such a payment is taken back, it is announced when the team records it again. */
+const wasPaidSilently = sql`m.announced = 'paid' and not exists (select from register.dues_receipt where membership_id = m.id)`;
 
 /** The rows to add, or whose terms change, given those stored. */
 export type Plan = (all: readonly Membership[]) => readonly (Membership & { readonly deleted?: true })[];
 
 /**
  * Adds rows, or changes their terms, under the id that undoes it. `imported` is what a file said of a row. A company is later told of a new
- * row, unless a file brought it or the caller has told it.
+ * row or a payment, unless a file brought it or the caller has told it.
  */
 export async function storeMemberships(
   tx: Tx,
@@ -162,6 +176,8 @@ export async function storeMemberships(
       organisation text, name text, email text, category text, "duesCents" bigint, paid boolean, deleted boolean, imported jsonb)
     on conflict (id) do update set category = excluded.category, dues_cents = excluded.dues_cents, paid = excluded.paid,
       deleted_at = excluded.deleted_at, change_id = excluded.change_id, imported = coalesce(excluded.imported, m.imported),
+      announced = case when excluded.announced = 'paid' and not m.paid then 'paid'
+        when excluded.announced = 'member' and m.paid and ${wasPaidSilently} then 'member' else m.announced end,
       earlier = jsonb_build_object('category', m.category, 'dues', m.dues_cents, 'paid', m.paid, 'change', m.change_id,
         'imported', m.imported, 'earlier', m.earlier)`.execute(tx);
 }
@@ -202,6 +218,10 @@ export function undoChange(ctx: Ctx, changeId: string, once: string): Done<null>
   });
 }
 
+/** A payment that an undo brings back is not announced. */
+const announcedAfterUndo = sql`case when paid = (earlier ->> 'paid')::boolean then announced when not paid then 'paid'
+  when ${wasPaidSilently} then 'member' else announced end`;
+
 /** Answers the rows put back: those that were changed again since are left as they are. The caller must undo a refusal's writes. */
 export async function revertMemberships(
   tx: Tx,
@@ -216,9 +236,9 @@ export async function revertMemberships(
   await sql`delete from register.membership where ${changed} and earlier is null`.execute(tx);
   const { rows } = await sql<{
     id: string;
-  }>`update register.membership set category = earlier ->> 'category',
+  }>`update register.membership as m set category = earlier ->> 'category',
       dues_cents = (earlier ->> 'dues')::bigint, paid = (earlier ->> 'paid')::boolean, deleted_at = null,
-      imported = nullif(earlier -> 'imported', 'null'),
+      imported = nullif(earlier -> 'imported', 'null'), announced = ${announcedAfterUndo},
       change_id = (earlier ->> 'change')::uuid, earlier = nullif(earlier -> 'earlier', 'null') where ${changed} returning id`.execute(
     tx,
   );

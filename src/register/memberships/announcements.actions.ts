@@ -83,6 +83,7 @@ export async function mailMember(
     addressees.map(({ name, email }) => ({
       ...memberMail({ ...sending, company, membership, name }),
       recipient: email,
+      companyId: company.id,
       keepsText: true,
       from: { role: 'territory_lead', organisationId: territory.id } as const,
       attachment: attachment ?? undefined,
@@ -105,6 +106,7 @@ export async function mailCancellation(
     (addressees.get(company.id) ?? []).map(({ name, email }) => ({
       ...cancellationMail(company, year, name),
       recipient: email,
+      companyId: company.id,
       keepsText: true,
       from: { role: 'territory_lead', organisationId: territory.id } as const,
       at,

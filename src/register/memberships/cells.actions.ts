@@ -10,7 +10,7 @@ import { membershipCells, membershipKeys, membershipKeyYear } from './cells.rule
 import { readDeletedMemberships, readMemberships } from './queries.ts';
 import { MemberIndex, type Membership, type Terms, withoutDuplicates } from './rules.ts';
 
-type Writer = Reader & { readonly db: Tx; readonly at: Date; now(): Date };
+type Writer = Reader & { readonly db: Tx; readonly at: Date; readonly isSilent?: boolean; now(): Date };
 
 /** A year's memberships by the id of their row in the table: their own, and for an organisation's first one that counts, the organisation's. */
 function byRow(all: readonly Membership[], year: number): Map<string, Membership> {
@@ -117,6 +117,6 @@ export async function writeMembershipCells(
     tx,
     rows.map((row) => row.id),
   );
-  await storeMemberships(tx, writer, rows, newId(at));
+  await storeMemberships(tx, writer, rows, newId(at), { isAnnounced: writer.isSilent ?? false });
   return changed;
 }

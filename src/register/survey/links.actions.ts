@@ -15,7 +15,7 @@ import { codeOf } from '#kit/forms/faults.ts';
 import { found } from '#kit/http/stop.ts';
 import { unsubscribedAmong } from '#people/public.ts';
 import { addBulkMessages, newLink, revokeLinksWhere, storeLinks } from '#people/writes.ts';
-import { endUnlistedAccess } from '../contacts/access.writes.ts';
+import { endAddresses } from '../contacts/access.writes.ts';
 import { upsertContacts } from '../contacts/actions.ts';
 import { readContacts } from '../contacts/queries.ts';
 import { recordSentMail } from '../contacts/sent-mail.actions.ts';
@@ -222,7 +222,8 @@ export function reissue(ctx: Ctx, sending: Sending, id: string, email: string | 
         tx,
       );
     }
-    if (email !== null && contactId !== null) await endUnlistedAccess(tx, [contactId], ctx.now(), former);
+    if (email !== null && email !== former)
+      await endAddresses(tx, [{ actorId, contactId, email: former }], ctx.now());
     await revokeLinksWhere(tx, 'survey', sql`invitation_id = ${id}`, ctx.now());
     await sql`update register.survey_invitation set mailed = false where id = ${id}`.execute(tx);
     return ok([await read()]);

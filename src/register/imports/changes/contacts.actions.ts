@@ -40,7 +40,7 @@ export async function writeContacts(
   );
 }
 
-export async function undoImportedContacts(tx: Tx, importId: string): Promise<void> {
+export async function undoImportedContacts(tx: Tx, importId: string, at: Date): Promise<void> {
   const { rows: all } = await sql<{ id: string }>`select contact_id as id from register.contact_undo
     where import_id = ${importId}::uuid`.execute(tx);
   for (const ids of inBatches(
@@ -50,6 +50,6 @@ export async function undoImportedContacts(tx: Tx, importId: string): Promise<vo
     const { rows } = await sql<ContactChange>`delete from register.contact_undo
       where import_id = ${importId}::uuid and ${among('contact_id', ids)}
       returning contact_id as id, earlier as before`.execute(tx);
-    await undoContacts(tx, rows);
+    await undoContacts(tx, rows, at);
   }
 }

@@ -1,5 +1,7 @@
 import { inLang } from '#kit/base/i18n.ts';
-import { declareForm } from '#kit/forms/declare-form.tsx';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldForm } from '#kit/fields/field-form.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
 import { hasRefusedForm } from '#kit/forms/page-forms.tsx';
 import { redirect } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
@@ -9,19 +11,57 @@ import { page } from '#kit/ui/page.tsx';
 import { actorFieldNames } from '../actors/fields.messages.ts';
 import { profilesNow } from '../actors/lookup.queries.ts';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
+import { mergeText } from '../duplicates/history.component.tsx';
+import { mergeActWords, mergeRefusals } from '../duplicates/merge.messages.ts';
+import { type MergeBlocker, mergeBlockers, mergeHistory } from '../duplicates/merges.queries.ts';
 import type { ActorField } from '../model/actor-fields.rules.ts';
 import { importWords } from '../sources/messages.ts';
-import { unmergeActors } from './actions.ts';
-import { mergeText } from './history.component.tsx';
-import { mergeActWords, mergeRefusals } from './merge.messages.ts';
-import { type MergeBlocker, mergeBlockers, mergeHistory } from './merges.queries.ts';
+import { separateCompanies } from './separation.actions.ts';
+import { separationWords } from './separation.messages.ts';
+import { readSeparation, type Separation } from './separation.queries.ts';
+import type { MergedPerson, Placement } from './separation.rules.ts';
 
-const separationForm = declareForm({
-  load: ({ params }) => params['slug'] ?? '',
-  form: ({ lang }, slug) => ({ path: `/acteurs/${slug}/separation`, button: mergeActWords.undoButton[lang] }),
-  act: ({ ctx, viewer }, slug, { once }) => unmergeActors(ctx, viewer, { slug, once }),
+interface Asked extends Partial<Pick<Separation, 'companies'>> {
+  readonly slug: string;
+  readonly people: readonly MergedPerson[];
+}
+
+async function loadAsked({ ctx, params: { slug = '' } }: Visit): Promise<Asked> {
+  const { id } = found((await profilesNow(ctx, [slug])).get(slug));
+  const separation = await readSeparation(ctx.db, id, ctx.now());
+  return { ...separation, slug, people: separation?.people.filter((one) => one.isAsked) ?? [] };
+}
+
+function placementField(
+  { id, name, email }: MergedPerson,
+  { companies }: Asked,
+): FormField<Placement | null> {
+  const { both, unknown } = separationWords;
+  const choices = {
+    survivor: companies?.survivor.name ?? '',
+    absorbed: companies?.absorbed.name ?? '',
+    both,
+    unknown,
+  };
+  const label = [...new Set([name, email])].filter(Boolean).join(', ');
+  return ask.choice(label, choices, { kind: 'radio' }).ifBlank(null).named(`person-${id}`);
+}
+
+const separationForm = fieldForm({
+  load: loadAsked,
+  fields: (_, asked) => ({ placements: ask.each(asked.people, (person) => placementField(person, asked)) }),
+  form: ({ lang }, { slug, people }) => ({
+    path: `/acteurs/${slug}/separation`,
+    intro: people.length > 0 && separationWords.intro[lang],
+    values: { placements: people.map((one) => one.before) },
+    button: mergeActWords.undoButton[lang],
+  }),
+  act: ({ ctx, viewer }, { slug, people }, { values, once }) => {
+    const placements = new Map(people.map(({ id }, rank) => [id, values.placements[rank] ?? null]));
+    return separateCompanies(ctx, viewer, { slug, placements, once });
+  },
   refusals: mergeRefusals,
-  back: (_, slug) => `/acteurs/${slug}`,
+  back: (_, { slug }) => `/acteurs/${slug}`,
 });
 
 export const postSeparation: Screen = separationForm.postOn(showSeparation);
@@ -58,7 +98,7 @@ export async function showSeparation(visit: Visit): Promise<Response> {
             </ul>
           </Notice>
         ) : (
-          <separationForm.Form visit={visit} thing={slug} />
+          <separationForm.Form visit={visit} thing={await loadAsked(visit)} />
         )}
       </>
     ),
