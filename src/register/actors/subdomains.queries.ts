@@ -35,7 +35,7 @@ export interface SubdomainRow extends Omit<Subdomain, 'code' | 'content'> {
   readonly movedTo: string | null;
 }
 
-export interface MovedSector extends Subdomain, FormerSector {}
+export interface MovedSector extends Subdomain, SubdomainRow, FormerSector {}
 
 export interface OwnSectors {
   readonly standing: Subdomain[];

@@ -6,9 +6,9 @@ import { facetNames } from '../actors/subdomains.queries.ts';
 import { registerTexts } from '../core/territory.page.ts';
 import { actorLogos } from '../logos/queries.ts';
 import { monogramOf, pngAddress, type StoredLogo } from '../logos/rules.ts';
-import { type FacetNames, facetLabel, inReadingOrder } from '../model/facet-label.rules.ts';
+import { type FacetNames, facetLabel, inReadingOrder, mainSectors } from '../model/facet-label.rules.ts';
 import { type ActorFilters, addressOf } from '../model/filters.rules.ts';
-import { domainOfOwn } from '../model/subdomain.rules.ts';
+import { domainOfOwn, isOwnSector } from '../model/subdomain.rules.ts';
 import type { Drawing, Href, Sketch } from './drawing.component.tsx';
 import { type LandscapeCell, type LandscapeCells, landscapeCells } from './landscape.queries.ts';
 import { landscapeWords, lookingWords } from './messages.ts';
@@ -166,6 +166,8 @@ function linesOf(cell: LandscapeCell | null, lang: Lang): string[] {
   return [...names, left === 1 ? w.other : w.others(formatNumber(left, lang))];
 }
 
+const rowsMax = 25;
+
 /** The actors asked for, at the crossings of layers and domains. */
 export async function drawLandscape(visit: Visit, filters: ActorFilters, href: Href): Promise<Drawing> {
   const { lang } = visit;
@@ -173,8 +175,9 @@ export async function drawLandscape(visit: Visit, filters: ActorFilters, href: H
   const found = await landscapeCells(visit.ctx, filters);
   const layers = ordered('layer', found.layers);
   const names = await facetNames(visit.ctx);
-  const isShipped = (domain: string): boolean => domainOfOwn(domain) === null;
-  const domains = ordered('domain', found.domains).filter((one) => isShipped(one) || names('domain', one));
+  const all = ordered('domain', found.domains).filter((one) => !isOwnSector(one) || names('domain', one));
+  const counted = all.map((value) => ({ value, count: found.domains.get(value) ?? 0 }));
+  const domains = mainSectors(counted, filters.domain, rowsMax).map((one) => one.value);
   const byPlace = new Map(found.cells.map((cell) => [`${cell.layer} ${cell.domain}`, cell]));
   const cellAt = (layer: string, domain: string) => byPlace.get(`${layer} ${domain}`) ?? null;
   const logos = await actorLogos(
@@ -188,13 +191,13 @@ export async function drawLandscape(visit: Visit, filters: ActorFilters, href: H
     extra: [],
     controls: null,
     sketch: landscapeSketch({ layers, domains, cellAt, logos, names, filters, lang, href }),
-    facts: [`${w.several} ${w.order}`],
+    facts: [`${w.several} ${w.order}`, ...(domains.length < all.length ? [w.largestSectors] : [])],
     legend: null,
     table: <LandscapeGrid {...{ visit, filters, found, layers, domains }} names={names} />,
     file: {
       columns: ['domain', 'domain_fr', 'layer', 'layer_fr', 'organisations'],
-      rows: domains
-        .filter(isShipped)
+      rows: all
+        .filter((domain) => domainOfOwn(domain) === null)
         .flatMap((domain) =>
           layers.map((layer) => [
             domain,

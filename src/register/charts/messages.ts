@@ -185,6 +185,10 @@ export const mapWords = {
 
 /** What the landscape says. */
 export const landscapeWords = {
+  largestSectors: {
+    fr: 'Seuls les principaux domaines sont affichés. Filtrez par domaine pour en voir un autre, ou ses sous-domaines.',
+    en: 'Only the largest sectors are shown. Filter by sector to see another one, or its sub-sectors.',
+  },
   caption: {
     fr: 'Organisations listées, par domaine et par couche',
     en: 'Listed organisations, by sector and layer',

@@ -89,6 +89,10 @@ export const listWords = {
     en: (count: number, year: string): string => `${count === 1 ? 'employee' : 'employees'} in ${year}`,
   },
   openFilters: { fr: 'Filtres', en: 'Filters' },
+  otherSectors: {
+    fr: (count: number) => `Autres domaines (${count})`,
+    en: (count: number) => `Other sectors (${count})`,
+  },
   closeFilters: { fr: 'Fermer', en: 'Close' },
   whole: { fr: 'Ouvrir l’annuaire complet', en: 'Open the full directory' },
   figures: { fr: 'Effectif et fonds levés', en: 'Headcount and funds raised' },

@@ -81,6 +81,19 @@ export function inReadingOrder<T extends Counted>(facet: Facet, values: readonly
   return [...nested, alone.sort(compare), ...unknownLast].flat();
 }
 
+/** All the values if there are `most` or fewer. Otherwise the largest top-level sectors, and those that are chosen or under a chosen one. */
+export function mainSectors<T extends Counted>(
+  values: readonly T[],
+  chosen: readonly string[],
+  most: number,
+): T[] {
+  const ordered = inReadingOrder('domain', values);
+  if (ordered.length <= most) return ordered;
+  const largest = ordered.filter(({ value }) => domainOfOwn(value) === null).slice(0, most);
+  const opened = new Set(chosen.map((code) => domainOfOwn(code) ?? code));
+  return ordered.filter((one) => largest.includes(one) || opened.has(domainOfOwn(one.value) ?? one.value));
+}
+
 /** The filters in words, one after the other; an empty text when there is none. */
 export function filtersSaid(
   filters: ActorFilters,

@@ -6,7 +6,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { aboutWords, listWords } from '../core/messages.ts';
 import { unknownValue } from '../core/vocabulary.rules.ts';
-import { facetLabel, inReadingOrder, namesIn } from '../model/facet-label.rules.ts';
+import { facetLabel, inReadingOrder, mainSectors, namesIn } from '../model/facet-label.rules.ts';
 import { figureFilterLabels, figureFilters, figureLimits, limitText } from '../model/figure-filters.rules.ts';
 import {
   type ActorFilters,
@@ -182,10 +182,44 @@ function FigureLimits({ visit: { lang }, filters }: { visit: Visit; filters: Act
 
 type ListProps = { visit: Visit; facet: Facet; values: readonly FacetValue[]; chosen: readonly string[] };
 
+const sectorsShownMax = 25;
+
+function FacetBoxes({
+  visit: { lang },
+  facet,
+  values,
+  chosen,
+  isNested = false,
+}: ListProps & { isNested?: boolean }): VNode {
+  return (
+    <ul class="facet-values">
+      {values.map(({ value, label, count }) => (
+        <li key={value} class="choice" data-under={isNested && domainOfOwn(value) !== null ? '' : undefined}>
+          <input
+            type="checkbox"
+            id={`${facet}-${value}`}
+            name={facet}
+            value={value}
+            checked={chosen.includes(value)}
+          />
+          <label for={`${facet}-${value}`}>
+            {facetLabel(facet, value, label)[lang]}{' '}
+            <span class="facet-count">{formatNumber(count, lang)}</span>
+          </label>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
 function FacetList({ visit, facet, values, chosen }: ListProps) {
   const { lang } = visit;
   const w = inLang(listWords, lang);
   if (chosen.length === 0 && values.every((one) => one.value === unknownValue)) return null;
+  const main =
+    facet === 'domain' ? mainSectors(values, chosen, sectorsShownMax) : inReadingOrder(facet, values);
+  const others =
+    facet === 'domain' ? values.filter((one) => !main.includes(one)).sort((a, b) => b.count - a.count) : [];
   const chosenHere = values.filter((one) => chosen.includes(one.value)).length;
   return (
     <details class="facet" open={facet === 'kind' || chosenHere > 0}>
@@ -195,27 +229,13 @@ function FacetList({ visit, facet, values, chosen }: ListProps) {
       </summary>
       <fieldset>
         <legend class="visually-hidden">{w[facet]}</legend>
-        <ul class="facet-values">
-          {inReadingOrder(facet, values).map(({ value, label, count }) => (
-            <li
-              key={value}
-              class="choice"
-              data-under={facet === 'domain' && domainOfOwn(value) !== null ? '' : undefined}
-            >
-              <input
-                type="checkbox"
-                id={`${facet}-${value}`}
-                name={facet}
-                value={value}
-                checked={chosen.includes(value)}
-              />
-              <label for={`${facet}-${value}`}>
-                {facetLabel(facet, value, label)[lang]}{' '}
-                <span class="facet-count">{formatNumber(count, lang)}</span>
-              </label>
-            </li>
-          ))}
-        </ul>
+        <FacetBoxes visit={visit} facet={facet} isNested={facet === 'domain'} values={main} chosen={chosen} />
+        {others.length > 0 && (
+          <details>
+            <summary>{w.otherSectors(others.length)}</summary>
+            <FacetBoxes visit={visit} facet={facet} values={others} chosen={chosen} />
+          </details>
+        )}
       </fieldset>
     </details>
   );

@@ -7,8 +7,9 @@ import { contoursForm } from './contours.page.tsx';
 import { descriptionForm } from './description.page.ts';
 import { mapSettingsForm } from './map.page.tsx';
 import { perimeterForm, showPerimeter } from './perimeter.page.tsx';
+import { moveForm, restoreForm } from './sector-list.page.tsx';
 import { showTaxonomy, subdomainForm, subdomainWithdrawal } from './taxonomy.page.tsx';
-import { mergeForm, newKindForm, termForm } from './terms.page.tsx';
+import { mergeForm, newKindForm, refileForm, termForm } from './terms.page.tsx';
 import { translationsForm } from './translations.page.tsx';
 
 const configure = those(registerPermissions, 'register.configure');
@@ -29,11 +30,18 @@ export const settingsRoutes: readonly Route[] = [
     keepTaxonomy,
     byField('act', {
       '': subdomainForm.postOn(showTaxonomy),
+      move: moveForm.postOn(showTaxonomy),
+      restore: restoreForm.postOn(showTaxonomy),
       translations: translationsForm.postOn(showTaxonomy),
     }),
   ),
   ...form('/territoire/taxonomie/types/nouveau', keepTaxonomy, newKindForm),
   ...form('/territoire/taxonomie/:id', keepTaxonomy, termForm),
-  at('POST', '/territoire/taxonomie/:id/fusion', keepTaxonomy, mergeForm.postOn(termForm.show)),
+  at(
+    'POST',
+    '/territoire/taxonomie/:id/fusion',
+    keepTaxonomy,
+    byField('act', { '': mergeForm.postOn(termForm.show), refile: refileForm.postOn(termForm.show) }),
+  ),
   at('POST', '/territoire/taxonomie/:id/retrait', keepTaxonomy, subdomainWithdrawal.postOn(showTaxonomy)),
 ];

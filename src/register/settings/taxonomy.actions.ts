@@ -7,11 +7,17 @@ import type { Viewer } from '#kit/context/viewer.ts';
 import type { Fault } from '#kit/http/form.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
+import { sectorLabel, subdomains } from '../actors/subdomains.queries.ts';
+import { holdValues } from '../actors/values.queries.ts';
 import { taxonomyPermissions } from '../core/permissions.ts';
 import { owned } from '../core/territory.queries.ts';
+import { domains } from '../core/vocabulary.rules.ts';
 import { createTerm } from '../fields/create.actions.ts';
 import { headingKey } from '../model/import-fields.rules.ts';
-import { isDomain, isDomainName } from '../model/taxonomy.rules.ts';
+import { isSectorParent, noParent } from '../model/subdomain.rules.ts';
+import { isDomainName } from '../model/taxonomy.rules.ts';
+import { applyMoves } from './sector-moves.actions.ts';
+import { isSpellingOf } from './sector-moves.rules.ts';
 
 export interface GivenSubdomain {
   readonly domain: string;
@@ -19,6 +25,8 @@ export interface GivenSubdomain {
   readonly nameEn: string;
   readonly definitionFr: string;
   readonly definitionEn: string;
+  /** Refuses another spelling of an existing sector too. The page asks for it. */
+  readonly checksSpelling?: boolean;
   readonly once: string;
 }
 
@@ -54,6 +62,9 @@ export async function addSubdomain(
         label: { fr: given.nameFr, en: given.nameEn },
         definition: { fr: given.definitionFr, en: given.definitionEn },
       } as const;
+      const own = given.checksSpelling ? await subdomains({ db: tx, territory: ctx.territory }) : [];
+      if (isSpellingOf(term.label, own.map(sectorLabel)))
+        return refuse({ field: 'nameFr', code: 'NAME_TAKEN' });
       const made = await createTerm(tx, ctx, term, { acting, at });
       return made.ok ? ok(id) : refuse({ field: 'nameFr', code: 'NAME_TAKEN' });
     },
@@ -63,19 +74,22 @@ export async function addSubdomain(
 
 function faultsOf(given: GivenSubdomain): SubdomainRefusal[] {
   const faults: SubdomainRefusal[] = [];
-  if (!isDomain(given.domain)) faults.push({ field: 'domain', code: 'DOMAIN_UNKNOWN' });
+  const isShipped = (name: string): boolean =>
+    given.checksSpelling === true && isSpellingOf({ fr: name, en: name }, Object.values(domains));
+  if (!isSectorParent(given.domain)) faults.push({ field: 'domain', code: 'DOMAIN_UNKNOWN' });
   for (const field of ['nameFr', 'nameEn'] as const) {
     if (field === 'nameEn' && given.nameEn === '') continue;
     if (headingKey(given[field]) === '') faults.push({ field, code: 'NAME_REQUIRED' });
     else if (given[field].length > 100) faults.push({ field, code: 'TEXT_TOO_LONG' });
-    else if (isDomainName(given[field])) faults.push({ field, code: 'NAME_OF_DOMAIN' });
+    else if (isDomainName(given[field]) || isShipped(given[field]))
+      faults.push({ field, code: 'NAME_OF_DOMAIN' });
   }
   for (const field of ['definitionFr', 'definitionEn'] as const)
     if (given[field].length > 500) faults.push({ field, code: 'TEXT_TOO_LONG' });
   return faults;
 }
 
-/** Withdraws a field of the territory’s own: what was filed under its domain stays there. */
+/** Withdraws a field of the territory’s own: what was filed under its domain stays there. One without a parent is deleted. */
 export async function withdrawSubdomain(
   ctx: Ctx,
   viewer: Viewer,
@@ -89,6 +103,12 @@ export async function withdrawSubdomain(
     once: null,
     events: { event: 'subdomain.withdrawn', subject: `register/subdomain/${id}` },
     work: async (tx) => {
+      await holdValues(tx);
+      const reader = { db: tx, territory: ctx.territory };
+      if ((await subdomains(reader)).some((one) => one.id === id && one.domain === noParent)) {
+        await applyMoves({ tx, reader, author: { acting, at } }, [id], { kind: 'delete' });
+        return ok(null);
+      }
       const { rows } = await sql`insert into register.subdomain_withdrawal (subdomain_id, at, mandate_id)
         select id, ${at}::timestamptz, ${acting.id}::uuid from register.subdomain where id = ${id}::uuid and ${owned(ctx)}
         returning subdomain_id`.execute(tx);

@@ -59,6 +59,54 @@ export const taxonomyWords = {
   withdraw: { fr: 'Retirer', en: 'Remove' },
 } as const;
 
+export const sectorListWords = {
+  title: { fr: 'Domaines du territoire', en: 'Local sectors' },
+  lead: {
+    fr: 'Cochez des domaines pour les fusionner, les reclasser ou les supprimer. Les organisations, les filtres et les prochains imports suivent.',
+    en: 'Tick sectors to merge, refile or delete them. Organisations, filters and later imports follow.',
+  },
+  search: { fr: 'Chercher un domaine', en: 'Find a sector' },
+  show: { fr: 'Afficher', en: 'Show' },
+  all: { fr: 'Tous', en: 'All' },
+  withSuggestion: { fr: 'Avec une suggestion', en: 'With a suggestion' },
+  filter: { fr: 'Filtrer', en: 'Filter' },
+  noMatch: { fr: 'Aucun domaine ne correspond.', en: 'No sector matches.' },
+  select: { fr: 'Sélection', en: 'Selection' },
+  selectAll: {
+    fr: (count: number) => `Tout sélectionner (${count})`,
+    en: (count: number) => `Select all (${count})`,
+  },
+  parent: { fr: 'Domaine parent', en: 'Parent sector' },
+  noParent: { fr: 'Sans parent', en: 'No parent' },
+  suggestion: { fr: 'Suggestion', en: 'Suggestion' },
+  action: { fr: 'Action sur la sélection', en: 'Action on the selection' },
+  suggested: { fr: 'Suivre les suggestions', en: 'Follow the suggestions' },
+  merge: { fr: 'Fusionner avec', en: 'Merge into' },
+  refile: { fr: 'Classer sous', en: 'File under' },
+  detach: { fr: 'Classer sans parent', en: 'File without a parent' },
+  delete: { fr: 'Supprimer', en: 'Delete' },
+  apply: { fr: 'Appliquer', en: 'Apply' },
+  refileButton: { fr: 'Reclasser', en: 'Refile' },
+  mergeLead: {
+    fr: (count: number) =>
+      `Ce domaine est utilisé pour ${counted(count, 'fr', 'organisation')}. Les filtres et les prochains imports suivront, et vous pourrez le rétablir.`,
+    en: (count: number) =>
+      `This sector is used for ${counted(count, 'en', 'organisation')}. Filters and later imports will follow, and you can restore it.`,
+  },
+  former: { fr: 'Domaines fusionnés ou supprimés', en: 'Merged or deleted sectors' },
+  toRestore: {
+    fr: 'Domaines à rétablir, avec leurs organisations',
+    en: 'Sectors to restore, with their organisations',
+  },
+  mergedInto: { fr: 'fusionné avec', en: 'merged into' },
+  deleted: { fr: 'supprimé', en: 'deleted' },
+  restore: { fr: 'Rétablir', en: 'Restore' },
+  subsectors: {
+    fr: (count: number) => counted(count, 'fr', 'sous-domaine'),
+    en: (count: number) => counted(count, 'en', 'sub-sector'),
+  },
+} as const;
+
 export const taxonomyRefusals = {
   DOMAIN_UNKNOWN: { fr: 'Choisissez un domaine.', en: 'Choose a sector.' },
   NAME_REQUIRED: { fr: 'Saisissez un nom.', en: 'Enter a name.' },
@@ -71,5 +119,14 @@ export const termRefusals = {
   NAME_REQUIRED: taxonomyRefusals.NAME_REQUIRED,
   TEXT_TOO_LONG: taxonomyRefusals.TEXT_TOO_LONG,
   NAME_TAKEN: { fr: 'Ce nom est déjà dans la liste.', en: 'This name is already in the list.' },
+  NONE_SELECTED: { fr: 'Cochez au moins un domaine.', en: 'Tick at least one sector.' },
+  NOTHING_TO_CHANGE: {
+    fr: 'Cette action ne change rien aux domaines choisis.',
+    en: 'This action changes nothing for the chosen sectors.',
+  },
+  SECTOR_GONE: {
+    fr: 'Un de ces domaines vient d’être modifié. Vérifiez la liste et recommencez.',
+    en: 'One of these sectors has just been changed. Check the list and try again.',
+  },
   PARENT_UNKNOWN: { fr: 'Choisissez dans la liste.', en: 'Choose from the list.' },
 } as const;

@@ -2,13 +2,12 @@ import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { may } from '#kit/context/viewer.ts';
 import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
-import { choicesOf } from '#kit/forms/questions.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { summaryIn } from '../actors/display.rules.ts';
 import { ownKinds } from '../actors/own-kinds.queries.ts';
-import { type Subdomain, subdomains } from '../actors/subdomains.queries.ts';
+import type { Subdomain } from '../actors/subdomains.queries.ts';
 import { territoryWords } from '../core/messages.ts';
 import { taxonomyPermissions } from '../core/permissions.ts';
 import { registerTexts } from '../core/territory.page.ts';
@@ -16,9 +15,11 @@ import { codesOf, domains, layers, unknownValue } from '../core/vocabulary.rules
 import { addressOf, everyActor, type Facet } from '../model/filters.rules.ts';
 import { domainDefinitions, layerDefinitions } from '../model/taxonomy.rules.ts';
 import { type ActorCounts, countActors } from '../search/filters.queries.ts';
+import { OwnSectorList } from './sector-list.page.tsx';
+import { readSectorList } from './sector-list.queries.ts';
 import { addSubdomain, withdrawSubdomain } from './taxonomy.actions.ts';
-import { taxonomyRefusals, taxonomyWords } from './taxonomy.messages.ts';
-import { KindTable, taxonomyPath as path } from './terms.page.tsx';
+import { sectorListWords, taxonomyRefusals, taxonomyWords } from './taxonomy.messages.ts';
+import { KindTable, parentChoices, taxonomyPath as path } from './terms.page.tsx';
 import { translationsSection } from './translations.page.tsx';
 
 type Props = { visit: Visit; counts: Pick<ActorCounts, 'facets'> };
@@ -81,6 +82,7 @@ export function DomainTable({
                 counts={counts}
                 own={own.filter((one) => one.domain === code)}
                 keeps={keeps}
+                isCounted={own.length > namedMax}
               />
             ),
           },
@@ -95,10 +97,25 @@ export function DomainTable({
   );
 }
 
-function OwnFields({ visit, counts, own, keeps }: Props & { own: readonly Subdomain[]; keeps: boolean }) {
+/** With more own sectors than this, each shipped one only counts its own. */
+const namedMax = 15;
+
+function OwnFields({
+  visit,
+  counts,
+  own,
+  keeps,
+  isCounted,
+}: Props & { own: readonly Subdomain[]; keeps: boolean; isCounted: boolean }) {
   const { lang } = visit;
   const w = inLang(taxonomyWords, lang);
   if (own.length === 0) return <span class="muted">{w.noOwn}</span>;
+  if (isCounted)
+    return (
+      <a href={visit.href(`${path}?afficher=${own[0]?.domain}`)}>
+        {sectorListWords.subsectors[lang](own.length)}
+      </a>
+    );
   return (
     <ul>
       {own.map(({ id, code, nameFr, nameEn, definitionFr, definitionEn }) => {
@@ -144,12 +161,13 @@ export const subdomainForm: DeclaredForm<null> = declareForm({
     const w = inLang(taxonomyWords, lang);
     return {
       path,
+      hidden: { checksSpelling: 'yes' },
       questions: [
         {
           kind: 'choice',
           name: 'domain',
           label: w.domain,
-          choices: choicesOf(inLang(domains, lang)),
+          choices: parentChoices(lang),
           prompt: false,
         },
         { kind: 'text', name: 'nameFr', label: w.nameFr, maxlength: 100 },
@@ -167,10 +185,11 @@ export const subdomainForm: DeclaredForm<null> = declareForm({
       nameEn: form.text('nameEn'),
       definitionFr: form.text('definitionFr'),
       definitionEn: form.text('definitionEn'),
+      checksSpelling: form.text('checksSpelling') !== '',
       once,
     }),
   refusals: taxonomyRefusals,
-  back: () => `${path}#domains`,
+  back: () => path,
 });
 
 export const subdomainWithdrawal: DeclaredForm<{ readonly id: string }> = declareForm({
@@ -189,7 +208,7 @@ export async function showTaxonomy(visit: Visit): Promise<Response> {
   const { lang } = visit;
   const w = inLang(taxonomyWords, lang);
   const counts = await countActors(visit.ctx, everyActor);
-  const own = await subdomains(visit.ctx);
+  const list = await readSectorList(visit.ctx, visit.url.searchParams);
   const keeps = may(visit.viewer, taxonomyPermissions, 'taxonomy.keep');
   return page(visit, {
     title: w.title,
@@ -197,7 +216,8 @@ export async function showTaxonomy(visit: Visit): Promise<Response> {
     heading: { lead: w.lead((await registerTexts(visit.ctx, visit.lang)).heading) },
     body: (
       <>
-        <DomainTable visit={visit} counts={counts} own={own} keeps={keeps} />
+        <OwnSectorList visit={visit} list={list} keeps={keeps} />
+        <DomainTable visit={visit} counts={counts} own={list.all} keeps={keeps} />
         {keeps && (
           <section class="stack" aria-labelledby="add">
             <h2 id="add">{w.add}</h2>

@@ -5,7 +5,6 @@ import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
-import { valueList } from '#kit/fields/field.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { holdValues } from '../actors/values.queries.ts';
@@ -15,9 +14,12 @@ import { createTerm } from '../fields/create.actions.ts';
 import { type NameFault, nameFault } from '../fields/names.rules.ts';
 import { type FieldAuthor, writeFields } from '../fields/values.actions.ts';
 import { headingKey } from '../model/import-fields.rules.ts';
+import { isStartupDomain } from '../model/taxonomy.rules.ts';
+import { applyMoves, applyRestorations, type MoveFault } from './sector-moves.actions.ts';
+import { isSpellingOf, readMove } from './sector-moves.rules.ts';
 import { findTerm } from './terms.queries.ts';
 
-type TermCode = NameFault | 'PARENT_UNKNOWN';
+type TermCode = NameFault | MoveFault;
 type Outcome = Result<string, TermCode | Repeated>;
 
 interface TermRequest {
@@ -37,6 +39,7 @@ function change(
   return runAction<string, TermCode>(ctx, {
     allowed: those(taxonomyPermissions, 'taxonomy.keep'),
     once,
+    isLong: event.startsWith('sectors.'),
     events: (code) => ({ event, subject: `register/taxonomy/${territory.id}`, data: { code } }),
     work: async (tx) => {
       await holdValues(tx);
@@ -52,12 +55,28 @@ export function addKind(request: TermRequest, parent: string, label: Said): Prom
 }
 
 /** Renames an own sector or kind. Its code stays, so addresses, files and rules go on working. */
-export function renameTerm(request: TermRequest, id: string, label: Said): Promise<Outcome> {
+export function renameTerm(
+  request: TermRequest,
+  id: string,
+  label: Said,
+  checksSpelling = false,
+): Promise<Outcome> {
   return change(request, 'term.renamed', async (tx, reader) => {
-    const { field, code, actors } = found(await findTerm(reader, id));
+    const { field, code, actors, label: before } = found(await findTerm(reader, id));
+    const others = field.choices.filter((choice) => choice.code !== code);
+    if (
+      checksSpelling &&
+      field.key === 'domains' &&
+      label.fr !== before.fr &&
+      isSpellingOf(
+        label,
+        others.map((one) => one.label),
+      )
+    )
+      return refuse('NAME_TAKEN');
     const fault = nameFault(
       label,
-      field.choices.filter((choice) => choice.code !== code),
+      others.filter((choice) => !isStartupDomain(choice.code)),
     );
     if (fault) return refuse(fault);
     const nameEn = label.en || label.fr;
@@ -77,18 +96,25 @@ export function mergeTerm(request: TermRequest, id: string, into: string): Promi
     const { field, code, actors } = found(await findTerm(reader, id));
     if (into === code || !field.choices.some((choice) => choice.code === into))
       return refuse('PARENT_UNKNOWN');
-    const edits = actors.map((actor) => ({
-      actorId: actor.id,
-      key: field.key,
-      value: field.many
-        ? [...new Set(valueList(field.read(actor)).map((one) => (one === code ? into : one)))]
-        : into,
-    }));
+    if (field.key === 'domains') return applyMoves({ tx, reader, author }, [id], { kind: 'merge', into });
+    const edits = actors.map((actor) => ({ actorId: actor.id, key: field.key, value: into }));
     await writeFields(tx, reader, edits, author);
-    await (field.key === 'kind'
-      ? sql`update register.own_kind set removed_at = ${author.at} where id = ${id}`
-      : sql`insert into register.subdomain_withdrawal (subdomain_id, at, mandate_id) values (${id}, ${author.at}, ${author.acting.id})`
-    ).execute(tx);
+    await sql`update register.own_kind set removed_at = ${author.at} where id = ${id}`.execute(tx);
     return ok(code);
   });
+}
+
+/** Merges, refiles or deletes own sectors. `move` is read by `readMove`. */
+export function moveSectors(request: TermRequest, ids: readonly string[], move: string): Promise<Outcome> {
+  return change(request, 'sectors.moved', async (tx, reader, author) => {
+    const asked = readMove(move);
+    return asked === null ? refuse('PARENT_UNKNOWN') : applyMoves({ tx, reader, author }, ids, asked);
+  });
+}
+
+/** Brings back sectors that were merged or deleted, with their organisations. */
+export function restoreSectors(request: TermRequest, ids: readonly string[]): Promise<Outcome> {
+  return change(request, 'sectors.restored', (tx, reader, author) =>
+    applyRestorations({ tx, reader, author }, ids),
+  );
 }

@@ -1,17 +1,19 @@
 import type { VNode } from 'preact';
-import { inLang, type Said } from '#kit/base/i18n.ts';
+import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
 import { fieldQuestion } from '#kit/fields/form.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
+import type { Choice } from '#kit/forms/fields.tsx';
 import { choicesOf, type Question } from '#kit/forms/questions.tsx';
 import type { Form } from '#kit/http/form.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import type { OwnKind } from '../actors/own-kinds.queries.ts';
-import { kinds } from '../core/vocabulary.rules.ts';
-import { taxonomyWords, termRefusals } from './taxonomy.messages.ts';
-import { addKind, mergeTerm, renameTerm } from './terms.actions.ts';
+import { domains, kinds } from '../core/vocabulary.rules.ts';
+import { noParent } from '../model/subdomain.rules.ts';
+import { sectorListWords, taxonomyWords, termRefusals } from './taxonomy.messages.ts';
+import { addKind, mergeTerm, moveSectors, renameTerm } from './terms.actions.ts';
 import { findTerm, type Term } from './terms.queries.ts';
 
 export const taxonomyPath = '/territoire/taxonomie';
@@ -70,7 +72,9 @@ export const mergeForm: DeclaredForm<Term | null> = declareForm({
     };
     return {
       path: `${taxonomyPath}/${params['id']}/fusion`,
-      intro: w.mergeLead(term?.actors.length ?? 0),
+      intro: (term?.field.key === 'domains' ? sectorListWords : taxonomyWords).mergeLead[lang](
+        term?.actors.length ?? 0,
+      ),
       questions: others
         ? [
             fieldQuestion(
@@ -90,6 +94,35 @@ export const mergeForm: DeclaredForm<Term | null> = declareForm({
   back: () => taxonomyPath,
 });
 
+export function parentChoices(lang: Lang): Choice[] {
+  const shipped = choicesOf(inLang(domains, lang)).sort((a, b) => a.label.localeCompare(b.label, lang));
+  return [{ value: noParent, label: sectorListWords.noParent[lang] }, ...shipped];
+}
+
+export const refileForm: DeclaredForm<Term | null> = declareForm({
+  load: ({ ctx, params }) => findTerm(ctx, params['id'] ?? ''),
+  form: ({ lang, params }, term) => ({
+    path: `${taxonomyPath}/${params['id']}/fusion`,
+    hidden: { act: 'refile' },
+    questions: [
+      {
+        kind: 'choice',
+        name: 'parent',
+        label: sectorListWords.parent[lang],
+        choices: parentChoices(lang),
+        prompt: false,
+      },
+    ],
+    values: { parent: term?.parent },
+    button: { label: sectorListWords.refileButton[lang], kind: 'secondary' },
+  }),
+  act: ({ ctx, viewer, params }, _, { form, once }) =>
+    moveSectors({ ctx, viewer, once }, [params['id'] ?? ''], `refile:${form.text('parent')}`),
+  refusals: termRefusals,
+  faultFields: { PARENT_UNKNOWN: 'parent', NOTHING_TO_CHANGE: 'parent' },
+  back: () => taxonomyPath,
+});
+
 /** /territoire/taxonomie/:id: renames an own sector or kind, or merges it into another. */
 export const termForm: ActScreens = actScreens({
   load: loadTerm,
@@ -102,15 +135,25 @@ export const termForm: ActScreens = actScreens({
       questions: nameQuestions(visit),
       saved: { nameFr: label.fr, nameEn: label.en === label.fr ? '' : label.en },
       button: w.saveName,
+      hidden: { checksSpelling: 'yes' },
       after: (
-        <section class="stack" aria-labelledby="merge">
-          <h2 id="merge">{w.merge}</h2>
-          <mergeForm.Form visit={visit} thing={term} />
-        </section>
+        <>
+          {term.field.key === 'domains' && (
+            <section class="stack">
+              <h2>{sectorListWords.refileButton[visit.lang]}</h2>
+              <refileForm.Form visit={visit} thing={term} />
+            </section>
+          )}
+          <section class="stack" aria-labelledby="merge">
+            <h2 id="merge">{w.merge}</h2>
+            <mergeForm.Form visit={visit} thing={term} />
+          </section>
+        </>
       ),
     };
   },
-  act: ({ ctx, viewer }, { id }, { form, once }) => renameTerm({ ctx, viewer, once }, id, typedName(form)),
+  act: ({ ctx, viewer }, { id }, { form, once }) =>
+    renameTerm({ ctx, viewer, once }, id, typedName(form), form.text('checksSpelling') !== ''),
   refusals: termRefusals,
   faultFields,
 });

@@ -1,7 +1,7 @@
 import { sql } from 'kysely';
 import { type FieldChoice, valueList } from '#kit/fields/field.ts';
 import { ownKinds } from '../actors/own-kinds.queries.ts';
-import { subdomains } from '../actors/subdomains.queries.ts';
+import { type MovedSector, type OwnSectors, subdomains } from '../actors/subdomains.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
 import { actorFields, storedActors } from '../fields/queries.ts';
@@ -33,4 +33,12 @@ export async function findTerm(ctx: Reader, id: string): Promise<Term | null> {
     valueList(field.read(actor)).includes(choice.code),
   );
   return { ...choice, id, field, actors };
+}
+
+/** The sectors that were merged or deleted, each as it was last filed, unless its name is in use again. */
+export function restorableSectors({ standing, moved }: OwnSectors): MovedSector[] {
+  const taken = new Set(standing.map(({ key }) => key));
+  return moved.filter(
+    ({ key, code, movedTo }) => !taken.has(key) && movedTo?.split('.')[1] !== code.split('.')[1],
+  );
 }

@@ -37,13 +37,19 @@ function fieldsOf(names: readonly OwnName[], lang: Lang): Record<string, FormFie
   return Object.fromEntries(fields);
 }
 
+const unfoldedMax = 20;
+
 export const translationsForm: DeclaredForm<readonly OwnName[]> = fieldForm({
   load: async (visit: Visit) => found(mayTranslate(visit) ? await ownNames(visit.ctx) : null),
   fields: ({ lang }: Visit, names: readonly OwnName[]) => {
     const missing = names.filter(({ en }) => en === null);
     const done = names.filter(({ en }) => en !== null);
     return {
-      ...ask.section(translationWords.missing[lang](missing.length), fieldsOf(missing, lang)),
+      ...ask.section(
+        translationWords.missing[lang](missing.length),
+        fieldsOf(missing, lang),
+        missing.length > unfoldedMax ? { kind: 'group', folded: 'always' } : {},
+      ),
       ...ask.section(translationWords.done, fieldsOf(done, lang), { kind: 'group', folded: 'always' }),
     };
   },
