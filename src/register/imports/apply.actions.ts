@@ -69,7 +69,8 @@ export async function applyImport(
       if (plan.counts.created + plan.counts.updated === 0) return refuse('NOTHING_TO_IMPORT');
       const chosen = present(held.judged, 'a plan comes from chosen columns');
       const columns = await createOwn(tx, ctx, chosen.columns, plan.rows, { acting, at });
-      const sourceId = await writePlan(await openWriter(tx, { ctx, viewer }), {
+      const writer = { ...(await openWriter(tx, { ctx, viewer })), isSilent: true };
+      const sourceId = await writePlan(writer, {
         held,
         plan,
         author: { acting, at },

@@ -85,6 +85,7 @@ async function mailCompanies(
       return {
         ...endingMail(company.name, needs, publicUrl, path),
         recipient: contact.email,
+        companyId: company.id,
         from: { role: 'territory_lead', organisationId: territory.id },
         at,
       };

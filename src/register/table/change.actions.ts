@@ -37,6 +37,8 @@ export interface Requester {
 /** A writing transaction, which also reads the territory's register. */
 export interface Writer extends TableReader, FieldAuthor {
   readonly db: Tx;
+  /** For an import or an undo: no company is told of the memberships that it writes. */
+  readonly isSilent?: boolean;
 }
 
 export function actingOf({ ctx, viewer }: Requester): NonNullable<Viewer['acting']> {
