@@ -11,7 +11,7 @@ import { territoryLead } from '../../../test/harness/territories.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
 import { panelWords } from '../panel/messages.ts';
-import { taxonomyWords } from '../settings/taxonomy.messages.ts';
+import { sectorListWords, taxonomyWords } from '../settings/taxonomy.messages.ts';
 import { columnRefusals, columnWords } from './messages.ts';
 
 const w = inLang(columnWords, 'fr');
@@ -220,14 +220,14 @@ onPeople('own sectors and kinds are renamed and merged; own values survive a mer
   const alpha = await actor('alpha');
   assert.deepEqual([alpha.domains, alpha.sectors], [[], ['ai']]);
 
-  const merge = async (name: string, into: string) => {
+  const merge = async (name: string, into: string, warning: string) => {
     const page = await lead.get(await pageOf(name));
-    shows(page, t.mergeLead(1));
+    shows(page, warning);
     const { action, fields } = page.form(t.mergeButton);
     assert.doesNotMatch((await lead.post(action, { ...fields, into })).text, new RegExp(name));
   };
-  await merge('Biotechnologies', 'agriculture');
-  await merge('Deep tech', 'sme');
+  await merge('Biotechnologies', 'agriculture', sectorListWords.mergeLead.fr(1));
+  await merge('Deep tech', 'sme', t.mergeLead(1));
   const moved = await actor('beta');
   assert.deepEqual([moved.kind, moved.ownKind, moved.sectors], ['sme', undefined, ['agriculture']]);
 

@@ -58,6 +58,8 @@ export function withOwnTerms(
 ): BoardLine[] {
   if (terms === null) return [...lines];
   return lines.flatMap((line) => {
+    const parentless = terms[facet].find((one) => one.isOwn && one.code === line.key);
+    if (parentless) return [{ ...line, label: parentless.name }];
     const own = terms[facet].filter((one) => one.code.startsWith(`${line.key}.`));
     const isCovered = own.length > 0 && !terms[facet].some((one) => one.code === line.key);
     const { filters } = line;

@@ -22,6 +22,7 @@ import {
   everyActor,
   type Facet as FacetOfList,
 } from '../model/filters.rules.ts';
+import { topSectors } from '../model/subdomain.rules.ts';
 import { passingRows } from '../search/passing-rows.queries.ts';
 import type { TermCounts } from './dashboard.rules.ts';
 import { countTerms, hasOwnTerms } from './terms.queries.ts';
@@ -58,7 +59,7 @@ async function readNumbers(ctx: Reader, filters: ActorFilters): Promise<Dashboar
 const kinds = rowCounter<ListedRow>(byName, (row) => [row.kind]);
 const layers = rowCounter<ListedRow>(byName, (row) => [row.layer ?? unknownValue]);
 const domains = rowCounter<ListedRow>(byName, (row) =>
-  row.domains.length > 0 ? row.domains : [unknownValue],
+  topSectors(row).length > 0 ? topSectors(row) : [unknownValue],
 );
 const spans = rowCounter<ListedRow>(byName, (row) => [
   `${row.activeFrom?.slice(0, 4) ?? ''}/${row.activeUntil?.slice(0, 4) ?? ''}`,

@@ -1,4 +1,5 @@
 // Counts by kind and by sector, under the names that the territory gave.
+
 import { kindOf, sectorsOf, standingFields } from '../actors/display.rules.ts';
 import { ownKindsOfActors } from '../actors/own-kinds.queries.ts';
 import { facetNames, subdomainNames } from '../actors/subdomains.queries.ts';
@@ -7,6 +8,7 @@ import { keptUntilAct } from '../core/last-change.queries.ts';
 import { type ListedRow, listedRows } from '../core/listed.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import { everyActor } from '../model/filters.rules.ts';
+import { topSectors } from '../model/subdomain.rules.ts';
 import { isDomain } from '../model/taxonomy.rules.ts';
 import { facetLines, type TermCount, type TermCounts, withOwnTerms } from './dashboard.rules.ts';
 
@@ -56,10 +58,7 @@ export async function countTermLines(ctx: Reader, rows: readonly ListedRow[]): P
       'kind',
       rows.map((row) => row.kind),
     ),
-    domain: linesOf(
-      'domain',
-      rows.flatMap((row) => row.domains.filter(isDomain)),
-    ),
+    domain: linesOf('domain', rows.flatMap(topSectors)),
   };
 }
 

@@ -17,6 +17,7 @@ import { atLowerBound } from '../figures/lower-bounds.rules.ts';
 import { compareYears, quoted, type YearComparison, yearQuantity } from '../figures/totals.rules.ts';
 import { everyActor } from '../model/filters.rules.ts';
 import type { Indicator } from '../model/indicator.rules.ts';
+import { topSectors } from '../model/subdomain.rules.ts';
 import type { TermCount } from './dashboard.rules.ts';
 import { countStages, yearFunding } from './funding.queries.ts';
 import type { YearFunding } from './funding.rules.ts';
@@ -73,7 +74,7 @@ async function countCompanies(ctx: Reader, rows: readonly ListedRow[], year: num
   const companies: ListedRow[] = [];
   const others: ListedRow[] = [];
   for (const row of rows) {
-    const { kind, domains, activeFrom } = row;
+    const { kind, activeFrom } = row;
     if (!companyKinds.includes(kind)) continue;
     const from = activeFrom === null ? null : Number.parseInt(activeFrom, 10);
     if (from === year) counts.created += 1;
@@ -83,7 +84,7 @@ async function countCompanies(ctx: Reader, rows: readonly ListedRow[], year: num
     }
     counts.total += 1;
     if (from !== null) counts.dated += 1;
-    if (domains.length > 0) counts.withDomain += 1;
+    if (topSectors(row).length > 0) counts.withDomain += 1;
     companies.push(row);
   }
   const leftOut = (await countTermLines(ctx, others)).kind.filter((one) => !one.isPart);

@@ -125,6 +125,16 @@ const sectorSynonyms: Readonly<Partial<Record<Domain, string>>> = {
   microelectronics: 'semiconductor semiconducteur',
   cybersecurity: 'infosec',
   sport: 'sportech sporttech',
+  real_estate: 'proptech',
+  construction: 'btp contech',
+  travel: 'traveltech',
+  hr: 'hr rh hrtech',
+  legal: 'legaltech',
+  marketing: 'martech',
+  fashion: 'fashiontech',
+  food: 'foodtech',
+  aerospace: 'spacetech',
+  blockchain: 'web3',
 };
 
 const sectorsBySynonym = Map.groupBy(
