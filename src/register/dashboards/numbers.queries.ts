@@ -32,7 +32,7 @@ type Facet = Exclude<FacetOfList, 'inclusion'>;
 
 export interface GroupCount {
   readonly value: string;
-  /** Of a commune, as the register names it. */
+  /** Of a commune or an own sector, as the register names it. */
   readonly label: string | null;
   readonly count: number;
 }
@@ -53,7 +53,10 @@ export const dashboardNumbers = keptByArguments(readNumbers);
 async function readNumbers(ctx: Reader, filters: ActorFilters): Promise<DashboardNumbers> {
   const [rows, totals] = await Promise.all([passingRows(ctx, filters), figureTotals(ctx, filters)]);
   const terms = (await hasOwnTerms(ctx)) ? await countTerms(ctx, rows) : null;
-  return { ...countsOf(rows), terms, totals };
+  const counts = countsOf(rows);
+  const ownNames = new Map(terms?.domain.filter((one) => one.isOwn).map((one) => [one.code, one.name.fr]));
+  const domain = counts.groups.domain.map((one) => ({ ...one, label: ownNames.get(one.value) ?? null }));
+  return { ...counts, groups: { ...counts.groups, domain }, terms, totals };
 }
 
 const kinds = rowCounter<ListedRow>(byName, (row) => [row.kind]);
