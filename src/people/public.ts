@@ -56,6 +56,7 @@ export {
 } from './mandates/holders.queries.ts';
 export { findMandate, hasAdministrator, type MandateHeld } from './mandates/mandates.queries.ts';
 export { isSlugOfName, organisationSlug } from './mandates/rules.ts';
+export { countHolders } from './outbox/holder-count.queries.ts';
 export type { EventSource, InvitedEvent, OfferedEvent } from './outbox/invitation.rules.ts';
 export { hiddenLink } from './outbox/kept-text.rules.ts';
 export { mailboxOf } from './outbox/mailbox.rules.ts';

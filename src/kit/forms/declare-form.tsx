@@ -21,6 +21,7 @@ import { conflictOf, versionField, versionOf } from './form-version.ts';
 import { FormView } from './form-view.tsx';
 import { hasUnreportedChange, isConflictCode } from './hidden-version.ts';
 import { idempotencyKey } from './idempotency-key.tsx';
+import type { Mails } from './mailed.ts';
 import { formWords } from './messages.ts';
 import { withRefusedForm } from './page-forms.tsx';
 import { fieldsOf } from './questions.tsx';
@@ -55,6 +56,8 @@ export interface FormHandling<Thing, Code extends string, Done> {
     sent: Sent,
   ): Promise<Result<Done, FormRefusal<NoInfer<Code> | FieldRefusal>>>;
   readonly refusals: Readonly<Record<Code, Said>>;
+  /** Whom the action mails. It is said above the buttons. */
+  readonly mails?: Mails<[Visit, NoInfer<Thing>]> | undefined;
   /** The field beside which a refusal with this code is shown, for an action that names none. */
   readonly faultFields?: Readonly<Record<string, string>>;
   /** Where to go once it is done, or the answer itself; back, unless said. */
@@ -105,12 +108,17 @@ export interface DeclaredForm<Thing> {
 export function declareForm<Thing, Code extends string, Done>(
   declaration: FormDeclaration<Thing, Code, Done>,
 ): DeclaredForm<Thing> {
+  const { mails } = declaration;
   return {
     Form: ({ visit, thing, ...look }) => (
       <FormView
         visit={visit}
         declaration={declaration}
-        spec={{ ...declaration.form(visit, thing), ...look }}
+        spec={{
+          mails: typeof mails === 'function' ? () => mails(visit, thing) : mails,
+          ...declaration.form(visit, thing),
+          ...look,
+        }}
         upload={declaration.files !== undefined}
         autosave={autosaves(declaration, thing)}
       />

@@ -1,4 +1,5 @@
 import type { ComponentChildren } from 'preact';
+import type { Mails } from './mailed.ts';
 import type { Question } from './questions.tsx';
 
 /** By field name. A list is for a `ticks` question. */
@@ -27,6 +28,8 @@ export interface FormLook {
   readonly intro?: ComponentChildren;
   /** Shown beside the buttons. */
   readonly beside?: ComponentChildren;
+  /** Whom it mails, in place of what its declaration says. */
+  readonly mails?: Mails | undefined;
   /** For a draft: when it was last saved, and by whom. */
   readonly savedNote?: string | undefined;
   /** Attributes for a script or a style, without their `data-` prefix. `turbo: 'false'` for a form that answers with a file. */

@@ -7,6 +7,7 @@ import { conditionsOf } from './conditions.ts';
 import { asTexts, type Button, buttonsOf, type FormSpec } from './form-spec.ts';
 import { versionField, versionOf } from './form-version.ts';
 import { IdempotencyKey } from './idempotency-key.tsx';
+import { MailNote } from './mail-note.tsx';
 import { formsOfPage } from './page-forms.tsx';
 import { Asked, fieldsOf, type Question } from './questions.tsx';
 
@@ -64,6 +65,7 @@ export function FormView({ visit, declaration, spec, upload, autosave }: Props):
       {questions.map((one) => (
         <Asked key={one.name} {...asking} question={one} />
       ))}
+      <MailNote visit={visit} mails={spec.mails} />
       {isButtonsOnly ? (
         buttons
       ) : (

@@ -7,6 +7,7 @@ import type { FormField } from '../fields/form-field.ts';
 import type { Submitted } from '../fields/submitted.ts';
 import { type ActPage, type ActScreens, actScreens, type Sent } from '../forms/act-screens.tsx';
 import { codeOf, type FormRefusal, faultsOf, type WordedRefusal } from '../forms/faults.ts';
+import type { Mailed } from '../forms/mailed.ts';
 import type { Visit } from '../http/visit.ts';
 import { Notice } from '../ui/notice.tsx';
 import type { List } from './list.ts';
@@ -33,12 +34,14 @@ interface Bulk<Row> {
   isDone?(row: Row, sent: Sent): boolean;
   /** What the form showed of the row. If it has changed when the form is sent, nothing is done. */
   versionOf?(row: Row): string;
+  /** Whom the action mails, for these rows. */
+  mails?(rows: readonly Row[]): Mailed | Promise<Mailed>;
   readonly page: Omit<ActPage, 'crumbs' | 'closed' | 'hidden' | 'before'>;
   /** An action built on `runForEach`. */
   act(visit: Visit, rows: readonly Row[], sent: Sent): BulkResult<Row>;
 }
 
-interface FieldBulk<Row, Values> extends Pick<Bulk<Row>, 'list' | 'applies' | 'versionOf'> {
+interface FieldBulk<Row, Values> extends Pick<Bulk<Row>, 'list' | 'applies' | 'versionOf' | 'mails'> {
   /** Read once for all the rows. */
   readonly fields: FormField<Values>;
   readonly page: WithValues<Bulk<Row>['page'], Values>;
@@ -126,10 +129,11 @@ export function bulkForm<Row>({ load, refusals, faultFields }: Options<Bulk<Row>
         filters: queryParameters(readQuery(list, visit.url.searchParams)),
       };
     },
-    page: ({ lang }, { bulk: { list, page }, rows, leftOut, seen, query, filters }) => {
+    page: ({ lang }, { bulk: { list, page, mails }, rows, leftOut, seen, query, filters }) => {
       const w = inLang(listWords, lang);
       const nothing = leftOut.length === 0 ? w.noneSelected : w.noneApplies;
       return {
+        mails: mails && (() => mails(rows)),
         ...page,
         crumbs: [{ path: withParameters(list.path, filters), label: list.title }],
         closed: rows.length === 0 ? nothing : null,

@@ -4,6 +4,7 @@ import type { Ctx } from '../context/ctx.ts';
 import { splitScope } from '../context/scope.ts';
 import type { Viewer } from '../context/viewer.ts';
 import { asDiskFull, DatabaseUnavailable } from '../db/database-error.ts';
+import { withMailNotes } from '../forms/mail-note.tsx';
 import { forgetResentForm, keepTypedForm } from '../http/expired-sign-in.ts';
 import { type Form, formOf, formValuesMax } from '../http/form.ts';
 import { markSaved } from '../http/just-saved.ts';
@@ -64,9 +65,10 @@ export async function runScreen(route: Route, visit: Visit, log: Log): Promise<R
         throw new Stop(route.gate.others ?? 'FORBIDDEN');
     }
     if (route.method === 'POST' && visit.viewer.personId !== null) forgetResentForm(visit);
-    return await (route.method === 'POST' && !route.open && !route.unconfirmed
+    const response = await (route.method === 'POST' && !route.open && !route.unconfirmed
       ? runForm(route, visit)
       : route.screen(visit));
+    return await withMailNotes(visit, response);
   } catch (error) {
     if (error instanceof Stop) {
       return error.reason === 'SIGN_IN_FIRST'

@@ -1,0 +1,45 @@
+// Whom a form mails, as it says above its buttons.
+import type { Lang, Said } from '../base/i18n.ts';
+import { formatNumber } from '../base/numbers.ts';
+
+export interface Mailed {
+  /** How many people. Words stand for a number that depends on what is typed. */
+  readonly to: number | Said;
+  /** The condition, as the start of a sentence. */
+  readonly when?: Said | undefined;
+  readonly atMost?: boolean;
+}
+
+/** A function runs only if the form is shown. Null: it mails nobody. */
+export type Mails<Args extends unknown[] = []> =
+  | Mailed
+  | null
+  | ((...args: Args) => Mailed | null | Promise<Mailed | null>);
+
+export const mailConditions = {
+  accepted: { fr: 'Si vous acceptez', en: 'If you accept' },
+  submitted: { fr: 'Au dépôt du dossier', en: 'When you submit the application' },
+  published: { fr: 'À la publication', en: 'When you publish' },
+  confirmed: { fr: 'À la confirmation', en: 'When you confirm' },
+  addressGiven: { fr: 'Si une adresse est saisie', en: 'If an address is entered' },
+  addressChanged: { fr: 'Si l’adresse change', en: 'If the address changes' },
+  closingChanged: { fr: 'Si la clôture change', en: 'If the deadline changes' },
+  accessGiven: { fr: 'Si vous donnez un accès ou un rôle', en: 'If you give access or a role' },
+} as const satisfies Record<string, Said>;
+
+export const toOne: Mailed = { to: 1 };
+
+export const toEachAddress: Mailed = { to: { fr: 'chaque adresse saisie', en: 'each address entered' } };
+
+function peopleText(count: number, atMost: boolean, lang: Lang): string {
+  const number = formatNumber(count, lang);
+  if (lang === 'fr')
+    return `${number}\u00a0${count === 1 ? 'personne' : 'personnes'}${atMost ? ' au plus' : ''}`;
+  return `${atMost ? 'up to ' : ''}${number} ${count === 1 ? 'person' : 'people'}`;
+}
+
+export function mailedText({ to, when, atMost = false }: Mailed, lang: Lang): string {
+  const people = typeof to === 'number' ? peopleText(to, atMost, lang) : to[lang];
+  if (lang === 'fr') return `${when ? `${when.fr}, un` : 'Un'} e-mail sera envoyé à ${people}.`;
+  return `${when ? `${when.en}, an` : 'An'} email will be sent to ${people}.`;
+}
