@@ -85,6 +85,7 @@ export const overviewWords = {
     en: 'Respond to suggested or disputed entries',
   },
   duplicates: { fr: 'Doublons à vérifier', en: 'Duplicates to check' },
+  separate: { fr: 'Compter séparément', en: 'Count separately' },
   duplicatesNote: {
     fr: 'Une donnée en double ne compte qu’une fois. Retirez la ligne erronée, ou modifiez-la pour indiquer qu’il ne s’agit pas d’un doublon.',
     en: 'Duplicate entries are only counted once. Withdraw the incorrect entry, or edit it to mark it as separate.',

@@ -7,7 +7,7 @@ import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
-import { type Company, factTypes, reportsOf } from '../figure-data/fact.rules.ts';
+import { type Company, factTypes, isYearTotal, measures, reportsOf } from '../figure-data/fact.rules.ts';
 import { factText, typeText } from './display.rules.ts';
 import { FactValue, Total } from './facts.component.tsx';
 import { factWords, overviewWords } from './messages.ts';
@@ -29,6 +29,20 @@ function alertText(alert: DuplicateAlert, lang: Lang): string {
 
 function CompanyLink({ visit, company }: { visit: Visit; company: Company }): VNode {
   return <a href={visit.href(`/acteurs/${company.slug}/faits/gestion`)}>{company.name}</a>;
+}
+
+/** Leads to the form of the report that does not count, whose box makes it a deal of its own. */
+function SeparateLink({ visit, alert }: { visit: Visit; alert: DuplicateAlert }): VNode | null {
+  const repeat =
+    'fact' in alert && alert.fact.repeats.find((one) => measures[one.type] === 'deal' && !isYearTotal(one));
+  if (!repeat) return null;
+  const { slug, name } = alert.company;
+  return (
+    <a href={visit.href(`/acteurs/${slug}/faits/nouveau?remplace=${repeat.id}&distincte`)}>
+      {overviewWords.separate[visit.lang]}
+      <span class="visually-hidden"> ({name})</span>
+    </a>
+  );
 }
 
 function Requests({ visit, requests }: { visit: Visit; requests: readonly FactRequest[] }): VNode {
@@ -83,6 +97,7 @@ export const showOverview: Screen = async (visit) => {
           columns={[
             { head: f.company, cell: ({ company }) => <CompanyLink visit={visit} company={company} /> },
             { head: f.fact, cell: (alert) => alertText(alert, lang), text: true },
+            { head: f.actions, cell: (alert) => <SeparateLink visit={visit} alert={alert} /> },
           ]}
         />
         <DataTable

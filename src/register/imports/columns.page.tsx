@@ -26,6 +26,7 @@ import { faultsOf } from './choice-faults.messages.ts';
 import { actorsTargetOf, rowsOfFile, thisYear } from './choices.actions.ts';
 import { draftChoices, type EarlierChoices, earlierChoices } from './choices.queries.ts';
 import { type AskedReading, proposeChoices, repeatsCompanies } from './choices.rules.ts';
+import { firstFactsChoices } from './facts/first-choices.rules.ts';
 import { previewFacts } from './facts.actions.ts';
 import { askAboutFacts } from './facts-questions.rules.ts';
 import { factsTarget } from './facts-target.rules.ts';
@@ -88,7 +89,9 @@ export async function reviewOf(
     given,
   );
   const review =
-    file.target === factsTarget ? await askAboutFacts(read, thisYear(ctx), await actorFinder(ctx)) : read;
+    file.target === factsTarget
+      ? await askAboutFacts(read, thisYear(ctx), await actorFinder(ctx), !given.form)
+      : read;
   const { form } = given;
   await askVisibility(review, {
     isPublicSource: citesPublicSource(one.source),
@@ -155,7 +158,8 @@ export const showColumns: Screen = async (visit) => {
   const isConfidential =
     query.has('confidentiel') || made?.answers['confidential'] || proposed.answers['confidential'];
   const confidential = isConfidential ? 'yes' : '';
-  const choices = isMade ? made : { ...proposed, answers: { ...proposed.answers, confidential } };
+  const first = target === factsTarget ? firstFactsChoices(actors, sheet, proposed, follows) : proposed;
+  const choices = isMade ? made : { ...first, answers: { ...first.answers, confidential } };
   const file = { target, sheet, choices };
   const review = await (isMade || target === factsTarget
     ? reviewOf(visit, one, file, { made: choices, earlier })

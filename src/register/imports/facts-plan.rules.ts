@@ -28,6 +28,7 @@ import {
 import type { ImportSource } from '../model/import-plan.rules.ts';
 import { readOrigin, sourceOfRow } from '../sources/rules.ts';
 import type { Gain } from './facts/gains.rules.ts';
+import { anotherCompany, mayBeUnlisted } from './facts/new-companies.rules.ts';
 import {
   type Decision,
   decideFacts,
@@ -50,6 +51,7 @@ export type RowFaultCode =
   | TableFaultCode
   | 'COMPANY_MISSING'
   | 'COMPANY_UNKNOWN'
+  | 'COMPANY_NOT_CREATED'
   | 'COMPANY_AMBIGUOUS'
   | 'SIREN_DIFFERS'
   | 'TYPE_UNKNOWN'
@@ -111,6 +113,8 @@ type Cell = (name: string) => string;
 export interface Directory {
   readonly index: ActorIndex;
   readonly contacts?: ContactOwners;
+  /** Set if the import creates unlisted companies: the one that it plans for a line. */
+  readonly createdAt?: (line: number) => string | undefined;
 }
 
 export type FactsRegister = Directory & FactsStore;
@@ -137,9 +141,25 @@ function findCompany(register: Directory, { companies }: FactsTable, cell: Cell)
   const slug = companies?.[companyQuestion(cell)];
   const chosen = candidates.find((one) => one.slug === slug);
   if (chosen) return chosen;
+  const isAnother =
+    slug === undefined && register.createdAt && mayBeUnlisted(cell('company'), cell('website'), candidates);
+  if (slug === anotherCompany || isAnother) return 'COMPANY_UNKNOWN';
   return siren === null || candidates.some((one) => one.sirens.length === 0 || one.sirens.includes(siren))
     ? 'COMPANY_AMBIGUOUS'
     : 'SIREN_DIFFERS';
+}
+
+function companyOfRow(
+  directory: Directory,
+  table: FactsTable,
+  cell: Cell,
+  line: number,
+): FileFact['actor'] | RowFaultCode {
+  const found = findCompany(directory, table, cell);
+  const name = cell('company');
+  if (found !== 'COMPANY_UNKNOWN' || !directory.createdAt || saysNothing(name)) return found;
+  const id = directory.createdAt(line);
+  return id === undefined ? 'COMPANY_NOT_CREATED' : { id, name };
 }
 
 /** The type of the fact that a row describes in its general columns; `none` when only columns such as « CA 2024 » hold facts. */
@@ -282,7 +302,7 @@ async function rowReader(
         text: cells[at]?.slice(0, 80) ?? '',
       });
     };
-    const actor = findCompany(directory, table, cell);
+    const actor = companyOfRow(directory, table, cell, line);
     const type = typeOfRow(cell, table);
     const source = citesSources ? sourceOfCells(list, cell) : ofFile;
     if (typeof actor === 'string') fail(actor);
@@ -314,7 +334,9 @@ async function rowReader(
           isHiddenIfNew: Boolean(table.hidesAccounts) && given.confidential === '' && isAccounts(of),
         });
     }
-    return { facts, faults };
+    // A row that brings no fact creates no company, and its own fault says why.
+    const causes = faults.filter(({ code }) => code !== 'COMPANY_NOT_CREATED');
+    return { facts, faults: causes.length > 0 ? causes : faults };
   };
 }
 

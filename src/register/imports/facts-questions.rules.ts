@@ -6,8 +6,10 @@ import { TextCounts } from '#kit/base/text-counts.ts';
 import { unguarded } from '#kit/formats/csv.ts';
 import { yearsOfHeading } from '#kit/imports/periods.ts';
 import type { Review } from '#kit/imports/review.ts';
+import { isSummaryRow } from '#kit/tables/layout.ts';
 import type { ActorClues, FoundActor } from '../actors/name-index.rules.ts';
 import { type FactType, factTypes, isYearly } from '../figure-data/fact.rules.ts';
+import { anotherCompany, askNewCompanies, mayBeUnlisted } from './facts/new-companies.rules.ts';
 import { askYear } from './facts/year-question.rules.ts';
 import { companyQuestion } from './facts-plan.rules.ts';
 import { factsQuestions, isFactType } from './facts-target.rules.ts';
@@ -19,6 +21,10 @@ const words = {
     en: `Which company is “${name}”?`,
   }),
   noCompany: { fr: 'Aucune : ne pas importer ses lignes', en: 'None: do not import its rows' },
+  another: {
+    fr: 'Une autre, qui n’est pas dans l’annuaire',
+    en: 'Another one, which is not in the directory',
+  },
   amounts: { fr: 'Où sont les montants ?', en: 'Where are the amounts?' },
   amountsHint: {
     fr: 'S’ils sont dans une colonne, choisissez-la ci-dessous.',
@@ -46,17 +52,43 @@ function askType({ sheet, choices, questions }: Review): string {
   return answer ?? '';
 }
 
-/** The rest of a longer list are left out, and named in the preview. */
+/** The rest of a longer list are taken as unlisted if they may be, else left out and named in the preview. */
 const companiesAskedMax = 50;
 
+function askCompany(
+  { questions }: Review,
+  cell: (field: string) => string,
+  { candidates }: FoundActor,
+): void {
+  const options = candidates.slice(0, 20).map(({ slug, name, sirens, websites = [] }) => {
+    const text = `${name} (${[`/acteurs/${slug}`, ...sirens, ...websites].join(', ')})`;
+    return { value: slug, label: { fr: text, en: text } };
+  });
+  const said = ['company', 'siren', 'website', 'email'].map(cell).filter(Boolean).join(', ');
+  const mayBeNew = mayBeUnlisted(cell('company'), cell('website'), candidates);
+  questions.ask({
+    name: companyQuestion(cell),
+    label: words.company(said.slice(0, 150).toWellFormed()),
+    options: [
+      ...options,
+      ...(mayBeNew ? [{ value: anotherCompany, label: words.another }] : []),
+      { value: '-', label: words.noCompany },
+    ],
+    suggested: mayBeNew ? anotherCompany : undefined,
+    released: '-',
+  });
+}
+
 async function askCompanies(
-  { choices, rows, questions }: Review,
+  review: Review,
   find: (clues: ActorClues) => FoundActor,
+  isShown: boolean,
 ): Promise<void> {
-  const places = new Map(choices.columns.map(({ field, index }) => [field, index]));
-  const met = new TextCounts();
-  let count = 0;
-  for await (const { cells } of withPauses(rows)) {
+  const places = new Map(review.choices.columns.map(({ field, index }) => [field, index]));
+  const [met, names] = [new TextCounts(), new TextCounts()];
+  const unlisted = { count: 0, examples: [] as string[] };
+  const doubts: [cell: (field: string) => string, found: FoundActor][] = [];
+  for await (const { cells } of withPauses(review.rows)) {
     const cell = (field: string): string => unguarded(tidyValue(cells[places.get(field) ?? -1] ?? ''));
     const clues = {
       name: cell('company'),
@@ -64,30 +96,30 @@ async function askCompanies(
       website: cell('website'),
       email: cell('email'),
     };
-    const key = Object.values(clues).join('\n');
-    if (cell('slug') !== '' || met.add(key) > 0) continue;
-    const { actor, candidates } = find(clues);
+    if (met.add(Object.values(clues).join('\n')) > 0) continue;
+    const found = find(clues);
+    if (found.actor !== null || isSummaryRow(cells)) continue;
+    if (
+      mayBeUnlisted(clues.name, clues.website, found.candidates) &&
+      names.add(clues.name.toLowerCase()) === 0
+    ) {
+      unlisted.count += 1;
+      if (unlisted.count <= 3) unlisted.examples.push(clues.name.slice(0, 60).toWellFormed());
+    }
     // A wrong SIREN is a fault of the row.
-    if (actor !== null || candidates.every((one) => clues.siren !== '' && one.sirens.length > 0)) continue;
-    const options = candidates.slice(0, 20).map(({ slug, name, sirens, websites = [] }) => {
-      const text = `${name} (${[`/acteurs/${slug}`, ...sirens, ...websites].join(', ')})`;
-      return { value: slug, label: { fr: text, en: text } };
-    });
-    questions.ask({
-      name: companyQuestion(cell),
-      label: words.company(Object.values(clues).filter(Boolean).join(', ').slice(0, 150).toWellFormed()),
-      options: [...options, { value: '-', label: words.noCompany }],
-      released: '-',
-    });
-    count += 1;
-    if (count === companiesAskedMax) return;
+    const isDoubtful = found.candidates.some((one) => clues.siren === '' || one.sirens.length === 0);
+    if (isDoubtful && cell('slug') === '' && doubts.length < companiesAskedMax) doubts.push([cell, found]);
   }
+  askNewCompanies(review, unlisted, isShown);
+  for (const [cell, found] of doubts) askCompany(review, cell, found);
 }
 
+/** `isShown` is false when a form was sent, which may lead straight to the preview. */
 export async function askAboutFacts(
   review: Review,
   thisYear: number,
   find: (clues: ActorClues) => FoundActor,
+  isShown = true,
 ): Promise<Review> {
   const { sheet, choices, questions } = review;
   const factType = askType(review);
@@ -109,6 +141,6 @@ export async function askAboutFacts(
     const isUndated = isFigure && !hasDates && yearsOfHeading(heading).length === 0;
     return isUndated ? withYear(column, thisYear, questions.ask, false) : column;
   });
-  await askCompanies(review, find);
+  await askCompanies({ ...review, choices: { ...choices, answers } }, find, isShown);
   return { ...review, choices: { ...choices, columns, answers } };
 }

@@ -13,6 +13,8 @@ import { chosenValue } from '#kit/imports/values.ts';
 import { isSummaryRow, trailingNoteCount } from '#kit/tables/layout.ts';
 import { notCalculated } from '#kit/tables/sheet.ts';
 import { type FactKind, type FactType, factKinds, factTypes, isYearly } from '../figure-data/fact.rules.ts';
+import type { MappedColumn } from '../model/import-fields.rules.ts';
+import { isProfileField } from './facts/profile-fields.rules.ts';
 import {
   type ColumnName,
   factsTarget,
@@ -58,6 +60,8 @@ export interface TableRow {
   readonly line: number;
   readonly cells: readonly string[];
   readonly separate?: boolean;
+  /** Its cells for the layout's `profileColumns`. */
+  readonly profile?: readonly string[];
 }
 
 /** What a draft keeps of a file besides its rows and their faults. */
@@ -65,6 +69,8 @@ export interface FactsLayout {
   readonly columns: readonly FileColumn[];
   /** The profile that the team chose for a doubtful company, by `companyQuestion`. */
   readonly companies?: Readonly<Record<string, string>>;
+  /** Set if unlisted companies are created: how the rows are read as a list of organisations. */
+  readonly profileColumns?: readonly MappedColumn[];
   /** The lines of totals and notes. */
   readonly setAside: readonly number[];
   readonly otherSheets: readonly string[];
@@ -103,7 +109,7 @@ interface Origin extends FileColumn {
 
 function originsOf(from: ColumnChoice): Origin[] {
   const { heading: title, field, power = 0, currency = null } = from;
-  if (field === null || field === 'unit' || field === 'status') return [];
+  if (field === null || field === 'unit' || field === 'status' || isProfileField(field)) return [];
   const years = isFactType(field) || field === 'value' ? yearsOfHeading(from.year ?? title) : [];
   // Euros by default give way to a column of currencies.
   const stated = currency === 'EUR' && splitCurrency(title).currency === null ? null : currency;

@@ -8,6 +8,7 @@ import {
   type Choices,
   closedVocabulary,
   type ImportTarget,
+  type Suggester,
   type TargetField,
   type Vocabulary,
 } from '#kit/imports/target.ts';
@@ -19,6 +20,7 @@ import { namesNoSeries, parseFactKind, parseFactType } from '../company-facts/re
 import { codesOf } from '../core/vocabulary.rules.ts';
 import { type FactType, factKinds, factTypes, isAmount, measures } from '../figure-data/fact.rules.ts';
 import { withColumnsByValues } from './facts/column-values.rules.ts';
+import { profileFields } from './facts/profile-fields.rules.ts';
 
 /** Each column's name in French and English, then its other headings. */
 const columns = {
@@ -170,6 +172,27 @@ const typesAndKinds: Vocabulary = {
 };
 const roundWords = /\b(?:bridge|venture|vc|equity|series?|seed|round|levee|augmentation de capital)\b/;
 const notRoundWords = /\b(?:non equity|product crowdfunding|coin offering|spinout|spac|support program)\b/;
+const investmentWords =
+  /\b(?:strategi\w+|corporate|private placement|placement prive|early stage|extension)\b/;
+
+/** An unknown kind is a round that claims no series, unless its words say that it is no round. */
+const kindSuggester: Suggester = {
+  suggest: (values) =>
+    values.map(({ text }) => {
+      const group = plainWords(text);
+      const isRound = !notRoundWords.test(group);
+      return {
+        text,
+        group,
+        option: isRound ? 'round' : '',
+        label: isRound ? factTypes.round : { fr: 'Lignes non importées', en: 'Rows not imported' },
+        isDoubtful: isRound && !roundWords.test(group) && !investmentWords.test(group),
+      };
+    }),
+  standsAlone: () => false,
+  reuse: (option) => option,
+};
+
 const statusNames = {
   done: { fr: 'Opération réalisée : l’importer', en: 'Completed: import it' },
   notDone: {
@@ -202,7 +225,7 @@ const vocabularies: Readonly<Record<string, Vocabulary>> = {
     propose: (text) =>
       roundWords.test(plainWords(text)) && !notRoundWords.test(plainWords(text)) ? 'round' : '',
   },
-  kind: { ...typesAndKinds, propose: (text) => (notRoundWords.test(plainWords(text)) ? '' : 'round') },
+  kind: { ...typesAndKinds, suggester: kindSuggester },
 };
 const types: Readonly<Record<string, TargetField['type']>> = { date: 'date', value: 'amount', unit: 'unit' };
 const kindsOfValues: Readonly<Record<string, TargetField['holds']>> = {
@@ -301,6 +324,7 @@ export const factsTarget: ImportTarget = {
           repeats: true,
         }),
       ),
+    ...profileFields,
   ],
   required: [['company', 'slug', 'siren', 'website', 'email']],
   fillers: ['startup', 'start-up', 'entreprise', 'société', 'company', 'levée', 'opération', 'deal'],

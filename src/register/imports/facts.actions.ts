@@ -23,8 +23,10 @@ import { figurePermissions } from '../core/permissions.ts';
 import { mayImport } from '../model/import-row.rules.ts';
 import { storeSource } from '../sources/actions.ts';
 import { type SourceWriter, sourceWriter } from '../sources/batch.actions.ts';
+import { openWriter } from '../table/change.actions.ts';
 import { settleImport } from './apply.actions.ts';
 import { clearPreview, storeChoices } from './choices.actions.ts';
+import { createCompanies, withProfiles } from './facts/new-companies.actions.ts';
 import { isStored } from './facts/outcomes.rules.ts';
 import { storeList } from './facts/parts.actions.ts';
 import { checkingFrom, type FactsImport, findFactsImport, plannedImport } from './facts.queries.ts';
@@ -32,7 +34,8 @@ import type { FactsPlan, PlannedFact } from './facts-plan.rules.ts';
 import { factsTable } from './facts-table.rules.ts';
 import { storeJudged } from './preview.actions.ts';
 import { findImport, holdImport } from './queries.ts';
-import { markUndone } from './undo.actions.ts';
+import { undoBlockers } from './undo/blockers.queries.ts';
+import { markUndone, takeBack } from './undo.actions.ts';
 
 const alreadyDone: Repeated = { field: null, code: 'ALREADY_DONE' };
 
@@ -48,15 +51,13 @@ export async function previewFacts(
   const at = ctx.now();
   const event = { event: 'company_facts.uploaded', subject: `register/company-fact-import/${id}` };
   const territory = viewer.acting?.organisationId ?? '';
-  const { sheets } = found(await findImport(ctx.db, territory, id)).seen;
+  const upload = found(await findImport(ctx.db, territory, id));
+  const { sheets } = upload.seen;
   const others = sheets.filter((one) => one.name !== choices.sheet && !one.hidden && one.rowCount > 0);
   reportProgress(ctx, 'checking', 0, 100);
   const names = others.map((one) => one.name);
-  const {
-    rows: tableRows,
-    faults,
-    ...layout
-  } = await factsTable(choices, rows, names, checkingFrom(ctx, 0, 70));
+  const table = await factsTable(choices, rows, names, checkingFrom(ctx, 0, 70));
+  const { rows: tableRows, faults, ...layout } = await withProfiles(ctx, upload, choices, rows, table);
   return runAction<null, 'NO_LONGER_A_DRAFT'>(ctx, {
     allowed: those(figurePermissions, 'figure.enter'),
     once: null,
@@ -71,7 +72,7 @@ export async function previewFacts(
         tx,
       );
       const advance = checkingFrom(ctx, 70, 100);
-      await storeList(tx, id, 'rows', tableRows, (done) => advance(done / Math.max(tableRows.length, 1)));
+      await storeList(tx, id, 'rows', tableRows, (done) => advance(done / Math.max(table.rows.length, 1)));
       await storeList(tx, id, 'faults', faults);
       await storeJudged(tx, id, {
         sheet: choices.sheet,
@@ -103,12 +104,13 @@ async function changeState(
 async function newFacts(
   sources: SourceWriter,
   planned: readonly PlannedFact[],
+  created: ReadonlyMap<number, string>,
   at: Date,
 ): Promise<NewFact[]> {
   const idOf = await sources([...new Set(planned.map((one) => one.source))]);
-  return planned.map(({ actor, content, source, replaces }) => ({
+  return planned.map(({ line, actor, content, source, replaces }) => ({
     id: newId(at),
-    actorId: actor.id,
+    actorId: created.get(line) ?? actor.id,
     content,
     sourceId: idOf(source),
     mark: source.mark,
@@ -123,6 +125,7 @@ async function writePlan(
   ctx: Ctx,
   tx: Tx,
   { facts, counts }: FactsPlan,
+  created: ReadonlyMap<number, string>,
   origin: FactsOrigin & { readonly mandateId: string },
 ): Promise<void> {
   const { mandateId, at } = origin;
@@ -136,7 +139,11 @@ async function writePlan(
       const replaced = some.flatMap((one) => one.replaces);
       if (replaced.length > 0) await storeWithdrawals(tx, replaced, mandateId, at);
       // Hidden facts are not tied to the import: undoing it must neither lose them nor publish them again.
-      await storeFacts(tx, await newFacts(sources, some, at), hides ? { ...origin, importId: null } : origin);
+      await storeFacts(
+        tx,
+        await newFacts(sources, some, created, at),
+        hides ? { ...origin, importId: null } : origin,
+      );
       done += some.length;
       reportProgress(ctx, 'writing', done, total);
     }
@@ -166,9 +173,14 @@ export async function applyFactsImport(
       if (held?.judged && held.judged.difference !== shown)
         return refuse({ field: null, code: 'CHANGED_SINCE' });
       if (plan === null || !(await changeState(tx, id, 'draft', 'applied'))) return refuse(alreadyDone);
+      const created =
+        held && plan.companies
+          ? await createCompanies(ctx, await openWriter(tx, { ctx, viewer }), held, plan.companies)
+          : new Map<number, string>();
+      if (created === null) return refuse({ field: null, code: 'CHANGED_SINCE' });
       if (held?.judged)
         await settleImport(tx, id, held.judged.counts, await storeSource(tx, held.source, at), mandateId, at);
-      await writePlan(ctx, tx, plan, { importId: id, mandateId, at });
+      await writePlan(ctx, tx, plan, created, { importId: id, mandateId, at });
       await storeList(tx, id, 'left_out', plan.leftOut);
       return ok(null);
     },
@@ -193,18 +205,33 @@ async function withdrawImported(ctx: Ctx, tx: Tx, id: string, mandateId: string,
   }
 }
 
-/** Withdraws what an import added. Corrections made since then stay. */
-export async function undoFactsImport(ctx: Ctx, viewer: Viewer, id: string): Promise<Result<null, Repeated>> {
+type UndoRefusal = Repeated | { readonly field: null; readonly code: 'DECISIONS_REST_ON_IT' };
+
+/** Withdraws what an import added. Corrections made since then stay. Refused while later work rests on a company that it created. */
+export async function undoFactsImport(
+  ctx: Ctx,
+  viewer: Viewer,
+  id: string,
+): Promise<Result<null, UndoRefusal>> {
   const mandateId = found(viewer.acting).id;
   const at = ctx.now();
   reportProgress(ctx, 'undoing');
-  found(await findFactsImport(ctx, id));
-  return runAction<null, Repeated>(ctx, {
+  const { layout, territoryId } = found(await findFactsImport(ctx, id));
+  return runAction<null, UndoRefusal>(ctx, {
     allowed: those(figurePermissions, 'figure.enter'),
     once: null,
     events: { event: 'company_facts.undone', subject: `register/company-fact-import/${id}` },
     work: async (tx) => {
       if (!(await changeState(tx, id, 'applied', 'undone'))) return refuse(alreadyDone);
+      if (layout.profileColumns) {
+        const held = found(await holdImport(tx, territoryId, id));
+        if (await undoBlockers(tx, id, { withFacts: true }))
+          return refuse({ field: null, code: 'DECISIONS_REST_ON_IT' });
+        await takeBack(ctx, await openWriter(tx, { ctx, viewer }), held, {
+          acting: found(viewer.acting),
+          at,
+        });
+      }
       await markUndone(tx, id, mandateId, at);
       await withdrawImported(ctx, tx, id, mandateId, at);
       return ok(null);

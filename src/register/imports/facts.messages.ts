@@ -6,8 +6,8 @@ import type { RowFaultCode } from './facts-plan.rules.ts';
 export const factImportWords = {
   title: { fr: 'Importer des levées de fonds et chiffres', en: 'Import funding and figures' },
   lead: {
-    fr: 'Importez un tableur de levées de fonds, de comptes ou de bureaux pour des entreprises déjà dans l’annuaire. Vous verrez un aperçu avant d’enregistrer.',
-    en: 'Import a spreadsheet of funding rounds, accounts or offices for companies already in the directory. You see a preview before anything is saved.',
+    fr: 'Importez un tableur de levées de fonds, de comptes ou de bureaux. Vous verrez un aperçu avant d’enregistrer.',
+    en: 'Import a spreadsheet of funding rounds, accounts or offices. You see a preview before anything is saved.',
   },
   layouts: {
     fr: 'Pour des levées de fonds et des chiffres, mettez une donnée par ligne, comme dans le modèle, ou une entreprise par ligne avec des colonnes comme « CA 2024 (k€) » et « Effectif 2024 ».',
@@ -54,8 +54,8 @@ export const factImportWords = {
   draft: { fr: 'À confirmer', en: 'To confirm' },
   apply: { fr: 'Importer ces données', en: 'Import these entries' },
   undoLead: {
-    fr: 'Toutes les données ajoutées par cet import seront retirées.',
-    en: 'All the entries that this import added will be withdrawn.',
+    fr: 'Toutes les données ajoutées par cet import seront retirées, avec les entreprises qu’il a créées.',
+    en: 'All the entries that this import added will be withdrawn, with any companies that it created.',
   },
   nothing: { fr: 'Ce fichier ne contient aucune donnée nouvelle.', en: 'This file contains nothing new.' },
   imports: {
@@ -133,8 +133,12 @@ export const rowFaultWords: Readonly<Record<RowFaultCode, Said>> = {
     en: 'Enter the company’s name or a valid SIREN.',
   },
   COMPANY_UNKNOWN: {
-    fr: 'Aucune organisation ne porte ce nom ou ce SIREN. Ajoutez d’abord l’entreprise à l’annuaire.',
-    en: 'No organisation has this name or SIREN. Add the company to the directory first.',
+    fr: 'Aucune organisation ne porte ce nom ou ce SIREN. Ajoutez d’abord l’entreprise à l’annuaire, ou choisissez de la créer dans « Modifier les colonnes ».',
+    en: 'No organisation has this name or SIREN. Add the company to the directory first, or choose to create it under “Edit the columns”.',
+  },
+  COMPANY_NOT_CREATED: {
+    fr: 'Cette entreprise n’est pas créée : sa ligne n’a aucune valeur, elle a été archivée ou retirée, ou son nom demande une vérification. Au besoin, ajoutez-la à l’annuaire.',
+    en: 'This company is not created: its row has no value, it was archived or removed, or its name needs checking. Add it to the directory if needed.',
   },
   COMPANY_AMBIGUOUS: {
     fr: 'Plusieurs organisations correspondent. Indiquez le SIREN, ou ajoutez une colonne « Identifiant » contenant la fin de l’adresse web de l’organisation.',

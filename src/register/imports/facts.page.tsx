@@ -10,7 +10,7 @@ import type { Form } from '#kit/http/form.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { FoldedRows, rowsInSight } from '#kit/imports/folded-rows.tsx';
-import { asksField } from '#kit/imports/questions.ts';
+import { asksAmountsField, asksField } from '#kit/imports/questions.ts';
 import { answeredChoices } from '#kit/imports/review.ts';
 import { progressField } from '#kit/jobs/job-request.ts';
 import { reportProgress, takeTurn } from '#kit/jobs/progress.ts';
@@ -29,10 +29,13 @@ import { importFaultWords, importWords } from '../sources/messages.ts';
 import { listedSources } from '../sources/queries.ts';
 import { importProgressPage, jobOnImport, takeImportTurn } from './batches/job.page.ts';
 import { faultsOf } from './choice-faults.messages.ts';
+import { actorsTargetOf } from './choices.actions.ts';
 import { draftChoices, earlierChoices } from './choices.queries.ts';
 import { proposeChoices } from './choices.rules.ts';
 import { reviewOf } from './columns.page.tsx';
 import { abandonForm } from './detail-forms.page.ts';
+import { firstFactsChoices } from './facts/first-choices.rules.ts';
+import { newCompaniesField } from './facts/new-companies.rules.ts';
 import { isStored } from './facts/outcomes.rules.ts';
 import { FactsTotals } from './facts/totals.component.tsx';
 import { applyFactsImport, previewFacts, undoFactsImport } from './facts.actions.ts';
@@ -50,7 +53,9 @@ import { factsTarget } from './facts-target.rules.ts';
 import { FactsLayouts, FileLeftOut } from './file-notes.component.tsx';
 import { factsImportPath, importCrumbs, importsPath } from './layout.page.tsx';
 import { findImport, type ImportNow } from './queries.ts';
-import { importStepsWords } from './steps.messages.ts';
+import { importRefusals, importStepsWords } from './steps.messages.ts';
+import { undoBlockers } from './undo/blockers.queries.ts';
+import { LaterWork } from './undo/section.page.tsx';
 import { keepFile, startImport } from './upload.actions.ts';
 import { readSheets } from './upload.page.tsx';
 import { FactsPublication } from './visibility/publication.component.tsx';
@@ -81,7 +86,12 @@ export const uploadForm: ActScreens = actScreens({
         sourceQuestions(lang, sources, markQuestion(lang)),
       ],
       values: { mark: 'S', readOn: civilDay(visit.ctx.now()) },
-      hidden: { ...progressField, [asksField]: 'yes', [asksVisibilityField]: 'yes' },
+      hidden: {
+        ...progressField,
+        [asksField]: 'yes',
+        [asksAmountsField]: 'yes',
+        [asksVisibilityField]: 'yes',
+      },
       button: w.preview,
     };
   },
@@ -107,7 +117,9 @@ async function firstPreview(visit: Visit, id: string, form: Form): Promise<strin
   const draft = found(await findImport(ctx.db, viewer.acting?.organisationId ?? '', id));
   const { sheet, choices: proposed } = proposeChoices(factsTarget, draft.seen.sheets);
   await takeTurn(ctx, { rows: sheet.rowCount });
-  const file = { target: factsTarget, sheet, choices: { ...proposed, answers: { confidential } } };
+  const offersCompanies = `${form.text(asksAmountsField)}${form.text(newCompaniesField)}` !== '';
+  const choices = offersCompanies ? firstFactsChoices(await actorsTargetOf(ctx), sheet, proposed) : proposed;
+  const file = { target: factsTarget, sheet, choices: { ...choices, answers: { confidential } } };
   const review = await reviewOf(visit, draft, file, { form, earlier: await earlierChoices(ctx, draft) });
   if (faultsOf(review).length === 0) {
     await previewFacts(ctx, viewer, id, answeredChoices(review), review.rows);
@@ -297,7 +309,9 @@ export const previewForm: ActScreens = actScreens({
     reportProgress(ctx, 'checking');
     const draft = found(await plannedImport(ctx, id, civilDay(ctx.now())));
     const choices = upload && (await draftChoices(ctx.db, upload));
-    return { ...draft, upload, choices };
+    const hasCompanies = draft.state === 'applied' && draft.layout.profileColumns !== undefined;
+    const blockers = hasCompanies ? await undoBlockers(ctx.db, id, { withFacts: true }) : null;
+    return { ...draft, upload, choices, blockers };
   },
   page: (visit, draft) => {
     const w = inLang(factImportWords, visit.lang);
@@ -314,7 +328,7 @@ export const previewForm: ActScreens = actScreens({
         title: w.applied,
         lead: w.appliedLead(formatNumber(draft.standing, visit.lang)),
         folded: steps.undoTitle,
-        intro: w.undoLead,
+        intro: draft.blockers ? <LaterWork visit={visit} blockers={draft.blockers} /> : w.undoLead,
         button: { label: steps.undo, kind: 'danger' as const },
       },
       undone: { title: w.undone, closed: w.undoneLead },
@@ -364,6 +378,6 @@ export const previewForm: ActScreens = actScreens({
     );
     return done.ok ? { ...done, value: id } : done;
   },
-  refusals: factFaultWords,
+  refusals: { ...factFaultWords, DECISIONS_REST_ON_IT: importRefusals.DECISIONS_REST_ON_IT },
   next: (id: string) => `${factsImportPath}/${id}`,
 });

@@ -11,6 +11,7 @@ import { confidentialYears } from '../fields/confidential-answers.queries.ts';
 import { countFigures, readFacts } from '../figure-data/figures.queries.ts';
 import type { ImportSource } from '../model/import-plan.rules.ts';
 import { removedFacts } from './changes/removed.queries.ts';
+import { type NewCompanies, planNewCompanies } from './facts/new-companies.queries.ts';
 import { readStoredList } from './facts/parts.queries.ts';
 import {
   type Directory,
@@ -22,6 +23,7 @@ import {
   readFileFacts,
 } from './facts-plan.rules.ts';
 import type { FactsLayout } from './facts-table.rules.ts';
+import { findImport } from './queries.ts';
 
 export interface FactsImport {
   readonly id: string;
@@ -45,6 +47,7 @@ export async function listFactImports(ctx: Reader): Promise<FactsImport[]> {
 }
 
 export interface StoredImport extends FactsImport {
+  readonly territoryId: string;
   readonly layout: FactsLayout;
   readonly source: ImportSource;
   readonly confidential: boolean;
@@ -56,13 +59,13 @@ export interface StoredImport extends FactsImport {
 export async function findFactsImport(ctx: Reader, id: string): Promise<StoredImport | null> {
   if (!isId(id)) return null;
   const { rows } =
-    await sql<StoredImport>`select ${columns}, i.content - 'rows' - 'faults' as layout, i.source, i.confidential,
+    await sql<StoredImport>`select ${columns}, i.content - 'rows' - 'faults' as layout, i.territory_id as "territoryId", i.source, i.confidential,
       coalesce(jsonb_array_length(i.content -> 'rows'), 0) as "rowsInValue"
     from register.company_fact_import as i where i.id = ${id}::uuid and ${owned(ctx, 'i')}`.execute(ctx.db);
   return rows[0] ?? null;
 }
 
-type JobReader = Reader & Pick<Ctx, 'job'>;
+type JobReader = Reader & Pick<Ctx, 'job' | 'now'>;
 
 /** Reports the share of a step that is done, as the part of the whole check between two percentages. */
 export function checkingFrom(ctx: Pick<Ctx, 'job'>, from: number, to: number): (share: number) => void {
@@ -82,21 +85,29 @@ async function readDirectory(ctx: Reader): Promise<Directory> {
   return { index: await actorIndex(ctx), contacts: await contactOwners(ctx) };
 }
 
-async function readRegister(ctx: Reader): Promise<FactsRegister> {
+async function readRegister(
+  ctx: Reader,
+  directory: Directory,
+  companies: NewCompanies | null,
+): Promise<FactsRegister> {
   return {
-    ...(await readDirectory(ctx)),
-    teamOnly: await teamOnlyIds(ctx),
+    ...directory,
+    teamOnly: new Set([...(await teamOnlyIds(ctx)), ...(companies?.teamOnly ?? [])]),
     confidential: await confidentialYears(ctx),
     counts: new Map((await countFigures(ctx)).map(({ id, count }) => [id, count])),
     read: async (ids) => ({
-      facts: await readFacts(ctx, 'team', ids),
-      removed: await removedFacts(ctx, ids),
+      facts: await readFacts(ctx, 'team', ids.filter(isId)),
+      removed: await removedFacts(ctx, ids.filter(isId)),
     }),
   };
 }
 
+export interface DraftPlan extends FactsPlan {
+  readonly companies: NewCompanies | null;
+}
+
 /** The plan of a draft; of any other import, only what it left out. */
-async function planImport(ctx: JobReader, one: StoredImport, today: string): Promise<FactsPlan | LeftOut> {
+async function planImport(ctx: JobReader, one: StoredImport, today: string): Promise<DraftPlan | LeftOut> {
   const applied = one.state === 'draft' ? null : await readStoredList(ctx.db, one.id, 'left_out');
   if (applied !== null) {
     const leftOut = new LeftOut();
@@ -107,12 +118,17 @@ async function planImport(ctx: JobReader, one: StoredImport, today: string): Pro
   const advance = checkingFrom(ctx, 10, 100);
   // An earlier release did not keep the faults of what it applied.
   if (one.state !== 'draft') return readFileFacts(draft, await readDirectory(ctx), today, advance);
-  return planFacts(draft, await readRegister(ctx), today, { advance });
+  const directory = await readDirectory(ctx);
+  const upload = draft.table.profileColumns ? await findImport(ctx.db, one.territoryId, one.id) : null;
+  const companies = upload && (await planNewCompanies(ctx, upload, draft, directory, today));
+  const createdAt = (line: number): string | undefined => companies?.actors.get(line);
+  const register = await readRegister(ctx, upload ? { ...directory, createdAt } : directory, companies);
+  return { ...(await planFacts(draft, register, today, { advance })), companies };
 }
 
 export interface PlannedImport extends StoredImport {
   /** What a draft would add to the register today. Null once it is applied. */
-  readonly plan: FactsPlan | null;
+  readonly plan: DraftPlan | null;
   readonly leftOut: LeftOut;
 }
 

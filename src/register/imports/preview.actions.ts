@@ -9,7 +9,7 @@ import { found } from '#kit/http/stop.ts';
 import { askNotation } from '#kit/imports/doubts.ts';
 import type { Ask } from '#kit/imports/questions.ts';
 import { type ChosenRows, cellWriter, rowFilter } from '#kit/imports/rows.ts';
-import { type Choices, fieldOf } from '#kit/imports/target.ts';
+import { type Choices, fieldOf, type ImportTarget } from '#kit/imports/target.ts';
 import { reportProgress } from '#kit/jobs/progress.ts';
 import { importPermissions } from '../core/permissions.ts';
 import { codesOf, kinds } from '../core/vocabulary.rules.ts';
@@ -26,6 +26,14 @@ import { withListingHosts } from './proposals/listing-links.rules.ts';
 import { withUsualLanguage } from './proposals/summary-columns.rules.ts';
 import { findImport, holdImport, type Judged } from './queries.ts';
 import { withVisibility } from './visibility/questions.rules.ts';
+
+/** The chosen columns with what the whole file says of them, as the planner reads them. */
+export function plannedColumns(target: ImportTarget, choices: Choices, all: ChosenRows): MappedColumn[] {
+  const nameOf = ({ index, heading, own }: MappedColumn): string =>
+    own?.key ? (fieldOf(target, choices.columns[index] ?? { field: null })?.label.fr ?? '') : heading;
+  const mapped = withVisibility(mappedColumns(choices), { target, choices, rows: all });
+  return withUnits(withListingHosts(withUsualLanguage(mapped, all), all), all, nameOf);
+}
 
 /**
  * Reads a list of actors with these choices, and keeps what each row would become: nothing enters the register. A new preview
@@ -48,10 +56,7 @@ export async function judgeImport(
   // A draft of an earlier release does not say how its dates and numbers are written.
   const answered: Ask = ({ name, released }) => made.answers[name] ?? released;
   const choices = read ? made : { ...made, columns: await askNotation(target, made.columns, all, answered) };
-  const nameOf = ({ index, heading, own }: MappedColumn): string =>
-    own?.key ? (fieldOf(target, made.columns[index] ?? { field: null })?.label.fr ?? '') : heading;
-  const mapped = withVisibility(mappedColumns(choices), { target, choices, rows: all });
-  const columns = withUnits(withListingHosts(withUsualLanguage(mapped, all), all), all, nameOf);
+  const columns = plannedColumns(target, choices, all);
   const kept = choices.columns.some(({ keep }) => keep) ? await all.where(rowFilter(choices.columns)) : all;
   const rows = kept.map(cellWriter(target, choices)).map((row) => asText(row, columns));
   let steps = 0;

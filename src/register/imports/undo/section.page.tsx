@@ -22,7 +22,7 @@ export async function undoSection(visit: Visit, one: ImportNow): Promise<VNode> 
   );
 }
 
-function LaterWork({ visit, blockers }: { visit: Visit; blockers: UndoBlockers }): VNode {
+export function LaterWork({ visit, blockers }: { visit: Visit; blockers: UndoBlockers }): VNode {
   const { lang } = visit;
   const w = inLang(importStepsWords, lang);
   const colon = lang === 'fr' ? ' : ' : ': ';

@@ -6,7 +6,8 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { factTypes } from '../../figure-data/fact.rules.ts';
 import type { MappedColumn } from '../../model/import-fields.rules.ts';
 import { isExport, isOwnFile } from '../changes/edits.queries.ts';
-import type { FactsPlan, TypeCounts } from '../facts-plan.rules.ts';
+import type { DraftPlan } from '../facts.queries.ts';
+import type { TypeCounts } from '../facts-plan.rules.ts';
 import type { ImportNow, Judged } from '../queries.ts';
 import { publicationWords } from './messages.ts';
 import type { Publication } from './published.queries.ts';
@@ -72,11 +73,14 @@ function headingOf({ index, heading }: MappedColumn): string {
 
 interface FactsProps {
   readonly lang: Lang;
-  readonly plan: FactsPlan;
+  readonly plan: DraftPlan;
   readonly upload: ImportNow | null;
 }
 
-export function FactsPublication({ lang, plan: { published, kept }, upload }: FactsProps): VNode {
+export function FactsPublication({ lang, plan: { published, kept, companies }, upload }: FactsProps): VNode {
+  const hidden = companies?.teamOnly.size ?? 0;
+  const listed = (companies?.count ?? 0) - hidden;
+  const created = (count: number): string | false => count > 0 && publicationWords.organisations[lang](count);
   const part = (counts: TypeCounts): string | false => {
     const types = [...counts.keys()].map((type) => factTypes[type][lang].toLowerCase());
     const total = [...counts.values()].reduce((sum, count) => sum + count, 0);
@@ -85,9 +89,9 @@ export function FactsPublication({ lang, plan: { published, kept }, upload }: Fa
   return (
     <Sentence
       lang={lang}
-      published={[part(published)]}
-      kept={[part(kept)]}
-      cited={published.size > 0 ? upload : null}
+      published={[created(listed), part(published)]}
+      kept={[created(hidden), part(kept)]}
+      cited={published.size + listed > 0 ? upload : null}
     />
   );
 }

@@ -1,0 +1,86 @@
+// Reads and writes the unlisted companies of a file of facts with the steps of a list of organisations, under the same import.
+import { sql } from 'kysely';
+import { present } from '#kit/base/result.ts';
+import { lazy } from '#kit/base/sequence.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { reviewChoices } from '#kit/imports/review.ts';
+import { type ChosenRows, cellWriter } from '#kit/imports/rows.ts';
+import type { Choices } from '#kit/imports/target.ts';
+import { reportProgress } from '#kit/jobs/progress.ts';
+import type { Writer } from '../../table/change.actions.ts';
+import { analyzeActors } from '../apply.actions.ts';
+import { writePlan } from '../batches/write-plan.actions.ts';
+import { actorsTargetOf } from '../choices.actions.ts';
+import { earlierChoices } from '../choices.queries.ts';
+import { asText } from '../column-values.rules.ts';
+import type { FactsTable } from '../facts-table.rules.ts';
+import { createOwn } from '../own.actions.ts';
+import { plannedColumns } from '../preview.actions.ts';
+import { withSummaryLanguage } from '../proposals/summary-columns.rules.ts';
+import type { ImportNow } from '../queries.ts';
+import { type NewCompanies, planCompanyRows } from './new-companies.queries.ts';
+import { newCompaniesField } from './new-companies.rules.ts';
+import { asActorColumns } from './profile-fields.rules.ts';
+
+/** Adds what describes each row's company, if the team chose to create the unlisted ones. Sectors get their suggested answers. */
+export async function withProfiles(
+  ctx: Ctx,
+  upload: ImportNow,
+  made: Choices,
+  all: ChosenRows,
+  table: FactsTable,
+): Promise<FactsTable> {
+  const visibility = made.answers[newCompaniesField];
+  if (visibility !== 'public' && visibility !== 'team') return table;
+  const target = await actorsTargetOf(ctx);
+  const sheet = present(
+    upload.seen.sheets.find(({ name }) => name === made.sheet),
+    'the chosen sheet is in the file',
+  );
+  const columns = withSummaryLanguage(asActorColumns(made.columns), all);
+  const asActors = { ...made, target: target.name, columns, answers: { ...made.answers, visibility } };
+  const given = { made: asActors, earlier: await earlierChoices(ctx, upload) };
+  const { choices } = await reviewChoices({ target, sheet, choices: asActors }, async () => all, given);
+  const profileColumns = plannedColumns(target, choices, all);
+  const write = cellWriter(target, choices);
+  const rows = lazy(function* () {
+    const lines = all[Symbol.iterator]();
+    let next = lines.next();
+    for (const row of table.rows) {
+      while (!next.done && next.value.line < row.line) next = lines.next();
+      if (next.done) return;
+      const { cells } = asText(write(next.value), profileColumns);
+      yield { ...row, profile: cells.map((cell, index) => (columns[index]?.field ? cell : '')) };
+    }
+  });
+  return { ...table, profileColumns, rows };
+}
+
+/** Answers the id of each line's company, or null if the directory has changed since they were planned. */
+export async function createCompanies(
+  ctx: Ctx,
+  writer: Writer,
+  held: ImportNow,
+  companies: NewCompanies,
+): Promise<ReadonlyMap<number, string> | null> {
+  const { db: tx, acting, at } = writer;
+  const plan = await planCompanyRows({ ...ctx, db: tx }, held, companies);
+  if (plan.difference !== companies.difference) return null;
+  const author = { acting, at };
+  await writePlan(writer, {
+    held,
+    plan,
+    author,
+    columns: await createOwn(tx, ctx, companies.columns, plan.rows, author),
+    // No preview has stored these rows.
+    isTicked: true,
+    tell: (done, total) => reportProgress(ctx, 'writing', done, total),
+  });
+  await analyzeActors(tx);
+  const { rows } = await sql<{
+    line: number;
+    id: string;
+  }>`select line, actor_id as id from register.import_row
+    where import_id = ${held.id}::uuid and actor_id is not null`.execute(tx);
+  return new Map(rows.map(({ line, id }) => [line, id]));
+}

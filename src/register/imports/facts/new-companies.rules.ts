@@ -1,0 +1,58 @@
+// The offer to create the companies of a file of facts that the directory lacks.
+import { counted } from '#kit/base/grammar.ts';
+import type { Said } from '#kit/base/i18n.ts';
+import { saysNothing } from '#kit/base/unknown-words.ts';
+import type { Review } from '#kit/imports/review.ts';
+import { nameKey } from '../../actors/identity-names.rules.ts';
+import type { KnownActor } from '../../actors/name-index.rules.ts';
+
+export const newCompaniesField = 'newCompanies';
+/** The answer that a doubtful company is none of those listed. */
+export const anotherCompany = '+';
+
+const words = {
+  question: (count: number): Said => ({
+    fr: `${counted(count, 'fr', 'entreprise de ce fichier n’est', 'entreprises de ce fichier ne sont')} pas dans l’annuaire. Faut-il ${count < 2 ? 'la' : 'les'} créer ?`,
+    en: `${counted(count, 'en', 'company in this file is', 'companies in this file are')} not in the directory. Create ${count === 1 ? 'it' : 'them'}?`,
+  }),
+  hint: (examples: string): Said => ({
+    fr: `Par exemple : ${examples}. Chacune est créée comme start-up, avec le site, la commune, les secteurs et le résumé que donne le fichier.`,
+    en: `For example: ${examples}. Each is created as a startup, with the website, town, sectors and summary that the file gives.`,
+  }),
+  public: { fr: 'Oui, dans l’annuaire public', en: 'Yes, in the public directory' },
+  team: { fr: 'Oui, pour l’équipe seulement', en: 'Yes, for the team only' },
+  no: { fr: 'Non : ne pas importer ces lignes', en: 'No: do not import these rows' },
+} as const;
+
+/** Whether a row that names no listed company for certain may be about another: its name or its website is not theirs. */
+export function mayBeUnlisted(name: string, website: string, candidates: readonly KnownActor[]): boolean {
+  const differs = (one: KnownActor): boolean =>
+    !one.names.some((own) => nameKey(own) === nameKey(name)) ||
+    (website !== '' && Boolean(one.websites?.length));
+  return !saysNothing(name) && candidates.every(differs);
+}
+
+/** A list of accounts may cover a whole country, and a confidential round must not put its company on show. */
+function suggestion({ columns, answers }: Review['choices']): string {
+  const has = (...names: readonly string[]): boolean =>
+    columns.some(({ field }) => names.includes(field ?? ''));
+  if (!has('value', 'round', 'kind') || (answers['factType'] || 'round') !== 'round') return 'no';
+  return answers['confidential'] || has('confidential') ? 'team' : 'public';
+}
+
+/** `isShown`: the page is about to show the question. Otherwise nothing is preselected, so that nobody is created unseen. */
+export function askNewCompanies(
+  { choices, questions }: Review,
+  { count, examples }: { readonly count: number; readonly examples: readonly string[] },
+  isShown: boolean,
+): void {
+  if (count === 0) return;
+  questions.ask({
+    name: newCompaniesField,
+    label: words.question(count),
+    hint: words.hint(examples.join(', ')),
+    options: (['public', 'team', 'no'] as const).map((value) => ({ value, label: words[value] })),
+    suggested: isShown ? suggestion(choices) : undefined,
+    unasked: 'no',
+  });
+}
