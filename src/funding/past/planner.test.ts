@@ -349,3 +349,13 @@ test('an award that an earlier release imported is recognised by its stored key'
   const { rows, items } = await tried(list('', alpha), {}, { awards, earlier });
   assert.deepEqual([items, rows.map((row) => row.outcome)], [[], ['unchanged']]);
 });
+
+test('awards in Pacific francs are converted, and running totals are asked about', async () => {
+  const converted = ['Alpha +41.9 2024-03-14'];
+  assert.deepEqual(await resultOf(list('', alpha).replace('Montant', 'Montant (F CFP)')), converted);
+  assert.deepEqual(await resultOf(list(';Devise', `${alpha};XPF`)), converted);
+  const titled = `Montants cumulés\n${list('', alpha)}`;
+  assert.deepEqual(await resultOf(titled), ['? total']);
+  assert.deepEqual(await resultOf(titled, { total: 'yes' }), []);
+  assert.deepEqual(await resultOf(titled, { asksAmounts: '' }), [granted]);
+});

@@ -39,7 +39,7 @@ function measureOfHeading(heading: string): string | null {
   return measures.find((one) => one === field) ?? null;
 }
 
-const target: ImportTarget = {
+export const target: ImportTarget = {
   name: 'territories',
   label: words.target,
   rowsMax: 3000,

@@ -51,7 +51,7 @@ function report(
   return { ...content.value, ...cited, id: String(rank), rank, disputed: false, fromFigures: false };
 }
 
-test('amounts are read with their unit and currency, and nothing is converted', () => {
+test('amounts are read with their unit and currency, and only a fixed rate converts them', () => {
   for (const [value, ...expected] of [
     ['2,5 M€', 250_000_000n, 'EUR', 250_000_000n],
     ['€2.5M', 250_000_000n, 'EUR', 250_000_000n],
@@ -59,6 +59,7 @@ test('amounts are read with their unit and currency, and nothing is converted', 
     ['$12M', 1_200_000_000n, 'USD', null],
     ['1.2bn USD', 120_000_000_000n, 'USD', null],
     ['CHF 40 000', 4_000_000n, 'CHF', null],
+    ['480 000 000 F CFP', 48_000_000_000n, 'XPF', 402_240_000n],
     ['n.c.', null, null, null],
     ['', null, null, null],
   ] as const) {
@@ -130,6 +131,26 @@ test('CHP-19: a round reported twice counts once', () => {
   ] as const)
     assert.equal(countOnce([first, other]).round.length, count, factText(other, 'en'));
   assert.equal(totalOf(countOnce([first, report('round', '2024-03', '')]).round).euroCents, 6_000_000_000n);
+});
+
+test('two sources’ rounds of about the same amount and date count once', () => {
+  const first = report('round', '2024-12', '10 M€', { kind: 'A' });
+  const elsewhere = (one: FactReport): FactReport => ({ ...one, source: { ...one.source, title: 'Other' } });
+  for (const [other, count] of [
+    [elsewhere(report('round', '2025-01', '9 M€', { kind: 'seed' })), 1],
+    [elsewhere(report('round', '2025-02-14', '11,1 M€')), 1],
+    [elsewhere(report('round', '2024', '9,5 M€')), 1],
+    [elsewhere(report('round', '2025-02-15', '9,5 M€')), 2],
+    [elsewhere(report('round', '2025-01', '8,99 M€')), 2],
+    [elsewhere(report('round', '2025-01', '9,5 M$')), 2],
+    [elsewhere(report('round', '2025-01', '9,5 M€', { separate: 'oui' })), 2],
+    [report('round', '2025-01', '9,5 M€'), 2],
+  ] as const)
+    for (const pair of [
+      [first, other],
+      [{ ...first, rank: other.rank + 1 }, other],
+    ])
+      assert.equal(countOnce(pair).round.length, count, factText(other, 'en'));
 });
 
 test('CHP-21: grants are totalled apart, and an unknown amount is not zero', () => {

@@ -127,8 +127,8 @@ export const factFormWords = {
   },
   otherCurrency: { fr: 'Autre devise que l’euro', en: 'Currency other than the euro' },
   otherCurrencyHint: {
-    fr: 'Les devises ne sont pas converties. Sans équivalent en euros, le montant est exclu des totaux.',
-    en: 'Currencies are not converted. Without an equivalent in euros, the amount is left out of totals.',
+    fr: 'Seuls les francs Pacifique sont convertis. Sans équivalent en euros, tout autre montant est exclu des totaux.',
+    en: 'Only Pacific francs are converted. Without an equivalent in euros, any other amount is left out of totals.',
   },
   people: { fr: 'Nombre de personnes', en: 'Number of people' },
   share: { fr: 'Part du capital, en %', en: 'Share of the capital, in %' },

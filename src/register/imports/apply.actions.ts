@@ -90,7 +90,7 @@ export async function applyImport(
   return done;
 }
 
-async function analyzeActors(tx: Tx): Promise<void> {
+export async function analyzeActors(tx: Tx): Promise<void> {
   const { rows } = await sql`select from register.actor offset ${analysedFrom - 1} limit 1`.execute(tx);
   if (rows.length > 0) await sql`analyze register.actor (territory_id, state, survivor_id)`.execute(tx);
 }

@@ -7,6 +7,7 @@ import { found } from '#kit/http/stop.ts';
 import { streamOf } from '#kit/http/stream-of.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { FoldedRows, rowsInSight } from '#kit/imports/folded-rows.tsx';
+import { PreviewTotals } from '#kit/imports/preview-totals.tsx';
 import type { JobOnRecord } from '#kit/jobs/progress.ts';
 import { Notice, type NoticeProps } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
@@ -16,6 +17,7 @@ import { type Outcome, outcomes } from '../model/import-plan.rules.ts';
 import { isAlert, isFault } from '../model/import-row.rules.ts';
 import { importWords } from '../sources/messages.ts';
 import { importProgressPage, jobOnImport } from './batches/job.page.ts';
+import { amountTotals } from './changes/amount-totals.queries.ts';
 import { isContactColumn } from './changes/contacts.rules.ts';
 import { appliedHeadings, isExport } from './changes/edits.queries.ts';
 import { remarkHeadings } from './changes/export-names.rules.ts';
@@ -214,6 +216,12 @@ async function drawSummary(
         chosen={outcomes.find((outcome) => outcome === visit.url.searchParams.get('voir')) ?? null}
         unseen={unseenRows(remarks)}
       />
+      {draft && (
+        <PreviewTotals
+          lang={visit.lang}
+          totals={await amountTotals(visit.ctx.db, one.id, made, visit.lang)}
+        />
+      )}
       <Changes visit={visit} one={one} path={path} judged={judged} rows={updated} />
       <ChangeCounts visit={visit} counts={counts} />
       <Dropped lang={visit.lang} remarks={remarks} named={named} hidden={counts.get('beside') ?? 0} />

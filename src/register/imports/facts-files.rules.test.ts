@@ -283,3 +283,30 @@ test('a column that changes nothing is left out without a question', async () =>
     'Entreprise;Millésime 1;CA 1;Résultat 1\nOrvalys;2024;850000;-12000\nTalvenor;2024;640000;31500';
   assert.deepEqual(await read(accounts), ['turnover 2024 850000 EUR', 'turnover 2024 640000 EUR']);
 });
+
+test('a funding tracker is read by its values', async () => {
+  for (const [file = '', ...expected] of [
+    ['name;a;b;status\nOrvalys;21.06.24;400.0k€;Amorçage', 'seed 2024-06-21 400000 EUR'],
+    [
+      'Nom;Date;Montant\nOrvalys;06/21/24;1 M€\nTalvenor;03/04/24;0',
+      'round 2024-06-21 1000000 EUR',
+      'round 2024-03-04',
+    ],
+    ['Nom;Date;Montant\nOrvalys;mars-24;not available', 'round 2024-03'],
+    ['Nom;Date;Montant\nOrvalys;21.06.31;1 M€', '2 DATE_TO_COME'],
+    ['Nom;Date;Montant\nOrvalys;2024;0.001\nTalvenor;2024;5\nBrémontel;2024;1818.18', '? unit'],
+    ['Nom;Quand;Montant\nOrvalys;mars;1 M€', '? year'],
+    ['Levées 2024\nNom;Date;Montant\nOrvalys;12 mars;1 M€', 'round 2024-03-12 1000000 EUR'],
+    ['Nom;Mois;Montant 2024\nOrvalys;mars;1 M€', 'round 2024-03 1000000 EUR'],
+    ['Levées depuis 2019\nNom;Date;Montant\nOrvalys;2024;1 M€', 'round 2024 1000000 EUR'],
+    ['Total levé depuis 2019\nNom;Date;Montant\nOrvalys;2024;1 M€', '? column C'],
+    ['Nom;Date;Montant (MF CFP)\nOrvalys;2024;480', 'round 2024 480000000 XPF'],
+    [
+      'Nom;Date;Tour\nOrvalys;2022;Growth\nOrvalys;2023;Late stage\nOrvalys;2024;late_stage',
+      'round 2022',
+      'round 2023',
+      'late_stage 2024',
+    ],
+  ])
+    assert.deepEqual(await read(file), expected, file);
+});

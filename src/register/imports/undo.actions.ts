@@ -69,7 +69,12 @@ export async function undoImport(
 /** Each step goes a batch of actors at a time, and takes about this share of the time, in percent. */
 const shares = { decisions: 5, edits: 20, own: 15, values: 30, actors: 15, shown: 15 };
 
-async function takeBack(ctx: Ctx, writer: Writer, held: ImportNow, author: FieldAuthor): Promise<Undone> {
+export async function takeBack(
+  ctx: Ctx,
+  writer: Writer,
+  held: ImportNow,
+  author: FieldAuthor,
+): Promise<Undone> {
   const { db: tx } = writer;
   const { at } = author;
   const by = { mandateId: author.acting.id, at };

@@ -8,6 +8,7 @@ import { actorFinder } from '../actors/finder.queries.ts';
 import { importMemberships, storeMemberships } from './actions.ts';
 import { type ImportedMembership, newPrefix, planImport } from './import.rules.ts';
 import { membersTarget } from './import-target.rules.ts';
+import { duesGains } from './import-totals.rules.ts';
 import { yearChoices } from './import-years.rules.ts';
 import { askedYear, thisYear, yearPath } from './list.page.tsx';
 import { memberRefusals, memberWords } from './messages.ts';
@@ -50,7 +51,12 @@ export const membersImport: UnstoredImportSpec<Years, ImportedMembership, never>
   target: () => membersTarget,
   plan: async ({ ctx }, { place }, file) => {
     const [all, history] = [await readMemberships(ctx), await readImportHistory(ctx)];
-    return planImport({ all, ...history, findActor: await actorFinder(ctx), year: place }, file);
+    const plan = planImport({ all, ...history, findActor: await actorFinder(ctx), year: place }, file);
+    const totals = duesGains(all, plan.items).map(({ year, cents }) => ({
+      label: memberWords.importGain[file.lang](year),
+      cents,
+    }));
+    return { ...plan, totals };
   },
   preview: ({ lang }, items) => {
     const { duesPaidCents, unpaid } = yearTotals(

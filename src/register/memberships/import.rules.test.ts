@@ -2,9 +2,11 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
 import { exportList } from '#kit/lists/export.ts';
+import { caseBytes } from '../../../test/harness/cases.ts';
 import { listFixture, type TriedFile, tryFile } from '../../../test/harness/import-file.ts';
 import { type ImportedMembership, planImport, type Recorded } from './import.rules.ts';
 import { membersTarget } from './import-target.rules.ts';
+import { duesGains } from './import-totals.rules.ts';
 import { remarks } from './import-words.rules.ts';
 import { yearChoices } from './import-years.rules.ts';
 import { listOf } from './list.page.tsx';
@@ -358,4 +360,19 @@ test('importing the list’s own export changes nothing, in either language and 
     },
   );
   await fc.assert(property, { numRuns: 25, seed: 1 });
+});
+
+test('dues follow the currency, the year and the running total that the file states', async () => {
+  const francs = await tried(caseBytes('amounts/dues-in-cfp-francs.csv'));
+  assert.equal(written(francs), 'Aito Solaire 2026 209.5 paid; Rava Drones 2026 100.56 unpaid');
+  const paid = francs.items.map((one) => ({ ...one, paid: true }));
+  assert.deepEqual(duesGains(francs.items, paid), [{ year: 2026, cents: 10_056n }]);
+  const file = (heading: string, cell: string): string => `Entreprise;${heading};Payé\nAito;${cell};oui`;
+  assert.equal(written(await tried(file('Cotisation', '25 000 FCFP'))), 'Aito 2026 209.5 paid');
+  assert.equal(written(await tried(file('Cotisation', 'n.c.'))), 'Aito 2026 - paid');
+  assert.equal(written(await tried(file('Cotisations cumulées', '900'))), 'Aito 2026 - paid');
+  const titled = `Adhérents 2024\n${file('Cotisation', '50')}`;
+  assert.deepEqual((await tried(titled)).open, ['year-of-title']);
+  assert.equal(written(await tried(titled, { 'year-of-title': '2024' })), 'Aito 2024 50 paid');
+  assert.equal(written(await tried(titled, { asksAmounts: '' })), 'Aito 2026 50 paid');
 });

@@ -29,6 +29,10 @@ export const memberWords = {
     fr: (count: number) => `Importer ${counted(count, 'fr', 'adhésion')}`,
     en: (count: number) => `Import ${counted(count, 'en', 'membership')}`,
   },
+  importGain: {
+    fr: (year: number) => `Cotisations payées, ${year}`,
+    en: (year: number) => `Dues paid, ${year}`,
+  },
   importTotal: {
     fr: (paid: number, amount: string, unpaid: number) =>
       `Cotisations payées : ${paid} (montant : ${amount}). Non payées : ${unpaid}.`,

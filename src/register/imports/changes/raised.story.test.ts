@@ -1,9 +1,12 @@
 import assert from 'node:assert/strict';
+import { conversionNote } from '#kit/imports/pacific-francs.ts';
+import { totalWords } from '#kit/imports/preview-totals.tsx';
 import { saveForm } from '../../../../test/harness/actor-steps.ts';
 import { checkColumns, confirmImport, sendOwnFile } from '../../../../test/harness/import-steps.ts';
 import { sqlOn } from '../../../../test/harness/other-file.ts';
 import { storedRows } from '../../../../test/harness/stored.ts';
 import { rowsOf, save } from '../../../../test/harness/table-steps.ts';
+import type { SeenPage } from '../../../../test/harness/visitor.ts';
 import { onPeople } from '../../../../test/harness/world.ts';
 import { raisedFaults } from '../../table/amounts/faults.rules.ts';
 import { remarkWords } from '../rows.messages.ts';
@@ -82,3 +85,15 @@ onPeople(
     assert.ok((await ownNames(world)).includes('Effectif 2026'));
   },
 );
+
+onPeople('Pacific francs are converted, and the preview gives what the totals gain', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  const gains = (page: SeenPage): string[] =>
+    page.rows(totalWords.caption).map((row) => row.cell(totalWords.amount).text.replace(/\D/g, ''));
+  const francs = await preview(lead, list('Fonds levés 2026 (F CFP)', '480000000', 'non disponible'));
+  francs.shows(conversionNote);
+  assert.deepEqual(gains(francs), ['200000', '4022400']);
+  await confirmImport(lead, francs);
+  assert.deepEqual(await totals(world), ['algolab 2026 4022400']);
+  assert.deepEqual(gains(await preview(lead, list('Fonds levés 2026', '5 M€', '1 M€'))), ['1977600']);
+});

@@ -35,7 +35,8 @@ async function earlierEditions(
   const headings = columns.map(({ heading }) => heading);
   return (await listImports(ctx.db, one.territoryId)).filter((earlier) => {
     const { judged, state, number, source } = earlier;
-    if (!judged || state !== 'applied' || Number(number) >= Number(one.number)) return false;
+    if (!judged || earlier.holdsFacts || state !== 'applied' || Number(number) >= Number(one.number))
+      return false;
     const isAlike =
       sourceWords(source) === sourceWords(one.source) ||
       likeness(headings, { ...judged, target: 'actors', answers: {} }) === 1;
