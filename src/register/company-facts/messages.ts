@@ -98,8 +98,8 @@ export const overviewWords = {
   },
   totals: { fr: 'Totaux par année', en: 'Totals by year' },
   totalsNote: {
-    fr: 'Opérations enregistrées à ce jour pour les organisations de l’annuaire. Aucune devise n’est convertie.',
-    en: 'Deals recorded so far for the organisations in the directory. Currencies are not converted.',
+    fr: 'Opérations enregistrées à ce jour pour les organisations de l’annuaire. Seuls les francs Pacifique sont convertis.',
+    en: 'Deals recorded so far for the organisations in the directory. Only Pacific francs are converted.',
   },
   year: { fr: 'Année', en: 'Year' },
   entries: { fr: 'Données enregistrées', en: 'Recorded entries' },

@@ -89,7 +89,7 @@ onPeople(
 onPeople('Pacific francs are converted, and the preview gives what the totals gain', async (world) => {
   const lead = await world.enter('mandate/territory-lead');
   const gains = (page: SeenPage): string[] =>
-    page.rows(totalWords.caption).map((row) => row.cell(totalWords.amount).text.replace(/\D/g, ''));
+    page.rows(totalWords.caption).map((row) => row.cell(totalWords.amount).content.replace(/\D/g, ''));
   const francs = await preview(lead, list('Fonds levés 2026 (F CFP)', '480000000', 'non disponible'));
   francs.shows(conversionNote);
   assert.deepEqual(gains(francs), ['200000', '4022400']);

@@ -24,7 +24,7 @@ const undo = (lead: Visitor, page: SeenPage): Promise<SeenPage> =>
 
 /** The preview's first total, in euros. */
 function gain(page: SeenPage, column: 'amount' | 'public' = 'amount'): number {
-  const text = page.rows(totalWords.caption)[0]?.cell(totalWords[column]).text ?? '';
+  const text = page.rows(totalWords.caption)[0]?.cell(totalWords[column]).content ?? '';
   return Number(text.replace('−', '-').replace(/[^\d-]/g, ''));
 }
 
