@@ -7,11 +7,13 @@ import {
   confirmImport,
   judgeList,
   sendList,
+  sendOwnFile,
   someSource,
 } from '../../../test/harness/import-steps.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { packedZip } from '../../../test/harness/workbook.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
+import { storedActors } from '../fields/queries.ts';
 
 const leadOf = (world: World): Promise<Visitor> => world.enter('mandate/territory-lead');
 /** Each file is its own source: the columns chosen for a source are proposed again for its next file. */
@@ -193,4 +195,29 @@ onPeople('the profiles of undone imports do not make a name ambiguous', async (w
     (await published(lead, '/acteurs.csv')).map((row) => row['name']),
     ['Orsolane'],
   );
+});
+
+onPeople('lists under unknown headings go in one after another, as they are proposed', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  for (const name of ['addresses', 'hq', 'listing-link', 'brands', 'crm', 'company-database', 'incubator']) {
+    const proposed = await sendOwnFile(lead, caseBytes(`directories/${name}.csv`), `${name}.csv`);
+    assert.equal(proposals(proposed)['contenu'], 'actors', name);
+    await confirmImport(lead, await checkColumns(lead, proposed));
+  }
+  const actors = new Map(
+    (await storedActors(world.ctx, 'listed')).map(({ values }) => [values['name'], values]),
+  );
+  assert.equal(actors.size, 26);
+  assert.equal(actors.get('Quorbane')?.['website'], 'https://quorbane.invalid');
+  assert.equal(actors.get('Galdrin')?.['summary_fr'], 'Des séjours à vélo pour les familles');
+  assert.partialDeepStrictEqual(actors.get('Fervane.io'), {
+    summary_en: 'Robots that clean solar panels',
+    active_from: '2019',
+    declared_stage: 'seed',
+  });
+  const visitor = world.visitor();
+  assert.match((await visitor.get('/acteurs/chiffres.csv')).body, /kermadec-labs.*11.{1,3}50/);
+  const published = (await visitor.get('/acteurs.csv')).body;
+  assert.match(published, /Gorvelle.*Paris/);
+  assert.doesNotMatch(published, /Tanneurs|salon\.invalid|Trésorerie|marges/);
 });

@@ -55,10 +55,15 @@ export function asText(row: ChosenRow, columns: readonly MappedColumn[]): Chosen
   return { line: row.line, cells, hidden: row.hidden, ragged: row.ragged };
 }
 
+/** A year that a spreadsheet formatted as a number, « 2 018 » or "2018.0", in four digits. Any other text as it is. */
+export function plainYear(text: string): string {
+  return /^(?:1[\s,.]?[89]|2[\s,.]?0)\d\d(?:\.0)?$/.test(text) ? text.replace(/\.0$|\D/g, '') : text;
+}
+
 /** A cell of a date column in ISO form. Empty, with a remark, when it could be two dates. */
 export function dateText(text: string, column: MappedColumn, remarks: RowRemark[]): string {
   // `cellWriter` has already written in ISO form the dates that the file's order settles.
-  const read = parseDate(text, column.dateOrder ?? 'mixed');
+  const read = parseDate(plainYear(text), column.dateOrder ?? 'mixed');
   const about = { field: column.field ?? undefined, text: text.slice(0, 80) };
   if (read.ok) return read.value;
   const [code = 'DATE_UNREAD'] = read.refusals;

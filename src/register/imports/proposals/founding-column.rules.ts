@@ -1,5 +1,6 @@
 // Finds the column that says when each organisation was founded.
 import { parseDate } from '#kit/dates/parse-date.ts';
+import { plainYear } from '../column-values.rules.ts';
 import { type Changes, type Sample, shareOf } from './samples.rules.ts';
 
 const founding =
@@ -13,7 +14,7 @@ const bareDate =
   /^(?:annee|an|year|date|mois|month|periode?|millesime|fy|quand|when|trimestre|quarter)(?: \d)?$/;
 
 function dateOf(cell: string): string[] {
-  const text = cell.replace(/^(\d{4})\.0$/, '$1');
+  const text = plainYear(cell);
   const read = [parseDate(text, 'day-first'), parseDate(text, 'month-first')].find((one) => one.ok);
   return read?.ok ? [read.value] : [];
 }
@@ -22,7 +23,7 @@ function dateOf(cell: string): string[] {
 function fit({ field, words, cells }: Sample, thisYear: number): number {
   if (field !== null || otherEvent.test(words) || bareDate.test(words)) return 0;
   const dates = cells.flatMap(dateOf).filter((date) => date >= '1800' && date < String(thisYear + 1));
-  if (dates.length <= cells.length * 0.7) return 0;
+  if (dates.length <= cells.length * 0.6) return 0;
   if (founding.test(words)) return 2;
   if (shareOf(dates, (date) => date.length === 10 && !date.endsWith('-01')) > 0.5) return 0;
   if (beginning.test(words)) return 2;
