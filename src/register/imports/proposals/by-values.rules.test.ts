@@ -1,9 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { present } from '#kit/base/result.ts';
 import { caseBytes } from '../../../../test/harness/cases.ts';
 import { proposedList } from '../../../../test/harness/proposed-list.ts';
 import { nameAlerts } from '../../actors/name-alerts.rules.ts';
 import { ownField } from '../../fields/describe.rules.ts';
+import { marksTeamRows, statusColumn } from '../visibility/rules.ts';
 import { stageField } from './figure-columns.rules.ts';
 import { shortened } from './summaries.rules.ts';
 
@@ -130,6 +132,12 @@ test('numbered columns of sectors go together', async () => {
 test('a founding year may be formatted as a number', async () => {
   const list = await proposedList(listOf('Fondée en', ['2 018', '1,998', '2020.0']));
   assert.deepEqual(valuesOf(list, 'active_from'), ['2018', '1998', '2020']);
+});
+
+test('a sector such as lead generation marks no prospect', () => {
+  const marks = (cell: string): boolean =>
+    marksTeamRows(present(statusColumn(0, 'Catégorie', ['Santé', cell]), 'short words'));
+  assert.deepEqual(['Génération de leads', 'Lead Generation', 'Lead'].map(marks), [false, false, true]);
 });
 
 test('undated brackets are proposed for the current year', async () => {

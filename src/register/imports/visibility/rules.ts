@@ -24,6 +24,8 @@ export function statusKey(cell: string): string {
 
 const teamWords =
   /\b(?:prospects?|prospection|leads?|pistes?|suspects?|cibles?|a (?:contacter|rencontrer|qualifier|demarcher|prospecter)|to contact|equipe seulement|team only|ne pas publier|non publiee?s?|do not publish|unpublished|stealth|confidentiel(?:le)?s?|confidential|masquee?s?|hidden)\b/;
+/** A company's trade, among its sectors or keywords. */
+const leadTrade = /\b(?:generation|gestion) de leads?\b|\bleads? (?:gen|generation|management)\b/;
 const publicWords =
   /^(?:adherente?s?|membres?|members?|cliente?s?|customers?|partenaires?|partners?|alumni|laureate?s?|labellisee?s?|public|publique|publiee?|published|visible|(?:dans l )?annuaire)(?: (?:acti(?:f|ve)|a jour|\d{4}))?$/;
 /** A legal form or a state of activity says nothing about the team's dealings with the company. */
@@ -83,7 +85,7 @@ export function marksTeamRows({ heading, values }: StatusColumn): boolean {
   const isTicks = keys.every((key) => ['yes', 'no', ''].includes(key));
   const isAboutVisibility = /\b(?:visib|publi|confiden)/.test(plainWords(heading));
   if (isTicks || isAboutVisibility) return keys.some((key) => readStatus(heading, key) === 'team');
-  return keys.some((key) => teamWords.test(key));
+  return keys.some((key) => teamWords.test(key.replace(leadTrade, '')));
 }
 
 /** Whether the column is a status with a value that Totem does not understand. */
