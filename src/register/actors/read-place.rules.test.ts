@@ -56,7 +56,8 @@ test('a street, a region or a business district is no town', () => {
     'Bretagne',
     'Paris La Défense',
   ];
-  assertTexts('address', Object.fromEntries(texts.map((text) => [text, 'COMMUNE_UNRESOLVED'])));
+  assert.equal(read({ address: '3 route de Nantes' }), '');
+  assertTexts('commune', Object.fromEntries(texts.map((text) => [text, 'COMMUNE_UNRESOLVED'])));
 });
 
 test('namesakes are settled by the row, the perimeter, then a far larger population', () => {

@@ -153,7 +153,9 @@ function readOne(text: string, context: Context): ReadPlace {
   const departments = overseas ? [overseas] : context.departments;
   const place = withoutCountry(address, { ...context, country, departments });
   if (place) return place;
-  return address.parts.length === 0 ? nowhere : leftOut('COMMUNE_UNRESOLVED', text.slice(0, 80));
+  // A column of addresses often has streets alone, which is no fault.
+  const namesNone = address.parts.every((part) => part.isStreet && !context.isTown && parsed.postcode === '');
+  return namesNone ? nowhere : leftOut('COMMUNE_UNRESOLVED', text.slice(0, 80));
 }
 
 function inCountry(address: Address, country: string, { isTown }: Context): ReadPlace {

@@ -191,7 +191,7 @@ test('values of another source rival or confirm; the same source said again chan
 });
 
 test('one address on three unrelated names is said on each, not on a family of names', async () => {
-  const address = '31 Rue Gustave Eiffel, 38000 Grenobl';
+  const address = '31 Rue Gustave Eiffel, 38000 Grenoble';
   const at = (name: string) => [name, '', '', '', '', address, ''];
   const rows = await plan([at('Acme'), at('Bolide'), at('Corolle'), ['Autre']]);
   assert.deepEqual(rows[0]?.remarks, [{ code: 'ADDRESS_SHARED', field: 'address', lines: [3, 4] }]);
