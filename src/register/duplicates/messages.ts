@@ -20,18 +20,6 @@ export const mergeWords = {
       `The directory has ${count} organisations. The duplicate search is not available for more than ${most} organisations.`,
   },
   limitsTitle: { fr: 'Limites de la recherche', en: 'Limits of the search' },
-  nearUpTo: {
-    fr: (near: string, most: string) =>
-      `Si l’annuaire compte ${near} organisations au plus, les noms proches sont aussi comparés. S’il en compte davantage (${most} au maximum), la recherche se limite aux organisations qui ont en commun un nom, un sigle, un site, un SIREN ou un mot rare.`,
-    en: (near: string, most: string) =>
-      `In directories of up to ${near} organisations, similar names are also compared. In larger ones, up to ${most} organisations, the search only covers organisations that share a name, an acronym, a website, a SIREN or a rare word.`,
-  },
-  sameKeysOnly: {
-    fr: (actors: string, near: string, bearers: string) =>
-      `L’annuaire compte ${actors} organisations. Au-delà de ${near}, les noms proches (une lettre de différence) ne sont pas comparés. La recherche se limite aux noms, sigles, sites, SIREN et mots partagés par ${bearers} organisations au maximum.`,
-    en: (actors: string, near: string, bearers: string) =>
-      `The directory has ${actors} organisations. With more than ${near}, similar names (differing by one letter) are not compared. The search only covers names, acronyms, websites, SIREN numbers and words shared by no more than ${bearers} organisations.`,
-  },
   commonNames: {
     fr: (most: string) => `Un nom que portent plus de ${most} organisations d’une même commune est ignoré.`,
     en: (most: string) => `A name shared by more than ${most} organisations in one town is ignored.`,

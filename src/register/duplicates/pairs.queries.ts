@@ -228,5 +228,3 @@ function sideOf(profile: ActorProfile, own: ActorReadings, other: ActorReadings,
     imports: [...imports],
   };
 }
-
-export const nearMax = 20_000;

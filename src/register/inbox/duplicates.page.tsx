@@ -18,7 +18,6 @@ import {
   actorsMax,
   type ListedPair,
   listDuplicates,
-  nearMax,
   pairPrint,
   tellPair,
 } from '../duplicates/pairs.queries.ts';
@@ -40,6 +39,8 @@ const comparedFields = [
   'siren',
   'commune',
   'website',
+  'summary_fr',
+  'summary_en',
   'active_from',
   'active_until',
 ] as const;
@@ -98,11 +99,7 @@ export const duplicates: Origin<ListedPair, Receipt> = {
         <summary>{w.limitsTitle}</summary>
         <p>{w.emptyWhy(count(actors))}</p>
         <p>{w.limits}</p>
-        <p>
-          {actors > nearMax
-            ? w.sameKeysOnly(count(actors), count(nearMax), count(keyBearersMax))
-            : w.nearUpTo(count(nearMax), count(actorsMax))}
-        </p>
+        <p>{w.commonNames(count(keyBearersMax))}</p>
       </details>
     );
   },

@@ -33,10 +33,11 @@ function otherNames(values: readonly { readonly field: string; readonly content:
   );
 }
 
-/** The same name in capitals or in small letters, or followed by a slogan. */
+/** The same name in capitals or in small letters, or followed by a slogan or a legal form. */
 function isWorseName(name: string, shown: string): boolean {
   const [key, shownKey] = [nameKey(name), nameKey(shown)];
   if (key !== shownKey && nameKey(leadingPart(name)) === shownKey) return true;
+  if (key === shownKey && name.startsWith(`${shown} `)) return true;
   const isAlike = key === shownKey || coreKeys(name).includes(shownKey) || coreKeys(shown).includes(key);
   return (
     isAlike &&

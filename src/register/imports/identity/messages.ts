@@ -10,6 +10,10 @@ export const identityWords = {
     en: 'You can import without answering: a row that you do not select creates an organisation and leaves the other unchanged. Possible duplicates will be in your inbox.',
   },
   sameAll: { fr: 'Accepter tout un groupe', en: 'Accept a whole group' },
+  sameAllHint: {
+    fr: 'Parcourez d’abord ses lignes ci-dessous : un homonyme peut s’y trouver.',
+    en: 'Look through its rows below first: two different organisations can have the same name.',
+  },
   group: {
     fr: (reason: string, rows: number) => `${counted(rows, 'fr', 'ligne')} : ${reason}`,
     en: (reason: string, rows: number) => `${counted(rows, 'en', 'row')}: ${reason}`,

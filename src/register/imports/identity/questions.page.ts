@@ -45,7 +45,9 @@ export function doubtQuestions(doubtful: RowPairs, lang: Lang): Question[] {
   );
   const folded = doubtful.total > rowsInSight;
   const groups: Question[] =
-    folded && choices.length > 0 ? [{ kind: 'ticks', name: 'sameAll', label: w.sameAll, choices }] : [];
+    folded && choices.length > 0
+      ? [{ kind: 'ticks', name: 'sameAll', label: w.sameAll, hint: w.sameAllHint, choices }]
+      : [];
   const questions = [...groups, boxes('same', doubtful, lang)];
   return [
     { kind: 'group', name: 'all-same', label: `${w.sameTitle} (${doubtful.total})`, folded, questions },
