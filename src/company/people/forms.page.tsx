@@ -1,10 +1,12 @@
 // The forms of a company's list of people. All are sent to the address that shows them.
+
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldForm, hiddenField } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
 import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
+import { mailConditions } from '#kit/forms/mailed.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { type CompanyPerson, personName } from '#register/public.ts';
@@ -96,6 +98,7 @@ export const personForm: DeclaredForm<OnePerson> = fieldForm({
     button: peopleWords[person ? 'save' : 'add'][lang],
     beside: cancelLink(list),
   }),
+  mails: { to: 1, when: mailConditions.accessGiven },
   act: (_, { list, key }, sent) => savePerson(list, key === newPerson ? null : key, sent),
   refusals,
   back: (_, { list }) => list.path(),
@@ -137,6 +140,7 @@ export const departureForm: DeclaredForm<OnePerson> = fieldForm({
     },
     beside: cancelLink(list),
   }),
+  mails: { to: 1, when: mailConditions.accessGiven },
   act: (_, { list, key }, sent) => removePerson(list, key, sent),
   refusals,
   back: (_, { list, person }) => (isSelf(list.editor, person) ? '/mon-espace' : list.path()),
@@ -169,6 +173,7 @@ export const requestForm: DeclaredForm<OneRow> = fieldForm({
       ],
     };
   },
+  mails: { to: 1, when: mailConditions.accepted },
   act: (_, { list, id }, { values, key }) => answerRequest(list, id, values.answer, key),
   refusals,
   back: (_, { list }) => list.path(),

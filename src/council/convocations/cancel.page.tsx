@@ -53,6 +53,7 @@ export const cancelForm: ActScreens = actScreens({
       ),
     };
   },
+  mails: (_, { members }) => ({ to: members, atMost: true }),
   act: async ({ ctx, viewer, lang, site }, { draft }, { form, once }) => {
     const done = await cancelSitting(ctx, viewer, {
       slug: draft.slug,

@@ -1,6 +1,7 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
+import { toEachAddress } from '#kit/forms/mailed.ts';
 import { found } from '#kit/http/stop.ts';
 import { MailNotice } from '#people/parts.tsx';
 import { draftCrumbs, draftOf } from '../agenda/request.page.ts';
@@ -53,6 +54,7 @@ export const copyForm: ActScreens = actScreens({
       button: w.button,
     };
   },
+  mails: toEachAddress,
   act: (visit, { draft }, sent) =>
     copyConvocation(visit.ctx, visit.viewer, {
       slug: draft.slug,

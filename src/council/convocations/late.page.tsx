@@ -65,7 +65,7 @@ export function UnconvenedNotice({ visit, slug, convocation, members, canSend }:
               </li>
             ))}
           </ul>
-          <lateForm.Form visit={visit} thing={{ slug }} />
+          <lateForm.Form visit={visit} thing={{ slug }} mails={{ to: members.length, atMost: true }} />
         </>
       )}
     </Notice>

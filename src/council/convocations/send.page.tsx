@@ -187,6 +187,7 @@ async function drawCheck(visit: Visit, draft: Draft): Promise<Response> {
         <sendForm.Form
           visit={visit}
           thing={draft}
+          mails={{ to: withAddress }}
           intro={ready.lacks.length === 0 && w.sendHint}
           button={{ label: w.send, blocked: ready.lacks.length > 0 ? w.sendBlocked : undefined }}
           beside={<a href={visit.href(preparationPath(draft.slug))}>{w.backToDraft}</a>}

@@ -25,8 +25,9 @@ export interface Importing {
   readonly assembly: AssemblyNow;
   readonly grantedBy: string;
   readonly at: Date;
-  readonly notice: Notice;
-  readonly substituteNotice: Notice;
+  /** Both are null when nobody is to be mailed. */
+  readonly notice: Notice | null;
+  readonly substituteNotice: Notice | null;
 }
 
 /** Runs an import or a renewal, all or nothing, with the assembly locked. */

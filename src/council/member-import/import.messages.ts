@@ -35,9 +35,12 @@ export const membersImportWords = {
     fr: (rows: number) => (rows === 1 ? 'Installer ce membre' : `Installer ces ${rows} membres`),
     en: (rows: number) => (rows === 1 ? 'Import this member' : `Import these ${rows} members`),
   },
+  notify: { fr: 'Prévenir les nouveaux membres par e-mail', en: 'Tell new members by email' },
+  notifyAnswers: { fr: { no: 'Non', yes: 'Oui' }, en: { no: 'No', yes: 'Yes' } },
+  ifNotified: { fr: 'Si vous avez choisi de les prévenir', en: 'If you chose to tell them' },
   confirmHint: {
-    fr: 'Tous les membres sont importés en une fois. Ceux qui ont une adresse électronique reçoivent un message.',
-    en: 'All members are imported at once. Those with an e-mail address receive a message.',
+    fr: 'Tous les membres sont importés en une fois.',
+    en: 'All members are imported at once.',
   },
   save: {
     fr: (count: number) => `Enregistrer ${counted(count, 'fr', 'personne')}`,

@@ -16,6 +16,7 @@ import {
   type ListSpec,
   listNames,
   loadPlace,
+  notifyQuestion,
   reduceUpload,
   releasedText,
   rosterFor,
@@ -53,7 +54,7 @@ export const membersImport: ListSpec<ListPlace, Planned> = {
           </a>
         </p>
       ),
-      questions: [assemblyQuestion(visit.lang, place.among)],
+      questions: [assemblyQuestion(visit.lang, place.among), notifyQuestion(visit)],
     };
   },
   reduce: reduceUpload,
@@ -75,10 +76,10 @@ export const membersImport: ListSpec<ListPlace, Planned> = {
       <Effects place={place} people={people} text={membersImportWords.confirmHint[lang]} />
     ),
   write: writeList,
-  apply: async (tx, hand, { place }, people) =>
+  apply: async (tx, hand, { place, sent }, people) =>
     ok({
       added: [],
-      events: await importMembers(tx, await importingFor(tx, hand, place), people, hand.today),
+      events: await importMembers(tx, await importingFor(tx, hand, place, sent), people, hand.today),
     }),
   next: () => membersPath,
 };

@@ -1,11 +1,14 @@
 // What the import and the renewal share: their upload, and what a file is compared with.
+
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
+import { MailNote } from '#kit/forms/mail-note.tsx';
 import { formWords } from '#kit/forms/messages.ts';
 import type { Question } from '#kit/forms/questions.tsx';
+import { choicesOf } from '#kit/forms/questions.tsx';
 import type { Form } from '#kit/http/form.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Review } from '#kit/imports/review.ts';
@@ -118,18 +121,26 @@ export async function rosterFor(
   return readRoster(ctx.db, await ownMembersOf(visit), emails);
 }
 
+/** The page proposes no. Released posts lack the field, and mail as they did. */
+export function notifyQuestion({ lang }: Visit): Question {
+  const choices = choicesOf(membersImportWords.notifyAnswers[lang]);
+  return { kind: 'choice', name: 'notify', label: membersImportWords.notify[lang], prompt: false, choices };
+}
+
 export async function importingFor(
   tx: Tx,
   { ctx, viewer }: ActionContext,
   { visit }: ListPlace,
+  sent: Form,
 ): Promise<Importing> {
+  const isSilent = sent.text('notify') === 'no';
   const { assembly } = await ownMembersOf({ ...visit, ctx: { ...ctx, db: readOnly(tx) } });
   return {
     assembly,
     grantedBy: viewer.acting?.id ?? '',
     at: ctx.now(),
-    notice: noticeOf(visit, assembly),
-    substituteNotice: substituteNoticeOf(visit, assembly),
+    notice: isSilent ? null : noticeOf(visit, assembly),
+    substituteNotice: isSilent ? null : substituteNoticeOf(visit, assembly),
   };
 }
 
@@ -142,10 +153,12 @@ interface EffectsProps {
 /** What confirming does besides the rows. */
 export function Effects({ place: { visit, members }, people, text }: EffectsProps): VNode {
   const groups = newGroupsOf(members.assembly, people);
+  const to = people.filter((one) => one.email !== '').length;
   return (
     <>
       {groups.length > 0 && <p>{membersImportWords.newGroups[visit.lang](groups.join(', '))}</p>}
       <p>{text}</p>
+      <MailNote visit={visit} mails={{ to, when: membersImportWords.ifNotified, atMost: true }} />
       <MailNotice visit={visit} />
     </>
   );

@@ -33,7 +33,7 @@ export async function renewAssembly(tx: Tx, how: Importing, plan: RenewalPlan): 
     const holding = { ...one, groupId: groupIdOf(one), startsOn, begunBy: 'installed' } as const;
     events.push(await storeHolding(tx, assembly, holding, at));
     if (one.commune !== null) await storeCommune(tx, assembly.id, one.personId, one.commune);
-    if (one.email !== '' && (one.readdress || !plan.staying.includes(one.personId)))
+    if (how.notice && one.email !== '' && (one.readdress || !plan.staying.includes(one.personId)))
       await addMessage(tx, { recipient: one.email, ...how.notice(one.number, startsOn), usefulUntil }, at);
   }
   return [...events, await storeRanks(tx, assembly, ranks)];

@@ -44,8 +44,8 @@ export const renewalWords = {
   arriving: { fr: (n: number) => `Nouveaux membres : ${n}`, en: (n: number) => `New members: ${n}` },
   leaving: { fr: (n: number) => `Membres sortants : ${n}`, en: (n: number) => `Outgoing members: ${n}` },
   effects: {
-    fr: 'Les membres reconduits conservent leur compte. Les nouveaux membres reçoivent un message. À la date d’effet, les sortants perdent leur accès, et les suppléants du fichier remplacent les précédents.',
-    en: 'Continuing members keep their accounts. New members receive a message. On the effective date, outgoing members lose access, and the file’s substitutes replace the previous ones.',
+    fr: 'Les membres reconduits conservent leur compte. À la date d’effet, les sortants perdent leur accès, et les suppléants du fichier remplacent les précédents.',
+    en: 'Continuing members keep their accounts. On the effective date, outgoing members lose access, and the file’s substitutes replace the previous ones.',
   },
   stays: { fr: 'Membre reconduit', en: 'Continuing member' },
   nobody: { fr: 'Le fichier ne nomme aucun membre.', en: 'The file names no member.' },

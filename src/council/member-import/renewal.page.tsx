@@ -20,6 +20,7 @@ import {
   type ListSpec,
   listNames,
   loadPlace,
+  notifyQuestion,
   reduceUpload,
   releasedText,
   rosterFor,
@@ -86,6 +87,7 @@ function uploadPage(visit: Visit, place: RenewalPlace): UploadPage {
       { kind: 'day', name: 'day', label: w.day, hint: w.dayHint },
       { kind: 'number', name: 'seats', label: w.seats },
       assemblyQuestion(lang, place.among),
+      notifyQuestion(visit),
       ...(corrects ? [{ kind: 'tick', name: 'corrects', label: corrects, optional: true } as const] : []),
     ],
   };
@@ -143,8 +145,8 @@ export const renewal: ListSpec<RenewalPlace, RenewalPlan> = {
     );
   },
   write: writeList,
-  apply: async (tx, hand, { place }, [plan]) => {
-    const how = await importingFor(tx, hand, place);
+  apply: async (tx, hand, { place, sent }, [plan]) => {
+    const how = await importingFor(tx, hand, place, sent);
     return ok({ added: [], events: await renewAssembly(tx, how, present(plan, 'a renewal has its plan')) });
   },
   next: () => renewalPath,

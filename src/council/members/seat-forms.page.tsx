@@ -4,6 +4,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import type { Result } from '#kit/base/result.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import { actScreens } from '#kit/forms/act-screens.tsx';
+import { mailConditions } from '#kit/forms/mailed.ts';
 import type { Question } from '#kit/forms/questions.tsx';
 import type { Form } from '#kit/http/form.ts';
 import type { ActScreens } from '#kit/http/route-line.ts';
@@ -98,6 +99,8 @@ export function seatForm({ title, lead, sendsMail, leaver, questions, act }: Sea
         questions: questions(lang, seat),
       };
     },
+    mails: (_, { assembly }) =>
+      sendsMail && assembly.standing !== 'rehearsal' ? { to: 1, when: mailConditions.addressGiven } : null,
     act,
     refusals: refusalsIn(memberFormWords),
   });

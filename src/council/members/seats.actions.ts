@@ -42,7 +42,7 @@ export async function storeMember(
   tx: Tx,
   assembly: AssemblyNow,
   given: NewMember & { readonly personId?: string | undefined },
-  how: { readonly begunBy: Beginning; readonly grantedBy: string; readonly notice: Notice },
+  how: { readonly begunBy: Beginning; readonly grantedBy: string; readonly notice: Notice | null },
   at: Date,
 ): Promise<JournalEvent> {
   const rehearsal = assembly.standing === 'rehearsal';
@@ -58,7 +58,7 @@ export async function storeMember(
   const { startsOn } = given;
   const role = 'council_member' as const;
   await openMandate(tx, { personId, organisationId, role, startsOn, grantedBy: how.grantedBy }, at);
-  if (email !== null) {
+  if (email !== null && how.notice) {
     const usefulUntil = new Date(at.getTime() + noticeDays * 86_400_000);
     await addMessage(tx, { recipient: email, ...how.notice(given.number, startsOn), usefulUntil }, at);
   }

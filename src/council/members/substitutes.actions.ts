@@ -26,7 +26,7 @@ export async function storeSubstitute(
   tx: Tx,
   assembly: AssemblyNow,
   given: NewSubstitute & { readonly personId?: string | undefined },
-  how: { readonly grantedBy: string; readonly notice: Notice },
+  how: { readonly grantedBy: string; readonly notice: Notice | null },
   at: Date,
 ): Promise<JournalEvent> {
   const rehearsal = assembly.standing === 'rehearsal';
@@ -51,7 +51,7 @@ export async function storeSubstitute(
   const { organisationId } = assembly;
   const role = 'council_member' as const;
   await openMandate(tx, { personId, organisationId, role, startsOn, grantedBy: how.grantedBy }, at);
-  if (email !== null) {
+  if (email !== null && how.notice) {
     const usefulUntil = new Date(at.getTime() + noticeDays * 86_400_000);
     await addMessage(tx, { recipient: email, ...how.notice(number, startsOn), usefulUntil }, at);
   }

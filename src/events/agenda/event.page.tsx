@@ -7,6 +7,7 @@ import { fieldForm } from '#kit/fields/field-form.ts';
 import { applyChanges } from '#kit/fields/record.ts';
 import { firstParagraph, markdownHtml } from '#kit/formats/markdown.ts';
 import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
+import { toOne } from '#kit/forms/mailed.ts';
 import { Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
@@ -23,6 +24,7 @@ import { givesSeats, isOver, publicPlace, registrationsPath, type TerritoryEvent
 import { whenAndZone, whenText } from '../core/schedule.rules.ts';
 import { cancelRegistration, register } from '../registrations/actions.ts';
 import { visitorFields } from '../registrations/fields.rules.ts';
+import { toRegistrant } from '../registrations/mailed.component.ts';
 import { registrationRefusals, registrationWords } from '../registrations/messages.ts';
 import { findByLink } from '../registrations/queries.ts';
 import { isActive, type Registration } from '../registrations/rules.ts';
@@ -49,6 +51,7 @@ export const publicForm: DeclaredForm<Registering> = fieldForm({
     values: { ...details },
     button: agendaWords[seatsLeft(event) === 0 ? 'wait' : 'register'][lang],
   }),
+  mails: toOne,
   act: async (visit, { event }, { values: changes, once }) => {
     const person = applyChanges(visitorFields, null, changes);
     return person.ok ? register(visit, event.id, { ...person.value, lang: visit.lang }, once) : person;
@@ -162,6 +165,7 @@ export const cancellationForm: DeclaredForm<Linked> = fieldForm({
     intro: agendaWords.notYours[lang],
     button: { label: agendaWords.cancel[lang], kind: 'danger' },
   }),
+  mails: toRegistrant,
   act: async (visit, { event, row }) =>
     isActive(row) ? cancelRegistration(visit, event.id, row.id) : refuse('ALREADY_DONE' as const),
   refusals: registrationRefusals,

@@ -1,4 +1,5 @@
 // The page behind the personal link of an invitation. A link may be forwarded, so the page shows no address.
+
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { refuse } from '#kit/base/result.ts';
@@ -7,6 +8,7 @@ import { fieldForm } from '#kit/fields/field-form.ts';
 import { applyChanges } from '#kit/fields/record.ts';
 import { markdownHtml } from '#kit/formats/markdown.ts';
 import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
+import { toOne } from '#kit/forms/mailed.ts';
 import { Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import type { NoticeProps } from '#kit/ui/notice.tsx';
@@ -50,6 +52,7 @@ export const invitationForm: DeclaredForm<Invited> = fieldForm({
     values: { name: invitee.name ?? '', organisation: invitee.organisation },
     button: agendaWords[seatsLeft(event) === 0 ? 'wait' : 'register'][lang],
   }),
+  mails: toOne,
   act: async (visit, { event, invitee }, { values: changes, once }) => {
     if (hasRegistered(invitee)) return refuse('ALREADY_DONE' as const);
     const person = applyChanges(inviteeFields, null, changes);

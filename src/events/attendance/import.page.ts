@@ -1,6 +1,7 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok } from '#kit/base/result.ts';
+import { MailNote } from '#kit/forms/mail-note.tsx';
 import { choicesOf } from '#kit/forms/questions.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { UnstoredImportSpec } from '#kit/imports/unstored-routes.ts';
@@ -8,6 +9,7 @@ import { ownEvent } from '../core/access.page.ts';
 import { eventWords } from '../core/messages.ts';
 import { eventsPath, registrationsPath, type TerritoryEvent } from '../core/rules.ts';
 import { importRegistrations, storeImported } from '../registrations/actions.ts';
+import { toWaitingList } from '../registrations/mailed.component.ts';
 import { registrationRefusals, registrationWords } from '../registrations/messages.ts';
 import { readRegistrations } from '../registrations/queries.ts';
 import type { ImportedRegistration } from '../registrations/rules.ts';
@@ -43,6 +45,10 @@ export const attendeesImport: UnstoredImportSpec<Place, ImportedRegistration, ne
   owner: ({ ctx }) => found(ctx.territory).id,
   target: () => attendeesTarget,
   plan: async ({ ctx }, { place }, file) => planImport(await readRegistrations(ctx, place.event.id), file),
+  preview: (visit, rows, { event }) => {
+    const freed = rows.filter((row) => row.state === 'cancelled').length;
+    return MailNote({ visit, mails: toWaitingList(visit, event, freed) });
+  },
   write: ({ ctx }, write, { event }) => importRegistrations(ctx, event.id, write),
   apply: async (tx, { ctx }, { id, place: { event, site } }, items) => {
     const rows = items.map((row) => (row.id.startsWith(newPrefix) ? { ...row, id: newId(ctx.now()) } : row));

@@ -9,6 +9,7 @@ import { ownEvent, requireTeam } from '../core/access.page.ts';
 import { eventWords } from '../core/messages.ts';
 import { readEvents } from '../core/queries.ts';
 import { eventsPath, registrationsPath, type TerritoryEvent } from '../core/rules.ts';
+import { ifMoved, toRegistrants } from '../registrations/mailed.component.ts';
 import { saveEvent, takeStep } from './actions.ts';
 import { eventChanges, eventFormFields, formValuesOf } from './form.rules.ts';
 import { editRefusals, editWords } from './messages.ts';
@@ -52,6 +53,7 @@ export const eventForm: ActScreens = fieldScreens({
       button: e.save,
     };
   },
+  mails: (visit, { event }) => (event?.state === 'published' ? toRegistrants(visit, event, ifMoved) : null),
   act: async (visit, { event }, { values: changes, once }) => {
     const done = await saveEvent(visit, event?.id ?? null, eventChanges(event, changes), once);
     if (done.ok) return done;
@@ -89,6 +91,7 @@ export function stepForm(step: Step): ActScreens {
         button: { label: w.steps[step], kind: step === 'publish' ? undefined : 'danger' },
       };
     },
+    mails: (visit, event) => (step === 'delete' ? null : toRegistrants(visit, event)),
     act: (visit, event, { values: { note }, once }) => takeStep(visit, event.id, { step, note, once }),
     refusals: editRefusals,
     next: (_, __, event) =>

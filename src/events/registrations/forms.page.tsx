@@ -14,6 +14,7 @@ import { registrationsPath } from '../core/rules.ts';
 import { changeRegistrations, saveRegistration } from './actions.ts';
 import { registrationFields } from './fields.rules.ts';
 import { personName, registrationList } from './list.page.tsx';
+import { toRegistrant, toWaitingList } from './mailed.component.ts';
 import { registrationRefusals, registrationWords } from './messages.ts';
 import { readRegistrations } from './queries.ts';
 import {
@@ -45,6 +46,7 @@ export const registrationForm: ActScreens = fieldScreens({
       button: eventWords.save[lang],
     };
   },
+  mails: (visit, loaded) => toRegistrant(visit, loaded),
   act: (visit, { event, row }, { values: changes, once }) => {
     const id = row?.id ?? newId(visit.ctx.now());
     return saveRegistration(visit, { eventId: event.id, id, lang: visit.lang }, changes, once);
@@ -83,6 +85,7 @@ export function bulkForm(action: keyof typeof changes): ActScreens {
         button: { label: w[action], kind: action === 'remove' ? 'danger' : undefined },
       };
     },
+    mails: (visit, { event, rows }) => toWaitingList(visit, event, rows.length),
     act: async (visit, { event, rows, seen }, { values, once }) => {
       if (rows.length === 0) return refuse('ALREADY_DONE' as const);
       if (values.seen !== seen) return refuse('SELECTION_CHANGED' as const);

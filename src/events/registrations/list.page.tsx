@@ -11,6 +11,7 @@ import { eventWords } from '../core/messages.ts';
 import { registrationsPath, type TerritoryEvent } from '../core/rules.ts';
 import { undoChange } from './actions.ts';
 import { registrationExportNames } from './export-names.rules.ts';
+import { toWaitingList } from './mailed.component.ts';
 import { registrationRefusals, registrationWords } from './messages.ts';
 import { readRegistrations } from './queries.ts';
 import type { Registration } from './rules.ts';
@@ -94,6 +95,7 @@ export const undoForm: DeclaredForm<{ event: TerritoryEvent; changeId: string }>
     hidden: { change: changeId },
     button: { label: registrationWords.undo[lang], kind: 'secondary' },
   }),
+  mails: (visit, { event }) => toWaitingList(visit, event),
   act: (visit, { event, changeId }, { once }) => undoChange(visit, event.id, changeId, once),
   refusals: registrationRefusals,
   back: (_, { event }) => `${registrationsPath(event)}?fait=annulation`,

@@ -8,6 +8,7 @@ import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { findApplication, readAwards } from '../applications/queries.ts';
 import { callCrumbs } from '../calls/call.component.tsx';
+import { toSides } from '../core/mailed.component.ts';
 import { selectionWords } from '../core/messages.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
 import type { Application } from '../model/application.rules.ts';
@@ -114,6 +115,10 @@ export const partiesForm: ActScreens = actScreens({
       button: selectionWords.save[lang],
     };
   },
+  mails: async (visit, { application, others }) => ({
+    ...(await toSides(visit, 'applicant', [application, ...others])),
+    atMost: true,
+  }),
   act: save,
   next: (_done, _visit, { application }) => applicationPath(application.id),
 });

@@ -83,6 +83,7 @@ export const invitationForm = fieldScreens<Inviting, string, unknown, FormField<
     crumbs: callCrumbs(visit.lang, call),
     after: signUps,
   }),
+  mails: { to: { fr: 'la personne invitée et à son équipe', en: 'the person invited and their team' } },
   act: (visit, { call }, sent) => inviteApplicant(actionContextOf(visit), call, sent),
   next: (_, __, { call }) => `${callPath(call)}?invitation=envoyee`,
 });

@@ -8,6 +8,7 @@ import { ask } from '#kit/fields/ask.ts';
 import { fieldForm } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
+import { toOne } from '#kit/forms/mailed.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
@@ -53,6 +54,7 @@ const invitation = fieldForm<Team, string, boolean, FormField<Invitee>>({
     hidden: { organisation: acting.organisationId },
     button: applicantWords.sendInvitation[lang],
   }),
+  mails: toOne,
   act: (visit, { call }, sent) => inviteColleague(actionContextOf(visit), visit.site, call, sent),
   next: (needsApproval, _, { call, acting }) =>
     `${teamPath(call, acting.organisationId)}&fait=${needsApproval ? 'validation' : 'invitation'}`,

@@ -13,6 +13,7 @@ import type { FormField } from '#kit/fields/form-field.ts';
 import type { Submitted } from '#kit/fields/submitted.ts';
 import type { FormScreens } from '#kit/forms/act-screens.tsx';
 import type { Button } from '#kit/forms/form-spec.ts';
+import { mailConditions } from '#kit/forms/mailed.ts';
 import { fieldsOf } from '#kit/forms/questions.tsx';
 import { type Objection, worded } from '#kit/http/objection.ts';
 import { found } from '#kit/http/stop.ts';
@@ -27,6 +28,7 @@ import type { ChosenFiles } from '#kit/questionnaire/form-fields.ts';
 import { type CompanyVisit, changedAnswers } from '#register/public.ts';
 import { callCrumbs, Tracks } from '../calls/call.component.tsx';
 import { callWords } from '../calls/messages.ts';
+import { toSides } from '../core/mailed.component.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
 import { findCall } from '../ledger/envelopes.queries.ts';
 import type { Request as Statements } from '../model/application.rules.ts';
@@ -325,6 +327,7 @@ export const requestForm: FormScreens = fieldScreens<Applying, string, string, F
       ],
     };
   },
+  mails: (visit, applying) => toSides(visit, 'both', [applying], mailConditions.submitted),
   act: send,
   autosave: {
     save: async (visit, applying, typed) => {

@@ -7,6 +7,7 @@ import { worded } from '#kit/http/objection.ts';
 import { MailNotice } from '#people/parts.tsx';
 import { declineWords, stepLeads, stepTitles } from '../applications/messages.ts';
 import { callCrumbs } from '../calls/call.component.tsx';
+import { mailedByStep } from '../core/mailed.component.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
 import { awardTotals, isOpenTo } from '../model/application-state.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
@@ -45,6 +46,7 @@ export function declineForm(step: DeclineStep): ActScreens {
         button: { label: stepTitles[step][lang], kind: 'danger' },
       };
     },
+    mails: (visit, application) => mailedByStep(visit, step, application),
     act: (visit, application, sent) => declineAward(actionContextOf(visit), application, step, sent),
     next: (_done, _visit, { id }) => `${applicationPath(id)}?fait=decline`,
   });

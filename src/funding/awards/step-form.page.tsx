@@ -21,6 +21,7 @@ import { stepTitle } from '../applications/section.component.tsx';
 import type { StepAction } from '../applications/step.actions.ts';
 import { UnansweredNotice } from '../applications/unanswered.component.tsx';
 import { callCrumbs } from '../calls/call.component.tsx';
+import { mailedByStep } from '../core/mailed.component.ts';
 import { pathAfter, withNextButton } from '../core/next-file.component.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
 import { deMinimisNotices } from '../de-minimis/notice.component.tsx';
@@ -173,6 +174,7 @@ export function stepForm(
         ),
       };
     },
+    mails: (visit, { application }) => mailedByStep(visit, step, application),
     act: async (visit, { application, exclusions }, sent) => {
       const faults = (await exclusions?.faults(sent.form)) ?? [];
       return faults.length > 0 ? refuse(...faults) : action(actionContextOf(visit), application, sent);

@@ -15,6 +15,7 @@ import { callCrumbs } from './call.component.tsx';
 import { editDraftQuestionnaire } from './drafts.actions.ts';
 import { callDraftRefusals, callDraftWords } from './drafts.messages.ts';
 import { managedDrafts } from './drafts.queries.ts';
+import { toWaiting } from './mailed.component.ts';
 import { callWords } from './messages.ts';
 import { ownFieldsOf } from './own-fields.messages.ts';
 import { editQuestionnaire, publishQuestionnaire } from './questionnaire.actions.ts';
@@ -74,9 +75,10 @@ const ofPublishedCall = questionnaireEditor({
   sources: (visit, { call }) => otherCalls(visit, call.id),
   lookUp: siretFacts,
   publication: {
-    form: ({ lang }) => {
-      const w = inLang(callWords, lang);
+    form: (visit, { call }) => {
+      const w = inLang(callWords, visit.lang);
       return {
+        mails: () => toWaiting(visit, call),
         intro: w.questionnaireLead,
         values: { reason: w.questionnaireReason },
         questions: [{ kind: 'text', name: 'reason', label: w.reason, hint: w.reasonHint }],

@@ -16,6 +16,7 @@ import { callPath } from '../model/paths.rules.ts';
 import { manages } from '../model/rights.rules.ts';
 import { callCrumbs } from './call.component.tsx';
 import { callValues, keepsQuestions } from './form.rules.ts';
+import { toWaiting } from './mailed.component.ts';
 import { callWords } from './messages.ts';
 import { callQuestions } from './questions.component.ts';
 import { rulesPdf } from './rules-document.component.ts';
@@ -77,6 +78,7 @@ export const correctionForm = actScreens({
       button: w.publishVersion,
     };
   },
+  mails: toWaiting,
   act: (visit, call, sent) => correctCall(actionContextOf(visit), call, sent),
   next: (_, __, call) => `${callPath(call)}?fait=version`,
 });

@@ -7,6 +7,7 @@ import type { Question } from '#kit/forms/questions.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { withSelection } from '#kit/lists/rows.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { ifPaid, toSides } from '../core/mailed.component.ts';
 import { fundingWords, selectionWords } from '../core/messages.ts';
 import { selectionForm } from '../core/selection.page.tsx';
 import { presentName } from '../model/application.rules.ts';
@@ -80,7 +81,10 @@ async function ordersTable(visit: Visit, orders: readonly Order[]): Promise<VNod
 function stepForm(
   step: CertificateStep,
   act: typeof issueCertificates,
-  asks: (visit: Visit, orders: readonly Order[]) => Pick<ActPage, 'questions' | 'values' | 'button'>,
+  asks: (
+    visit: Visit,
+    orders: readonly Order[],
+  ) => Pick<ActPage, 'questions' | 'values' | 'button' | 'mails'>,
 ): ActScreens {
   const { allows, noun } = certificateSteps[step];
   return selectionForm({
@@ -124,7 +128,8 @@ export const certificateForm = stepForm('certify', issueCertificates, ({ lang })
   };
 });
 
-const mandateForm = stepForm('mandate', recordMandates, ({ lang }, orders) => {
+const mandateForm = stepForm('mandate', recordMandates, (visit, orders) => {
+  const { lang } = visit;
   const w = inLang(certificateWords, lang);
   const standing = (order: Order): ReturnType<typeof mandateOf> =>
     order.state === 'rejected' ? null : mandateOf(order);
@@ -152,6 +157,13 @@ const mandateForm = stepForm('mandate', recordMandates, ({ lang }, orders) => {
     })),
   };
   return {
+    mails: () =>
+      toSides(
+        visit,
+        'applicant',
+        orders.map((one) => one.award),
+        ifPaid,
+      ),
     button: selectionWords.save[lang],
     values: {
       number: sharedNumber,
@@ -168,9 +180,15 @@ const mandateForm = stepForm('mandate', recordMandates, ({ lang }, orders) => {
   };
 });
 
-const paymentForm = stepForm('recordPayment', recordPayments, ({ lang }) => ({
-  button: selectionWords.save[lang],
-  questions: [{ kind: 'day', name: 'paidOn', label: certificateWords.paidOn[lang] }],
+const paymentForm = stepForm('recordPayment', recordPayments, (visit, orders) => ({
+  mails: () =>
+    toSides(
+      visit,
+      'applicant',
+      orders.map((one) => one.award),
+    ),
+  button: selectionWords.save[visit.lang],
+  questions: [{ kind: 'day', name: 'paidOn', label: certificateWords.paidOn[visit.lang] }],
 }));
 
 async function formAsked(visit: Visit): Promise<ActScreens> {

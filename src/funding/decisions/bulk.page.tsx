@@ -11,6 +11,7 @@ import { conflictOfInterest } from '#kit/context/conflict.ts';
 import { type ActPage, type ActScreens, actScreens, type Sent } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import type { Button } from '#kit/forms/form-spec.ts';
+import { mailConditions } from '#kit/forms/mailed.ts';
 import { fieldsOf, type Question } from '#kit/forms/questions.tsx';
 import { type Objection, worded } from '#kit/http/objection.ts';
 import { Stop } from '#kit/http/stop.ts';
@@ -31,6 +32,7 @@ import { UnansweredNotice } from '../applications/unanswered.component.tsx';
 import { checkExclusions } from '../awards/exclusions.component.ts';
 import { scheduleSentence } from '../calls/schedule.messages.ts';
 import { scheduleOf } from '../calls/schedule.rules.ts';
+import { toSides } from '../core/mailed.component.ts';
 import { selectionNotice } from '../de-minimis/notice.component.tsx';
 import { type Application, presentName } from '../model/application.rules.ts';
 import { isOpenTo } from '../model/application-state.rules.ts';
@@ -313,6 +315,8 @@ function screensOf(
     refusals: { ...bulkRefusals, ...exclusionRefusals },
     load,
     page: (visit, selection) => bulkPage(visit, selection, preview),
+    mails: (visit, { open }) =>
+      toSides(visit, kind === 'award' ? 'applicant' : 'both', open, mailConditions.confirmed),
     act: previewOrDecide,
     next: (done, visit, selection) =>
       typeof done === 'string'

@@ -7,6 +7,7 @@ import { notedApplication } from '../applications/desk.component.tsx';
 import { withoutHiddenFiles } from '../applications/filling.component.ts';
 import { applicationsList } from '../applications/lists.page.tsx';
 import { findApplication } from '../applications/queries.ts';
+import { toSides } from '../core/mailed.component.ts';
 import { askApplicant, askedReasons, checkApplication, stopUnlessSide } from '../exchanges/actions.ts';
 import { exchangeRefusals, reasonNames } from '../exchanges/messages.ts';
 import { isStatement } from '../model/account-check.rules.ts';
@@ -21,6 +22,7 @@ export const grantDeskKind: DeskKind<Application> = {
   readers: those(fundingPermissions, 'applications.oversee'),
   examiners: those(fundingPermissions, 'envelope.manage'),
   list: applicationsList,
+  mails: (visit, rows) => toSides(visit, 'applicant', rows),
   noted: async (visit) => {
     const hand = actionContextOf(visit);
     const application = found(await findApplication(hand, visit.params['id']));

@@ -18,6 +18,7 @@ import { mayCorrect, statementValues } from '../applications/forms.rules.ts';
 import { findApplication } from '../applications/queries.ts';
 import { requestField } from '../applications/request-fields.component.ts';
 import { callCrumbs } from '../calls/call.component.tsx';
+import { toManager } from '../core/mailed.component.ts';
 import { type Application, type Request, storedStatements } from '../model/application.rules.ts';
 import { applicationPath, exchangesPath } from '../model/paths.rules.ts';
 import { questionnaireOf } from '../model/questionnaire.rules.ts';
@@ -47,6 +48,7 @@ const upload = fieldForm<OwnApplication, string, unknown, FormField<Upload>>({
     intro: exchangeWords.attachFirst[lang],
     button: { label: documentWords.attach[lang], kind: 'secondary' },
   }),
+  mails: toManager,
   act: (visit, { application }, sent) => attachLater(actionContextOf(visit), application, sent),
   back: (_, { application: { id } }) => `${applicationPath(id)}/correction?fait=ajout`,
 });
@@ -113,6 +115,7 @@ export const correctionForm = fieldScreens<Correcting, string, unknown, FormFiel
       after: isOpen && <upload.Form visit={visit} thing={{ application, files }} />,
     };
   },
+  mails: toManager,
   act: (visit, { application }, sent) =>
     correctApplication(actionContextOf(visit), application, sent, visit.lang),
   next: (_, __, { application }) => `${exchangesPath(application.id)}?fait=correction`,

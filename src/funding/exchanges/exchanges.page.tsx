@@ -32,6 +32,7 @@ import { mayCorrect } from '../applications/forms.rules.ts';
 import { Pieces, type Reading } from '../applications/list.component.tsx';
 import { readingOf } from '../awards/detail.page.tsx';
 import { callCrumbs } from '../calls/call.component.tsx';
+import { toApplicant, toManager } from '../core/mailed.component.ts';
 import type { Application } from '../model/application.rules.ts';
 import { takesRequests } from '../model/application-state.rules.ts';
 import { applicationPath, exchangesPath } from '../model/paths.rules.ts';
@@ -102,6 +103,7 @@ const newRequest = fieldForm<Application, string, unknown, FormField<RequestDraf
     values: { reason: 'question' },
     button: threadWords.send[lang],
   }),
+  mails: (visit, application) => toApplicant(visit, { application }),
   act: (visit, application, sent) => askApplicant(actionContextOf(visit), application, sent),
   back: (_, { id }) => `${exchangesPath(id)}?fait=message`,
 });
@@ -135,12 +137,14 @@ const answer = declareForm<Thread, string, unknown>({
       button: { label: w.answer, kind: request.reason === 'incorrect' ? 'secondary' : undefined },
     };
   },
+  mails: toManager,
   act: (visit, { application, request }, sent) =>
     answerRequest(actionContextOf(visit), application, sent, request.id),
   back: (_, { application }) => `${exchangesPath(application.id)}?fait=message`,
 });
 
-const { repetition, closing } = followUpForms({
+const { repetition, closing } = followUpForms<Thread>({
+  mails: toApplicant,
   refusals,
   message: exchangeWords.message,
   load: (visit) => loadThread(visit, 'manager'),
@@ -158,6 +162,7 @@ const writing = writingForm<Application>({
     return application;
   },
   target: ({ id }) => ({ path: `${applicationPath(id)}/messages` }),
+  mails: (visit, application) => toManager(visit, { application }),
   act: (visit, application, sent) => writeToManager(actionContextOf(visit), application, sent),
   back: ({ id }) => `${exchangesPath(id)}?fait=message`,
 });
@@ -167,6 +172,7 @@ const reply = replyForm<Thread>({
   target: ({ application, request }) => ({
     path: `${applicationPath(application.id)}/messages/${request.id}`,
   }),
+  mails: toApplicant,
   act: (visit, { application, request }, sent) =>
     replyToApplicant(actionContextOf(visit), application, request.id, sent),
   back: ({ application }) => `${exchangesPath(application.id)}?fait=message`,

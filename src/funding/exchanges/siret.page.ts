@@ -15,6 +15,7 @@ import { linkedSirensField } from '../applications/request-fields.component.ts';
 import { callCrumbs } from '../calls/call.component.tsx';
 import { deMinimisOn } from '../calls/ceilings.rules.ts';
 import { callWords } from '../calls/messages.ts';
+import { toManager } from '../core/mailed.component.ts';
 import type { Application } from '../model/application.rules.ts';
 import { applicationPath, giveSiretPath } from '../model/paths.rules.ts';
 import { giveSiret, type NewCompany } from './actions.ts';
@@ -60,6 +61,7 @@ const siretForm = fieldScreens<Application, string, unknown, FormField<NewCompan
       linkedSirens: application.linkedSirens ?? null,
     },
   }),
+  mails: (visit, application) => toManager(visit, { application }),
   act: (visit, application, sent) => giveSiret(actionContextOf(visit), application, sent),
   next: (_, __, { id }) => applicationPath(id),
 });

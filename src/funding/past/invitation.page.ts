@@ -5,6 +5,7 @@ import { fieldScreens } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { found, Stop } from '#kit/http/stop.ts';
+import { countHolders } from '#people/public.ts';
 import { applicantRefusals } from '../applicants/messages.ts';
 import { type InvitedApplicant, inviteApplicant } from '../applicants/team.actions.ts';
 import { applicationWords } from '../applications/messages.ts';
@@ -37,6 +38,9 @@ export const contactForm: ActScreens = fieldScreens<
     kicker: presentName(award),
     lead: pastWords.inviteLead[lang],
     crumbs: [fundingCrumb(lang), { path: applicationPath(award.id), label: award.title }],
+  }),
+  mails: async ({ ctx }, award) => ({
+    to: 1 + (await countHolders(ctx, [award.organisationId], ['beneficiary'])),
   }),
   act: (visit, { call }, sent) => inviteApplicant(actionContextOf(visit), call, sent),
   next: (_, __, { id }) => `${applicationPath(id)}?invitation=envoyee`,

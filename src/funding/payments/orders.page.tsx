@@ -15,6 +15,7 @@ import { hiddenFromDemo, personName } from '#people/public.ts';
 import { readOrders } from '../applications/orders.queries.ts';
 import { readAwards } from '../applications/queries.ts';
 import { fundingCrumb, RehearsalNotice } from '../core/layout.component.tsx';
+import { toSides } from '../core/mailed.component.ts';
 import { fundingWords } from '../core/messages.ts';
 import { pathAfter, withNextButton } from '../core/next-file.component.ts';
 import { readEnvelopes } from '../ledger/envelopes.queries.ts';
@@ -219,6 +220,7 @@ function orderForm(
         ...asks(visit, order, accounts),
       };
     },
+    mails: (visit, { order }) => (verb === 'confirm' ? toSides(visit, 'applicant', [order.award]) : null),
     act: (visit, { order }, sent) => action(actionContextOf(visit), order, sent),
     next: (_done, visit, { order, nextPath }) => afterSaving(visit, { ...order, nextPath }),
   });

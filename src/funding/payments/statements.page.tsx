@@ -11,6 +11,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { rehearsalNotice } from '../core/layout.component.tsx';
+import { ifPaid } from '../core/mailed.component.ts';
 import { fundingWords } from '../core/messages.ts';
 import { readEnvelopes } from '../ledger/envelopes.queries.ts';
 import { booksShown, type Standing } from '../model/envelope.rules.ts';
@@ -120,6 +121,7 @@ export const statementForm = actScreens({
       button: w.reconcile,
     };
   },
+  mails: { to: { fr: 'chaque bénéficiaire payé', en: 'each beneficiary that was paid' }, when: ifPaid },
   act: (visit, _standing, sent) => recordStatements(actionContextOf(visit), sent),
   next: (standing) => inBooks(statementsPath, standing),
 });

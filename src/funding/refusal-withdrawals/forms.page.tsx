@@ -7,6 +7,7 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { MailNotice } from '#people/parts.tsx';
 import { applicationsList } from '../applications/lists.page.tsx';
 import { bulkTitles } from '../applications/messages.ts';
+import { toSides } from '../core/mailed.component.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
 import { selectionForm } from '../core/selection.page.tsx';
 import { presentName } from '../model/application.rules.ts';
@@ -57,6 +58,7 @@ export const withdrawalsForm: ActScreens = selectionForm({
   page: (visit, applications: readonly Refused[]) => ({
     title: bulkTitles.refusalWithdrawal[visit.lang],
     lead: withdrawalWords.selectionLead[visit.lang],
+    mails: () => toSides(visit, 'both', applications),
     ...withdrawalContent(visit, applications),
   }),
   act: withdrawRefusals,

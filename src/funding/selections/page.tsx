@@ -1,4 +1,5 @@
 // /financements/paiements/selection?act=…: one step, for a selection of the list of awards or of payments.
+
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { type ActionContext, actionContextOf } from '#kit/context/action-context.ts';
@@ -18,6 +19,7 @@ import { applicationWords } from '../applications/messages.ts';
 import { ownApplications } from '../applications/queries.ts';
 import { fundingCrumb, rehearsalNotice } from '../core/layout.component.tsx';
 import { LeftOut } from '../core/left-out.component.tsx';
+import { toSides } from '../core/mailed.component.ts';
 import { actTitles, selectionWords } from '../core/messages.ts';
 import type { Application } from '../model/application.rules.ts';
 import { awardsPath, inBooks, paymentsPath } from '../model/paths.rules.ts';
@@ -232,6 +234,14 @@ export const selectionScreens = actScreens({
   reloads: true,
   load: loadSelection,
   page: selectionPage,
+  mails: (visit, { name, ready }) =>
+    ['ordre', 'approbation'].includes(name)
+      ? null
+      : toSides(
+          visit,
+          'applicant',
+          ready.map((one) => one.award),
+        ),
   act: saveSelection,
   next: (_count, _visit, selection) => {
     const path = listPath(selection);

@@ -8,6 +8,7 @@ import type { Viewer } from '#kit/context/viewer.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
 import type { Submitted } from '#kit/fields/submitted.ts';
 import type { FormRefusal } from '#kit/forms/faults.ts';
+import type { Mailed } from '#kit/forms/mailed.ts';
 import type { Gate } from '#kit/http/route.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { List } from '#kit/lists/list.ts';
@@ -88,6 +89,8 @@ export interface DeskKind<Row> {
   /** One-record actions. A selection's run in one transaction, each with its own keys. */
   check(visit: Visit, row: Row, sent: Submitted<Check>): Done;
   ask(visit: Visit, row: Row, sent: Submitted<RequestDraft>): Done;
+  /** Whom that step may mail. */
+  mails(visit: Visit, rows: readonly Row[], step: DeskStep): Promise<Mailed>;
   /** Sorts a selection, if its actions lock something else than the row. */
   lockOrder?(row: Row): string;
   readonly refusals: Readonly<Record<string, Said>>;

@@ -50,6 +50,10 @@ function stepScreens<Row, Values>(kind: DeskKind<Row>, step: StepForm<Row, Value
           values: step.suggested,
           button: { label: step.button[lang], name: 'act', value: step.step },
         },
+        mails: async (rows) => ({
+          ...(await kind.mails(visit, rows, step.step)),
+          atMost: step.step === 'completude',
+        }),
         act: (posted, rows, sent) => examineEach(posted, { kind, list }, rows, sent, step.act),
       };
     },

@@ -12,6 +12,7 @@ import type { ActScreens } from '#kit/http/route-line.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
+import { countHolders } from '#people/public.ts';
 import { lateFilingRefusals, lateFilingWords } from './messages.ts';
 import { latePermissions } from './queries.ts';
 import type { LateFiling, LateFilingCall } from './rules.ts';
@@ -75,6 +76,9 @@ export function lateFilingScreens(
     ...shared,
     load,
     fields: permissionFields,
+    mails: {
+      to: { fr: 'chaque personne de l’organisation choisie', en: 'each person in the chosen organisation' },
+    },
     form: ({ lang, path }) => ({ path, button: lateFilingWords.allow[lang] }),
     back: ({ path }) => `${path}?fait=autorisation`,
   });
@@ -90,6 +94,9 @@ export function lateFilingScreens(
       organisationId: await hiddenField(visit, 'organisation'),
     }),
     fields: withdrawalFields,
+    mails: async ({ ctx }, { organisationId, roles }) => ({
+      to: await countHolders(ctx, [organisationId], roles),
+    }),
     form: ({ lang, path }, { organisationId }) => ({
       path,
       hidden: { act: 'withdraw', organisation: organisationId },

@@ -6,6 +6,7 @@ import type { FormField } from '#kit/fields/form-field.ts';
 import type { Submitted } from '#kit/fields/submitted.ts';
 import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
 import type { FormRefusal } from '#kit/forms/faults.ts';
+import type { Mails } from '#kit/forms/mailed.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { resolutionNames, threadWords as w } from './messages.ts';
 import {
@@ -42,6 +43,7 @@ interface FollowUp<Thing> {
   /** Throws `Stop` for whoever may not. `path` is the request's own address. */
   load(visit: Visit): Promise<Thing>;
   back(thing: Thing): string;
+  readonly mails: Mails<[Visit, NoInfer<Thing>]>;
   repeat(visit: Visit, thing: Thing, sent: Submitted<RequestMessage>): Done;
   resolve(visit: Visit, thing: Thing, sent: Submitted<RequestClosing>): Done;
   /** The label of the message field. */
@@ -55,6 +57,7 @@ export function followUpForms<Thing extends { readonly path: string; readonly re
 ): Record<'repetition' | 'closing', DeclaredForm<Thing>> {
   const shared = {
     load: desk.load,
+    mails: desk.mails,
     refusals: desk.refusals,
     back: (_: Visit, thing: Thing) => desk.back(thing),
   };

@@ -4,6 +4,7 @@ import { actionContextOf } from '#kit/context/action-context.ts';
 import { isOffered } from '#kit/context/areas.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
+import { toOne } from '#kit/forms/mailed.ts';
 import type { ActScreens } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -64,6 +65,7 @@ export function signUpScreens(kind: SignUpKind): ActScreens {
         ),
       };
     },
+    mails: toOne,
     act: (visit, call, sent) => askForAccount(actionContextOf(visit), visit.site, call, sent),
     next: (needsApproval, _, call) =>
       `${call.path}/inscription?envoi=${needsApproval ? 'validation' : 'courriel'}`,

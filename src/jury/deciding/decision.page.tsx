@@ -5,6 +5,7 @@ import { ask } from '#kit/fields/ask.ts';
 import { fieldForm, type WithValues } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
 import type { Button, FormSpec } from '#kit/forms/form-spec.ts';
+import { mailConditions } from '#kit/forms/mailed.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
@@ -156,6 +157,10 @@ export function decisionScreens(kinds: readonly CallKind[]): { show: Screen; pos
     load,
     fields: fieldsOf,
     form: formOf,
+    mails: {
+      to: { fr: 'l’équipe de chaque dossier décidé', en: 'the team of each application decided' },
+      when: mailConditions.confirmed,
+    },
     act: submitSheet,
     refusals: decidingRefusals,
     statuses: { RANKING_CHANGED: 409 },

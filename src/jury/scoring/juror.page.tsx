@@ -23,6 +23,7 @@ import {
   tasksByJuror,
 } from '../model/jury.rules.ts';
 import { employerFields } from '../panels/employer.component.ts';
+import { toReplacements } from '../panels/mailed.component.ts';
 import { juryWords, taskStateNames } from '../panels/messages.ts';
 import { ReviewProgress } from '../panels/progress.component.tsx';
 import { readJury } from '../panels/queries.ts';
@@ -109,6 +110,7 @@ export function promiseForm(kinds: readonly CallKind[]): DeclaredForm<JurorDesk>
       intro: scoringWords.promiseText[lang],
       button: scoringWords.start[lang],
     }),
+    mails: toReplacements,
     act: (visit, desk, sent) => promise(actionContextOf(visit), desk, sent),
     refusals: scoringRefusals,
     back: (_visit, { path }) => path,
@@ -185,6 +187,7 @@ export function linkForm(kinds: readonly CallKind[]): DeclaredForm<null> {
     load: () => null,
     fields: { email: ask.email(scoringWords.email).codes({ default: 'EMAIL_INVALID' }) },
     form: ({ lang }) => ({ path: newLinkPath, button: scoringWords.sendLink[lang] }),
+    mails: { to: 1, atMost: true },
     act: (visit, _nothing, sent) => requestLink(actionContextOf(visit), kinds, sent),
     refusals: scoringRefusals,
     back: () => `${newLinkPath}?envoi=1`,

@@ -26,6 +26,7 @@ import {
   type Task,
   unanswered,
 } from '../model/jury.rules.ts';
+import { toReplacements } from '../panels/mailed.component.ts';
 import { juryWords } from '../panels/messages.ts';
 import { ReviewFacts } from '../ranking/reviews.component.tsx';
 import { readReview, type SentLine, wholeKey } from '../reviews/review-form.rules.ts';
@@ -177,6 +178,7 @@ function reviewForms(load: (visit: Visit) => Promise<ReviewFile>): ReviewForms {
       intro: scoringWords.conflictMeans[lang],
       button: { label: scoringWords.withdraw[lang], kind: 'danger' },
     }),
+    mails: toReplacements,
     act: (visit, { desk, assignment }, sent) =>
       declareConflict(actionContextOf(visit), desk, assignment.applicationId, sent),
     refusals: scoringRefusals,

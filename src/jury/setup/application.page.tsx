@@ -10,6 +10,7 @@ import { page } from '#kit/ui/page.tsx';
 import { type CallKind, type JuryApplication, rankingPath, reviewsPath } from '../model/call.rules.ts';
 import { activeJurors, currentAssignments, type Juror, type Jury, jurorName } from '../model/jury.rules.ts';
 import { managedJury } from '../panels/access.page.ts';
+import { toReassigned } from '../panels/mailed.component.ts';
 import { juryWords } from '../panels/messages.ts';
 import { ApplicationReviews } from '../ranking/reviews.component.tsx';
 import { changePair, type PairChange, pairChanges } from './actions.ts';
@@ -89,6 +90,7 @@ export function applicationScreens(kinds: readonly CallKind[]): Record<'show' | 
       path: reviewsPath(thing.jury.call, thing.application.id),
       hidden: { act: thing.act, ...(thing.jurorId && { juror: thing.jurorId }) },
     }),
+    mails: (_, { jury }) => toReassigned(jury),
     act: (visit, { jury, application }, sent) => changePair(submissionOf(visit, jury, sent), application.id),
     refusals: managerRefusals,
     back: (_visit, { jury, application }) => `${reviewsPath(jury.call, application.id)}?fait=1`,

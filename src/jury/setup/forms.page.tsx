@@ -8,6 +8,8 @@ import type { Submitted } from '#kit/fields/submitted.ts';
 import { toCsv } from '#kit/formats/csv.ts';
 import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
 import type { FormSpec } from '#kit/forms/form-spec.ts';
+import type { Mails } from '#kit/forms/mailed.ts';
+import { toEachAddress, toOne } from '#kit/forms/mailed.ts';
 import { csvDownload } from '#kit/http/answers.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { found, Stop } from '#kit/http/stop.ts';
@@ -20,6 +22,7 @@ import type { Invited, PastedAddresses } from '../panels/addresses.rules.ts';
 import { employerFields } from '../panels/employer.component.ts';
 import { invitedQuery, jurorsField } from '../panels/invitations.component.tsx';
 import type { IssuedLink } from '../panels/mail.rules.ts';
+import { toReassigned } from '../panels/mailed.component.ts';
 import { addressRefusals, juryWords } from '../panels/messages.ts';
 import { type Settings, type TypedSettings, typedSettings } from '../panels/settings.rules.ts';
 import {
@@ -49,6 +52,7 @@ interface ManagerForm<Values, Done> {
   fields(visit: Visit, shown: Shown): FormField<Values>;
   form(lang: Lang, shown: Shown): WithValues<Omit<FormSpec, 'path'>, Values>;
   act(asked: Submission<Values>, visit: Visit): Promise<Result<Done, Objection>>;
+  readonly mails?: Mails<[Visit, Shown]>;
   /** The query that confirms it on the jury's page. */
   query?(done: Done): string;
   /** Answered instead of that page. */
@@ -86,6 +90,7 @@ const setUp: ManagerForm<NewJury, Invited> = {
     data: { jury: 'settings' },
     button: juryWords.invite[lang],
   }),
+  mails: toEachAddress,
   act: setUpJury,
   query: invitedQuery,
 };
@@ -104,6 +109,7 @@ const settings: ManagerForm<TypedSettings, null> = {
     data: { jury: 'settings' },
     button: setupWords.saveSettings[lang],
   }),
+  mails: (_, { jury }) => toReassigned(jury),
   act: correctSettings,
 };
 
@@ -114,6 +120,7 @@ const add: ManagerForm<PastedAddresses, Invited> = {
     intro: setupWords.addMeans[lang],
     button: juryWords.invite[lang],
   }),
+  mails: toEachAddress,
   act: addJurors,
   query: invitedQuery,
 };
@@ -129,6 +136,7 @@ const remove: ManagerForm<OnJuror & { readonly replacement: PastedAddresses | nu
     intro: setupWords.removeMeans[lang],
     button: { label: setupWords.removeNow[lang], kind: 'danger' },
   }),
+  mails: (_, { jury }) => toReassigned(jury),
   act: removeJuror,
   query: (invited) => (invited ? invitedQuery(invited) : '?fait=1'),
 };
@@ -142,6 +150,7 @@ const correct: ManagerForm<OnJuror & JurorDetails, null> = {
     saved: found(jury?.jurors.find((one) => one.id === jurorId)),
     button: juryWords.save[lang],
   }),
+  mails: (_, { jury }) => toReassigned(jury),
   act: correctJuror,
 };
 
@@ -150,6 +159,8 @@ const reminder: ManagerForm<OnJuror, number> = {
   form: (lang, { jurorId }) => ({
     button: { label: setupWords[jurorId ? 'remind' : 'remindAll'][lang], kind: 'secondary' },
   }),
+  mails: (_, { jury, jurorId }) =>
+    jurorId ? toOne : jury && { to: activeJurors(jury).length, atMost: true },
   act: remind,
   query: (count) => `?rappels=${count}`,
 };
@@ -195,6 +206,7 @@ export function managerForms(kinds: readonly CallKind[]) {
         jurorId: (await hiddenField(visit, 'juror')) || undefined,
       }),
       fields: one.fields,
+      mails: one.mails,
       form: ({ lang }, shown) => ({
         ...one.form(lang, shown),
         path: juryPath(shown.call),
@@ -219,11 +231,14 @@ export function managerForms(kinds: readonly CallKind[]) {
       'close',
       button('close', (asked) => setClosed(asked, true)),
     ),
-    reopen: declared(
-      'reopen',
-      button('reopen', (asked) => setClosed(asked, false)),
-    ),
-    assign: declared('assign', button('assign', completeAssignments)),
+    reopen: declared('reopen', {
+      ...button('reopen', (asked) => setClosed(asked, false)),
+      mails: (_, { jury }) => toReassigned(jury),
+    }),
+    assign: declared('assign', {
+      ...button('assign', completeAssignments),
+      mails: (_, { jury }) => toReassigned(jury),
+    }),
   };
 }
 

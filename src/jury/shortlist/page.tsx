@@ -95,6 +95,10 @@ export function shortlistScreens(kinds: readonly CallKind[]): Record<'show' | 'p
       saved: shortlist.size === 0 ? null : { ids: [...shortlist] },
       button: shortlistWords.save[lang],
     }),
+    mails: {
+      to: { fr: 'chaque équipe présélectionnée', en: 'each shortlisted team' },
+      when: { fr: 'Si vous prévenez les candidats', en: 'If you tell the applicants' },
+    },
     act: (visit, { kind, jury }, sent) => saveShortlist(actionContextOf(visit), kind, jury.call, sent),
     refusals: shortlistRefusals,
     next: ({ needsJury, notified }, _, { jury: { call } }) =>

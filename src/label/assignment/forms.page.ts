@@ -32,6 +32,7 @@ export const proposalApproval = declareForm<Readonly<Record<string, string>>, st
     intro: assignmentWords.applyMeans[visit.lang],
     button: assignmentWords.apply[visit.lang],
   }),
+  mails: { to: { fr: 'chaque expert qui reçoit un dossier', en: 'each expert who gets an application' } },
   act: async (visit, _hidden, { form }) => {
     await recomputeConflicts(visit.ctx);
     const done = await applyAssignment(visit.ctx, visit.viewer, {

@@ -9,6 +9,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { knownCandidature } from '../candidatures/access.page.ts';
+import { toLeads } from '../candidatures/mailed.component.ts';
 import { publicCrumbs } from '../candidatures/navigation.component.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
 import { standingOn } from '../candidatures/shown-state.rules.ts';
@@ -130,6 +131,7 @@ export const report = declareForm({
       button: w.sendReport,
     };
   },
+  mails: toLeads,
   act: async ({ ctx, viewer, site }, { slug }, sent) => {
     const link = `${site.publicUrl}/candidatures/${slug}/dossier/observations`;
     const done = await giveAuditReport(ctx, viewer, { slug, said: sent.form.text('report'), link, sent });

@@ -13,6 +13,7 @@ import { EmptyState } from '#kit/ui/empty-state.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { knownCandidature } from '../candidatures/access.page.ts';
+import { toLeads, toTeam } from '../candidatures/mailed.component.ts';
 import { publicCrumbs } from '../candidatures/navigation.component.tsx';
 import { type Candidature, findCandidature } from '../candidatures/queries.ts';
 import { renewalCalls, renewalsOf } from '../candidatures/renewal.queries.ts';
@@ -83,6 +84,7 @@ export const decision = declareForm({
       button: { label: actNames[act][lang], kind: act === 'not_renewed' ? 'secondary' : undefined },
     };
   },
+  mails: toTeam,
   act: async (visit, { act, candidature: { slug, title } }, { form }) => {
     const { publicUrl } = visit.site;
     const path = `/candidatures/${slug}${teamPages[act]}`;
@@ -118,6 +120,7 @@ export const announcement = declareForm({
       button: { label: w.sendNotice, kind: 'secondary' },
     };
   },
+  mails: toLeads,
   act: ({ ctx, viewer, site }, slug, sent) => {
     const link = `${site.publicUrl}/candidatures/${slug}/dossier/observations`;
     return announceNonRenewal(ctx, viewer, { slug, reasons: sent.form.text('notice'), link, sent });

@@ -7,6 +7,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { EmptyState } from '#kit/ui/empty-state.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { ownDossier } from '../candidatures/access.page.ts';
+import { toAuthority } from '../candidatures/mailed.component.ts';
 import { fileCrumbs } from '../candidatures/navigation.component.tsx';
 import { findCandidature } from '../candidatures/queries.ts';
 import { labelPermissions, ownCandidature } from '../core/permissions.ts';
@@ -33,6 +34,7 @@ export const reply = declareForm({
       button: w.send,
     };
   },
+  mails: toAuthority,
   act: (visit, candidature, { form }) => {
     const { slug } = candidature;
     const place = decisionPlace(visit, candidature, `/instruction/${slug}/label`);

@@ -15,6 +15,7 @@ import { callDifferences } from '../calls/difference.rules.ts';
 import { draftCallWords } from '../calls/editor.messages.ts';
 import { labelListing } from '../calls/listing.queries.ts';
 import { lastEdition } from '../calls/queries.ts';
+import { toCandidates } from '../candidatures/mailed.component.ts';
 import { type JsonObject, listUnder, textIn, textUnder, under } from '../model/draft-field.rules.ts';
 import {
   abandonEditionDraft,
@@ -121,6 +122,7 @@ function ActButton({ visit, draft, act, label, about }: ButtonProps): VNode {
       visit={visit}
       thing={draft}
       about={about}
+      mails={act === 'publish' ? toCandidates : null}
       button={{ label, kind, name: 'act', value: act }}
     />
   );

@@ -8,6 +8,7 @@ import { callFileOf, type ReadEdition } from '../calls/call-file.rules.ts';
 import { publishCallWords } from '../calls/editor.messages.ts';
 import { callWords } from '../calls/messages.ts';
 import { findCall, listCalls } from '../calls/queries.ts';
+import { toCandidates } from '../candidatures/mailed.component.ts';
 import { checkCall, publishCall } from './publish.actions.ts';
 
 interface Shown {
@@ -44,6 +45,7 @@ const publication = declareForm<Shown, never, string | Shown>({
       ],
     };
   },
+  mails: toCandidates,
   act: async ({ ctx, viewer, lang, site }, _, { form, once }) => {
     const text = form.values['file'] ?? '';
     const isPublishing = form.text('act') === 'publish';

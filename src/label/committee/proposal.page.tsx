@@ -3,6 +3,7 @@ import { declareForm } from '#kit/forms/declare-form.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { lastDeposit } from '../candidatures/deposits.queries.ts';
+import { toTeam } from '../candidatures/mailed.component.ts';
 import { instructionRefusals, instructionWords } from '../core/office.messages.ts';
 import { mayInstruct } from '../core/office.permissions.ts';
 import { deskOf } from '../examination/access.page.ts';
@@ -18,6 +19,7 @@ export const proposal = declareForm<{ slug: string; seen: string }, string, unkn
     hidden: { seen },
     button: instructionWords.propose[lang],
   }),
+  mails: toTeam,
   act: ({ ctx, viewer, site }, shown, { once }) =>
     proposeCandidature(ctx, viewer, { ...shown, once, linkTo: (path) => `${site.publicUrl}${path}` }),
   refusals: instructionRefusals,

@@ -7,6 +7,7 @@ import { formWords } from '#kit/forms/messages.ts';
 import type { Question } from '#kit/forms/questions.tsx';
 import type { Objection } from '#kit/http/objection.ts';
 import { Stop } from '#kit/http/stop.ts';
+import { afterSignature, toTeam } from '../candidatures/mailed.component.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { forStep } from '../candidatures/route-guards.page.ts';
 import { type ChainStep, mandateFor } from '../model/approval-chain.rules.ts';
@@ -104,6 +105,7 @@ export const decisionDraft = actScreens<Writing, string, unknown>({
       ],
     };
   },
+  mails: async (visit) => afterSignature(await toTeam(visit)),
   act: async (asked, { candidature, steps }, { form }) => {
     const visit = forStep(asked, steps[0]);
     const { ctx, viewer } = visit;

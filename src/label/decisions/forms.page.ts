@@ -3,6 +3,7 @@ import { declareForm } from '#kit/forms/declare-form.tsx';
 // The forms of a decision's page.
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { afterSignature, toTeam } from '../candidatures/mailed.component.ts';
 import { asAuthority, forStep } from '../candidatures/route-guards.page.ts';
 import { idIn } from '../core/id-param.page.ts';
 import { atField } from '../jury/reason-form.page.ts';
@@ -51,6 +52,7 @@ export const draftAnswer = declareForm<number, string, unknown>({
       button: [],
     };
   },
+  mails: async (visit) => afterSignature(await toTeam(visit)),
   act: async (visit, version, { form }) => {
     const { candidature, draft, reports } = await fileOfVisit(visit);
     const signer = forStep(
@@ -82,6 +84,7 @@ export const intention = declareForm<number, string, unknown>({
     hidden: { version: String(version) },
     button: decisionWords.tell[visit.lang],
   }),
+  mails: toTeam,
   act: async (visit, version) => {
     const { ctx, viewer } = asAuthority(visit);
     return tellIntention(ctx, viewer, { ...(await subjectOf(visit)), version });
@@ -102,6 +105,7 @@ export const appealAnswer = declareForm<string, string, unknown>({
       ],
     };
   },
+  mails: toTeam,
   act: async (visit, appealId, { form }) => {
     const { ctx, viewer } = asAuthority(visit);
     const typed = { appealId, answer: form.text('answer'), reasons: form.text('answer-reasons') };
@@ -124,6 +128,7 @@ export const suspension = declareForm<'suspended' | 'suspension_lifted', string,
       button: event === 'suspended' ? { label: w.suspend, kind: 'danger' } : w.lift,
     };
   },
+  mails: toTeam,
   act: async (visit, event, { form }) => {
     const { ctx, viewer } = asAuthority(visit);
     const input = { ...(await subjectOf(visit)), event, reasons: form.text('reasons') };
@@ -138,6 +143,7 @@ export const withdrawalDrop = declareForm<null, string, unknown>({
     path: `${decisionPath(visit)}/abandon`,
     button: { label: withdrawalWords.drop[visit.lang], kind: 'secondary' },
   }),
+  mails: async (visit) => ({ ...(await toTeam(visit)), atMost: true }),
   act: async (visit) => {
     const { ctx, viewer } = asAuthority(visit);
     return dropWithdrawal(ctx, viewer, await subjectOf(visit));

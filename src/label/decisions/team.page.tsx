@@ -10,6 +10,7 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { ownDossier } from '../candidatures/access.page.ts';
+import { toAuthority } from '../candidatures/mailed.component.ts';
 import { DossierNav, publicCrumbs } from '../candidatures/navigation.component.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
 import { OutsideAdviceText } from '../committee/advice.component.tsx';
@@ -160,6 +161,7 @@ export const replyForm = declareForm<Candidature, string, unknown>({
       button: w.sendReply,
     };
   },
+  mails: toAuthority,
   act: async (visit, candidature, { form }) => {
     const { slug } = candidature;
     const place = decisionPlace(visit, candidature, `/decisions/${slug}`);
@@ -194,6 +196,7 @@ export const appealForm = declareForm<{ candidature: Candidature; number: number
       button: w.sendAppeal,
     };
   },
+  mails: toAuthority,
   act: (visit, { candidature, number }, { form, once }) => {
     const { slug } = candidature;
     const place = decisionPlace(visit, candidature, `/decisions/${slug}`);

@@ -6,6 +6,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { lastDeposit } from '../candidatures/deposits.queries.ts';
+import { toTeam, toTeamAndContact } from '../candidatures/mailed.component.ts';
 import { ExpectedLine } from '../candidatures/status.component.tsx';
 import { instructionRefusals, instructionWords } from '../core/office.messages.ts';
 import { eventsFor } from '../model/candidature-steps.rules.ts';
@@ -37,6 +38,7 @@ export const acceptance = declareForm({
       button: completenessWords.accept[lang],
     };
   },
+  mails: toTeamAndContact,
   act: (visit, _, { form, once }) =>
     acceptCompleteness(visit.ctx, visit.viewer, {
       ...actionInput(visit, once),
@@ -54,6 +56,7 @@ export const missing = fieldForm({
     path: `/instruction/${file.slug}/completude/manque`,
     button: { label: completenessWords.refuse[lang], kind: 'secondary' },
   }),
+  mails: toTeam,
   act: (visit, _, { once, values }) =>
     refuseCompleteness(visit.ctx, visit.viewer, { ...actionInput(visit, once), ...values }),
   refusals: requestRefusals,

@@ -7,6 +7,7 @@ import { ask } from '#kit/fields/ask.ts';
 import { fieldForm, hiddenField } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
 import type { Choice } from '#kit/forms/fields.tsx';
+import { toOne } from '#kit/forms/mailed.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
@@ -83,6 +84,7 @@ const answer = fieldForm({
       button: w.answer,
     };
   },
+  mails: toOne,
   act: async (visit, { request }, { once, values }) => {
     const input = { ...actionInput(visit, once), ...values, requestId: request.id };
     const done = await answerRequest(visit.ctx, visit.viewer, input);

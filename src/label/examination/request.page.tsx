@@ -4,6 +4,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
+import { toTeam } from '../candidatures/mailed.component.ts';
 import type { FileNow } from '../candidatures/progress.queries.ts';
 import { ExpectedLine } from '../candidatures/status.component.tsx';
 import { instructionWords } from '../core/office.messages.ts';
@@ -32,6 +33,7 @@ async function loadRequest(visit: Visit): Promise<RequestOnDesk> {
 }
 
 const { repetition, closing } = followUpForms({
+  mails: toTeam,
   load: loadRequest,
   back: ({ path }) => path,
   repeat: (visit, { request }, { once, values }) =>

@@ -6,6 +6,7 @@ import { fieldForm } from '#kit/fields/field-form.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
+import { toTeam } from '../candidatures/mailed.component.ts';
 import { ExpectedLine } from '../candidatures/status.component.tsx';
 import { instructionRefusals, instructionWords } from '../core/office.messages.ts';
 import { eventsFor } from '../model/candidature-steps.rules.ts';
@@ -40,6 +41,7 @@ export const newRequest = fieldForm({
     path: `/instruction/${file.slug}/demandes`,
     button: requestWords.send[lang],
   }),
+  mails: toTeam,
   act: (visit, _, { once, values }) =>
     openRequest(visit.ctx, visit.viewer, { ...actionInput(visit, once), request: values }),
   refusals: requestRefusals,

@@ -6,6 +6,7 @@ import { fieldForm } from '#kit/fields/field-form.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
+import { toTeam } from '../candidatures/mailed.component.ts';
 import { ExpectedLine } from '../candidatures/status.component.tsx';
 import { WaiverNote } from '../candidatures/waiver.component.tsx';
 import { listWaivers } from '../candidatures/waivers.queries.ts';
@@ -32,6 +33,7 @@ export const newWaiver = fieldForm({
     path: `/instruction/${file.slug}/dispenses`,
     button: instructionWords.waive[lang],
   }),
+  mails: toTeam,
   act: (visit, _, { once, values }) =>
     grantWaiver(visit.ctx, visit.viewer, { ...actionInput(visit, once), waiver: values }),
   refusals: requestRefusals,

@@ -3,6 +3,7 @@ import { ok } from '#kit/base/result.ts';
 import { may } from '#kit/context/viewer.ts';
 import { actScreens } from '#kit/forms/act-screens.tsx';
 import { ownDossier } from '../candidatures/access.page.ts';
+import { toContact } from '../candidatures/mailed.component.ts';
 import { fileCrumbs } from '../candidatures/navigation.component.tsx';
 import { instructionRefusals } from '../core/office.messages.ts';
 import { labelPermissions } from '../core/permissions.ts';
@@ -29,6 +30,7 @@ export const withdrawalScreens = actScreens({
       beside: <a href={href(`/candidatures/${slug}/dossier`)}>{w.keep}</a>,
     };
   },
+  mails: toContact,
   act: async (visit, _, { once }) => {
     const done = await withdrawCandidature(visit.ctx, visit.viewer, actionInput(visit, once));
     // Sent twice, it leads to the public page too, not back to the draft.

@@ -8,6 +8,7 @@ import { page } from '#kit/ui/page.tsx';
 import type { CallDoor } from '../calls/opening-period.rules.ts';
 import { ownDossier } from '../candidatures/access.page.ts';
 import { findDeposit, listDeposits } from '../candidatures/deposits.queries.ts';
+import { toTeamAndOffice } from '../candidatures/mailed.component.ts';
 import { dossierTabs, fileCrumbs } from '../candidatures/navigation.component.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
 import { doorSaid } from '../candidatures/status.component.tsx';
@@ -34,6 +35,7 @@ export const filing = declareForm({
     questions: [{ kind: 'tick', name: 'attests', label: filingWords.attests[lang] }],
     button: filingWords.button[lang],
   }),
+  mails: toTeamAndOffice,
   act: async (
     { ctx, viewer, site, lang },
     { candidature, seen },

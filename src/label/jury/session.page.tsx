@@ -8,6 +8,7 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { fieldForm } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
+import { toEachAddress, toOne } from '#kit/forms/mailed.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { type Column, DataTable } from '#kit/ui/data-table.tsx';
@@ -314,6 +315,7 @@ export const invitation = declareForm<{ expert: string; seen: string }, string, 
     hidden,
     button: { label: juryWords.invite[visit.lang], kind: 'secondary' },
   }),
+  mails: toOne,
   act: async ({ ctx, viewer, params, site }, { expert, seen }) => {
     await recomputeConflicts(ctx);
     const done = await inviteExpert(ctx, viewer, {
@@ -337,6 +339,7 @@ export const pastedInvitations = fieldForm<null, string, Invited, FormField<Past
     hidden: { act: 'paste' },
     button: { label: sharedJuryWords.invite[visit.lang], kind: 'secondary' },
   }),
+  mails: toEachAddress,
   act: (visit, _nothing, sent) => invitePasted(actionContextOf(visit), visit.params['session'] ?? '', sent),
   refusals: addressRefusals,
   next: (invited, visit) => sessionPath(visit) + invitedQuery(invited),

@@ -4,6 +4,7 @@ import { ok } from '#kit/base/result.ts';
 import { scopedPath } from '#kit/context/scope.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { fieldForm } from '#kit/fields/field-form.ts';
+import { toOne } from '#kit/forms/mailed.ts';
 import { redirect } from '#kit/http/answers.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -48,6 +49,7 @@ export const invitation = fieldForm({
     });
   },
   form: ({ lang }, slug) => ({ path: lettersPath(slug), values: { lang }, button: letterWords.invite[lang] }),
+  mails: toOne,
   act: (visit, slug, { values, key }) => {
     const linkTo = (secret: string): string => letterAddress(visit, secret, values.lang);
     return inviteLetter(visit.ctx, visit.viewer, { ...values, slug, once: key, linkTo });
@@ -83,6 +85,7 @@ export const reminder = fieldForm({
     path: `${lettersPath(slug)}/${invitationId}/rappel`,
     button: { label: letterWords.remind[lang], kind: 'quiet' },
   }),
+  mails: toOne,
   act: (visit, row, { once }) =>
     remindLetter(visit.ctx, visit.viewer, {
       ...row,

@@ -10,6 +10,7 @@ import { perimeterText, territoryPerimeter } from '#register/public.ts';
 import { withLateFiling } from '../calls/late-filing.queries.ts';
 import { type CallDates, type CallDoor, callDoor } from '../calls/opening-period.rules.ts';
 import { type Call, findCall, lastEdition, listCalls } from '../calls/queries.ts';
+import { toOfficeWithSummary } from '../candidatures/mailed.component.ts';
 import { openingWords } from '../candidatures/messages.ts';
 import { doorSaid } from '../candidatures/status.component.tsx';
 import { labelWords } from '../core/messages.ts';
@@ -59,6 +60,7 @@ const openingForm = fieldForm({
       button: summaryFirst ? w.fileSummary : w.openDraft,
     };
   },
+  mails: toOfficeWithSummary,
   act: async ({ site }, { acting, call }, { values, once }) => {
     const { titleFr, titleEn, carrier, aim, aboutFr, aboutEn, summary } = values;
     const opening = {

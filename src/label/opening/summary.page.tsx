@@ -11,6 +11,7 @@ import { TypedText } from '#kit/ui/typed-text.tsx';
 import { eyesOf, knownCandidature } from '../candidatures/access.page.ts';
 import { WhereItApplies } from '../candidatures/competitors.component.tsx';
 import { onTheMap } from '../candidatures/competitors.queries.ts';
+import { toLeads } from '../candidatures/mailed.component.ts';
 import { candidatureConflicts } from '../candidatures/membership.queries.ts';
 import { openingWords } from '../candidatures/messages.ts';
 import { publicCrumbs } from '../candidatures/navigation.component.tsx';
@@ -34,6 +35,7 @@ const nextStep = declareForm<Shown, 'NOT_FROM_THIS_STATE', null>({
       return { path, button: { label: w.openDraft, name: 'act', value: 'open' } };
     return { path, intro: w.inviteHint, button: { label: w.invite, name: 'act', value: 'invite' } };
   },
+  mails: (visit, { candidature }) => (candidature.state === 'invited' ? null : toLeads(visit)),
   act: async ({ lang, site, ctx, viewer }, { candidature }, { form }) => {
     if (form.text('act') !== 'invite') return openInvitedDraft(ctx, viewer, candidature.slug);
     const conflict =

@@ -6,6 +6,7 @@ import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { bulkFieldForm } from '#kit/lists/bulk-form.tsx';
 import { teamOf } from '#people/public.ts';
+import { toTeams } from '../candidatures/mailed.component.ts';
 import { candidatureConflicts } from '../candidatures/membership.queries.ts';
 import { instructionRefusals, instructionWords } from '../core/office.messages.ts';
 import { actionInput } from '../examination/access.page.ts';
@@ -44,6 +45,7 @@ export const bulkContactForm: ActScreens = bulkFieldForm<FileRow, string>({
         lead: instructionRefusals.NO_CONTACT_YET[lang],
         button: w.entrustSelected,
       },
+      mails: async (rows) => ({ to: (await toTeams(ctx, rows)).to + 1, atMost: true }),
       act: (posted, files, sent) =>
         changeEachContact(posted.ctx, viewer, files, {
           ...actionInput(posted, sent.once),

@@ -7,6 +7,7 @@ import { Fact, Unknown } from '#kit/ui/fact.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { personName } from '#people/public.ts';
 import { listDeposits } from '../candidatures/deposits.queries.ts';
+import { toTeamAndContact } from '../candidatures/mailed.component.ts';
 import type { FileNow } from '../candidatures/progress.queries.ts';
 import { takesOutsideAdvice } from '../committee/advice.queries.ts';
 import { instructionRefusals, instructionWords } from '../core/office.messages.ts';
@@ -44,6 +45,7 @@ export const contactChange = declareForm({
       button: { label: w.entrust, kind: 'secondary' },
     };
   },
+  mails: toTeamAndContact,
   act: (visit, _, { form, once }) =>
     changeContact(visit.ctx, visit.viewer, { ...actionInput(visit, once), contactId: form.text('contact') }),
   faultFields: { CONTACT_REQUIRED: 'contact', CONTACT_NOT_OF_OFFICE: 'contact', SAME_CONTACT: 'contact' },

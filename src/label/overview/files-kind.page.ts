@@ -1,6 +1,7 @@
 import { correctionReasons, type DeskKind } from '#intake/public.ts';
 import type { Submitted } from '#kit/fields/submitted.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { toTeams } from '../candidatures/mailed.component.ts';
 import type { ActionInput } from '../core/action-input.rules.ts';
 import { instructionWords } from '../core/office.messages.ts';
 import { actionInput, deskOf } from '../examination/access.page.ts';
@@ -24,6 +25,9 @@ export const labelDeskKind: DeskKind<FileRow> = {
   readers: instructionRead,
   examiners: instructionKeep,
   list: filesList,
+  mails: async ({ ctx }, rows, step) => ({
+    to: (await toTeams(ctx, rows)).to + Number(step === 'completude'),
+  }),
   noted: async (visit) => notedCandidature(await deskOf(visit), visit.lang),
   attachments: async (ctx, files) => {
     const pieces = await depositedPieces(

@@ -5,6 +5,7 @@ import { addressIn, inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import { toCsv } from '#kit/formats/csv.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
+import { toOne } from '#kit/forms/mailed.ts';
 import { csvDownload, download, jsonText } from '#kit/http/answers.ts';
 import { Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -298,6 +299,7 @@ export const reminder = declareForm({
     hidden: { expert },
     button: { label: juryResultsWords.remind[visit.lang], kind: 'secondary' },
   }),
+  mails: toOne,
   act: async (visit, expertId) => {
     const jury = await officeJury(visit);
     const { publicUrl } = visit.site;
@@ -330,6 +332,7 @@ export const reopening = declareForm<string, string, unknown>({
       button: { label: w.reopen, kind: 'secondary' },
     };
   },
+  mails: toOne,
   act: async (visit, assignmentId, { form }) => {
     const jury = await officeJury(visit);
     const reason = form.text(`why-${assignmentId}`);

@@ -1,4 +1,5 @@
 // Decisions for a selection. Each goes through its own approval chain and right of reply, as from its own page.
+
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { refuse } from '#kit/base/result.ts';
@@ -9,6 +10,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
+import { afterSignature, toTeams } from '../candidatures/mailed.component.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { forStep } from '../candidatures/route-guards.page.ts';
 import { outcomeNames as adviceNames } from '../committee/advice.messages.ts';
@@ -201,6 +203,7 @@ export async function decisionStep(asked: Visit, selected: readonly Candidature[
     ),
     page: {
       lead: w.decisionLead,
+      mails: async () => ({ ...afterSignature(await toTeams(asked.ctx, selected)), atMost: true }),
       intro,
       questions: shown
         ? [...decisionQuestions(lang, shown.candidature), ...(await letterQuestions(visit))]
@@ -314,6 +317,7 @@ export async function signatureStep(asked: Visit, selected: readonly Candidature
     ready: new Map(ready),
     page: {
       lead: w.signatureLead,
+      mails: async () => ({ ...afterSignature(await toTeams(asked.ctx, selected)), atMost: true }),
       intro: (
         <>
           <LabelLimits visit={visit} limits={limits} />

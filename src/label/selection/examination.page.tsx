@@ -9,6 +9,7 @@ import { DataTable } from '#kit/ui/data-table.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { lastDeposit } from '../candidatures/deposits.queries.ts';
+import { toTeams } from '../candidatures/mailed.component.ts';
 import { sessionConflicts } from '../candidatures/membership.queries.ts';
 import { fileNow } from '../candidatures/progress.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
@@ -64,6 +65,7 @@ export async function proposalStep(visit: Visit, selected: readonly Candidature[
     ready,
     page: {
       lead: w.proposalLead,
+      mails: async () => ({ ...(await toTeams(ctx, selected)), atMost: true }),
       intro: withRequests.length > 0 && (
         <Notice kind="warning" text={w.openRequests}>
           <ul>

@@ -4,6 +4,7 @@ import { fieldForm } from '#kit/fields/field-form.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
+import { toTeam } from '../candidatures/mailed.component.ts';
 import { findCandidature } from '../candidatures/queries.ts';
 import { ExpectedLine } from '../candidatures/status.component.tsx';
 import { mayInstruct } from '../core/office.permissions.ts';
@@ -24,6 +25,7 @@ export const planning = fieldForm({
   },
   fields: (_, { call }) => planField(call),
   form: ({ lang }, { path }) => ({ path, button: visitWords.planNow[lang] }),
+  mails: toTeam,
   act: (visit, _, { values: draft, once }) =>
     planSiteVisit(visit.ctx, visit.viewer, { ...actionInput(visit, once), draft }),
   refusals: visitFormRefusals,

@@ -11,6 +11,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { knownCandidature } from '../candidatures/access.page.ts';
+import { toContact } from '../candidatures/mailed.component.ts';
 import { dossierTabs, fileCrumbs, publicCrumbs } from '../candidatures/navigation.component.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
 import { officePermissions } from '../core/office.permissions.ts';
@@ -79,6 +80,7 @@ export const replyForm = declareForm({
       button: w.replyNow,
     };
   },
+  mails: toContact,
   act: async (visit, { site }, { form, once }) => {
     const observed = site.draft?.report.observations.map((one) => one.field) ?? [];
     const tooLong = [...observed.map(replyField), 'said'].filter((field) => form.text(field).length > 5000);

@@ -5,6 +5,7 @@ import { ask } from '#kit/fields/ask.ts';
 import { fieldForm, hiddenField } from '#kit/fields/field-form.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { toTeam } from '../candidatures/mailed.component.ts';
 import type { FileNow } from '../candidatures/progress.queries.ts';
 import { findCandidature } from '../candidatures/queries.ts';
 import { actionInput, deskOf } from '../examination/access.page.ts';
@@ -53,6 +54,7 @@ export const planChange = fieldForm({
     saved: { draft: savedPlan(site) },
     button: visitWords.changeNow[lang],
   }),
+  mails: toTeam,
   act: (visit, { site }, { values, once }) =>
     changeSiteVisit(visit.ctx, visit.viewer, { ...actionInput(visit, once), ...values, visitId: site.id }),
   faultFields: planFaultFields,
@@ -66,6 +68,7 @@ export const cancellation = fieldForm({
     intro: visitWords.cancelHint[lang],
     button: { label: visitWords.cancel[lang], kind: 'danger' },
   }),
+  mails: toTeam,
   act: (visit, { site }, { once }) =>
     cancelSiteVisit(visit.ctx, { ...actionInput(visit, once), visitId: site.id }),
 });
@@ -87,6 +90,7 @@ export const sending = fieldForm({
       button: { label: w.sendNow, kind: 'secondary' },
     };
   },
+  mails: toTeam,
   act: (visit, { site }, { values, once }) =>
     sendVisitReport(visit.ctx, visit.viewer, { ...actionInput(visit, once), ...values, visitId: site.id }),
 });
@@ -101,6 +105,7 @@ export const closing = fieldForm({
     intro: visitWords.closeHint[lang],
     button: visitWords.closeNow[lang],
   }),
+  mails: toTeam,
   act: (visit, { site }, { values, once }) =>
     closeSiteVisit(visit.ctx, visit.viewer, { ...actionInput(visit, once), ...values, visitId: site.id }),
 });

@@ -2,6 +2,7 @@ import { ok, refuse } from '#kit/base/result.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldForm, hiddenField } from '#kit/fields/field-form.ts';
 import type { FormField, Label } from '#kit/fields/form-field.ts';
+import { toOne } from '#kit/forms/mailed.ts';
 import { Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { hiddenFromDemo, mayInvite } from '#people/public.ts';
@@ -41,6 +42,7 @@ export const editorInvitation = fieldForm({
     path: teamPath(visit),
     button: { label: teamWords.invite[visit.lang], name: 'act', value: 'invite' },
   }),
+  mails: toOne,
   act: async (visit, { slug }, { values, once }) => {
     const { ctx, viewer, lang, site } = visit;
     if (!(await mayInvite(visit, values.email))) return refuse({ field: 'email', code: 'DEMO_ADDRESS' });
@@ -98,6 +100,7 @@ export const readerInvitation = fieldForm({
     values: { days: 14 as const },
     button: { label: teamWords.lend[visit.lang], kind: 'secondary', name: 'act', value: 'lend' },
   }),
+  mails: toOne,
   act: (visit, { slug }, { values, once }) => {
     const linkTo = (secret: string): string => readingAddress(visit, secret);
     return lendDraft(visit.ctx, visit.viewer, { ...values, slug, lang: visit.lang, once, linkTo });

@@ -15,6 +15,7 @@ import type { Submitted } from '#kit/fields/submitted.ts';
 import type { ActPage, FormScreens } from '#kit/forms/act-screens.tsx';
 import type { Autosaved } from '#kit/forms/autosave.ts';
 import type { Button } from '#kit/forms/form-spec.ts';
+import { mailConditions } from '#kit/forms/mailed.ts';
 import { type Objection, worded } from '#kit/http/objection.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -301,6 +302,10 @@ export const applyForm: FormScreens = fieldScreens<Applying, string, string, For
   revise: ({ filling }) => filling.revision,
   fields: applyFields,
   page: pageOf,
+  mails: {
+    to: { fr: 'chaque personne de l’équipe candidate', en: 'each person in the applicant’s team' },
+    when: mailConditions.submitted,
+  },
   act: send,
   autosave: { isOn: isDraft, save: autosave },
   next: (path) => path,

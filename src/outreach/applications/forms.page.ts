@@ -15,6 +15,7 @@ import { actorSuggestions } from '#register/parts.tsx';
 import { kinds } from '#register/public.ts';
 import { sirenOf } from '../calls/application.rules.ts';
 import { applicationPath, callPath, type PlaceCall } from '../calls/call.rules.ts';
+import { mailedOnLeaving, toApplicants, toOrganisers } from '../calls/mailed.component.ts';
 import type { AddActor } from '../winners/actions.ts';
 import type { Candidate } from '../winners/links.rules.ts';
 import { namedCandidate, readMatcher } from '../winners/queries.ts';
@@ -55,6 +56,7 @@ export const leaveForm: DeclaredForm<Reading> = fieldForm({
       button: { label, kind: 'danger' },
     };
   },
+  mails: mailedOnLeaving,
   act: (visit, reading, sent) => leaveCall(actionContextOf(visit), reading, sent),
 });
 
@@ -68,6 +70,7 @@ export const reopenForm: DeclaredForm<Reading> = fieldForm({
     intro: applicationWords.reopenLead[lang],
     button: { label: applicationWords.reopen[lang], kind: 'secondary' },
   }),
+  mails: (visit, { application }) => toApplicants(visit, [application]),
   act: (visit, reading, { key }) => reopenApplication(actionContextOf(visit), reading, key),
 });
 
@@ -121,6 +124,7 @@ export const messageForm: DeclaredForm<Reading> = writingForm<Reading>({
     return found(takesMessages(reading.application) ? reading : null);
   },
   target: (reading) => ({ path: pathOf(reading), hidden: { act: 'write' } }),
+  mails: toOrganisers,
   act: (visit, reading, sent) => writeToTeam(actionContextOf(visit), reading, sent),
   back: pathOf,
 });
@@ -128,6 +132,7 @@ export const messageForm: DeclaredForm<Reading> = writingForm<Reading>({
 export const messageReplyForm: DeclaredForm<OnRequest> = replyForm<OnRequest>({
   load: async (visit) => withRequest(visit, await examinedApplication(visit)),
   target: (loaded) => ({ path: pathOf(loaded), hidden: { act: 'reply', request: loaded.request.id } }),
+  mails: (visit, { application }) => toApplicants(visit, [application]),
   act: (visit, loaded, sent) => replyToApplicant(actionContextOf(visit), loaded, loaded.request.id, sent),
   back: pathOf,
 });

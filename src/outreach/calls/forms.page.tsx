@@ -12,6 +12,7 @@ import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens, hiddenField } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
+import { mailConditions } from '#kit/forms/mailed.ts';
 import { wasRefusedWith } from '#kit/forms/page-forms.tsx';
 import { keyWithContent } from '#kit/forms/submission-keys.ts';
 import { found } from '#kit/http/stop.ts';
@@ -40,6 +41,7 @@ import {
   questionsOf,
 } from './call.rules.ts';
 import { earlierCalls } from './earlier.component.tsx';
+import { toApplicantsIn } from './mailed.component.ts';
 import { callRefusals, callWords, ownFields } from './messages.ts';
 import { copySources, findCall, listCalls } from './queries.ts';
 import { readyQuestionnaire } from './ready-forms.messages.ts';
@@ -233,6 +235,10 @@ export const editCallForm: ActScreens = fieldScreens({
     saved: { ...call, reward: call },
     button: callWords.save[lang],
   }),
+  mails: (visit, { call }) =>
+    call.state === 'published' && !call.resultsAt
+      ? toApplicantsIn(visit, call, ['draft', 'filed'], mailConditions.closingChanged)
+      : null,
   act: (visit, { call }, sent) => editCall(actionContextOf(visit), call, sent),
   refusals,
 });
@@ -269,7 +275,10 @@ const draftEditor = questionnaireEditor(editing);
 const liveEditor = questionnaireEditor({
   ...editing,
   publication: {
-    form: ({ lang }) => ({ intro: callWords.versionLead[lang] }),
+    form: (visit, { call }) => ({
+      intro: callWords.versionLead[visit.lang],
+      mails: () => toApplicantsIn(visit, call, ['draft']),
+    }),
     act: (visit, { call }, sent, finish) =>
       publishQuestions(actionContextOf(visit), call, keyWithContent(sent), finish),
     next: ({ call }) => callPath(call),

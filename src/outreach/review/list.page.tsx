@@ -46,6 +46,7 @@ import {
   manages,
   questionsOf,
 } from '../calls/call.rules.ts';
+import { toApplicants } from '../calls/mailed.component.ts';
 import { callWords, stateNames, stateTones } from '../calls/messages.ts';
 import { filedApplications, listCalls } from '../calls/queries.ts';
 import { outreachPermissions } from '../core/access.rules.ts';
@@ -217,6 +218,7 @@ export const placeDesk: DeskKind<Row> = {
   readers: managers,
   examiners: managers,
   list: applicationList,
+  mails: (visit, rows) => toApplicants(visit, rows),
   noted: async (visit) => {
     const { call, application } = await examinedApplication(visit);
     return notedOf(call, application);

@@ -1,4 +1,5 @@
 // The buttons that move a call on. They are on its page, and are sent to the address of its form.
+
 import type { ComponentChildren, VNode } from 'preact';
 import { inLang, type Said } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
@@ -18,6 +19,7 @@ import {
   editPath,
   ownerListPath,
 } from '../calls/call.rules.ts';
+import { toApplicantsIn } from '../calls/mailed.component.ts';
 import { winnersOf } from '../calls/queries.ts';
 import { type AddActor, publishWinners, setCancelled, unpublishWinners } from '../winners/actions.ts';
 import { winnerRefusals, winnerWords } from '../winners/messages.ts';
@@ -101,6 +103,7 @@ export function callSteps(addActor: AddActor): Steps {
       ...shared,
       fields: { reason: ask.long(w.cancelReason, { hint: w.cancelHint, max: 1000 }) },
       form: (visit, loaded) => step('cancel', loaded, folded(visit, w.cancel)),
+      mails: (visit, { call }) => toApplicantsIn(visit, call, ['draft', 'filed', 'chosen']),
       act: (visit, { call }, sent) => setCancelled(actionContextOf(visit), call, sent),
     }),
     restore: fieldForm({
@@ -108,6 +111,7 @@ export function callSteps(addActor: AddActor): Steps {
       fields: { reason: ask.fixed(null) },
       form: ({ lang }, loaded) =>
         step('restore', loaded, { button: { label: w.restore[lang], kind: 'secondary' } }),
+      mails: (visit, { call }) => toApplicantsIn(visit, call, ['draft', 'filed', 'chosen']),
       act: (visit, { call }, sent) => setCancelled(actionContextOf(visit), call, sent),
     }),
   };

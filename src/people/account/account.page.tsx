@@ -4,6 +4,7 @@ import { ok, refuse } from '#kit/base/result.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
+import { mailConditions, toOne } from '#kit/forms/mailed.ts';
 import { found } from '#kit/http/stop.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { isDemoVisitor } from '../core/demo.queries.ts';
@@ -79,6 +80,7 @@ export const accountForm: ActScreens = actScreens({
       saved: { name: account.name ?? '', email: account.email ?? '', mailLang: account.mail_lang ?? '' },
     };
   },
+  mails: { to: 1, when: mailConditions.addressChanged },
   act: async (visit, { account }, { form, once }) => {
     const read = new FormReader<keyof typeof refusals>(form);
     const name = read.text('name', 200).replace(/\s+/g, ' ');
@@ -124,6 +126,7 @@ export const confirmEmailForm: ActScreens = actScreens({
       questions: [],
     };
   },
+  mails: toOne,
   act: async (visit, { row: change }) => {
     const done = await confirmEmail(visit.ctx, {
       personId: change.person_id,

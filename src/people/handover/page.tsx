@@ -119,6 +119,12 @@ export function handoverForm(sources: readonly HandoverSource[]): ActScreens {
         ),
       };
     },
+    mails: {
+      to: {
+        fr: 'la personne qui prend la suite, et aux candidats qui changent d’interlocuteur',
+        en: 'the successor, and to applicants whose contact changes',
+      },
+    },
     act: (visit, { source, from }, sent) => handOver(actionContextOf(visit), source, from, sent),
     next: ({ hasEnded, isPartial }, { viewer }, { from }) =>
       hasEnded && from.personId === viewer.personId

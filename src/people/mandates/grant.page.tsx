@@ -5,6 +5,7 @@ import { eachMandate, mayWithAny, type Role, roleNames, roles } from '#kit/conte
 import { civilDay } from '#kit/dates/instant.ts';
 import { type ActPage, type ActScreens, actScreens, type Sent } from '#kit/forms/act-screens.tsx';
 import type { FormRefusal } from '#kit/forms/faults.ts';
+import { toOne } from '#kit/forms/mailed.ts';
 import { fieldsOf, type Question } from '#kit/forms/questions.tsx';
 import { Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -65,6 +66,7 @@ interface Choices {
 export const grantForm: ActScreens = actScreens({
   load: choicesOf,
   page: grantPage,
+  mails: toOne,
   act: submitGrants,
   next: ([first]) => `/mandats/${first?.id}`,
   refusals: mandateRefusals,

@@ -4,6 +4,7 @@ import { type Result, refuse } from '#kit/base/result.ts';
 import { eachMandate } from '#kit/context/viewer.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
+import { mailConditions } from '#kit/forms/mailed.ts';
 import type { Form } from '#kit/http/form.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { Stop } from '#kit/http/stop.ts';
@@ -46,6 +47,7 @@ export const organisationForm: ActScreens = actScreens({
       ],
     };
   },
+  mails: { to: 1, when: mailConditions.addressGiven },
   act: async (visit, _, { form }) => {
     const read = await readOrganisation(visit, form);
     if (!read.ok) return read;

@@ -5,6 +5,7 @@ import { ok, refuse } from '#kit/base/result.ts';
 import { eachMandate } from '#kit/context/viewer.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { byField, type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
+import { toOne } from '#kit/forms/mailed.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import type { WorkspaceSource } from '#kit/http/workspace.ts';
 import { type Column, DataTable } from '#kit/ui/data-table.tsx';
@@ -144,6 +145,7 @@ const readdressForm: DeclaredForm<string> = declareForm({
       button: { label: w.sendThere, kind: 'secondary' },
     };
   },
+  mails: toOne,
   act: async (visit, id, { form }) => {
     const recipient = form.text('email').toLowerCase();
     if (!z.email().max(254).safeParse(recipient).success) return refuse('EMAIL_INVALID' as const);

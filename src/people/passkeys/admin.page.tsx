@@ -2,6 +2,7 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { refuse } from '#kit/base/result.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
+import { toOne } from '#kit/forms/mailed.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
@@ -105,6 +106,7 @@ export const approveForm: ActScreens = actScreens({
       questions: [{ kind: 'text', name: 'code', label: w.code, hint: passkeyAdminWords.codeHint[lang] }],
     };
   },
+  mails: toOne,
   act: async ({ ctx, lang }, passkey, { form }) =>
     sameCode(form.text('code'), approvalCode(passkey))
       ? approvePasskey(ctx, passkey, 'administrator', lang)
@@ -121,6 +123,7 @@ export const removeForm: ActScreens = actScreens({
     crumbs: crumbsOf(lang),
     questions: [],
   }),
+  mails: toOne,
   act: ({ ctx, lang, cookie }, passkey) =>
     removePasskey(ctx, passkey, { by: 'administrator', sessionToken: cookie(sessionCookieName) ?? '', lang }),
 });

@@ -2,6 +2,7 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { ErrorSummary, TextField } from '#kit/forms/fields.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
+import { toOne } from '#kit/forms/mailed.ts';
 import { redirect } from '#kit/http/answers.ts';
 import { type FormState, untouched } from '#kit/http/form.ts';
 import { found } from '#kit/http/stop.ts';
@@ -100,6 +101,7 @@ export const removeOwnForm: ActScreens = actScreens({
     const w = inLang(passkeyWords, lang);
     return { kicker: name, title: w.removeTitle, lead: w.removeLead, crumbs: crumbsOf(lang), questions: [] };
   },
+  mails: toOne,
   act: ({ ctx, lang, cookie }, passkey) =>
     removePasskey(ctx, passkey, { by: 'holder', sessionToken: cookie(sessionCookieName) ?? '', lang }),
 });
@@ -119,6 +121,7 @@ export const approveOwnForm: ActScreens = actScreens({
       questions: [],
     };
   },
+  mails: toOne,
   act: ({ ctx, lang }, passkey) => approvePasskey(ctx, passkey, 'holder', lang),
 });
 

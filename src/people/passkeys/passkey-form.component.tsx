@@ -1,5 +1,7 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
+import { MailNote } from '#kit/forms/mail-note.tsx';
+import { toOne } from '#kit/forms/mailed.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { passkeyRefusals, passkeyWords } from './messages.ts';
@@ -54,6 +56,7 @@ export function PasskeyForm({
           <p />
         </div>
       </div>
+      <MailNote visit={visit} mails={purpose === 'add' ? toOne : null} />
       <div class="form-actions">
         <button type="submit" class="button" data-kind={secondary ? 'secondary' : undefined}>
           {button}

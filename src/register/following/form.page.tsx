@@ -2,6 +2,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
+import { toOne } from '#kit/forms/mailed.ts';
 import type { ActScreens } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -84,6 +85,7 @@ export const followForm: ActScreens = fieldScreens({
       ),
     };
   },
+  mails: toOne,
   act: async ({ ctx, site, lang }, { filters }, { values: { email }, key }) => {
     if (site.mail === 'none') return refuse('NO_MAIL' as const);
     const done = await requestFollowing(

@@ -6,7 +6,7 @@ import { formContent } from '#kit/fields/field-form.ts';
 import { readValues } from '#kit/fields/submitted.ts';
 import type { FormContent } from '#kit/forms/form-spec.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { hiddenFromDemo, invitedTeam } from '#people/public.ts';
+import { countHolders, hiddenFromDemo, invitedTeam } from '#people/public.ts';
 import { type AccessReceipt, answerProposal, reopenProposal } from '../access/decisions.actions.ts';
 import { proposalRefusals, proposalWords } from '../access/messages.ts';
 import { type Proposal, proposalCount, readProposals } from '../companies/requests.queries.ts';
@@ -50,6 +50,10 @@ export const access: Origin<Proposal, AccessReceipt> = {
   refusals: proposalRefusals,
   count: proposalCount,
   rows: readProposals,
+  countMailed: async ({ ctx }, rows) => {
+    const applicants = rows.flatMap((row) => row.organisationId ?? []);
+    return rows.length - applicants.length + (await countHolders(ctx, applicants, ['beneficiary']));
+  },
   item: ({ id, company, organisationId, name, email, at }, lang) => ({
     id,
     name: company,

@@ -27,6 +27,7 @@ export const claimants: Origin<Claimant, string> = {
   refusals: {},
   count: (ctx) => unconfirmedClaimantCount(ctx, ctx.now()),
   rows: async (ctx) => (await listClaimants(ctx, ctx.now())).filter((one) => one.state === 'unconfirmed'),
+  countMailed: (_, rows) => rows.length,
   item: ({ id, name, email }, lang) => ({
     id,
     name,

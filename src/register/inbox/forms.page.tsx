@@ -1,4 +1,5 @@
 // The forms of one item, and the undo. Each carries the list's query, to come back to the same place.
+
 import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import { type DeclaredForm, declareForm, type Sent } from '#kit/forms/declare-form.tsx';
@@ -11,6 +12,7 @@ import { actingOf } from '../table/change.actions.ts';
 import type { Done } from './actions.ts';
 import { decide, earlierOutcome, noLongerWaiting, type Outcome, undo } from './decide.page.ts';
 import { inboxPath, type Verdict } from './decision.rules.ts';
+import { toRequesters } from './mailed.page.ts';
 import { inboxRefusals, inboxWords } from './messages.ts';
 import { type Entry, findEntry } from './origins.page.ts';
 import { findDecisions, lastRank } from './queries.ts';
@@ -131,6 +133,7 @@ const handling = {
 
 export const verdictForm: DeclaredForm<OpenItem> = declareForm({
   ...handling,
+  mails: (visit, { entry }) => toRequesters(visit, entry ? [entry] : []),
   form: (visit, { hidden, entry, asked }) => ({
     path: inboxPath,
     hidden,
@@ -152,6 +155,7 @@ export const verdictForm: DeclaredForm<OpenItem> = declareForm({
 
 export const amendForm: DeclaredForm<OpenItem> = declareForm({
   ...handling,
+  mails: (visit, { entry }) => toRequesters(visit, entry ? [entry] : []),
   form: (visit, { hidden, entry, amend }) => ({
     path: inboxPath,
     hidden,

@@ -13,6 +13,7 @@ import { TypedText } from '#kit/ui/typed-text.tsx';
 import { signatureOf } from '#people/parts.tsx';
 import { decideIntroductions, reopenIntroductions } from '../introductions/actions.ts';
 import { refusals } from '../introductions/form.page.ts';
+import { countContacts } from '../introductions/mailed.queries.ts';
 import { introductionWords } from '../introductions/messages.ts';
 import {
   addresseesOf,
@@ -144,6 +145,12 @@ export const introductions: Origin<Request, string> = {
   id: 'mises-en-relation',
   mails: true,
   maySkipMail: true,
+  countMailed: async ({ ctx }, requests) =>
+    requests.length +
+    (await countContacts(
+      ctx,
+      requests.flatMap((one) => one.rows),
+    )),
   refusals,
   count: waitingRequestCount,
   rows: readWaiting,

@@ -88,6 +88,8 @@ export interface Origin<Row = unknown, Receipt = unknown> {
   /** Its author is told of the decision by mail, with the reason. */
   readonly mails?: boolean;
   readonly maySkipMail?: boolean;
+  /** How many people a decision on these rows may mail. By default one for each, if it `mails`. */
+  countMailed?(visit: Visit, rows: readonly Row[]): number | Promise<number>;
   readonly refusals: Readonly<Record<string, Said>>;
   count(ctx: Ctx): Count;
   rows(ctx: Ctx): Promise<readonly Row[]>;

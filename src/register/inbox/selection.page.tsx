@@ -19,6 +19,7 @@ import {
   verdictButtons,
 } from './forms.page.tsx';
 import { decidedText, decisionList, entryList, viewOf } from './lists.page.tsx';
+import { toRequesters } from './mailed.page.ts';
 import { inboxWords, originNames } from './messages.ts';
 import { lastRank } from './queries.ts';
 
@@ -87,6 +88,7 @@ const decisionForm: ActScreens = actScreens({
       button: verdictButtons(lang),
     };
   },
+  mails: (visit, { entries }) => toRequesters(visit, entries),
   act: async (visit, { entries, seen, seenRank }, sent) => {
     const earlier = await earlierOutcome(visit, sent.once);
     if (earlier) return ok(earlier);

@@ -49,6 +49,7 @@ function answerForm<Page extends CompanyPage>(load: Load<Page>): DeclaredForm<Pa
         button: buttons.filter((one) => one.value !== given),
       };
     },
+    mails: { to: 2, atMost: true },
     act: async ({ site }: Visit, page: Page, { values }) => {
       const row = page.rows.find((one) => one.id === page.id);
       if (!row) return refuse('NO_LONGER_OPEN' as const);

@@ -34,6 +34,7 @@ const answerForm = bulkFieldForm<Introduction, { answer: Answer }>({
     versionOf: (row) => row.answer ?? '',
     fields: ask.group({ answer: ask.choice(w.answer, stageNames, { among: answers, kind: 'radio' }) }),
     page: { title: w.recordAnswer[visit.lang], lead: w.answerLead[visit.lang] },
+    mails: (rows) => ({ to: 2 * rows.length, atMost: true }),
     act: ({ ctx, site }, rows, { values }) => recordAnswers(ctx, site, idsOf(rows), values.answer),
   }),
   refusals: {},

@@ -16,6 +16,7 @@ import { actingOf } from '../table/change.actions.ts';
 import { decideIntroductions, reopenIntroductions } from './actions.ts';
 import { refusals } from './form.page.ts';
 import { introductionList } from './list.page.tsx';
+import { countContacts } from './mailed.queries.ts';
 import { introductionWords } from './messages.ts';
 import { addresseesOf, type Recipients, recipientsOf } from './queries.ts';
 import { hasSender, queuePath, type WithSender } from './rules.ts';
@@ -99,6 +100,7 @@ export const decisionForm: ActScreens = actScreens<
     return { rows, recipients, version, query: visit.url.search };
   },
   page: decisionPage,
+  mails: async ({ ctx }, { rows }) => ({ to: rows.length + (await countContacts(ctx, rows)), atMost: true }),
   act: async (visit, { rows, version }, { form, once }) => {
     const read = new FormReader(form);
     const note = read.result(read.has('note') ? read.text('note', 2000) : '');

@@ -2,6 +2,7 @@ import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
+import { toOne } from '#kit/forms/mailed.ts';
 import { postedForm } from '#kit/forms/uploaded-form.ts';
 import type { ActScreens } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
@@ -100,6 +101,7 @@ export const requestForm: ActScreens = fieldScreens({
       button: submissionWords.send[lang],
     };
   },
+  mails: toOne,
   act: async ({ ctx, site, lang }, _, { values, key }) => {
     const actorIds = values.companies.map((one) => one.id);
     return sentOnce(await requestIntroductions(ctx, site, { ...values, lang }, { actorIds, once: key }));

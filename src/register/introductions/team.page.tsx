@@ -1,4 +1,5 @@
 // /territoire/acteurs/selection/mise-en-relation: for the table's selection, or for `?company=<slug>` from a panel.
+
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { refuse } from '#kit/base/result.ts';
@@ -17,6 +18,7 @@ import { selectionTable } from '../table/list.page.tsx';
 import { setRefusal } from './answer.actions.ts';
 import { companiesField, missionField } from './fields.component.ts';
 import { byAct } from './follow-up.page.ts';
+import { countContacts } from './mailed.queries.ts';
 import { introductionWords } from './messages.ts';
 import { recipientsOf } from './queries.ts';
 import { requestRefusals, requestWords } from './request.messages.ts';
@@ -107,6 +109,10 @@ function introductionForm(findMissions: FindMissions): ActScreens {
         values: { companies: offered.slice(0, limits.companiesPerRequest), lang },
         button: w.send,
       };
+    },
+    mails: async ({ ctx }, { offered }) => {
+      const rows = offered.map(({ id }) => ({ actorId: id }));
+      return { to: 1 + (await countContacts(ctx, rows)), atMost: true };
     },
     act: ({ ctx, site }, _, { values: { companies, mission, isAgreed, ...request }, key }) => {
       const actorIds = companies.map((one) => one.id);

@@ -44,6 +44,10 @@ const common = { load, refusals: requestRefusals, reloads: true, back: ({ path }
 const confirmForm: DeclaredForm<VisitorPage> = fieldForm({
   ...common,
   form: ({ lang, path }) => ({ path, hidden: { act: 'confirm' }, button: requestWords.confirm[lang] }),
+  mails: {
+    to: { fr: 'chaque entreprise', en: 'each company' },
+    when: { fr: 'Quand la demande est transmise', en: 'When the request is passed on' },
+  },
   act: ({ site }, { ctx, first }) => confirmRequest(ctx, site, first.requestId),
 });
 

@@ -8,6 +8,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { type CompanyVisit, companyPath } from '../companies/company.rules.ts';
 import type { CompanyFrame } from '../companies/frame.page.ts';
 import { companyVisit } from '../companies/reader.queries.ts';
+import { toDuesContacts } from '../memberships/mailed.component.ts';
 import { memberRefusals } from '../memberships/messages.ts';
 import { membershipTab, offerKey, priceText } from '../memberships/offer.rules.ts';
 import { receiptDownload } from '../memberships/receipt.page.ts';
@@ -58,6 +59,7 @@ export const joinForm: DeclaredForm<MembershipPage> = fieldForm({
       button: joiningWords[offer?.isRenewal ? 'renew' : 'join'][visit.lang],
     };
   },
+  mails: (_, { visit }) => toDuesContacts(visit.ctx, [visit.company.id]),
   act: (_, { visit }, { values: { seen, rate }, once }) =>
     joinOrRenew(visit, { seen, rate: rate?.category ?? null }, once),
   refusals,
@@ -71,6 +73,7 @@ export const cancelForm: DeclaredForm<MembershipPage> = fieldForm({
     hidden: { act: 'cancel', membership: page.id },
     button: { label: joiningWords.cancel[visit.lang], kind: 'quiet' },
   }),
+  mails: (_, { visit }) => toDuesContacts(visit.ctx, [visit.company.id]),
   act: (_, { visit, id }, { once }) => cancelMembership(visit, id, once),
   refusals,
   back: pathOf,

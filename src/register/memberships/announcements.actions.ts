@@ -1,4 +1,5 @@
 // Tells companies of their memberships and payments, and issues their receipts.
+
 import { sql } from 'kysely';
 import { runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
@@ -15,6 +16,7 @@ import { companyAddressees } from '../companies/people.queries.ts';
 import { readCompanySettings } from '../companies/settings.queries.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { lockMemberships } from './actions.ts';
+import { isUntold } from './announcements.queries.ts';
 import { cancellationMail, memberMail } from './member-mail.rules.ts';
 import { findMembership } from './queries.ts';
 import { readReceipts } from './receipt.queries.ts';
@@ -113,8 +115,6 @@ export async function mailCancellation(
     })),
   );
 }
-
-const isUntold = sql`deleted_at is null and (announced = 'nothing' or (announced = 'member' and paid))`;
 
 /** For one territory in one run, so that the job holds the lock briefly. */
 const batchSize = 100;

@@ -13,6 +13,7 @@ import { contactRefusals } from '../contacts/messages.ts';
 import { closedAmong } from '../core/closure.queries.ts';
 import { changeMemberships, type Plan } from './actions.ts';
 import { askedYear, memberName, yearPath } from './list.page.tsx';
+import { ifNews, toMembers, toPayers } from './mailed.component.ts';
 import { memberRefusals, memberWords } from './messages.ts';
 import { additions, MemberIndex, type Membership, withoutDuplicates } from './rules.ts';
 
@@ -59,6 +60,15 @@ export function bulkForm<Row extends Membership>(
         hidden: { list, seen },
         button: { label: w[action], kind: action === 'delete' ? 'danger' : undefined },
       };
+    },
+    mails: ({ ctx }, { rows }) => {
+      if (action === 'markPaid') return toPayers(ctx, rows);
+      return action === 'renew'
+        ? toMembers(
+            ctx,
+            rows.map((row) => row.actorId),
+          )
+        : null;
     },
     act: async (visit, { rows, closed, seen }, { form, once }) => {
       const { ctx } = visit;
@@ -128,6 +138,12 @@ export function organisationsForm(select: (visit: Visit) => Promise<Selection>):
         button: w.save,
       };
     },
+    mails: ({ ctx }, { rows }) =>
+      toMembers(
+        ctx,
+        rows.map((row) => row.id),
+        ifNews,
+      ),
     act: async (visit, { rows, closed, seen }, { form, once }) => {
       const { ctx } = visit;
       const skips = await skipsClosed(visit, form);

@@ -13,6 +13,7 @@ import { actorSuggestions } from '../search/suggestions.component.ts';
 import { saveMembership, setPublicYear } from './actions.ts';
 import { memberFields } from './fields.rules.ts';
 import { askedYear, yearPath } from './list.page.tsx';
+import { mailedByMembership } from './mailed.component.ts';
 import { memberRefusals, memberWords } from './messages.ts';
 import { findMembership, membershipYears, publicYear, readMemberships } from './queries.ts';
 import { receiptDownload } from './receipt.page.ts';
@@ -58,6 +59,7 @@ export const membershipForm: ActScreens = fieldScreens({
       ),
     };
   },
+  mails: ({ ctx }, { row }) => mailedByMembership(ctx, row),
   act: ({ ctx }, { row }, { values: changes, once }) =>
     saveMembership(ctx, { id: row?.id ?? null }, changes, once),
   refusals,

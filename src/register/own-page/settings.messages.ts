@@ -54,8 +54,8 @@ export const companySettingsWords = {
     en: 'Email a company when you record its membership or its payment',
   },
   mailsHint: {
-    fr: 'Le reçu est joint au courriel. Les adhésions ajoutées par un import ne sont pas annoncées.',
-    en: 'The receipt is attached. Memberships added by an import are not announced.',
+    fr: 'Le reçu est joint au courriel. Un import n’envoie aucun courriel.',
+    en: 'The receipt is attached. An import sends no email.',
   },
   save: { fr: 'Enregistrer', en: 'Save' },
 } as const;

@@ -31,6 +31,7 @@ import { type FollowUpForms, followUpForms, followUpHandlers } from '../follow-u
 import { saveMembership } from '../memberships/actions.ts';
 import { memberFields } from '../memberships/fields.rules.ts';
 import { refusals as memberRefusals } from '../memberships/forms.page.tsx';
+import { mailedByMembership, toMembers, toPayers } from '../memberships/mailed.component.ts';
 import { readMemberships } from '../memberships/queries.ts';
 import type { Membership } from '../memberships/rules.ts';
 import type { Need } from '../need-data/need.rules.ts';
@@ -181,6 +182,8 @@ export const duesForm: DeclaredForm<DuesOnActor> = fieldForm({
     saved: thing.membership,
     button: saveOrDelete(visit, false),
   }),
+  mails: ({ ctx }, { actor, membership }) =>
+    membership ? mailedByMembership(ctx, membership) : toMembers(ctx, [actor.id]),
   act: ({ ctx }, { actor, membership }, { values: changes, once }) =>
     saveMembership(ctx, { id: membership?.id ?? null, profile: actor }, changes, once),
   refusals: memberRefusals,
@@ -193,6 +196,7 @@ export const paymentForm: DeclaredForm<DuesOnActor> = fieldForm({
     ...sentTo(visit, 'payment', thing, thing.membership?.id),
     button: { label: panelWords.markPaid[visit.lang], kind: 'secondary' },
   }),
+  mails: ({ ctx }, { membership }) => toPayers(ctx, membership ? [membership] : []),
   act: ({ ctx }, { actor, membership }, { once }) =>
     saveMembership(
       ctx,

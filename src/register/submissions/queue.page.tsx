@@ -109,6 +109,7 @@ export const decisionForm: ActScreens = actScreens({
       button: [{ label: accept }, { label: refuse, kind: 'secondary', name: 'act', value: 'refuse' }],
     };
   },
+  mails: (_, { rows }) => ({ to: new Set(rows.map((row) => row.email)).size }),
   act: async (visit, { rows }, { form, once }) => {
     const reader = new FormReader(form);
     const message = reader.result(reader.has('message') ? reader.text('message', 2000) : '');

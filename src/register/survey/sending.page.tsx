@@ -290,6 +290,7 @@ export const reissueForm: ActScreens = actScreens({
       saved: { email },
     };
   },
+  mails: { to: 1, atMost: true },
   act: async (visit, { campaign, row }, sent) => {
     const email = sent.form.text('email').toLowerCase() || null;
     if (email !== null && addressFaults(email, null).length > 0) return refuse('ADDRESS_INVALID' as const);

@@ -1,4 +1,5 @@
 // The forms of the bulk actions. Each carries the list's query, and finds the selection again when it is sent.
+
 import { counted } from '#kit/base/grammar.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
@@ -6,6 +7,7 @@ import { type Result, refuse } from '#kit/base/result.ts';
 import { type ActPage, type ActScreens, actScreens, type Sent } from '#kit/forms/act-screens.tsx';
 import type { FormRefusal } from '#kit/forms/faults.ts';
 import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
+import type { Mails } from '#kit/forms/mailed.ts';
 import type { Question } from '#kit/forms/questions.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -17,6 +19,8 @@ import { archivedList } from '../editing/archive.page.tsx';
 import { editWords } from '../editing/messages.ts';
 import { withChange } from '../fields/change.rules.ts';
 import type { Field } from '../fields/field.rules.ts';
+import { isMembershipKey } from '../memberships/cells.rules.ts';
+import { ifNews, toMembers } from '../memberships/mailed.component.ts';
 import { archiveActors, confirmActors, giveValue } from './bulk.actions.ts';
 import { actingOf, refuseStaleSelection, type Saved } from './change.actions.ts';
 import { tablePath } from './change.rules.ts';
@@ -33,6 +37,7 @@ interface Selection {
 }
 
 interface BulkForm<Thing extends Selection> {
+  readonly mails?: Mails<[Visit, Thing]>;
   load(visit: Visit): Promise<Thing>;
   page(lang: Lang, thing: Thing): Omit<ActPage, 'crumbs'>;
   act(visit: Visit, thing: Thing, sent: Sent): Promise<Result<Saved<unknown>, FormRefusal<FieldRefusal>>>;
@@ -69,6 +74,7 @@ function bulkForm<Thing extends Selection>(bulk: BulkForm<Thing>): ActScreens {
         hidden: { list, seen },
       };
     },
+    mails: bulk.mails,
     act: (
       visit,
       thing,
@@ -192,6 +198,14 @@ export const valueForm: ActScreens = bulkForm<ValueSelection>({
       button: w.save,
     };
   },
+  mails: ({ ctx }, { field, rows }) =>
+    isMembershipKey(field.key)
+      ? toMembers(
+          ctx,
+          rows.map((row) => row.id),
+          ifNews,
+        )
+      : null,
   act: async (visit, { rows, field }, { form, once }) => {
     const { lang } = visit;
     const labels = new Map(field.choices.map((one) => [one.code, one.label[lang]]));

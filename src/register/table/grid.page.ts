@@ -1,13 +1,18 @@
 // What the grid's script reads and sends.
+
 import { z } from 'zod';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { unguarded } from '#kit/formats/csv.ts';
 import { idempotencyKey } from '#kit/forms/idempotency-key.tsx';
+import { mailedText } from '#kit/forms/mailed.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { isFromProgram, Questions } from '#kit/imports/questions.ts';
 import { visibilityKey } from '../core/visibility.rules.ts';
 import { addedActors, type CellPlace, effectOf } from '../fields/change.rules.ts';
+import { untoldAmong } from '../memberships/announcements.queries.ts';
+import { isMembershipKey } from '../memberships/cells.rules.ts';
+import { toMembers } from '../memberships/mailed.component.ts';
 import { stillPublishedText } from '../open-data/still-published.page.tsx';
 import { saveCells } from './cells.actions.ts';
 import { namesOf, readChanges } from './changes.queries.ts';
@@ -105,9 +110,14 @@ export const saveGridCells: Screen = async (visit) => {
       ),
     ),
   );
+  const members = rows.flatMap(({ actor, shown }) =>
+    actor && [...shown.keys()].some(isMembershipKey) ? actor.id : [],
+  );
+  const mailed = await toMembers(visit.ctx, await untoldAmong(visit.ctx, members));
   const sentences = [
     (changeId !== null || wrong === 0) && countsText(counts, lang),
     wrong > 0 && tableWords.notSaved[lang](wrong),
+    mailed?.to && visit.site.mail !== 'none' && mailedText(mailed, lang),
     changeId !== null &&
       rows.some((row) => row.shown.has(visibilityKey)) &&
       (await stillPublishedText(visit, changeId)),

@@ -2,6 +2,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
+import { toOne } from '#kit/forms/mailed.ts';
 import { choicesOf } from '#kit/forms/questions.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -72,6 +73,7 @@ export const claimantForm: ActScreens = actScreens({
       button: w.save,
     };
   },
+  mails: toOne,
   act: async ({ ctx, viewer }, { id }, { form, once }) => {
     const read = new FormReader(form);
     const answer = read.result(read.choice('answer', ['yes', 'no']));

@@ -8,6 +8,7 @@ import type { FormField } from '#kit/fields/form-field.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { byField, type DeclaredForm } from '#kit/forms/declare-form.tsx';
 import type { FormSpec } from '#kit/forms/form-spec.ts';
+import { toOne } from '#kit/forms/mailed.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
@@ -62,6 +63,7 @@ export const claimForm: ActScreens = actScreens<ClaimPage, ClaimRefusal['code'],
       button: w.ask,
     };
   },
+  mails: toOne,
   act: async ({ ctx, lang, site, href }, { actor: { slug } }, { form, once }) => {
     const linkHref = (token: string): string => site.publicUrl + href(`/acteurs/${slug}/correction/${token}`);
     const done = await requestClaim(ctx, { slug, email: form.text('email'), lang, once, linkHref });

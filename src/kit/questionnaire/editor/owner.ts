@@ -1,10 +1,12 @@
 // What the owner of a questionnaire gives its editor.
+
 import type { ComponentChildren } from 'preact';
 import type { Said } from '../../base/i18n.ts';
 import { sha256 } from '../../base/ids.ts';
 import type { Result } from '../../base/result.ts';
 import type { Sent } from '../../forms/declare-form.tsx';
 import type { FormContent } from '../../forms/form-spec.ts';
+import type { Mails } from '../../forms/mailed.ts';
 import type { Objection } from '../../http/objection.ts';
 import type { Visit } from '../../http/visit.ts';
 import type { Crumb } from '../../ui/page.tsx';
@@ -63,7 +65,7 @@ export interface EditorOwner<Thing extends Editing> {
   lookUp?(visit: Visit, siret: string): Promise<UnitFacts | null>;
   /** Without it, each change applies at once. */
   readonly publication?: {
-    form(visit: Visit, thing: Thing): FormContent & { readonly intro: string };
+    form(visit: Visit, thing: Thing): FormContent & { readonly intro: string; readonly mails: Mails };
     /** Publishes the result of `finish`, or returns its refusals. */
     act(visit: Visit, thing: Thing, sent: Sent, finish: Edit): Outcome;
     next(thing: Thing): string;
