@@ -14,6 +14,7 @@ import type { TerritoryFiles } from './download/page.ts';
 import { downloadRoutes } from './download/routes.ts';
 import { leadingOn, registerMergeRoutes } from './duplicates/routes.ts';
 import { editingRoutes } from './editing/routes.ts';
+import { exposureRoutes } from './exposures/routes.ts';
 import { figuresRoutes } from './figures/routes.ts';
 import { followingRoutes } from './following/routes.ts';
 import { importsRoutes } from './imports/routes.ts';
@@ -68,6 +69,7 @@ export function registerRoutes(
     ...contactRoutes,
     ...membershipRoutes,
     ...needRoutes,
+    ...exposureRoutes,
     ...surveyRoutes,
     ...accessRoutes,
     ...submissionRoutes,

@@ -9,26 +9,21 @@ import type { Tx } from '#kit/db/database.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { listedActor } from '../actors/lookup.queries.ts';
+import { holdValues } from '../actors/values.queries.ts';
 import type { Mark } from '../core/actor.rules.ts';
 import { figurePermissions } from '../core/permissions.ts';
-import { readFigureChoices } from '../figure-data/choices.queries.ts';
-import { hidesGroup } from '../figure-data/choices.rules.ts';
-import { type FactContent, type FactType, isYearly } from '../figure-data/fact.rules.ts';
+import { type FactType, isYearly } from '../figure-data/fact.rules.ts';
 import { fullSource, type GivenFigureSource } from '../figures/forms.rules.ts';
+import { type FactEntry, hideNewFacts } from '../publishing/figures.actions.ts';
 import { storeSource } from '../sources/actions.ts';
 import { orTeamSource, type SourceFault, sourceFaults, sourceOf } from '../sources/rules.ts';
 import { factSources, isFactOf, withListedParties } from './facts.queries.ts';
 import { type FactFault, type GivenFact, readFact } from './read-fact.rules.ts';
-import { groupOf } from './visibility.rules.ts';
 
-export interface NewFact {
-  readonly id: string;
-  readonly actorId: string;
-  readonly content: FactContent;
+export interface NewFact extends FactEntry {
   readonly sourceId: string;
   readonly mark: Mark;
   readonly readOn: string;
-  readonly replaces: string | null;
 }
 
 export interface FactsOrigin {
@@ -44,22 +39,18 @@ export function factsJson(value: unknown): string {
 
 const batchSize = 2_000;
 
-/** A fact is stored as confidential if its company keeps that group of figures so. */
+/** A fact is stored as confidential if its company keeps such figures so. */
 export async function storeFacts(tx: Tx, facts: readonly NewFact[], origin: FactsOrigin): Promise<void> {
   for (let from = 0; from < facts.length; from += batchSize) {
     const batch = facts.slice(from, from + batchSize);
-    const choices = await readFigureChoices(
-      tx,
-      batch.map((one) => one.actorId),
-    );
+    const hidden = await hideNewFacts(tx, batch);
     const rows = factsJson(
-      batch.map(({ content, ...fact }, place) => {
-        const isHidden = hidesGroup(
-          choices.get(fact.actorId),
-          groupOf({ type: content.type, measure: null }),
-        );
-        return { ...fact, ...content, confidential: content.confidential || isHidden, place };
-      }),
+      batch.map(({ content, ...fact }, place) => ({
+        ...fact,
+        ...content,
+        confidential: hidden.has(fact.id),
+        place,
+      })),
     );
     await sql`insert into register.company_fact (id, actor_id, type, date, until, kind, cents, currency, euro_cents, number, country,
         city, separate, confidential, note, source_id, mark, read_on, replaces, import_id, mandate_id, entered_at)
@@ -135,6 +126,7 @@ export async function enterFact(
       data: { replaces },
     },
     work: async (tx) => {
+      await holdValues(tx);
       if (replaces !== null) await storeWithdrawals(tx, [replaces], mandateId, at);
       const { mark, readOn } = sourceOf(source);
       const stored = known.find((one) => one.slug === draft.source.known);

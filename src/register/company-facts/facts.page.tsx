@@ -41,6 +41,7 @@ import {
 import { askedType, factQuestions, formParameter, TypeLinks } from './form.component.tsx';
 import { factDefinitions, factFaultWords, factFormWords, factWords, overviewWords } from './messages.ts';
 import { factAsGiven, givenFact } from './read-fact.rules.ts';
+import { unpublishedLists } from './visibility.component.ts';
 
 async function actorOf(visit: Visit): Promise<NamedActor> {
   const slug = visit.params['slug'] ?? '';
@@ -167,6 +168,7 @@ export const showManagedFacts: Screen = async (visit) => {
       <>
         {await movedNotice(visit, actor.slug)}
         {(hasFacts(facts) || others.length === 0) && <Summary visit={visit} facts={facts} />}
+        {await unpublishedLists(visit, actor.id)}
         <FactTables visit={visit} facts={facts} actions={actions} />
         {others.map((one) => (
           <FigureTable

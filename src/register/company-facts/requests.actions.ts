@@ -12,6 +12,7 @@ import type { Objection } from '#kit/http/objection.ts';
 import { everybody, those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { addMessage } from '#people/writes.ts';
+import { holdValues } from '../actors/values.queries.ts';
 import { figurePermissions } from '../core/permissions.ts';
 import { allReports, type FactType, factTypes } from '../figure-data/fact.rules.ts';
 import { storeSource } from '../sources/actions.ts';
@@ -24,6 +25,7 @@ import { publicFacts, withListedParties } from './facts.queries.ts';
 import { type FactFaultCode, factAsGiven, type GivenFact, readFact } from './read-fact.rules.ts';
 import { requestWords } from './requests.messages.ts';
 import { type FactRequest, findRequest } from './requests.queries.ts';
+import { hiderOfRequest } from './visibility.queries.ts';
 
 const requestsPerLink = 50;
 
@@ -111,6 +113,7 @@ export async function answerFactRequest(
   const content = request.proposed && (await withListedParties(ctx, request.proposed));
   const at = ctx.now();
   const accept = async (tx: Tx): Promise<void> => {
+    await holdValues(tx);
     // The team may have withdrawn or corrected the disputed fact meanwhile.
     const { numAffectedRows } =
       await sql`insert into register.company_fact_withdrawal (fact_id, at, mandate_id)
@@ -120,7 +123,8 @@ export async function answerFactRequest(
     const source = declarationSource(request.name, given.profileUrl, civilDay(request.at));
     const cited = { sourceId: await storeSource(tx, source, at), mark: source.mark, readOn: source.readOn };
     const replaces = numAffectedRows ? request.disputes : null;
-    const fact = { id: newId(at), actorId: request.actorId, content, replaces, ...cited };
+    const hiddenBy = await hiderOfRequest(tx, request);
+    const fact = { id: newId(at), actorId: request.actorId, content, hiddenBy, replaces, ...cited };
     await storeFacts(tx, [fact], { importId: null, mandateId, at });
   };
   return runAction<null, AnswerRefusal>(ctx, {

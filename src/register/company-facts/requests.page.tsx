@@ -14,6 +14,7 @@ import { listedActor } from '../actors/lookup.queries.ts';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { noFacts } from '../figure-data/count-once.rules.ts';
 import { allReports, type FactReport, type FactsByType } from '../figure-data/fact.rules.ts';
+import { publishingWords } from '../publishing/messages.ts';
 import { behindOpenLink, claimOf, claimPath } from '../updates/claim-link.page.ts';
 import { reasonMax } from '../updates/corrections.rules.ts';
 import { factText } from './display.rules.ts';
@@ -26,6 +27,7 @@ import { factAsGiven, givenFact } from './read-fact.rules.ts';
 import { answerFactRequest, sendFactRequest } from './requests.actions.ts';
 import { requestFaultWords, requestWords } from './requests.messages.ts';
 import { type FactRequest, findRequest, requestsOfClaim } from './requests.queries.ts';
+import { hiderOfRequest } from './visibility.queries.ts';
 
 function SoFar({
   visit,
@@ -176,9 +178,10 @@ export const answerForm: ActScreens = actScreens({
     const disputed = allReports(await teamFacts(ctx, request.slug)).find(
       (one) => one.id === request.disputes,
     );
-    return { request, disputed };
+    const isPublic = request.answer === null && request.proposed?.confidential === false;
+    return { request, disputed, staysHidden: isPublic && (await hiderOfRequest(ctx.db, request)) !== null };
   },
-  page: (visit, { request, disputed }) => {
+  page: (visit, { request, disputed, staysHidden }) => {
     const w = inLang(requestWords, visit.lang);
     return {
       kicker: request.name,
@@ -189,6 +192,7 @@ export const answerForm: ActScreens = actScreens({
         { path: '/acteurs/faits-entreprises', label: overviewWords.title[visit.lang] },
       ],
       before: <RequestDetails visit={visit} request={request} disputed={disputed} />,
+      notice: staysHidden && { kind: 'info', text: publishingWords.requestStaysHidden[visit.lang] },
       closed: request.answer && w.answered,
       questions: [
         {

@@ -1,46 +1,12 @@
 import { sql } from 'kysely';
-import { among } from '#kit/db/parameters.ts';
+import type { ReadDb } from '#kit/db/database.ts';
 import { keptDuringEdits } from '../core/cache.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
-import { confidentialYears } from '../fields/confidential-answers.queries.ts';
-import { readFigureChoices } from '../figure-data/choices.queries.ts';
-import { hidesGroup } from '../figure-data/choices.rules.ts';
-import { indicatorType, keptConfidential, kindOf } from '../figure-data/figures.queries.ts';
-import { yearKey } from '../model/figure.rules.ts';
-import { groupOf, type StoredFigure, type YearVisibility } from './visibility.rules.ts';
-
-const companyMandates = sql`select id from people.mandate where role = 'company_manager'`;
-
-/** The standing facts of these actors and all their figures, in the order in which they were entered. */
-export async function storedFigures(ctx: Reader, actorIds: readonly string[]): Promise<StoredFigure[]> {
-  const actors = sql`(${among('a.id', actorIds)} or ${among('a.survivor_id', actorIds)}) and ${owned(ctx, 'a')}`;
-  const { rows } = await sql<StoredFigure & { kind: string | null }>`
-    select f.id, coalesce(a.survivor_id, a.id) as "actorId", f.type, ${kindOf('f')} as kind, null as measure, left(f.date, 4) as year,
-      f.confidential, true as stands, f.entered_at as "enteredAt", f.rank::int,
-      (f.actor_id, f.type, f.date) in (select r.actor_id, r.proposed ->> 'type', r.proposed ->> 'date'
-        from register.company_fact_request as r join register.company_fact_answer as answer on answer.request_id = r.id
-        where answer.answer = 'accepted' and r.proposed @> '{"confidential": true}')
-        or (f.confidential and coalesce(f.mandate_id in (${companyMandates}), false)) as declared
-    from register.actor as a join register.standing_company_fact as f on f.actor_id = a.id where ${actors}
-    union all
-    select f.id, coalesce(a.survivor_id, a.id), ${indicatorType('a.territory_id')}, null, f.measure, left(f.period, 4),
-      ${keptConfidential}, exists (select from register.standing_figure as s where s.id = f.id), f.entered_at, f.rank::int,
-      coalesce((select v.confidential and v.mandate_id in (${companyMandates}) from register.figure_visibility as v
-        where v.figure_id = f.id order by v.rank desc limit 1), false)
-    from register.actor as a join register.actor_figure as f on f.actor_id = a.id
-    join register.indicator as i on i.id = f.indicator_id where ${actors}
-    order by rank`.execute(ctx.db);
-  const answered = await confidentialYears(ctx);
-  const choices = await readFigureChoices(ctx.db, actorIds);
-  return rows.map(({ kind, ...row }) => {
-    const subject = kind === 'year_total' ? 'raised' : (row.type ?? '');
-    const isChosen = hidesGroup(choices.get(row.actorId), groupOf(row));
-    return {
-      ...row,
-      declared: row.declared || isChosen || answered.has(yearKey(row.actorId, subject, row.year)),
-    };
-  });
-}
+import { indicatorType, keptConfidential } from '../figure-data/figures.queries.ts';
+import { readCompanyChoices, storedFigures } from '../publishing/queries.ts';
+import { hiderAmong, hiderOfNew, type Side, subjectOf } from '../publishing/rules.ts';
+import type { FactRequest } from './requests.queries.ts';
+import type { YearVisibility } from './visibility.rules.ts';
 
 /** For each year's headcounts, turnovers and rounds, whether the territory holds public ones, confidential ones or both. */
 export const yearVisibilities: (ctx: Reader) => Promise<readonly YearVisibility[]> = keptDuringEdits(
@@ -59,3 +25,18 @@ export const yearVisibilities: (ctx: Reader) => Promise<readonly YearVisibility[
     return rows;
   },
 );
+
+/** Who would hide the fact that a company proposes. Its subject, or the fact that it disputes, may have been hidden since. */
+export async function hiderOfRequest(
+  db: ReadDb,
+  { actorId, proposed, disputes }: FactRequest,
+): Promise<Side | null> {
+  if (proposed === null) return null;
+  const stored = await storedFigures({ db }, [actorId]);
+  const subject = subjectOf(proposed);
+  const subjects = [subject, stored.find((one) => one.id === disputes)?.subject];
+  const same = stored.filter((one) => one.stands && subjects.includes(one.subject));
+  const asked = proposed.confidential ? 'company' : hiderAmong(same);
+  const choices = (await readCompanyChoices(db, [actorId])).get(actorId);
+  return hiderOfNew({ type: proposed.type, measure: null, subject, asked, replaces: null }, choices);
+}

@@ -1,29 +1,14 @@
-import { type FactType, isAccounts, measures } from '../figure-data/fact.rules.ts';
-import type { Measure } from '../model/indicator.rules.ts';
+import {
+  canBeHidden,
+  canBePublished,
+  type FigureGroup,
+  groupOf,
+  type StoredFigure,
+} from '../publishing/rules.ts';
 
-/** What the team makes confidential or public together. */
-export const figureGroups = ['accounts', 'headcount', 'funding', 'others'] as const;
-export type FigureGroup = (typeof figureGroups)[number];
+export type YearVisibility = Pick<StoredFigure, 'type' | 'year'> & { readonly confidential: boolean };
 
-/** A company fact or the figure of an indicator. */
-export interface StoredFigure {
-  readonly id: string;
-  readonly actorId: string;
-  /** Null for an indicator that is neither the headcount nor the turnover. */
-  readonly type: FactType | null;
-  /** Null for a company fact. */
-  readonly measure: Measure | null;
-  readonly year: string;
-  readonly confidential: boolean;
-  /** Neither withdrawn nor replaced. */
-  readonly stands: boolean;
-  /** The company itself asked to keep it confidential. */
-  readonly declared: boolean;
-  readonly enteredAt: Date;
-}
-
-export type YearVisibility = Pick<StoredFigure, 'type' | 'year' | 'confidential'>;
-
+/** What the team asks for a selection. */
 export interface VisibilityChoice {
   readonly confidential: boolean;
   readonly groups: readonly FigureGroup[];
@@ -31,23 +16,20 @@ export interface VisibilityChoice {
   readonly year: string | null;
 }
 
-export function groupOf({ type, measure }: Pick<StoredFigure, 'type' | 'measure'>): FigureGroup {
-  if (type === null) return measure === 'money' ? 'accounts' : 'others';
-  if (type === 'headcount') return 'headcount';
-  if (isAccounts(type)) return 'accounts';
-  return measures[type] === 'deal' ? 'funding' : 'others';
-}
-
-/** The team cannot publish what a company declared confidential. */
 export function figuresToChange(
   stored: readonly StoredFigure[],
   { confidential, groups, year }: VisibilityChoice,
 ): StoredFigure[] {
-  return stored.filter(
-    (one) =>
-      one.confidential !== confidential &&
-      groups.includes(groupOf(one)) &&
-      (year === null || one.year === year) &&
-      (confidential || !one.declared),
-  );
+  return stored
+    .filter((one) => groups.includes(groupOf(one)) && (year === null || one.year === year))
+    .filter((one) => (confidential ? canBeHidden(one) : canBePublished(one, 'team')));
+}
+
+/** The ids of the figures that the team may publish, and of the confidential ones that it may not. */
+export function teamLists(stored: readonly StoredFigure[]): Record<'publishable' | 'kept', string[]> {
+  const hidden = stored.filter((one) => one.stands && one.hiddenBy !== null);
+  return {
+    publishable: hidden.filter((one) => canBePublished(one, 'team')).map((one) => one.id),
+    kept: hidden.filter((one) => !canBePublished(one, 'team')).map((one) => one.id),
+  };
 }

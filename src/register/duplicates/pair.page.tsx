@@ -25,6 +25,7 @@ import { mergeActWords } from './merge.messages.ts';
 import { mergeWords } from './messages.ts';
 import { type PairTold, tellPair } from './pairs.queries.ts';
 import { CertaintyBadge, DuplicateReasons } from './reasons.component.tsx';
+import { hidingWarnings } from './stricter.page.ts';
 
 type PairTableProps = { visit: Visit; pair: PairTold };
 
@@ -201,7 +202,14 @@ async function draw(visit: Visit, warnings: MergeWarnings): Promise<Response> {
         <p>{w.pairLead}</p>
         <PairTable visit={visit} pair={told} />
         <PairLinks visit={visit} pair={told} />
-        <PairForms visit={visit} pair={told} warnings={await warnings(visit, [slugsOf(visit)])} />
+        <PairForms
+          visit={visit}
+          pair={told}
+          warnings={[
+            ...(await warnings(visit, [slugsOf(visit)])),
+            ...(await hidingWarnings(visit, [slugsOf(visit)])),
+          ]}
+        />
         <section class="stack" aria-labelledby="marks">
           <h2 id="marks">{inLang(profileWords, lang).marks}</h2>
           <MarksKey visit={visit} />

@@ -12,6 +12,8 @@ export interface ChangedCell {
   readonly value: CellValue;
   /** For a year's headcount, turnover or funds raised: the facts and figures that it replaced. */
   readonly replaced?: readonly string[] | undefined;
+  /** For a need: an undo cannot publish its earlier value, which this side hid. */
+  readonly hiddenBy?: 'team' | 'company';
   /** With one of the `recordKeys`: the contact, the note or the membership. */
   readonly recordId?: string;
   /** For a membership: it was not typed, but follows from another cell of the row. */

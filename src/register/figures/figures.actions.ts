@@ -11,12 +11,13 @@ import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { listedActor } from '../actors/lookup.queries.ts';
 import type { ValuesOrigin } from '../actors/values.actions.ts';
+import { holdValues } from '../actors/values.queries.ts';
 import { figurePermissions } from '../core/permissions.ts';
-import { figuresHiddenByCompany } from '../figure-data/choices.queries.ts';
 import { keptConfidential } from '../figure-data/figures.queries.ts';
 import { columnsOf, type FigureContent } from '../model/figure.rules.ts';
 import type { Indicator } from '../model/indicator.rules.ts';
 import type { FigureTables, RegisterTables } from '../model/tables.ts';
+import { hideNewFigures } from '../publishing/figures.actions.ts';
 import { storeSource } from '../sources/actions.ts';
 import { listedSources } from '../sources/queries.ts';
 import { orTeamSource, type SourceFault, sourceFaults, sourceOf } from '../sources/rules.ts';
@@ -31,7 +32,6 @@ import {
   readFigure,
 } from './forms.rules.ts';
 import { readIndicators } from './indicators.queries.ts';
-import { storeFigureVisibility, withCorrected } from './visibility.actions.ts';
 
 export interface NewFigure {
   readonly id?: string;
@@ -85,10 +85,13 @@ export async function storeFigures(
         with ordinality as one (id, actor_id, indicator_id, measure, kind, period, number, amount_cents, words, unknown_reason,
           note, replaces, line, place) order by one.place`.execute(tx);
   }
-  const asked = rows.filter((_, index) => figures[index]?.confidential).map((row) => row.id);
-  const hidden = [...asked, ...(await figuresHiddenByCompany(tx, rows))];
-  if (hidden.length > 0)
-    await storeFigureVisibility(tx, await withCorrected(tx, hidden), true, origin, new Set(hidden));
+  const entries = rows.map(({ id, actor_id, replaces }, index) => ({
+    id,
+    actorId: actor_id,
+    replaces,
+    asked: figures[index]?.confidential ? ('team' as const) : null,
+  }));
+  await hideNewFigures(tx, entries, origin);
   return rows.map((row) => row.id);
 }
 
@@ -132,6 +135,7 @@ export async function enterFigure(
       data: { actor: draft.slug, indicator: indicator.code, period, replaces: draft.replaces || null },
     }),
     work: async (tx) => {
+      await holdValues(tx);
       const actorId = found(await listedActor(tx, draft.slug)).id;
       const before = draft.replaces === '' ? null : await figureOf(tx, draft.replaces, actorId);
       if (before !== null && !isSame(before, read.value))

@@ -75,27 +75,27 @@ export const answers: Origin<Row, Receipt> = {
   groupOf: (row) => row.campaign.id,
   show: async (visit, { campaign, answer }) => {
     const w = inLang(answerWords, visit.lang);
-    const { tables, jumps } = await comparison(visit, campaign, [answer]);
+    const { tables, jumps, newer } = await comparison(visit, campaign, [answer]);
     return {
       slug: answer.slug,
       effect: w.decideLead,
-      warnings: [jumps.length > 0 && w.jumps(jumps.join(', '))],
+      warnings: [jumps.length > 0 && w.jumps(jumps.join(', ')), newer],
       more: tables[0],
     };
   },
   options: async (visit, rows) => {
     const jumps: string[] = [];
-    for (const [campaign, own] of Map.groupBy(rows, (row) => row.campaign))
-      jumps.push(
-        ...(
-          await comparison(
-            visit,
-            campaign,
-            own.map((row) => row.answer),
-          )
-        ).jumps,
+    const newer: (string | false)[] = [];
+    for (const [campaign, own] of Map.groupBy(rows, (row) => row.campaign)) {
+      const compared = await comparison(
+        visit,
+        campaign,
+        own.map((row) => row.answer),
       );
-    return { warnings: [jumps.length > 0 && answerWords.jumps[visit.lang](jumps.join(', '))] };
+      jumps.push(...compared.jumps);
+      newer.push(compared.newer);
+    }
+    return { warnings: [jumps.length > 0 && answerWords.jumps[visit.lang](jumps.join(', ')), ...newer] };
   },
   amend: async (visit, row) => {
     const { questions, saved } = correction.page(visit, await loadCorrection(visit, row));

@@ -10,6 +10,7 @@ import { territoryUrl } from '../core/territory.page.ts';
 import { websiteStanding } from '../core/website.rules.ts';
 import { actorFields } from '../fields/queries.ts';
 import { isDenial } from '../model/actor-fields.rules.ts';
+import { publishingWords } from '../publishing/messages.ts';
 import type { TypedCell } from '../table/grid.rules.ts';
 import { claimantWords } from '../updates/claimants.messages.ts';
 import { claimantsPath } from '../updates/claimants.page.tsx';
@@ -26,6 +27,7 @@ import {
   waitingCorrections,
 } from '../updates/corrections.queries.ts';
 import { type AskedChange, looksLikePerson, valueField } from '../updates/corrections.rules.ts';
+import { outdatedChanges } from '../updates/outdated.queries.ts';
 import type { Decided, Done } from './actions.ts';
 import { inboxRefusals, inboxWords } from './messages.ts';
 import {
@@ -120,6 +122,7 @@ async function answer(
     answerOf: (field) => (isTaken(field) ? 'accepted' : 'refused'),
     reasonOf: (field) => (isTaken(field) ? '' : reason || inboxWords.noReason[lang]),
     amended: await keptTexts(visit, correctedCells(proposed, amended), lang),
+    replacesNewer: amended !== null,
     shown: amended === null || amended.text('show') === 'chosen' ? 'chosen' : 'by rule',
     profileHref: (slug) => `${territoryUrl(visit)}/acteurs/${slug}`,
     once,
@@ -128,6 +131,20 @@ async function answer(
   const accepted = acceptedValues(found(await findCorrection(visit.ctx, id)));
   const saved = await saveCorrected(visit, { actorId, proposed, accepted }, choice);
   return saved.ok ? ok({ ...saved.value, receipt: { id, shown: saved.value.shown } }) : saved;
+}
+
+async function newerWarning(
+  { ctx, lang }: Visit,
+  rows: readonly WaitingCorrection[],
+): Promise<string | false> {
+  const outdated = await outdatedChanges(ctx.db, rows);
+  const names = rows.flatMap(({ name, fields }) => {
+    const labels = fields
+      .filter((one) => outdated.has(one))
+      .map((one) => correctedFieldNames[one.field][lang]);
+    return labels.length > 0 ? `${name} (${labels.join(', ')})` : [];
+  });
+  return names.length > 0 && publishingWords.newerFields[lang](names.join(', '));
 }
 
 const { ANSWERED_SINCE, STANDS_FOR_OTHERS, TEXT_TOO_LONG } = correctionWords;
@@ -161,6 +178,7 @@ export const corrections: Origin<WaitingCorrection, Receipt> = {
       warnings: [
         proof === 'none' ? w.proofNone : proof === 'own_domain' && isUnchecked && w.proofUnchecked,
         askedFor && w.askedFor(askedFor),
+        await newerWarning(visit, [asked]),
         ...fields.flatMap((one) => warningsOf(one, lang)),
       ],
       heads: [w.before, w.after],
@@ -176,8 +194,11 @@ export const corrections: Origin<WaitingCorrection, Receipt> = {
       ],
     };
   },
-  amend: async ({ lang }, { fields }) => {
+  options: async (visit, rows) => ({ warnings: [await newerWarning(visit, rows)] }),
+  amend: async ({ ctx, lang }, asked) => {
+    const { fields } = asked;
     if (fields.length === 0) return null;
+    const outdated = await outdatedChanges(ctx.db, [asked]);
     const { questions, values } = valueForm(proposedValues(fields, lang));
     const choices = fields.map((one) => ({
       value: answerName(one),
@@ -189,7 +210,7 @@ export const corrections: Origin<WaitingCorrection, Receipt> = {
         ...questions,
         { kind: 'tick', name: 'show', value: 'chosen', label: correctionWords.show[lang], optional: true },
       ],
-      values: { ...values, show: 'chosen', take: choices.map((one) => one.value) },
+      values: { ...values, show: 'chosen', take: fields.filter((one) => !outdated.has(one)).map(answerName) },
     };
   },
   accept: async (visit, [row], choice) => {

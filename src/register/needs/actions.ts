@@ -13,8 +13,10 @@ import { declaredStageKey, type Stage } from '../figure-data/stage.rules.ts';
 import type { Need } from '../need-data/need.rules.ts';
 import { readNeeds } from '../need-data/queries.ts';
 import { storeNeeds } from '../need-data/store.actions.ts';
+import { isAsListed } from '../publishing/listed.rules.ts';
 import { type Requester, runChange, type Saved } from '../table/change.actions.ts';
 import { editsOf, type NeedAnswer } from './answers.rules.ts';
+import { type AudienceRefusal, audienceRefusals, readPrivateNeeds } from './visibility.queries.ts';
 
 export interface OwnNeeds {
   readonly needs: readonly NeedAnswer[];
@@ -25,10 +27,10 @@ export interface OwnNeeds {
 export function saveOwnNeeds(
   { ctx, viewer, company }: CompanyVisit,
   { values, key }: Submitted<OwnNeeds>,
-): Promise<Result<null, 'ALREADY_DONE' | Repeated>> {
+): Promise<Result<null, 'ALREADY_DONE' | AudienceRefusal | Repeated>> {
   const author = { acting: found(viewer.acting), at: ctx.now() };
   const actorId = company.id;
-  return runAction<null, 'ALREADY_DONE'>(ctx, {
+  return runAction<null, 'ALREADY_DONE' | AudienceRefusal>(ctx, {
     allowed: hidden(companyPermissions, 'company.read'),
     once: key,
     // The journal is public, and a need may not be.
@@ -37,8 +39,10 @@ export function saveOwnNeeds(
       await holdValues(tx);
       const stored = (await readNeeds({ db: tx }, [actorId])).get(actorId)?.needs ?? [];
       const edits = editsOf(values.needs, stored, civilDay(author.at)).map((one) => ({ actorId, ...one }));
+      const refusals = await audienceRefusals(tx, edits, 'company', civilDay(author.at));
+      if (refusals.length > 0) return refuse(...refusals);
       const cells = [
-        ...(await storeNeeds(tx, edits, { mandateId: author.acting.id, at: author.at })),
+        ...(await storeNeeds(tx, edits, { mandateId: author.acting.id, at: author.at, side: 'company' })),
         ...(await writeFields(tx, ctx, [{ actorId, key: declaredStageKey, value: values.stage }], author)),
       ];
       return (await storeChange(tx, ctx, cells, author)) === null ? refuse('ALREADY_DONE') : ok(null);
@@ -46,20 +50,30 @@ export function saveOwnNeeds(
   });
 }
 
-/** The team changes the needs of these actors of its territory, as one change that it can undo. Answers how many actors changed. */
-export function saveNeeds(
+/**
+ * The team changes the needs of these actors of its territory, as one change that it can undo. Answers how many actors changed.
+ * Publishing what a company hid is refused. In a `selection`, whose page lists them, such needs stay private instead.
+ */
+export async function saveNeeds(
   requester: Requester,
   actorIds: readonly string[],
   editsFor: (stored: readonly Need[], day: string) => readonly Omit<FieldEdit, 'actorId'>[],
   key: string,
-): Promise<Result<Saved<number>, Repeated>> {
-  return runChange(requester, key, async (writer) => {
+  selection?: { readonly listed: string },
+): Promise<Result<Saved<number>, AudienceRefusal | Repeated>> {
+  let refusals: AudienceRefusal[] = [];
+  const done = await runChange(requester, key, async (writer) => {
     const { db, acting, at } = writer;
     const stored = await readNeeds(writer, actorIds);
     const edits = actorIds.flatMap((actorId) =>
       editsFor(stored.get(actorId)?.needs ?? [], civilDay(at)).map((one) => ({ actorId, ...one })),
     );
+    if (!selection) refusals = await audienceRefusals(db, edits, 'team', civilDay(at));
+    else if (!isAsListed(selection.listed, (await readPrivateNeeds(db, actorIds, civilDay(at))).listed))
+      refusals = [{ field: null, code: 'LIST_CHANGED' }];
+    if (refusals.length > 0) return { cells: [], detail: 0 };
     const cells = await storeNeeds(db, edits, { mandateId: acting.id, at });
     return { cells, detail: new Set(cells.map((cell) => cell.actorId)).size };
   });
+  return refusals.length > 0 ? refuse(...refusals) : done;
 }

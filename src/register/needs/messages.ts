@@ -1,4 +1,5 @@
 import type { Said } from '#kit/base/i18n.ts';
+import { publishingRefusals } from '../publishing/messages.ts';
 
 export const needWords = {
   title: { fr: 'Nos besoins', en: 'Our needs' },
@@ -61,6 +62,10 @@ export const selectedNeedWords = {
     fr: 'Les autres besoins de ces organisations ne changent pas. L’historique du tableau permet d’annuler.',
     en: 'These organisations’ other needs do not change. You can undo this from the table’s history.',
   },
+  publishable: {
+    fr: 'Besoins que « Tout le monde » publiera, parmi les types cochés',
+    en: 'Needs that “Everybody” will publish, among the ticked kinds',
+  },
   kinds: { fr: 'Besoins', en: 'Needs' },
   change: { fr: 'Que faire ?', en: 'What to do' },
   set: { fr: 'Ajouter ou mettre à jour', en: 'Add or update' },
@@ -98,6 +103,7 @@ export const needLinkWords = {
 } as const;
 
 export const needRefusals = {
+  ...publishingRefusals,
   END_PAST: { fr: 'Cette date est passée.', en: 'This date is in the past.' },
   END_TOO_FAR: {
     fr: 'Choisissez une date dans les deux ans. Vous pourrez prolonger ensuite.',

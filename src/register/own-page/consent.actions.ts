@@ -3,16 +3,19 @@
 import { sql } from 'kysely';
 import { runAction } from '#journal/action.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
+import type { Tx } from '#kit/db/database.ts';
 import { hidden } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import { holdValues } from '../actors/values.queries.ts';
 import { type CompanyVisit, companyPermissions } from '../companies/company.rules.ts';
-import { storeVisibilities } from '../company-facts/visibility.actions.ts';
-import { storedFigures } from '../company-facts/visibility.queries.ts';
-import { groupOf } from '../company-facts/visibility.rules.ts';
 import { upsertContacts } from '../contacts/actions.ts';
 import { readFigureChoices } from '../figure-data/choices.queries.ts';
-import type { OwnFigureGroup } from '../figure-data/choices.rules.ts';
+import { type OwnFigureGroup, ownFigureGroups } from '../figure-data/choices.rules.ts';
+import { readFacts } from '../figure-data/figures.queries.ts';
+import { hideFigures, publishFigures, releaseSubjects } from '../publishing/figures.actions.ts';
+import { storedFigures } from '../publishing/queries.ts';
+import { canBeHidden, canBePublished, groupOf, type StoredFigure } from '../publishing/rules.ts';
+import { latestFacts } from './queries.ts';
 import type { FigureState } from './rules.ts';
 
 export interface FounderChoice {
@@ -54,9 +57,17 @@ export interface FigureChoice {
   readonly state: FigureState | null;
 }
 
+/** The ids of the figures that the form of an earlier release showed. */
+async function listedEarlier(tx: Tx, actorId: string): Promise<string[]> {
+  const facts = (await readFacts({ db: tx }, 'team', [actorId])).get(actorId);
+  return ownFigureGroups.flatMap((group) => latestFacts(facts, group)).map((one) => one.id);
+}
+
+/** `listed` has the ids of the figures that the page showed. No other is published. */
 export function chooseFigures(
   { ctx, viewer, company }: CompanyVisit,
   choices: readonly FigureChoice[],
+  listed: readonly string[] | null,
 ): Promise<Result<null, 'ALREADY_DONE'>> {
   const author = { mandateId: found(viewer.acting).id, at: ctx.now() };
   return runAction<null, 'ALREADY_DONE'>(ctx, {
@@ -66,20 +77,34 @@ export function chooseFigures(
     events: { event: 'company.figures_chosen', subject: 'register/figure-visibility' },
     work: async (tx) => {
       await holdValues(tx);
-      const stored = await storedFigures({ db: tx, territory: ctx.territory }, [company.id]);
+      const stored = await storedFigures({ db: tx }, [company.id]);
       const before = (await readFigureChoices(tx, [company.id])).get(company.id);
       const made = choices.filter(({ state }) => state === 'public' || state === 'confidential');
-      let count = made.filter(({ group, state }) => before?.[group] !== state).length;
-      for (const { group, state } of made) {
-        const confidential = state === 'confidential';
-        // What only the team had hidden is stored again as the company's choice, which the team cannot reverse.
-        const changed = stored.filter(
-          (one) =>
-            groupOf(one) === group && (confidential ? !(one.confidential && one.declared) : one.confidential),
+      const chosen = (state: FigureState): StoredFigure[] =>
+        stored.filter((one) =>
+          made.some((choice) => choice.group === groupOf(one) && choice.state === state),
         );
-        await storeVisibilities(tx, changed, confidential, author);
-        count += changed.length;
-      }
+      const shown = new Set(listed ?? (await listedEarlier(tx, company.id)));
+      const toHide = chosen('confidential').filter(canBeHidden);
+      const own = chosen('public').filter((one) => canBePublished(one, 'company'));
+      const toPublish = own.filter((one) => shown.has(one.id));
+      const unseen = new Set(own.filter((one) => !shown.has(one.id)).map((one) => one.subject));
+      const released = chosen('public').filter(
+        (one) => one.stands && one.declared && !unseen.has(one.subject),
+      );
+      await hideFigures(
+        tx,
+        toHide.map((figure) => ({ figure, side: 'company' })),
+        author,
+      );
+      await publishFigures(tx, toPublish, 'company', author);
+      await releaseSubjects(
+        tx,
+        company.id,
+        released.map((one) => one.subject),
+      );
+      const changed = made.filter(({ group, state }) => before?.[group] !== state);
+      const count = changed.length + toHide.length + toPublish.length + released.length;
       const states = JSON.stringify(Object.fromEntries(made.map(({ group, state }) => [group, state])));
       await sql`update people.organisation set figure_choices = coalesce(figure_choices, '{}') || ${states}::jsonb
         where id in (select id from register.actor where id = ${company.id} or survivor_id = ${company.id})`.execute(

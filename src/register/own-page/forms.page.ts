@@ -1,3 +1,4 @@
+import type { Lang } from '#kit/base/i18n.ts';
 import { ok } from '#kit/base/result.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldForm, formSentBy } from '#kit/fields/field-form.ts';
@@ -10,12 +11,14 @@ import { shownActor } from '../actors/values.queries.ts';
 import { type CompanyVisit, companyPath } from '../companies/company.rules.ts';
 import { companyVisit } from '../companies/reader.queries.ts';
 import { readCompanySettings } from '../companies/settings.queries.ts';
+import { publicText } from '../company-facts/visibility.component.ts';
 import { type Contact, readContacts } from '../contacts/queries.ts';
 import { factText } from '../figure-data/fact-text.rules.ts';
 import { storeLogo } from '../logos/actions.ts';
 import { logoRefusals, logoWords } from '../logos/messages.ts';
 import { actorLogos } from '../logos/queries.ts';
 import { logoLimits, type StoredLogo } from '../logos/rules.ts';
+import { itemLists } from '../publishing/list.component.tsx';
 import type { SendFault } from '../updates/claims.actions.ts';
 import {
   filledForm,
@@ -72,7 +75,7 @@ export async function loadOwnPage(request: Visit): Promise<OwnPage> {
     sentLogo: (await sentLogos(ctx.db, company))[0],
     founders,
     contact: contacts.find(({ id }) => founders.some((one) => one.id === id)) ?? contacts[0],
-    figures: company.reader.isManager ? await readOwnFigures(ctx, company) : [],
+    figures: company.reader.isManager ? await readOwnFigures(ctx, company, visit.lang) : [],
   };
 }
 
@@ -162,6 +165,15 @@ export const foundersForm: DeclaredForm<OwnPage> = fieldForm({
   back,
 });
 
+function hiddenFiguresNote(figures: readonly OwnFigures[], lang: Lang): FormField<null> {
+  const lists = figures.map(({ group, hidden }) => ({
+    title: w.wouldPublish[lang](w[group][lang]),
+    lines: hidden.map((line) => publicText(line, lang)),
+  }));
+  const ids = figures.flatMap(({ hidden }) => hidden.map((line) => line.id));
+  return ask.note(w.figures, itemLists(lists, lang, ids.join(' ') || 'none'));
+}
+
 export const figuresForm: DeclaredForm<OwnPage> = fieldForm({
   load: async (visit: Visit): Promise<OwnPage> => {
     const page = await loadOwnPage(visit);
@@ -180,6 +192,9 @@ export const figuresForm: DeclaredForm<OwnPage> = fieldForm({
         )
         .named(group);
     }),
+    lists: hiddenFiguresNote(figures, lang),
+    others: ask.note(w.neverPublished),
+    listed: ask.hidden(),
   }),
   form: ({ lang }, page) => ({
     path: pathOf(page),
@@ -188,7 +203,8 @@ export const figuresForm: DeclaredForm<OwnPage> = fieldForm({
     hidden: { act: 'figures' },
     button: { label: w.saveFigures[lang], kind: 'secondary' },
   }),
-  act: (_, { visit }, { values }) => chooseFigures(visit, values.choices),
+  act: (_, { visit }, { values }) =>
+    chooseFigures(visit, values.choices, values.listed === '' ? null : values.listed.split(' ')),
   refusals: {},
   back,
 });

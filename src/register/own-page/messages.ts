@@ -60,6 +60,14 @@ export const ownPageWords = {
     fr: 'Votre choix s’applique aussitôt aux chiffres déjà enregistrés. Ce que vous gardez confidentiel le reste aussi pour les prochains. Seule l’équipe voit un chiffre confidentiel.',
     en: 'Your choice applies at once to the figures already recorded. What you keep confidential also stays so for later figures. Only the team sees a confidential figure.',
   },
+  wouldPublish: {
+    fr: (group: string) => `${group} : ce que « Public » publiera`,
+    en: (group: string) => `${group}: what “Public” will publish`,
+  },
+  neverPublished: {
+    fr: '« Public » ne publie que les chiffres listés ici, sans remarque ni source privée. Si l’équipe a elle-même enregistré un chiffre comme confidentiel, il n’apparaît pas ici : elle seule peut le publier.',
+    en: '“Public” only publishes the figures listed here, without remarks or private sources. If the team itself recorded a figure as confidential, it does not appear here: only the team can publish it.',
+  },
   accounts: { fr: 'Chiffre d’affaires et comptes', en: 'Turnover and accounts' },
   headcount: { fr: 'Effectif', en: 'Headcount' },
   funding: { fr: 'Levées de fonds et financements', en: 'Funding rounds and other funding' },

@@ -10,10 +10,10 @@ import { answerSurvey, createSurvey, downloadLinks } from '../../../test/harness
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { companySettingsPath } from '../companies/settings.rules.ts';
-import { storedFigures } from '../company-facts/visibility.queries.ts';
 import { figuresToChange } from '../company-facts/visibility.rules.ts';
 import { readFigures } from '../figure-data/figures.queries.ts';
 import { inboxPath } from '../inbox/decision.rules.ts';
+import { storedFigures } from '../publishing/queries.ts';
 import { answerWords, questionnaireWords } from '../survey/messages.ts';
 import { actorVersions } from '../workspace/versions.queries.ts';
 import { ownPageRefusals, ownPageWords as w } from './messages.ts';

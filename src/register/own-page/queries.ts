@@ -1,15 +1,17 @@
 import { sql } from 'kysely';
+import type { Lang } from '#kit/base/i18n.ts';
 import type { ReadDb } from '#kit/db/database.ts';
 import { shownLinks } from '../actors/links.queries.ts';
 import type { ListedCompany } from '../companies/company.rules.ts';
-import { storedFigures } from '../company-facts/visibility.queries.ts';
-import { groupOf } from '../company-facts/visibility.rules.ts';
+import { type FigureLine, readFigureLines } from '../company-facts/lines.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import { readFigureChoices } from '../figure-data/choices.queries.ts';
 import { type OwnFigureGroup, ownFigureGroups } from '../figure-data/choices.rules.ts';
-import type { CompanyFact } from '../figure-data/fact.rules.ts';
+import type { CompanyFact, FactsByType } from '../figure-data/fact.rules.ts';
 import { readFacts } from '../figure-data/figures.queries.ts';
 import type { StoredLogo } from '../logos/rules.ts';
+import { storedFigures } from '../publishing/queries.ts';
+import { groupOf } from '../publishing/rules.ts';
 import type { AskedChange, CorrectedField } from '../updates/corrections.rules.ts';
 import { type FigureState, stateOf } from './rules.ts';
 
@@ -84,18 +86,34 @@ export interface OwnFigures {
   readonly group: OwnFigureGroup;
   /** Null while the group has no figure and the company has not chosen. */
   readonly state: FigureState | null;
-  /** The last few, so that the company knows what it publishes. */
+  /** The last few public ones. */
   readonly facts: readonly CompanyFact[];
+  /** What the company hid, and so would publish. */
+  readonly hidden: readonly FigureLine[];
 }
 
-export async function readOwnFigures(ctx: Reader, { id }: Company): Promise<OwnFigures[]> {
-  const stored = (await storedFigures(ctx, [id])).filter((one) => one.stands);
-  const facts = (await readFacts(ctx, 'team', [id])).get(id);
+/** The last three turnovers, headcounts or rounds. */
+export function latestFacts(facts: FactsByType | undefined, group: OwnFigureGroup): CompanyFact[] {
   const types = { accounts: 'turnover', headcount: 'headcount', funding: 'round' } as const;
+  return facts?.[types[group]].slice(-3) ?? [];
+}
+
+/** Without what the team hid. */
+export async function readOwnFigures(ctx: Reader, { id }: Company, lang: Lang): Promise<OwnFigures[]> {
+  const stored = (await storedFigures(ctx, [id])).filter((one) => one.stands && one.hiddenBy !== 'team');
+  const facts = (await readFacts(ctx, 'public', [id])).get(id);
   const choices = (await readFigureChoices(ctx.db, [id])).get(id);
+  const hiddenIds = stored.filter((one) => one.hiddenBy === 'company').map((one) => one.id);
+  const lines = await readFigureLines(ctx.db, hiddenIds, lang);
   return ownFigureGroups.map((group) => {
     const own = stored.filter((one) => groupOf(one) === group);
+    const ids = new Set(own.map((one) => one.id));
     const state = own.length === 0 ? (choices?.[group] ?? null) : stateOf(own);
-    return { group, state, facts: facts?.[types[group]].slice(-3) ?? [] };
+    return {
+      group,
+      state,
+      facts: latestFacts(facts, group),
+      hidden: lines.filter((line) => ids.has(line.id)),
+    };
   });
 }

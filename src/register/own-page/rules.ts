@@ -1,6 +1,6 @@
 import type { CompanyVisit } from '../companies/company.rules.ts';
-import type { StoredFigure } from '../company-facts/visibility.rules.ts';
 import type { FactContent } from '../figure-data/fact.rules.ts';
+import type { StoredFigure } from '../publishing/rules.ts';
 import type { AskedChange, CorrectedField } from '../updates/corrections.rules.ts';
 
 /** Under /mon-entreprise. */
@@ -16,9 +16,9 @@ export function mustWait({ field }: AskedChange, reviewsEdits: boolean): boolean
 /** `mixed`: some years are public, and others are not. */
 export type FigureState = 'public' | 'confidential' | 'mixed';
 
-export function stateOf(figures: readonly Pick<StoredFigure, 'confidential'>[]): FigureState {
-  if (figures.every((one) => one.confidential)) return 'confidential';
-  return figures.some((one) => one.confidential) ? 'mixed' : 'public';
+export function stateOf(figures: readonly Pick<StoredFigure, 'hiddenBy'>[]): FigureState {
+  if (figures.every((one) => one.hiddenBy !== null)) return 'confidential';
+  return figures.some((one) => one.hiddenBy !== null) ? 'mixed' : 'public';
 }
 
 export function hostOf(url: string): string {

@@ -3,11 +3,7 @@
 import { sql } from 'kysely';
 import { civilDay } from '#kit/dates/instant.ts';
 import { type FigureOrigin, storeYearlyFigures } from '../company-facts/headcounts.actions.ts';
-import {
-  restoreYearTotals,
-  storeYearTotals,
-  type YearTotalChange,
-} from '../company-facts/year-totals.actions.ts';
+import { storeYearTotals, type YearTotalChange } from '../company-facts/year-totals.actions.ts';
 import { storeChange } from '../fields/history.actions.ts';
 import type { FieldEdit } from '../fields/queries.ts';
 import { writeFields } from '../fields/values.actions.ts';
@@ -17,6 +13,7 @@ import { actorLogos } from '../logos/queries.ts';
 import type { StoredLogo } from '../logos/rules.ts';
 import type { ImportSource } from '../model/import-plan.rules.ts';
 import { storeNeeds } from '../need-data/store.actions.ts';
+import type { Side } from '../publishing/rules.ts';
 import { storeSource } from '../sources/actions.ts';
 import { teamSource } from '../sources/rules.ts';
 import { storeConfirmations } from '../table/bulk.actions.ts';
@@ -25,6 +22,8 @@ import { listedIds } from '../table/rows.queries.ts';
 import { revertChange } from '../table/undo.actions.ts';
 import { allValues, needsAmong } from './answer.rules.ts';
 import { columnsToClear, type Holdings, readHoldings } from './held.queries.ts';
+import { hideEditedByTeam } from './outdated.actions.ts';
+import { readOutdated, withoutOutdated } from './outdated.queries.ts';
 import { type Answer, acceptedAnswers } from './queries.ts';
 import { type Campaign, convert, questionFields } from './questions.rules.ts';
 
@@ -70,17 +69,19 @@ async function originOf(writer: Writer, campaign: Campaign): Promise<FigureOrigi
   };
 }
 
-/** `answers`: one for each organisation, all listed. Accepting also confirms their profiles. */
+/** `sent`: one for each organisation, all listed. A value edited since is kept. Accepting also confirms their profiles. */
 export async function writeAnswers(
   writer: Writer,
   campaign: Campaign,
-  answers: readonly Answer[],
+  sent: readonly Answer[],
 ): Promise<Written> {
+  const outdated = await readOutdated(writer, campaign, sent);
+  const answers = sent.map((one) => withoutOutdated(one, outdated.get(one.id)));
   const ids = answers.map((one) => one.actorId);
   const holdings = await readHoldings(writer, campaign, ids, 'team');
   const earlier = await acceptedAnswers(writer, campaign.id);
-  const edits = answers.flatMap((answer) => [
-    ...editsOf(answer, campaign, holdings),
+  const edits = sent.flatMap((answer) => [
+    ...editsOf(withoutOutdated(answer, outdated.get(answer.id)), campaign, holdings),
     ...columnsToClear(answer, earlier.get(answer.actorId), holdings).map(({ key }) => ({
       actorId: answer.actorId,
       key,
@@ -96,9 +97,17 @@ export async function writeAnswers(
       actorId: answer.actorId,
       key,
       value,
+      ...(key in answer.confidential && { hiddenBy: 'company' as const }),
     })),
   );
-  const needs = await storeNeeds(writer.db, needEdits, { mandateId: writer.acting.id, at: writer.at });
+  const needs = [
+    ...(await storeNeeds(writer.db, needEdits, {
+      mandateId: writer.acting.id,
+      at: writer.at,
+      side: 'company',
+    })),
+    ...(await hideEditedByTeam(writer, campaign.year, sent, outdated)),
+  ];
   const confirmed = await storeConfirmations(writer, ids, campaign.title);
   const origin = await originOf(writer, campaign);
   const written = {
@@ -107,7 +116,7 @@ export async function writeAnswers(
     totals: await writeTotals(writer, campaign, answers, holdings, origin),
     logos: await writeLogos(writer, answers),
   };
-  await followConfidentiality(writer, campaign, answers);
+  await followConfidentiality(writer, campaign, sent);
   return written;
 }
 
@@ -128,6 +137,12 @@ function editsOf(
   return [...changed, ...filled];
 }
 
+/** The team may have made an answer confidential when correcting it. */
+function hiderOf(answer: Answer, key: string): Side | undefined {
+  if (!(key in answer.confidential)) return undefined;
+  return key in (answer.original ?? answer).confidential ? 'company' : 'team';
+}
+
 async function writeFigures(
   { db }: Writer,
   { year }: Campaign,
@@ -139,13 +154,11 @@ async function writeFigures(
   for (const type of yearlyTypes) {
     const changes = answers.flatMap((answer) => {
       const { actorId } = answer;
-      const isSecret = type in answer.confidential;
+      const hiddenBy = hiderOf(answer, type);
       const value = answer.confidential[type] ?? answer.answers[type];
       const held = byActor.get(actorId);
-      const isSame = held?.values[type] === value && !(isSecret && held?.published.includes(type));
-      return !value || isSame
-        ? []
-        : [{ actorId, value: BigInt(String(value)), confidential: isSecret || undefined }];
+      const isSame = held?.values[type] === value && hiddenBy === undefined;
+      return !value || isSame ? [] : [{ actorId, value: BigInt(String(value)), hiddenBy }];
     });
     const withdrawn = await storeYearlyFigures(db, { type, year }, changes, origin);
     for (const { actorId, value } of changes)
@@ -167,10 +180,9 @@ async function writeTotals(
     const value = answer.confidential['raised'] ?? answer.answers['raised'];
     const held = byActor.get(actorId);
     if (!value || !held) return [];
-    const confidential = 'raised' in answer.confidential || held.confidential.includes('raised');
     const isSame = value === (held.statedTotal ?? held.values['raised'] ?? '0');
     if (isSame && !('raised' in answer.confidential && held.statedTotal !== null)) return [];
-    return [{ actorId, cents: BigInt(String(value)), confidential }];
+    return [{ actorId, cents: BigInt(String(value)), hiddenBy: hiderOf(answer, 'raised') }];
   });
   const withdrawn = await storeYearTotals(db, year, changes, origin);
   return changes.map(({ actorId, cents }) => ({
@@ -246,20 +258,15 @@ export async function revertAnswers(
   for (const type of yearlyTypes) {
     const changes = written.figures
       .filter((one) => one.type === type && byActor.get(one.actorId)?.values[type] === one.value)
-      .map(({ actorId, withdrawn }) => ({ actorId, value: null, restored: withdrawn, confidential: false }));
+      .map(({ actorId, withdrawn }) => ({ actorId, value: null, restored: withdrawn }));
     await storeYearlyFigures(db, { type, year: campaign.year }, changes, origin);
   }
   const unchanged = totals.filter(({ actorId, value }) => {
     const held = byActor.get(actorId);
     return held !== undefined && (held.statedTotal ?? '0') === value;
   });
-  const cleared = unchanged.map(({ actorId }) => ({ actorId, cents: 0n, confidential: false }));
+  const cleared = unchanged.map(({ actorId, withdrawn }) => ({ actorId, cents: 0n, restored: withdrawn }));
   await storeYearTotals(db, campaign.year, cleared, origin);
-  await restoreYearTotals(
-    db,
-    unchanged.flatMap((one) => one.withdrawn),
-    origin,
-  );
   await sql`insert into register.company_fact_withdrawal (fact_id, at, mandate_id)
     select unnest(${written.roundIds ?? []}::uuid[]), ${at}::timestamptz, ${acting.id}::uuid on conflict do nothing`.execute(
     db,

@@ -271,7 +271,7 @@ export const decisionForm: ActScreens = actScreens({
       ...(await comparison(visit, campaign, taken)),
     };
   },
-  page: ({ lang }, { campaign, rows, taken, list, tables, jumps }) => {
+  page: ({ lang }, { campaign, rows, taken, list, tables, jumps, newer }) => {
     const w = inLang(answerWords, lang);
     return {
       kicker: w.count(taken.length),
@@ -279,6 +279,7 @@ export const decisionForm: ActScreens = actScreens({
       lead: w.decideLead,
       crumbs: [{ path: campaignPath(campaign, 'reponses'), label: campaign.title }],
       closed: taken.length === 0 ? surveyRefusals.NOTHING_TO_DECIDE[lang] : null,
+      notice: newer !== false && { kind: 'info', text: newer },
       before: jumps.length > 0 && <Notice kind="warning" text={w.jumps(jumps.join(', '))} />,
       hidden: { list, seen: versionOf(rows) },
       button: [{ label: w.accept }, { label: w.refuse, kind: 'secondary', name: 'act', value: 'refuse' }],

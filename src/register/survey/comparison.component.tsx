@@ -1,20 +1,24 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
-import { formatDay } from '#kit/dates/instant.ts';
+import { civilDay, formatDay } from '#kit/dates/instant.ts';
 import type { CellValue } from '#kit/fields/field.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { valueText as factValueText, totalText } from '../company-facts/display.rules.ts';
+import { placeKey } from '../fields/change.rules.ts';
 import type { Field } from '../fields/field.rules.ts';
 import { Logo } from '../logos/logo.component.tsx';
 import { actorLogos, logoBytes } from '../logos/queries.ts';
 import { pngAddress, type StoredLogo } from '../logos/rules.ts';
 import { needFields } from '../need-data/cells.rules.ts';
-import { allValues, changedKeys } from './answer.rules.ts';
+import { blockedEdits } from '../needs/visibility.queries.ts';
+import { publishingWords } from '../publishing/messages.ts';
+import { allValues, changedKeys, needsAmong } from './answer.rules.ts';
 import { campaignPath } from './campaign.rules.ts';
 import { columnsToClear, type Held, type Holdings, readHoldings } from './held.queries.ts';
 import { answerWords, questionnaireWords } from './messages.ts';
+import { type Outdated, readOutdated } from './outdated.queries.ts';
 import { type Answer, acceptedAnswers, awaitsDecision } from './queries.ts';
 import { type Campaign, isLargeJump, profileKeys, surveyFields, valueText } from './questions.rules.ts';
 
@@ -30,6 +34,32 @@ interface Known {
   readonly holdings: Holdings;
   /** The organisation's accepted answer, which alone holds the values of questions that fill no column. */
   readonly accepted: Answer | undefined;
+  readonly outdated: Outdated | undefined;
+  /** The `placeKey` of the needs that would stay private. */
+  readonly blocked: ReadonlySet<string>;
+}
+
+/** Why accepting would not apply or publish this field's answer. */
+function unappliedNote(
+  { actorId }: Answer,
+  key: string,
+  { outdated, blocked }: Known,
+  lang: Lang,
+): string | false {
+  const edit = outdated?.get(key);
+  if (edit) return publishingWords.newer[lang](formatDay(edit.at, lang));
+  return blocked.has(placeKey({ actorId, key })) && publishingWords.staysWithTeam[lang];
+}
+
+async function blockedNeeds({ ctx }: Visit, answers: readonly Answer[]): Promise<Set<string>> {
+  const edits = answers.flatMap((answer) =>
+    Object.entries(needsAmong(answer).answers).map(([key, value]) => ({
+      actorId: answer.actorId,
+      key,
+      value,
+    })),
+  );
+  return new Set((await blockedEdits(ctx.db, edits, 'company', civilDay(ctx.now()))).map(placeKey));
 }
 
 /** What the company sent for each field that the team corrected. */
@@ -72,12 +102,8 @@ function partialFunds({ rounds, statedTotal }: Held, lang: Lang): string | null 
   return euroCents === 0n ? uncounted : `${totalText({ euroCents, isComplete }, lang)} (${uncounted})`;
 }
 
-function linesOf(
-  { lang }: Visit,
-  fields: readonly Field[],
-  answer: Answer,
-  { year, holdings, accepted }: Known,
-): Line[] {
+function linesOf({ lang }: Visit, fields: readonly Field[], answer: Answer, known: Known): Line[] {
+  const { year, holdings, accepted } = known;
   const w = inLang(answerWords, lang);
   const values = allValues(answer);
   const held = holdings.byActor.get(answer.actorId);
@@ -114,6 +140,7 @@ function linesOf(
           Boolean(held?.values[key]) &&
           w.clearsColumn(column.label[lang]),
         isJump && w.jump,
+        unappliedNote(answer, key, known, lang),
       ]);
       return {
         label: field.label[lang],
@@ -156,12 +183,12 @@ function CorrectionLink({
   );
 }
 
-/** Each answer beside what the register holds. `jumps` names the organisations with a figure far from last year's. */
+/** Each answer beside what the register holds. `jumps` names the organisations with a figure far from last year's, and `newer` warns of later edits. */
 export async function comparison(
   visit: Visit,
   campaign: Campaign,
   answers: readonly Answer[],
-): Promise<{ readonly tables: VNode[]; readonly jumps: string[] }> {
+): Promise<{ readonly tables: VNode[]; readonly jumps: string[]; readonly newer: string | false }> {
   const { ctx, lang } = visit;
   const w = inLang(answerWords, lang);
   const holdings = await readHoldings(
@@ -176,6 +203,9 @@ export async function comparison(
   );
   const fields = [...holdings.profile, ...surveyFields(campaign), ...needFields];
   const accepted = await acceptedAnswers(ctx, campaign.id);
+  const waiting = answers.filter(awaitsDecision);
+  const outdated = await readOutdated(ctx, campaign, waiting);
+  const blocked = await blockedNeeds(visit, waiting);
   const tables: VNode[] = [];
   const jumps: string[] = [];
   for (const answer of answers) {
@@ -184,6 +214,8 @@ export async function comparison(
       year: campaign.year,
       holdings,
       accepted: accepted.get(answer.actorId),
+      outdated: outdated.get(answer.id),
+      blocked,
     });
     if (lines.some((line) => line.isJump)) jumps.push(actorName);
     const label = questionnaireWords.logo[lang];
@@ -215,5 +247,19 @@ export async function comparison(
     if (awaitsDecision(answer))
       tables.push(<CorrectionLink key={`${answer.id} link`} {...{ visit, campaign, answer }} />);
   }
-  return { tables, jumps };
+  return { tables, jumps, newer: newerWarning(waiting, outdated, fields, lang) };
+}
+
+function newerWarning(
+  answers: readonly Answer[],
+  outdated: ReadonlyMap<string, Outdated>,
+  fields: readonly Field[],
+  lang: Lang,
+): string | false {
+  const labelled = [...fields, { key: 'logo', label: questionnaireWords.logo }];
+  const names = answers.flatMap(({ id, actorName }) => {
+    const labels = labelled.filter(({ key }) => outdated.get(id)?.has(key)).map(({ label }) => label[lang]);
+    return labels.length > 0 ? `${actorName} (${labels.join(', ')})` : [];
+  });
+  return names.length > 0 && publishingWords.newerFields[lang](names.join(', '));
 }

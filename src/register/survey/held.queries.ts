@@ -23,8 +23,6 @@ export interface Held {
   readonly values: Values;
   /** The keys of the figures that are confidential. */
   readonly confidential: readonly string[];
-  /** Of `headcount` and `turnover`, those that a source gives publicly. */
-  readonly published: readonly string[];
   /** The year's total of funds raised, as it was stated. */
   readonly statedTotal: string | null;
   /** What the year's known rounds add up to; null without any. */
@@ -88,10 +86,6 @@ export async function readHoldings(
       { ...figures, raised: [...figures.raised, ...totals] },
       (one) => one.confidential,
     );
-    const published = keysWhere(
-      { headcount: withRepeats(figures.headcount), turnover: withRepeats(figures.turnover) },
-      (one) => !one.confidential,
-    );
     const lastYear = {
       headcount: ofYear('headcount', campaign.year - 1)[0]?.number?.toString() ?? null,
       turnover: totalOf(ofYear('turnover', campaign.year - 1)),
@@ -99,7 +93,6 @@ export async function readHoldings(
     byActor.set(actor.id, {
       values,
       confidential,
-      published,
       lastYear,
       statedTotal: totals[0]?.euroCents?.toString() ?? null,
       rounds: roundsOf(figures.raised),

@@ -159,7 +159,7 @@ export interface SurveyLink extends Invited {
   readonly contactName: string | null;
   /** The last answer sent through this invitation. */
   readonly last:
-    | (Pick<Answer, 'answers' | 'confidential' | 'logo' | 'state'> & {
+    | (Pick<Answer, 'id' | 'answers' | 'confidential' | 'logo' | 'state'> & {
         readonly at: string;
         readonly isCorrected: boolean;
       })
@@ -173,7 +173,7 @@ export async function findLink(ctx: Reader, token: string): Promise<SurveyLink |
       l.contact_id is not null as "hasContact",
       (select name from register.contact where id = l.contact_id and deleted_at is null) as "contactName",
       (select name from people.organisation where id = a.territory_id) as team,
-      (select to_jsonb(r) from (select answers, confidential, logo, state, at, original is not null as "isCorrected" from register.survey_answer
+      (select to_jsonb(r) from (select id, answers, confidential, logo, state, at, original is not null as "isCorrected" from register.survey_answer
         where invitation_id = i.id order by rank desc limit 1) as r) as last
     from register.survey_link as l join register.survey_invitation as i on i.id = l.invitation_id ${withProfile}
     where ${hasSecret('survey', token, 'l')} and a.state = 'listed' and ${owned(ctx, 'a')}`.execute(ctx.db);

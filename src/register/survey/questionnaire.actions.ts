@@ -6,6 +6,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { everybody } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
+import { lastRanks } from '../publishing/later-edits.queries.ts';
 import { lockCampaign } from './campaign.actions.ts';
 import { type Answer, findLink, type SurveyLink } from './queries.ts';
 import type { Campaign } from './questions.rules.ts';
@@ -52,12 +53,14 @@ export function saveAnswer(
         where invitation_id = ${invitationId} and state in ('waiting', 'refused')`.execute(tx);
       const own = rows.find((row) => row.email === email);
       if (!own && rows.length >= answersPerInvitation) return refuse('TOO_MANY_ANSWERS');
-      await sql`insert into register.survey_answer (id, invitation_id, name, email, answers, confidential, logo, at, state)
+      await sql`insert into register.survey_answer (id, invitation_id, name, email, answers, confidential, logo, at, state, last_ranks)
         values (${own?.id ?? newId(at)}, ${invitationId}, ${name}, ${email}, ${JSON.stringify(answers)}::jsonb,
-          ${JSON.stringify(confidential)}::jsonb, ${logo && JSON.stringify(logo)}::jsonb, ${at}, 'waiting')
+          ${JSON.stringify(confidential)}::jsonb, ${logo && JSON.stringify(logo)}::jsonb, ${at}, 'waiting', ${lastRanks})
         on conflict (id) do update set rank = excluded.rank, name = excluded.name, answers = excluded.answers,
           confidential = excluded.confidential, logo = excluded.logo, at = excluded.at, state = 'waiting', decision_id = null,
-          original = null, corrected_at = null, corrected_by = null`.execute(tx);
+          original = null, corrected_at = null, corrected_by = null, last_ranks = excluded.last_ranks`.execute(
+        tx,
+      );
       return ok(null);
     },
   });

@@ -35,6 +35,7 @@ import { formValues, joinSorted, readTyped, sortValues, type TypedFault } from '
 import { type Holdings, readHoldings } from './held.queries.ts';
 import { questionnaireWords, surveyRefusals } from './messages.ts';
 import { needsContent, readNeedAnswers } from './needs.component.ts';
+import { readOutdated, withoutOutdated } from './outdated.queries.ts';
 import { ownTexts, valueKey, valuesOf } from './own-questions.rules.ts';
 import { findLink, readCampaigns, type SurveyLink } from './queries.ts';
 import { saveAnswer, whyClosed } from './questionnaire.actions.ts';
@@ -61,15 +62,28 @@ interface Questionnaire extends Holdings {
   readonly closed: ReturnType<typeof whyClosed>;
 }
 
+/** Saving the form again must not bring back a text or a need that was edited since. */
+async function withoutOldAnswers({ ctx }: Visit, campaign: Campaign, link: SurveyLink): Promise<SurveyLink> {
+  const { last } = link;
+  if (last === null) return link;
+  const asked = new Set(surveyFields(campaign).map((field) => field.key));
+  const edits = [...((await readOutdated(ctx, campaign, [last])).get(last.id) ?? [])];
+  const dropped = edits.filter(
+    ([key, { side }]) => !asked.has(key) && (side === 'company' || !(key in last.confidential)),
+  );
+  return { ...link, last: withoutOutdated(last, new Map(dropped)) };
+}
+
 async function load(visit: Visit): Promise<Questionnaire> {
   const {
     ctx,
     lang,
     params: { token = '' },
   } = visit;
-  const link = await findLink(ctx, token);
-  if (link === null) throw new Stop('NOT_FOUND', questionnaireWords.unknown);
-  const campaign = found((await readCampaigns(ctx)).find((one) => one.id === link.campaignId));
+  const stored = await findLink(ctx, token);
+  if (stored === null) throw new Stop('NOT_FOUND', questionnaireWords.unknown);
+  const campaign = found((await readCampaigns(ctx)).find((one) => one.id === stored.campaignId));
+  const link = await withoutOldAnswers(visit, campaign, stored);
   const holdings = await readHoldings(ctx, campaign, [link.actorId], 'public');
   // An edit of its page that waits for the team is neither asked nor proposed again.
   const waiting = Object.entries(await waitingTexts(visit, link.actorId));

@@ -4,11 +4,7 @@ import { present } from '#kit/base/result.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { found } from '#kit/http/stop.ts';
-import {
-  type FigureOrigin,
-  lastEnteredConfidential,
-  storeHeadcounts,
-} from '../company-facts/headcounts.actions.ts';
+import { type FigureOrigin, storeHeadcounts } from '../company-facts/headcounts.actions.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import type { ChangedCell } from '../fields/change.rules.ts';
 import type { FieldEdit } from '../fields/queries.ts';
@@ -17,6 +13,7 @@ import { withBuiltIn } from '../figures/built-in.rules.ts';
 import { storeFigures } from '../figures/figures.actions.ts';
 import { storeBuiltIn } from '../figures/indicators.actions.ts';
 import { readIndicators } from '../figures/indicators.queries.ts';
+import { readYearHiders } from '../publishing/queries.ts';
 import { storeSource } from '../sources/actions.ts';
 import { teamSource } from '../sources/rules.ts';
 import { bracketText, headcountYear, isExact } from './headcount.rules.ts';
@@ -43,7 +40,7 @@ export async function bracketsOverConfidential<Edit extends FieldEdit>(
   for (const [year, some] of Map.groupBy(edits.filter(isBracket), (one) => headcountYear(one.key))) {
     if (year === null) continue;
     const ids = some.map((one) => one.actorId);
-    const confidential = await lastEnteredConfidential(db, ids, { type: 'headcount', year });
+    const confidential = await readYearHiders(db, ids, 'headcount', year);
     refused.push(...some.filter((one) => confidential.has(one.actorId)));
   }
   return refused;

@@ -18,6 +18,7 @@ import { editors, openWriter, type Requester, type Writer, writeCells } from './
 import type { ChangedCell } from './change.rules.ts';
 import { fieldsByKey, linkedKeys } from './columns.rules.ts';
 import { readEditedRows, readTableFields } from './rows.queries.ts';
+import { cellsKeptHidden, withHiders } from './visibility/undo.queries.ts';
 
 interface StoredChange {
   readonly at: Date;
@@ -69,8 +70,9 @@ async function revertPart(writer: Writer, id: string): Promise<ChangedCell[]> {
     select at, mandate_id as "mandateId", cells from register.change where id = ${id}::uuid`.execute(
     writer.db,
   );
-  const [change] = rows;
-  if (!change) return [];
+  const [stored] = rows;
+  if (!stored) return [];
+  const change = { ...stored, cells: await withHiders(writer.db, stored.cells, stored.mandateId) };
   const undone = new Set([
     ...(await undoInBatches(writer, change)),
     ...(await undoRecords(writer.db, change.cells, writer.at)),
@@ -113,7 +115,9 @@ async function undoCells(writer: Writer, change: StoredChange): Promise<ChangedC
     writer.db,
   );
   const survivors = new Set(merges.map((row) => row.id));
-  const undone = change.cells.filter(({ actorId, key, before }) => {
+  const hidden = await cellsKeptHidden(writer.db, edited, fields);
+  const allowed = change.cells.filter((cell) => !hidden.has(cell));
+  const undone = allowed.filter(({ actorId, key, before }) => {
     const [actor, field] = [actors.get(actorId), fields.get(key)];
     if (!actor) return false;
     if (key === 'added')

@@ -22,6 +22,7 @@ import { holdValues } from '../actors/values.queries.ts';
 import { livingPermissions } from '../core/permissions.ts';
 import { isDenial } from '../model/actor-fields.rules.ts';
 import type { LivingTables } from '../model/tables.ts';
+import { publishingWords } from '../publishing/messages.ts';
 import { eraseContacts } from './claims.actions.ts';
 import { claimMailWords, correctedFieldNames } from './claims.messages.ts';
 import {
@@ -39,6 +40,7 @@ import {
   declarationSource,
   type FieldAnswer,
 } from './corrections.rules.ts';
+import { outdatedChanges } from './outdated.queries.ts';
 
 export type AnswerRefusal =
   | AnswerFault
@@ -51,6 +53,8 @@ export interface GivenAnswers {
   readonly reasonOf: (field: string) => string;
   /** By field: what the team keeps in place of an accepted value, in the language of who asked. */
   readonly amended?: ReadonlyMap<string, string>;
+  /** The team saw that a field was edited since, and takes the older value all the same. */
+  readonly replacesNewer?: boolean;
   readonly shown: 'chosen' | 'by rule';
   /** The public address of a profile. */
   readonly profileHref: (slug: string) => string;
@@ -69,8 +73,12 @@ export async function answerCorrection(
   const { acting } = viewer;
   if (acting === null || !may(viewer, livingPermissions, 'correction.answer')) throw new Stop('NOT_FOUND');
   const asked = found(await findCorrection(ctx, given.id));
+  const outdated = given.replacesNewer ? null : await outdatedChanges(ctx.db, [asked]);
   const answers = answerable(asked).map((of) => {
     const field = answerName(of);
+    const change = changeAnswered(asked, of);
+    if (change && outdated?.has(change) && given.answerOf(field) === 'accepted')
+      return { of, field, answer: 'refused', reason: publishingWords.newerReason[asked.lang] };
     return { of, field, answer: given.answerOf(field), reason: cleanCell(given.reasonOf(field)).text };
   });
   const faults = answerFaults(answers);

@@ -24,6 +24,9 @@ import { findingsPath } from '../discovery/finding.rules.ts';
 import { searchWords } from '../discovery/messages.ts';
 import { downloadWords } from '../download/messages.ts';
 import { editWords } from '../editing/messages.ts';
+import { exposureWords } from '../exposures/messages.ts';
+import { exposuresPath } from '../exposures/page.ts';
+import { countExposures } from '../exposures/queries.ts';
 import { followUpsCard } from '../follow-ups/home.page.tsx';
 import { inboxPath } from '../inbox/decision.rules.ts';
 import { inboxWords } from '../inbox/messages.ts';
@@ -180,17 +183,20 @@ export const workspace: SourceWithCards = {
   tasks: async (ctx, viewer) => {
     if (!ctx.territory || !may(viewer, registerPermissions, 'actor.edit')) return [];
     // Asked at once, so that the caches share one look at the journal.
-    const [drafts, facts, staleByKind, matches, inbox, introductions, untranslated] = await Promise.all([
-      draftImports(ctx, ctx.territory.id),
-      countFactRequests(ctx),
-      countStale(ctx, civilDay(ctx.now())),
-      countMatchStates(ctx),
-      inboxTasks(ctx),
-      introductionTasks(ctx),
-      untranslatedNames(ctx),
-    ]);
+    const [drafts, facts, staleByKind, matches, inbox, introductions, untranslated, exposures] =
+      await Promise.all([
+        draftImports(ctx, ctx.territory.id),
+        countFactRequests(ctx),
+        countStale(ctx, civilDay(ctx.now())),
+        countMatchStates(ctx),
+        inboxTasks(ctx),
+        introductionTasks(ctx),
+        untranslatedNames(ctx),
+        countExposures(ctx, ctx.territory.id),
+      ]);
     const stale = [...staleByKind.values()].reduce((a, b) => a + b, 0);
     return [
+      ...queue(exposuresPath, exposures, exposureWords.title),
       ...drafts.map(({ id, title }) => ({
         path: `/acteurs/imports/${id}`,
         label: { fr: `Terminer l’import « ${title} »`, en: `Finish importing “${title}”` },

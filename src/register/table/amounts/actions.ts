@@ -1,14 +1,9 @@
 // Turnovers and funds raised written from the table, as company facts. Each replaces the value that its cell showed.
 
 import type { Cents } from '#kit/base/money.ts';
-import {
-  type FigureOrigin,
-  lastEnteredConfidential,
-  storeYearlyFigures,
-} from '../../company-facts/headcounts.actions.ts';
-import { restoreYearTotals, storeYearTotals } from '../../company-facts/year-totals.actions.ts';
+import { type FigureOrigin, storeYearlyFigures } from '../../company-facts/headcounts.actions.ts';
+import { storeYearTotals } from '../../company-facts/year-totals.actions.ts';
 import type { ChangedCell } from '../../fields/change.rules.ts';
-import { allReports, isYearTotal } from '../../figure-data/fact.rules.ts';
 import { readFacts } from '../../figure-data/figures.queries.ts';
 import { type FigureWriter, teamOrigin } from '../headcount.actions.ts';
 import { sumOfRounds } from './queries.ts';
@@ -45,7 +40,7 @@ async function writeTurnovers(
     actorId: cell.actorId,
     value: centsOf(cell),
     restored: cell.replaced,
-    confidential: cell.before === null && cell.replaced === undefined ? true : undefined,
+    hiddenBy: cell.before === null && cell.replaced === undefined ? ('team' as const) : undefined,
   }));
   return storeYearlyFigures(writer.db, { type: 'turnover', year }, changes, await teamOrigin(writer));
 }
@@ -60,20 +55,11 @@ async function writeRaised(
   const { db: tx } = writer;
   const ids = cells.map((cell) => cell.actorId);
   const held = await readFacts(writer, 'team', ids);
-  const confidential = await lastEnteredConfidential(tx, ids, { type: 'round', year });
-  for (const [actorId, facts] of held)
-    if (allReports(facts).some((one) => isYearTotal(one) && one.date === String(year) && one.confidential))
-      confidential.add(actorId);
   const totals = cells.map((cell) => {
     const { actorId } = cell;
     const cents = cell.replaced ? 0n : (centsOf(cell) ?? 0n);
     const isNeeded = cents > sumOfRounds(held.get(actorId), year);
-    return { actorId, cents: isNeeded ? cents : 0n, confidential: confidential.has(actorId) };
+    return { actorId, cents: isNeeded ? cents : 0n, restored: cell.replaced };
   });
-  const withdrawn = await storeYearTotals(tx, year, totals, origin);
-  for (const [isHidden, some] of Map.groupBy(cells, (cell) => confidential.has(cell.actorId))) {
-    const restored = some.flatMap((cell) => cell.replaced ?? []);
-    if (restored.length > 0) await restoreYearTotals(tx, restored, origin, isHidden);
-  }
-  return withdrawn;
+  return storeYearTotals(tx, year, totals, origin);
 }

@@ -1,5 +1,5 @@
 import type { Said } from '#kit/base/i18n.ts';
-import type { FigureGroup } from '../../company-facts/visibility.rules.ts';
+import type { FigureGroup } from '../../publishing/rules.ts';
 
 export const selectedFigureWords = {
   action: { fr: 'Chiffres publics ou confidentiels', en: 'Public or confidential figures' },
@@ -12,6 +12,10 @@ export const selectedFigureWords = {
   counts: {
     fr: (open: number, hidden: number) => `Publics : ${open}. Confidentiels : ${hidden}.`,
     en: (open: number, hidden: number) => `Public: ${open}. Confidential: ${hidden}.`,
+  },
+  publishable: {
+    fr: 'Chiffres que vous pouvez publier, selon les types et l’année choisis',
+    en: 'Figures that you can publish, within the chosen types and year',
   },
   year: { fr: 'Année', en: 'Year' },
   everyYear: { fr: 'Toutes les années', en: 'All years' },

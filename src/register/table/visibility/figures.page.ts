@@ -7,11 +7,13 @@ import type { Visit } from '#kit/http/visit.ts';
 import { bulkForm } from '#kit/lists/bulk-form.tsx';
 import { selectedRows } from '#kit/lists/rows.ts';
 import { changeFigureVisibility } from '../../company-facts/visibility.actions.ts';
-import { storedFigures } from '../../company-facts/visibility.queries.ts';
-import { figureGroups, groupOf, type StoredFigure } from '../../company-facts/visibility.rules.ts';
+import { selectionLists } from '../../company-facts/visibility.component.ts';
 import type { StoredActor } from '../../fields/field.rules.ts';
 import { figureVisibilityWords } from '../../figures/messages.ts';
 import { listVersions } from '../../open-data/queries.ts';
+import { publishingRefusals, publishingWords } from '../../publishing/messages.ts';
+import { storedFigures } from '../../publishing/queries.ts';
+import { figureGroups, groupOf, type StoredFigure } from '../../publishing/rules.ts';
 import { selectionTable } from '../list.page.tsx';
 import { figureGroupNames, selectedFigureRefusals, selectedFigureWords } from './figures.messages.ts';
 
@@ -22,7 +24,7 @@ function questionsOf(figures: readonly StoredFigure[], lang: Lang): Question[] {
   const byGroup = Map.groupBy(figures, groupOf);
   const groups = figureGroups.map((value) => {
     const own = byGroup.get(value) ?? [];
-    const hidden = own.filter((one) => one.confidential).length;
+    const hidden = own.filter((one) => one.hiddenBy !== null).length;
     return { value, label: figureGroupNames[value][lang], hint: w.counts(own.length - hidden, hidden) };
   });
   const years = [...new Set(figures.map((one) => one.year))].sort().reverse();
@@ -48,7 +50,7 @@ function questionsOf(figures: readonly StoredFigure[], lang: Lang): Question[] {
 /** Says what was published and cannot be changed. The open data's versions hold the figures of indicators, and no company fact. */
 async function publishedNote({ ctx, lang }: Visit, figures: readonly StoredFigure[]): Promise<Question> {
   const w = inLang(selectedFigureWords, lang);
-  const exported = figures.filter((one) => one.measure !== null && !one.confidential);
+  const exported = figures.filter((one) => one.measure !== null && one.hiddenBy === null);
   const numbers = (await listVersions(ctx))
     .filter(({ at }) => exported.some((one) => one.enteredAt <= at))
     .map((one) => one.number);
@@ -70,6 +72,7 @@ async function change(
     confidential: visibility === 'confidential',
     groups,
     year: form.text('year') || null,
+    listed: form.text('listed'),
     once,
   });
 }
@@ -88,7 +91,17 @@ export const figureVisibilityForm: ActScreens = bulkForm<StoredActor>({
       page: {
         title: w.action,
         lead: w.lead,
-        questions: [...questionsOf(figures, visit.lang), await publishedNote(visit, figures)],
+        questions: [
+          ...questionsOf(figures, visit.lang),
+          {
+            kind: 'note',
+            name: 'lists',
+            label: w.publishable,
+            content: await selectionLists(visit, figures, w.publishable),
+          },
+          { kind: 'note', name: 'remarks', label: publishingWords.noRemarks[visit.lang] },
+          await publishedNote(visit, figures),
+        ],
         values: { visibility: 'confidential', figures: 'accounts' },
         button: w.save,
       },
@@ -102,5 +115,5 @@ export const figureVisibilityForm: ActScreens = bulkForm<StoredActor>({
       },
     };
   },
-  refusals: selectedFigureRefusals,
+  refusals: { ...publishingRefusals, ...selectedFigureRefusals },
 });
