@@ -241,7 +241,9 @@ function barSides({ board, leading, lang, href }: Props): Pick<BarsProps, 'title
     fr: dashboardWords.otherGroups.fr(count),
     en: dashboardWords.otherGroups.en(count),
   }));
-  const stages = { title: fundingWords.companiesByStage[lang], note: '', bars: bars(leading.stages) };
+  const known = leading.stages.reduce((sum, one) => sum + one.count, 0);
+  const note = w.coverage(known, formatNumber(known, lang), formatNumber(board.numbers.total, lang));
+  const stages = { title: fundingWords.companiesByStage[lang], note, bars: bars(leading.stages) };
   return [
     [
       { title: w.byKind, note: '', bars: bars(withOwnTerms('kind', facet('kind'), terms)) },

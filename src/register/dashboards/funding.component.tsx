@@ -41,7 +41,10 @@ export function FundingTables({ visit, funding, detailsPath }: Props): VNode | n
               head: w.stage,
               cell: ({ fact }) => fact.kind && factKinds[fact.kind][lang],
             },
-            { head: w.date, cell: ({ fact }) => formatPartialDate(fact.date, lang) },
+            {
+              head: w.date,
+              cell: ({ fact }) => <span class="nowrap">{formatPartialDate(fact.date, lang)}</span>,
+            },
           ]}
         />
         {byStage.length > 0 && (
