@@ -95,6 +95,7 @@ export const choiceWords = {
     en: (field: string, count: number) =>
       `${field}: ${count} ${count === 1 ? 'value' : 'values'} filed automatically`,
   },
+  createdColumns: { fr: 'Nouvelles colonnes', en: 'New columns' },
   suggestedHint: {
     fr: 'Pour classer une valeur autrement, cochez-la puis continuez : la question vous sera posée. Vous pourrez aussi le faire après l’import, dans les réglages.',
     en: 'To file a value differently, tick it and continue: you will be asked about it. You can also do this after the import, in the settings.',

@@ -104,7 +104,7 @@ export function isSuggested(
   value: UnknownValue,
 ): boolean {
   const field = fieldOf(target, choices.columns[value.column] ?? { field: null });
-  return value.isAsked !== false && !field?.vocabulary?.read && !field?.creates;
+  return value.isAsked ?? (!field?.vocabulary?.read && !field?.creates);
 }
 
 /** What a sent form left open: half a filter, or unknown values that it did not show and that would get a default. */

@@ -36,16 +36,29 @@ function unaskedValues({ unknown }: Review): UnknownValue[] {
 }
 
 /** What becomes of the values that are not asked about. Ticking one brings its menu. */
-export function SuggestionSummary(props: Props): VNode | null {
-  const { lang, review } = props;
-  const w = inLang(choiceWords, lang);
-  const values = unaskedValues(review);
-  const [first] = values;
-  if (!first) return null;
-  const field = fieldOf(review.target, review.choices.columns[first.column] ?? { field: null });
+export function SuggestionSummary({ lang, review }: Props): VNode {
+  const byField = Map.groupBy(unaskedValues(review), (value) => {
+    const field = fieldOf(review.target, review.choices.columns[value.column] ?? { field: null });
+    return (field && !field.creates ? field.label : choiceWords.createdColumns)[lang];
+  });
+  return (
+    <>
+      {[...byField].map(([title, values]) => (
+        <FieldSummary key={title} {...{ lang, review, title, values }} />
+      ))}
+    </>
+  );
+}
+
+function FieldSummary({
+  title,
+  values,
+  ...props
+}: Props & { readonly title: string; readonly values: readonly UnknownValue[] }): VNode {
+  const w = inLang(choiceWords, props.lang);
   return (
     <details>
-      <summary>{w.suggested(field?.label[lang] ?? '', values.length)}</summary>
+      <summary>{w.suggested(title, values.length)}</summary>
       <div class="stack">
         <p class="field-hint">{w.suggestedHint}</p>
         {[...Map.groupBy(values, (value) => outcomeOf(props, value))].map(([outcome, some]) => (

@@ -15,6 +15,8 @@ import { chosenValue, type UnknownValue, valuesMax } from './values.ts';
 export const changeField = 'changeValue';
 
 const askedMax = 3;
+/** With more values than this, the fields that the file creates have theirs summed up too. */
+const createdMax = 10;
 
 interface Answers {
   readonly form: Form | undefined;
@@ -86,7 +88,29 @@ function withSettled(column: ColumnChoice, settled: readonly Settled[]): ColumnC
   return { ...column, values: Object.fromEntries(values) };
 }
 
-/** Gives these values their options. Those of other fields are left as they are. */
+function summedUp(
+  value: UnknownValue,
+  field: TargetField | undefined,
+  heading: string,
+  form: Form | undefined,
+): UnknownValue {
+  const option = field?.creates ? field.vocabulary?.propose?.(value.text) : undefined;
+  if (option === undefined) return value;
+  const name = valueField(value);
+  return {
+    ...value,
+    suggestion: {
+      option,
+      label: { fr: heading, en: heading },
+      group: name,
+      isDoubtful: false,
+      text: value.text,
+    },
+    isAsked: form !== undefined && (form.values[name] !== undefined || form.all(changeField).includes(name)),
+  };
+}
+
+/** Gives these values their options. Those of other fields get theirs from `withValues`. */
 export function withSuggestions(
   target: ImportTarget,
   choices: Choices,
@@ -101,11 +125,19 @@ export function withSuggestions(
     (value) => fieldAt(value.column),
   );
   const settled = [...byField].flatMap(([field, values]) => (field ? settle(field, values, answers) : []));
+  const isLong = unknown.filter((value) => fieldAt(value.column)?.creates).length > createdMax;
+  const others = unknown
+    .filter((value) => !suggests(value.column))
+    .map((value) =>
+      isLong
+        ? summedUp(value, fieldAt(value.column), choices.columns[value.column]?.heading ?? '', answers.form)
+        : value,
+    );
   const columns = choices.columns.map((column) =>
     suggests(column.index) ? withSettled(column, settled) : column,
   );
   return {
     choices: { ...choices, columns },
-    unknown: [...unknown.filter((value) => !suggests(value.column)), ...settled],
+    unknown: [...others, ...settled],
   };
 }

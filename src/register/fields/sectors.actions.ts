@@ -2,13 +2,9 @@ import { sql } from 'kysely';
 import type { Said } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import type { Tx } from '#kit/db/database.ts';
-import { cleanCell } from '#kit/fields/cells.ts';
-import { subdomainWords } from '../actors/subdomains.queries.ts';
 import { holdValues } from '../actors/values.queries.ts';
 import { owned, type Reader, territoryOf } from '../core/territory.queries.ts';
 import { headingKey } from '../model/import-fields.rules.ts';
-import { fileLabels } from '../model/sector-filing.rules.ts';
-import { labelsIn, readDomains } from '../model/sector-names.rules.ts';
 import type { FieldAuthor } from './values.actions.ts';
 
 type Scope = Pick<Reader, 'territory'>;
@@ -47,32 +43,4 @@ export async function storeSectors(
       ${at}::timestamptz, ${acting.id}::uuid, ${territoryOf(reader)}
     from jsonb_populate_recordset(null::register.subdomain, ${JSON.stringify(rows)}::jsonb) as one
     on conflict on constraint subdomain_once do nothing`.execute(tx);
-}
-
-const createdMax = 2_000;
-
-/** The values to store for each cell of a column of sectors, as an import proposes them. Creates the own sectors that they need. */
-export async function sectorsOfCells(
-  tx: Tx,
-  scope: Scope,
-  cells: readonly string[],
-  author: FieldAuthor,
-): Promise<Map<string, string[]>> {
-  await holdValues(tx);
-  const reader = { db: tx, territory: scope.territory };
-  const before = await subdomainWords(reader);
-  const texts = cells.flatMap((cell) => labelsIn(cleanCell(cell).text, before));
-  const labels = [...Map.groupBy(texts, (text) => text)]
-    .filter(([text]) => Math.max(text.length, headingKey(text).length) <= 100)
-    .map(([text, all]) => ({ text, count: all.length }))
-    .sort((a, b) => b.count - a.count)
-    .slice(0, createdMax);
-  const created = [...Map.groupBy(fileLabels(labels, before), (one) => one.key).values()].flatMap(
-    ([first]) => (first?.parent ? [{ parent: first.parent, label: { fr: first.name, en: first.name } }] : []),
-  );
-  await storeSectors(tx, scope, created, author);
-  const names = await subdomainWords(reader);
-  return new Map(
-    [...new Set(cells)].map((cell) => [cell, [...readDomains(cleanCell(cell).text, names).domains]]),
-  );
 }

@@ -90,7 +90,7 @@ export function mainSectors<T extends Counted>(
   const ordered = inReadingOrder('domain', values);
   if (ordered.length <= most) return ordered;
   const largest = ordered.filter(({ value }) => domainOfOwn(value) === null).slice(0, most);
-  const opened = new Set(chosen.map((code) => domainOfOwn(code) ?? code));
+  const opened = new Set([unknownValue, ...chosen.map((code) => domainOfOwn(code) ?? code)]);
   return ordered.filter((one) => largest.includes(one) || opened.has(domainOfOwn(one.value) ?? one.value));
 }
 

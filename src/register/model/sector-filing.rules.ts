@@ -29,7 +29,7 @@ export function fileLabel(text: string, names: SectorNames = new Map()): Filing 
 
 /** « MOBILITÉ DURABLE » becomes « Mobilité durable ». Short words may be acronyms. */
 function withoutCapitals(text: string): string {
-  const isCapitals = text === text.toUpperCase() && /\p{Lu}{5}/u.test(text);
+  const isCapitals = text === text.toUpperCase() && /\p{Lu}{5}|[À-Ý]|\p{Lu}{3}[ -]\p{Lu}{4}/u.test(text);
   return isCapitals ? text.slice(0, 1) + text.slice(1).toLowerCase() : text;
 }
 

@@ -11,7 +11,7 @@ test('spellings of one sector have one key, and other sectors another', () => {
     ['Réseaux sociaux', 'reseau social'],
     ['Vins & spiritueux', 'Vin et spiritueux'],
     ['Smart cities', 'SmartCity'],
-    ['EdTech'],
+    ['EdTech', 'Education Tech'],
     ['AdTech'],
   ];
   for (const group of groups) assert.equal(new Set(group.map(sectorKey)).size, 1, group[0]);

@@ -1,7 +1,13 @@
 // What a list's label says about sectors, whatever its spelling.
 import { codesOf, type Domain, domains } from '../core/vocabulary.rules.ts';
 import { headingKey } from './import-fields.rules.ts';
-import { emptyWords, generalSectors, sectorWords, standaloneWords } from './sector-words.rules.ts';
+import {
+  emptyWords,
+  equivalentWords,
+  generalSectors,
+  sectorWords,
+  standaloneWords,
+} from './sector-words.rules.ts';
 
 export interface LabelMeaning {
   /** `same`: it names these shipped sectors. `narrower`: a part of the first. `standalone`: a usual sector under none. */
@@ -35,9 +41,17 @@ function keyOf(words: readonly string[]): string {
     .replace(/ttech$/, 'tech');
 }
 
+const equivalents = new Map(
+  equivalentWords.flatMap((line) => {
+    const keys = line.split(',').map((name) => keyOf(wordsOf(name)));
+    return keys.map((key) => [key, keys[0]] as const);
+  }),
+);
+
 /** The same for all spellings of a name: case, accents, spaces, signs, "and" and plurals do not count. */
 export function sectorKey(text: string): string {
-  return keyOf(wordsOf(text)) || headingKey(text);
+  const key = keyOf(wordsOf(text)) || headingKey(text);
+  return equivalents.get(key) ?? key;
 }
 
 interface Term extends LabelMeaning {
@@ -66,7 +80,9 @@ const prefixes = terms
   .filter(({ text }) => text.endsWith('*'))
   .map((term) => ({ ...term, text: term.text.slice(0, -1) }));
 const termsByKey = new Map(
-  terms.filter(({ text }) => !text.endsWith('*')).map((term) => [sectorKey(term.text), term]),
+  terms
+    .filter(({ text }) => !text.endsWith('*'))
+    .flatMap((term) => [sectorKey(term.text), keyOf(wordsOf(term.text))].map((key) => [key, term] as const)),
 );
 const termWordsMax = 4;
 

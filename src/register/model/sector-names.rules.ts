@@ -57,7 +57,7 @@ interface ReadDomains {
 }
 
 /** The labels of a cell. Commas and slashes separate them too, unless they are part of a known name. */
-export function labelsIn(cell: string, names: SectorNames): string[] {
+function labelsIn(cell: string, names: SectorNames): string[] {
   return partsOf(cell, 'bars only').flatMap((whole) =>
     /[,/]/.test(whole) && namedSector(whole, names) === undefined ? partsOf(whole) : [whole],
   );

@@ -236,3 +236,24 @@ export const emptyWords: string = `autre, other, divers, misc, miscellaneous, va
       uncategorized, uncategorised, unclassified, a definir, a preciser, a completer, sans objet,
       sans, no, multi, startup, scale-up, entreprise, company, pme, french tech, tech, technology,
       innovation, business, b2b, b2c, b2b2c, b2g, btob, btoc`;
+
+/** Usual sub-sectors that have several names. Each line is one sector. */
+export const equivalentWords: readonly string[] = [
+  'agritech, agtech, agrotech',
+  'assurance, insurance',
+  'assurtech, insurtech',
+  'automobile, automotive',
+  'application mobile, app mobile, mobile app',
+  'bien-etre, wellness, wellbeing',
+  'biotech, biotechnology',
+  'contech, construction tech',
+  'defense, defence',
+  'dispositif medical, medical device',
+  'e-sante, sante numerique, e-health, digital health',
+  'economie circulaire, circular economy',
+  'edtech, education tech',
+  'hr tech, rh tech',
+  'impression 3d, 3d printing',
+  'luxe, luxury',
+  'musique, music',
+];

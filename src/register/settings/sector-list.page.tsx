@@ -55,6 +55,7 @@ function moveChoices({ rows, names }: SectorList, lang: Lang): Choice[] {
     ...(rows.some((one) => one.suggestion) ? [{ value: 'suggested', label: w.suggested }] : []),
     { value: 'delete', label: w.delete },
     { value: `refile:${noParent}`, label: w.detach },
+    { value: 'back', label: w.back },
     ...as('refile', w.refile, parents),
     ...as('merge', w.merge, parents),
     ...as('merge', w.title, own),
@@ -185,6 +186,7 @@ function SectorFilter({ visit, list, keeps }: Props & { readonly keeps: boolean 
   const { q, afficher } = list.filter;
   const choices = [
     { value: '', label: w.all },
+    { value: 'rares', label: w.rare },
     ...(keeps ? [{ value: 'suggestions', label: w.withSuggestion }] : []),
     ...parentChoices(visit.lang).filter(
       ({ value }) => value === afficher || list.all.some((one) => one.domain === value),

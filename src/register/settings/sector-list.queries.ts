@@ -16,7 +16,7 @@ export interface SectorRow extends Subdomain {
 }
 
 export interface SectorList {
-  /** `afficher` is a parent, or `suggestions`. */
+  /** `afficher` is a parent, `suggestions` or `rares`. */
   readonly filter: { readonly q: string; readonly afficher: string };
   readonly all: readonly SectorRow[];
   /** Those that the filter keeps, the largest first. */
@@ -24,6 +24,11 @@ export interface SectorList {
   readonly restorable: readonly MovedSector[];
   /** Of every sector, shipped or own, by code. */
   readonly names: ReadonlyMap<string, Said>;
+}
+
+function isShown({ domain, count, suggestion }: SectorRow, shown: string): boolean {
+  if (shown === 'suggestions') return suggestion !== undefined;
+  return shown === 'rares' ? count <= 1 : shown === '' || domain === shown;
 }
 
 export async function readSectorList(ctx: Reader, parameters: URLSearchParams): Promise<SectorList> {
@@ -41,9 +46,7 @@ export async function readSectorList(ctx: Reader, parameters: URLSearchParams): 
   const matches = (name: string): boolean =>
     [headingKey, sectorKey].some((keyOf) => keyOf(name).includes(keyOf(q)));
   const rows = all
-    .filter((one) =>
-      afficher === 'suggestions' ? one.suggestion : afficher === '' || one.domain === afficher,
-    )
+    .filter((one) => isShown(one, afficher))
     .filter((one) => matches(one.nameFr) || matches(one.nameEn))
     .sort((a, b) => b.count - a.count);
   const names = new Map<string, Said>([

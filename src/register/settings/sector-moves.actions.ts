@@ -2,14 +2,14 @@
 import { sql } from 'kysely';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
-import { ownSectors, type Subdomain, sectorLabel, subdomains } from '../actors/subdomains.queries.ts';
+import { ownSectors, type Subdomain, sectorLabel } from '../actors/subdomains.queries.ts';
 import { nameFault } from '../fields/names.rules.ts';
 import { storeSectors } from '../fields/sectors.actions.ts';
 import { ownFieldCode, ownFieldContent, type SectorParent } from '../model/subdomain.rules.ts';
 import { isDomain } from '../model/taxonomy.rules.ts';
-import { type SectorMove, suggestedMoves } from './sector-moves.rules.ts';
+import { type AskedMove, type SectorMove, suggestedMoves } from './sector-moves.rules.ts';
 import { moveValues, restoreValues, type Writer } from './sector-values.actions.ts';
-import { restorableSectors } from './terms.queries.ts';
+import { movesBack, restorableSectors } from './terms.queries.ts';
 
 export type MoveFault =
   | 'NONE_SELECTED'
@@ -66,16 +66,17 @@ function changesNothing(sector: Subdomain, move: SectorMove): boolean {
 export async function applyMoves(
   writer: Writer,
   ids: readonly string[],
-  asked: SectorMove | 'suggested',
+  asked: AskedMove,
 ): Promise<Result<string, MoveFault>> {
-  const standing = await subdomains(writer.reader);
+  const sectors = await ownSectors(writer.reader);
+  const { standing } = sectors;
   const wanted = new Set(ids);
   const selected = standing.filter(({ id }) => wanted.has(id));
   if (wanted.size === 0) return refuse('NONE_SELECTED');
   if (selected.length < wanted.size) return refuse('SECTOR_GONE');
-  const suggested = suggestedMoves(standing);
+  const byCode = asked === 'back' ? movesBack(sectors) : suggestedMoves(standing);
   const moves = selected.flatMap((sector) => {
-    const move = asked === 'suggested' ? suggested.get(sector.code) : asked;
+    const move = typeof asked === 'string' ? byCode.get(sector.code) : asked;
     return move && !changesNothing(sector, move) ? [{ sector, move }] : [];
   });
   if (moves.length === 0) return refuse('NOTHING_TO_CHANGE');

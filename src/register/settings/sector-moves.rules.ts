@@ -9,13 +9,16 @@ export type SectorMove =
   | { readonly kind: 'refile'; readonly parent: SectorParent }
   | { readonly kind: 'delete' };
 
-/** From a form: `merge:<code>`, `refile:<parent>`, `delete` or `suggested`. */
-export function readMove(text: string): SectorMove | 'suggested' | null {
+/** One move for a whole selection, or for each sector the suggested one, or back under its previous parent. */
+export type AskedMove = SectorMove | 'suggested' | 'back';
+
+/** From a form: `merge:<code>`, `refile:<parent>`, `delete`, `suggested` or `back`. */
+export function readMove(text: string): AskedMove | null {
   const [kind, code = ''] = text.split(':');
   if (kind === 'merge') return { kind, into: code };
   if (kind === 'refile') return isSectorParent(code) ? { kind, parent: code } : null;
   if (kind === 'delete') return { kind };
-  return kind === 'suggested' ? kind : null;
+  return kind === 'suggested' || kind === 'back' ? kind : null;
 }
 
 interface StoredSector {

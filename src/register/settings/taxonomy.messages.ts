@@ -83,6 +83,8 @@ export const sectorListWords = {
   suggested: { fr: 'Suivre les suggestions', en: 'Follow the suggestions' },
   merge: { fr: 'Fusionner avec', en: 'Merge into' },
   refile: { fr: 'Classer sous', en: 'File under' },
+  back: { fr: 'Annuler le dernier reclassement', en: 'Undo the last refiling' },
+  rare: { fr: 'Une organisation publique au plus', en: 'One public organisation at most' },
   detach: { fr: 'Classer sans parent', en: 'File without a parent' },
   delete: { fr: 'Supprimer', en: 'Delete' },
   apply: { fr: 'Appliquer', en: 'Apply' },

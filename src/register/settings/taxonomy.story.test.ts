@@ -190,7 +190,24 @@ onPeople('sectors filed under industry are merged, refiled and restored', async 
     parent: 'culture',
   });
   assert.deepEqual(await namesAt(lead, 'domain=culture'), ['Abrelys', 'Bolvarn']);
+  await move({ all: true, move: 'back' });
+  assert.equal((await sectorsByName(world))['Abrelys'], 'other.lutherie');
 
   await lead.submit(await lead.get(imported.path), 'Annuler tout l’import');
   assert.deepEqual(await sectorsByName(world), { Elvane: 'industry' });
+});
+
+onPeople('the many choices of a new column get a menu on demand only', async (world) => {
+  const lead = await team(world);
+  const rows = Array.from({ length: 48 }, (_, at) => `Atelier ${at};Allée ${at % 12}`);
+  const columns = await beginImport(lead, ['Nom;Stand', ...rows].join('\n'));
+  const field = answerField('allee 3');
+  const asked = await checkColumns(lead, columns, {
+    kind: 'sme',
+    c1: 'column:choice:new',
+    changeValue: field,
+  });
+  assert.deepEqual(menusOn(asked), [field]);
+  await confirmImport(lead, await checkColumns(lead, asked, { [field]: '' }));
+  assert.equal((await storedRows(world, 'register.own_value')).length, 44);
 });

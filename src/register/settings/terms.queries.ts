@@ -5,6 +5,7 @@ import { type MovedSector, type OwnSectors, subdomains } from '../actors/subdoma
 import type { Reader } from '../core/territory.queries.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
 import { actorFields, storedActors } from '../fields/queries.ts';
+import type { SectorMove } from './sector-moves.rules.ts';
 
 /** One of the territory's own sectors or kinds. */
 export interface Term extends FieldChoice {
@@ -41,4 +42,13 @@ export function restorableSectors({ standing, moved }: OwnSectors): MovedSector[
   return moved.filter(
     ({ key, code, movedTo }) => !taken.has(key) && movedTo?.split('.')[1] !== code.split('.')[1],
   );
+}
+
+/** What undoes the last refiling of each sector, by code. */
+export function movesBack({ standing, moved }: OwnSectors): Map<string, SectorMove> {
+  const codes = new Map(standing.map(({ key, code }) => [key, code]));
+  const refiled = moved
+    .filter(({ key, movedTo }) => codes.get(key) === movedTo)
+    .sort((a, b) => Number(a.addedAt) - Number(b.addedAt));
+  return new Map(refiled.map(({ into, domain }) => [into, { kind: 'refile', parent: domain }]));
 }
