@@ -4,6 +4,7 @@ import { ok } from '#kit/base/result.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
+import { toOne } from '#kit/forms/mailed.ts';
 import { choicesOf, type Question } from '#kit/forms/questions.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -212,6 +213,7 @@ export const answerForm: ActScreens = actScreens({
       ],
     };
   },
+  mails: toOne,
   act: async (visit, { request }, { form }) => {
     const read = new FormReader(form);
     const answer = read.choice('answer', ['accepted', 'refused']);
