@@ -15,6 +15,7 @@ import { mergeKind, type PairVerdict } from '../model/pair.rules.ts';
 import type { MergeTables } from '../model/tables.ts';
 import { mergeBlockers } from './merges.queries.ts';
 import { duplicateActors, pairPrint } from './pairs.queries.ts';
+import { mergeStrictly, separateStrictly } from './stricter.actions.ts';
 
 export type PairRefusal = Repeated | 'SAME_PROFILE' | 'NOT_LISTED' | 'PROFILES_MOVED';
 
@@ -129,13 +130,16 @@ export async function mergeActors(
         return refuse('PROFILES_MOVED');
       const kind = mergeKind(survivor, absorbed, given.isSameCompany ?? false);
       const row = { id: newId(at), absorbed_id: absorbed.id, survivor_id: survivor.id, kind };
-      await tx
-        .withTables<MergeTables>()
-        .insertInto('register.merge')
-        .values({ ...row, at, mandate_id: acting.id })
-        .execute();
-      await showValues(tx, [survivor.id]);
-      return ok({ survivor: survivor.id, absorbed: absorbed.id });
+      const ids = { survivor: survivor.id, absorbed: absorbed.id };
+      await mergeStrictly({ db: tx, territory: ctx.territory, acting, at }, ids, async () => {
+        await tx
+          .withTables<MergeTables>()
+          .insertInto('register.merge')
+          .values({ ...row, at, mandate_id: acting.id })
+          .execute();
+        await showValues(tx, [survivor.id]);
+      });
+      return ok(ids);
     },
     constraints: { MERGE_OF_LISTED: 'MERGED_MEANWHILE' },
   });
@@ -188,12 +192,15 @@ export async function unmergeActors(
       const standing = await standingMerge(tx, absorbed.id);
       if (standing === null) return refuse('NOT_MERGED');
       if ((await mergeBlockers(tx, absorbed.id)).length > 0) return refuse('DECISIONS_REST_ON_IT');
-      await placePeople(tx, { absorbedId: absorbed.id, shownId: standing.shown }, () =>
+      const undo = (): Promise<unknown> =>
         tx
           .withTables<MergeTables>()
           .insertInto('register.merge_undo')
           .values({ merge_id: standing.id, at, mandate_id: acting.id })
-          .execute(),
+          .execute();
+      const writer = { db: tx, territory: ctx.territory, acting, at };
+      await separateStrictly(writer, { survivor: standing.shown, absorbed: absorbed.id }, () =>
+        placePeople(tx, { absorbedId: absorbed.id, shownId: standing.shown }, undo),
       );
       await showValues(tx, [absorbed.id, standing.shown]);
       return ok({ survivor: standing.survivor, absorbed: absorbed.id });

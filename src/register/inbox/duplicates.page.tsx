@@ -23,6 +23,7 @@ import {
 } from '../duplicates/pairs.queries.ts';
 import { recordPurchase } from '../duplicates/purchase.actions.ts';
 import { DuplicateReasons } from '../duplicates/reasons.component.tsx';
+import { hidingWarnings } from '../duplicates/stricter.page.ts';
 import { withdrawLink } from '../links/links.actions.ts';
 import { isStandingLink } from '../links/links.queries.ts';
 import { duesWarnings } from '../memberships/merges.page.ts';
@@ -122,7 +123,7 @@ export const duplicates: Origin<ListedPair, Receipt> = {
         ? purchaseWords.effect[lang]
         : inboxWords.mergeEffect[lang](kept.name, other.name),
       confirmation: confirmationOf([kept, other], lang),
-      warnings: await duesWarnings(visit, [[kept.slug, other.slug]]),
+      warnings: await mergeWarnings(visit, [[kept.slug, other.slug]]),
       heads: [kept.name, other.name],
       lines,
       facts: [[mergeWords.why[lang], <DuplicateReasons key="why" visit={visit} reasons={pair.reasons} />]],
@@ -139,7 +140,7 @@ export const duplicates: Origin<ListedPair, Receipt> = {
       pairs.map((pair) => keptFirst(pair)),
       visit.lang,
     ),
-    warnings: await duesWarnings(
+    warnings: await mergeWarnings(
       visit,
       pairs.map(({ a, b }) => [a.slug, b.slug]),
     ),
@@ -201,3 +202,7 @@ export const duplicates: Origin<ListedPair, Receipt> = {
     return unlessRepeated(await decidePair(ctx, viewer, { a, b, verdict: 'open', read, once }));
   },
 };
+
+async function mergeWarnings(visit: Visit, pairs: readonly (readonly string[])[]): Promise<string[]> {
+  return [...(await duesWarnings(visit, pairs)), ...(await hidingWarnings(visit, pairs))];
+}

@@ -134,12 +134,18 @@ onPeople(
     assert.ok(report.root.querySelectorAll('.report-number').every((one) => one.text !== '48'));
     assert.deepEqual([...(await confidentialColumns(world.ctx)).values()], [['col_1']]);
 
+    // The team's undo does not publish what the company hid.
     await lead.submit(hidden, answerWords.undo.fr);
-    assert.deepEqual([await raised(world, 'public'), await raised(world, 'team')], [2_340_000, 2_340_000]);
-    await importFacts(lead, 'Nom;Date;Montant;Tour\nAlgolab;2026-09-10;840 k€;Série B\n', {
+    assert.deepEqual([await raised(world, 'public'), await raised(world, 'team')], [1_500_000, 2_340_000]);
+    assert.deepEqual(await pathsShowing(world, /zqprojet/), []);
+
+    const facts = async () => (await company.get('/acteurs/faits-entreprises.csv')).body;
+    await importFacts(lead, 'Nom;Date;Montant;Tour\nAlgolab;2023;4,56 M€;Total de l’année\n');
+    assert.match(await facts(), /,4560000/);
+    await importFacts(lead, 'Nom;Date;Montant;Tour\nAlgolab;2023-09-10;840 k€;Série B\n', {
       confidential: 'yes',
     });
-    assert.deepEqual([await raised(world, 'public'), await raised(world, 'team')], [1_500_000, 2_340_000]);
+    assert.doesNotMatch(await facts(), /,4560000/);
 
     await importFacts(lead, 'Nom;Date;Montant\nAlgolab;2025;3 M€\nAlgolab;2025-03-10;1 M€\n');
     assert.deepEqual(
