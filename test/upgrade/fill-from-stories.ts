@@ -2,7 +2,6 @@
 // Runs in a checkout of the released version: see README.md.
 import assert from 'node:assert/strict';
 import { readdirSync } from 'node:fs';
-import { registerHooks } from 'node:module';
 import { contextOf, createApp } from '#app/app.ts';
 import { verifyRecords } from '#journal/verification.queries.ts';
 import { exampleId } from '#kit/base/ids.ts';
@@ -18,50 +17,33 @@ import { otherSteps } from './other-steps.ts';
 import { dump, fixture, readSnapshot, select } from './snapshot.ts';
 import { collected, type Story } from './stand-ins.ts';
 
-const [previous, release] = ['27228120', 'b8768ae6'];
+const [previous, release] = ['b8768ae6', 'd53429cc'];
 
 /**
  * Story files under src/, and after `#` the rank of one story. Stories that would use the same names go to different
  * instances.
  */
 const storiesOf = {
-  example: `label/call-editor/publish-call#3 outreach/review/calls#3 council/minutes/signing register/survey/totals#1
-    events/events#2 register/memberships/memberships#1 register/discovery/discovery#5`,
-  'people-1': `people/outbox/senders#2 jury/setup/grant-jury#1 funding/agreements/parties
-    council/publication/transmission register/introductions/introductions#1`,
-  'people-2': `outreach/review/calls#2 register/inbox/inbox#1 events/events#4 funding/calls/drafts#2 funding/payments/accounts`,
-  'people-3': `register/contacts/mailing outreach/review/calls#1 funding/recoveries/overpayment`,
-  'people-4': `outreach/review/calls#3 funding/past/later-files funding/awards/report-files`,
-  'people-5': `register/table/views jury/setup/grant-jury#2 funding/awards/costs#1 site/settings/areas#2`,
+  example: `label/call-editor/publish-call#3 site/own-pages/own-pages#1 other-steps#1`,
+  'people-1': `company/home/applying#1 funding/awards/report-waiver#1 register/introductions/requests#3
+    network/members/reading#4 outreach/calls/closing-hour`,
+  'people-2': `register/own-page/own-page#3 funding/de-minimis/undertaking#3 jury/shortlist/second-round#3
+    register/follow-ups/follow-ups#3 people/endings/endings#2`,
+  'people-3': `register/joining/joining#1 register/needs/needs#2 funding/de-minimis/undertaking#1 intake/drafts/drafts#2
+    register/duplicates/purchase#3 events/invitations/invitations#1`,
+  'people-4': `company/requests/requests register/following/following#3 jury/setup/ready-grid`,
+  'people-5': `register/joining/joining#2 register/following/following#1 other-steps#2 other-steps#3 other-steps#4`,
+  'people-6': `register/introductions/requests#2 register/follow-ups/follow-ups#5 intake/requests/applicant-messages`,
 };
 
 export type StoryInstance = keyof typeof storiesOf;
 export const storyInstances = Object.keys(storiesOf) as StoryInstance[];
 
-/** What story files get from stand-ins.ts instead of the harness. */
-const replaced: Readonly<Record<string, string>> = {
-  'world.ts': 'story, story as onEmpty, story as onPeople, storyWithData',
-  'funding-steps.ts': 'anotherFile',
-  'import-steps.ts': 'confirmImport',
-};
-
-registerHooks({
-  resolve: (specifier, context, next) => {
-    const found = next(specifier, context);
-    const names = replaced[found.url.split('/harness/')[1] ?? ''];
-    if (!names || !/\.story\.test\.ts|-steps\.ts$/.test(context.parentURL ?? '')) return found;
-    const standIns = new URL('stand-ins.ts', import.meta.url);
-    const source = `export * from '${found.url}'; export { ${names} } from '${standIns}';`;
-    return { url: `data:text/javascript,${encodeURIComponent(source)}`, shortCircuit: true };
-  },
-});
-
 const storiesByFile = new Map<string, Story[]>([['other-steps', [...otherSteps]]]);
 
 async function storiesNamed(name: string): Promise<Story[]> {
   const [file = '', rank] = name.split('#');
-  if (!storiesByFile.has(file))
-    await import(new URL(`../../src/${file}.story.test.ts`, import.meta.url).href);
+  if (!storiesByFile.has(file)) await import(`../../src/${file}.story.test.ts`);
   const stories = storiesByFile.get(file) ?? collected.splice(0);
   storiesByFile.set(file, stories);
   return rank ? stories.slice(Number(rank) - 1, Number(rank)) : stories;
@@ -69,7 +51,7 @@ async function storiesNamed(name: string): Promise<Story[]> {
 
 export async function fillFromStories(world: World, instance: StoryInstance): Promise<void> {
   const { source } = world;
-  const known = new Set(columnsOf(readSnapshot(fixture(`${previous}-own.json.br`)).tables));
+  const known = new Set(columnsOf(readSnapshot(fixture(`${previous}-example.json.br`)).tables));
   const emptyElsewhere = readdirSync(fixture(''))
     .filter((name) => name.startsWith(release) && name.endsWith('.json.br') && !name.includes(instance))
     .map((name) => emptyColumns(readSnapshot(fixture(name)).tables));
@@ -83,6 +65,7 @@ export async function fillFromStories(world: World, instance: StoryInstance): Pr
       process.stdout.write(`${name}: ${filled.length} columns filled by “${story.name}”\n`);
       empty = empty.filter((one) => !filled.includes(one));
     }
+  process.stdout.write(`Still empty after ${instance}: ${empty.join(' ')}\n`);
   await pauseWebhooks(world);
 }
 
@@ -119,6 +102,7 @@ async function keepIfUseful(base: World, story: Story, empty: readonly string[])
 }
 
 async function filledAmong(source: ConnectionSource, columns: readonly string[]): Promise<string[]> {
+  if (columns.length === 0) return [];
   const byTable = Map.groupBy(columns, (name) => name.replace(/\.\w+$/, ''));
   const checks = [...byTable].map(
     ([table]) =>
@@ -135,7 +119,7 @@ function worldIn(
   afterPost: () => Promise<void>,
 ): World {
   const world = worldOn(source, { example: true });
-  const parts = { ...world.parts, files, keyFile };
+  const parts = Object.assign(world.parts, { files, keyFile });
   const serve = createApp(parts);
   const app = async (request: Request): Promise<Response> => {
     const response = await serve(request);

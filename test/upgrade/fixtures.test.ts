@@ -4,23 +4,26 @@ import { test } from 'node:test';
 import { columnsOf, emptyColumns } from './new-columns.ts';
 import { fixture, readSnapshot } from './snapshot.ts';
 
-const [previous, latest] = ['27228120', 'b8768ae6'];
-/** Only a migration writes there, from the survey answers of format 3. */
-const filledByMigration = ['register.earlier_year_total'];
+const releases = [
+  // Only a migration writes in that table, from the survey answers of format 3.
+  { previous: '27228120', latest: 'b8768ae6', filledByMigration: ['register.earlier_year_total'] },
+  { previous: 'b8768ae6', latest: 'd53429cc', filledByMigration: [] },
+];
 
-test('the latest release’s fixtures have data in each table and column that it added', () => {
-  const before = readSnapshot(fixture(`${previous}-own.json.br`)).tables;
-  const known = new Set([...before.map(({ name }) => name), ...columnsOf(before)]);
-  const tables = readdirSync(fixture(''))
-    .filter((name) => name.startsWith(latest) && name.endsWith('.json.br'))
-    .flatMap((name) => readSnapshot(fixture(name)).tables);
-  const empty = [...Map.groupBy(tables, ({ name }) => name)].flatMap(([name, copies]) => {
-    const table = { name, columns: copies[0]?.columns ?? [], rows: copies.flatMap(({ rows }) => rows) };
-    if (known.has(name)) return emptyColumns([table]).filter((column) => !known.has(column));
-    return table.rows.length === 0 ? [name] : [];
+for (const { previous, latest, filledByMigration } of releases)
+  test(`the fixtures of ${latest} have data in each table and column that it added`, () => {
+    const before = readSnapshot(fixture(`${previous}-example.json.br`)).tables;
+    const known = new Set([...before.map(({ name }) => name), ...columnsOf(before)]);
+    const tables = readdirSync(fixture(''))
+      .filter((name) => name.startsWith(latest) && name.endsWith('.json.br'))
+      .flatMap((name) => readSnapshot(fixture(name)).tables);
+    const empty = [...Map.groupBy(tables, ({ name }) => name)].flatMap(([name, copies]) => {
+      const table = { name, columns: copies[0]?.columns ?? [], rows: copies.flatMap(({ rows }) => rows) };
+      if (known.has(name)) return emptyColumns([table]).filter((column) => !known.has(column));
+      return table.rows.length === 0 ? [name] : [];
+    });
+    assert.deepEqual(empty, filledByMigration);
   });
-  assert.deepEqual(empty, filledByMigration);
-});
 
 test('each fixture has its test file', () => {
   const labels = readdirSync(fixture('')).flatMap(

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { contextOf, createApp } from '#app/app.ts';
 import { loadExample } from '#app/example.ts';
+import { loadExampleYear } from '#app/example-year/example.ts';
 import { declareInstance } from '#cli/instance.ts';
 import { setUpKeys } from '#journal/checkpoints/keys.actions.ts';
 import { exampleId } from '#kit/base/ids.ts';
@@ -93,6 +94,7 @@ async function fill(world: World, instance: Instance): Promise<string[]> {
   }
   const ctx = { ...world.ctx, author: { kind: 'system', id: 'example', mandateId: null } } as const;
   await (instance === 'example' ? loadExample(ctx, () => {}) : loadPeopleExample(ctx));
+  if (instance === 'example') await loadExampleYear(ctx);
   await fillFromStories(world, instance);
   return examplePaths;
 }
@@ -147,7 +149,7 @@ async function make(instance: Instance, dataFolder: string): Promise<Snapshot> {
     const checkpoint = await visitor().raw('/journal/point-de-controle.json');
     assert.equal(checkpoint.status, 200);
     return {
-      format: 4,
+      format: 5,
       content,
       takenAt: parts.now().toISOString(),
       // Again, since opening a personal link is recorded.

@@ -17,6 +17,7 @@ const steps = [
   { release: 'bd009a60', from: '2431bf4-texts', day: '2026-12-02', question: 'variete-densite', format: 2 },
   { release: '27228120', from: 'bd009a60-texts', day: '2026-12-03', question: 'projet', format: 3 },
   { release: 'b8768ae6', from: '27228120-texts', day: '2026-12-04', question: null, format: 4 },
+  { release: 'd53429cc', from: 'b8768ae6-texts', day: '2026-12-05', question: null, format: 5 },
 ] as const;
 
 const [release = '', dataFolder = ''] = process.argv.slice(2);

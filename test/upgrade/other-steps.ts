@@ -1,77 +1,107 @@
 // Steps for the tables that no story can fill on a shared instance. Runs in a checkout of the released version.
-import { onlineRegisterOf } from '#cli/adapters.ts';
-import { correctionWords } from '#council/members/correction.messages.ts';
-import { findingsPath } from '#register/discovery/finding.rules.ts';
-import { answerWords } from '#register/survey/messages.ts';
-
+import { templateWords } from '#funding/decisions/messages.ts';
+import { letterWords } from '#intake/public.ts';
+import { record } from '#journal/record.ts';
+import { ok } from '#kit/base/result.ts';
+import { decisionWords } from '#label/decisions/messages.ts';
+import { ownNetworkPath } from '#network/model/member.rules.ts';
+import { territoryWords } from '#network/territory/messages.ts';
+import { callWords } from '#outreach/calls/messages.ts';
+import { batchLimits } from '#register/imports/batches/limits.rules.ts';
+import { translationField } from '#register/settings/translations.actions.ts';
+import { ownNames } from '#register/settings/translations.queries.ts';
 import { saveForm } from '../harness/actor-steps.ts';
-import { fills } from '../harness/funding-steps.ts';
+import {
+  adviceOf,
+  constitute,
+  openCommittee,
+  openSession,
+  plan,
+  sittingPath,
+} from '../harness/committee-steps.ts';
+import { handOn } from '../harness/decision-steps.ts';
 import { confirmImport, judgeList } from '../harness/import-steps.ts';
-import { accepted, convenedSitting, seatAssembly } from '../harness/own-council.ts';
-import { newCouncil, signIn } from '../harness/real-assembly.ts';
-import { answerSurvey, createSurvey, downloadLinks } from '../harness/survey-steps.ts';
-import { worldOn } from '../harness/world.ts';
+import {
+  allowLoopback,
+  company,
+  filesOf,
+  order,
+  SimulatedTerritory,
+  startSite,
+} from '../harness/network-site.ts';
+import { callDetails } from '../harness/place-steps.ts';
+import { storedRow } from '../harness/stored.ts';
+import type { World } from '../harness/world.ts';
 import type { Story } from './stand-ins.ts';
 
+async function giveAdvice(world: World): Promise<void> {
+  // The harness writes the session in SQL, which is sealed only inside an action.
+  await record(world.ctx, { event: 'example.loaded', subject: 'label/session' }, async (database) =>
+    ok(await openSession({ ...world, parts: { ...world.parts, database } })),
+  );
+  const office = await world.enter('mandate/programme-office');
+  await constitute(office, 4);
+  await office.submit(await office.get(sittingPath), 'Inscrire à la séance', plan);
+  const hall = await openCommittee(world, 4);
+  await hall.press('Ouvrir le point 1');
+  await hall.press('Prendre acte du point 1');
+  const secretary = await world.enter('mandate/programme-office');
+  await secretary.submit(await secretary.get(adviceOf('brest')), 'Rendre l’avis définitif', {
+    Avis: 'favourable',
+    'Synthèse des débats': 'Un projet porté par ses entrepreneurs.',
+    ...Object.fromEntries([1, 2, 3, 4, 5].map((rank) => [`Motifs, C${rank}`, 'Vu.'])),
+  });
+}
+
 const steps: Readonly<Record<string, Story['work']>> = {
-  'an organisation is renamed': async (world) => {
-    const administrator = await world.enter('mandate/administrator');
-    const form = await administrator.get('/mandats/organisation/nom');
-    const organisation = form.root.querySelectorAll('main option').at(-1)?.getAttribute('value') ?? '';
-    await fills(administrator, form.path, { organisation, name: 'Nouveau nom (fictif)' });
-  },
-  // The job never runs, so the register is not called.
-  'the search of open data is switched on': async ({ source }) => {
-    const onlineRegister = onlineRegisterOf({ onlineRegister: 'https://exemple.invalid' });
-    const lead = await worldOn(source, { example: true, onlineRegister }).enter('mandate/territory-lead');
-    await saveForm(lead, '/territoire/perimetre/modifier', { perimeter: '200040715' });
-    await saveForm(lead, `${findingsPath}/reglages`, {
-      enabled: 'yes',
-      activities: '62.01Z',
-      sizes: 'micro',
-    });
-  },
-  'a company that is in no register joins a mission': async (world) => {
+  'a label is notified with a letter': async (world) => {
+    await giveAdvice(world);
+    const decided = '/decisions/brest';
     const office = await world.enter('mandate/programme-office');
-    const { path } = await fills(office, '/international/nouvelle-mission', {
-      nameFr: 'Oslo 2026 (fictive)',
-      place: 'Oslo, Norvège',
-      startsOn: '2026-01-05',
-      endsOn: '2026-01-08',
-      tie: 'real',
-    });
-    await fills(office, `${path}/ajout`, { actor: 'Fjordelle (fictive)', siren: '000000018' });
+    const list = await office.follow(await office.get(`${decided}/projet`), letterWords.templates);
+    const editor = await office.follow(list, templateWords.award);
+    await office.send(editor.form(templateWords.save), { title: 'Bravo', body: 'Bravo pour {appel}.' });
+    const { id } = await storedRow(world, 'funding.letter_template', { title: 'Bravo' });
+    await handOn(world, 'labelled', { awardTemplate: String(id) }, decided);
+    const authority = await world.enter('mandate/deciding-authority');
+    await authority.send((await authority.get(decided)).form(decisionWords.decide));
   },
-  'a survey answer is accepted, and the refusal of another is undone': async (world) => {
+  'a territory follows an office': async (world) => {
+    allowLoopback(world, true);
+    const territory = new SimulatedTerritory('Territoire (fictif)', [company('Alpha (fictive)')]);
+    await order(world, 'add', (await startSite(() => territory.files())).url);
+    const files = await filesOf(world, ['/reseau.json']);
+    const { url } = await startSite(() => files);
     const lead = await world.enter('mandate/territory-lead');
-    await confirmImport(
-      lead,
-      await judgeList(lead, 'Nom,Type\nAlgolab (fictive),PME\nBioxa (fictive),PME\n'),
-    );
-    const survey = await createSurvey(lead, { year: '2026', closesOn: '2027-02-28' });
-    const links = await downloadLinks(lead, '/territoire/acteurs/selection/enquete?selection=tout');
-    for (const link of links.values()) await answerSurvey(world.visitor(), link, { headcount: '12' });
-    const decision = `${survey}/reponses/decision?selection=tout`;
-    await lead.submit(await lead.get(`${decision}&q=Algolab`), answerWords.accept.fr);
-    const refused = await lead.submit(await lead.get(`${decision}&q=Bioxa`), answerWords.refuse.fr);
-    await lead.submit(refused, answerWords.undo.fr);
+    await lead.send((await lead.get(ownNetworkPath)).form(territoryWords.follow), { url });
   },
-  'a territory downloads its data': async (world) => {
-    await accepted(await world.enter('mandate/territory-lead'), '/territoire/donnees');
-  },
-  'a corrected address closes a convocation link, and the chair changes for a stated reason': async (
-    world,
-  ) => {
-    let clerk = await newCouncil(world, 'Tregor');
-    await seatAssembly(clerk, 'Conseil (fictif)', ['one@exemple.invalid', 'typo@exemple.invalid', '']);
-    const sitting = await convenedSitting(clerk, 'Soutien (fictif)');
-    await clerk.submit(await clerk.get('/conseil/membres/2/correction'), correctionWords.save.fr, {
-      [correctionWords.email.fr]: 'two@exemple.invalid',
+  'a call for places starts from the ready grid': async (world) => {
+    const lead = await world.enter('mandate/territory-lead');
+    const page = await lead.get('/places/nouveau/edition?modele=1');
+    await lead.send(page.form(callWords.saveDraft), {
+      ...callDetails,
+      titleFr: 'Stand (fictif)',
+      prize: 'list',
+      places: '2',
     });
-    world.at('2026-12-31T17:30:00Z');
-    clerk = await signIn(world, 'tregor@exemple.invalid');
-    await accepted(clerk, `${sitting}/presences`, { arrived: 'all' });
-    await accepted(clerk, `${sitting}/presidence`, { rank: '1', chair: '2', reason: 'Extinction de voix' });
+  },
+  'an import’s edits are stored in parts, and own names are the same in English': async (world) => {
+    const lead = await world.enter('mandate/territory-lead');
+    const list = [
+      'Nom,Secteurs,Fonds levés 2025 (€)',
+      ...['Abrelys', 'Bolvarn', 'Cindrale', 'Drumelis', 'Zeltrane'].map(
+        (name, rank) =>
+          `${name} (fictive),${['travel', 'real estate', 'FoodTech', 'Food Tech', 'Pets'][rank]},${100_000 + rank}`,
+      ),
+    ].join('\n');
+    const usual = batchLimits.rows;
+    batchLimits.rows = 1;
+    await confirmImport(lead, await judgeList(lead, list));
+    batchLimits.rows = usual;
+    await saveForm(lead, '/territoire/taxonomie/types/nouveau', { nameFr: 'Studio', kind: 'startup' });
+    await saveForm(lead, '/territoire/colonnes/nouvelle', { nameFr: 'Score', type: 'text', public: 'yes' });
+    const names = (await ownNames(world.ctx)).map((name) => [translationField(name), name.fr]);
+    await lead.post('/territoire/taxonomie', { act: 'translations', ...Object.fromEntries(names) });
   },
 };
 

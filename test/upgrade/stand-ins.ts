@@ -3,6 +3,12 @@ import { anotherFile as applicationOfStory } from '../harness/funding-steps.ts';
 import { confirmImport as confirmOfStory } from '../harness/import-steps.ts';
 import type { World } from '../harness/world.ts';
 
+// biome-ignore lint/performance/noBarrelFile: a story gets the rest of the harness through this file
+export * from '../harness/funding-steps.ts';
+export * from '../harness/import-steps.ts';
+export * from '../harness/world.ts';
+export { story as onEmpty, story as onPeople };
+
 export interface Story {
   readonly name: string;
   readonly work: (world: World) => Promise<void>;

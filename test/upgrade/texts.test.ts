@@ -19,7 +19,7 @@ import { fixture, lostRows, readSnapshot, type Snapshot } from './snapshot.ts';
 import { pageText, type TypedText, typedText } from './typed-texts.ts';
 import { upgraded } from './upgraded.ts';
 
-const markdownReleases = ['27228120', 'b8768ae6'];
+const markdownReleases = ['27228120', 'b8768ae6', 'd53429cc'];
 const firstLine = 'Calcul : 2*3*4 et 5*6, _brut_ et **sans gras**';
 
 function linesOf(text: string): string[] {
@@ -119,7 +119,7 @@ function lastDeposit(texts: readonly TypedText[]): string {
   return texts.findLast(({ kind }) => kind === 'answer')?.path ?? '';
 }
 
-for (const release of ['2431bf4', 'bd009a60', '27228120', 'b8768ae6'])
+for (const release of ['2431bf4', 'bd009a60', '27228120', 'b8768ae6', 'd53429cc'])
   test(`after ${release}, texts read as typed on pages, in documents and once saved again`, async (t) => {
     const snapshot = readSnapshot(fixture(`${release}-texts.json.br`));
     const { texts = [] } = snapshot;
@@ -157,3 +157,4 @@ for (const release of ['2431bf4', 'bd009a60', '27228120', 'b8768ae6'])
 testBackup('bd009a60-texts', 'embedded', assertAllShown);
 testBackup('27228120-texts', 'server', assertAllShown);
 testBackup('b8768ae6-texts', 'server', assertAllShown);
+testBackup('d53429cc-texts', 'server', assertAllShown);

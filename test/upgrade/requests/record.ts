@@ -39,7 +39,7 @@ const issuedIfPublic = /(proces-verbal|extrait)\.pdf/;
 const notOpened =
   /\.(?!csv\b|pdf\b)\w+(\?|$)|\/(docx|flux|direct|deconnexion|sortir)\b|^\/(en|api|guides?|aide)\b/;
 /** Their forms can call another server. */
-const notPosted = /webhooks|\/territoire\/carte|connexion/;
+const notPosted = /webhooks|reseau|logos\/telechargement|\/territoire\/carte|connexion/;
 
 const matchers = routes
   .map((route) => {

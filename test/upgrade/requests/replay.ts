@@ -26,7 +26,7 @@ export function testRequests(release: string, { rewords = false } = {}): void {
     );
   });
   for (const recorded of recording.fixtures)
-    test(`${release} on ${recorded.fixture}: forms pass, exports keep their headings, documents their bytes`, async () => {
+    test(`${release} on ${recorded.fixture}: forms pass, exports keep their columns in place, documents their bytes`, async () => {
       assert.ok(recorded.documents.length > 0);
       const snapshot = readSnapshot(fixture(`${recorded.fixture}.json.br`));
       const source = await openInThread(await blankArchive());
@@ -55,6 +55,11 @@ async function lostHeadings(instance: Instance, { exports }: FixtureRecording): 
     const [now = []] = response.status === 200 ? csvRows(await response.text()) : [];
     const lost = one.headings.filter((heading) => !now.includes(heading));
     if (lost.length > 0) breaks.push(`${one.path} answers ${response.status} without: ${lost.join(' | ')}`);
+    else {
+      const moved = one.headings.find((heading, rank) => now[rank] !== heading);
+      if (moved !== undefined)
+        breaks.push(`${one.path} has ${now[one.headings.indexOf(moved)]} in the place of ${moved}`);
+    }
   }
   return breaks;
 }

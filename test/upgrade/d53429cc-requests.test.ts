@@ -1,0 +1,3 @@
+import { testRequests } from './requests/replay.ts';
+
+testRequests('d53429cc');
