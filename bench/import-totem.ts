@@ -25,14 +25,18 @@ export interface ImportTimes {
   readonly total: number;
 }
 
-/** Uploads the list, keeps the columns as they are suggested, and confirms the preview. */
-export async function importCompanies(program: Program, cookie: string, count: number): Promise<ImportTimes> {
+export function signedIn(program: Program, cookie: string): Visitor {
   const send = sendTo(program.url);
-  const lead = new Visitor((request) => {
+  return new Visitor((request) => {
     // A job's page needs the cookie that the visitor was given with it.
     request.headers.set('cookie', [cookie, request.headers.get('cookie')].filter(Boolean).join('; '));
     return send(request);
   });
+}
+
+/** Uploads the list, keeps the columns as they are suggested, and confirms the preview. */
+export async function importCompanies(program: Program, cookie: string, count: number): Promise<ImportTimes> {
+  const lead = signedIn(program, cookie);
   const file = companiesFile(count, 'Totem');
   const began = performance.now();
   const columns = await sendOwnFile(lead, file);

@@ -28,6 +28,7 @@ import { benchNetwork } from './network.ts';
 import { benchPages } from './pages.ts';
 import { benchPagesBaseline } from './pages-baseline.ts';
 import { benchPeer } from './peer.ts';
+import { benchRealLists } from './real-lists.ts';
 import { benchSite } from './site.ts';
 import { benchStarts } from './starts.ts';
 import { benchStockFilter } from './stock-filter.ts';
@@ -45,6 +46,7 @@ const benches = {
   peer: benchPeer,
   import: benchImport,
   'import-peer': benchImportPeer,
+  'real-lists': benchRealLists,
   'job-memory': benchJobMemory,
   site: benchSite,
   'contact-sheet': benchContactSheet,

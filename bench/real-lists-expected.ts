@@ -1,0 +1,129 @@
+// What the published lists of startups hold, worked out with none of Totem's code.
+import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
+import { parse } from 'csv-parse/sync';
+
+type Row = Readonly<Record<string, string>>;
+
+interface Layout {
+  readonly file: string;
+  readonly name: string;
+  readonly town?: string;
+  readonly sector?: string;
+  readonly delimiter?: string;
+  /** For a file that has none. */
+  readonly headings?: string[];
+  /** What the team knows and the file does not say, by form field. */
+  readonly answers?: Row;
+}
+
+export interface RealList extends Layout {
+  readonly text: string;
+  readonly rows: readonly Row[];
+}
+
+const layouts: readonly Layout[] = [
+  { file: 'df_french_tech.csv', name: 'nom', town: 'adresse', sector: 'field' },
+  { file: 'startup_pepites_category_website.csv', name: 'title', town: 'address', sector: 'category' },
+  { file: 'partners_viva_tech.csv', name: 'name', town: 'city', sector: 'Field_1' },
+  { file: 'exposantsFRCES2025.csv', name: 'Nom', town: 'Adresse', sector: 'Catégories' },
+  { file: 'french_tech_40_120_2023.csv', name: 'name', headings: ['name', 'website'] },
+  {
+    file: 'funding-data.csv',
+    name: 'company',
+    town: 'hq',
+    sector: 'sectors',
+    answers: { u5: '6', m5: 'EUR', monthsYear: '2025' },
+  },
+  { file: 'levees_de_fonds.csv', name: 'name', sector: 'sector', delimiter: ';' },
+];
+
+export function readLists(folder: string): RealList[] {
+  return layouts.map((layout) => {
+    const text = readFileSync(join(folder, layout.file), 'utf8');
+    const { headings, delimiter = ',' } = layout;
+    return { ...layout, text, rows: parse<Row>(text, { bom: true, columns: headings ?? true, delimiter }) };
+  });
+}
+
+export function letters(text: string): string {
+  return text
+    .normalize('NFD')
+    .toLowerCase()
+    .replace(/[^\p{L}\d]/gu, '');
+}
+
+interface Commune {
+  readonly code: string;
+  readonly nom: string;
+  readonly type: string;
+  readonly codesPostaux?: readonly string[];
+}
+
+/** Gives the codes of the communes that a cell may name: by its last part, or by a postcode with one of its towns. */
+export function townFinder(): (cell: string) => string[] {
+  const all: Commune[] = createRequire(import.meta.url)('@etalab/decoupage-administratif/data/communes.json');
+  const communes = all.filter(({ type }) => type === 'commune-actuelle');
+  const byName = Map.groupBy(communes, ({ nom }) => letters(nom));
+  return (cell) => {
+    const text = cell.replace(/\bst(e?)\b/gi, 'saint$1').replace(/[,\n]\s*France\s*$|\bcedex\b/gi, '');
+    const postcode = /\b\d{5}\b/.exec(text)?.[0];
+    const served = postcode
+      ? communes.filter(
+          ({ nom, codesPostaux }) => codesPostaux?.includes(postcode) && letters(text).includes(letters(nom)),
+        )
+      : [];
+    const named = byName.get(letters(text.split(',').at(-1) ?? '').replace(/\d/g, '')) ?? [];
+    return (served.length > 0 ? served : named).map(({ code }) => code);
+  };
+}
+
+/** Any label counts, however vague, but these few. */
+export function namesSector(cell: string): boolean {
+  return !/^(|-|catégorie non disponible|startups|others?|b2b|b2c)$/i.test(cell.trim());
+}
+
+/** The lower bounds of the headcounts, once for each name. */
+export function leastJobs(lists: readonly RealList[]): number {
+  const counts = new Map<string, number>();
+  for (const { rows, name } of lists)
+    for (const row of rows) {
+      const least = Number.parseInt(row['employees'] ?? '', 10);
+      if (least > 0) counts.set(letters(row[name] ?? ''), least);
+    }
+  return [...counts.values()].reduce((sum, count) => sum + count, 0);
+}
+
+interface Round {
+  readonly company: string;
+  /** Counted from January of year 0. */
+  readonly month: number;
+  readonly euros: number;
+}
+
+function roundOf(row: Row): Round | null {
+  const { company, name = '', month, date = '', amount, round = '' } = row;
+  if (!amount || ['Grant', 'Support Program', 'Spinout'].includes(round)) return null;
+  const [, number, year] = date.split('.');
+  const day = new Date(month ? `1 ${month} 2025 UTC` : `20${year}-${number}-01`);
+  return {
+    company: letters(company ?? name),
+    month: day.getUTCFullYear() * 12 + day.getUTCMonth(),
+    euros: Math.round(Number.parseFloat(amount) * (amount.includes('k') ? 1e3 : 1e6)),
+  };
+}
+
+function isSameRound(a: Round, b: Round): boolean {
+  const isNear = Math.min(a.euros, b.euros) >= 0.9 * Math.max(a.euros, b.euros);
+  return a.company === b.company && Math.abs(a.month - b.month) <= (isNear ? 1 : 0);
+}
+
+/** Euros by year. Of two reports of one round, the later row counts. */
+export function fundsRaised(lists: readonly RealList[]): Map<number, number> {
+  const counted: Round[] = [];
+  for (const round of lists.flatMap(({ rows }) => rows.map(roundOf)).reverse())
+    if (round && !counted.some((other) => isSameRound(round, other))) counted.push(round);
+  const years = Map.groupBy(counted, ({ month }) => Math.floor(month / 12));
+  return new Map([...years].map(([year, rounds]) => [year, rounds.reduce((sum, one) => sum + one.euros, 0)]));
+}

@@ -1,0 +1,214 @@
+// The seven published lists of ../shared/data/startup_lists, imported unedited into an empty instance on PostgreSQL.
+// Options: PEER=0 leaves Directus out, STAY=1 keeps the instance running until Ctrl-C, and those of peer.ts for Directus.
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { stringify } from 'csv-stringify/sync';
+import pg from 'pg';
+import { factImportWords } from '#register/imports/facts.messages.ts';
+import { checkColumns, confirmImport, sendOwnFile } from '../test/harness/import-steps.ts';
+import { sharedData } from '../test/harness/shared-data.ts';
+import type { SeenPage, Visitor } from '../test/harness/visitor.ts';
+import { freshDatabase, postgresServer } from '../test/postgres/server.ts';
+import { scoreIdentityPairs } from './identity-pairs.ts';
+import { signedIn, startTotem } from './import-totem.ts';
+import { findNode22, installDirectus, prepareDirectus } from './peer-directus.ts';
+import { leadEmail, setUp } from './peer-totem.ts';
+import {
+  fundsRaised,
+  leastJobs,
+  letters,
+  namesSector,
+  type RealList,
+  readLists,
+  townFinder,
+} from './real-lists-expected.ts';
+
+type Say = (line: string) => void;
+
+export async function benchRealLists(say: Say): Promise<void> {
+  const data = sharedData('startup_lists');
+  if (!data) return say('real-lists: skipped, ../shared/data/startup_lists is not here');
+  const server = await postgresServer();
+  if (!server) return say('real-lists: needs a PostgreSQL server');
+  const folder = mkdtempSync(join(tmpdir(), 'totem-real-lists-'));
+  try {
+    const lists = readLists(data);
+    const hasPeer = process.env['PEER'] !== '0';
+    const kept = resolve(process.env['TOTEM_BENCH_PEER'] ?? folder);
+    mkdirSync(kept, { recursive: true });
+    const node = hasPeer ? findNode22(kept) : process.execPath;
+    const databaseUrl = await freshDatabase(server);
+    const program = await startTotem(node, join(folder, 'data'), { DATABASE_URL: databaseUrl });
+    const lead = signedIn(program, await setUp(program));
+    const ours = await importAll(say, lead, lists, databaseUrl);
+    await compareTotals(say, program.url, lists);
+    const { pairs, precision, recall } = scoreIdentityPairs(join(data, 'pairs.csv'));
+    say(
+      `Identity, on ${pairs} model-labelled pairs: precision ${percent(precision)}, recall ${percent(recall)}`,
+    );
+    if (hasPeer) {
+      const place = { node, home: installDirectus(kept, node), databaseUrl: await freshDatabase(server) };
+      const theirs = await timeDirectus(place, lists);
+      say(`Totem ${seconds(ours)}, Directus ${seconds(theirs)}: ratio ${(ours / theirs).toFixed(2)}`);
+    }
+    if (process.env['STAY'] === '1') {
+      say(`The instance is at ${program.url} until Ctrl-C. To sign in:`);
+      say(`DATABASE_URL=${databaseUrl} PUBLIC_URL=${program.url} npx totem sign-in-link ${leadEmail}`);
+      await once(process, 'SIGINT');
+    }
+    await program.stop();
+  } finally {
+    await server.stop();
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+function percent(share: number): string {
+  return `${(100 * share).toFixed(1)} %`;
+}
+
+function seconds(ms: number): string {
+  return `${(ms / 1000).toFixed(1)} s`;
+}
+
+/** The fields in view under « Questions », with or without a suggestion. Doubtful pairs are not counted. */
+function questionsOn(page: SeenPage): string[] {
+  return page.root
+    .querySelectorAll('[aria-labelledby=questions] [name]')
+    .filter((field) => !field.closest('details:not([open])'))
+    .map((field) => field.attributes['name'] ?? '')
+    .filter((name) => !name.startsWith('company-'));
+}
+
+/** Keeps every column and answer that is proposed. Answers the number of questions. */
+async function importList(lead: Visitor, { text, file, answers }: RealList): Promise<number> {
+  const questions = new Set<string>();
+  let page = await sendOwnFile(lead, text, file);
+  for (let turn = 0; page.path.includes('/colonnes'); turn += 1) {
+    assert.ok(turn < 4, `${file} waits for an answer: ${page.text.slice(0, 1500)}`);
+    for (const name of questionsOn(page)) questions.add(name);
+    const given = Object.entries(answers ?? {}).filter(([name]) => questions.has(name));
+    page = await checkColumns(lead, page, Object.fromEntries(given));
+  }
+  const done = page.has('button', factImportWords.apply)
+    ? await lead.send(page.form(factImportWords.apply), {})
+    : await confirmImport(lead, page);
+  assert.equal(done.status, 200, `${file}: ${done.text.slice(0, 1500)}`);
+  return questions.size;
+}
+
+interface Company {
+  readonly names: readonly string[];
+  /** Every commune that a source gave it, shown or not. */
+  readonly towns: readonly string[];
+  readonly hasSector: boolean;
+}
+
+async function companiesByName(databaseUrl: string): Promise<Map<string, Company[]>> {
+  const client = new pg.Client(databaseUrl);
+  await client.connect();
+  const { rows } = await client.query<Company>(`
+    select array(select content #>> '{}' from register.field_value where actor_id = a.id and field in ('name', 'other_names'))
+        || array(select jsonb_array_elements_text(jsonb_path_query_array(cells, '$[0 to 2]'))
+          from register.import_row where actor_id = a.id) as names,
+      array(select content ->> 'code' from register.field_value where actor_id = a.id and field = 'commune') as towns,
+      cardinality(domains) + cardinality(subdomains) > 0 as "hasSector"
+    from register.actor as a`);
+  await client.end();
+  const byName = new Map<string, Company[]>();
+  for (const company of rows)
+    for (const name of new Set(company.names.map(letters).filter(Boolean)))
+      byName.set(name, [...(byName.get(name) ?? []), company]);
+  return byName;
+}
+
+function shareOf(results: readonly boolean[]): string {
+  const count = results.filter(Boolean).length;
+  return results.length === 0 ? '' : `${count} of ${results.length} (${percent(count / results.length)})`;
+}
+
+/** Each file is checked before the next one can fill its gaps. Answers the milliseconds of all the imports. */
+async function importAll(
+  say: Say,
+  lead: Visitor,
+  lists: readonly RealList[],
+  databaseUrl: string,
+): Promise<number> {
+  const townsOf = townFinder();
+  const all = { ms: 0, towns: [] as boolean[], sectors: [] as boolean[] };
+  say('No column is corrected.');
+  say('| File | Rows | Questions | Rows that get their French town | Rows that get a sector | Time |');
+  say('|---|---|---|---|---|---|');
+  for (const list of lists) {
+    const began = performance.now();
+    const questions = await importList(lead, list);
+    const ms = performance.now() - began;
+    const companies = await companiesByName(databaseUrl);
+    const [towns, sectors]: [boolean[], boolean[]] = [[], []];
+    for (const row of list.rows) {
+      const found = companies.get(letters(row[list.name] ?? '')) ?? [];
+      const codes = townsOf(row[list.town ?? ''] ?? '');
+      if (codes.length > 0) towns.push(found.some((one) => one.towns.some((code) => codes.includes(code))));
+      if (namesSector(row[list.sector ?? ''] ?? '')) sectors.push(found.some((one) => one.hasSector));
+    }
+    say(
+      `| ${[list.file, list.rows.length, questions, shareOf(towns), shareOf(sectors), seconds(ms)].join(' | ')} |`,
+    );
+    all.ms += ms;
+    all.towns.push(...towns);
+    all.sectors.push(...sectors);
+  }
+  say(`| All | | | ${shareOf(all.towns)} | ${shareOf(all.sectors)} | ${seconds(all.ms)} |`);
+  return all.ms;
+}
+
+interface Totals {
+  readonly organisations: number;
+  readonly jobs: { readonly atLeast: number | string } | null;
+  readonly raised: readonly { readonly year: number | string; readonly amountCents: string }[];
+}
+
+async function compareTotals(say: Say, url: string, lists: readonly RealList[]): Promise<void> {
+  const { totals } = (await (await fetch(`${url}/acteurs/chiffres.json?faits=oui`)).json()) as {
+    totals: Totals;
+  };
+  const compare = (what: string, published: number, expected: number): void =>
+    say(`| ${[what, published, expected, published - expected].join(' | ')} |`);
+  say(`\n| For ${totals.organisations} organisations | Published | Separate calculation | Difference |`);
+  say('|---|---|---|---|');
+  compare('Jobs, at least', Number(totals.jobs?.atLeast), leastJobs(lists));
+  const expected = fundsRaised(lists);
+  const published = new Map(totals.raised.map((one) => [Number(one.year), Number(one.amountCents) / 100]));
+  for (const year of [...new Set([...expected.keys(), ...published.keys()])].sort())
+    compare(`Euros raised in ${year}`, published.get(year) ?? 0, expected.get(year) ?? 0);
+}
+
+/** Each file goes to a table of its own, as text. */
+async function timeDirectus(
+  place: Parameters<typeof prepareDirectus>[0],
+  lists: readonly RealList[],
+): Promise<number> {
+  const files = lists.map(({ rows }, rank) => {
+    const columns = Object.keys(rows[0] ?? {}).map((_, index) => `c${index}`);
+    return { table: `list_${rank}`, columns, cells: rows.map((row) => Object.values(row)) };
+  });
+  const tables = files.map(
+    ({ table, columns }) =>
+      `create table ${table} (id serial primary key, ${columns.map((name) => `${name} text`)})`,
+  );
+  const side = await (await prepareDirectus(place, [], tables.join('; ')))();
+  try {
+    let total = 0;
+    for (const { table, columns, cells } of files) {
+      const { ms, answer } = await side.importCsv(table, stringify([columns, ...cells]));
+      assert.equal(answer, cells.length);
+      total += ms;
+    }
+    return total;
+  } finally {
+    await side.program.stop();
+  }
+}
