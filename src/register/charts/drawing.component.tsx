@@ -23,6 +23,8 @@ export interface Drawing {
   readonly said?: string;
   /** Null when there is nothing to draw; `facts` then say why. */
   readonly sketch: Sketch | null;
+  /** What pages show in place of a sketch that is too tall. Its file stays whole. */
+  readonly folded?: readonly VNode[] | null;
   /** A second drawing, which pages show below the first. */
   readonly second?: { readonly title: string; readonly sketch: Sketch } | null;
   /** What must be known to read it: coverage, what is left out. */

@@ -19,10 +19,16 @@ export function PictureBody({ visit, drawing }: { visit: Visit; drawing: Drawing
       {drawing.sketch && (
         <>
           {drawing.live}
-          <section class="picture-frame" aria-label={w.scroll} tabindex={0} data-drawing>
-            {drawing.sketch.node}
-            {drawing.sketch.narrow}
-          </section>
+          {drawing.folded ? (
+            <div class="stack" data-gap="small" data-drawing>
+              {drawing.folded}
+            </div>
+          ) : (
+            <section class="picture-frame" aria-label={w.scroll} tabindex={0} data-drawing>
+              {drawing.sketch.node}
+              {drawing.sketch.narrow}
+            </section>
+          )}
           {drawing.legend}
         </>
       )}

@@ -24,7 +24,7 @@ export const paint = {
   here: { class: 'm-here', fill: '#e5532a', 'fill-opacity': 0.35, stroke: '#e5532a', 'stroke-width': 1.5 },
 } as const;
 
-interface SketchProps {
+export interface SketchProps {
   readonly map: CommuneMap;
   readonly filters: ActorFilters;
   readonly lang: Lang;

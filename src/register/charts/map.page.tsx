@@ -6,7 +6,7 @@ import { openToAll } from '#kit/http/open-route.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { registerDate } from '../core/last-change.queries.ts';
 import { registerPermissions } from '../core/permissions.ts';
-import type { ActorFilters } from '../model/filters.rules.ts';
+import { type ActorFilters, everyActor } from '../model/filters.rules.ts';
 import { addressWith } from '../model/pictures.rules.ts';
 import { groundOf } from '../places/borders.rules.ts';
 import { gazetteerCredit } from '../places/gazetteer.rules.ts';
@@ -21,6 +21,7 @@ import { mapSketch, paint, shownViews } from './map.component.tsx';
 import { type CommuneMap, communeMap } from './map.queries.ts';
 import { layersOf } from './map-layers.rules.ts';
 import { MapTables } from './map-tables.component.tsx';
+import { foldedViews, viewsInOrder } from './map-views.component.tsx';
 import { lookingWords, mapWords } from './messages.ts';
 import { onlineBasemap } from './tile-policy.page.ts';
 
@@ -33,6 +34,7 @@ export async function drawMap(visit: Visit, filters: ActorFilters, href: Href): 
   const world = abroadSketch(map, lang);
   const isWorldFirst = world !== null && isMostlyAbroad(map);
   const [sketch, second] = isWorldFirst ? [world, map.total > map.unplaced ? france : null] : [france, world];
+  const views = viewsInOrder(map, await communeMap(visit.ctx, everyActor));
   const basemap = visit.site.basemap ?? (await onlineBasemap(visit));
   const geojson = addressWith('/acteurs/carte.geojson', filters);
   return {
@@ -47,6 +49,7 @@ export async function drawMap(visit: Visit, filters: ActorFilters, href: Href): 
         </p>
       ),
     sketch,
+    folded: isWorldFirst ? null : foldedViews(views, { map, filters, lang, href }),
     second: second && {
       title: isWorldFirst ? abroadWords.inFrance[lang] : abroadWords.abroad[lang],
       sketch: second,
@@ -73,7 +76,7 @@ export async function drawMap(visit: Visit, filters: ActorFilters, href: Href): 
       ...(map.actors.some((one) => one.geocoded) ? [w.geocoded] : []),
     ],
     live: sketch && !isWorldFirst && (
-      <LiveMap visit={visit} filters={filters} views={shownViews(map)} basemap={basemap} />
+      <LiveMap visit={visit} filters={filters} views={views} basemap={basemap} />
     ),
     moreFiles: [{ path: geojson, label: lookingWords.geojson[lang] }],
   };
