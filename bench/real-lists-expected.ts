@@ -14,7 +14,7 @@ interface Layout {
   readonly delimiter?: string;
   /** For a file that has none. */
   readonly headings?: string[];
-  /** What the team knows and the file does not say, by form field. */
+  /** What the team knows and the file does not say, by form field, without its suffix. */
   readonly answers?: Row;
 }
 
@@ -24,7 +24,7 @@ export interface RealList extends Layout {
 }
 
 const layouts: readonly Layout[] = [
-  { file: 'df_french_tech.csv', name: 'nom', town: 'adresse', sector: 'field' },
+  { file: 'df_french_tech.csv', name: 'nom', town: 'adresse', sector: 'field', answers: { year: '2025' } },
   { file: 'startup_pepites_category_website.csv', name: 'title', town: 'address', sector: 'category' },
   { file: 'partners_viva_tech.csv', name: 'name', town: 'city', sector: 'Field_1' },
   { file: 'exposantsFRCES2025.csv', name: 'Nom', town: 'Adresse', sector: 'Catégories' },
@@ -51,7 +51,7 @@ export function letters(text: string): string {
   return text
     .normalize('NFD')
     .toLowerCase()
-    .replace(/[^\p{L}\d]/gu, '');
+    .replace(/[^\p{L}\d+]/gu, '');
 }
 
 interface Commune {
@@ -84,13 +84,13 @@ export function namesSector(cell: string): boolean {
   return !/^(|-|catégorie non disponible|startups|others?|b2b|b2c)$/i.test(cell.trim());
 }
 
-/** The lower bounds of the headcounts, once for each name. */
+/** The lower bounds of the headcounts, once for each name. A name damaged by a wrong encoding is refused, so it is left out. */
 export function leastJobs(lists: readonly RealList[]): number {
   const counts = new Map<string, number>();
   for (const { rows, name } of lists)
     for (const row of rows) {
       const least = Number.parseInt(row['employees'] ?? '', 10);
-      if (least > 0) counts.set(letters(row[name] ?? ''), least);
+      if (least > 0 && !row[name]?.includes('Ã')) counts.set(letters(row[name] ?? ''), least);
     }
   return [...counts.values()].reduce((sum, count) => sum + count, 0);
 }
@@ -100,10 +100,13 @@ interface Round {
   /** Counted from January of year 0. */
   readonly month: number;
   readonly euros: number;
+  /** `seed` or a series' letter; empty if the row claims neither. */
+  readonly stage: string;
+  readonly host: string;
 }
 
 function roundOf(row: Row): Round | null {
-  const { company, name = '', month, date = '', amount, round = '' } = row;
+  const { company, name = '', month, date = '', amount, status = '', round = status, website = '' } = row;
   if (!amount || ['Grant', 'Support Program', 'Spinout'].includes(round)) return null;
   const [, number, year] = date.split('.');
   const day = new Date(month ? `1 ${month} 2025 UTC` : `20${year}-${number}-01`);
@@ -111,12 +114,17 @@ function roundOf(row: Row): Round | null {
     company: letters(company ?? name),
     month: day.getUTCFullYear() * 12 + day.getUTCMonth(),
     euros: Math.round(Number.parseFloat(amount) * (amount.includes('k') ? 1e3 : 1e6)),
+    stage: /seed|amorçage/i.test(round) ? 'seed' : (/^s[eé]ries? (\w)/i.exec(round)?.[1] ?? ''),
+    host: URL.parse(website)?.hostname.replace('www.', '') ?? '',
   };
 }
 
+/** Amounts within a tenth and a month of each other; or one month, unless the stages differ. */
 function isSameRound(a: Round, b: Round): boolean {
   const isNear = Math.min(a.euros, b.euros) >= 0.9 * Math.max(a.euros, b.euros);
-  return a.company === b.company && Math.abs(a.month - b.month) <= (isNear ? 1 : 0);
+  const differ = (key: 'stage' | 'host'): boolean => a[key] !== '' && b[key] !== '' && a[key] !== b[key];
+  if (a.company !== b.company || differ('host')) return false;
+  return isNear ? Math.abs(a.month - b.month) <= 1 : a.month === b.month && !differ('stage');
 }
 
 /** Euros by year. Of two reports of one round, the later row counts. */

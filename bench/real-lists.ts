@@ -83,21 +83,26 @@ function questionsOn(page: SeenPage): string[] {
     .filter((name) => !name.startsWith('company-'));
 }
 
-/** Keeps every column and answer that is proposed. Answers the number of questions. */
+/** Keeps every column and answer that is proposed. Answers the number of questions: each row set aside is one, and is accepted. */
 async function importList(lead: Visitor, { text, file, answers }: RealList): Promise<number> {
   const questions = new Set<string>();
   let page = await sendOwnFile(lead, text, file);
   for (let turn = 0; page.path.includes('/colonnes'); turn += 1) {
     assert.ok(turn < 4, `${file} waits for an answer: ${page.text.slice(0, 1500)}`);
     for (const name of questionsOn(page)) questions.add(name);
-    const given = Object.entries(answers ?? {}).filter(([name]) => questions.has(name));
+    const given = [...questions]
+      .map((name) => [name, answers?.[name.replace(/-.*/, '')]])
+      .filter(([, answer]) => answer);
     page = await checkColumns(lead, page, Object.fromEntries(given));
   }
+  const setAside = page.root
+    .querySelectorAll('input[name=accept]')
+    .map((box) => Number(box.attributes['value']));
   const done = page.has('button', factImportWords.apply)
     ? await lead.send(page.form(factImportWords.apply), {})
-    : await confirmImport(lead, page);
+    : await confirmImport(lead, page, setAside);
   assert.equal(done.status, 200, `${file}: ${done.text.slice(0, 1500)}`);
-  return questions.size;
+  return questions.size + setAside.length;
 }
 
 interface Company {
