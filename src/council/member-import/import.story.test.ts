@@ -4,7 +4,7 @@ import { choiceWords, previewWords, uploadWords } from '#kit/imports/messages.ts
 import { listFixture } from '../../../test/harness/import-file.ts';
 import { accepted, laterOn } from '../../../test/harness/own-council.ts';
 import { newAssembly, newCouncil, sendMembers } from '../../../test/harness/real-assembly.ts';
-import { storedRows } from '../../../test/harness/stored.ts';
+import { outbox, storedRows } from '../../../test/harness/stored.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { filled } from '../../../test/harness/wording.ts';
 import { onPeople, story, type World } from '../../../test/harness/world.ts';
@@ -220,5 +220,31 @@ story('nobody real is imported into a rehearsal', async (world) => {
   ]) {
     assert.equal(sent.status, 422);
     sent.shows(w.IMPORT_NOT_IN_REHEARSAL);
+  }
+});
+
+onPeople('an import mails the new members only when asked to', async (world) => {
+  await laterOn(world, '2026-12-01T09:00:00Z');
+  const clerk = await newCouncil(world);
+  await accepted(clerk, '/conseil/assemblee', {
+    name: 'Conseil',
+    profile: 'community',
+    seats: '6',
+    sourceTitle: 'Arrêté',
+  });
+  for (const [name, answers, count] of [
+    ['Orvanne', {}, 0],
+    ['Tessandier', { notify: 'yes' }, 1],
+  ] as const) {
+    const to = `${name.toLowerCase()}@exemple.invalid`;
+    const preview = await upload(
+      clerk,
+      importPath,
+      `${head}\n${count + 1};Lise ${name};;2026-04-12;${to}\n`,
+      answers,
+    );
+    await clerk.send(preview.form(filled(w.save, 1)));
+    assert.equal((await storedRows(world, 'people.person', { email: to })).length, 1);
+    assert.equal((await outbox(world, { to })).length, count);
   }
 });
