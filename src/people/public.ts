@@ -41,6 +41,7 @@ export { linkKinds } from './links/kinds.rules.ts';
 export { hasSecret, isClosedLink, readLink } from './links/queries.ts';
 export { isLinkSecret, lifetimeMs, linkState } from './links/rules.ts';
 export type { HandoverFile } from './mandates/handover.rules.ts';
+export { countHolders } from './mandates/holder-count.queries.ts';
 export {
   addressesByOrganisation,
   addressesOfHolders,
@@ -56,7 +57,6 @@ export {
 } from './mandates/holders.queries.ts';
 export { findMandate, hasAdministrator, type MandateHeld } from './mandates/mandates.queries.ts';
 export { isSlugOfName, organisationSlug } from './mandates/rules.ts';
-export { countHolders } from './outbox/holder-count.queries.ts';
 export type { EventSource, InvitedEvent, OfferedEvent } from './outbox/invitation.rules.ts';
 export { hiddenLink } from './outbox/kept-text.rules.ts';
 export { mailboxOf } from './outbox/mailbox.rules.ts';

@@ -243,7 +243,7 @@ onPeople('an import mails the new members only when asked to', async (world) => 
       `${head}\n${count + 1};Lise ${name};;2026-04-12;${to}\n`,
       answers,
     );
-    await clerk.send(preview.form(filled(w.save, 1)));
+    await clerk.send(preview.form(filled(w.confirm, 1)));
     assert.equal((await storedRows(world, 'people.person', { email: to })).length, 1);
     assert.equal((await outbox(world, { to })).length, count);
   }

@@ -4,7 +4,6 @@ import type { Ctx } from '../context/ctx.ts';
 import { splitScope } from '../context/scope.ts';
 import type { Viewer } from '../context/viewer.ts';
 import { asDiskFull, DatabaseUnavailable } from '../db/database-error.ts';
-import { withMailNotes } from '../forms/mail-note.tsx';
 import { forgetResentForm, keepTypedForm } from '../http/expired-sign-in.ts';
 import { type Form, formOf, formValuesMax } from '../http/form.ts';
 import { markSaved } from '../http/just-saved.ts';
@@ -12,6 +11,7 @@ import { jsonRefusal } from '../http/open-route.ts';
 import type { Route } from '../http/route.ts';
 import { Stop, type StopReason } from '../http/stop.ts';
 import type { SiteFrame, Visit } from '../http/visit.ts';
+import { withDeferredParts } from './deferred.tsx';
 import { refusalPage } from './refusal-page.tsx';
 
 export type Log = (line: Readonly<Record<string, unknown>>) => void;
@@ -68,7 +68,7 @@ export async function runScreen(route: Route, visit: Visit, log: Log): Promise<R
     const response = await (route.method === 'POST' && !route.open && !route.unconfirmed
       ? runForm(route, visit)
       : route.screen(visit));
-    return await withMailNotes(visit, response);
+    return await withDeferredParts(visit, response);
   } catch (error) {
     if (error instanceof Stop) {
       return error.reason === 'SIGN_IN_FIRST'

@@ -15,7 +15,6 @@ import { callDifferences } from '../calls/difference.rules.ts';
 import { draftCallWords } from '../calls/editor.messages.ts';
 import { labelListing } from '../calls/listing.queries.ts';
 import { lastEdition } from '../calls/queries.ts';
-import { toCandidates } from '../candidatures/mailed.component.ts';
 import { type JsonObject, listUnder, textIn, textUnder, under } from '../model/draft-field.rules.ts';
 import {
   abandonEditionDraft,
@@ -27,6 +26,7 @@ import { DraftFaults, listedDraft, openDraft, placeOf } from './draft.component.
 import { questionnaireIn } from './draft-file.rules.ts';
 import { raised } from './draft-form.rules.ts';
 import { criteriaKeys, draftPages, withNewCriterion, withoutCriterion } from './draft-parts.rules.ts';
+import { toCandidates } from './mailed.component.ts';
 import type { EditionDraft } from './queries.ts';
 
 type Props = {

@@ -8,7 +8,7 @@ import { callFileOf, type ReadEdition } from '../calls/call-file.rules.ts';
 import { publishCallWords } from '../calls/editor.messages.ts';
 import { callWords } from '../calls/messages.ts';
 import { findCall, listCalls } from '../calls/queries.ts';
-import { toCandidates } from '../candidatures/mailed.component.ts';
+import { toCandidates } from './mailed.component.ts';
 import { checkCall, publishCall } from './publish.actions.ts';
 
 interface Shown {

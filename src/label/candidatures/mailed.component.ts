@@ -1,6 +1,6 @@
 // Whom the label's forms mail.
 import type { Ctx } from '#kit/context/ctx.ts';
-import { type Mailed, mailConditions } from '#kit/forms/mailed.ts';
+import type { Mailed } from '#kit/forms/mailed.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { countHolders } from '#people/public.ts';
 import { findCandidature } from './queries.ts';
@@ -55,11 +55,3 @@ export function afterSignature({ to }: { readonly to: number }): Mailed {
   };
   return { to, when };
 }
-
-export const toCandidates: Mailed = {
-  to: {
-    fr: 'chaque équipe déjà candidate à cet appel',
-    en: 'each team that is already applying to this call',
-  },
-  when: mailConditions.published,
-};

@@ -1,6 +1,6 @@
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Role } from '#kit/context/viewer.ts';
-import { addressesOfHolders } from '../mandates/holders.queries.ts';
+import { addressesOfHolders } from './holders.queries.ts';
 
 /** How many people a mail to these roles reaches, in these organisations or, for null, in any. */
 export async function countHolders(
