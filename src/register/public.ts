@@ -72,7 +72,6 @@ export {
 } from './core/vocabulary.rules.ts';
 export { websiteStanding } from './core/website.rules.ts';
 export { type DirectoryRow, publicDirectory } from './dashboards/directory.queries.ts';
-export { fundingWords } from './dashboards/funding.messages.ts';
 export { keyTotals } from './dashboards/key-totals.queries.ts';
 export { figureTotals, latestTotals } from './dashboards/numbers.queries.ts';
 export { listedTerms } from './dashboards/terms.queries.ts';

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { listWords } from '#register/core/messages.ts';
 import { remarkWords } from '#register/imports/rows.messages.ts';
-import { fundingWords, headlineWords, lowerBoundWords } from '#register/public.ts';
+import { fundingWords } from '#register/parts.tsx';
+import { headlineWords, lowerBoundWords } from '#register/public.ts';
 import { saveForm } from '../../test/harness/actor-steps.ts';
 import { caseBytes } from '../../test/harness/cases.ts';
 import { criteriaFields, publishCohort, writeRules } from '../../test/harness/champions-steps.ts';

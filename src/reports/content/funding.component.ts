@@ -1,5 +1,6 @@
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { factKinds, fundingWords, quantityText } from '#register/public.ts';
+import { fundingWords } from '#register/parts.tsx';
+import { factKinds, quantityText } from '#register/public.ts';
 import { both, type Measure, noText } from '../core/rules.ts';
 import { measuresFrom } from './measure.component.ts';
 import { measureWords as w } from './messages.ts';
