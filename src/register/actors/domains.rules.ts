@@ -46,3 +46,8 @@ export function emailWebsiteKey(email: string): string | null {
   const [, domain] = email.split('@');
   return domain ? websiteKey(domain) : null;
 }
+
+/** Its domain, host and page, each once. */
+export function addressesOf({ domain, host, page }: Site): string[] {
+  return page === domain ? [domain] : [...new Set([domain, host, page])];
+}

@@ -4,6 +4,7 @@ import { plainText } from '../core/plain-text.rules.ts';
 
 /** How names are compared: without accents, case, legal form nor spaces; « Fit Lab » is « Fitlab ». */
 export function nameKey(name: string): string {
+  if (/^[A-Za-z\d]+$/.test(name)) return name.toLowerCase();
   return nameForm(name)?.whole ?? plainText(name);
 }
 
@@ -70,6 +71,15 @@ export function coreKeys(name: string): string[] {
     while (isEnding(words.pop() ?? '')) keys.push(words.join(''));
   }
   return keys.filter((key) => key.length >= 3);
+}
+
+/** These never tell a company from its subsidiary, as « Labs » or « Santé » may. */
+const emptyEndings =
+  /^groupe?\s|(?:[\s.,-]{1,3}(?:groupe?|technolog(?:y|ies?)|solutions?|sas?u?|sarl|inc|ltd|ai|io|app|com?)|\.[a-z]{2,4}|[™®]){1,4}\W{0,3}$/gi;
+
+/** The key of a name without Group, Technologies or .ai. */
+export function bareKey(name: string): string {
+  return nameKey(name.replace(emptyEndings, ''));
 }
 
 /** True if it has both capitals and small letters. */

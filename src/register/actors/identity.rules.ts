@@ -1,7 +1,7 @@
 // Are two records one organisation? The one rule of imports, the finder and the search for duplicates: SIREN, then website, then name.
 import type { IdentityReason } from '../model/identity.rules.ts';
-import { readSite, type Site } from './domains.rules.ts';
-import { coreKeys, nameKey, splitFormerNames } from './identity-names.rules.ts';
+import { addressesOf, readSite, type Site } from './domains.rules.ts';
+import { bareKey, coreKeys, nameKey, splitFormerNames } from './identity-names.rules.ts';
 
 /** What a profile or a row says about who it is. */
 export interface IdentityRecord {
@@ -21,6 +21,8 @@ export interface IdentityRecord {
 export interface Identity {
   readonly name: string;
   readonly names: readonly string[];
+  /** The same names, as they are written. */
+  readonly spellings: readonly string[];
   readonly otherNames: readonly string[];
   readonly cores: readonly string[];
   readonly sirens: readonly string[];
@@ -29,19 +31,33 @@ export interface Identity {
 }
 
 export function identityOf(record: IdentityRecord): Identity {
-  const split = [...new Set([record.name, ...record.names])].map(splitFormerNames);
-  const texts = split.flatMap(({ name, formerNames }) => [name, ...formerNames]);
-  const keys = texts.map(nameKey);
-  const names = [...new Set(keys)].filter((key) => /[\p{L}\d]/u.test(key));
+  const spellings: string[] = [];
+  const names: string[] = [];
+  const cores: string[] = [];
+  for (const cell of [record.name, ...record.names]) {
+    if (spellings.includes(cell)) continue;
+    const { name, formerNames } = splitFormerNames(cell);
+    spellings.push(name, ...formerNames);
+  }
+  for (const spelling of spellings) {
+    const key = nameKey(spelling);
+    if (/[\p{L}\d]/u.test(key)) addOnce(names, key);
+    cores.push(...coreKeys(spelling));
+  }
   return {
-    name: keys[0] ?? '',
+    name: names[0] ?? '',
     names,
+    spellings,
     otherNames: record.otherNames?.map(nameKey) ?? [],
-    cores: texts.flatMap(coreKeys).filter((key) => !names.includes(key)),
+    cores: cores.filter((key) => !names.includes(key)),
     sirens: record.sirens,
-    sites: record.websites?.flatMap((website) => readSite(website) ?? []) ?? [],
+    sites: record.websites?.map(readSite).filter((site) => site !== null) ?? [],
     town: record.communeCode ?? (record.country === 'FR' ? null : (record.country ?? null)),
   };
+}
+
+function addOnce(list: string[], item: string): void {
+  if (!list.includes(item)) list.push(item);
 }
 
 /** What only the whole directory can tell. */
@@ -62,38 +78,58 @@ const sirenBearersMax = 6;
 /** The verdict does not depend on the order of the two. Similar spelling counts for nothing, and a town never decides alone. */
 export function compareIdentities(a: Identity, b: Identity, context: IdentityContext): IdentityVerdict {
   const names = compareNames(a, b);
-  const sites = compareSites(a, b, context);
-  const isElsewhere = a.town !== null && b.town !== null && a.town !== b.town;
   const siren = a.sirens.find((one) => b.sirens.includes(one));
   if (siren !== undefined) {
-    const bearers = context.sirenBearers(siren);
-    if (names === 'equal' || bearers <= 1) return { is: 'same', reason: 'SIREN' };
+    const bearers = names === 'equal' ? 1 : context.sirenBearers(siren);
+    if (bearers <= 1) return { is: 'same', reason: 'SIREN' };
     return { is: bearers <= sirenBearersMax ? 'ask' : 'different', reason: 'SHARED_SIREN' };
   }
+  const sites = compareSites(a, b, context);
+  const isElsewhere = a.town !== null && b.town !== null && a.town !== b.town;
   if (a.sirens.length > 0 && b.sirens.length > 0) {
     // One may have bought the other, or have been registered again.
     const isAlike = sites === 'same' || (names !== 'unrelated' && sites !== 'different' && !isElsewhere);
     return { is: isAlike ? 'ask' : 'different', reason: 'OTHER_SIREN' };
   }
-  if (sites !== 'unknown') return byWebsites(sites, names);
+  if (sites !== 'unknown') return byWebsites(a, b, sites, names);
   if (names === 'equal')
-    return isElsewhere ? { is: 'ask', reason: 'OTHER_TOWN' } : { is: 'same', reason: 'NAME' };
+    return isElsewhere && !hasMoved(a, b)
+      ? { is: 'ask', reason: 'OTHER_TOWN' }
+      : { is: 'same', reason: 'NAME' };
   if (names === 'other name') return { is: 'ask', reason: 'OTHER_NAME' };
   if (isDomainOf(a, b, context) || isDomainOf(b, a, context)) return { is: 'ask', reason: 'NAME_IS_DOMAIN' };
   if (names === 'core' && !isElsewhere) return { is: 'ask', reason: 'CORE_NAME' };
   return { is: 'different', reason: 'NOTHING_SHARED' };
 }
 
-function byWebsites(sites: SiteAgreement, names: NameAgreement): IdentityVerdict {
+/** Unrelated companies often choose the same short name, and seldom the same longer one. */
+const distinctiveLength = 7;
+
+/** Whether one name in two French towns is one company: the name is long, and the only website is named after it. */
+function hasMoved(a: Identity, b: Identity): boolean {
+  const isInFrance = [a, b].every(({ town }) => /\d/.test(town ?? ''));
+  const names = a.names.filter((name) => name.length >= distinctiveLength && b.names.includes(name));
+  return isInFrance && [...a.sites, ...b.sites].some((site) => overlap(namesOfSite(site, []), names));
+}
+
+function byWebsites(a: Identity, b: Identity, sites: SiteAgreement, names: NameAgreement): IdentityVerdict {
   if (sites === 'same' || sites === 'same domain') {
-    const isSure = names === 'equal' || (sites === 'same' && names !== 'unrelated');
+    const isSure =
+      names === 'equal' ||
+      (sites === 'same' && names === 'other name') ||
+      overlap(a.spellings.map(bareKey), b.spellings.map(bareKey));
     return isSure ? { is: 'same', reason: 'WEBSITE' } : { is: 'ask', reason: 'WEBSITE_ONLY' };
   }
   const isAsked = names === 'core' ? sites === 'same label' : names !== 'unrelated';
   return { is: isAsked ? 'ask' : 'different', reason: 'OTHER_WEBSITE' };
 }
 
-function overlap(some: readonly string[], others: readonly string[]): boolean {
+/** Keys have no punctuation, yet « Orvalys+ » may not be « Orvalys ». */
+function hasPlus(name: string): boolean {
+  return name.includes('+');
+}
+
+function overlap<Item>(some: readonly Item[], others: readonly Item[]): boolean {
   return some.some((one) => others.includes(one));
 }
 
@@ -101,7 +137,8 @@ type NameAgreement = 'equal' | 'other name' | 'core' | 'unrelated';
 
 /** « Orvalys Santé » and « Orvalys Énergie » each agree with « Orvalys », and not with one another. */
 export function compareNames(a: Identity, b: Identity): NameAgreement {
-  if (a.names.includes(b.name) || b.names.includes(a.name)) return 'equal';
+  if (a.names.includes(b.name) || b.names.includes(a.name))
+    return overlap(a.spellings.map(hasPlus), b.spellings.map(hasPlus)) ? 'equal' : 'core';
   if (overlap([...a.names, ...a.otherNames], b.names) || overlap(b.otherNames, a.names)) return 'other name';
   return overlap(a.cores, b.names) || overlap(b.cores, a.names) ? 'core' : 'unrelated';
 }
@@ -138,18 +175,20 @@ function isDomainOf(named: Identity, other: Identity, { isShared }: IdentityCont
 
 /** An index finds every record that the rule may pair with this one under the `soughtKeys` of these keys. */
 export function identityKeys({ names, otherNames, cores, sirens, sites, town }: Identity): string[] {
-  const keys = new Set<string>();
-  for (const siren of sirens) keys.add(`siren ${siren}`);
+  const keys = sirens.map((siren) => `siren ${siren}`);
   // With its town, a name that very many have still finds a few.
-  for (const name of [...names, ...otherNames]) keys.add(`name ${name}`).add(`town ${town} ${name}`);
-  for (const site of sites) keys.add(`site ${site.domain}`).add(`site ${site.host}`).add(`site ${site.page}`);
-  for (const core of [...cores, ...sites.flatMap((site) => namesOfSite(site, names))])
-    if (!names.includes(core)) keys.add(`core ${core}`);
-  return [...keys];
+  for (const name of names) keys.push(`name ${name}`, `town ${town} ${name}`);
+  for (const name of otherNames) addOnce(keys, `name ${name}`);
+  for (const core of cores) addOnce(keys, `core ${core}`);
+  for (const site of sites) {
+    for (const address of addressesOf(site)) addOnce(keys, `site ${address}`);
+    for (const core of namesOfSite(site, names)) if (!names.includes(core)) addOnce(keys, `core ${core}`);
+  }
+  return keys;
 }
 
 /** A name meets names and cores, a core meets names, and any other key meets itself. */
 export function soughtKeys(key: string): string[] {
-  if (key.startsWith('name')) return [key, key.replace('name', 'core')];
-  return [key.startsWith('core') ? key.replace('core', 'name') : key];
+  if (key.startsWith('name')) return [key, `core${key.slice(4)}`];
+  return [key.startsWith('core') ? `name${key.slice(4)}` : key];
 }

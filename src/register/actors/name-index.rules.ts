@@ -18,7 +18,7 @@ import {
   soughtKeys,
 } from './identity.rules.ts';
 import { nameKey } from './identity-names.rules.ts';
-import { SiteBearers } from './site-bearers.rules.ts';
+import { SiteBearers, siteNamesMax } from './site-bearers.rules.ts';
 
 /** What an actor of the register is recognised by. */
 export interface KnownActor extends IdentityRecord {
@@ -123,7 +123,8 @@ export class ActorIndex {
   readonly #byId = new NumbersByKey();
   readonly #bySlug = new NumbersByKey();
   readonly #byKey = new NumbersByKey();
-  readonly #sites = new SiteBearers();
+  /** A row is often stored just after it was compared, and mostly says what its actor does: its identity is then read once. */
+  #last: KeyedRecord | undefined;
 
   constructor(actors: readonly KnownActor[]) {
     for (const actor of actors) this.add(actor);
@@ -142,10 +143,7 @@ export class ActorIndex {
   replace(ids: Iterable<string>, fresh: readonly KnownActor[]): void {
     for (const position of [...ids].flatMap((id) => this.#byId.get(id))) {
       const actor = this.#actors.at(position);
-      if (!actor) continue;
-      const identity = identityOf(actor);
-      this.#eachKey(actor, identity, (index, key) => index.remove(key, position));
-      this.#sites.remove(identity);
+      if (actor) this.#eachKey(actor, (index, key) => index.remove(key, position));
     }
     this.addCopies(fresh);
   }
@@ -153,6 +151,7 @@ export class ActorIndex {
   /** Adds what a row says of an actor, so that the rows below are compared with that too. */
   learn(actor: KnownActor, sought: Sought): void {
     const given = recordOf(sought);
+    if (saysTheSame(actor, given)) return;
     const learnt = {
       ...actor,
       names: [...new Set([...actor.names, ...given.names])],
@@ -183,16 +182,28 @@ export class ActorIndex {
 
   #store(actor: KnownActor): number {
     const position = this.#actors.add(actor);
-    const identity = identityOf(actor);
-    this.#eachKey(actor, identity, (index, key) => index.add(key, position));
-    this.#sites.add(identity);
+    this.#eachKey(actor, (index, key) => index.add(key, position));
     return position;
   }
 
-  #eachKey(actor: KnownActor, identity: Identity, visit: (index: NumbersByKey, key: string) => void): void {
+  #eachKey(actor: KnownActor, visit: (index: NumbersByKey, key: string) => void): void {
     visit(this.#byId, actor.id);
     for (const slug of [actor.slug, ...actor.aliases]) visit(this.#bySlug, slug);
-    for (const key of identityKeys(identity)) visit(this.#byKey, key);
+    for (const key of this.#read(actor).keys) visit(this.#byKey, key);
+  }
+
+  #read(record: IdentityRecord): KeyedRecord {
+    if (this.#last && saysTheSame(this.#last.record, record)) return this.#last;
+    const identity = identityOf(record);
+    this.#last = { record, identity, keys: identityKeys(identity) };
+    return this.#last;
+  }
+
+  #isShared(address: string): boolean {
+    const key = `site ${address}`;
+    const count = this.#byKey.count(key);
+    if (count <= siteNamesMax || count > comparedMax) return count > siteNamesMax;
+    return new Set(this.#all(this.#byKey, key).map(({ name }) => nameKey(name))).size > siteNamesMax;
   }
 
   #namesakes(name: string): KnownActor[] {
@@ -248,7 +259,7 @@ export class ActorIndex {
     contacts: ContactOwners,
   ): { readonly by: 'website' | 'email'; readonly actors: readonly KnownActor[] } {
     const at = (key: string | null): KnownActor[] =>
-      key === null || this.#sites.isShared(key)
+      key === null || this.#isShared(key)
         ? []
         : this.#all(this.#byKey, `site ${key}`).filter(
             (one) => isListed(one) && websiteKeys(one).includes(key),
@@ -268,6 +279,7 @@ export class ActorIndex {
       return { as: 'refused', remarks: [{ code: 'SLUG_UNKNOWN', field: 'slug', text: sought.slug }] };
     }
     const compared = this.#compare(sought, list);
+    if (compared.length === 0 && !sought.email) return { as: 'new', remarks: [] };
     const same = strongestMatches(compared);
     const [first] = same;
     const doubts = first && isListed(first.actor) ? [] : this.#doubts(compared, sought, contacts);
@@ -288,15 +300,15 @@ export class ActorIndex {
   }
 
   #compare(sought: Sought, list: ListClues): Compared[] {
-    const identity = identityOf(recordOf(sought));
+    const { identity, keys } = this.#read(recordOf(sought));
     const positions = new Set<number>();
-    for (const own of identityKeys(identity))
+    for (const own of keys)
       for (const key of soughtKeys(own)) {
         const count = this.#byKey.count(key);
         if (count > 0 && count <= comparedMax) for (const one of this.#byKey.get(key)) positions.add(one);
       }
     const context: IdentityContext = {
-      isShared: (address) => this.#sites.isShared(address) || list.sites.isShared(address),
+      isShared: (address) => list.sites.isShared(address) || this.#isShared(address),
       sirenBearers: (siren) => {
         const count = this.#byKey.count(`siren ${siren}`);
         const bearers = count > comparedMax ? count : listedFirst(this.#bearers(siren)).length;
@@ -305,7 +317,7 @@ export class ActorIndex {
     };
     return [...positions].map((position) => {
       const actor = present(this.#actors.shared(position), 'a key names an actor');
-      const other = identityOf(actor);
+      const other = this.#read(actor).identity;
       const isNamesake = compareNames(identity, other) === 'equal';
       return { ...compareIdentities(identity, other, context), actor, isNamesake };
     });
@@ -349,6 +361,21 @@ function recordOf(sought: Sought): IdentityRecord {
   const { name, formerNames = [], otherNames, siren, website, communeCode, country } = sought;
   const [sirens, websites] = [siren === null ? [] : [siren], website ? [website] : []];
   return { name, names: [name, ...formerNames], otherNames, sirens, websites, communeCode, country };
+}
+
+interface KeyedRecord {
+  readonly record: IdentityRecord;
+  readonly identity: Identity;
+  readonly keys: readonly string[];
+}
+
+function saysTheSame(a: IdentityRecord, b: IdentityRecord): boolean {
+  if (a.name !== b.name || a.communeCode !== b.communeCode || (a.country ?? null) !== (b.country ?? null))
+    return false;
+  return (['names', 'otherNames', 'sirens', 'websites'] as const).every((list) => {
+    const [some, others] = [a[list] ?? [], b[list] ?? []];
+    return some.every((one) => others.includes(one)) && others.every((one) => some.includes(one));
+  });
 }
 
 function clueCount({ names, sirens, websites = [], communeCode }: KnownActor): number {

@@ -1,8 +1,9 @@
 import { NumbersByKey } from '#kit/cache/numbers-by-key.ts';
+import { addressesOf } from './domains.rules.ts';
 import type { Identity } from './identity.rules.ts';
 
 /** An address that more names have is a listing's, a host's or that of a body with parts. */
-const namesMax = 3;
+export const siteNamesMax = 3;
 
 type Bearer = Pick<Identity, 'name' | 'sites'>;
 
@@ -12,7 +13,7 @@ export class SiteBearers {
   readonly #counts = new NumbersByKey();
 
   add(bearer: Bearer): void {
-    for (const address of addressesOf(bearer)) {
+    for (const address of bearer.sites.flatMap(addressesOf)) {
       const named = `${address} ${bearer.name}`;
       if (this.#counts.count(named) === 0) this.#counts.add(address, 0);
       this.#counts.add(named, 0);
@@ -20,7 +21,7 @@ export class SiteBearers {
   }
 
   remove(bearer: Bearer): void {
-    for (const address of addressesOf(bearer)) {
+    for (const address of bearer.sites.flatMap(addressesOf)) {
       const named = `${address} ${bearer.name}`;
       this.#counts.remove(named, 0);
       if (this.#counts.count(named) === 0) this.#counts.remove(address, 0);
@@ -28,12 +29,6 @@ export class SiteBearers {
   }
 
   isShared(address: string): boolean {
-    return this.#counts.count(address) > namesMax;
+    return this.#counts.count(address) > siteNamesMax;
   }
-}
-
-function addressesOf({ sites }: Bearer): Set<string> {
-  const addresses = new Set<string>();
-  for (const { domain, host, page } of sites) addresses.add(domain).add(host).add(page);
-  return addresses;
 }

@@ -40,6 +40,7 @@ export function judgePair(
 function certaintyOf({ is, reason }: IdentityVerdict, reasons: readonly DuplicateReason[]): Certainty {
   if (is === 'same')
     return reason !== 'NAME' || reasons.some(({ code }) => code === 'SAME_COMMUNE') ? 'high' : 'fair';
+  if (reason === 'WEBSITE_ONLY' && reasons.some(({ code }) => code === 'CORE_NAME')) return 'high';
   return reason === 'OTHER_TOWN' || reason === 'OTHER_WEBSITE' ? 'fair' : 'low';
 }
 

@@ -7,7 +7,7 @@ import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { story, type World } from '../../../test/harness/world.ts';
 
 const list =
-  'Nom;Ville;CP;Type;Site\nMinalogic Partenaires;Grenoble;38000;Pôle;https://www.minalogic.com/\nCorolle;Meylan;38240;PME;https://corolle.invalid\nCorolles;Meylan;38240;PME;\n';
+  'Nom;Ville;CP;Type;Site\nMinalogic Partenaires;Grenoble;38000;Pôle;https://www.minalogic.com/\nCorolle;Meylan;38240;PME;https://corolle.invalid\nCorolle Labs;Meylan;38240;PME;\n';
 const path = '/acteurs/doublons/minalogic/minalogic-partenaires';
 
 async function withDouble(world: World): Promise<{ lead: Visitor; first: SeenPage }> {
@@ -53,11 +53,12 @@ story(
 );
 
 story('no double, and the page teaches what it is for', async (world) => {
+  await withDouble(world);
   const lead = await world.enter('mandate/territory-editor');
   const empty = await decideAll(lead, 'origine=doublons', 'refuse');
   assert.deepEqual(itemKeys(empty), []);
-  assert.match(empty.text, /Organisations comparées \(.*\) : 159/);
-  assert.match((await lead.get('/en/acteurs/doublons')).text, /compared \(.*\): 159/);
+  assert.match(empty.text, /Organisations comparées \(.*\) : 162/);
+  assert.match((await lead.get('/en/acteurs/doublons')).text, /compared \(.*\): 162/);
 });
 
 story('what cannot be merged is refused by name, and nothing is done', async (world) => {
@@ -245,7 +246,7 @@ story('somebody looks for the other profile from one of them; nobody else decide
     .querySelectorAll('main a')
     .find((one) => one.text === 'Fusionner avec une autre organisation');
   const page = await lead.get(link?.getAttribute('href') ?? '');
-  assert.match(page.text, /Suggestions Comparer avec Corolles/);
+  assert.match(page.text, /Suggestions Comparer avec Corolle Labs/);
   const found = await lead.get('/acteurs/corolle/fusion?q=kalray');
   assert.ok(found.root.querySelector('a[href="/acteurs/doublons/corolle/kalray"]'));
   assert.match(

@@ -6,6 +6,7 @@ import { openItem } from '../../../test/harness/inbox-steps.ts';
 import { mergeProfiles, separateProfile } from '../../../test/harness/merge-steps.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { story, type World } from '../../../test/harness/world.ts';
+import { mergeWords } from './messages.ts';
 
 const list =
   'Nom;Ville;CP;Type;Site;SIREN\nMinalogic Partenaires;Grenoble;38000;Pôle;https://www.minalogic.com/;\nCorolle;Meylan;38240;PME;;\n';
@@ -38,15 +39,9 @@ story(
   async (world) => {
     const lead = await withDouble(world);
     const doubles = await openItem(lead, 'doublons', 'q=partenaires');
-    assert.match(
-      doubles.text,
-      /Si l’annuaire compte 20 000 organisations au plus, les noms proches sont aussi comparés/,
-    );
+    doubles.shows(mergeWords.limits);
     assert.match(doubles.text, /Minalogic et Minalogic Partenaires Doublon très probable/);
-    assert.match(
-      doubles.text,
-      /mots communs \(minalogic\).*même site : minalogic\.com même commune : Grenoble/,
-    );
+    assert.match(doubles.text, /variante du même nom.*même site : minalogic\.com même commune : Grenoble/);
 
     const compared = await lead.get(`/acteurs/doublons/${pair.join('/')}`);
     assert.match(compared.text, /Nom diffère Minalogic S .* Minalogic Partenaires S/);

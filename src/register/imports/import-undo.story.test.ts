@@ -83,7 +83,7 @@ story('an import that later decisions rest on is not undone, and each is named',
   const lead = await team(world);
   const source = { readOn: '2026-11-24' };
   const first = await confirmImport(lead, await judgeList(lead, list, { source }));
-  const later = 'Nom;Site\nCorolle;https://encore.invalid\n';
+  const later = 'Nom;Site\nCorolle;https://corolle.invalid/encore\n';
   const second = await confirmImport(
     lead,
     await judgeList(lead, later, { source: { ...source, title: 'Autre liste' } }),

@@ -29,7 +29,7 @@ import type { GivenTo } from './batches/given.rules.ts';
 import { inRowBatches } from './batches/limits.rules.ts';
 import { addressRemarks, type ListRow, type RowList } from './batches/row-list.rules.ts';
 import { withBetterKept } from './identity/better-values.rules.ts';
-import { countryOf, identityRemarks, soughtOfRow } from './identity/remarks.rules.ts';
+import { countryOf, identityRemarks, soughtOfRow, withTrustedTown } from './identity/remarks.rules.ts';
 import type { GivenLink, GivenValue, ReadRow } from './read-row.rules.ts';
 import { type FoundLink, findLinks, planLinks } from './resolve-links.rules.ts';
 import { rowVisibility } from './visibility/rules.ts';
@@ -211,7 +211,7 @@ function matchRow(row: ListRow, { list, terms, index, contacts, above, isLast }:
   const slug = above.get(terms.sameAs?.get(row.line) ?? '') ?? row.slug;
   const found: Recognised = apart
     ? { as: 'new', remarks: [apart] }
-    : index.recognise(soughtOfRow(row, slug), list, contacts);
+    : index.recognise(soughtOfRow(withTrustedTown(row, remarks, terms.columns), slug), list, contacts);
   if (found.as === 'known' && above.has(`line:${row.line}`)) above.set(`line:${row.line}`, found.actor.slug);
   return settle(row, [...remarks, ...found.remarks, ...identityRemarks(found)], found, index, terms);
 }

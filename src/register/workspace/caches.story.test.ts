@@ -240,6 +240,9 @@ story(
     assert.ok([...(await sortableFigures({ db })).headcount.values()].includes(4242));
     await step('a paste undone', lead.post(JSON.parse((await paste).body).undo, {}));
 
+    const website = 'https://commun.example';
+    await saveForm(lead, '/acteurs/kalray/modifier', { website });
+    await step('a duplicate', saveForm(lead, '/acteurs/xenocs/modifier', { website }));
     const [rows, before] = [await listedRows({ db }), await listDuplicates({ db })];
     const requests = await countFactRequests({ db });
     await step('a summary', saveForm(lead, '/acteurs/minalogic/modifier', { summary_fr: 'Un pôle.' }));

@@ -119,7 +119,7 @@ onPeople('a better-written name replaces capitals, whichever source is the lates
     'ORVALYS;a.example',
     'Orvalys;',
     'ORVALYS SAS;http://a.example',
-    'Orvalys - Capteurs;a.example',
+    'Orvalys SAS;linkedin.com/company/a',
   ];
   for (const [at, row] of rows.entries()) {
     const source = { title: row, readOn: `2026-11-0${[2, 1, 3, 4][at]}` };

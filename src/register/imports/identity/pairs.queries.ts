@@ -93,10 +93,11 @@ async function sidesOf(
 function sideOfCells(cells: readonly string[], columns: readonly MappedColumn[]): PairSide {
   const cell = (wanted: ImportField): string | null =>
     cells[columns.find(({ field }) => field === wanted)?.index ?? -1] || null;
+  const fallback = columns.find(({ placeRole }) => placeRole === 'fallback');
   return {
     name: cell('name') ?? '',
     website: readWebsite(cell('website') ?? ''),
-    town: cell('commune') ?? cell('address') ?? cell('postcode'),
+    town: cell('commune') ?? cell('address') ?? cell('postcode') ?? (cells[fallback?.index ?? -1] || null),
     summary: cell('summary_fr') ?? cell('summary_en'),
   };
 }

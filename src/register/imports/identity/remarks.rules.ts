@@ -1,11 +1,23 @@
 // How a row says who it was taken for, or who it may be.
 import type { Match, Recognised, Sought } from '../../actors/name-index.rules.ts';
+import type { MappedColumn } from '../../model/import-fields.rules.ts';
 import type { RowRemark } from '../../model/import-row.rules.ts';
 import type { ReadRow } from '../read-row.rules.ts';
 
 /** The line that creates this actor, from the slug or the id that a plan gives it. Null for a stored actor. */
 export function lineOfActor(actor: string): number | null {
   return actor.startsWith('line:') ? Number(actor.slice(5)) : null;
+}
+
+/** An address that may have been copied down does not stand in for an empty town, to tell two organisations apart. */
+export function withTrustedTown(
+  row: ReadRow,
+  remarks: readonly RowRemark[],
+  columns: readonly MappedColumn[],
+): ReadRow {
+  if (!remarks.some(({ code }) => code === 'ADDRESS_SHARED')) return row;
+  const isEmpty = columns.some(({ field, index }) => field === 'commune' && !row.cells[index]);
+  return isEmpty ? { ...row, communeCode: null } : row;
 }
 
 export function soughtOfRow(row: ReadRow, slug: string): Sought {
