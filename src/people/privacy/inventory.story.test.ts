@@ -47,7 +47,7 @@ const unlisted: Readonly<Record<string, string>> = {
     funding.questionnaire_copy.call_id funding.decision.first_of totem.import_choice.import_id
     register.dues_receipt.membership_id register.submission.membership network.member.remote_id
     register.membership.change_id events.registration.change_id register.contact.deletion_id register.note.deletion_id
-    register.followed_search.message_ids people.outbox_message.company_id
+    register.followed_search.message_ids register.subdomain_withdrawal.value_ids people.outbox_message.company_id
     register.introduction.request_id council.item_text.item_id champions.siren_choice.among champions.siren_choice.counted
     journal.entry.author_kind label.notice.reply_by label.session_need.expertises sirene.edition.persons_reason`,
 };

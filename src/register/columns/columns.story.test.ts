@@ -224,7 +224,8 @@ onPeople('own sectors and kinds are renamed and merged; own values survive a mer
     const page = await lead.get(await pageOf(name));
     shows(page, warning);
     const { action, fields } = page.form(t.mergeButton);
-    assert.doesNotMatch((await lead.post(action, { ...fields, into })).text, new RegExp(name));
+    const after = await lead.post(action, { ...fields, into });
+    assert.deepEqual([after.status, after.has('link', name)], [200, false]);
   };
   await merge('Biotechnologies', 'agriculture', sectorListWords.mergeLead.fr(1));
   await merge('Deep tech', 'sme', t.mergeLead(1));

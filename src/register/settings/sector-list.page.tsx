@@ -2,7 +2,10 @@
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
-import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldForm } from '#kit/fields/field-form.ts';
+import { FormField } from '#kit/fields/form-field.ts';
+import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
 import { type Choice, SelectField, TextField } from '#kit/forms/fields.tsx';
 import { untouched } from '#kit/http/form.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -12,7 +15,7 @@ import { sectorLabel } from '../actors/subdomains.queries.ts';
 import { addressOf, everyActor } from '../model/filters.rules.ts';
 import { noParent } from '../model/subdomain.rules.ts';
 import { isDomain } from '../model/taxonomy.rules.ts';
-import { readSectorList, type SectorList } from './sector-list.queries.ts';
+import { readSectorList, type SectorList, type SectorRow } from './sector-list.queries.ts';
 import type { SectorMove } from './sector-moves.rules.ts';
 import { sectorListWords, taxonomyWords, termRefusals } from './taxonomy.messages.ts';
 import { moveSectors, restoreSectors } from './terms.actions.ts';
@@ -126,57 +129,77 @@ function SectorTable({ visit, list, ticked }: Props & { readonly ticked: readonl
   );
 }
 
-export const moveForm: DeclaredForm<SectorList> = declareForm({
+/** The boxes are drawn in the table's rows. */
+function tableField(visit: Visit, list: SectorList): FormField<readonly SectorRow[] | null> {
+  const label = sectorListWords.select[visit.lang];
+  const { parts } = ask
+    .several(label, list.all, (one) => ({ value: one.id, label: sectorLabel(one)[visit.lang] }))
+    .codes({ default: 'SECTOR_GONE' })
+    .optional();
+  return new FormField({
+    ...parts,
+    questions: (name, lang) => [
+      {
+        kind: 'custom',
+        name,
+        label,
+        questions: parts.questions(name, lang),
+        draw: ({ state }) => (
+          <SectorTable visit={visit} list={list} ticked={state.values[name]?.split('\n') ?? []} />
+        ),
+      },
+    ],
+  });
+}
+
+export const moveForm: DeclaredForm<SectorList> = fieldForm({
   load: loadList,
-  form: (visit, list) => {
+  fields: (visit: Visit, list: SectorList) => {
     const w = inLang(sectorListWords, visit.lang);
     return {
-      path: listPath(visit),
-      hidden: { act: 'move' },
-      questions: [
-        {
-          kind: 'custom',
-          name: 'sectors',
-          label: w.select,
-          questions: [{ kind: 'ticks', name: 'sector', label: w.select, choices: [] }],
-          draw: ({ state }) => (
-            <SectorTable visit={visit} list={list} ticked={state.values['sector']?.split('\n') ?? []} />
-          ),
-        },
-        { kind: 'tick', name: 'all', label: w.selectAll(list.rows.length), optional: true },
-        { kind: 'picker', name: 'move', label: w.action, choices: moveChoices(list, visit.lang) },
-      ],
-      button: { label: w.apply, kind: 'secondary' },
+      sector: tableField(visit, list),
+      all: ask.tick(w.selectAll(list.rows.length)),
+      move: ask.one(w.action, moveChoices(list, visit.lang), (choice) => choice, { kind: 'picker' }),
     };
   },
-  act: ({ ctx, viewer }, { rows }, { form, once }) =>
+  form: (visit) => ({
+    path: listPath(visit),
+    hidden: { act: 'move' },
+    button: { label: sectorListWords.apply[visit.lang], kind: 'secondary' },
+  }),
+  act: ({ ctx, viewer }, { rows }, { values, key }) =>
     moveSectors(
-      { ctx, viewer, once },
-      form.text('all') ? rows.map(({ id }) => id) : form.all('sector'),
-      form.text('move'),
+      { ctx, viewer, once: key },
+      (values.all ? rows : (values.sector ?? [])).map(({ id }) => id),
+      values.move.value,
     ),
   refusals: termRefusals,
   faultFields: { PARENT_UNKNOWN: 'move', NOTHING_TO_CHANGE: 'move' },
   back: listPath,
 });
 
-export const restoreForm: DeclaredForm<SectorList> = declareForm({
+export const restoreForm: DeclaredForm<SectorList> = fieldForm({
   load: loadList,
-  form: ({ lang }, { restorable, names }) => {
+  fields: ({ lang }: Visit, { restorable, names }: SectorList) => {
     const w = inLang(sectorListWords, lang);
-    const choices = restorable.map(({ id, label, into }) => ({
-      value: id,
-      label: `${label[lang]} (${into === '' ? w.deleted : `${w.mergedInto} ${names.get(into)?.[lang]}`})`,
-    }));
     return {
-      path: taxonomyPath,
-      hidden: { act: 'restore' },
-      folded: w.former,
-      questions: [{ kind: 'ticks', name: 'restored', label: w.toRestore, choices }],
-      button: { label: w.restore, kind: 'secondary' },
+      restored: ask.several(w.toRestore, restorable, ({ id, label, into }) => ({
+        value: id,
+        label: `${label[lang]} (${into === '' ? w.deleted : `${w.mergedInto} ${names.get(into)?.[lang]}`})`,
+      })),
     };
   },
-  act: ({ ctx, viewer }, _, { form, once }) => restoreSectors({ ctx, viewer, once }, form.all('restored')),
+  form: ({ lang }) => ({
+    path: taxonomyPath,
+    hidden: { act: 'restore' },
+    folded: sectorListWords.former[lang],
+    button: { label: sectorListWords.restore[lang], kind: 'secondary' },
+  }),
+  act: ({ ctx, viewer }, _, { values, key }) =>
+    restoreSectors(
+      { ctx, viewer, once: key },
+      values.restored.map(({ id }) => id),
+    ),
   refusals: termRefusals,
   back: () => taxonomyPath,
 });
