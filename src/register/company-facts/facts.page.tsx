@@ -210,6 +210,7 @@ export const factForm: ActScreens = actScreens({
       values: corrected
         ? {
             ...factAsGiven(corrected),
+            ...(visit.url.searchParams.has('distincte') && { separate: 'yes' }),
             known: corrected.source.slug,
             mark: corrected.mark,
             readOn: corrected.readOn,

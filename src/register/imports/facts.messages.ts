@@ -68,6 +68,10 @@ export const factImportWords = {
     fr: 'Ces données ne sont pas importées. Corrigez le fichier et importez-le à nouveau : ce qui est déjà enregistré sera ignoré.',
     en: 'These entries are not imported. Correct the file and import it again: anything already saved will be skipped.',
   },
+  completed: {
+    fr: 'Fiches existantes complétées, sans rien remplacer',
+    en: 'Existing profiles completed, with nothing replaced',
+  },
   allYears: { fr: 'toutes années', en: 'all years' },
   repeats: { fr: 'Doublons, comptés une fois', en: 'Duplicates, counted once' },
   repeatsNote: {

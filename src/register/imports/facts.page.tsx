@@ -41,13 +41,14 @@ import { FactsTotals } from './facts/totals.component.tsx';
 import { applyFactsImport, previewFacts, undoFactsImport } from './facts.actions.ts';
 import { factImportWords, outcomeWords, rowFaultWords, templateText } from './facts.messages.ts';
 import {
+  type DraftPlan,
   type FactsImport,
   findFactsImport,
   listFactImports,
   type PlannedImport,
   plannedImport,
 } from './facts.queries.ts';
-import type { FactsPlan, PlannedFact } from './facts-plan.rules.ts';
+import type { PlannedFact } from './facts-plan.rules.ts';
 import { type FactsLayout, namedMax } from './facts-table.rules.ts';
 import { factsTarget } from './facts-target.rules.ts';
 import { FactsLayouts, FileLeftOut } from './file-notes.component.tsx';
@@ -150,11 +151,12 @@ export async function earlierImports(visit: Visit): Promise<VNode> {
   );
 }
 
-function Counts({ lang, plan, table }: { lang: Lang; plan: FactsPlan; table: FactsLayout }): VNode {
+function Counts({ lang, plan, table }: { lang: Lang; plan: DraftPlan; table: FactsLayout }): VNode {
   const w = inLang(factImportWords, lang);
   const counts = codesOf(outcomeWords).map(
     (outcome) => [outcomeWords[outcome][lang], plan.counts.get(outcome) ?? 0] as const,
   );
+  const completed = [w.completed, plan.companies?.completed ?? 0] as const;
   const leftOut = [
     [w.notCompleted, plan.leftOut.notCompleted.length],
     [w.withoutValue, plan.leftOut.linesWithoutValue.size],
@@ -163,7 +165,7 @@ function Counts({ lang, plan, table }: { lang: Lang; plan: FactsPlan; table: Fac
   const names = { ...factTypes, ...factKinds };
   const renamed = table.renamedKinds?.map(([text, code]) => `${text} → ${names[code][lang]}`);
   const lines = [
-    ...[...counts, ...leftOut].map(([term, n]) => [term, n > 0 ? formatNumber(n, lang) : '']),
+    ...[...counts, completed, ...leftOut].map(([term, n]) => [term, n > 0 ? formatNumber(n, lang) : '']),
     [w.renamedKinds, renamed?.slice(0, namedMax).join(', ')],
     [w.emptiedKinds, table.emptiedKinds?.slice(0, namedMax).join(', ')],
     [w.setAside, table.setAside.slice(0, namedMax).join(', ')],
@@ -183,7 +185,7 @@ function Counts({ lang, plan, table }: { lang: Lang; plan: FactsPlan; table: Fac
   );
 }
 
-function PlanSummary({ visit, plan, table }: { visit: Visit; plan: FactsPlan; table: FactsLayout }): VNode {
+function PlanSummary({ visit, plan, table }: { visit: Visit; plan: DraftPlan; table: FactsLayout }): VNode {
   const { lang } = visit;
   const w = inLang(factImportWords, lang);
   return (

@@ -37,6 +37,8 @@ export interface ChosenColumns {
   readonly columns: readonly MappedColumn[];
   readonly defaultKind: Kind | null;
   readonly defaultInclusion: string | null;
+  /** By line, the slug of the actor that a row is already known to be about. */
+  readonly sameAs?: ReadonlyMap<number, string>;
 }
 
 /** The sectors and kinds that a list's words stand for: the territory's own, and those that the team chose or asked to create. */

@@ -73,7 +73,12 @@ export async function identifyRows(
   const { sameAs, apart, said } = await settledLines(first, earlier, ticked);
   const last =
     sameAs.size + apart.size > 0
-      ? await matchRows(list, { ...terms, sameAs, apart }, directory, scratch)
+      ? await matchRows(
+          list,
+          { ...terms, sameAs: new Map([...sameAs, ...(terms.sameAs ?? [])]), apart },
+          directory,
+          scratch,
+        )
       : first;
   const withRenaming = (met: MatchedRow): MatchedRow => {
     const remark = said.get(met.row.line);

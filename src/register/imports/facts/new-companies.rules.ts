@@ -16,8 +16,8 @@ const words = {
     en: `${counted(count, 'en', 'company in this file is', 'companies in this file are')} not in the directory. Create ${count === 1 ? 'it' : 'them'}?`,
   }),
   hint: (examples: string): Said => ({
-    fr: `Par exemple : ${examples}. Chacune est créée comme start-up, avec le site, la commune, les secteurs et le résumé que donne le fichier.`,
-    en: `For example: ${examples}. Each is created as a startup, with the website, town, sectors and summary that the file gives.`,
+    fr: `Par exemple : ${examples}. Chacune est créée comme start-up, avec le site, la commune, les secteurs et le résumé que donne le fichier. Le choix de l’annuaire public les ajoute aussi aux fiches existantes qui n’en ont pas.`,
+    en: `For example: ${examples}. Each is created as a startup, with the website, town, sectors and summary that the file gives. Choosing the public directory also adds them to existing profiles that have none.`,
   }),
   public: { fr: 'Oui, dans l’annuaire public', en: 'Yes, in the public directory' },
   team: { fr: 'Oui, pour l’équipe seulement', en: 'Yes, for the team only' },
@@ -40,19 +40,21 @@ function suggestion({ columns, answers }: Review['choices']): string {
   return answers['confidential'] || has('confidential') ? 'team' : 'public';
 }
 
-/** `isShown`: the page is about to show the question. Otherwise nothing is preselected, so that nobody is created unseen. */
+/** `isShown`: the page is about to show the question. Otherwise only a no is preselected, so that nobody is created unseen. */
 export function askNewCompanies(
   { choices, questions }: Review,
   { count, examples }: { readonly count: number; readonly examples: readonly string[] },
   isShown: boolean,
 ): void {
   if (count === 0) return;
+  const suggested = suggestion(choices);
   questions.ask({
     name: newCompaniesField,
     label: words.question(count),
     hint: words.hint(examples.join(', ')),
     options: (['public', 'team', 'no'] as const).map((value) => ({ value, label: words[value] })),
-    suggested: isShown ? suggestion(choices) : undefined,
+    suggested: isShown || suggested === 'no' ? suggested : undefined,
+    released: 'no',
     unasked: 'no',
   });
 }

@@ -1,4 +1,4 @@
-// The columns of a file of facts that describe its companies. They serve only for those that the import creates.
+// The columns of a file of facts that describe its companies. They serve only if the team accepts to create the unlisted ones.
 import type { ColumnChoice, TargetField } from '#kit/imports/target.ts';
 
 const prefix = 'profile:';
@@ -18,7 +18,7 @@ const names = {
 
 export const profileFields: readonly TargetField[] = Object.entries(names).map(([name, [fr, en]]) => ({
   name: prefix + name,
-  label: { fr: `nouvelle entreprise : ${fr}`, en: `new company: ${en}` },
+  label: { fr: `entreprise : ${fr}`, en: `company: ${en}` },
   repeats: name === 'domains' || name === 'address',
 }));
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { parse } from 'csv-parse/sync';
 import { totalWords } from '#kit/imports/preview-totals.tsx';
 import { caseBytes } from '../../../../test/harness/cases.ts';
-import { checkColumns, sendOwnFile } from '../../../../test/harness/import-steps.ts';
+import { checkColumns, confirmImport, sendOwnFile } from '../../../../test/harness/import-steps.ts';
 import { storedRow, storedRows } from '../../../../test/harness/stored.ts';
 import type { SeenPage, Visitor } from '../../../../test/harness/visitor.ts';
 import { onPeople, type World } from '../../../../test/harness/world.ts';
@@ -104,6 +104,32 @@ onPeople('a confidential round and a team-only company change nothing public', a
   await apply(lead, page);
   assert.deepEqual(await exported(), before);
   assert.ok((await listed(world)).includes('grivane'));
+});
+
+onPeople('a listed company gets only what it lacks, until the import is undone', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  await confirmImport(
+    lead,
+    await preview(
+      lead,
+      'Nom;Ville;Site\nElvadis;;elvadis.example\nGrivane;Nantes;\nFontrelle;;fontrelle.example',
+    ),
+  );
+  const profiles = async (): Promise<string[]> =>
+    (await storedRows(world, 'register.actor', { state: 'listed' }))
+      .map((row) => `${row['name']} ${row['commune_code']}`)
+      .sort();
+  const before = await profiles();
+  const rows = ['ELVADIS;', 'Grivane;', 'Fontrelle;oui', 'Hurlevane;'].map(
+    (start) => `${start};Lille;2025;1 M€;Seed`,
+  );
+  const file = ['Entreprise;Confidentiel;Ville;Date;Montant;Tour', ...rows].join('\n');
+  (await preview(lead, file, { newCompanies: 'team' })).lacks(factImportWords.completed);
+  const page = await preview(lead, file, { newCompanies: 'public' });
+  const done = await apply(lead, page.shows(factImportWords.completed));
+  assert.deepEqual(await profiles(), ['Elvadis 59350', 'Fontrelle null', 'Grivane 44109', 'Hurlevane 59350']);
+  await undo(lead, done);
+  assert.deepEqual(await profiles(), before);
 });
 
 onPeople('a file of months is asked for its year, and so is the next one', async (world) => {
