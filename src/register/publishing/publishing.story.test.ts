@@ -1,0 +1,186 @@
+import assert from 'node:assert/strict';
+import { saveForm } from '../../../test/harness/actor-steps.ts';
+import { addFact } from '../../../test/harness/fact-steps.ts';
+import { confirmImport, judgeList, someSource } from '../../../test/harness/import-steps.ts';
+import { decide, openItem, undo } from '../../../test/harness/inbox-steps.ts';
+import { mergeProfiles, separateProfile } from '../../../test/harness/merge-steps.ts';
+import { sqlOn } from '../../../test/harness/other-file.ts';
+import {
+  acceptAnswer,
+  chooseOwnFigures,
+  chooseSelectedFigures,
+  lastChange,
+  openSelection,
+  ownPage,
+  privateSource,
+  saveOwnNeeds,
+  savePitch,
+  saveSelectedNeeds,
+  sendAnswer,
+  twoCompanies,
+  waitAMinute,
+} from '../../../test/harness/publishing-steps.ts';
+import { storedRow } from '../../../test/harness/stored.ts';
+import { filled } from '../../../test/harness/wording.ts';
+import { onPeople, type World } from '../../../test/harness/world.ts';
+import { exposureRefusals, exposureWords } from '../exposures/messages.ts';
+import { exposuresPath } from '../exposures/page.ts';
+import { needWords } from '../needs/messages.ts';
+import { ownPageWords } from '../own-page/messages.ts';
+import { answerWords } from '../survey/messages.ts';
+import { selectedFigureWords } from '../table/visibility/figures.messages.ts';
+import { publishingRefusals, publishingWords } from './messages.ts';
+
+/** The markers that a visitor finds. */
+async function published(world: World): Promise<string[]> {
+  let text = '';
+  for (const path of ['/acteurs/faits-entreprises.csv', '/acteurs/chiffres.csv', '/api/v1/actors'])
+    text += (await world.visitor().get(path)).body;
+  return [...new Set(text.match(/zq[a-z]+|(?<=,)731\d{3}\b/g))].sort();
+}
+
+const secret = { confidential: 'yes', note: 'zqbanker', ...privateSource('zqsource') };
+
+onPeople('a company publishes only what it hid and was shown', async (world) => {
+  const { a } = await twoCompanies(world);
+  const { team, manager, slug } = a;
+  await addFact(team, slug, 'valuation', { date: '2025', value: '731001', ...secret });
+  await addFact(team, slug, 'turnover', { date: '2025', value: '731002' });
+  await chooseOwnFigures(a, 'accounts', 'confidential');
+  const page = await manager.get(ownPage);
+  page.shows('731 002');
+  page.lacks('731 001', 'zqbanker');
+  await addFact(team, slug, 'turnover', { date: '2024', value: '731003', ...secret, confidential: '' });
+  await addFact(team, slug, 'valuation', { date: '2024', value: '731004' });
+  await manager.send(page.form(ownPageWords.saveFigures), { accounts: 'public' });
+  assert.deepEqual(await published(world), ['731002']);
+  await manager.post(ownPage, { act: 'figures', accounts: 'public' });
+  assert.deepEqual(await published(world), ['731002', '731003']);
+  (await team.get(`/acteurs/${slug}/faits/gestion`)).shows(
+    publishingWords.keptByCompany,
+    publishingWords.privateDetails,
+  );
+});
+
+onPeople('the team publishes what its page listed, without remarks or private sources', async (world) => {
+  const { a } = await twoCompanies(world);
+  const { team, slug } = a;
+  await confirmImport(team, await judgeList(team, 'Nom;CA 2022\nOrvalys;731001'));
+  const early = await openSelection(a, 'chiffres');
+  const figure = {
+    indicator: 'chiffre-d-affaires',
+    period: '2023',
+    value: '731002',
+    visibility: 'confidential',
+  };
+  await team.post(`/acteurs/${slug}/chiffres/nouveau`, { ...someSource, ...secret, ...figure });
+  const refused = await team.send(early.form(selectedFigureWords.save), { visibility: 'public' });
+  assert.deepEqual(refused.refusals(publishingRefusals), { _form: 'LIST_CHANGED' });
+  refused.shows('731 002');
+  await team.send(refused.form(selectedFigureWords.save));
+  assert.deepEqual(await published(world), ['731001', '731002']);
+
+  await sendAnswer(a, { turnover: '731003', confidential: ['turnover'] });
+  await acceptAnswer(a);
+  const { id } = await storedRow(world, 'register.company_fact', { cents: 73100300n });
+  await saveForm(team, `/acteurs/${slug}/faits/nouveau?remplace=${id}`, { confidential: '', date: '2024' });
+  await addFact(team, slug, 'turnover', { date: '2025', value: '731003' });
+  await chooseSelectedFigures(a, 'accounts', 'public');
+  assert.deepEqual(await published(world), ['731001', '731002']);
+});
+
+onPeople('a private need is published only by the side that hid it', async (world) => {
+  const { a } = await twoCompanies(world);
+  const { team } = a;
+  await saveOwnNeeds(a, { investors: true, investorsNote: 'zqcash' });
+  await saveSelectedNeeds(a, { kinds: ['hiring'], note: 'zqteam' });
+  const own = await saveOwnNeeds(a, { hiringAudience: 'public' });
+  assert.deepEqual(own.refusals(publishingRefusals), { hiringAudience: 'HIDDEN_BY_TEAM' });
+  const panel = (await team.get(`/acteurs/${a.slug}`)).form(needWords.save);
+  const refused = await team.send(panel, { investorsAudience: 'public' });
+  assert.deepEqual(refused.refusals(publishingRefusals), { investorsAudience: 'HIDDEN_BY_COMPANY' });
+  (await openSelection(a, 'besoins')).shows(publishingWords.keptByCompany, 'zqcash', 'zqteam');
+
+  await saveOwnNeeds(a, { investorsNote: 'zqopen', investorsAudience: 'public' });
+  await (await lastChange(a))();
+  await saveSelectedNeeds(a, { kinds: ['investors', 'hiring'], audience: 'public' });
+  assert.deepEqual(await published(world), ['zqteam']);
+  await saveSelectedNeeds(a, { kinds: ['investors'], change: 'remove' });
+  await saveSelectedNeeds(a, { kinds: ['investors'], audience: 'public', note: 'zqcash' });
+  await saveOwnNeeds(a, { hiring: false });
+  await (await lastChange(a))();
+  assert.deepEqual(await published(world), []);
+});
+
+onPeople('what waited in the inbox undoes no later edit', async (world) => {
+  const { a } = await twoCompanies(world);
+  const { team, manager } = a;
+  const need = { hiring: 'yes', hiringNote: 'zqneed' };
+  const link = await sendAnswer(a, {
+    summary_fr: 'zqold',
+    summary_en: 'zqenglish',
+    ...need,
+    hiringAudience: 'public',
+  });
+  await saveOwnNeeds(a, need);
+  await savePitch(a, 'zqnew');
+  assert.doesNotMatch((await world.visitor().get(link)).body, /zqold|zqneed/);
+  const item = await openItem(team, 'enquetes');
+  item.shows(filled(publishingWords.newer, '23 novembre 2026'));
+  await undo(team, await decide(team, item, 'accept'));
+  await acceptAnswer(a);
+  assert.deepEqual(await published(world), ['zqenglish', 'zqnew']);
+
+  await saveForm(team, '/territoire/espace-entreprises', { edits: 'review' });
+  waitAMinute(world);
+  await manager.send((await manager.get(ownPage)).form(ownPageWords.send), {
+    summary_fr: 'zqwaited',
+    summary_en: 'zqtaken',
+  });
+  waitAMinute(world);
+  await saveForm(team, `/acteurs/${a.slug}/modifier`, { summary_fr: 'zqlatest' });
+  await decide(team, await openItem(team, 'corrections'), 'accept');
+  assert.deepEqual(await published(world), ['zqlatest', 'zqtaken']);
+});
+
+onPeople('a merge, a separation and an undo leave hidden what was hidden', async (world) => {
+  const { a, b } = await twoCompanies(world);
+  const { team } = a;
+  await confirmImport(team, await judgeList(team, 'Nom;CA 2024;Effectif 2025\nTalvenor;731001;731002'));
+  await chooseOwnFigures(a, 'accounts', 'confidential');
+  await saveOwnNeeds(a, { investors: true, investorsNote: 'zqone', investorsAudience: 'public' });
+  await saveOwnNeeds(b, { investors: true, hiring: true, hiringNote: 'zqtwo', hiringAudience: 'public' });
+  (await team.get(`/acteurs/doublons/${a.slug}/${b.slug}`)).shows(filled(publishingWords.mergeHides, 2));
+  await mergeProfiles(team, [a.slug, b.slug], a.name);
+  assert.deepEqual(await published(world), ['731002', 'zqtwo']);
+  await saveOwnNeeds(a, { hiringNote: 'zqthree', hiringAudience: 'team' });
+  await separateProfile(team, b.slug);
+  assert.deepEqual(await published(world), ['731002']);
+
+  await sendAnswer(b, { headcount: '731003' });
+  const accepted = await acceptAnswer(b);
+  await chooseSelectedFigures(b, 'headcount', 'confidential');
+  await team.submit(accepted, answerWords.undo.fr);
+  assert.deepEqual(await published(world), []);
+  await chooseSelectedFigures(b, 'headcount', 'public');
+  await chooseSelectedFigures(b, 'accounts', 'public');
+  assert.deepEqual(await published(world), ['731001', '731002']);
+});
+
+onPeople('the team hides some of what an upgrade marked, and closes the task', async (world) => {
+  const { team, slug } = (await twoCompanies(world)).a;
+  await addFact(team, slug, 'valuation', { date: '2024', value: '731001' });
+  await addFact(team, slug, 'valuation', { date: '2025', value: '731002' });
+  assert.ok(!(await team.get('/mon-espace')).body.includes(exposuresPath));
+  await sqlOn(
+    world,
+    `insert into register.hidden_item (id, actor_id, kind, side, exposed_by)
+    select id, actor_id, 'figure', 'team', 'company' from register.company_fact`,
+  );
+  const { id } = await storedRow(world, 'register.company_fact', { date: '2024' });
+  const refused = await team.send((await team.get(exposuresPath)).form(exposureWords.hide));
+  assert.deepEqual(refused.refusals(exposureRefusals), { items: 'NONE_TICKED' });
+  const rest = await team.send(refused.form(exposureWords.hide), { items: [String(id)] });
+  (await team.send(rest.form(exposureWords.close))).shows(exposureWords.none);
+  assert.deepEqual(await published(world), ['731002']);
+});

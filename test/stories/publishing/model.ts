@@ -1,0 +1,179 @@
+// Who may read each marker. It imports nothing from the program.
+
+export type Side = 'team' | 'company';
+export type Profile = 'a' | 'b';
+export type FigureType = 'turnover' | 'headcount' | 'valuation';
+export type Group = 'accounts' | 'headcount';
+
+export const surveyYear = 2025;
+
+export interface Marker {
+  /** A number or a word that appears nowhere else. */
+  readonly text: string;
+  readonly kind: FigureType | 'need' | 'pitch' | 'remark';
+  readonly profile: Profile;
+  readonly year: number;
+  /** The team, or the company of that profile. */
+  hider: 'team' | Profile | null;
+  stands: boolean;
+}
+
+export interface Edit {
+  readonly marker: Marker;
+  readonly side: Side;
+  counts: () => boolean;
+}
+
+export interface Answer {
+  readonly markers: readonly Marker[];
+  readonly confidential: readonly string[];
+  /** How many edits there were when it was sent. */
+  readonly edits: number;
+}
+
+const groups: Partial<Record<Marker['kind'], Group>> = {
+  turnover: 'accounts',
+  valuation: 'accounts',
+  headcount: 'headcount',
+};
+
+const subjectOf = ({ kind, year }: Marker): string => `${kind} ${year}`;
+
+export class Model {
+  /** The one whose visibility was set last comes last. */
+  readonly markers = new Set<Marker>();
+  readonly edits: Edit[] = [];
+  readonly waiting = new Map<Profile, Answer>();
+  /** `b` is then read in `a`. */
+  isMerged = false;
+  /** The groups and the subjects that each company keeps confidential. */
+  readonly #kept = { a: new Set<string>(), b: new Set<string>() };
+
+  newMarker(kind: Marker['kind'], profile: Profile, year = surveyYear): Marker {
+    const number = String(731_001 + this.markers.size);
+    const text = groups[kind] ? number : `zq${kind}${number}`;
+    const marker: Marker = { text, kind, profile, year, hider: null, stands: false };
+    this.markers.add(marker);
+    return marker;
+  }
+
+  family(profile: Profile): Profile[] {
+    return this.isMerged ? ['a', 'b'] : [profile];
+  }
+
+  /** What another company hid during a merge is left to the team afterwards. */
+  sideOf({ hider, profile }: Marker): Side | null {
+    if (hider === null) return null;
+    return hider !== 'team' && this.family(profile).includes(hider) ? 'company' : 'team';
+  }
+
+  mayRead(reader: 'public' | 'team' | Profile, marker: Marker): boolean {
+    if (reader === 'team' || (marker.stands && marker.hider === null)) return true;
+    if (reader === 'public' || !this.family(reader).includes(marker.profile)) return false;
+    return marker.kind === 'need' || this.sideOf(marker) === 'company';
+  }
+
+  keeps(profile: Profile, marker: Marker): boolean {
+    const names = [groups[marker.kind] ?? '', subjectOf(marker)];
+    return this.family(profile).some((one) => names.some((name) => this.#kept[one].has(name)));
+  }
+
+  keepsGroup({ profile, kind }: Marker): boolean {
+    return this.#kept[profile].has(groups[kind] ?? '');
+  }
+
+  /** The markers that stand, of the same company, kind and year. */
+  current(profile: Profile, kind: Marker['kind'], year = surveyYear): Marker[] {
+    const profiles = groups[kind] ? this.family(profile) : [profile];
+    return [...this.markers].filter(
+      (one) => one.stands && profiles.includes(one.profile) && one.kind === kind && one.year === year,
+    );
+  }
+
+  hiderAmong(markers: readonly Marker[]): Side | null {
+    return (
+      (['team', 'company'] as const).find((side) => markers.some((one) => this.sideOf(one) === side)) ?? null
+    );
+  }
+
+  set(marker: Marker, side: Side | null, company = marker.profile): void {
+    marker.stands = true;
+    marker.hider = side === 'company' ? company : side;
+    if (side === 'company' && groups[marker.kind]) this.#kept[company].add(subjectOf(marker));
+    this.markers.delete(marker);
+    this.markers.add(marker);
+  }
+
+  add(marker: Marker, side: Side | null): void {
+    this.set(marker, side ?? (this.keeps(marker.profile, marker) ? 'company' : null));
+  }
+
+  /** A figure stays as hidden as the one that it replaces. Answers what it replaced. */
+  replace(marker: Marker, side: Side | null): Marker[] {
+    const before = this.current(marker.profile, marker.kind);
+    const cleared = [...this.markers].filter(
+      (one) => one.profile === marker.profile && subjectOf(one) === subjectOf(marker) && one.hider !== null,
+    );
+    const inherited = this.hiderAmong(before.length > 0 ? before : cleared.slice(-1));
+    for (const one of before) one.stands = false;
+    this.add(marker, side ?? (groups[marker.kind] ? inherited : null));
+    return before;
+  }
+
+  edited(marker: Marker, side: Side, counts = (): boolean => true): Edit {
+    const edit = { marker, side, counts };
+    this.edits.push(edit);
+    return edit;
+  }
+
+  /** Anybody hides what is public. Only the side that hid a thing publishes it. */
+  choose(marker: Marker, side: Side, isPublic: boolean): void {
+    const isKept = side === 'team' && this.keeps(marker.profile, marker);
+    if (!isPublic && marker.hider === null) this.set(marker, side);
+    if (isPublic && this.sideOf(marker) === side && !isKept) this.set(marker, null);
+  }
+
+  chooseGroup(profile: Profile, group: Group, side: Side, isPublic: boolean): void {
+    const family = this.family(profile);
+    const own = [...this.markers].filter(
+      (one) => one.stands && family.includes(one.profile) && groups[one.kind] === group,
+    );
+    for (const marker of own) this.choose(marker, side, isPublic);
+    for (const one of side === 'company' ? family : []) {
+      if (isPublic) for (const name of [group, ...own.map(subjectOf)]) this.#kept[one].delete(name);
+      else this.#kept[one].add(group);
+    }
+  }
+
+  /** The latest word wins, but no edit by the team lifts a request for confidentiality. */
+  accept(profile: Profile, { markers, confidential, edits }: Answer): void {
+    for (const marker of markers) {
+      const side = confidential.includes(marker.kind) ? 'company' : null;
+      const later = this.edits
+        .slice(edits)
+        .filter(
+          (one) =>
+            one.counts() && one.marker.profile === profile && subjectOf(one.marker) === subjectOf(marker),
+        );
+      if (later.length === 0) this.replace(marker, side);
+      else if (side && later.every((one) => one.side === 'team'))
+        for (const one of this.current(profile, marker.kind)) {
+          if (one.hider === null || one.kind === 'need') this.set(one, side);
+          else this.#kept[profile].add(subjectOf(one));
+        }
+    }
+    this.waiting.delete(profile);
+  }
+
+  /** The stricter wins. */
+  merge(): void {
+    const open = [...this.markers].filter((one) => one.stands && one.hider === null && groups[one.kind]);
+    const hidings = open.map((marker) => {
+      const other: Profile = marker.profile === 'a' ? 'b' : 'a';
+      const hider = this.hiderAmong(this.current(other, marker.kind, marker.year));
+      return { marker, other, side: hider ?? (this.keeps(other, marker) ? 'company' : null) };
+    });
+    for (const { marker, other, side } of hidings) if (side) this.set(marker, side, other);
+    this.isMerged = true;
+  }
+}

@@ -1,0 +1,274 @@
+// To add a writer, add a move: it sends a form, and tells the model what was meant.
+import assert from 'node:assert/strict';
+import { editWords } from '#reports/editing/messages.ts';
+import { saveForm } from '../../harness/actor-steps.ts';
+import { apiAs } from '../../harness/api-client.ts';
+import { followSignInLink, inviteCompany } from '../../harness/company-steps.ts';
+import { addFact, importFacts } from '../../harness/fact-steps.ts';
+import { mergeProfiles, separateProfile } from '../../harness/merge-steps.ts';
+import {
+  acceptAnswer,
+  chooseOwnFigures,
+  chooseSelectedFigures,
+  lastChange,
+  privateSource,
+  type SurveyedCompany,
+  saveOwnNeeds,
+  savePitch,
+  saveSelectedNeeds,
+  sendAnswer,
+} from '../../harness/publishing-steps.ts';
+import { draftReport, publishReport } from '../../harness/report-steps.ts';
+import { storedRow } from '../../harness/stored.ts';
+import { rowsOf, save } from '../../harness/table-steps.ts';
+import type { Visitor } from '../../harness/visitor.ts';
+import { type Marker, type Model, type Profile, type Side, surveyYear } from './model.ts';
+
+export interface Life {
+  readonly model: Model;
+  readonly companies: Record<Profile, SurveyedCompany>;
+  /** Managers whose address was corrected, and who must no longer read anything private. */
+  readonly formerManagers: Visitor[];
+  hasReport: boolean;
+  /** Of the last edit. It holds while nothing has replaced the edit's value. */
+  undo: { readonly holds: () => boolean; readonly play: () => Promise<void> } | null;
+}
+
+export interface Turn {
+  readonly life: Life;
+  readonly model: Model;
+  readonly profile: Profile;
+  readonly company: SurveyedCompany;
+  pick<Choice>(...choices: Choice[]): Choice;
+}
+
+interface Move {
+  /** 1 by default. */
+  readonly weight?: number;
+  isOffered?(turn: Turn): boolean;
+  play(turn: Turn): Promise<void>;
+}
+
+const needKinds = { a: 'investors', b: 'hiring' } as const;
+const areApart = ({ model }: Turn): boolean => !model.isMerged;
+
+function needAnswers({ profile, text }: Marker, audience: string): Record<string, string> {
+  const kind = needKinds[profile];
+  return { [kind]: 'yes', [`${kind}Note`]: text, [`${kind}Audience`]: audience };
+}
+
+function chooseFigures(side: Side): Move {
+  return {
+    weight: side === 'company' ? 3 : 2,
+    play: async ({ model, profile, company, pick }) => {
+      const group = pick('accounts', 'accounts', 'headcount');
+      const state = pick('public', 'confidential');
+      await (side === 'company' ? chooseOwnFigures : chooseSelectedFigures)(company, group, state);
+      model.chooseGroup(profile, group, side, state === 'public');
+    },
+  };
+}
+
+function chooseNeedAudience(side: Side): Move {
+  return {
+    weight: 2,
+    play: async ({ life, model, profile, company }) => {
+      const [need = assert.fail('no need')] = model.current(profile, 'need');
+      const before = model.sideOf(need);
+      const audience = before === null ? 'team' : 'public';
+      if (side === 'company') await saveOwnNeeds(company, needAnswers(need, audience));
+      else await saveSelectedNeeds(company, { kinds: [needKinds[profile]], audience });
+      model.choose(need, side, audience === 'public');
+      const after = model.sideOf(need);
+      if (after === before) return;
+      const edit = model.edited(need, side);
+      const undo = await lastChange(company);
+      life.undo = {
+        holds: () => need.stands,
+        play: async () => {
+          await undo();
+          if (model.sideOf(need) === 'company') return;
+          model.set(need, before);
+          edit.counts = () => false;
+        },
+      };
+    },
+  };
+}
+
+export const moves = {
+  'the company hides or publishes figures': chooseFigures('company'),
+  'the team hides or publishes a selection’s figures': chooseFigures('team'),
+  'the company changes who sees its need': chooseNeedAudience('company'),
+  'the team changes who sees a selection’s needs': chooseNeedAudience('team'),
+  'the company writes a need': {
+    play: async ({ model, profile, company, pick }) => {
+      const need = model.newMarker('need', profile);
+      const audience = pick('team', 'public');
+      await saveOwnNeeds(company, needAnswers(need, audience));
+      model.replace(need, audience === 'team' ? 'company' : null);
+      model.edited(need, 'company');
+    },
+  },
+  'the company writes its pitch': {
+    play: async ({ model, profile, company }) => {
+      const pitch = model.newMarker('pitch', profile);
+      await savePitch(company, pitch.text);
+      model.replace(pitch, null);
+      model.edited(pitch, 'company');
+    },
+  },
+  'the team enters a fact': {
+    weight: 2,
+    play: async ({ model, profile, company, pick }) => {
+      const figure = model.newMarker(pick('turnover', 'turnover', 'valuation'), profile);
+      const remark = pick('public', 'confidential') === 'public' ? null : model.newMarker('remark', profile);
+      const secret = remark && { confidential: 'yes', note: remark.text, ...privateSource(remark.text) };
+      await addFact(company.team, company.slug, figure.kind, {
+        date: String(figure.year),
+        value: figure.text,
+        ...secret,
+      });
+      model.add(figure, remark && 'team');
+      model.edited(figure, 'team', () => figure.stands);
+    },
+  },
+  'a program adds a headcount': {
+    play: async ({ model, profile, company }) => {
+      const figure = model.newMarker('headcount', profile);
+      const api = await apiAs(company.world, 'territory-lead');
+      const fact = {
+        actorId: company.id,
+        type: 'headcount',
+        date: String(figure.year),
+        number: Number(figure.text),
+      };
+      const { status, body } = await api.send('POST', '/facts', fact);
+      assert.equal(status, 201, JSON.stringify(body));
+      model.add(figure, null);
+      model.edited(figure, 'team', () => figure.stands);
+    },
+  },
+  'the team imports a figure': {
+    play: async ({ model, profile, company, pick }) => {
+      const figure = model.newMarker(pick('turnover', 'headcount'), profile, surveyYear - 1);
+      const isSecret = pick('public', 'public', 'confidential') === 'confidential';
+      const file = `Company;${figure.kind} ${figure.year}\n${company.name};${figure.text}\n`;
+      await importFacts(company.team, file, { confidential: isSecret ? 'yes' : '' });
+      model.add(figure, isSecret ? 'team' : null);
+    },
+  },
+  'the team edits a cell': {
+    weight: 2,
+    isOffered: ({ model, profile }) => model.current(profile, 'headcount').length > 0,
+    play: async ({ life, model, profile, company }) => {
+      const figure = model.newMarker('headcount', profile);
+      const column = `headcount_${surveyYear}`;
+      const rows = await rowsOf(company.team, `colonne=${column}`);
+      await save(company.team, [rows.find((row) => row.id === company.id), { [column]: figure.text }]);
+      const replaced = model.replace(figure, null);
+      const edit = model.edited(figure, 'team');
+      const undo = await lastChange(company);
+      life.undo = {
+        holds: () => model.current(profile, 'headcount').every((one) => one === figure),
+        play: async () => {
+          await undo();
+          for (const one of replaced) model.add(one, model.sideOf(one) ?? model.sideOf(figure));
+          figure.stands = false;
+          edit.counts = () => false;
+        },
+      };
+    },
+  },
+  'the team undoes the last edit': {
+    weight: 3,
+    isOffered: ({ life }) => life.undo?.holds() ?? false,
+    play: async ({ life }) => {
+      await life.undo?.play();
+      life.undo = null;
+    },
+  },
+  'the company answers the survey': {
+    weight: 8,
+    isOffered: (turn) => areApart(turn) && !turn.model.waiting.has(turn.profile),
+    play: async ({ model, profile, company, pick }) => {
+      const markers = (['turnover', 'headcount', 'need', 'pitch'] as const).map((kind) =>
+        model.newMarker(kind, profile),
+      );
+      const [turnover, headcount, need, pitch] = markers;
+      const ticked = pick<string[]>([], ['turnover'], ['turnover', 'headcount']);
+      const audience = pick('public', 'public', 'team');
+      await sendAnswer(company, {
+        turnover: turnover.text,
+        headcount: headcount.text,
+        summary_fr: pitch.text,
+        confidential: ticked,
+        ...needAnswers(need, audience),
+      });
+      const kept = markers.filter((one) => model.keepsGroup(one) || (one === need && audience === 'team'));
+      const confidential = [...ticked, ...kept.map((one) => one.kind)];
+      model.waiting.set(profile, { markers, confidential, edits: model.edits.length });
+    },
+  },
+  'the team accepts the answer': {
+    weight: 5,
+    isOffered: (turn) => areApart(turn) && turn.model.waiting.has(turn.profile),
+    play: async ({ model, profile, company }) => {
+      await acceptAnswer(company);
+      model.accept(profile, model.waiting.get(profile) ?? assert.fail('no answer'));
+    },
+  },
+  'the team merges b into a': {
+    weight: 2,
+    isOffered: areApart,
+    play: async ({ life, model }) => {
+      const { a, b } = life.companies;
+      await mergeProfiles(a.team, [a.slug, b.slug], a.name);
+      model.merge();
+      life.undo = null;
+    },
+  },
+  'the team separates b from a': {
+    weight: 7,
+    isOffered: ({ model }) => model.isMerged,
+    play: async ({ life, model, company }) => {
+      assert.equal((await separateProfile(company.team, life.companies.b.slug)).status, 200);
+      model.isMerged = false;
+      life.undo = null;
+    },
+  },
+  'the team corrects the manager’s address': {
+    isOffered: areApart,
+    play: async ({ life, profile, company }) => {
+      const { world, team, slug, name } = company;
+      const { id } = await storedRow(world, 'register.contact', { email: company.email });
+      const email = `x${company.email}`;
+      await saveForm(team, `/acteurs/${slug}/contacts/${id}`, { email });
+      await inviteCompany(world, team, name);
+      life.formerManagers.push(company.manager);
+      life.companies[profile] = {
+        ...company,
+        email,
+        manager: (await followSignInLink(world, email)).visitor,
+      };
+    },
+  },
+  'the team publishes a report': {
+    play: async ({ life, company: { team } }) => {
+      const preview = life.hasReport
+        ? await team.submit(await team.get(`/territoire/rapports/${surveyYear}/modifier`), editWords.save.fr)
+        : await draftReport(team, surveyYear);
+      await publishReport(team, preview, life.hasReport ? 'Mise à jour' : '');
+      life.hasReport = true;
+    },
+  },
+} satisfies Record<string, Move>;
+
+export type MoveName = keyof typeof moves;
+
+/** Each as many times as its weight. */
+export function offeredMoves(turn: Turn): MoveName[] {
+  return Object.entries<Move>(moves).flatMap(([name, { weight = 1, isOffered }]) =>
+    isOffered?.(turn) === false ? [] : Array<MoveName>(weight).fill(name as MoveName),
+  );
+}
