@@ -8,7 +8,7 @@ import { type Life, type MoveName, moves, offeredMoves, type Turn } from './publ
 import { disagreements } from './publishing/readings.ts';
 
 const firstSeed = Number(process.env['TOTEM_TEST_SEED'] ?? 1);
-const lives = Number(process.env['TOTEM_TEST_LIVES'] ?? 2);
+const lives = Number(process.env['TOTEM_TEST_LIVES'] ?? 3);
 const movesPerLife = 25;
 const opening: readonly MoveName[] = [
   'the company writes a need',

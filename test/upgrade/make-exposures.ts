@@ -44,7 +44,8 @@ onPeople('ordinary actions publish hidden things', async (world) => {
     () => addFact(team, b.slug, 'turnover', { date: '2024', value: '731004' }),
     () => addFact(team, b.slug, 'valuation', { ...secret, value: '731005' }),
     () => chooseOwnFigures(b, 'accounts', 'confidential'),
-    async () => confirmImport(team, await judgeList(team, 'Nom;CA 2024\nDoublon;731006')),
+    async () =>
+      confirmImport(team, await judgeList(team, 'Nom;Site;CA 2024\nDoublon;doublon.example;731006')),
     () => mergeProfiles(team, [b.slug, 'doublon'], b.name),
   ];
   for (const step of steps) {

@@ -26,6 +26,7 @@ import {
   measures,
 } from '../figure-data/fact.rules.ts';
 import type { ImportSource } from '../model/import-plan.rules.ts';
+import { type CompanyChoices, isDeclared, subjectOf } from '../publishing/rules.ts';
 import { readOrigin, sourceOfRow } from '../sources/rules.ts';
 import type { Gain } from './facts/gains.rules.ts';
 import { anotherCompany, mayBeUnlisted } from './facts/new-companies.rules.ts';
@@ -117,7 +118,16 @@ export interface Directory {
   readonly createdAt?: (line: number) => string | undefined;
 }
 
-export type FactsRegister = Directory & FactsStore;
+export type FactsRegister = Directory &
+  FactsStore & { readonly choices?: ReadonlyMap<string, CompanyChoices> };
+
+function staysPrivate(content: FactContent, actorId: string, { teamOnly, choices }: FactsRegister): boolean {
+  if (content.confidential || teamOnly.has(actorId)) return true;
+  return isDeclared(
+    { type: content.type, measure: null, subject: subjectOf(content) },
+    choices?.get(actorId),
+  );
+}
 
 /** The form field that asks which company a row is about. */
 export function companyQuestion(cell: Cell): string {
@@ -418,7 +428,7 @@ export async function planFacts(
       if (outcome === 'repeat') repeats.add({ line, actor, source, content, outcome, replaces });
       countIn(counts, outcome);
       if (isStored(outcome))
-        countIn(content.confidential || register.teamOnly.has(actor.id) ? kept : published, content.type);
+        countIn(staysPrivate(content, actor.id, register) ? kept : published, content.type);
       advance(0.9 + (facts.length / read.facts.length) * 0.1);
     }
     return { facts, repeats, leftOut, counts, published, kept, gains };

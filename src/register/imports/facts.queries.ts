@@ -10,6 +10,7 @@ import { teamOnlyIds } from '../core/visibility.queries.ts';
 import { confidentialYears } from '../fields/confidential-answers.queries.ts';
 import { countFigures, readFacts } from '../figure-data/figures.queries.ts';
 import type { ImportSource } from '../model/import-plan.rules.ts';
+import { territoryChoices } from '../publishing/queries.ts';
 import { removedFacts } from './changes/removed.queries.ts';
 import { type NewCompanies, planNewCompanies } from './facts/new-companies.queries.ts';
 import { readStoredList } from './facts/parts.queries.ts';
@@ -94,6 +95,7 @@ async function readRegister(
     ...directory,
     teamOnly: new Set([...(await teamOnlyIds(ctx)), ...(companies?.teamOnly ?? [])]),
     confidential: await confidentialYears(ctx),
+    choices: await territoryChoices(ctx),
     counts: new Map((await countFigures(ctx)).map(({ id, count }) => [id, count])),
     read: async (ids) => ({
       facts: await readFacts(ctx, 'team', ids.filter(isId)),

@@ -9,7 +9,6 @@ import { found } from '#kit/http/stop.ts';
 import { holdValues } from '../actors/values.queries.ts';
 import { type CompanyVisit, companyPermissions } from '../companies/company.rules.ts';
 import { upsertContacts } from '../contacts/actions.ts';
-import { readFigureChoices } from '../figure-data/choices.queries.ts';
 import { type OwnFigureGroup, ownFigureGroups } from '../figure-data/choices.rules.ts';
 import { readFacts } from '../figure-data/figures.queries.ts';
 import { hideFigures, publishFigures, releaseSubjects } from '../publishing/figures.actions.ts';
@@ -78,7 +77,6 @@ export function chooseFigures(
     work: async (tx) => {
       await holdValues(tx);
       const stored = await storedFigures({ db: tx }, [company.id]);
-      const before = (await readFigureChoices(tx, [company.id])).get(company.id);
       const made = choices.filter(({ state }) => state === 'public' || state === 'confidential');
       const chosen = (state: FigureState): StoredFigure[] =>
         stored.filter((one) =>
@@ -103,13 +101,12 @@ export function chooseFigures(
         company.id,
         released.map((one) => one.subject),
       );
-      const changed = made.filter(({ group, state }) => before?.[group] !== state);
-      const count = changed.length + toHide.length + toPublish.length + released.length;
       const states = JSON.stringify(Object.fromEntries(made.map(({ group, state }) => [group, state])));
-      await sql`update people.organisation set figure_choices = coalesce(figure_choices, '{}') || ${states}::jsonb
-        where id in (select id from register.actor where id = ${company.id} or survivor_id = ${company.id})`.execute(
-        tx,
-      );
+      const { rows: changed } =
+        await sql`update people.organisation set figure_choices = coalesce(figure_choices, '{}') || ${states}::jsonb
+        where id in (select id from register.actor where id = ${company.id} or survivor_id = ${company.id})
+          and not coalesce(figure_choices, '{}') @> ${states}::jsonb returning id`.execute(tx);
+      const count = changed.length + toHide.length + toPublish.length + released.length;
       return count > 0 ? ok(null) : refuse('ALREADY_DONE');
     },
   });

@@ -65,7 +65,7 @@ onPeople('a company publishes only what it hid and was shown', async (world) => 
 onPeople('the team publishes what its page listed, without remarks or private sources', async (world) => {
   const { a } = await twoCompanies(world);
   const { team, slug } = a;
-  await confirmImport(team, await judgeList(team, 'Nom;CA 2022\nOrvalys;731001'));
+  await confirmImport(team, await judgeList(team, 'Nom;Site;CA 2022\nOrvalys;orvalys.example;731001'));
   const early = await openSelection(a, 'chiffres');
   const figure = {
     indicator: 'chiffre-d-affaires',
@@ -146,7 +146,10 @@ onPeople('what waited in the inbox undoes no later edit', async (world) => {
 onPeople('a merge, a separation and an undo leave hidden what was hidden', async (world) => {
   const { a, b } = await twoCompanies(world);
   const { team } = a;
-  await confirmImport(team, await judgeList(team, 'Nom;CA 2024;Effectif 2025\nTalvenor;731001;731002'));
+  await confirmImport(
+    team,
+    await judgeList(team, 'Nom;Site;CA 2024;Effectif 2025\nTalvenor;talvenor.example;731001;731002'),
+  );
   await chooseOwnFigures(a, 'accounts', 'confidential');
   await saveOwnNeeds(a, { investors: true, investorsNote: 'zqone', investorsAudience: 'public' });
   await saveOwnNeeds(b, { investors: true, hiring: true, hiringNote: 'zqtwo', hiringAudience: 'public' });

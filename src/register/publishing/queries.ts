@@ -1,7 +1,7 @@
 import { type RawBuilder, sql } from 'kysely';
 import type { ReadDb } from '#kit/db/database.ts';
 import { among } from '#kit/db/parameters.ts';
-import type { Reader } from '../core/territory.queries.ts';
+import { owned, type Reader } from '../core/territory.queries.ts';
 import { readFigureChoices } from '../figure-data/choices.queries.ts';
 import { indicatorType, keptConfidential, kindOf } from '../figure-data/figures.queries.ts';
 import {
@@ -44,6 +44,21 @@ export async function readCompanyChoices(
     });
   }
   return choices;
+}
+
+/** The same for every company of the territory that has chosen something. */
+export async function territoryChoices(ctx: Reader): Promise<Map<string, CompanyChoices>> {
+  const { rows } = await sql<{
+    id: string;
+  }>`select coalesce(a.survivor_id, a.id) as id from register.actor as a
+    where ${owned(ctx, 'a')} and a.id = any(array(
+      select actor_id from register.hidden_item union select id from people.organisation where figure_choices is not null))`.execute(
+    ctx.db,
+  );
+  return readCompanyChoices(
+    ctx.db,
+    rows.map((row) => row.id),
+  );
 }
 
 /** Whether the indicator figure `f` is neither withdrawn nor corrected. */
