@@ -49,6 +49,7 @@ const unlisted: Readonly<Record<string, string>> = {
     register.membership.change_id events.registration.change_id register.contact.deletion_id register.note.deletion_id
     register.followed_search.message_ids register.subdomain_withdrawal.value_ids people.outbox_message.company_id
     register.introduction.request_id council.item_text.item_id champions.siren_choice.among champions.siren_choice.counted
+    register.hidden_item.exposed_by
     journal.entry.author_kind label.notice.reply_by label.session_need.expertises sirene.edition.persons_reason`,
 };
 

@@ -41,8 +41,8 @@ export const exposureCauses = {
     en: 'A survey answer replaced a newer choice.',
   },
   merge: {
-    fr: 'Resté public après une fusion, alors que l’autre fiche le masquait.',
-    en: 'Left public by a merge, although the other profile hid it.',
+    fr: 'Resté public après une fusion, alors que l’autre organisation le masquait.',
+    en: 'Left public by a merge, although the other organisation hid it.',
   },
 } as const;
 

@@ -32,9 +32,9 @@ export const publishingWords = {
   },
   mergeHides: {
     fr: (count: number) =>
-      `Chiffres et besoins publics qui seront masqués, car l’autre fiche les garde confidentiels : ${count}.`,
+      `Chiffres et besoins publics qui seront masqués, car l’autre organisation les garde confidentiels : ${count}.`,
     en: (count: number) =>
-      `Public figures and needs that will be hidden, since the other profile keeps them confidential: ${count}.`,
+      `Public figures and needs that will be hidden, since the other organisation keeps them confidential: ${count}.`,
   },
 } as const;
 
