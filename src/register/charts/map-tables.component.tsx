@@ -1,4 +1,4 @@
-import type { ComponentChildren } from 'preact';
+import type { ComponentChildren, VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -20,9 +20,40 @@ export function MapTables({ visit, map, filters }: TableProps) {
   return (
     <>
       <CommuneTable visit={visit} map={map} filters={filters} />
-      {map.communes.length > 0 && <EpciTable visit={visit} map={map} filters={filters} />}
-      <CityTable visit={visit} map={map} filters={filters} />
+      {map.communes.length > 0 && (
+        <Folded
+          visit={visit}
+          id="groups"
+          title={mapWords.epciCaption[visit.lang]}
+          rows={groupsOf(map).length}
+        >
+          <EpciTable visit={visit} map={map} filters={filters} />
+        </Folded>
+      )}
+      <Folded
+        visit={visit}
+        id="etranger"
+        title={abroadWords.abroadCaption[visit.lang]}
+        rows={map.cities.length}
+      >
+        <CityTable visit={visit} map={map} filters={filters} />
+      </Folded>
     </>
+  );
+}
+
+type FoldedProps = { visit: Visit; id: string; title: string; rows: number; children: VNode };
+
+const unfoldedRowsMax = 10;
+
+/** A long table is folded, unless the address asks for one of its pages. */
+function Folded({ visit, id, title, rows, children }: FoldedProps): VNode {
+  if (rows <= unfoldedRowsMax) return children;
+  return (
+    <details open={visit.url.searchParams.has(id)}>
+      <summary>{title}</summary>
+      {children}
+    </details>
   );
 }
 
