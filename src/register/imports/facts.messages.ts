@@ -69,8 +69,8 @@ export const factImportWords = {
     en: 'These entries are not imported. Correct the file and import it again: anything already saved will be skipped.',
   },
   completed: {
-    fr: 'Fiches existantes complétées, sans rien remplacer',
-    en: 'Existing profiles completed, with nothing replaced',
+    fr: 'Organisations existantes complétées, sans rien remplacer',
+    en: 'Existing organisations completed, with nothing replaced',
   },
   allYears: { fr: 'toutes années', en: 'all years' },
   repeats: { fr: 'Doublons, comptés une fois', en: 'Duplicates, counted once' },

@@ -16,8 +16,8 @@ const words = {
     en: `${counted(count, 'en', 'company in this file is', 'companies in this file are')} not in the directory. Create ${count === 1 ? 'it' : 'them'}?`,
   }),
   hint: (examples: string): Said => ({
-    fr: `Par exemple : ${examples}. Chacune est créée comme start-up, avec le site, la commune, les secteurs et le résumé que donne le fichier. Le choix de l’annuaire public les ajoute aussi aux fiches existantes qui n’en ont pas.`,
-    en: `For example: ${examples}. Each is created as a startup, with the website, town, sectors and summary that the file gives. Choosing the public directory also adds them to existing profiles that have none.`,
+    fr: `Par exemple : ${examples}. Chacune est créée comme start-up, avec le site, la commune, les secteurs et le résumé que donne le fichier. Le choix de l’annuaire public les ajoute aussi aux organisations existantes qui n’en ont pas.`,
+    en: `For example: ${examples}. Each is created as a startup, with the website, town, sectors and summary that the file gives. Choosing the public directory also adds them to existing organisations that have none.`,
   }),
   public: { fr: 'Oui, dans l’annuaire public', en: 'Yes, in the public directory' },
   team: { fr: 'Oui, pour l’équipe seulement', en: 'Yes, for the team only' },
