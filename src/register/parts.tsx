@@ -2,7 +2,6 @@ export { mapOverview } from './charts/map-overview.component.tsx';
 export { mapPicture } from './charts/map-picture.component.tsx';
 export { worldSketch } from './charts/world-map.component.tsx';
 export { ClosedTag, closureText } from './core/closed-tag.component.tsx';
-export { fundingWords } from './dashboards/funding.messages.ts';
 export { homeSearch } from './directory/home-search.component.tsx';
 export { Logo } from './logos/logo.component.tsx';
 export { NeedTags } from './need-data/tags.component.tsx';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { listWords } from '#register/core/messages.ts';
+import { fundingWords } from '#register/dashboards/funding.messages.ts';
 import { remarkWords } from '#register/imports/rows.messages.ts';
-import { fundingWords } from '#register/parts.tsx';
 import { headlineWords, lowerBoundWords } from '#register/public.ts';
 import { saveForm } from '../../test/harness/actor-steps.ts';
 import { caseBytes } from '../../test/harness/cases.ts';

@@ -1,5 +1,4 @@
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { fundingWords } from '#register/parts.tsx';
 import { factKinds, quantityText } from '#register/public.ts';
 import { both, type Measure, noText } from '../core/rules.ts';
 import { measuresFrom } from './measure.component.ts';
@@ -22,7 +21,7 @@ export function fundingMeasures({ register, today }: YearData): Measure[] {
     value: Number(cents),
     text: both((lang) => quantityText('round', cents, lang)),
   }));
-  const head = [fundingWords.company, fundingWords.amount, fundingWords.stage, fundingWords.date];
+  const head = w.roundHead.fr.map((_, rank) => both((lang) => w.roundHead[lang][rank] ?? ''));
   const rows = largest.map(({ name, cents, fact }) => [
     both(() => name),
     both((lang) => quantityText('round', cents, lang)),

@@ -457,6 +457,7 @@ export const measureWords = {
   },
   followUp: { fr: 'Suivi des engagements tenu par l’équipe', en: 'The team’s commitment tracking' },
   statusOn: { fr: (day: string) => `État au ${day}.`, en: (day: string) => `Status on ${day}.` },
+  roundHead: { fr: ['Entreprise', 'Montant', 'Stade', 'Date'], en: ['Company', 'Amount', 'Stage', 'Date'] },
   commitmentHead: {
     fr: ['Engagement', 'Montant', 'Échéance', 'État'],
     en: ['Commitment', 'Amount', 'Due', 'Status'],
