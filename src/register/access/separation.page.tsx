@@ -19,7 +19,7 @@ import { importWords } from '../sources/messages.ts';
 import { separateCompanies } from './separation.actions.ts';
 import { separationWords } from './separation.messages.ts';
 import { readSeparation, type Separation } from './separation.queries.ts';
-import type { MergedPerson, Placement } from './separation.rules.ts';
+import type { MergedPerson, Placement, Side } from './separation.rules.ts';
 
 interface Asked extends Partial<Pick<Separation, 'companies'>> {
   readonly slug: string;
@@ -32,14 +32,21 @@ async function loadAsked({ ctx, params: { slug = '' } }: Visit): Promise<Asked> 
   return { ...separation, slug, people: separation?.people.filter((one) => one.isAsked) ?? [] };
 }
 
+/** Two companies merged by mistake often have the same name. */
+function companyLabel(companies: Asked['companies'], side: Side): string {
+  if (!companies) return '';
+  const { name, slug } = companies[side];
+  return companies.survivor.name === companies.absorbed.name ? `${name} (/acteurs/${slug})` : name;
+}
+
 function placementField(
   { id, name, email }: MergedPerson,
   { companies }: Asked,
 ): FormField<Placement | null> {
   const { both, unknown } = separationWords;
   const choices = {
-    survivor: companies?.survivor.name ?? '',
-    absorbed: companies?.absorbed.name ?? '',
+    survivor: companyLabel(companies, 'survivor'),
+    absorbed: companyLabel(companies, 'absorbed'),
     both,
     unknown,
   };

@@ -11,7 +11,9 @@ import {
 } from './separation.rules.ts';
 
 export interface Separation {
-  readonly companies: Readonly<Record<Side, { readonly id: string; readonly name: string }>>;
+  readonly companies: Readonly<
+    Record<Side, { readonly id: string; readonly name: string; readonly slug: string }>
+  >;
   /** Of both companies. */
   readonly profileIds: readonly string[];
   readonly mergedAt: Date;
@@ -22,8 +24,8 @@ export interface Separation {
 export async function readSeparation(db: ReadDb, absorbedId: string, now: Date): Promise<Separation | null> {
   const { rows: merges } = await sql<StandingMerge & Pick<Separation, 'companies' | 'mergedAt'>>`
     select m.absorbed_id as "absorbedId", m.survivor_id as "survivorId", m.rank::int, m.at as "mergedAt",
-      jsonb_build_object('absorbed', jsonb_build_object('id', a.id, 'name', a.name),
-        'survivor', jsonb_build_object('id', s.id, 'name', s.name)) as companies
+      jsonb_build_object('absorbed', jsonb_build_object('id', a.id, 'name', a.name, 'slug', a.slug),
+        'survivor', jsonb_build_object('id', s.id, 'name', s.name, 'slug', s.slug)) as companies
     from register.actor as s join register.actor as a on a.survivor_id = s.id join register.merge as m on m.absorbed_id = a.id
     where s.id = register.survivor(${absorbedId}::uuid)
       and not exists (select from register.merge_undo where merge_id = m.id)`.execute(db);
