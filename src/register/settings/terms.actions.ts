@@ -5,6 +5,7 @@ import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { valueList } from '#kit/fields/field.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { holdValues } from '../actors/values.queries.ts';
@@ -96,10 +97,21 @@ export function mergeTerm(request: TermRequest, id: string, into: string): Promi
     const { field, code, actors } = found(await findTerm(reader, id));
     if (into === code || !field.choices.some((choice) => choice.code === into))
       return refuse('PARENT_UNKNOWN');
-    if (field.key === 'domains') return applyMoves({ tx, reader, author }, [id], { kind: 'merge', into });
-    const edits = actors.map((actor) => ({ actorId: actor.id, key: field.key, value: into }));
+    if (field.key === 'domains') {
+      const moved = await applyMoves({ tx, reader, author }, [id], { kind: 'merge', into });
+      if (!moved.ok) return moved;
+    }
+    // For a sector, this only removes its parent where an actor was given both.
+    const edits = actors.map((actor) => ({
+      actorId: actor.id,
+      key: field.key,
+      value: field.many
+        ? [...new Set(valueList(field.read(actor)).map((one) => (one === code ? into : one)))]
+        : into,
+    }));
     await writeFields(tx, reader, edits, author);
-    await sql`update register.own_kind set removed_at = ${author.at} where id = ${id}`.execute(tx);
+    if (field.key === 'kind')
+      await sql`update register.own_kind set removed_at = ${author.at} where id = ${id}`.execute(tx);
     return ok(code);
   });
 }
