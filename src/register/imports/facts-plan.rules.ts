@@ -122,11 +122,11 @@ export type FactsRegister = Directory &
   FactsStore & { readonly choices?: ReadonlyMap<string, CompanyChoices> };
 
 function staysPrivate(content: FactContent, actorId: string, { teamOnly, choices }: FactsRegister): boolean {
-  if (content.confidential || teamOnly.has(actorId)) return true;
-  return isDeclared(
-    { type: content.type, measure: null, subject: subjectOf(content) },
-    choices?.get(actorId),
-  );
+  return content.confidential || teamOnly.has(actorId) || isDeclaredBy(content, choices?.get(actorId));
+}
+
+function isDeclaredBy(content: FactContent, choices: CompanyChoices | undefined): boolean {
+  return isDeclared({ type: content.type, measure: null, subject: subjectOf(content) }, choices);
 }
 
 /** The form field that asks which company a row is about. */
@@ -283,6 +283,7 @@ function linked(index: ActorIndex, content: FactContent): FactContent {
 interface ReadFact extends FileFact {
   /** It is of the accounts that the team keeps confidential, and its row does not say otherwise. */
   readonly isHiddenIfNew: boolean;
+  readonly isHiddenByCompany?: boolean;
 }
 
 type RowReader = (row: TableRow) => { readonly facts: ReadFact[]; readonly faults: FactFileFault[] };
@@ -409,7 +410,8 @@ export async function planFacts(
   try {
     const read = { facts: new CompactList<ReadFact>(file), counts: new Map<string, number>() };
     const keep = (fact: ReadFact): void => {
-      read.facts.add(fact);
+      const isHiddenByCompany = isDeclaredBy(fact.content, register.choices?.get(fact.actor.id));
+      read.facts.add(isHiddenByCompany ? { ...fact, isHiddenByCompany } : fact);
       countIn(read.counts, fact.actor.id);
     };
     const leftOut = await readFileFacts(draft, register, today, (share) => advance(share * 0.5), keep);

@@ -115,6 +115,8 @@ interface GivenFact {
   readonly source: ImportSource;
   /** It is compared as the file gives it, so that this default hides nothing that is already public. */
   readonly isHiddenIfNew: boolean;
+  /** Its company keeps such facts confidential, so no public total gains from it. */
+  readonly isHiddenByCompany?: boolean;
 }
 
 export interface FileFacts {
@@ -172,7 +174,8 @@ async function* decideBatch(
   const replaced = new Set<string>();
   // Confidential rows first: a public copy of one, anywhere in the file, is then skipped.
   for (const list of [batch.confidential, batch.others])
-    for await (const [position, { actor, content, source, isHiddenIfNew }] of withPauses(list)) {
+    for await (const [position, fact] of withPauses(list)) {
+      const { actor, content, source, isHiddenIfNew, isHiddenByCompany } = fact;
       const { id } = actor;
       const own = held.get(id) ?? new HeldFacts(allReports(stored.facts.get(id)), removed.get(id) ?? []);
       held.set(id, own);
@@ -183,7 +186,7 @@ async function* decideBatch(
       if (!isStored(decision.outcome) || !isTotalled(content)) continue;
       for (const one of decision.replaces) replaced.add(one);
       if (!added.has(id)) added.set(id, []);
-      added.get(id)?.push(isHiddenIfNew ? { ...report, confidential: true } : report);
+      added.get(id)?.push(isHiddenIfNew || isHiddenByCompany ? { ...report, confidential: true } : report);
     }
   for await (const [id, reports] of withPauses(added)) {
     const before = allReports(stored.facts.get(id)).filter(isTotalled);
