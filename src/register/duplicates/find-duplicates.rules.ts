@@ -23,7 +23,7 @@ export function judgePair(
   isLinked: boolean,
 ): DuplicatePair | null {
   const verdict = compareIdentities(a.identity, b.identity, context);
-  if (verdict.is === 'different' || (isLinked && compareNames(a.identity, b.identity) !== 'equal'))
+  if (verdict.is === 'different' || (isLinked && compareNames(a.identity, b.identity) === 'unrelated'))
     return null;
   const reasons: DuplicateReason[] = [
     nameReason(a, b, verdict),

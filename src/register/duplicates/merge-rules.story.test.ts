@@ -53,12 +53,11 @@ story(
 );
 
 story('no double, and the page teaches what it is for', async (world) => {
-  await withDouble(world);
   const lead = await world.enter('mandate/territory-editor');
   const empty = await decideAll(lead, 'origine=doublons', 'refuse');
   assert.deepEqual(itemKeys(empty), []);
-  assert.match(empty.text, /Organisations comparées \(.*\) : 162/);
-  assert.match((await lead.get('/en/acteurs/doublons')).text, /compared \(.*\): 162/);
+  assert.match(empty.text, /Organisations comparées \(.*\) : 159/);
+  assert.match((await lead.get('/en/acteurs/doublons')).text, /compared \(.*\): 159/);
 });
 
 story('what cannot be merged is refused by name, and nothing is done', async (world) => {
@@ -75,7 +74,8 @@ story('what cannot be merged is refused by name, and nothing is done', async (wo
   assert.equal((await send('minalogic/personne', {})).status, 404);
   assert.equal((await lead.get('/acteurs/doublons/minalogic/personne')).status, 404);
 
-  const other = 'Nom;Site\nMinalogic Partenaires;https://autre.invalid\n';
+  const other =
+    'Nom;Identifiant de la fiche;Site\nMinalogic Partenaires;minalogic-partenaires;https://autre.invalid\n';
   await confirmImport(lead, await judgeList(lead, other, { source: { title: 'Autre liste' } }));
   const stale = await lead.post(form.action, form.fields);
   assert.equal(stale.status, 422);
@@ -170,7 +170,8 @@ story(
       const value = pick === 'rule' ? '' : (inputs.at(-1)?.getAttribute('value') ?? '');
       return lead.post(form.action, { ...form.fields, value });
     };
-    const other = 'Nom;Site\nMinalogic Partenaires;https://autre.invalid\n';
+    const other =
+      'Nom;Identifiant de la fiche;Site\nMinalogic Partenaires;minalogic-partenaires;https://autre.invalid\n';
     const source = { title: 'Autre liste', readOn: '2026-11-20' };
     await confirmImport(lead, await judgeList(lead, other, { source }));
     await choose('minalogic-partenaires', 'website', 'last');

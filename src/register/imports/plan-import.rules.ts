@@ -211,7 +211,7 @@ function matchRow(row: ListRow, { list, terms, index, contacts, above, isLast }:
   const slug = above.get(terms.sameAs?.get(row.line) ?? '') ?? row.slug;
   const found: Recognised = apart
     ? { as: 'new', remarks: [apart] }
-    : index.recognise(soughtOfRow(withTrustedTown(row, remarks, terms.columns), slug), list, contacts);
+    : index.recognise(soughtOfRow(withTrustedTown(row, terms.columns), slug), list, contacts);
   if (found.as === 'known' && above.has(`line:${row.line}`)) above.set(`line:${row.line}`, found.actor.slug);
   return settle(row, [...remarks, ...found.remarks, ...identityRemarks(found)], found, index, terms);
 }

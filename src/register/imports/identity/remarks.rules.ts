@@ -9,14 +9,12 @@ export function lineOfActor(actor: string): number | null {
   return actor.startsWith('line:') ? Number(actor.slice(5)) : null;
 }
 
-/** An address that may have been copied down does not stand in for an empty town, to tell two organisations apart. */
-export function withTrustedTown(
-  row: ReadRow,
-  remarks: readonly RowRemark[],
-  columns: readonly MappedColumn[],
-): ReadRow {
-  if (!remarks.some(({ code }) => code === 'ADDRESS_SHARED')) return row;
-  const isEmpty = columns.some(({ field, index }) => field === 'commune' && !row.cells[index]);
+/** Where a list has a column of towns, an address, which may be a branch's, does not tell two organisations apart in its place. */
+export function withTrustedTown(row: ReadRow, columns: readonly MappedColumn[]): ReadRow {
+  const towns = columns.filter(
+    ({ field }) => field === 'commune' || field === 'commune_code' || field === 'postcode',
+  );
+  const isEmpty = towns.length > 0 && towns.every(({ index }) => !row.cells[index]);
   return isEmpty ? { ...row, communeCode: null } : row;
 }
 
