@@ -50,7 +50,7 @@ export function companyMeasures({ register, today, year }: YearData, isLastYear:
     const kinds = leftOut.map(({ name, count }) => `${name[lang]} (${formatNumber(count, lang)})`);
     return w.alsoListed[lang](year, kinds.join(', '));
   });
-  const isCreatedKnown = created > 0 || !isMostlyUndated;
+  const isCreatedKnown = created > 0 || dated === total;
   const datedShare = both((lang) => w.datedShare[lang](w.outOf[lang](dated, total)));
   return [
     measure('companies', figure(total)),
