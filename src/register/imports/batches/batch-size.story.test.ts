@@ -46,7 +46,7 @@ const firstList = [
   'Institut du Fer;200040715;;;;;;;;;;',
   header,
   'exemple.fr;;;;;;;;;;;',
-  'ALGO LAB;;;algolab.example;Zephyria | Bioxa;A2;12;2 M€;Inès Tarvel;tarvel@algolab.example;;',
+  'Algo Lab;;;algolab.example;Zephyria | Bioxa;A2;12;2 M€;Inès Tarvel;tarvel@algolab.example;;',
   'Bioxa;200040715;;bioxa.example;;B1;5;;Paul Quinsol;paul@bioxa.example;;',
   'Zephyria;;;;;Z1;3;;;;https://presse.example/z;',
   'Algolab;;;;;A3;10;1 M€;Inès Tarvel;;https://presse.example/a;P',
@@ -160,7 +160,7 @@ async function withBatchesOf(rows, { source }, work) {
 onPeople('batches of 1, 2 or 7 rows import and undo what one batch does', async (world) => {
   const whole = await withBatchesOf(null, world, importAndUndo);
   // Drafts hold this value: it may change only when the list's result does, and they are then previewed again.
-  assert.equal(whole.result.difference, 'c26af3682c17f86df6cb8992a01199c38c6a5ca74107a4d9ab5a954295a704ed');
+  assert.equal(whole.result.difference, 'c8a1e1259c5ba98b4778ad4d3ac80adf4ef76d682839f10fefe5a47523c8bc51');
   const codes = whole.result.steps[2].at(-1).map((row) => row.code);
   const expected =
     'SAME_AS_LINE SIREN_SHARED ADDRESS_SHARED LINK_UNKNOWN RAISED_REPEATED TYPED_KEPT FOUND_AGAIN MAY_BE_KNOWN SLUG_REPEATED';
