@@ -19,6 +19,7 @@ import {
 import type { MappedColumn } from '../model/import-fields.rules.ts';
 import type { ImportSource } from '../model/import-plan.rules.ts';
 import type { RowRemark } from '../model/import-row.rules.ts';
+import { type CompanyChoices, isDeclared, yearSubject } from '../publishing/rules.ts';
 import { headcountField } from '../table/headcount.rules.ts';
 import type { GivenTo, StandingFigure } from './batches/given.rules.ts';
 import { editRemark } from './changes/export-cells.rules.ts';
@@ -36,6 +37,8 @@ export interface FigureHistory {
   readonly removed?: readonly RemovedFigure[];
   /** The `yearKey` of the figures that companies answered in confidence. */
   readonly confidential?: ReadonlySet<string>;
+  /** What each company keeps confidential. */
+  readonly choices?: ReadonlyMap<string, CompanyChoices>;
   readonly givenTo: GivenTo;
 }
 
@@ -116,7 +119,7 @@ export function withFigures(
         continue;
       }
       remarks.push({
-        code,
+        code: isHiddenBy(history.choices?.get(actor), indicator, figure.year) ? 'FIGURE_CONFIDENTIAL' : code,
         text: said,
         stored: storedOf(content),
         replaced: shown && storedOf(shown.content),
@@ -128,6 +131,14 @@ export function withFigures(
     const outcome = row.outcome === 'unchanged' && figures.length > 0 ? 'updated' : row.outcome;
     return { ...row, outcome, remarks: [...row.remarks, ...remarks], figures };
   });
+}
+
+function isHiddenBy(
+  choices: CompanyChoices | undefined,
+  { id, type, measure }: TypedIndicator,
+  year: string,
+): boolean {
+  return isDeclared({ type, measure, subject: yearSubject(type ?? id, year) }, choices);
 }
 
 function readCell(text: string, indicator: TypedIndicator, power: number): Result<ReadNumber, NumberFault> {

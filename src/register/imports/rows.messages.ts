@@ -139,6 +139,10 @@ export const remarkWords: Readonly<Record<RowCode, Said>> = {
     fr: 'donnée confidentielle pour cette entreprise, la valeur du fichier n’est pas importée',
     en: 'confidential for this company, so the value in the file is not imported',
   },
+  FIGURE_CONFIDENTIAL: {
+    fr: 'chiffre importé comme confidentiel, à la demande de l’entreprise',
+    en: 'figure imported as confidential, at the company’s request',
+  },
   CELL_KEPT: {
     fr: 'cellule modifiée dans Totem depuis l’export, la valeur de Totem est conservée',
     en: 'cell changed in Totem since the export, so the value in Totem is kept',

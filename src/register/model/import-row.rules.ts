@@ -86,6 +86,7 @@ export type RowNoteCode =
   | 'CELL_KEPT'
   | 'TYPED_KEPT'
   | 'CONFIDENTIAL_KEPT'
+  | 'FIGURE_CONFIDENTIAL'
   | 'TEAM_ONLY'
   | 'STAYS_PUBLIC'
   | 'CELL_CONFLICT'

@@ -187,3 +187,13 @@ onPeople('the team hides some of what an upgrade marked, and closes the task', a
   (await team.send(rest.form(exposureWords.close))).shows(exposureWords.none);
   assert.deepEqual(await published(world), ['731002']);
 });
+
+onPeople('a list’s preview says which figures a company keeps confidential', async (world) => {
+  const { a } = await twoCompanies(world);
+  await chooseOwnFigures(a, 'accounts', 'confidential');
+  const preview = await judgeList(a.team, 'Nom;Site;CA 2022\nOrvalys;orvalys.example;731001');
+  const remarked = `select line from register.import_row where remarks @> '[{"code": "FIGURE_CONFIDENTIAL"}]'`;
+  assert.deepEqual(await sqlOn(world, remarked), [{ line: 2 }]);
+  await confirmImport(a.team, preview);
+  assert.deepEqual(await published(world), []);
+});

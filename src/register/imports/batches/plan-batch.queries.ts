@@ -17,6 +17,7 @@ import { standingLinks } from '../../links/links.queries.ts';
 import { standingSites } from '../../links/sites.queries.ts';
 import { type ActorField, sourceKey } from '../../model/actor-fields.rules.ts';
 import { type ContentColumns, contentOf } from '../../model/figure.rules.ts';
+import { readCompanyChoices } from '../../publishing/queries.ts';
 import type { TableReader } from '../../table/rows.queries.ts';
 import { withContacts } from '../changes/contacts.queries.ts';
 import {
@@ -176,6 +177,7 @@ async function addFigures(
       replaced: ticked.replaced,
       removed: await removedFigures(ctx, ids),
       confidential: confidential.years,
+      choices: await readCompanyChoices(ctx.db, ids),
       givenTo,
     },
   );

@@ -260,7 +260,10 @@ export async function withFinalOutcomes(
       row.changes.some(({ kind }) => kind !== 'beside' && kind !== 'confirms') ||
       row.links.length > 0 ||
       row.site !== null ||
-      remarks.some((one) => one.edit ?? one.own ?? one.contact ?? one.code === 'FIGURE_ADDED');
+      remarks.some(
+        (one) =>
+          one.edit ?? one.own ?? one.contact ?? ['FIGURE_ADDED', 'FIGURE_CONFIDENTIAL'].includes(one.code),
+      );
     if (shows) return { ...row, remarks, outcome: 'updated' };
     if (row.changes.length === 0 && !row.figures?.length) return { ...row, remarks, outcome: 'unchanged' };
     return { ...row, remarks: [...remarks, { code: 'NOTHING_SHOWN' }] };

@@ -101,6 +101,7 @@ const droppedCodes =
 const warningCodes: readonly RowCode[] = [
   'SUMMARY_SHORTENED',
   'CELL_CONFLICT',
+  'FIGURE_CONFIDENTIAL',
   'STAYS_PUBLIC',
   'VERSION_MISSING',
   'FIGURE_IN_WORDS',
