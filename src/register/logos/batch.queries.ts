@@ -32,7 +32,23 @@ export async function findBatch(ctx: Reader, id: string): Promise<LogoBatch | nu
     await sql<LogoBatch>`select id, state, files, changes from register.logo_batch where id = ${id} and ${owned(ctx)}`.execute(
       ctx.db,
     );
-  return rows[0] ?? null;
+  const [batch = null] = rows;
+  return batch && isDownloaded(batch) ? { ...batch, files: await afterMerges(ctx, batch.files) } : batch;
+}
+
+/** One file for each actor. That of a profile merged since the download goes to the survivor, unless it has its own logo. */
+async function afterMerges(ctx: Reader, files: readonly BatchFile[]): Promise<BatchFile[]> {
+  const { rows } = await sql<{ id: string; survivorId: string }>`
+    select id, survivor_id as "survivorId" from register.actor where survivor_id is not null and ${owned(ctx)}`.execute(
+    ctx.db,
+  );
+  const survivors = new Map(rows.map(({ id, survivorId }) => [id, survivorId]));
+  const byActor = Map.groupBy(files, ({ actorId = '' }) => survivors.get(actorId) ?? actorId);
+  return [...byActor].flatMap(([actorId, own]) => {
+    const logos = own.filter((file) => 'logo' in file);
+    const best = logos.find((file) => file.actorId === actorId) ?? logos[0] ?? own[0];
+    return best ? [{ ...best, actorId }] : [];
+  });
 }
 
 export function isDownloaded({ files }: LogoBatch): boolean {

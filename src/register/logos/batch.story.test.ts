@@ -7,6 +7,7 @@ import sharp from 'sharp';
 import { resizeImage } from '#kit/files/images.ts';
 import { FileClient } from '#kit/http/file-client.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
+import { mergeProfiles } from '../../../test/harness/merge-steps.ts';
 import { lastEntry } from '../../../test/harness/stored.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { testAmongStories as test } from '../../../test/plan.ts';
@@ -173,6 +174,7 @@ onPeople('a list’s logos are downloaded when the team asks, and replace none',
   assert.equal(site.requests.length, 7);
   await lead.send(done.form(w.undo), {});
   assert.deepEqual(await shown(), uploaded);
-  await lead.send(rest.form(w.publish), { 'repeated-0': true });
-  assert.equal((await shown()).size, 5);
+  await mergeProfiles(lead, ['fornax', 'galene'], 'Fornax');
+  await lead.send(rest.form(w.publish), { [`repeated-${uploaded.get('cordalis').sha256}`]: true });
+  assert.deepEqual([...(await shown()).keys()].sort(), ['cordalis', 'fornax', 'helvia', 'isaris', 'jorane']);
 });

@@ -31,12 +31,17 @@ function imagesOf({ files }: LogoBatch): Image[] {
 
 export function repeatedImageQuestions(batch: LogoBatch, lang: Lang): Question[] {
   const w = inLang(downloadWords, lang);
-  return imagesOf(batch).flatMap(({ logo, actorIds }, rank): Question[] => {
+  return imagesOf(batch).flatMap(({ logo, actorIds }): Question[] => {
     if (actorIds.length <= sameImageMax) return [];
     const content = <img class="logo" src={pngAddress(logo.icon)} alt="" />;
     return [
-      { kind: 'note', name: `image-${rank}`, label: '', content },
-      { kind: 'tick', name: `repeated-${rank}`, label: w.repeated(actorIds.length), hint: w.repeatedHint },
+      { kind: 'note', name: `image-${logo.sha256}`, label: '', content },
+      {
+        kind: 'tick',
+        name: `repeated-${logo.sha256}`,
+        label: w.repeated(actorIds.length),
+        hint: w.repeatedHint,
+      },
     ];
   });
 }
@@ -48,7 +53,7 @@ export function chosenDownloads(
 ): Map<string, StoredLogo> {
   return new Map(
     imagesOf(batch)
-      .filter(({ actorIds }, rank) => actorIds.length <= sameImageMax || isTicked(`repeated-${rank}`))
+      .filter(({ logo, actorIds }) => actorIds.length <= sameImageMax || isTicked(`repeated-${logo.sha256}`))
       .flatMap(({ logo, actorIds }) => actorIds.map((id) => [id, logo] as const)),
   );
 }
