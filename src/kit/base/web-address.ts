@@ -7,7 +7,7 @@ export function readWebsite(cell: string): string | null {
   if (text.includes('@') || (text.match(/https?:/gi)?.length ?? 0) > 1) return null;
   const url = webAddress(text);
   if (url === null) return null;
-  const query = withoutTracking(url.search);
+  const query = withoutTracking(url.search, url.pathname);
   const path = url.pathname === '/' && query === '' ? '' : url.pathname + query;
   return `${url.protocol}//${url.host}${path}`;
 }
@@ -15,13 +15,22 @@ export function readWebsite(cell: string): string | null {
 const trackingParameter =
   /^(?:(?:utm|mtm|pk|gad|hsa|mc)_\w+|\w*clid|[gw]braid|gclsrc|srsltid|_g[al]|_+hs\w+|igsh(?:id)?|mkt_tok|xtor|icid|trk|ref_src|referrer)(?:=|$)/i;
 
+const originParameter =
+  /^(?:ref(?:err?(?:er|al))?|source|src|via|from|origine?|provenance|campaign|campagne|medium|aff(?:iliate)?|tracking|utm|at_\w+)(?:[_-]?(?:id|url|source))?(?:=|$)/i;
+
+/** On an inner page, a reference such as `ref=A123` may say which page it is. */
+function isTracking(parameter: string, path: string): boolean {
+  const isReference = path.length > 1 && /^ref(?:[_-]?id)?=[a-z]{0,3}[_-]?\d/i.test(parameter);
+  return trackingParameter.test(parameter) || (originParameter.test(parameter) && !isReference);
+}
+
 /** A query, with its question mark, less the parameters that only say where a visitor came from. The others stay as written. */
-export function withoutTracking(query: string): string {
+export function withoutTracking(query: string, path: string): string {
   if (query === '') return '';
   const kept = query
     .slice(1)
     .split(/&|\?(?=utm_)/)
-    .filter((parameter) => parameter !== '' && !trackingParameter.test(parameter));
+    .filter((parameter) => parameter !== '' && !isTracking(parameter, path));
   return kept.length > 0 ? `?${kept.join('&')}` : '';
 }
 

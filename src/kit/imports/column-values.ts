@@ -20,7 +20,8 @@ function isEmail(cell: string): boolean {
 }
 
 function isWebsite(cell: string): boolean {
-  return /^(?:https?:\/\/\S+|(?:[a-z\d-]+\.)+[a-z]{2,}(?:\/\S*)?)$/.test(cell) || /^www\.\S+$/i.test(cell);
+  // Without a scheme, capitals may be a brand's, as in « Orvalys.ai ».
+  return /^(?:[a-z\d-]+\.)+[a-z]{2,}(?:[/?#]\S*)?$/.test(cell) || /^(?:https?:\/\/|www\.)\S+$/i.test(cell);
 }
 
 function isNumber(cell: string): boolean {

@@ -32,7 +32,9 @@ export function readSite(website: string): Site | null {
   const [, path = '', query = ''] = /^(?:https?:\/\/)?[^/?#]*([^?#]*)([^#]*)/i.exec(website.trim()) ?? [];
   const isInside = path.length > 1 && deepPage(path.replace(/^\/(?:fr|en)(?:[-_][a-z]{2}|\.html)\b/i, ''));
   if (isInside && listings.test(label)) return null;
-  const page = isInside ? (host + path.replace(/\/$/, '') + withoutTracking(query)).toLowerCase() : host;
+  const page = isInside
+    ? (host + path.replace(/\/$/, '') + withoutTracking(query, path)).toLowerCase()
+    : host;
   return { domain, label: label.replaceAll('-', ''), host, page };
 }
 

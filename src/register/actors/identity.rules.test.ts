@@ -89,6 +89,9 @@ test('a cell gives a former name only where it says so', () => {
 });
 
 test('a website loses its tracking parameters and keeps the others', () => {
+  assert.equal(readWebsite('a.example?ref=12&source=x&via=y'), 'https://a.example');
+  assert.equal(readWebsite('a.example/p?ref=listing&reference=x'), 'https://a.example/p?reference=x');
+  assert.equal(readWebsite('a.example/p?ref=A12&from=x'), 'https://a.example/p?ref=A12');
   assert.equal(readWebsite('a.example/?utm_source=x&gclid=1'), 'https://a.example');
   assert.equal(readWebsite('a.example/p?fbclid=1&id=a%20b&UTM_medium=y'), 'https://a.example/p?id=a%20b');
 });

@@ -66,6 +66,9 @@ const leftToPeople = [
   'INP Grenoble: too many',
   'Isorg: siren null, not 522620285',
   'MicroOLED: siren null, not 498198167',
+  // Its address in the team's list gives a town, which the example leaves out.
+  'Spartoo: commune Meylan, not null',
+  'Spartoo: communeCode 38229, not null',
   'Xenocs: activeFrom 2000-01-01, not 2000',
 ];
 

@@ -1,4 +1,4 @@
-import { hasFixedRate, namesPacificFrancs, splitCurrency } from '#kit/base/currency.ts';
+import { hasFixedRate } from '#kit/base/currency.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { withFewerRepeats } from '#kit/base/sequence.ts';
 import { mostly, samplesOf } from '#kit/imports/column-values.ts';
@@ -37,6 +37,7 @@ import { termVocabulary } from './own-terms.rules.ts';
 import { type PlacedColumn, withPlaceRoles } from './places/columns.rules.ts';
 import { fieldsByValues } from './proposals/by-values.rules.ts';
 import { holdsHeadcountBrackets } from './proposals/figure-columns.rules.ts';
+import { namesRaised, subjectOf } from './proposals/figure-headings.rules.ts';
 import { bilingualSummary } from './proposals/summary-columns.rules.ts';
 
 /** What a territory's lists may hold beyond the shipped fields. */
@@ -295,23 +296,6 @@ const usual: readonly (readonly [RegExp, RegExp])[] = [
   [/^(?:ca|chiffres? affaires?|turnover|revenues?)$/, /chiffre-d-affaires|^ca$/],
   [/^(?:effectifs? )?(?:etudiants?|students)(?: inscrits)?$/, /^etudiants$/],
 ];
-const filler =
-  /^(?:\d+|x\d*|d|de|des|du|en|au|fin|in|of|nb|nombre|number|total|totaux|moyen|annuel|annual|annee|exercice|ht|[km]|mds?|bn|mio|(?:[km]|mds?)?eur(?:os?)?|milliers?|millions?|milliards?|thousands?|billions?)$/;
-
-function subjectOf(heading: string): string {
-  const bare = namesPacificFrancs(heading) ? splitCurrency(heading).rest : heading;
-  const words = headingKey(bare.replace(/(?<!\d)(?:19|20)\d{2}(?!\d)/g, ' ')).split(' ');
-  return words.filter((word) => !filler.test(word)).join(' ');
-}
-
-const raisedSubject =
-  /^(?:(?:fonds|montants?|capitaux) leves?|(?:montants? )?levees?(?: fonds)?|(?:(?:funds?|amount|capital) )?raised|fundraising)$/;
-
-/** « Nombre de levées » and « Année de levée » are no amounts. */
-function namesRaised(heading: string): boolean {
-  const isOther = heading.includes('%') || /^(?:nb|nombre|number|annee)\b/.test(headingKey(heading));
-  return !isOther && yearsOfHeading(heading).length <= 1 && raisedSubject.test(subjectOf(heading));
-}
 
 /** Any other word may change what is counted, as in « Effectifs d’étudiants » or « CA export »: nothing is then proposed. */
 function indicatorOfHeading(heading: string, indicators: readonly Indicator[]): Indicator | undefined {

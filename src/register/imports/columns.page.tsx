@@ -14,6 +14,7 @@ import type { Choices, ImportTarget } from '#kit/imports/target.ts';
 import { progressField } from '#kit/jobs/job-request.ts';
 import { redirectProgramsTo, reportProgress } from '#kit/jobs/progress.ts';
 import { storeSheetRows } from '#kit/tables/stored-rows.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { actorFinder, actorIndex } from '../actors/finder.queries.ts';
 import { territoryUrl } from '../core/territory.page.ts';
 import { codesOf } from '../core/vocabulary.rules.ts';
@@ -35,6 +36,7 @@ import { importCrumbs, importsPath, ownImport } from './layout.page.tsx';
 import { finalColumns, withPrivateColumns } from './new-columns.rules.ts';
 import { judgeImport } from './preview.actions.ts';
 import { looksLikeFacts } from './proposals/file-content.rules.ts';
+import { privateAmountNotes } from './proposals/private-amounts.rules.ts';
 import { type ImportNow, importOfFile } from './queries.ts';
 import { ActorsQuestions, FactsQuestions } from './questions.component.tsx';
 import { importStepsWords } from './steps.messages.ts';
@@ -265,6 +267,9 @@ async function draw(
       <>
         <SameFile visit={visit} before={await importOfFile(visit.ctx, one.territoryId, one.fileSha256)} />
         <FileNotes visit={visit} seen={one.seen} />
+        {privateAmountNotes(view).map((note) => (
+          <Notice key={note.en} kind="info" text={note[lang]} />
+        ))}
       </>
     ),
     origin: follows && remembered(i.on(formatDay(follows.at, lang))),

@@ -230,8 +230,11 @@ function entriesOf(
   // Beside a general fact, the investors, kind and note of the row are that fact's.
   const more =
     type === 'none' ? { euros: '' } : { euros: '', kind: '', yearTotal: '', parties: '', note: '' };
+  const total = { ...more, kind: '', yearTotal: 'yes', parties: '' };
   const own = columns.flatMap((column, at) =>
-    isFactColumn(column) && !saysNothing(cells[at] ?? '') ? [entry(column.name, at, more)] : [],
+    isFactColumn(column) && !saysNothing(cells[at] ?? '')
+      ? [entry(column.name, at, column.isYearTotal ? total : more)]
+      : [],
   );
   return [...general, ...own];
 }

@@ -12,7 +12,7 @@ import { type FactType, factTypes, isYearly } from '../figure-data/fact.rules.ts
 import { anotherCompany, askNewCompanies, mayBeUnlisted } from './facts/new-companies.rules.ts';
 import { askYear } from './facts/year-question.rules.ts';
 import { companyQuestion } from './facts-plan.rules.ts';
-import { factsQuestions, isFactType } from './facts-target.rules.ts';
+import { factsQuestions, holdsFacts } from './facts-target.rules.ts';
 import { withYear } from './new-columns.rules.ts';
 
 const words = {
@@ -137,7 +137,7 @@ export async function askAboutFacts(
   );
   const columns = choices.columns.map((column) => {
     const { field, heading } = column;
-    const isFigure = isFactType(field) || (field === 'value' && isYearly(answers.factType as FactType));
+    const isFigure = holdsFacts(field) || (field === 'value' && isYearly(answers.factType as FactType));
     const isUndated = isFigure && !hasDates && yearsOfHeading(heading).length === 0;
     return isUndated ? withYear(column, thisYear, questions.ask, false) : column;
   });

@@ -19,8 +19,10 @@ import {
   type ColumnName,
   factsTarget,
   groupOfHeading,
+  holdsFacts,
   isFactType,
   readTypeOrKind,
+  yearRaisedField,
 } from './facts-target.rules.ts';
 import { isHeaderAgain } from './plan-import.rules.ts';
 
@@ -32,6 +34,8 @@ export interface FileColumn {
   /** Of ten. */
   readonly power: number | null;
   readonly currency: string | null;
+  /** For rounds: each cell is all that was raised in the year. */
+  readonly isYearTotal?: boolean;
 }
 
 export function isFactColumn(column: FileColumn): column is FileColumn & { readonly name: FactType } {
@@ -110,13 +114,14 @@ interface Origin extends FileColumn {
 function originsOf(from: ColumnChoice): Origin[] {
   const { heading: title, field, power = 0, currency = null } = from;
   if (field === null || field === 'unit' || field === 'status' || isProfileField(field)) return [];
-  const years = isFactType(field) || field === 'value' ? yearsOfHeading(from.year ?? title) : [];
+  const years = holdsFacts(field) || field === 'value' ? yearsOfHeading(from.year ?? title) : [];
   // Euros by default give way to a column of currencies.
   const stated = currency === 'EUR' && splitCurrency(title).currency === null ? null : currency;
-  const group = isFactType(field) || field === 'year' ? groupOfHeading(title) : null;
+  const group = holdsFacts(field) || field === 'year' ? groupOfHeading(title) : null;
   return (years.length === 0 ? [null] : years).map((year, part) => ({
     title,
-    name: field as FileColumn['name'],
+    name: field === yearRaisedField ? 'round' : (field as FileColumn['name']),
+    ...(field === yearRaisedField && { isYearTotal: true }),
     year,
     power,
     currency: stated,
@@ -297,7 +302,7 @@ class TableBuilder {
     for (const column of unread)
       this.#fail(row, this.#isSizeCode(column, row) ? 'HEADCOUNT_CODES' : 'NOT_CALCULATED', column);
     // Without its amount, a deal would be published as undisclosed.
-    if (unread.some(({ field }) => !isFactType(field))) return;
+    if (unread.some(({ field }) => !holdsFacts(field))) return;
     for (const part of parts) this.#addPart(row, part);
   }
 

@@ -21,6 +21,7 @@ import { codesOf } from '../core/vocabulary.rules.ts';
 import { type FactType, factKinds, factTypes, isAmount, measures } from '../figure-data/fact.rules.ts';
 import { withColumnsByValues } from './facts/column-values.rules.ts';
 import { profileFields } from './facts/profile-fields.rules.ts';
+import { namesYearRaised } from './proposals/figure-headings.rules.ts';
 
 /** Each column's name in French and English, then its other headings. */
 const columns = {
@@ -111,6 +112,14 @@ const plainColumn = headingReader<string>(
 
 export function isFactType(name: string | null): name is FactType {
   return name !== null && Object.hasOwn(factTypes, name);
+}
+
+/** A column of all that each company raised in one year. Its facts are rounds of the kind `year_total`. */
+export const yearRaisedField = 'year_raised';
+
+/** Whether each cell of such a column is a fact by itself. */
+export function holdsFacts(field: string | null): boolean {
+  return field === yearRaisedField || isFactType(field);
 }
 
 const unitWords =
@@ -272,7 +281,10 @@ function review(
   };
   const typeAt = fields.includes('value') && !fields.includes('type') ? fields.findIndex(namesTypes) : -1;
   const dateAt = dealDateColumn(fields, headings, rows);
+  const listsDeals = ['value', 'kind', 'date', 'month'].some((name) => fields.includes(name));
   return fields.map((field, index) => {
+    if (field === null && !listsDeals && namesYearRaised(headings[index] ?? '') && !holdsYesOrNo(rows, index))
+      return yearRaisedField;
     if (index === typeAt) return 'type';
     if (index === dateAt) return 'date';
     // « Statut » may be the company's legal form: it is then asked about like any unread column.
@@ -324,6 +336,13 @@ export const factsTarget: ImportTarget = {
           repeats: true,
         }),
       ),
+    {
+      name: yearRaisedField,
+      label: { fr: 'valeur : Fonds levés dans l’année', en: 'value: Funds raised in the year' },
+      type: 'amount',
+      isLarge: true,
+      repeats: true,
+    },
     ...profileFields,
   ],
   required: [['company', 'slug', 'siren', 'website', 'email']],
@@ -348,7 +367,7 @@ export interface FactsQuestions {
 export function factsQuestions(sheet: SheetHead, choices: Choices): FactsQuestions {
   const has = (...names: readonly string[]): boolean =>
     choices.columns.some((one) => names.includes(one.field ?? ''));
-  const hasOwnColumns = choices.columns.some((one) => isFactType(one.field));
+  const hasOwnColumns = choices.columns.some((one) => holdsFacts(one.field));
   const unread = unreadColumns(sheet, choices);
   const rows = sampleRows(sheet, choices.headerLine);
   const titles = plainWords(textsAround(sheet, choices.headerLine).join(' '));

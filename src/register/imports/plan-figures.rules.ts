@@ -122,7 +122,7 @@ export function withFigures(
         code: isHiddenBy(history.choices?.get(actor), indicator, figure.year) ? 'FIGURE_CONFIDENTIAL' : code,
         text: said,
         stored: storedOf(content),
-        replaced: shown && storedOf(shown.content),
+        replaced: shown && replacedOf(shown.content),
       });
       if (content.is === 'words') remarks.push(wordsRemark(indicator, text));
       figures.push(plannedFigure(indicator, figure.year, content, confidential));
@@ -222,6 +222,10 @@ function remarkOf([fault]: readonly NumberFault[]): RowRemark['code'] {
 function storedOf(content: FigureContent): RowRemark['stored'] {
   if (content.is === 'money') return { cents: String(content.cents) };
   return content.is === 'number' ? { number: content.number } : undefined;
+}
+
+function replacedOf(content: FigureContent): RowRemark['replaced'] {
+  return content.is === 'words' ? { words: content.words } : storedOf(content);
 }
 
 function plainFigure(content?: FigureContent): string {

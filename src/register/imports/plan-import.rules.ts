@@ -336,7 +336,7 @@ export function planRows(
     const given = givenTo(actor);
     const origin = source === null ? listOrigin : originOf(source);
     const standing = stored.values.get(actor) ?? nothingStored;
-    const values = withBetterKept(valuesOf(row, creates, terms), standing, origin.sourceKey);
+    const values = withBetterKept(valuesOf(row, creates, terms), standing, origin.sourceKey, given.values);
     const changes = changesOf(values, standing, given.values, origin);
     const links = planLinks(found, [...(stored.links.get(actor) ?? []), ...given.links]);
     for (const { type, toId, fromDate } of links) given.links.push({ type, toId, fromDate });

@@ -11,7 +11,8 @@ import { summaryWords } from './changes/summary.messages.ts';
 import { differenceNames, remarkWords } from './rows.messages.ts';
 import { importStepsWords } from './steps.messages.ts';
 
-export function figureText(figure: NonNullable<RowRemark['stored']>, lang: Lang): string {
+export function figureText(figure: NonNullable<RowRemark['replaced']>, lang: Lang): string {
+  if ('words' in figure) return figure.words;
   return 'cents' in figure
     ? formatAmount(BigInt(figure.cents), lang)
     : formatNumber(Number(figure.number), lang);

@@ -128,7 +128,7 @@ export interface RowRemark<Code extends RowCode = RowCode> {
   /** The figure as it will be stored. */
   readonly stored?: { readonly cents: string } | { readonly number: string };
   /** The figure that was shown before. */
-  readonly replaced?: RowRemark['stored'];
+  readonly replaced?: RowRemark['stored'] | { readonly words: string };
   /** The value that the row gives to an own column or as an own kind, from this column of the file. */
   readonly own?: { readonly column: number; readonly value: OwnValue; readonly before: OwnValue };
   /** A cell that is written as an edit of the team's table. `shown` is its column's name, then the old and new values. */

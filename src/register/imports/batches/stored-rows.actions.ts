@@ -1,4 +1,5 @@
 // An import's rows as they are kept, with what each would become or became.
+
 import { sql } from 'kysely';
 import { lazy } from '#kit/base/sequence.ts';
 import { copyInto, copyLine } from '#kit/db/bulk-copy.ts';
@@ -6,6 +7,7 @@ import type { ReadDb, Tx } from '#kit/db/database.ts';
 import { CompactList } from '#kit/files/compact-list.ts';
 import type { ChosenRow } from '#kit/imports/rows.ts';
 import { outcomes } from '../../model/import-plan.rules.ts';
+import { effectsOf } from '../changes/effects.rules.ts';
 import { clearPreview } from '../choices.actions.ts';
 import type { PlannedRow } from '../plan-import.rules.ts';
 import { lineRanges } from '../queries.ts';
@@ -58,9 +60,10 @@ function countCodes(counts: CodeCounts, rows: readonly PlannedRow[]): void {
     counted.count += 1;
     counts.set(code, counted);
   };
-  for (const { line, remarks, changes } of rows) {
+  for (const row of rows) {
+    const { line, remarks } = row;
     for (const code of new Set(remarks.map((one) => one.code))) add('remark', code, line);
-    for (const { kind } of changes) add('change', kind, line);
+    for (const kind of effectsOf(row)) add('change', kind, line);
   }
 }
 

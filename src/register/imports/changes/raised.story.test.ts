@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { conversionNote } from '#kit/imports/pacific-francs.ts';
 import { totalWords } from '#kit/imports/preview-totals.tsx';
 import { saveForm } from '../../../../test/harness/actor-steps.ts';
+import { importFacts } from '../../../../test/harness/fact-steps.ts';
 import { checkColumns, confirmImport, sendOwnFile } from '../../../../test/harness/import-steps.ts';
 import { sqlOn } from '../../../../test/harness/other-file.ts';
 import { storedRows } from '../../../../test/harness/stored.ts';
@@ -97,3 +98,21 @@ onPeople('Pacific francs are converted, and the preview gives what the totals ga
   assert.deepEqual(await totals(world), ['algolab 2026 4022400']);
   assert.deepEqual(gains(await preview(lead, list('Fonds levés 2026', '5 M€', '1 M€'))), ['1977600']);
 });
+
+onPeople(
+  'a file of facts gives a year’s funds raised as its total, in the heading’s currency',
+  async (world) => {
+    const lead = await world.enter('mandate/territory-lead');
+    await confirmImport(lead, await preview(lead, 'Nom;Site\nAlgolab;algolab.example'));
+    await importFacts(
+      lead,
+      'Nom;Fonds levés 2025 ($);Fonds levés 2023 (M€);Fonds levés cumulés à fin 2024\nAlgolab;1000000;0,1;9000000',
+    );
+    assert.deepEqual(await totals(world), ['algolab 2023 100000', 'algolab 2025 1000000']);
+    const facts = await storedRows(world, 'register.company_fact');
+    assert.deepEqual(facts.map(({ date, currency }) => `${date} ${currency}`).sort(), [
+      '2023 EUR',
+      '2025 USD',
+    ]);
+  },
+);

@@ -4,7 +4,7 @@ import type { Choices, ImportTarget } from '#kit/imports/target.ts';
 import type { SheetHead } from '#kit/tables/read-sheets.ts';
 import { parseFactType } from '../../company-facts/read-fact.rules.ts';
 import { monthsYearField } from '../facts-table.rules.ts';
-import { isFactType } from '../facts-target.rules.ts';
+import { holdsFacts } from '../facts-target.rules.ts';
 import { newCompaniesField } from './new-companies.rules.ts';
 import { withProfileColumns } from './profile-fields.rules.ts';
 
@@ -23,7 +23,7 @@ export function firstFactsChoices(
     sampleRows(sheet, headerLine),
     columns.findIndex(({ field }) => field === 'type'),
   );
-  const hasAmounts = columns.some(({ field }) => field === 'value' || field === 'kind' || isFactType(field));
+  const hasAmounts = columns.some(({ field }) => field === 'value' || field === 'kind' || holdsFacts(field));
   const mayHaveOffices = !hasAmounts || types.some((cell) => parseFactType(cell) !== null);
   const declined = new Set(follows?.columns.filter((one) => one.isDeclined).map((one) => one.heading));
   const asActors = proposeColumns(actors, sheet, headerLine).map((one) =>

@@ -1,24 +1,28 @@
 // A list often writes worse what the directory already has. Such a value must not take the better one's place.
+
 import { websiteKey } from '../../actors/domains.rules.ts';
 import { coreKeys, hasMixedCase, leadingPart, nameKey } from '../../actors/identity-names.rules.ts';
 import { type Standing, shownContent, shownValue } from '../../actors/values.rules.ts';
+import type { FieldValue } from '../../model/actor-fields.rules.ts';
 import type { GivenValue } from '../read-row.rules.ts';
 
-/** What to store of a row's values, given those of the organisation that it is about. */
+/** What to store of a row's values, given those of the organisation that it is about and the websites of the rows `above`. */
 export function withBetterKept(
   values: readonly GivenValue[],
   stored: Standing,
   sourceKey: string,
+  above: readonly FieldValue[],
 ): readonly GivenValue[] {
-  if (stored.values.length === 0) return values;
+  if (stored.values.length + above.length === 0) return values;
   return values.flatMap((value): GivenValue[] => {
     const { field, content } = value;
     if (typeof content !== 'string' || (field !== 'name' && field !== 'website')) return [value];
-    const rivals = stored.values.filter((one) => one.field === field);
+    const known = field === 'website' ? [...stored.values, ...above] : stored.values;
+    const rivals = known.filter((one) => one.field === field);
     const shown = shownContent(shownValue(rivals, stored.choices.get(field) ?? null));
     const isRepeated = rivals.some((one) => one.content === content && one.sourceKey === sourceKey);
     if (typeof shown !== 'string' || shown === content || isRepeated) return [value];
-    if (field === 'website') return isWorseWebsite(content, shown) ? [] : [value];
+    if (field === 'website') return websiteToStore(content, shown);
     if (!isWorseName(content, shown) && !isOtherName(content, shown, values, stored)) return [value];
     // The source still names the organisation, which stays listed if its first import is undone.
     const kept = { field, content: shown };
@@ -53,6 +57,25 @@ function isOtherName(name: string, shown: string, values: readonly GivenValue[],
   return otherNames(stored.values.filter((one) => !one.mergedFrom))
     .map(nameKey)
     .includes(key);
+}
+
+/** Another spelling of the shown address confirms it, so that it stays if its first import is undone. */
+function websiteToStore(website: string, shown: string): GivenValue[] {
+  if (isRespelled(website, shown)) return [{ field: 'website', content: shown }];
+  return isWorseWebsite(website, shown) ? [] : [{ field: 'website', content: website }];
+}
+
+function addressParts(address: string): { page: string; query: string[] } {
+  const [page = '', ...query] = address.replace(/^https?:\/\/(?:www\d?\.)?|#.*/gi, '').split(/[?&]/);
+  return { page: page.replace(/\/$/, ''), query };
+}
+
+/** The same page but for `www.`, a final slash, added parameters or the loss of HTTPS. */
+function isRespelled(website: string, shown: string): boolean {
+  const [given, held] = [addressParts(website), addressParts(shown)];
+  if (given.page !== held.page || !held.query.every((one) => given.query.includes(one))) return false;
+  const gainsHttps = website.startsWith('https:') && shown.startsWith('http:');
+  return !gainsHttps || given.query.length > held.query.length;
 }
 
 /** A platform's page in place of its own site, or the same site without HTTPS. */

@@ -11,6 +11,7 @@ import { storedRow, storedRows } from '../../../../test/harness/stored.ts';
 import type { SeenPage, Visitor } from '../../../../test/harness/visitor.ts';
 import { onPeople, type World } from '../../../../test/harness/world.ts';
 import { listDuplicates } from '../../duplicates/pairs.queries.ts';
+import { countChanges } from '../queries.ts';
 import { importStepsWords } from '../steps.messages.ts';
 
 /** `file` is a case's name, or a text. */
@@ -129,3 +130,40 @@ onPeople('a better-written name replaces capitals, whichever source is the lates
   }
   assert.deepEqual(await storedRows(world, 'register.former_name'), []);
 });
+
+onPeople(
+  'a second list keeps the spelling of websites, asks about a former name and counts what it replaces',
+  async (world) => {
+    const lead = await world.enter('mandate/territory-lead');
+    const first = [
+      'Nom;Site;Effectif 2025',
+      'Orvalys SAS;https://www.orvalys.example;20 à 49',
+      'Talvenor;https://talvenor.example;',
+      'Talvenor;http://www.talvenor.example/?lang=fr;',
+      'Estialab;http://estialab.example;',
+      'Dervanne;dervanne.example;',
+    ];
+    await importFile(lead, first.join('\n'));
+    const second = [
+      'Nom;Anciennement;Site;Effectif 2025',
+      'Orvalys;;ORVALYS.EXAMPLE;12',
+      'Talvenor;;talvenor.example?zorg=1;',
+      'Estialab;;https://estialab.example;',
+      'Ecliria;Dervanne;ecliria.example;',
+    ].join('\n');
+    const page = await preview(lead, second);
+    const before = page.root
+      .querySelectorAll('[aria-labelledby=changes] tbody tr')
+      .map((row) => row.querySelectorAll('bdi')[2]?.text);
+    assert.deepEqual(before.sort(), ['20 à 49', 'Orvalys SAS', 'http://estialab.example']);
+    assert.equal((await countChanges(world.ctx, page.path.split('/').at(-1) ?? '')).get('shown'), 3);
+    assert.equal(page.root.querySelector('[name=same]')?.getAttribute('value'), '5');
+    await importFile(lead, second, { same: ['5'] });
+    assert.deepEqual(await listed(world, 'name', 'website'), [
+      'Ecliria;https://ecliria.example',
+      'Estialab;https://estialab.example',
+      'Orvalys;https://www.orvalys.example',
+      'Talvenor;https://talvenor.example',
+    ]);
+  },
+);

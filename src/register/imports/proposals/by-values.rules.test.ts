@@ -7,6 +7,7 @@ import { nameAlerts } from '../../actors/name-alerts.rules.ts';
 import { ownField } from '../../fields/describe.rules.ts';
 import { marksTeamRows, statusColumn } from '../visibility/rules.ts';
 import { stageField } from './figure-columns.rules.ts';
+import { privateAmountNotes, privateAmountWords } from './private-amounts.rules.ts';
 import { shortened } from './summaries.rules.ts';
 
 type List = Awaited<ReturnType<typeof proposedList>>;
@@ -89,7 +90,22 @@ for (const [heading, cells, field] of [
   ['Zorg', ['18-25', '26-35'], 'private'],
   ['Zorg', ['2019-2020', '2021-2022'], 'private'],
   ['Nombre de clients', ['11-50', '51-200'], 'private'],
-  ['Zorg', ['2015', 'Jul 2011', '2021'], 'active_from'],
+  ['Launch year', ['2015', 'Jul 2011', '2021'], 'active_from'],
+  ['Zorg', ['2015', 'Jul 2011', '2021'], 'private'],
+  ['Année de concours', ['2015', '2011', '2021'], 'private'],
+  ['Lancement du zorg', ['2015', '2011', '2021'], 'private'],
+  ['Date de création du brevet', ['2015', '2011', '2021'], 'private'],
+  ['Année de naissance', ['1975', '1981', '1990'], 'private'],
+  ['Anciennement', ['', 'Dervanne'], 'other_names'],
+  ['Formerly known as', ['Ecliria', 'Dervanne'], 'other_names'],
+  ['Ancienne raison sociale', ['Ecliria SAS', ''], 'other_names'],
+  ['Nom précédent', ['Ecliria', 'Dervanne Labs'], 'other_names'],
+  ['previous_names', ['', ''], 'other_names'],
+  ['Ancien incubateur', ['Ecliria', 'Dervanne'], 'private'],
+  ['Anciennement', ['oui', 'non'], 'private'],
+  ['Zorg', ['orvalys.example?ref=listing', 'talvenor.example#top'], 'website'],
+  ['Zorg', ['ORVALYS.EXAMPLE', 'Talvenor.example'], 'website'],
+  ['Homepage', ['a.example', 'b.example'], 'website'],
   ['Zorg', ['2024', '2025', '2025'], 'private'],
   ['Promotion', ['2015', '2011', '2021'], 'private'],
   ['Created', ['2015-03-14', '2021-07-22'], 'private'],
@@ -236,4 +252,14 @@ test('brands are not set aside, and people and addresses are', async () => {
     assert.equal(nameAlerts(name, null, [{ field: 'website' }])[0]?.code, 'NAME_IS_URL', name);
   assert.deepEqual(nameAlerts('tarvelo.com', null, [{ field: 'website' }]), []);
   assert.equal(nameAlerts('Tarvelo.com', 'natural_person')[0]?.code, 'NATURAL_PERSON');
+});
+
+test('the page says why funds raised are kept in a private column', async () => {
+  const { review } = await proposedList(
+    listOf('Fonds levés 2025 ($);Fonds levés 2023 (M€);Fonds levés cumulés', ['1000000;0,1;9000000']),
+  );
+  assert.deepEqual(privateAmountNotes(review), [
+    privateAmountWords.currency('B Fonds levés 2025 ($)'),
+    privateAmountWords.runningTotal('D Fonds levés cumulés'),
+  ]);
 });

@@ -1,7 +1,9 @@
 // Corrects and completes what the headings of a list of organisations suggest, from the values of its first rows.
+
 import { fieldOf, type ImportTarget } from '#kit/imports/target.ts';
 import type { SheetRow } from '#kit/tables/sheet.ts';
 import { headcountColumns, stageColumn } from './figure-columns.rules.ts';
+import { formerNameColumns } from './former-names.rules.ts';
 import { foundingColumn } from './founding-column.rules.ts';
 import { websiteColumns } from './listing-links.rules.ts';
 import { type Changes, type Sample, sampleOf } from './samples.rules.ts';
@@ -26,6 +28,7 @@ export function fieldsByValues(
     isKind: (text: string): boolean => kinds?.knows(text) === true,
   };
   const rules: readonly ((samples: readonly Sample[]) => Changes)[] = [
+    formerNameColumns,
     (samples) => websiteColumns(samples, rows),
     (samples) => headcountColumns(samples, target.fields.find(({ isWhole }) => isWhole)?.name),
     (samples) => foundingColumn(samples, thisYear),

@@ -13,6 +13,8 @@ const picture = /\/.*\.(?:png|jpe?g|gif|svg|webp|avif|ico)(?:[?#]|$)/i;
 const fileName =
   /\.(?:[sx]?html?|php|aspx?|jsp|cfm|cgi|do|action|pdf|json|xml|png|jpe?g|gif|svg|webp|avif|ico)$/i;
 const otherHeading = /\b(?:logos?|images?|photos?|icon|ancien|old|former|deck|demo|admin|intranet)\b/;
+const homeHeading =
+  /^(?:company )?(?:home ?page|web ?page|web site|page (?:web|d accueil)|adresse (?:web|internet))(?: url)?$/;
 
 function hostOf(link: string): string {
   return /^(?:https?:\/\/)?(?:www\.)?([^/?#\s]*)/i.exec(link)?.[1]?.toLowerCase() ?? '';
@@ -55,7 +57,8 @@ export function websiteColumns(samples: readonly Sample[], rows: readonly SheetR
   const scoreOf = ({ index, heading, words, field, cells }: Sample): number => {
     // An earlier list may have left a private column headed "url" for its own pages.
     const isShadowed = field?.startsWith('column:link:') && fieldOfHeading(heading) === 'website';
-    if (field !== 'website' && !((field === null || isShadowed) && mostly('website', cells))) return 0;
+    const links = cells.map((cell) => cell.toLowerCase());
+    if (field !== 'website' && !((field === null || isShadowed) && mostly('website', links))) return 0;
     const isPictures = shareOf(cells, (cell) => picture.test(cell)) > 0.5;
     if (isPictures || otherHeading.test(words) || listingHost(cells) !== undefined) return 0;
     const own = shareOf(
@@ -63,7 +66,7 @@ export function websiteColumns(samples: readonly Sample[], rows: readonly SheetR
       ({ cells: { [index]: link = '', [nameAt]: name = '' } }) =>
         [link, siteInside(link) ?? ''].some((one) => bearsName(one, name)),
     );
-    if (field === 'website') return own + (cells.length > 0 ? 0.5 : 0.1);
+    if (field === 'website' || homeHeading.test(words)) return own + (cells.length > 0 ? 0.5 : 0.1);
     // A website is public, so links under an unknown heading must be the companies', and not all to inner pages.
     const hasHomePages = cells.some((cell) => !deepPage((siteInside(cell) ?? cell).replace(/\?.*/, '')));
     return own > 0.5 && hasHomePages ? own : 0;

@@ -1,0 +1,17 @@
+// What each value of a row does to what is shown, for the counts of a preview.
+import type { DifferenceKind } from '../../model/import-plan.rules.ts';
+import type { RowRemark } from '../../model/import-row.rules.ts';
+import type { PlannedRow } from '../plan-import.rules.ts';
+
+function effectOf({ code, edit, own, replaced }: RowRemark): DifferenceKind | null {
+  if (code === 'FIGURE_CONFIRMS') return 'confirms';
+  if (code === 'FIGURE_ADDED') return replaced ? 'shown' : 'new';
+  if (edit) return edit.shown.fr[1] === '' ? 'new' : 'shown';
+  if (own) return own.before === null ? 'new' : 'shown';
+  return null;
+}
+
+/** Figures, own columns and the cells that are written as edits of the table are among the row's remarks. */
+export function effectsOf({ changes, remarks }: PlannedRow): DifferenceKind[] {
+  return [...changes.map(({ kind }) => kind), ...remarks.map(effectOf).filter((kind) => kind !== null)];
+}
