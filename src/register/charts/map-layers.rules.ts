@@ -1,4 +1,5 @@
 import { groundOf } from '../places/borders.rules.ts';
+import { frenchCommunes } from '../places/communes.rules.ts';
 import type { Position, Ring, Shape } from '../places/contours.rules.ts';
 import { townsWithin } from '../places/gazetteer.rules.ts';
 import { padded, rounded } from '../places/geometry.rules.ts';
@@ -23,7 +24,11 @@ export interface GroundFeature {
 /** What the interactive map draws. Private to the page and its script. */
 export interface MapLayers {
   readonly ground: { readonly type: 'FeatureCollection'; readonly features: readonly GroundFeature[] };
-  readonly held: readonly (NamedPoint & { readonly code: string; readonly count: number })[];
+  readonly held: readonly (NamedPoint & {
+    readonly code: string;
+    readonly count: number;
+    readonly population: number | undefined;
+  })[];
   /** Other towns, the most populous first. */
   readonly towns: readonly NamedPoint[];
   readonly actors: readonly (NamedPoint & { readonly slug: string })[];
@@ -76,7 +81,13 @@ export function layersOf(
   return {
     ground: { type: 'FeatureCollection', features },
     held: [...communes.values()]
-      .map(({ code, name, centre }) => ({ code, name, centre, count: countOf(code) }))
+      .map(({ code, name, centre }) => ({
+        code,
+        name,
+        centre,
+        count: countOf(code),
+        population: frenchCommunes().byCode.get(code)?.population,
+      }))
       .filter(({ count }) => count > 0)
       .sort((a, b) => b.count - a.count),
     towns: [...towns]

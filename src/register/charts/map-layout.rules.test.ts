@@ -111,3 +111,15 @@ test('France has every department, and a collectivity once it holds a place', ()
     ['Nouméa', 'Ajaccio'],
   );
 });
+
+test('the larger town names a group, unless it has far fewer organisations', () => {
+  const names = (count: number) =>
+    placeDiscs(
+      [
+        { code: '35278', name: 'Saint-Grégoire', count: 10, population: 10_000, x: 0, y: 0 },
+        { code: '35238', name: 'Rennes', count, population: 220_000, x: 1, y: 1 },
+      ],
+      { growth: 16, shift: 0 },
+    ).map((one) => one.name);
+  assert.deepEqual([10, 9, 4].flatMap(names), ['Rennes', 'Rennes', 'Saint-Grégoire']);
+});

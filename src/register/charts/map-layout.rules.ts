@@ -1,6 +1,7 @@
 import { memoize } from '#kit/base/memoize.ts';
 import { recentResults } from '#kit/base/recent-results.ts';
 import { fewerPoints, groundOf } from '../places/borders.rules.ts';
+import { frenchCommunes } from '../places/communes.rules.ts';
 import { centreOf, type Position, type Ring, type Shape } from '../places/contours.rules.ts';
 import { townsWithin } from '../places/gazetteer.rules.ts';
 import {
@@ -121,7 +122,9 @@ function laidOut(
   const held = view.communes.flatMap(({ code, name, centre }) => {
     const [x, y] = frame.at(centre);
     const count = counts.get(code) ?? 0;
-    return count > 0 ? [{ code, name, count, x, y }] : [];
+    return count > 0
+      ? [{ code, name, count, x, y, population: frenchCommunes().byCode.get(code)?.population }]
+      : [];
   });
   const discs = placeDiscs(held, formats[format]);
   const heldCodes = new Set(held.map((one) => one.code));

@@ -5,11 +5,12 @@ export interface Count {
   readonly code: string;
   readonly name: string;
   readonly count: number;
+  readonly population?: number | undefined;
   readonly x: number;
   readonly y: number;
 }
 
-/** One commune, or several that are too close to be drawn apart. It has the name of the largest. */
+/** One commune, or several that are too close to be drawn apart. */
 export interface Disc {
   readonly codes: readonly string[];
   readonly name: string;
@@ -33,11 +34,13 @@ export function placeDiscs(
   );
   const radiusOf = (count: number): number =>
     tenth(Math.max(smallest + growth * Math.sqrt((count - 1) / total), 4.6 * String(count).length + 2));
-  let groups = counts.map(({ code, ...one }) => ({ ...one, codes: [code] }));
+  let groups = counts.map(({ code, count, x, y }) => ({ count, x, y, codes: [code] }));
+  const byCode = new Map(counts.map((one) => [one.code, one]));
   for (;;) {
     const placed: { disc: Disc; group: (typeof groups)[number] }[] = [];
     for (const group of groups.toSorted((a, b) => b.count - a.count)) {
-      const wish = { ...group, radius: radiusOf(group.count) };
+      const name = groupName(group.codes.flatMap((code) => byCode.get(code) ?? []));
+      const wish = { ...group, name, radius: radiusOf(group.count) };
       const near = placed.filter(({ disc }) => gap(disc, wish) < shift + 2);
       const disc = placesFor(
         wish,
@@ -56,6 +59,13 @@ export function placeDiscs(
     // Those that grew need more room.
     groups = placed.filter(({ disc }) => !hiding.includes(disc)).map(({ group }) => group);
   }
+}
+
+/** The most populous of the communes that count at least half as many as the first. */
+function groupName(communes: readonly Count[]): string {
+  const most = communes.reduce((largest, one) => Math.max(largest, one.count), 0);
+  const leading = communes.filter((one) => one.count * 2 >= most);
+  return leading.sort((a, b) => (b.population ?? 0) - (a.population ?? 0))[0]?.name ?? '';
 }
 
 function join(
