@@ -13,6 +13,7 @@ import { holdValues } from '../actors/values.queries.ts';
 import { mergePermissions } from '../core/permissions.ts';
 import { mergeKind, type PairVerdict } from '../model/pair.rules.ts';
 import type { MergeTables } from '../model/tables.ts';
+import { undoInboxDecision } from './inbox.writes.ts';
 import { mergeBlockers } from './merges.queries.ts';
 import { duplicateActors, pairPrint } from './pairs.queries.ts';
 import { mergeStrictly, separateStrictly } from './stricter.actions.ts';
@@ -57,6 +58,8 @@ export async function decidePair(
       if ([...known.values()].some((one) => one.state !== 'listed')) return refuse('NOT_LISTED');
       if ((await profilesPrint(tx, ids)) !== given.read) return refuse('PROFILES_MOVED');
       await storeVerdict(tx, ctx, ids, given.verdict, { at, mandateId: acting.id });
+      if (given.verdict === 'open')
+        await undoInboxDecision(tx, { a: given.a, b: given.b }, { at, mandateId: acting.id });
       return ok(ids);
     },
   });
@@ -203,6 +206,7 @@ export async function unmergeActors(
         placePeople(tx, { absorbedId: absorbed.id, shownId: standing.shown }, undo),
       );
       await showValues(tx, [absorbed.id, standing.shown]);
+      await undoInboxDecision(tx, { absorbed: given.slug }, { at, mandateId: acting.id });
       return ok({ survivor: standing.survivor, absorbed: absorbed.id });
     },
     constraints: {

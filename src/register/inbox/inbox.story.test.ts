@@ -16,6 +16,7 @@ import {
 } from '../../../test/harness/survey-steps.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { readContacts, readNotes } from '../contacts/queries.ts';
+import { mergeActWords } from '../duplicates/merge.messages.ts';
 import { readFacts } from '../figure-data/figures.queries.ts';
 import { tableWords } from '../table/messages.ts';
 import { expireDecisions } from './actions.ts';
@@ -96,6 +97,12 @@ onPeople(
     assert.deepEqual([(await listedNames(visitor)).length, await waiting()], [3, []]);
     await undo(lead, all);
     assert.equal((await waiting()).length, 3);
+
+    // A merge that is undone from the profile is undone in the inbox too.
+    await decide(lead, await openItem(lead, 'doublons'), 'amend', { keep: 'bioxa-labs' });
+    await lead.send((await lead.get('/acteurs/bioxa/separation')).form(mergeActWords.undoButton));
+    const decisions = await storedRows(world, 'register.inbox_decision', { origin: 'doublons' });
+    assert.deepEqual([decisions.filter((one) => one.undone_at === null), (await waiting()).length], [[], 3]);
 
     // A survey answer is corrected and accepted in one step.
     await createSurvey(lead, { year: '2026', closesOn: '2027-02-28' });
