@@ -81,6 +81,7 @@ export { shippedField } from './fields/describe.rules.ts';
 export type { Field, StoredActor } from './fields/field.rules.ts';
 export { actorFields } from './fields/queries.ts';
 export type { YearBracket } from './figure-data/bracket.rules.ts';
+export { bracketCounts } from './figure-data/bracket.rules.ts';
 export {
   type Company,
   type CompanyFact,
@@ -94,13 +95,14 @@ export {
   lacksAmount,
 } from './figure-data/fact.rules.ts';
 export { factText } from './figure-data/fact-text.rules.ts';
+export { latestHeadcount } from './figure-data/latest-headcount.rules.ts';
 export type { Stage } from './figure-data/stage.rules.ts';
 export { currentFact, isStale, latestFact, openOffices, totalOf } from './figure-data/summary.rules.ts';
 export { actorFigures, portraitFigures } from './figures/figures.queries.ts';
 export { coversEnough, isHeadline } from './figures/headline.rules.ts';
 export { totalledIndicators } from './figures/indicators.queries.ts';
 export { ageDetail, ageText, type LatestTotal, latestWords } from './figures/latest.rules.ts';
-export { bracketCounts, lowerBoundWords } from './figures/lower-bounds.rules.ts';
+export { lowerBoundWords } from './figures/lower-bounds.rules.ts';
 export { asMinimum, latestTotal, sumSaid, sumShort, sumText } from './figures/totals.rules.ts';
 export { introductionYear, missionIntroductions } from './introductions/funnel.queries.ts';
 export type { FindMissions } from './introductions/rules.ts';

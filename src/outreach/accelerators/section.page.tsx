@@ -3,14 +3,13 @@ import { instrumentName } from '#funding/parts.tsx';
 import { type Award, applicationPath, type Standing, standings } from '#funding/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
-import { formatNumber } from '#kit/base/numbers.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { worded } from '#kit/http/objection.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
-import { type Actor, factKinds, latestFact, totalOf } from '#register/public.ts';
+import { type Actor, factKinds, factText, latestHeadcount, totalOf } from '#register/public.ts';
 import { cohortLinks, noted } from '../core/display.component.tsx';
 import { words } from '../core/messages.ts';
 import { totalsOfAll } from '../core/outcome.rules.ts';
@@ -89,8 +88,8 @@ function Companies({
   );
   const selected = companies.filter((one) => one.cohorts.length > 0).length;
   const headcount = ({ facts }: SupportedCompany): string => {
-    const fact = latestFact(facts, 'headcount', day);
-    return fact?.number == null ? w.unknown : `${formatNumber(fact.number, lang)} (${fact.date.slice(0, 4)})`;
+    const fact = latestHeadcount(facts, day);
+    return fact?.number == null ? w.unknown : `${factText(fact, lang)} (${fact.date.slice(0, 4)})`;
   };
   return (
     <>

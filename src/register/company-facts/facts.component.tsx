@@ -6,6 +6,7 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
+import { shortBracket } from '../figure-data/bracket.rules.ts';
 import {
   type CompanyFact,
   type FactContent,
@@ -16,6 +17,7 @@ import {
   isYearTotal,
   reportsOf,
 } from '../figure-data/fact.rules.ts';
+import { latestHeadcount } from '../figure-data/latest-headcount.rules.ts';
 import {
   isStale,
   latestFact,
@@ -41,7 +43,7 @@ function Badge({ text, tone }: { text: string; tone: 'warning' | 'info' }): VNod
 
 /** A value, with what its reader must know about it. */
 export function FactValue(props: {
-  fact: FactContent & { disputed?: boolean };
+  fact: FactContent & Partial<Pick<CompanyFact, 'disputed' | 'bracket'>>;
   stale?: boolean;
   lang: Lang;
 }): VNode {
@@ -49,7 +51,7 @@ export function FactValue(props: {
   const w = inLang(factWords, lang);
   return (
     <>
-      {valueText(fact, lang)}
+      {fact.bracket ? shortBracket(fact.bracket, lang) : valueText(fact, lang)}
       {stale && <Badge text={w.stale} tone="warning" />}
       {fact.disputed && <Badge text={w.disputed} tone="warning" />}
       {fact.confidential && <Badge text={w.confidential} tone="info" />}
@@ -93,10 +95,14 @@ export function Total({ facts, lang }: { facts: readonly CompanyFact[]; lang: La
   );
 }
 
+function latestShown(facts: FactsByType, type: FactType, day: string): CompanyFact | null {
+  return type === 'headcount' ? latestHeadcount(facts, day) : latestFact(facts, type, day);
+}
+
 /** The latest value of a type and its date; nothing when there is none. */
 function Latest({ visit, facts, type }: Props & { type: FactType }): VNode | null {
   const today = civilDay(visit.ctx.now());
-  const fact = latestFact(facts, type, today);
+  const fact = latestShown(facts, type, today);
   if (fact === null) return null;
   return (
     <>
@@ -119,7 +125,8 @@ export function KeyFacts({ visit, facts }: Props): VNode {
   const totals = { round: w.raised, grant: w.grants, debt: factTypes.debt[lang] };
   const offices = openOffices(facts, today);
   const date = (one: string): string => formatPartialDate(one, lang);
-  const known = <T extends FactType>(...types: T[]): T[] => types.filter((type) => facts[type].length > 0);
+  const known = <T extends FactType>(...types: T[]): T[] =>
+    types.filter((type) => facts[type].length > 0 || latestShown(facts, type, today));
   const valuation = latestFact(facts, 'valuation', today);
   return (
     <dl class="facts">
@@ -197,7 +204,7 @@ function whyLeftOut(report: FactReport, fact: CompanyFact): Line['leftOut'] {
 }
 
 function linesOf(facts: FactsByType, type: FactType, today: string): Line[] {
-  const latest = latestFact(facts, type, today);
+  const latest = latestShown(facts, type, today);
   return facts[type].toReversed().flatMap((one) => {
     // An older value is history, not a stale view of the present.
     const stale = (one === latest || type === 'office') && isStale(one, today);

@@ -18,6 +18,7 @@ import { figurePermissions } from '../core/permissions.ts';
 import { movedNotice } from '../duplicates/redirect.page.tsx';
 import { noFacts } from '../figure-data/count-once.rules.ts';
 import { allReports, type FactReport, type FactsByType, isAccounts } from '../figure-data/fact.rules.ts';
+import { latestHeadcount } from '../figure-data/latest-headcount.rules.ts';
 import { freshMonths } from '../figure-data/summary.rules.ts';
 import { hasDuplicate } from '../figure-data/year-total.rules.ts';
 import { FigureActions, Gone } from '../figures/actor-figures.page.tsx';
@@ -54,7 +55,7 @@ function crumbsOf(visit: Visit, actor: NamedActor): Crumb[] {
 
 function Summary({ visit, facts }: { visit: Visit; facts: FactsByType }): VNode {
   const w = inLang(factWords, visit.lang);
-  if (!hasFacts(facts)) return <p class="muted">{w.none}</p>;
+  if (!hasFacts(facts) && !latestHeadcount(facts)) return <p class="muted">{w.none}</p>;
   return (
     <>
       {Object.values(facts).some((ofType) => ofType.some((one) => hasDuplicate(one, ofType))) && (
@@ -70,6 +71,8 @@ export const showFacts: Screen = async (visit) => {
   const w = inLang(factWords, visit.lang);
   const actor = await actorOf(visit);
   const facts = (await publicFacts(visit.ctx, [actor.slug])).get(actor.slug) ?? noFacts;
+  const told = await actorFigures(visit.ctx, actor.slug);
+  const inWords = otherFigures(told, facts).filter((one) => one.indicator.type === 'headcount');
   const backed = await backedCompanies(visit.ctx, actor.slug);
   const moved = await movedNotice(visit, actor.slug);
   return page(visit, {
@@ -94,6 +97,9 @@ export const showFacts: Screen = async (visit) => {
         {moved}
         {(hasFacts(facts) || backed.length === 0) && <Summary visit={visit} facts={facts} />}
         <FactTables visit={visit} facts={facts} />
+        {inWords.map((one) => (
+          <FigureTable key={one.indicator.code} visit={visit} slug={actor.slug} told={one} acts={null} />
+        ))}
         <PagedTable
           visit={visit}
           id="financees"
@@ -107,7 +113,7 @@ export const showFacts: Screen = async (visit) => {
           ]}
         />
         {hasFacts(facts) && <p class="muted">{w.staleRule(freshMonths)}</p>}
-        {hasFacts(facts) && <MarksKey visit={visit} />}
+        {(hasFacts(facts) || inWords.length > 0) && <MarksKey visit={visit} />}
       </>
     ),
   });

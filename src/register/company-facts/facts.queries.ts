@@ -122,7 +122,7 @@ async function factsBySlug(
     db,
   );
   const ids = rows.map((row) => row.id);
-  const facts = await readFacts({ db }, audience, ids);
+  const facts = await readFiguresAs({ db }, audience, ids, (read) => read.facts);
   return new Map(rows.map((row) => [row.slug, (!(options && row.isBought) && facts.get(row.id)) || noFacts]));
 }
 

@@ -1,10 +1,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { countDifferent } from '../figure-data/agreement.rules.ts';
 import { combineFigures } from '../figure-data/figures.rules.ts';
+import { whyShown } from '../figure-data/why-shown.rules.ts';
 import { withBuiltIn } from '../figures/built-in.rules.ts';
 import { isHeadline } from '../figures/headline.rules.ts';
 import { latestKnownTotal } from '../figures/latest.rules.ts';
 import { defaultYear, quoted, totalsOf } from '../figures/totals.rules.ts';
+import { headlineOf, headlineText } from '../profile/company-figures.rules.ts';
+import { keyFigures } from '../profile/key-figures.rules.ts';
 import { leadingSectors } from './leading-sectors.rules.ts';
 
 const indicators = withBuiltIn([]);
@@ -24,7 +28,7 @@ function company(headcounts: Record<number, number | string>, activeUntil: strin
     readOn: '2026-01-01',
     rank,
   }));
-  return { years: combineFigures([], figures).years, activeUntil };
+  return { ...combineFigures([], figures), figures, activeUntil };
 }
 
 test('a company counts once, at its exact headcount or at the lower end of its bracket', () => {
@@ -72,4 +76,44 @@ test('small sectors are grouped, and an organisation counts once among them', ()
   const { leading, others } = leadingSectors(lines, rows);
   assert.deepEqual([leading.map((one) => one.key), others.count], [['c', 'c.big', 'b'], 2]);
   assert.equal(leadingSectors(lines.slice(0, 5), rows).others, null);
+});
+
+test('cards and profiles show the headcount that the total counts', () => {
+  const cases = [
+    [{ 2024: 2, 2025: '11-50' }, '11–50', '2025'],
+    [{ 2025: '250 et plus', 2024: '11-50' }, '250+', '2025'],
+    [{ 2024: 23, 2025: '11-50' }, '23', '2024'],
+    [{ 2024: '51-200', 2025: 23 }, '23', '2025'],
+    [{ 2025: 2, 2027: '11-50' }, '2', '2025'],
+  ];
+  for (const [headcounts, value, note] of cases) {
+    const one = company(headcounts);
+    const headline = headlineOf(one.facts, 'headcount', '2026-06-01');
+    assert.partialDeepStrictEqual(headlineText(headline, 'fr'), { value, note, growth: null });
+    assert.equal(keyFigures(one.facts, [], '2026-06-01', 'fr')[0].value, value);
+    assert.equal(String(headline.quantity), quoted(latestKnownTotal([one], indicators[0], 2026)).sum);
+  }
+});
+
+test('headcounts disagree only if no number fits both', () => {
+  const cases = [
+    [[23, '11-50'], 1],
+    [['11-50 employees', '11 à 50 salariés'], 1],
+    [['10-19', '11-50'], 1],
+    [[62, '11-50', '11 à 50'], 2],
+    [['2-10', '11-50'], 2],
+    [[23, '11-50', 24], 2],
+  ];
+  for (const [values, different] of cases) {
+    const figures = values.map((value, rank) => ({
+      ...company({ 2025: value }).figures[0],
+      id: String(rank),
+      rank,
+    }));
+    const { years } = combineFigures([], figures);
+    const [total] = totalsOf([{ years, activeUntil: null }], indicators);
+    assert.equal(quoted(total).contested, different - 1);
+    assert.equal(countDifferent(figures, 'headcount'), different);
+    assert.equal(whyShown(years[0].shown[0], years[0].competing, 'headcount') === 'agreed', different === 1);
+  }
 });

@@ -1,14 +1,13 @@
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
-import { formatNumber } from '#kit/base/numbers.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { fieldsInOrder, kindOf, legalFormName, summaryIn } from '../actors/display.rules.ts';
 import type { Actor } from '../core/actor.rules.ts';
 import { closureText } from '../core/closed-tag.component.tsx';
 import { placeText } from '../core/country.rules.ts';
 import { listWords } from '../core/messages.ts';
-import { shortBracket, type YearBracket } from '../figure-data/bracket.rules.ts';
 import { type FactsByType, roundKinds } from '../figure-data/fact.rules.ts';
+import { factText } from '../figure-data/fact-text.rules.ts';
 import { shortAmount } from '../figure-data/short-amount.rules.ts';
 import type { Stage } from '../figure-data/stage.rules.ts';
 import { latestOf } from '../figure-data/summary.rules.ts';
@@ -26,7 +25,6 @@ interface CardProps {
   /** The code of its legal form, where another one of the page bears the same name; undefined elsewhere. */
   readonly namesake?: string | null | undefined;
   /** Public ones only. */
-  readonly bracket?: YearBracket | undefined;
   readonly facts?: FactsByType | undefined;
   readonly needs?: readonly Need[] | undefined;
   readonly stage?: Stage | undefined;
@@ -36,7 +34,7 @@ interface CardProps {
 
 /** An actor in the list, without what is unknown. The whole card is its link; the profile has the rest, and the sources. */
 export function ActorCard(props: CardProps): VNode {
-  const { visit, actor, logo, namesake, facts, bracket, needs, stage, memberIn } = props;
+  const { visit, actor, logo, namesake, facts, needs, stage, memberIn } = props;
   const { lang } = visit;
   const summary = summaryIn(actor, lang);
   const closure = closureText(visit, actor);
@@ -63,7 +61,7 @@ export function ActorCard(props: CardProps): VNode {
           {summary.text}
         </p>
       )}
-      {facts && <CardFigures lang={lang} facts={facts} bracket={bracket} />}
+      {facts && <CardFigures lang={lang} facts={facts} />}
       <NeedTags needs={needs} lang={lang} />
       <ul class="tags">
         {closure && (
@@ -92,13 +90,13 @@ export function ActorCard(props: CardProps): VNode {
   );
 }
 
-type FiguresProps = Pick<CardProps, 'bracket'> & { readonly lang: Lang; readonly facts: FactsByType };
+type FiguresProps = { readonly lang: Lang; readonly facts: FactsByType };
 
-function CardFigures({ lang, facts, bracket }: FiguresProps): VNode | null {
+function CardFigures({ lang, facts }: FiguresProps): VNode | null {
   const w = inLang(listWords, lang);
   const { headcount, raised } = latestOf(facts);
-  const people = headcount?.number ?? null;
-  if (raised.euroCents === null && people === null && !bracket) return null;
+  const people = headcount?.bracket?.high ?? headcount?.number ?? null;
+  if (raised.euroCents === null && people === null) return null;
   return (
     <p class="actor-figures">
       {raised.euroCents !== null && (
@@ -110,14 +108,9 @@ function CardFigures({ lang, facts, bracket }: FiguresProps): VNode | null {
           {w.raisedAfter}
         </span>
       )}{' '}
-      {bracket && (
+      {headcount && people !== null && (
         <span>
-          <strong>{shortBracket(bracket, lang)}</strong> {w.peopleIn(bracket.high, String(bracket.year))}
-        </span>
-      )}
-      {!bracket && headcount && people !== null && (
-        <span>
-          <strong>{formatNumber(people, lang)}</strong> {w.peopleIn(people, headcount.date)}
+          <strong>{factText(headcount, lang)}</strong> {w.peopleIn(people, headcount.date)}
         </span>
       )}
     </p>

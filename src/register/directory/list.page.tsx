@@ -228,7 +228,6 @@ function Results({ visit, request, list, logos, badges, outside, hint }: Results
               logo={logos.get(actor.slug)}
               memberIn={badges.get(actor.slug)}
               facts={list.facts.get(actor.slug)}
-              bracket={list.brackets.get(actor.slug)}
               needs={list.needs.get(actor.slug)}
               stage={list.stages.get(actor.slug)}
               namesake={list.namesakes.get(actor.slug)}

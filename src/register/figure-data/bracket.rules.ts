@@ -1,7 +1,9 @@
 // A headcount given as a bracket, such as « 10-19 » or « plus de 250 ».
 import type { Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
+import { recentResults } from '#kit/base/recent-results.ts';
 import { tidyValue } from '#kit/base/text.ts';
+import type { FigureContent } from '../model/figure.rules.ts';
 import type { YearFigures } from './figures.rules.ts';
 
 /** Both ends are included. `high` is infinite for « 250 et plus ». */
@@ -77,6 +79,23 @@ export function readBracket(text: string): Bracket | null {
     return bracket.low <= bracket.high ? bracket : null;
   }
   return null;
+}
+
+/** A directory repeats the same few brackets thousands of times. */
+const readings = recentResults<Bracket | false>(200);
+
+export function bracketIn(content: FigureContent): Bracket | null {
+  if (content.is !== 'words') return null;
+  return readings(content.words, () => readBracket(content.words) ?? false) || null;
+}
+
+/** Whether an organisation counts at its latest bracket: it has no exact headcount, or only an earlier one outside the bracket. */
+export function bracketCounts(
+  bracket: Bracket & { readonly year: number },
+  exact: { readonly year: number; readonly value: number } | null,
+): boolean {
+  if (exact === null) return true;
+  return exact.year < bracket.year && (exact.value < bracket.low || exact.value > bracket.high);
 }
 
 /** « 11–50 » or « 250+ », whatever the source's words and language. */

@@ -1,5 +1,6 @@
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
+import { shortBracket } from './bracket.rules.ts';
 import type { CompanyFact } from './fact.rules.ts';
 import { shortAmount } from './short-amount.rules.ts';
 
@@ -7,6 +8,7 @@ export const undisclosed: Said = { fr: 'non communiqué', en: 'undisclosed' };
 
 /** The value that the source gave. */
 export function factText(counted: CompanyFact, lang: Lang): string {
+  if (counted.bracket) return shortBracket(counted.bracket, lang);
   const fact = counted.stated ?? counted;
   if (fact.number !== null) return formatNumber(fact.number, lang);
   if (fact.euroCents !== null) return shortAmount(fact.euroCents, lang);

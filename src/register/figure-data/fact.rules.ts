@@ -149,6 +149,8 @@ export interface CompanyFact extends FactReport {
   readonly stated?: FactReport;
   /** On a round: its year's total counts, so the year's sum is exact even if this round's amount is not known. */
   readonly inYearTotal?: true;
+  /** Only from `latestHeadcount`: the source gave this bracket, and `number` is its lower end. */
+  readonly bracket?: { readonly low: number; readonly high: number };
 }
 
 /** Each thing once, oldest first. An empty list means unknown, not none. */

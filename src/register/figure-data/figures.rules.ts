@@ -42,10 +42,16 @@ export interface ActorFigures {
   readonly years: readonly YearFigures[];
 }
 
+/** A symbol, so that the exports and totals that go through every type of fact leave these out. */
+export const headcountsInWords = Symbol('headcounts in words');
+
+/** With the figure shown for each year that has no exact headcount, for `latestHeadcount`. */
+export type FactsWithWords = FactsByType & { readonly [headcountsInWords]?: readonly IndicatorFigure[] };
+
 const peopleMax = 1e9;
 
 /** The figure as a fact, if it is a headcount or a turnover with a usable value. */
-function asReport(figure: IndicatorFigure): FactReport[] {
+export function asReport(figure: IndicatorFigure): FactReport[] {
   const { content, type } = figure;
   const cents = content.is === 'money' && content.cents >= 0n ? content.cents : null;
   const number = content.is === 'number' ? Number(content.number) : -1;
@@ -142,12 +148,16 @@ export function combineFigures(
       shown: rounds.filter((one) => !one.inYearTotal).map((one) => asFigure(one.stated ?? one)),
       competing: rounds.filter((one) => one.inYearTotal).map(asFigure),
     });
+  const inWords: IndicatorFigure[] = [];
   for (const group of groups.values()) {
     const [first, ...competing] = group.toSorted(byShownRule);
     if (first) years.push({ type: first.type, year: yearOf(first.period), shown: [first], competing });
+    if (first?.type === 'headcount' && first.content.is === 'words') inWords.push(first);
   }
+  const whole: FactsWithWords =
+    inWords.length === 0 ? facts : { ...facts, [headcountsInWords]: inWords.slice() };
   return {
-    facts,
+    facts: whole,
     years: years.map(({ type, year, shown, competing }) => ({
       type,
       year,

@@ -10,6 +10,7 @@ import {
   isYearly,
   measures,
 } from './fact.rules.ts';
+import { latestHeadcount } from './latest-headcount.rules.ts';
 
 export interface FactTotal {
   /** The sum of the amounts known in euros; null when there is none. A minimum unless `isComplete`. */
@@ -36,7 +37,7 @@ export function totalOf(facts: readonly CompanyFact[]): FactTotal {
 }
 
 export interface LatestFigures {
-  /** Of the latest year known, however old: `number` people in the year `date`. */
+  /** Of the latest year known, however old: `number` people, or a `bracket`, in the year `date`. */
   readonly headcount: CompanyFact | null;
   readonly turnover: CompanyFact | null;
   /** All rounds together. */
@@ -45,7 +46,7 @@ export interface LatestFigures {
 
 export function latestOf(facts: FactsByType): LatestFigures {
   return {
-    headcount: facts.headcount.at(-1) ?? null,
+    headcount: latestHeadcount(facts),
     turnover: facts.turnover.at(-1) ?? null,
     raised: totalOf(facts.round),
   };

@@ -15,10 +15,9 @@ import { noFacts } from '../figure-data/count-once.rules.ts';
 import type { FactsByType } from '../figure-data/fact.rules.ts';
 import { type Audience, readFigures } from '../figure-data/figures.queries.ts';
 import type { Figure, YearFigures } from '../figure-data/figures.rules.ts';
-import { type FigureBecause, whyShown } from '../figure-data/shown.rules.ts';
+import { type FigureBecause, whyShown } from '../figure-data/why-shown.rules.ts';
 import { type ActorFigure, type ContentColumns, contentOf } from '../model/figure.rules.ts';
 import { type ActorFilters, countFilters } from '../model/filters.rules.ts';
-import type { Indicator } from '../model/indicator.rules.ts';
 import { matchedActors } from '../search/filters.queries.ts';
 import { passingRows } from '../search/passing-rows.queries.ts';
 import { indicatorOfYear, type TypedIndicator, withBuiltIn } from './built-in.rules.ts';
@@ -54,7 +53,7 @@ export interface FiguresOfYear {
 }
 
 export interface FiguresOfIndicator {
-  readonly indicator: Indicator;
+  readonly indicator: TypedIndicator;
   /** The most recent first. */
   readonly years: readonly FiguresOfYear[];
   /** Corrected or withdrawn, the last entered first. Empty for the public. */
@@ -151,12 +150,12 @@ export const portraitFigures = cachedForActors({
 });
 
 function toldYear(
-  { year, shown: [shown], competing }: YearFigures,
+  { type, year, shown: [shown], competing }: YearFigures,
   entries: ReadonlyMap<string, FigureEntry>,
 ): FiguresOfYear[] {
   if (shown === undefined) return [];
   const figures = [shown, ...competing].map((one) => ({ ...one, entry: entries.get(one.id) ?? null }));
-  return [{ year, figures, shownId: shown.id, because: whyShown(shown, competing) }];
+  return [{ year, figures, shownId: shown.id, because: whyShown(shown, competing, type) }];
 }
 
 function goneOf(row: HistoryRow): GoneFigure {

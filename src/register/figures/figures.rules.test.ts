@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { decimalEuros } from '#kit/base/money.ts';
-import { byShownRule, whyShown } from '../figure-data/shown.rules.ts';
+import { byShownRule } from '../figure-data/shown.rules.ts';
+import { whyShown } from '../figure-data/why-shown.rules.ts';
 import { type FigureContent, figureSaid, plainNumber } from '../model/figure.rules.ts';
 import { isPeriodOf, lastWholeYear, periodSaid } from '../model/indicator.rules.ts';
 import { type NumberFault, type ReadNumber, readNumber } from './read-number.rules.ts';
@@ -92,7 +93,7 @@ test('money is integer cents, whatever its unit, without a float', () => {
 
 function shownFigure(figures: readonly ActorFigure[]) {
   const [first, ...competing] = figures.toSorted(byShownRule);
-  return first ? { figure: first, because: whyShown(first, competing) } : null;
+  return first ? { figure: first, because: whyShown(first, competing, null) } : null;
 }
 
 test('the shown figure: known, latest date, mark, reading, entry; the rest beside', () => {

@@ -3,10 +3,11 @@
 import type { Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
+import { bracketCounts } from '../figure-data/bracket.rules.ts';
 import type { YearFigures } from '../figure-data/figures.rules.ts';
 import { yearOf } from '../model/indicator.rules.ts';
 import type { TypedIndicator } from './built-in.rules.ts';
-import { atLowerBound, bracketCounts, bracketOf, type CountedYear } from './lower-bounds.rules.ts';
+import { atLowerBound, bracketOf, type CountedYear } from './lower-bounds.rules.ts';
 import { type FigureTotal, sumText, totalOfYear, yearQuantity, yearsOf } from './totals.rules.ts';
 
 interface Organisation {

@@ -1,17 +1,13 @@
 // How a headcount bracket counts in « au moins N emplois »: at its lower end.
 import type { Said } from '#kit/base/i18n.ts';
-import { recentResults } from '#kit/base/recent-results.ts';
-import { type Bracket, readBracket } from '../figure-data/bracket.rules.ts';
+import { figuresAgree } from '../figure-data/agreement.rules.ts';
+import { type Bracket, bracketIn } from '../figure-data/bracket.rules.ts';
 import type { YearFigures } from '../figure-data/figures.rules.ts';
-
-/** A directory repeats the same few brackets thousands of times. */
-const readings = recentResults<Bracket | false>(200);
 
 /** Null unless the year's headcount is known only as a bracket. */
 export function bracketOf({ type, shown: [figure] }: YearFigures): Bracket | null {
-  if (type !== 'headcount' || figure?.content.is !== 'words') return null;
-  const { words } = figure.content;
-  return readings(words, () => readBracket(words) ?? false) || null;
+  if (type !== 'headcount' || !figure) return null;
+  return bracketIn(figure.content);
 }
 
 export interface CountedYear extends YearFigures {
@@ -23,17 +19,9 @@ export function atLowerBound(year: YearFigures): CountedYear {
   const [bracket, figure] = [bracketOf(year), year.shown[0]];
   if (!bracket || !figure) return year;
   const content = { is: 'number', number: String(bracket.low) } as const;
-  const competing = year.competing.filter((one) => bracketOf({ ...year, shown: [one] })?.low !== bracket.low);
+  // Only the values that contradict the bracket itself stay.
+  const competing = year.competing.filter((one) => !figuresAgree(one.content, figure.content, year.type));
   return { type: year.type, year: year.year, shown: [{ ...figure, content }], competing, isLowerBound: true };
-}
-
-/** Whether an organisation counts at its latest bracket: it has no exact headcount, or only an earlier one outside the bracket. */
-export function bracketCounts(
-  bracket: Bracket & { readonly year: number },
-  exact: { readonly year: number; readonly value: number } | null,
-): boolean {
-  if (exact === null) return true;
-  return exact.year < bracket.year && (exact.value < bracket.low || exact.value > bracket.high);
 }
 
 export const lowerBoundWords = {

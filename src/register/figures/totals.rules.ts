@@ -1,8 +1,9 @@
 import type { Lang } from '#kit/base/i18n.ts';
 import { decimalEuros, formatAmount } from '#kit/base/money.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
+import { figuresAgree } from '../figure-data/agreement.rules.ts';
 import type { ActorFigures, TotalledType, YearFigures, YearlyType } from '../figure-data/figures.rules.ts';
-import { type FigureContent, plainNumber, sameFigure, unitAfter } from '../model/figure.rules.ts';
+import { type FigureContent, plainNumber, unitAfter } from '../model/figure.rules.ts';
 import type { Indicator } from '../model/indicator.rules.ts';
 import { sourceName } from '../sources/name.rules.ts';
 import type { TypedIndicator } from './built-in.rules.ts';
@@ -144,7 +145,7 @@ export function totalOfYear(
   const contested = years.filter(
     ({ type, shown: [first], competing }) =>
       type !== 'round' &&
-      competing.some((one) => first !== undefined && !sameFigure(one.content, first.content)),
+      competing.some((one) => first !== undefined && !figuresAgree(one.content, first.content, type)),
   );
   const sum = known.reduce((all, one) => all + one, 0n);
   return {

@@ -11,6 +11,8 @@ import { closureText } from '../core/closed-tag.component.tsx';
 import { visibilityKey } from '../core/visibility.rules.ts';
 import { editWords } from '../editing/messages.ts';
 import type { Field } from '../fields/field.rules.ts';
+import { readFigures } from '../figure-data/figures.queries.ts';
+import { latestHeadcount } from '../figure-data/latest-headcount.rules.ts';
 import { declaredStageKey } from '../figure-data/stage.rules.ts';
 import { teamOnlyNotice } from '../open-data/still-published.page.tsx';
 import { currentYear, readActors, readTableYears } from '../table/rows.queries.ts';
@@ -80,9 +82,16 @@ async function latestFigureKeys({ ctx }: Visit, id: string): Promise<string[]> {
       .map(keyOf)
       .filter(isFilled)
       .slice(0, 1);
+  const figures = (await readFigures(ctx, 'team', [id])).get(id);
+  const countedYear = Number(figures && latestHeadcount(figures.facts)?.date);
+  // A later bracket that holds the counted number stays beside it, to be corrected.
+  const headcounts = new Set([
+    ...years.headcount.all.filter((year) => year === countedYear).map((year) => `headcount_${year}`),
+    ...latest(years.headcount.all, (year) => `headcount_${year}`),
+  ]);
   const recent = new Set([years.headcount.main, currentYear(ctx) - 1]);
   return [
-    ...latest(years.headcount.all, (year) => `headcount_${year}`),
+    ...headcounts,
     ...[...recent].map((year) => `headcount_${year}`).filter((key) => !isFilled(key)),
     ...latest(years.turnover.all, (year) => `turnover_${year}`),
     ...[`turnover_${years.turnover.main}`].filter((key) => !isFilled(key)),

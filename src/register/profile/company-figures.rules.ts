@@ -4,6 +4,7 @@ import { formatNumber } from '#kit/base/numbers.ts';
 import { earliestDay } from '#kit/dates/partial-date.ts';
 import { type CompanyFact, type FactsByType, isYearTotal, lacksAmount } from '../figure-data/fact.rules.ts';
 import { factText, undisclosed } from '../figure-data/fact-text.rules.ts';
+import { latestHeadcount } from '../figure-data/latest-headcount.rules.ts';
 import { shortAmount } from '../figure-data/short-amount.rules.ts';
 import { isStale, latestFact, totalOf } from '../figure-data/summary.rules.ts';
 import { incompleteYears, type YearlyValues } from '../figures/coverage.rules.ts';
@@ -69,11 +70,11 @@ export function headlineOf(all: FactsByType, type: HeadlineType, day: string): H
     const facts = all.round.filter((one) => earliestDay(one.date) <= day);
     return { type, facts, basis: facts, quantity: totalOf(facts).euroCents, growth: null, stale: false };
   }
-  const latest = latestFact(all, type, day);
+  const latest = type === 'headcount' ? latestHeadcount(all, day) : latestFact(all, type, day);
   if (latest === null) return { type, facts: [], basis: [], quantity: null, growth: null, stale: false };
   const previous = all[type].find((one) => Number(one.date) === Number(latest.date) - 1);
   const quantity = quantityOf(latest);
-  const growth = growthOf(previous ? quantityOf(previous) : null, quantity);
+  const growth = latest.bracket ? null : growthOf(previous ? quantityOf(previous) : null, quantity);
   const basis = previous && growth !== null ? [previous, latest] : [latest];
   return { type, facts: [latest], basis, quantity, growth, stale: isStale(latest, day) };
 }
@@ -104,7 +105,9 @@ export function headlineText({ type, facts, quantity, growth, stale }: Headline,
   return {
     label: w[type],
     value:
-      quantity === null ? unsummed : `${isMinimum ? '≥\u00a0' : ''}${quantityText(type, quantity, lang)}`,
+      quantity === null || last.bracket
+        ? unsummed
+        : `${isMinimum ? '≥\u00a0' : ''}${quantityText(type, quantity, lang)}`,
     growth: growth === null ? null : growthText(growth, lang),
     note: notes.filter(Boolean).join(', '),
   };

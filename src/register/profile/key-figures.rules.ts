@@ -1,9 +1,7 @@
 import type { Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
-import { readBracket, shortBracket } from '../figure-data/bracket.rules.ts';
 import type { FactsByType } from '../figure-data/fact.rules.ts';
 import { shortAmount } from '../figure-data/short-amount.rules.ts';
-import type { TypedIndicator } from '../figures/built-in.rules.ts';
 import { type ActorFigure, unitAfter } from '../model/figure.rules.ts';
 import { type Indicator, periodSaid } from '../model/indicator.rules.ts';
 import {
@@ -28,7 +26,7 @@ export interface KeyFigure {
 }
 
 interface IndicatorYears {
-  readonly indicator: Indicator & Partial<Pick<TypedIndicator, 'type'>>;
+  readonly indicator: Indicator;
   /** The most recent first, each with its shown figure first. */
   readonly years: readonly { readonly figures: readonly ActorFigure[] }[];
 }
@@ -54,6 +52,7 @@ export function keyFigures(
   const headlines = headlineTypes.map((type) => headlineOf(facts, type, day));
   const company = headlines.flatMap((one) => {
     const { label, value, growth, note } = headlineText(one, lang);
+    const last = one.facts.at(-1);
     return value === null
       ? []
       : {
@@ -61,8 +60,8 @@ export function keyFigures(
           value,
           detail: growth,
           note,
-          source: `/faits#fait-${one.facts.at(-1)?.id}`,
-          trend: trendOf(facts, one.type, day),
+          source: last?.bracket ? '/chiffres' : `/faits#fait-${last?.id}`,
+          trend: last?.bracket ? [] : trendOf(facts, one.type, day),
         };
   });
   // Some indicators are also read as company facts.
@@ -80,8 +79,6 @@ export function keyFigures(
       trend: [],
     };
     if (content.is === 'money') return { ...told, value: shortAmount(content.cents, lang), detail: null };
-    const bracket = indicator.type === 'headcount' && content.is === 'words' && readBracket(content.words);
-    if (bracket) return { ...told, value: shortBracket(bracket, lang), detail: indicator.unit[lang] };
     if (content.is !== 'number') return [];
     return {
       ...told,

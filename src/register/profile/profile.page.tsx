@@ -34,6 +34,7 @@ import { editWords } from '../editing/messages.ts';
 import type { StoredActor } from '../fields/field.rules.ts';
 import { ownFields, storedActors } from '../fields/queries.ts';
 import type { FactsByType } from '../figure-data/fact.rules.ts';
+import { headcountsInWords } from '../figure-data/figures.rules.ts';
 import { declaredStageKey, furthestStage, stageOf } from '../figure-data/stage.rules.ts';
 import { type FileFigure, figuresDocument } from '../figures/export.rules.ts';
 import { actorFigures, type FiguresOfIndicator, profileFigures } from '../figures/figures.queries.ts';
@@ -278,7 +279,7 @@ function OtherFacts({
   facts: FactsByType;
 }): VNode | null {
   if ([facts.grant, facts.debt, facts.valuation, facts.exit].every((some) => some.length === 0)) return null;
-  const others = { ...facts, round: [], turnover: [], headcount: [], office: [] };
+  const others = { ...facts, round: [], turnover: [], headcount: [], [headcountsInWords]: [], office: [] };
   return <CompanyFacts visit={visit} facts={others} slug={slug} />;
 }
 

@@ -18,6 +18,7 @@ import { type PlainField, plainFields } from '../core/plain-fields.rules.ts';
 import { inclusionWords, profileWords } from '../core/profile.messages.ts';
 import { layers } from '../core/vocabulary.rules.ts';
 import { websiteStanding } from '../core/website.rules.ts';
+import { countDifferent } from '../figure-data/agreement.rules.ts';
 import type { FiguresOfIndicator, FiguresOfYear } from '../figures/figures.queries.ts';
 import { figureWords } from '../figures/messages.ts';
 import { definitionText, FigureCell } from '../figures/table.component.tsx';
@@ -294,7 +295,7 @@ function ShownValue({ visit, indicator, year }: ShownProps) {
         <SourceLink source={shown.source} lang="fr" title={shown.source.title}>
           {shown.source.publisher}
         </SourceLink>
-        {contested && `, ${w.rivals(year.figures.length)}`}
+        {contested && `, ${w.rivals(countDifferent(year.figures, indicator.type))}`}
       </small>
     </>
   );

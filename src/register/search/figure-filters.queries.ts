@@ -1,12 +1,12 @@
 import { memoize } from '#kit/base/memoize.ts';
 import type { Reader } from '../core/territory.queries.ts';
-import { headcountBrackets, type YearBracket } from '../figure-data/bracket.rules.ts';
+import type { Bracket } from '../figure-data/bracket.rules.ts';
 import { type FiguresRow, publicFigureRows } from '../figure-data/cache.queries.ts';
 import type { FactsByType } from '../figure-data/fact.rules.ts';
 import { latestOf } from '../figure-data/summary.rules.ts';
 import { type FigureFilters, figureLimits } from '../model/figure-filters.rules.ts';
 
-/** Public figures by actor rank: the latest headcount, and the euros raised. An actor whose figure is unknown is absent. */
+/** Public figures by actor rank: the latest headcount (a bracket's lower end), and the euros raised. An actor whose figure is unknown is absent. */
 type SortableFigures = Readonly<Record<'headcount' | 'raised', ReadonlyMap<number, number>>>;
 
 export async function sortableFigures(ctx: Reader): Promise<SortableFigures> {
@@ -19,14 +19,16 @@ export async function figuresByRank(ctx: Reader): Promise<ReadonlyMap<number, Fa
   return byRank(await publicFigureRows(ctx));
 }
 
-const latestOfRow = memoize((row: FiguresRow) => latestOf(row.facts));
+const latestOfRow = memoize((row: FiguresRow) => {
+  const { headcount, raised } = latestOf(row.facts);
+  return { people: headcount?.number ?? null, bracket: headcount?.bracket, cents: raised.euroCents };
+});
 
 const sortableOf = memoize((rows: readonly FiguresRow[]): SortableFigures => {
   const figures = { headcount: new Map<number, number>(), raised: new Map<number, number>() };
   for (const row of rows) {
     const { rank } = row;
-    const people = latestOfRow(row).headcount?.number ?? null;
-    const cents = latestOfRow(row).raised.euroCents ?? null;
+    const { people, cents } = latestOfRow(row);
     if (people !== null) figures.headcount.set(rank, people);
     if (cents !== null) figures.raised.set(rank, Number(cents) / 100);
   }
@@ -34,18 +36,13 @@ const sortableOf = memoize((rows: readonly FiguresRow[]): SortableFigures => {
 });
 
 /** By rank, the latest headcounts that are brackets. */
-const latestBrackets = memoize((rows: readonly FiguresRow[]): ReadonlyMap<number, YearBracket> => {
+const latestBrackets = memoize((rows: readonly FiguresRow[]): ReadonlyMap<number, Bracket> => {
   const latest = rows.flatMap((row) => {
-    const bracket = headcountBrackets(row.years).at(-1);
-    const exactYear = Number(latestOfRow(row).headcount?.date ?? 0);
-    return bracket && bracket.year > exactYear ? [[row.rank, bracket] as const] : [];
+    const { bracket } = latestOfRow(row);
+    return bracket ? [[row.rank, bracket] as const] : [];
   });
   return new Map(latest);
 });
-
-export async function bracketsByRank(ctx: Reader): Promise<ReadonlyMap<number, YearBracket>> {
-  return latestBrackets(await publicFigureRows(ctx));
-}
 
 /**
  * The ranks of the actors within the limits; null when none is set. An unknown figure is within no limit, and a bracket only if
@@ -55,12 +52,12 @@ export async function withinLimits(ctx: Reader, filters: FigureFilters): Promise
   const limits = figureLimits(filters);
   if (limits.length === 0) return null;
   const { headcount, raised } = await sortableFigures(ctx);
-  const brackets = await bracketsByRank(ctx);
+  const brackets = latestBrackets(await publicFigureRows(ctx));
   const passes = (rank: number): boolean =>
     limits.every(([name, limit]) => {
       const bracketEnd = brackets.get(rank)?.[name === 'headcountMax' ? 'high' : 'low'];
       const value = name === 'raisedMin' ? raised.get(rank) : (bracketEnd ?? headcount.get(rank));
       return value !== undefined && (name === 'headcountMax' ? value <= limit : value >= limit);
     });
-  return new Set([...headcount.keys(), ...brackets.keys(), ...raised.keys()].filter(passes));
+  return new Set([...headcount.keys(), ...raised.keys()].filter(passes));
 }

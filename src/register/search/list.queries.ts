@@ -15,7 +15,6 @@ import type { Actor } from '../core/actor.rules.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import { listedFor, publicReader, visibleTo } from '../core/visibility.queries.ts';
 import type { Kind } from '../core/vocabulary.rules.ts';
-import type { YearBracket } from '../figure-data/bracket.rules.ts';
 import type { FactsByType } from '../figure-data/fact.rules.ts';
 import type { Stage } from '../figure-data/stage.rules.ts';
 import type { FacetNames } from '../model/facet-label.rules.ts';
@@ -23,7 +22,7 @@ import { type ActorRequest, everyActor } from '../model/filters.rules.ts';
 import type { StoredNeed } from '../need-data/need.rules.ts';
 import { type ActorNeeds, currentNeeds } from '../need-data/queries.ts';
 import { matchedName, wordsOf } from '../search-index/words.rules.ts';
-import { bracketsByRank, figuresByRank } from './figure-filters.queries.ts';
+import { figuresByRank } from './figure-filters.queries.ts';
 import { type ActorCounts, countOwnFacets, matchedActors, readCounts } from './filters.queries.ts';
 import { orderOf } from './sort.queries.ts';
 import { stagesByRank } from './value-rows.queries.ts';
@@ -61,8 +60,6 @@ export interface ActorList {
   readonly namesakes: ReadonlyMap<string, string | null>;
   /** The public facts of the page's actors, by slug. */
   readonly facts: ReadonlyMap<string, FactsByType>;
-  /** Of those whose latest headcount is a bracket. */
-  readonly brackets: ReadonlyMap<string, YearBracket>;
   readonly stages: ReadonlyMap<string, Stage>;
   /** Today's public needs, by slug. */
   readonly needs: ReadonlyMap<string, readonly StoredNeed[]>;
@@ -96,8 +93,7 @@ export async function listActors(
     );
   const [facts, stages] = [bySlug(await figuresByRank(ctx)), bySlug(await stagesByRank(ctx))];
   const needs = bySlug(needsByRank(await currentNeeds(publicReader(ctx))));
-  const brackets = bySlug(await bracketsByRank(ctx));
-  return { counts, actors, namesakes, facts, brackets, stages, needs, page, pages };
+  return { counts, actors, namesakes, facts, stages, needs, page, pages };
 }
 
 /** The stage that the directory shows, by slug, for those of the territory's actors that have one. */

@@ -17,7 +17,7 @@ export const leadingCompanies = memoize((all: readonly Company[], day: string): 
   const active = all.filter((one) => one.activeUntil === null && companyKinds.includes(one.kind));
   const top = (type: 'round' | 'headcount'): Company[] =>
     active
-      .filter((one) => one.facts[type].length > 0)
+      .filter((one) => type === 'headcount' || one.facts.round.length > 0)
       .map((company) => ({ company, size: Number(headlineOf(company.facts, type, day).quantity) }))
       .filter((one) => one.size > 0)
       .sort((a, b) => b.size - a.size)
