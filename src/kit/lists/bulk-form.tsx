@@ -20,8 +20,8 @@ interface RowRefusal<Row> {
   readonly refusal: FormRefusal<string>;
 }
 
-/** How many rows changed; or, for a list that has its own notice, the parameter of the address that shows it. */
-type Outcome = number | { readonly name: string; readonly value: string };
+/** How many rows changed; or, for a list that has its own notice, the parameter of the address that shows it; or both. */
+export type Outcome = number | { readonly name: string; readonly value: string; readonly changed?: number };
 
 /** A refusal without a row is about the whole form. */
 type BulkResult<Row> = Promise<Result<Outcome, RowRefusal<Row> | FormRefusal<string>>>;
@@ -73,6 +73,11 @@ function FoldedNames({ summary, names }: { summary: string; names: readonly stri
       </ul>
     </details>
   );
+}
+
+function noticeParameters(done: Outcome): [string, string][] {
+  if (typeof done === 'number') return [['modifiees', String(done)]];
+  return [...(done.changed ? noticeParameters(done.changed) : []), [done.name, done.value]];
 }
 
 function isOfRow<Row>(refusal: RowRefusal<Row> | FormRefusal<string>): refusal is RowRefusal<Row> {
@@ -180,9 +185,6 @@ export function bulkForm<Row>({ load, refusals, faultFields }: Options<Bulk<Row>
     refusals: { ...refusals, SELECTION_CHANGED: listWords.selectionChanged } as Record<string, Said>,
     faultFields,
     next: (done, _visit, { bulk, filters }) =>
-      withParameters(bulk.list.path, [
-        ...filters,
-        typeof done === 'number' ? ['modifiees', String(done)] : [done.name, done.value],
-      ]),
+      withParameters(bulk.list.path, [...filters, ...noticeParameters(done)]),
   });
 }

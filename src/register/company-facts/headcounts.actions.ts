@@ -4,7 +4,7 @@ import type { Mark } from '../core/actor.rules.ts';
 import { readFigures } from '../figure-data/figures.queries.ts';
 import type { YearlyType } from '../figure-data/figures.rules.ts';
 import { withdrawFigures } from '../publishing/copies.actions.ts';
-import { restoreFigures } from '../publishing/figures.actions.ts';
+import { type Restoration, restoreFigures } from '../publishing/figures.actions.ts';
 import { readYearHiders } from '../publishing/queries.ts';
 import type { Side } from '../publishing/rules.ts';
 import { type NewFact, storeFacts, storeWithdrawals } from './facts.actions.ts';
@@ -19,7 +19,7 @@ export interface HeadcountChange {
   readonly restored?: readonly string[] | undefined;
 }
 
-interface YearlyChange extends Omit<HeadcountChange, 'headcount'> {
+interface YearlyChange extends Restoration {
   /** People, or cents of euros. */
   readonly value: bigint | null;
   /** Unless given, the side that hid the value which it replaces, if any. */
@@ -66,10 +66,11 @@ export async function storeYearlyFigures(
   const withdrawn = new Map<string, string[]>();
   const ids = changes.map((one) => one.actorId);
   const held = await readFigures({ db: tx }, 'team', ids);
+  const kept = new Set(changes.flatMap((one) => one.kept ?? []));
   const hiders = await readYearHiders(tx, ids, type, year);
   const before = [...held].flatMap(([actorId, { years }]) => {
     const own = years.find((one) => one.type === type && one.year === year);
-    const figures = own ? [...own.shown, ...own.competing] : [];
+    const figures = own ? [...own.shown, ...own.competing].filter((one) => !kept.has(one.id)) : [];
     if (!hiders.has(actorId) && figures.some((one) => one.confidential)) hiders.set(actorId, 'team');
     withdrawn.set(
       actorId,

@@ -25,7 +25,7 @@ export async function selectionLists(
   figures: readonly StoredFigure[],
   title: string,
 ): Promise<VNode> {
-  const { publishable, kept } = teamLists(figures);
+  const { publishable, kept, shared } = teamLists(figures);
   const linesOf = async (ids: readonly string[]): Promise<string[]> => {
     const lines = await readFigureLines(ctx.db, ids.slice(0, linesMax), lang);
     return lines.map((line) => `${line.company} · ${publicText(line, lang)}`);
@@ -33,6 +33,7 @@ export async function selectionLists(
   const lists = [
     { title, lines: await linesOf(publishable), count: publishable.length },
     { title: publishingWords.keptByCompany[lang], lines: await linesOf(kept), count: kept.length },
+    { title: publishingWords.keptByBoth[lang], lines: await linesOf(shared), count: shared.length },
   ];
   return itemLists(lists, lang, listDigest(publishable));
 }
@@ -40,10 +41,13 @@ export async function selectionLists(
 /** For the team's page of one organisation's figures. */
 export async function unpublishedLists({ ctx, lang }: Visit, actorId: string): Promise<VNode> {
   const w = inLang(publishingWords, lang);
-  const kept = await readFigureLines(ctx.db, teamLists(await storedFigures(ctx, [actorId])).kept, lang);
+  const ids = teamLists(await storedFigures(ctx, [actorId]));
+  const kept = await readFigureLines(ctx.db, ids.kept, lang);
+  const shared = await readFigureLines(ctx.db, ids.shared, lang);
   const details = await readFigureLines(ctx.db, await factsWithPrivateDetails(ctx.db, actorId), lang);
   const lists = [
     { title: w.keptByCompany, lines: kept.map((line) => line.text) },
+    { title: w.keptByBoth, lines: shared.map((line) => line.text) },
     { title: w.privateDetails, lines: details.map((line) => wholeText(line, lang)) },
   ];
   return itemLists(lists, lang);

@@ -4,7 +4,7 @@ import { keptDuringEdits } from '../core/cache.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { indicatorType, keptConfidential } from '../figure-data/figures.queries.ts';
 import { readCompanyChoices, storedFigures } from '../publishing/queries.ts';
-import { hiderAmong, hiderOfNew, type Side, subjectOf } from '../publishing/rules.ts';
+import { hiderAmong, isDeclared, type Side, subjectOf } from '../publishing/rules.ts';
 import type { FactRequest } from './requests.queries.ts';
 import type { YearVisibility } from './visibility.rules.ts';
 
@@ -36,7 +36,8 @@ export async function hiderOfRequest(
   const subject = subjectOf(proposed);
   const subjects = [subject, stored.find((one) => one.id === disputes)?.subject];
   const same = stored.filter((one) => one.stands && subjects.includes(one.subject));
-  const asked = proposed.confidential ? 'company' : hiderAmong(same);
   const choices = (await readCompanyChoices(db, [actorId])).get(actorId);
-  return hiderOfNew({ type: proposed.type, measure: null, subject, asked, replaces: null }, choices);
+  const isHidden =
+    proposed.confidential || isDeclared({ type: proposed.type, measure: null, subject }, choices);
+  return isHidden ? 'company' : hiderAmong(same);
 }

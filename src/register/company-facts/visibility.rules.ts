@@ -16,20 +16,32 @@ export interface VisibilityChoice {
   readonly year: string | null;
 }
 
-export function figuresToChange(
-  stored: readonly StoredFigure[],
-  { confidential, groups, year }: VisibilityChoice,
-): StoredFigure[] {
-  return stored
-    .filter((one) => groups.includes(groupOf(one)) && (year === null || one.year === year))
-    .filter((one) => (confidential ? canBeHidden(one) : canBePublished(one, 'team')));
+function figuresChosen(stored: readonly StoredFigure[], { groups, year }: VisibilityChoice): StoredFigure[] {
+  return stored.filter((one) => groups.includes(groupOf(one)) && (year === null || one.year === year));
 }
 
-/** The ids of the figures that the team may publish, and of the confidential ones that it may not. */
-export function teamLists(stored: readonly StoredFigure[]): Record<'publishable' | 'kept', string[]> {
+/** Those that the team asks to publish, and may not. */
+export function figuresLeftHidden(stored: readonly StoredFigure[], choice: VisibilityChoice): StoredFigure[] {
+  if (choice.confidential) return [];
+  return figuresChosen(stored, choice).filter(
+    (one) => one.stands && one.hiddenBy !== null && !canBePublished(one, 'team'),
+  );
+}
+
+export function figuresToChange(stored: readonly StoredFigure[], choice: VisibilityChoice): StoredFigure[] {
+  return figuresChosen(stored, choice).filter((one) =>
+    choice.confidential ? canBeHidden(one) : canBePublished(one, 'team'),
+  );
+}
+
+/** The ids of the confidential figures that the team may publish, that the company may, and that need both. */
+export function teamLists(
+  stored: readonly StoredFigure[],
+): Record<'publishable' | 'kept' | 'shared', string[]> {
   const hidden = stored.filter((one) => one.stands && one.hiddenBy !== null);
   return {
     publishable: hidden.filter((one) => canBePublished(one, 'team')).map((one) => one.id),
-    kept: hidden.filter((one) => !canBePublished(one, 'team')).map((one) => one.id),
+    kept: hidden.filter((one) => canBePublished(one, 'company')).map((one) => one.id),
+    shared: hidden.filter((one) => one.hiddenBy === 'team' && one.declared).map((one) => one.id),
   };
 }

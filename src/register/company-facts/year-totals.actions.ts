@@ -30,9 +30,12 @@ export async function storeYearTotals(
   const withdrawn = new Map<string, string[]>();
   if (changes.length === 0) return withdrawn;
   const ids = changes.map((one) => one.actorId);
+  const kept = new Set(changes.flatMap((one) => one.kept ?? []));
   const hiders = await readYearHiders(tx, ids, 'raised', year);
   for (const [actorId, facts] of await readFacts({ db: tx }, 'team', ids)) {
-    const totals = allReports(facts).filter((one) => isYearTotal(one) && one.date === String(year));
+    const totals = allReports(facts).filter(
+      (one) => isYearTotal(one) && one.date === String(year) && !kept.has(one.id),
+    );
     withdrawn.set(
       actorId,
       totals.map((one) => one.id),

@@ -1,10 +1,12 @@
 // What an address loses when it is no longer a company's. Every writer that changes or removes a contact calls `endAddresses`.
+
 import { type RawBuilder, sql } from 'kysely';
 import type { JournalEvent } from '#journal/record.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { among, rowsAsJson } from '#kit/db/parameters.ts';
 import { revokeLinksWhere } from '#people/writes.ts';
+import { correctedHash } from './corrected.rules.ts';
 
 export interface FormerAddress {
   /** Any profile of the company. */
@@ -14,6 +16,8 @@ export interface FormerAddress {
   readonly contactId?: string | null;
   /** The person is taken off the company's list, even if a contact of a merged profile has the address too. */
   readonly isRemoved?: boolean;
+  /** An import or its undo changed it, so another import may bring it back. */
+  readonly byImport?: boolean;
 }
 
 /** A query for `actor_id` and `email`. */
@@ -33,6 +37,7 @@ export async function endAddresses(
     former.flatMap((one) => one.contactId ?? []),
     at,
   );
+  await rememberCorrected(tx, former);
   const ended = await unlistedAddresses(
     tx,
     former.filter((one) => one.email !== null),
@@ -46,6 +51,16 @@ export async function endAddresses(
     where (organisation_id, person_id) in (select actor_id, p.id from (${ended}) as ended join people.person as p using (email))
       and (ends_on is null or ends_on > ${lastDay}) returning id`.execute(tx);
   return rows.map(({ id }) => ({ event: 'mandate.ended', subject: `people/mandate/${id}` }));
+}
+
+async function rememberCorrected(tx: Tx, former: readonly FormerAddress[]): Promise<void> {
+  const rows = former.flatMap(({ contactId: id, email, byImport }) =>
+    id && email && !byImport ? { id, hash: correctedHash(id, email) } : [],
+  );
+  if (rows.length === 0) return;
+  await sql`update register.contact as c set corrected_hashes = array_remove(corrected_hashes, one.hash) || one.hash
+    from jsonb_to_recordset(${rowsAsJson(rows)}::jsonb) as one (id uuid, hash text)
+    where c.id = one.id and c.deleted_at is null`.execute(tx);
 }
 
 /** These links name a contact, and would show its new address. That address can then be invited to the survey. */

@@ -186,13 +186,18 @@ export interface ContactChange {
   readonly before: ContactValues | null;
 }
 
+interface ContactEntry extends Omit<Row, 'id' | 'main' | 'firstName'>, Partial<Pick<Row, 'firstName'>> {
+  /** The id of the contact whose address this one replaces. */
+  readonly replaces?: string;
+}
+
 /**
  * Adds or updates contacts of the territory's actors in the caller's transaction, and answers what changed. A contact is found by
- * its address, or else by its name. A null keeps the stored value; an organisation's first contact becomes its main one.
+ * its address, or else by `replaces` or its name. A null keeps the stored value; an organisation's first contact becomes its main one.
  */
 export async function upsertContacts(
   writer: Reader & { readonly db: Tx; readonly at: Date },
-  given: readonly (Omit<Row, 'id' | 'main' | 'firstName'> & Partial<Pick<Row, 'firstName'>>)[],
+  given: readonly ContactEntry[],
   origin: 'person' | 'import' = 'person',
 ): Promise<ContactChange[]> {
   const stored: Row[] = await readContacts(writer, [...new Set(given.map((one) => one.actorId))]);
@@ -200,12 +205,16 @@ export async function upsertContacts(
   const changes = new Map<string, ContactChange>();
   // A new contact has an address of its own, and is the main one only if it is alone: they can be written together, last.
   const added = new Map<string, Row>();
+  const former: FormerAddress[] = [];
   for (const one of given) {
     const held = byActor.get(one.actorId) ?? [];
     const email = one.email?.toLowerCase() ?? null;
     const isNamesake = (other: Row): boolean =>
       (email === null || other.email === null) && plainText(other.name ?? '') === plainText(one.name ?? '');
-    const before = held.find((other) => email !== null && other.email === email) ?? held.find(isNamesake);
+    const before =
+      held.find((other) => email !== null && other.email === email) ??
+      held.find((other) => other.id === one.replaces) ??
+      held.find(isNamesake);
     const row: Row = {
       id: before?.id ?? newId(writer.at),
       actorId: one.actorId,
@@ -221,10 +230,18 @@ export async function upsertContacts(
       continue;
     if (before === undefined || added.has(row.id)) added.set(row.id, row);
     else await writeContact(writer.db, row, false, origin === 'person');
+    if (before?.email && before.email !== row.email)
+      former.push({
+        actorId: row.actorId,
+        contactId: row.id,
+        email: before.email,
+        byImport: origin === 'import',
+      });
     byActor.set(one.actorId, [...held.filter((other) => other !== before), row]);
     if (!changes.has(row.id)) changes.set(row.id, { id: row.id, before: before ?? null });
   }
   await insertContacts(writer.db, [...added.values()], origin === 'person');
+  await endAddresses(writer.db, former, writer.at);
   return [...changes.values()];
 }
 
@@ -261,7 +278,8 @@ export async function undoContacts(tx: Tx, changes: readonly ContactChange[], at
       from jsonb_to_recordset(${rowsAsJson(edited)}::jsonb)
         as one (id uuid, name text, "firstName" text, "jobTitle" text, email text, phone text)
       where c.id = one.id and ${among('c.id', ids)} returning c.id, c.email)
-    select id as "contactId", was.actor_id as "actorId", was.email from restored join register.contact as was using (id)
+    select id as "contactId", was.actor_id as "actorId", was.email, true as "byImport"
+    from restored join register.contact as was using (id)
     where was.email is not null and was.email is distinct from restored.email`.execute(tx);
   await endAddresses(tx, rows, at);
 }

@@ -67,6 +67,14 @@ export async function editedContacts(ctx: Reader, actorIds: Actors): Promise<Set
   return new Set(rows.map((row) => row.id));
 }
 
+/** By contact, the `correctedHash` of each address that somebody replaced or cleared. */
+export async function correctedAddresses(ctx: Reader, actorIds: Actors): Promise<Map<string, string[]>> {
+  const { rows } = await sql<{ id: string; hashes: string[] }>`
+    select r.id, r.corrected_hashes as hashes from register.contact as r ${onProfiles(ctx, actorIds)}
+      and r.corrected_hashes is not null`.execute(ctx.db);
+  return new Map(rows.map((row) => [row.id, row.hashes]));
+}
+
 /** By organisation, latest first. */
 export async function readNotes(ctx: Reader, actorIds: Actors): Promise<Note[]> {
   const { rows } = await sql<Note>`

@@ -2,7 +2,13 @@ import assert from 'node:assert/strict';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { airtableExport, englishAirtable, frenchAirtable } from '../../../test/harness/airtable-export.ts';
 import { sendFacts } from '../../../test/harness/fact-steps.ts';
-import { checkColumns, confirmImport, sendOwnFile, settled } from '../../../test/harness/import-steps.ts';
+import {
+  checkColumns,
+  confirmImport,
+  judgeList,
+  sendOwnFile,
+  settled,
+} from '../../../test/harness/import-steps.ts';
 import { storedRows } from '../../../test/harness/stored.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
@@ -193,3 +199,24 @@ onPeople('a file without a header is read, and what facts leave in doubt is aske
   assert.equal((await storedRows(world, 'register.company_fact')).length, 3);
   assert.match((await lead.get('/acteurs/orvalys/faits')).text, /2025 12/);
 });
+
+onPeople(
+  'a corrected address comes back only if its row is ticked, and on the same contact',
+  async (world) => {
+    const lead = await world.enter('mandate/territory-lead');
+    const [wrong, right] = ['pat@orvalys.invalid', 'right@orvalys.invalid'];
+    const preview = (year: number): Promise<SeenPage> =>
+      judgeList(lead, `Nom;Site;Contact email;Effectif ${year}\nOrvalys;orvalys.example;${wrong};12`);
+    const addresses = async (): Promise<unknown[]> =>
+      (await storedRows(world, 'register.contact')).map((one) => one['email']);
+    await confirmImport(lead, await preview(2023));
+    const [contact] = await storedRows(world, 'register.contact');
+    await saveForm(lead, `/acteurs/orvalys/contacts/${contact?.['id']}`, { email: right });
+    const again = await preview(2024);
+    assert.ok((await remarksOf(world, again)).includes('TYPED_KEPT'));
+    await confirmImport(lead, again);
+    assert.deepEqual(await addresses(), [right]);
+    await confirmWith(lead, await preview(2025), { replace: '2' });
+    assert.deepEqual(await addresses(), [wrong]);
+  },
+);

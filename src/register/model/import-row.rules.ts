@@ -140,6 +140,8 @@ export interface RowRemark<Code extends RowCode = RowCode> {
   };
   readonly contact?: Readonly<Record<'name' | 'jobTitle' | 'email' | 'phone', string | null>> & {
     readonly firstName?: string | null;
+    /** The id of the contact whose corrected address it replaces. */
+    readonly replaces?: string;
   };
   /** The listed actor that the row is, or may be. */
   readonly slug?: string;

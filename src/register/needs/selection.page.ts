@@ -16,6 +16,7 @@ import { itemLists } from '../publishing/list.component.tsx';
 import { listDigest } from '../publishing/listed.rules.ts';
 import { publishingWords } from '../publishing/messages.ts';
 import { selectionTable } from '../table/list.page.tsx';
+import { withLeftHidden } from '../table/visibility/left-hidden.page.tsx';
 import { saveNeeds } from './actions.ts';
 import { type SelectionAnswer, selectionEdits } from './answers.rules.ts';
 import { selectionField } from './fields.component.ts';
@@ -45,6 +46,17 @@ async function privateNeedsNote(
     { title: publishingWords.keptByCompany[lang], lines: company.map(line).sort() },
   ];
   return ask.note(selectedNeedWords.publishable, itemLists(lists, lang, listDigest(listed)));
+}
+
+/** Those that the team asked to publish, and that their company keeps private. */
+async function needsLeftPrivate(
+  { ctx }: Visit,
+  ids: readonly string[],
+  { audience, kinds }: SelectionAnswer,
+): Promise<NeedRow[]> {
+  if (audience !== 'public') return [];
+  const { company } = await readPrivateNeeds(ctx.db, ids, civilDay(ctx.now()));
+  return company.filter(({ need }) => need !== null && kinds.includes(need.kind));
 }
 
 /** /territoire/acteurs/selection/besoins */
@@ -85,7 +97,8 @@ export const selectionNeedsForm: ActScreens = bulkFieldForm<StoredActor, Answers
           key,
           { listed },
         );
-        return done.ok ? ok(done.value.detail) : done;
+        if (!done.ok) return done;
+        return ok(withLeftHidden(done.value.detail, await needsLeftPrivate(request, ids, values.given)));
       },
     };
   },

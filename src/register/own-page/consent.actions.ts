@@ -8,9 +8,12 @@ import { hidden } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import { holdValues } from '../actors/values.queries.ts';
 import { type CompanyVisit, companyPermissions } from '../companies/company.rules.ts';
+import { storeWithdrawals } from '../company-facts/facts.actions.ts';
 import { upsertContacts } from '../contacts/actions.ts';
 import { type OwnFigureGroup, ownFigureGroups } from '../figure-data/choices.rules.ts';
 import { readFacts } from '../figure-data/figures.queries.ts';
+import { keptBeside, noteLaterPublication, takeOverAnswers } from '../publishing/answers.actions.ts';
+import { type Author, withdrawFigures } from '../publishing/copies.actions.ts';
 import { hideFigures, publishFigures, releaseSubjects } from '../publishing/figures.actions.ts';
 import { storedFigures } from '../publishing/queries.ts';
 import { canBeHidden, canBePublished, groupOf, type StoredFigure } from '../publishing/rules.ts';
@@ -62,14 +65,21 @@ async function listedEarlier(tx: Tx, actorId: string): Promise<string[]> {
   return ownFigureGroups.flatMap((group) => latestFacts(facts, group)).map((one) => one.id);
 }
 
-/** `listed` has the ids of the figures that the page showed. No other is published. */
+async function withdraw(tx: Tx, figures: readonly StoredFigure[], author: Author): Promise<void> {
+  const factIds = figures.filter((one) => one.measure === null).map((one) => one.id);
+  const figureIds = figures.filter((one) => one.measure !== null).map((one) => one.id);
+  await storeWithdrawals(tx, factIds, author.mandateId, author.at);
+  await withdrawFigures(tx, figureIds, author);
+}
+
+/** `listed` has the ids of the figures that the page showed. If another would be published, nothing is saved. */
 export function chooseFigures(
   { ctx, viewer, company }: CompanyVisit,
   choices: readonly FigureChoice[],
   listed: readonly string[] | null,
-): Promise<Result<null, 'ALREADY_DONE'>> {
+): Promise<Result<null, 'ALREADY_DONE' | 'LIST_CHANGED'>> {
   const author = { mandateId: found(viewer.acting).id, at: ctx.now() };
-  return runAction<null, 'ALREADY_DONE'>(ctx, {
+  return runAction<null, 'ALREADY_DONE' | 'LIST_CHANGED'>(ctx, {
     allowed: hidden(companyPermissions, 'company.manage'),
     once: null,
     // The journal is public: it does not say who hides figures.
@@ -87,6 +97,7 @@ export function chooseFigures(
       const own = chosen('public').filter((one) => canBePublished(one, 'company'));
       const toPublish = own.filter((one) => shown.has(one.id));
       const unseen = new Set(own.filter((one) => !shown.has(one.id)).map((one) => one.subject));
+      if (listed !== null && unseen.size > 0) return refuse('LIST_CHANGED');
       const released = chosen('public').filter(
         (one) => one.stands && one.declared && !unseen.has(one.subject),
       );
@@ -95,18 +106,22 @@ export function chooseFigures(
         toHide.map((figure) => ({ figure, side: 'company' })),
         author,
       );
+      await withdraw(tx, await keptBeside(tx, toPublish, stored), author);
       await publishFigures(tx, toPublish, 'company', author);
       await releaseSubjects(
         tx,
         company.id,
         released.map((one) => one.subject),
       );
+      const taken = await takeOverAnswers(tx, chosen('confidential'));
+      const opened = made.filter(({ state }) => state === 'public').map(({ group }) => group);
+      const noted = await noteLaterPublication(tx, company.id, opened);
       const states = JSON.stringify(Object.fromEntries(made.map(({ group, state }) => [group, state])));
       const { rows: changed } =
         await sql`update people.organisation set figure_choices = coalesce(figure_choices, '{}') || ${states}::jsonb
         where id in (select id from register.actor where id = ${company.id} or survivor_id = ${company.id})
           and not coalesce(figure_choices, '{}') @> ${states}::jsonb returning id`.execute(tx);
-      const count = changed.length + toHide.length + toPublish.length + released.length;
+      const count = changed.length + toHide.length + toPublish.length + released.length + taken + noted;
       return count > 0 ? ok(null) : refuse('ALREADY_DONE');
     },
   });

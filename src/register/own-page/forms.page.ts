@@ -19,6 +19,7 @@ import { logoRefusals, logoWords } from '../logos/messages.ts';
 import { actorLogos } from '../logos/queries.ts';
 import { logoLimits, type StoredLogo } from '../logos/rules.ts';
 import { itemLists } from '../publishing/list.component.tsx';
+import { publishingRefusals } from '../publishing/messages.ts';
 import type { SendFault } from '../updates/claims.actions.ts';
 import {
   filledForm,
@@ -205,6 +206,6 @@ export const figuresForm: DeclaredForm<OwnPage> = fieldForm({
   }),
   act: (_, { visit }, { values }) =>
     chooseFigures(visit, values.choices, values.listed === '' ? null : values.listed.split(' ')),
-  refusals: {},
+  refusals: publishingRefusals,
   back,
 });

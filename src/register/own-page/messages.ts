@@ -57,8 +57,8 @@ export const ownPageWords = {
   saveFounders: { fr: 'Enregistrer mon choix', en: 'Save my choice' },
   figures: { fr: 'Chiffres publics', en: 'Public figures' },
   figuresLead: {
-    fr: 'Votre choix s’applique aussitôt aux chiffres déjà enregistrés. Ce que vous gardez confidentiel le reste aussi pour les prochains. Seule l’équipe voit un chiffre confidentiel.',
-    en: 'Your choice applies at once to the figures already recorded. What you keep confidential also stays so for later figures. Only the team sees a confidential figure.',
+    fr: 'Votre choix s’applique aussitôt aux chiffres déjà enregistrés. Avec « Confidentiel », les prochains le seront aussi. Sinon, ils pourront être publiés. Seule l’équipe voit un chiffre confidentiel.',
+    en: 'Your choice applies at once to the figures already recorded. With “Confidential”, later figures are confidential too. Otherwise they may be published. Only the team sees a confidential figure.',
   },
   wouldPublish: {
     fr: (group: string) => `${group} : ce que « Public » publiera`,
@@ -80,7 +80,10 @@ export const ownPageWords = {
 export const figureStates = {
   public: { fr: 'Public', en: 'Public' },
   confidential: { fr: 'Confidentiel', en: 'Confidential' },
-  mixed: { fr: 'Public en partie, comme aujourd’hui', en: 'Partly public, as it is now' },
+  mixed: {
+    fr: 'Confidentiel pour les seuls chiffres listés plus bas',
+    en: 'Confidential only for the figures listed below',
+  },
 } as const;
 
 export const ownPageRefusals = {

@@ -108,7 +108,7 @@ export async function readOwnFigures(ctx: Reader, { id }: Company, lang: Lang): 
   return ownFigureGroups.map((group) => {
     const own = stored.filter((one) => groupOf(one) === group);
     const ids = new Set(own.map((one) => one.id));
-    const state = own.length === 0 ? (choices?.[group] ?? null) : stateOf(own);
+    const state = stateOf(own, choices?.[group] ?? null);
     return {
       group,
       state,

@@ -13,11 +13,15 @@ export function mustWait({ field }: AskedChange, reviewsEdits: boolean): boolean
   return reviewsEdits || identityFields.includes(field);
 }
 
-/** `mixed`: some years are public, and others are not. */
+/** `mixed`: some figures are confidential, but not the whole group with its later figures. */
 export type FigureState = 'public' | 'confidential' | 'mixed';
 
-export function stateOf(figures: readonly Pick<StoredFigure, 'hiddenBy'>[]): FigureState {
-  if (figures.every((one) => one.hiddenBy !== null)) return 'confidential';
+export function stateOf(
+  figures: readonly Pick<StoredFigure, 'hiddenBy'>[],
+  chosen: FigureState | null,
+): FigureState | null {
+  if (figures.length === 0) return chosen;
+  if (chosen === 'confidential' && figures.every((one) => one.hiddenBy !== null)) return 'confidential';
   return figures.some((one) => one.hiddenBy !== null) ? 'mixed' : 'public';
 }
 

@@ -183,6 +183,8 @@ export interface Restoration {
   readonly actorId: string;
   /** Withdrawn facts and figures. */
   readonly restored?: readonly string[] | undefined;
+  /** Those of the year that are not to be withdrawn. */
+  readonly kept?: readonly string[] | undefined;
 }
 
 /**
@@ -197,7 +199,9 @@ export async function restoreFigures(
 ): Promise<Set<string>> {
   const wanted = new Set(changes.flatMap((one) => one.restored ?? []));
   const actorIds = changes.filter((one) => one.restored?.length).map((one) => one.actorId);
-  const figures = (await storedFigures({ db: tx }, actorIds)).filter((one) => wanted.has(one.id));
+  const figures = (await storedFigures({ db: tx }, actorIds)).filter(
+    (one) => wanted.has(one.id) && !one.stands,
+  );
   const facts: Copy[] = [];
   const others: Copy[] = [];
   const items: HiddenItem[] = [];

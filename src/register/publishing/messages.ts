@@ -3,6 +3,16 @@ export const publishingWords = {
     fr: 'Ce que l’entreprise garde confidentiel, et qu’elle seule peut publier',
     en: 'What the company keeps confidential, and only it can publish',
   },
+  keptByBoth: {
+    fr: 'Ce que votre équipe a masqué, et pourra publier quand l’entreprise aura choisi « Public » pour ce type de chiffres',
+    en: 'What your team hid, and can publish once the company chooses “Public” for that type of figure',
+  },
+  leftHidden: {
+    fr: (count: number, names: string) =>
+      `Ce qu’une entreprise garde confidentiel n’a pas été publié. Entreprises concernées (${count}) : ${names}`,
+    en: (count: number, names: string) =>
+      `What a company keeps confidential was not published. Companies concerned (${count}): ${names}`,
+  },
   noRemarks: {
     fr: 'Les remarques et les sources privées ne sont pas publiées.',
     en: 'Remarks and private sources are not published.',

@@ -27,7 +27,7 @@ import { exposureRefusals, exposureWords } from '../exposures/messages.ts';
 import { exposuresPath } from '../exposures/page.ts';
 import { needWords } from '../needs/messages.ts';
 import { ownPageWords } from '../own-page/messages.ts';
-import { answerWords } from '../survey/messages.ts';
+import { answerWords, invitationWords } from '../survey/messages.ts';
 import { selectedFigureWords } from '../table/visibility/figures.messages.ts';
 import { publishingRefusals, publishingWords } from './messages.ts';
 
@@ -52,8 +52,10 @@ onPeople('a company publishes only what it hid and was shown', async (world) => 
   page.lacks('731 001', 'zqbanker');
   await addFact(team, slug, 'turnover', { date: '2024', value: '731003', ...secret, confidential: '' });
   await addFact(team, slug, 'valuation', { date: '2024', value: '731004' });
-  await manager.send(page.form(ownPageWords.saveFigures), { accounts: 'public' });
-  assert.deepEqual(await published(world), ['731002']);
+  const refused = await manager.send(page.form(ownPageWords.saveFigures), { accounts: 'public' });
+  assert.deepEqual(refused.refusals(publishingRefusals), { _form: 'LIST_CHANGED' });
+  refused.shows('731 004');
+  assert.deepEqual(await published(world), []);
   await manager.post(ownPage, { act: 'figures', accounts: 'public' });
   assert.deepEqual(await published(world), ['731002', '731003']);
   (await team.get(`/acteurs/${slug}/faits/gestion`)).shows(
@@ -103,7 +105,8 @@ onPeople('a private need is published only by the side that hid it', async (worl
 
   await saveOwnNeeds(a, { investorsNote: 'zqopen', investorsAudience: 'public' });
   await (await lastChange(a))();
-  await saveSelectedNeeds(a, { kinds: ['investors', 'hiring'], audience: 'public' });
+  const table = await saveSelectedNeeds(a, { kinds: ['investors', 'hiring'], audience: 'public' });
+  table.shows(filled(publishingWords.leftHidden, 1, a.name));
   assert.deepEqual(await published(world), ['zqteam']);
   await saveSelectedNeeds(a, { kinds: ['investors'], change: 'remove' });
   await saveSelectedNeeds(a, { kinds: ['investors'], audience: 'public', note: 'zqcash' });
@@ -196,4 +199,79 @@ onPeople('a list’s preview says which figures a company keeps confidential', a
   assert.deepEqual(await sqlOn(world, remarked), [{ line: 2 }]);
   await confirmImport(a.team, preview);
   assert.deepEqual(await published(world), []);
+});
+
+onPeople('an older confidential answer leaves public what the company has published since', async (world) => {
+  const { a, b } = await twoCompanies(world);
+  const { team } = a;
+  await confirmImport(team, await judgeList(team, 'Nom;Site;Effectif 2025\nOrvalys;orvalys.example;731001'));
+  await chooseOwnFigures(a, 'headcount', 'confidential');
+  await sendAnswer(a, { headcount: '731002' });
+  await chooseOwnFigures(a, 'headcount', 'public');
+  await team.submit(await acceptAnswer(a), answerWords.undo.fr);
+  assert.deepEqual(await published(world), ['731001']);
+  (await a.manager.get(ownPage)).lacks('731 002');
+  await sendAnswer(b, { headcount: '731003', confidential: ['headcount'] });
+  for (const company of [a, b]) {
+    await acceptAnswer(company);
+    const { fields } = (await company.manager.get(ownPage)).form(ownPageWords.saveFigures);
+    assert.equal(String(fields['headcount']), 'mixed');
+  }
+  await chooseOwnFigures(b, 'headcount', 'confidential');
+  await addFact(team, b.slug, 'headcount', { date: '2026', value: '731004' });
+  assert.deepEqual(await published(world), ['731001']);
+  (await world.visitor().get(`/acteurs/${a.slug}`)).shows('731 001');
+  const page = await a.manager.get(ownPage);
+  await addFact(team, a.slug, 'headcount', { date: '2025', value: '731005' });
+  const refused = await a.manager.send(page.form(ownPageWords.saveFigures), { headcount: 'public' });
+  await a.manager.send(refused.form(ownPageWords.saveFigures));
+  assert.deepEqual(await published(world), ['731002', '731005']);
+});
+
+onPeople(
+  'a value that a company gave is its own, whether it hid it before or after acceptance',
+  async (world) => {
+    const { a, b } = await twoCompanies(world);
+    for (const [company, turnover] of [
+      [a, '731001'],
+      [b, '731002'],
+    ] as const) {
+      await addFact(a.team, company.slug, 'turnover', { date: '2025', value: '731003', ...secret });
+      await addFact(a.team, company.slug, 'valuation', { date: '2025', value: '731004', ...secret });
+      await sendAnswer(company, { turnover, confidential: [] });
+    }
+    await chooseOwnFigures(a, 'accounts', 'confidential');
+    const form = await openSelection(a, 'chiffres');
+    form.shows(publishingWords.keptByBoth);
+    form.lacks(publishingWords.keptByCompany);
+    for (const company of [a, b]) await acceptAnswer(company);
+    await chooseOwnFigures(b, 'accounts', 'confidential');
+    await addFact(a.team, a.slug, 'headcount', { date: '2024', value: '12', ...secret });
+    const both = { figures: ['accounts', 'headcount'], visibility: 'public' };
+    const table = await a.team.send(
+      (await openSelection(a, 'chiffres')).form(selectedFigureWords.save),
+      both,
+    );
+    table.shows(filled(publishingWords.leftHidden, 1, a.name));
+    assert.deepEqual(await published(world), []);
+    for (const company of [a, b]) await chooseOwnFigures(company, 'accounts', 'public');
+    assert.deepEqual(await published(world), ['731001', '731002']);
+  },
+);
+
+onPeople('a survey’s invitation counts only those whom it will mail', async (world) => {
+  const { a, b } = await twoCompanies(world);
+  const { team } = a;
+  const { title } = await storedRow(world, 'register.campaign', { year: 2025 });
+  const path = `/territoire/acteurs/selection/enquete?ligne=${a.rank}`;
+  const counts = async (count: number): Promise<void> => {
+    (await team.get(`${path}&ligne=${b.rank}`)).shows(
+      filled(invitationWords.mailCount, String(title), count),
+    );
+  };
+  await counts(2);
+  await team.send((await team.get(path)).form(invitationWords.send));
+  await counts(1);
+  await sendAnswer(b, { headcount: '12' });
+  await counts(0);
 });

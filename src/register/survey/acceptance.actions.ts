@@ -7,13 +7,15 @@ import { storeYearTotals, type YearTotalChange } from '../company-facts/year-tot
 import { storeChange } from '../fields/history.actions.ts';
 import type { FieldEdit } from '../fields/queries.ts';
 import { writeFields } from '../fields/values.actions.ts';
+import { allReports, type FactType } from '../figure-data/fact.rules.ts';
+import { readFacts } from '../figure-data/figures.queries.ts';
 import type { YearlyType } from '../figure-data/figures.rules.ts';
 import { insertLogo } from '../logos/actions.ts';
 import { actorLogos } from '../logos/queries.ts';
 import type { StoredLogo } from '../logos/rules.ts';
 import type { ImportSource } from '../model/import-plan.rules.ts';
 import { storeNeeds } from '../need-data/store.actions.ts';
-import type { Side } from '../publishing/rules.ts';
+import type { Restoration } from '../publishing/figures.actions.ts';
 import { storeSource } from '../sources/actions.ts';
 import { teamSource } from '../sources/rules.ts';
 import { storeConfirmations } from '../table/bulk.actions.ts';
@@ -21,6 +23,7 @@ import type { Writer } from '../table/change.actions.ts';
 import { listedIds } from '../table/rows.queries.ts';
 import { revertChange } from '../table/undo.actions.ts';
 import { allValues, needsAmong } from './answer.rules.ts';
+import { readVisibilities, type VisibilityOf } from './figure-visibility.queries.ts';
 import { columnsToClear, type Holdings, readHoldings } from './held.queries.ts';
 import { hideEditedByTeam } from './outdated.actions.ts';
 import { readOutdated, withoutOutdated } from './outdated.queries.ts';
@@ -32,6 +35,8 @@ interface WrittenFigure {
   readonly type: YearlyType;
   readonly value: string;
   readonly withdrawn: readonly string[];
+  /** The public figures that were left beside it. */
+  readonly kept?: readonly string[] | undefined;
 }
 
 interface WrittenLogo {
@@ -49,6 +54,10 @@ export interface Written {
   /** In place of `totals`, in the decisions of earlier versions. */
   readonly roundIds?: readonly string[];
   readonly logos: readonly WrittenLogo[];
+}
+
+interface Known extends Holdings {
+  readonly visibilityOf: VisibilityOf;
 }
 
 const yearlyTypes: readonly YearlyType[] = ['headcount', 'turnover'];
@@ -110,10 +119,11 @@ export async function writeAnswers(
   ];
   const confirmed = await storeConfirmations(writer, ids, campaign.title);
   const origin = await originOf(writer, campaign);
+  const visibilityOf = await readVisibilities(writer.db, campaign.year, answers);
   const written = {
     changeId: await storeChange(writer.db, writer, [...cells, ...needs, ...confirmed], writer),
-    figures: await writeFigures(writer, campaign, answers, holdings, origin),
-    totals: await writeTotals(writer, campaign, answers, holdings, origin),
+    figures: await writeFigures(writer, campaign, answers, { ...holdings, visibilityOf }, origin),
+    totals: await writeTotals(writer, campaign, answers, { ...holdings, visibilityOf }, origin),
     logos: await writeLogos(writer, answers),
   };
   await followConfidentiality(writer, campaign, sent);
@@ -137,32 +147,26 @@ function editsOf(
   return [...changed, ...filled];
 }
 
-/** The team may have made an answer confidential when correcting it. */
-function hiderOf(answer: Answer, key: string): Side | undefined {
-  if (!(key in answer.confidential)) return undefined;
-  return key in (answer.original ?? answer).confidential ? 'company' : 'team';
-}
-
 async function writeFigures(
   { db }: Writer,
   { year }: Campaign,
   answers: readonly Answer[],
-  { byActor }: Holdings,
+  { byActor, visibilityOf }: Known,
   origin: FigureOrigin,
 ): Promise<WrittenFigure[]> {
   const written: WrittenFigure[] = [];
   for (const type of yearlyTypes) {
     const changes = answers.flatMap((answer) => {
       const { actorId } = answer;
-      const hiddenBy = hiderOf(answer, type);
+      const { hiddenBy, kept } = visibilityOf(answer, type);
       const value = answer.confidential[type] ?? answer.answers[type];
       const held = byActor.get(actorId);
-      const isSame = held?.values[type] === value && hiddenBy === undefined;
-      return !value || isSame ? [] : [{ actorId, value: BigInt(String(value)), hiddenBy }];
+      const isSame = held?.values[type] === value && (hiddenBy === undefined || kept.length > 0);
+      return !value || isSame ? [] : [{ actorId, value: BigInt(String(value)), hiddenBy, kept }];
     });
     const withdrawn = await storeYearlyFigures(db, { type, year }, changes, origin);
-    for (const { actorId, value } of changes)
-      written.push({ actorId, type, value: String(value), withdrawn: withdrawn.get(actorId) ?? [] });
+    for (const { actorId, value, kept } of changes)
+      written.push({ actorId, type, value: String(value), kept, withdrawn: withdrawn.get(actorId) ?? [] });
   }
   return written;
 }
@@ -172,7 +176,7 @@ async function writeTotals(
   { db }: Writer,
   { year }: Campaign,
   answers: readonly Answer[],
-  { byActor }: Holdings,
+  { byActor, visibilityOf }: Known,
   origin: FigureOrigin,
 ): Promise<Omit<WrittenFigure, 'type'>[]> {
   const changes = answers.flatMap((answer): YearTotalChange[] => {
@@ -181,12 +185,14 @@ async function writeTotals(
     const held = byActor.get(actorId);
     if (!value || !held) return [];
     const isSame = value === (held.statedTotal ?? held.values['raised'] ?? '0');
-    if (isSame && !('raised' in answer.confidential && held.statedTotal !== null)) return [];
-    return [{ actorId, cents: BigInt(String(value)), hiddenBy: hiderOf(answer, 'raised') }];
+    const { hiddenBy, kept } = visibilityOf(answer, 'raised');
+    if (isSame && (hiddenBy === undefined || held.statedTotal === null || kept.length > 0)) return [];
+    return [{ actorId, cents: BigInt(String(value)), hiddenBy, kept }];
   });
   const withdrawn = await storeYearTotals(db, year, changes, origin);
-  return changes.map(({ actorId, cents }) => ({
+  return changes.map(({ actorId, cents, kept }) => ({
     actorId,
+    kept,
     value: String(cents),
     withdrawn: withdrawn.get(actorId) ?? [],
   }));
@@ -237,6 +243,11 @@ export interface KeptAnswer {
   readonly key: YearlyType | 'raised' | 'logo';
 }
 
+/** A figure that was kept is entered again if it has been replaced since, for example by its confidential copy. */
+function restorationOf({ actorId, withdrawn, kept = [] }: Omit<WrittenFigure, 'type'>): Restoration {
+  return { actorId, kept, restored: [...withdrawn, ...kept] };
+}
+
 /** Puts back what `writeAnswers` replaced, except where it has changed again since. */
 export async function revertAnswers(
   writer: Writer,
@@ -255,17 +266,28 @@ export async function revertAnswers(
   ];
   const { byActor } = await readHoldings(writer, campaign, ids, 'team');
   const origin = await originOf(writer, campaign);
+  const facts = await readFacts(writer, 'team', ids);
+  // Beside a figure that was kept, the answer may not be the value shown.
+  const standsBeside = ({ actorId, value, kept }: Omit<WrittenFigure, 'type'>, type: FactType): boolean => {
+    const own = kept?.length ? facts.get(actorId) : undefined;
+    const reports = own
+      ? allReports(own).filter((one) => one.type === type && one.date === String(campaign.year))
+      : [];
+    return reports.some((one) => String(one.number ?? one.euroCents) === value);
+  };
+  const stands = (one: WrittenFigure): boolean =>
+    byActor.get(one.actorId)?.values[one.type] === one.value || standsBeside(one, one.type);
   for (const type of yearlyTypes) {
     const changes = written.figures
-      .filter((one) => one.type === type && byActor.get(one.actorId)?.values[type] === one.value)
-      .map(({ actorId, withdrawn }) => ({ actorId, value: null, restored: withdrawn }));
+      .filter((one) => one.type === type && stands(one))
+      .map((one) => ({ ...restorationOf(one), value: null }));
     await storeYearlyFigures(db, { type, year: campaign.year }, changes, origin);
   }
-  const unchanged = totals.filter(({ actorId, value }) => {
-    const held = byActor.get(actorId);
-    return held !== undefined && (held.statedTotal ?? '0') === value;
+  const unchanged = totals.filter((one) => {
+    const held = byActor.get(one.actorId);
+    return held !== undefined && ((held.statedTotal ?? '0') === one.value || standsBeside(one, 'round'));
   });
-  const cleared = unchanged.map(({ actorId, withdrawn }) => ({ actorId, cents: 0n, restored: withdrawn }));
+  const cleared = unchanged.map((one) => ({ ...restorationOf(one), cents: 0n }));
   await storeYearTotals(db, campaign.year, cleared, origin);
   await sql`insert into register.company_fact_withdrawal (fact_id, at, mandate_id)
     select unnest(${written.roundIds ?? []}::uuid[]), ${at}::timestamptz, ${acting.id}::uuid on conflict do nothing`.execute(
@@ -280,9 +302,7 @@ export async function revertAnswers(
     if (shown.get(slug)?.sha256 === sha256) await insertLogo(db, actorId, before, at);
   const restored = new Set(unchanged);
   return [
-    ...written.figures
-      .filter((one) => byActor.get(one.actorId)?.values[one.type] !== one.value)
-      .map(({ actorId, type }) => ({ actorId, key: type })),
+    ...written.figures.filter((one) => !stands(one)).map(({ actorId, type }) => ({ actorId, key: type })),
     ...totals.filter((one) => !restored.has(one)).map(({ actorId }) => ({ actorId, key: 'raised' as const })),
     ...written.logos
       .filter((one) => shown.get(one.slug)?.sha256 !== one.sha256)

@@ -98,6 +98,10 @@ export const invitationWords = {
       `Avec une adresse électronique : ${mailed}. Sans adresse : ${others}.`,
     en: (mailed: number, others: number) => `With an email address: ${mailed}. Without one: ${others}.`,
   },
+  mailCount: {
+    fr: (survey: string, count: number) => `Courriels qui seront envoyés pour « ${survey} » : ${count}.`,
+    en: (survey: string, count: number) => `Emails that will be sent for “${survey}”: ${count}.`,
+  },
   send: { fr: 'Envoyer', en: 'Send' },
   download: { fr: 'Télécharger les liens', en: 'Download the links' },
   noMail: {

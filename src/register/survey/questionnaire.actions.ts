@@ -58,7 +58,7 @@ export function saveAnswer(
           ${JSON.stringify(confidential)}::jsonb, ${logo && JSON.stringify(logo)}::jsonb, ${at}, 'waiting', ${lastRanks})
         on conflict (id) do update set rank = excluded.rank, name = excluded.name, answers = excluded.answers,
           confidential = excluded.confidential, logo = excluded.logo, at = excluded.at, state = 'waiting', decision_id = null,
-          original = null, corrected_at = null, corrected_by = null, last_ranks = excluded.last_ranks`.execute(
+          original = null, corrected_at = null, corrected_by = null, last_ranks = excluded.last_ranks, published_groups = null`.execute(
         tx,
       );
       return ok(null);

@@ -6,6 +6,7 @@ import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { toCsv } from '#kit/formats/csv.ts';
 import { type ActPage, type ActScreens, actScreens, type Sent } from '#kit/forms/act-screens.tsx';
+import type { Question } from '#kit/forms/questions.tsx';
 import { csvDownload } from '#kit/http/answers.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { found } from '#kit/http/stop.ts';
@@ -14,6 +15,7 @@ import { listWords } from '#kit/lists/messages.ts';
 import { selectedRows, withSelection } from '#kit/lists/rows.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { closedQuestion, signatureOf, skipsClosed } from '#people/parts.tsx';
+import { unsubscribedAmong } from '#people/public.ts';
 import { generalAddressees } from '../companies/people.rules.ts';
 import { contactList } from '../contacts/list.page.tsx';
 import { contactRefusals, contactWords } from '../contacts/messages.ts';
@@ -36,7 +38,7 @@ import {
   type Sending,
 } from './links.actions.ts';
 import { campaignWords, invitationWords, surveyRefusals } from './messages.ts';
-import { readCampaigns } from './queries.ts';
+import { readCampaigns, readInvitations } from './queries.ts';
 import type { Campaign } from './questions.rules.ts';
 
 const refusals = { ...contactRefusals, ...surveyRefusals };
@@ -139,6 +141,33 @@ async function guestsOfContacts(visit: Visit): Promise<(Guest & Addressed)[]> {
     .map(({ id, actorId, email }) => ({ actorId, contactId: id, email }));
 }
 
+/** For each survey that can be chosen, how many of these guests it would mail. */
+async function mailCounts(
+  { ctx, lang, site }: Visit,
+  campaigns: readonly Campaign[],
+  guests: readonly (Guest & Addressed)[],
+): Promise<Question[]> {
+  if (site.mail === 'none') return [];
+  const refusing = await unsubscribedAmong(
+    ctx,
+    guests.flatMap((one) => one.email ?? []),
+  );
+  const reachable = guests.filter(({ email }) => email !== null && !refusing.has(email));
+  const notes: Question[] = [];
+  for (const { id, title } of campaigns) {
+    const invitations = await readInvitations(ctx, id);
+    const answered = new Set(invitations.filter((one) => one.hasAnswered).map((one) => one.actorId));
+    const skipped = new Set(invitations.filter((one) => !awaitsMail(one)).map((one) => one.contactId));
+    const mailed = reachable.filter((one) => !answered.has(one.actorId) && !skipped.has(one.contactId));
+    notes.push({
+      kind: 'note',
+      name: `mails-${id}`,
+      label: invitationWords.mailCount[lang](title, mailed.length),
+    });
+  }
+  return notes;
+}
+
 /** /territoire/acteurs/selection/enquete and /territoire/contacts/selection/enquete */
 export const invitationForm: ActScreens = actScreens({
   load: async (request: Visit) => {
@@ -151,9 +180,10 @@ export const invitationForm: ActScreens = actScreens({
       visit.ctx,
       guests.map((one) => one.actorId),
     );
-    return { guests, closed, campaigns, query: visit.url.searchParams };
+    const counts = await mailCounts(visit, campaigns, without(closed, guests));
+    return { guests, closed, campaigns, counts, query: visit.url.searchParams };
   },
-  page: (visit, { guests, closed, campaigns, query }) => {
+  page: (visit, { guests, closed, campaigns, counts, query }) => {
     const { lang } = visit;
     const closedChoice = closedQuestion(closed, lang);
     const w = inLang(invitationWords, lang);
@@ -168,6 +198,7 @@ export const invitationForm: ActScreens = actScreens({
       hidden: { list: String(query) },
       questions: [
         { kind: 'choice', name: 'campaign', label: campaignWords.survey[lang], choices, prompt: false },
+        ...counts,
         ...closedChoice.questions,
       ],
       values: { ...closedChoice.values, campaign: query.get('enquete') },
@@ -237,6 +268,7 @@ export const reminderForm: ActScreens = actScreens({
         rows.filter((row) => row.state !== 'unsubscribed'),
       ),
       ...closedQuestion(selection.closed, visit.lang),
+      mails: { to: rows.filter((row) => row.email !== null && row.state !== 'unsubscribed').length },
       title: isFirst ? w.mailAll : w.remindAll,
       lead: isFirst ? w.mailLead : w.remindLead,
     };

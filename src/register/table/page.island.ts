@@ -9,7 +9,17 @@ export function readPage(root: ParentNode): GridPage<GridWords> | null {
 }
 
 /** They say what was just done, or where the plain table was. */
-const passing = ['page', 'filtre', 'modification', 'fait', 'envoyes', 'modifiees', 'enregistre', 'supprime'];
+const passing = [
+  'page',
+  'filtre',
+  'modification',
+  'fait',
+  'envoyes',
+  'modifiees',
+  'confidentiels',
+  'enregistre',
+  'supprime',
+];
 
 /** The view's address with these parameters replaced. */
 export function viewWith(

@@ -22,6 +22,7 @@ import { gridData } from './grid-data.component.tsx';
 import { changeNotice } from './history.page.tsx';
 import { actorTable, tableSource } from './list.page.tsx';
 import { tableWords } from './messages.ts';
+import { leftHiddenNotice } from './visibility/left-hidden.page.tsx';
 
 /** GET /territoire/acteurs */
 export const showTable = async (visit: Visit, open?: OpenPanel): Promise<Response> => {
@@ -41,6 +42,7 @@ export const showTable = async (visit: Visit, open?: OpenPanel): Promise<Respons
     body: (
       <div data-grid="">
         {await changeNotice(visit, { query: search.slice(1) })}
+        {await leftHiddenNotice(visit)}
         {
           await listView(
             visit,

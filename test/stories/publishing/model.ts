@@ -16,6 +16,10 @@ export interface Marker {
   /** The team, or the company of that profile. */
   hider: 'team' | Profile | null;
   stands: boolean;
+  /** It is as the company’s last accepted answer left it. */
+  isAnswer?: boolean;
+  /** The confidential answer that will replace it once published. */
+  awaits?: Marker | undefined;
 }
 
 export interface Edit {
@@ -29,6 +33,8 @@ export interface Answer {
   readonly confidential: readonly string[];
   /** How many edits there were when it was sent. */
   readonly edits: number;
+  /** The groups that the company has made public since. */
+  readonly published: Set<Group | undefined>;
 }
 
 const groups: Partial<Record<Marker['kind'], Group>> = {
@@ -98,6 +104,12 @@ export class Model {
 
   set(marker: Marker, side: Side | null, company = marker.profile): void {
     marker.stands = true;
+    marker.isAnswer = false;
+    marker.awaits = undefined;
+    for (const one of [...this.markers].filter(({ awaits }) => awaits === marker)) {
+      one.awaits = undefined;
+      if (side === null) one.stands = false;
+    }
     marker.hider = side === 'company' ? company : side;
     if (side === 'company' && groups[marker.kind]) this.#kept[company].add(subjectOf(marker));
     this.markers.delete(marker);
@@ -130,6 +142,7 @@ export class Model {
   choose(marker: Marker, side: Side, isPublic: boolean): void {
     const isKept = side === 'team' && this.keeps(marker.profile, marker);
     if (!isPublic && marker.hider === null) this.set(marker, side);
+    if (!isPublic && side === 'company' && marker.isAnswer && marker.hider === 'team') this.set(marker, side);
     if (isPublic && this.sideOf(marker) === side && !isKept) this.set(marker, null);
   }
 
@@ -140,13 +153,15 @@ export class Model {
     );
     for (const marker of own) this.choose(marker, side, isPublic);
     for (const one of side === 'company' ? family : []) {
+      if (isPublic) this.waiting.get(one)?.published.add(group);
       if (isPublic) for (const name of [group, ...own.map(subjectOf)]) this.#kept[one].delete(name);
       else this.#kept[one].add(group);
     }
   }
 
   /** The latest word wins, but no edit by the team lifts a request for confidentiality. */
-  accept(profile: Profile, { markers, confidential, edits }: Answer): void {
+  accept(profile: Profile, { markers, confidential, edits, published }: Answer): void {
+    for (const one of this.markers) if (one.profile === profile) one.isAnswer = false;
     for (const marker of markers) {
       const side = confidential.includes(marker.kind) ? 'company' : null;
       const later = this.edits
@@ -155,8 +170,16 @@ export class Model {
           (one) =>
             one.counts() && one.marker.profile === profile && subjectOf(one.marker) === subjectOf(marker),
         );
-      if (later.length === 0) this.replace(marker, side);
-      else if (side && later.every((one) => one.side === 'team'))
+      if (later.length === 0) {
+        const hider = this.keeps(profile, marker) ? 'company' : side;
+        const replaced = this.replace(marker, hider);
+        marker.isAnswer = marker.kind in groups;
+        if (hider && published.has(groups[marker.kind]))
+          for (const one of replaced) {
+            one.stands = one.hider === null;
+            one.awaits = marker;
+          }
+      } else if (side && later.every((one) => one.side === 'team'))
         for (const one of this.current(profile, marker.kind)) {
           if (one.hider === null || one.kind === 'need') this.set(one, side);
           else this.#kept[profile].add(subjectOf(one));

@@ -207,7 +207,7 @@ export const moves = {
       });
       const kept = markers.filter((one) => model.keepsGroup(one) || (one === need && audience === 'team'));
       const confidential = [...ticked, ...kept.map((one) => one.kind)];
-      model.waiting.set(profile, { markers, confidential, edits: model.edits.length });
+      model.waiting.set(profile, { markers, confidential, edits: model.edits.length, published: new Set() });
     },
   },
   'the team accepts the answer': {

@@ -1,6 +1,7 @@
 import { cleanCell } from '#kit/fields/cells.ts';
 import { fullName } from '#kit/imports/person-names.ts';
-import { editedContacts, readContacts } from '../../contacts/queries.ts';
+import { correctedHash } from '../../contacts/corrected.rules.ts';
+import { correctedAddresses, editedContacts, readContacts } from '../../contacts/queries.ts';
 import { plainText } from '../../core/plain-text.rules.ts';
 import type { Reader } from '../../core/territory.queries.ts';
 import type { ImportField, MappedColumn } from '../../model/import-fields.rules.ts';
@@ -21,6 +22,13 @@ export async function withContacts(
   const ids = storedIds(rows);
   const held = Map.groupBy(ids.length > 0 ? await readContacts(ctx, ids) : [], (one) => one.actorId);
   const edited = held.size > 0 ? await editedContacts(ctx, ids) : new Set<string>();
+  const hashes = held.size > 0 ? await correctedAddresses(ctx, ids) : new Map<string, string[]>();
+  /** The id of the contact that had this address until somebody corrected it. */
+  const formerHolder = (actorId: string, email: string | null): string | undefined => {
+    const own = held.get(actorId) ?? [];
+    if (email === null || own.some((one) => one.email === email)) return undefined;
+    return own.find(({ id }) => hashes.get(id)?.includes(correctedHash(id, email)))?.id;
+  };
   const remarksOf = (row: PlannedRow, group: readonly MappedColumn[]): RowRemark[] => {
     if (row.actor === null) return [];
     const cell = (...fields: ImportField[]): string | null =>
@@ -60,8 +68,9 @@ export async function withContacts(
       same &&
       edited.has(same.id) &&
       keys.some((key) => same[key] && contact[key] && same[key] !== contact[key]);
+    const corrected = formerHolder(row.actor, contact.email);
     // The remark is stored, so it names the columns and no person.
-    if (!isHeld && replaces && !replaced?.has(row.line))
+    if (!isHeld && (replaces || corrected) && !replaced?.has(row.line))
       remarks.push({ code: 'TYPED_KEPT', text: group.map(({ heading }) => heading).join(', ') });
     else if (!isHeld && (contact.name ?? contact.email ?? contact.phone) !== null)
       remarks.push({
@@ -69,7 +78,7 @@ export async function withContacts(
         text: Object.values({ ...contact, firstName: contact.name ? null : firstName })
           .filter(Boolean)
           .join(', '),
-        contact,
+        contact: corrected ? { ...contact, replaces: corrected } : contact,
       });
     return remarks;
   };

@@ -1,13 +1,14 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
-import { type Result, refuse } from '#kit/base/result.ts';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { ActScreens, Sent } from '#kit/forms/act-screens.tsx';
 import type { FormRefusal } from '#kit/forms/faults.ts';
 import type { Question } from '#kit/forms/questions.tsx';
 import type { Visit } from '#kit/http/visit.ts';
-import { bulkForm } from '#kit/lists/bulk-form.tsx';
+import { bulkForm, type Outcome } from '#kit/lists/bulk-form.tsx';
 import { selectedRows } from '#kit/lists/rows.ts';
 import { changeFigureVisibility } from '../../company-facts/visibility.actions.ts';
 import { selectionLists } from '../../company-facts/visibility.component.ts';
+import { figuresLeftHidden } from '../../company-facts/visibility.rules.ts';
 import type { StoredActor } from '../../fields/field.rules.ts';
 import { figureVisibilityWords } from '../../figures/messages.ts';
 import { listVersions } from '../../open-data/queries.ts';
@@ -16,6 +17,7 @@ import { storedFigures } from '../../publishing/queries.ts';
 import { figureGroups, groupOf, type StoredFigure } from '../../publishing/rules.ts';
 import { selectionTable } from '../list.page.tsx';
 import { figureGroupNames, selectedFigureRefusals, selectedFigureWords } from './figures.messages.ts';
+import { withLeftHidden } from './left-hidden.page.tsx';
 
 const choices = ['confidential', 'public'] as const;
 
@@ -62,19 +64,20 @@ async function change(
   { ctx, viewer }: Visit,
   rows: readonly StoredActor[],
   { form, once }: Sent,
-): Promise<Result<number, FormRefusal<string>>> {
+  figures: readonly StoredFigure[],
+): Promise<Result<Outcome, FormRefusal<string>>> {
   const visibility = choices.find((one) => one === form.text('visibility'));
   const groups = figureGroups.filter((one) => form.all('figures').includes(one));
   if (visibility === undefined) return refuse({ field: 'visibility', code: 'VISIBILITY_MISSING' });
   if (groups.length === 0) return refuse({ field: 'figures', code: 'GROUP_MISSING' });
-  return changeFigureVisibility(ctx, viewer, {
+  const choice = { confidential: visibility === 'confidential', groups, year: form.text('year') || null };
+  const done = await changeFigureVisibility(ctx, viewer, {
     actorIds: rows.map((row) => row.id),
-    confidential: visibility === 'confidential',
-    groups,
-    year: form.text('year') || null,
+    ...choice,
     listed: form.text('listed'),
     once,
   });
+  return done.ok ? ok(withLeftHidden(done.value, figuresLeftHidden(figures, choice))) : done;
 }
 
 /** /territoire/acteurs/selection/chiffres: makes the figures of the selected organisations confidential or public. */
@@ -106,7 +109,7 @@ export const figureVisibilityForm: ActScreens = bulkForm<StoredActor>({
         button: w.save,
       },
       act: async (request, rows, sent) => {
-        const done = await change(request, rows, sent);
+        const done = await change(request, rows, sent, figures);
         if (done.ok) return done;
         return {
           ok: false,
