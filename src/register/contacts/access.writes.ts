@@ -5,7 +5,7 @@ import type { JournalEvent } from '#journal/record.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { among, rowsAsJson } from '#kit/db/parameters.ts';
-import { revokeLinksWhere } from '#people/writes.ts';
+import { eraseMessages, revokeLinksWhere } from '#people/writes.ts';
 import { correctedHash } from './corrected.rules.ts';
 
 export interface FormerAddress {
@@ -100,14 +100,22 @@ async function cancelMail(tx: Tx, ended: Addresses, at: Date): Promise<void> {
     where lower(m.recipient) = ended.email and m.erased_at is null and m.state <> 'sent' and ended.actor_id in (
       select m.company_id
       union all select actor_id from register.sent_mail where message_id = m.id
-      union all select c.actor_id from register.claim_message join register.claim as c on c.id = claim_id where message_id = m.id
-      union all select i.actor_id from register.introduction_link join register.introduction as i on i.id = introduction_id
-        where message_id = m.id and side = 'company')`.execute(tx);
+      union all select c.actor_id from register.claim_message join register.claim as c on c.id = claim_id where message_id = m.id)`.execute(
+    tx,
+  );
 }
 
 async function revokeLinks(tx: Tx, ended: Addresses, at: Date): Promise<void> {
   const from = sql`from (${ended}) as ended`;
   const ofContact = sql`contact_id in (select c.id ${from} join register.contact as c using (actor_id, email))`;
+  const ofIntroduction = sql`side = 'company' and (introduction_id, email) in (
+    select i.id, ended.email ${from} join register.introduction as i using (actor_id))`;
+  // This mail quotes a visitor. Without its link, their erasure would no longer find it.
+  await eraseMessages(
+    tx,
+    sql`id in (select message_id from register.introduction_link where ${ofIntroduction})`,
+    at,
+  );
   const conditions = [
     ['survey', ofContact],
     ['need', ofContact],
@@ -115,11 +123,7 @@ async function revokeLinks(tx: Tx, ended: Addresses, at: Date): Promise<void> {
       'claim',
       sql`(actor_id, id) in (select actor_id, claim_id ${from} join register.claim_contact using (email))`,
     ],
-    [
-      'introduction',
-      sql`side = 'company' and (introduction_id, email) in (
-        select i.id, ended.email ${from} join register.introduction as i using (actor_id))`,
-    ],
+    ['introduction', ofIntroduction],
     [
       'eventInvitation',
       sql`(message_id, email) in (select message_id, ended.email ${from} join register.sent_mail using (actor_id))`,
