@@ -59,8 +59,15 @@ export interface ChosenTerm {
   readonly parent: string | null;
 }
 
+/** Shortest first. The database does not keep the order of an object's keys, and the preview and the import must agree. */
+function valuesOf({ values = {} }: MappedColumn): NonNullable<MappedColumn['values']>[string][] {
+  return Object.entries(values)
+    .sort(([a], [b]) => a.length - b.length || (a < b ? -1 : 1))
+    .map(([, value]) => value);
+}
+
 export function chosenTerms(columns: readonly MappedColumn[], field: 'domains' | 'kind'): ChosenTerm[] {
-  const values = columns.flatMap((one) => (one.field === field ? Object.values(one.values ?? {}) : []));
+  const values = columns.flatMap((one) => (one.field === field ? valuesOf(one) : []));
   const firstSpellings = new Map<string, string>();
   const terms = values
     .filter(({ option }) => option !== '' || field === 'domains')

@@ -5,6 +5,7 @@ import { caseBytes } from '../../../../test/harness/cases.ts';
 import { proposedList } from '../../../../test/harness/proposed-list.ts';
 import { nameAlerts } from '../../actors/name-alerts.rules.ts';
 import { ownField } from '../../fields/describe.rules.ts';
+import { chosenTerms } from '../own-terms.rules.ts';
 import { marksTeamRows, statusColumn } from '../visibility/rules.ts';
 import { stageField } from './figure-columns.rules.ts';
 import { privateAmountNotes, privateAmountWords } from './private-amounts.rules.ts';
@@ -262,4 +263,20 @@ test('the page says why funds raised are kept in a private column', async () => 
     privateAmountWords.currency('B Fonds levés 2025 ($)'),
     privateAmountWords.runningTotal('D Fonds levés cumulés'),
   ]);
+});
+
+test('links are no sectors', async () => {
+  const links = names.map((_, rank) => `https://social.invalid/school/${rank}/`);
+  assert.deepEqual(readColumns(await proposedList(listOf('Zorg', links))), { Nom: 'name' });
+});
+
+test('the spelling of a new sector does not depend on the order in which answers are stored', () => {
+  const answers = ['Pet Tech', 'PetTech'].map((text) => [text.toLowerCase(), { text, option: 'new:other' }]);
+  for (const order of [answers, answers.toReversed()]) {
+    const terms = chosenTerms([{ field: 'domains', values: Object.fromEntries(order) }], 'domains');
+    assert.deepEqual(
+      terms.map(({ name }) => name),
+      ['PetTech', 'PetTech'],
+    );
+  }
 });

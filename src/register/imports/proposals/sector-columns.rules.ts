@@ -1,5 +1,6 @@
 // Finds a list's columns of sectors by their values.
 import { plainWords } from '#kit/base/text.ts';
+import { mostly } from '#kit/imports/column-values.ts';
 import { headRows } from '#kit/tables/read-sheets.ts';
 import { isListedLabel, namesSector } from '../../model/sector-labels.rules.ts';
 import { type Changes, type Sample, shareOf } from './samples.rules.ts';
@@ -41,6 +42,8 @@ function fit(sample: Sample, known: KnownTerms): number {
   // « Catégorie » may be a kind or a sector, and « Activité » a description or a sector.
   const isActivity = field === 'summary_fr' && classifyingHeading.test(words);
   if ((field !== null && field !== 'kind' && !isActivity) || otherHeading.test(words)) return 0;
+  // The path of a link may hold a sector's name.
+  if (mostly('website', cells)) return 0;
   const isHeaded = classifyingHeading.test(words) && !isActivity;
   const share = shareOf(cells, (cell) => listsSector(cell, known) || (isHeaded && namesSector(cell)));
   if (share <= shareOf(cells, known.isKind) || shareOf(cells, isModel) > 0.5) return 0;
