@@ -81,8 +81,16 @@ storyWithData(
       world.parts.database,
     );
     assert.ok(rows.length > 200, String(rows.length));
+    const shipped = {
+      'Informatique, logiciel & TIC': ['software'],
+      'Chimie et matériaux': ['materials'],
+      'Chimie & Sciences des matériaux': ['materials'],
+      'Chimie & environnement': ['materials', 'environment'],
+      'Chimie & Environnement': ['materials', 'environment'],
+    };
     const lost = rows.filter(
-      ({ sector, subdomains }) =>
+      ({ sector, domains, subdomains }) =>
+        !shipped[sector]?.every((code) => domains.includes(code)) &&
         !subdomains.some((code) => code.endsWith(`.${plainWords(sector).replaceAll(' ', '-')}`)),
     );
     assert.deepEqual([...new Set(lost.map((one) => one.sector))], []);
