@@ -1,5 +1,2 @@
 -- By year, the headcounts that a territory knows only as a bracket. Null where it has none.
 alter table network.company add column job_brackets jsonb;
-
--- The last reading ignored brackets: the next one must not be answered with "unchanged".
-update network.member set version = null;

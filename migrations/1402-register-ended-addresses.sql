@@ -19,5 +19,7 @@ end $$;
 create trigger merge_marks_contacts after insert on register.merge for each row execute function register.mark_merged_contacts();
 
 -- For earlier merges, by date: an id starts with the time at which it was made.
+alter table register.contact disable trigger contact_edited_noted;
 update register.contact as c set first_merge = (select min(rank) from register.merge as m where left(m.id::text, 13) >= left(c.id::text, 13))
 where actor_id in (select absorbed_id from register.merge union select survivor_id from register.merge);
+alter table register.contact enable trigger contact_edited_noted;
