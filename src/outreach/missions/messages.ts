@@ -123,6 +123,10 @@ export const pressWords = {
     en: (known: number, all: string) =>
       `This total covers ${known} of the ${counted(all, 'en', 'organisation')}. No figure is available for the others.`,
   },
+  partial: {
+    fr: 'Total partiel : il porte sur trop peu d’entreprises pour représenter le territoire.',
+    en: 'Partial total: it covers too few companies to represent the territory.',
+  },
   contested: {
     fr: 'D’autres sources donnent des chiffres différents.',
     en: 'Other sources give different figures.',

@@ -163,13 +163,14 @@ function territoryBlocks(
     ...(rows.length > 0
       ? [{ kind: 'table', caption: w.byKind, head: [w.kind, w.number], rows } as const]
       : []),
-    ...totals.flatMap(({ indicator, total, latest: known }) => [
+    ...totals.flatMap(({ indicator, total, latest: known, isHeadline }) => [
       {
         kind: 'heading',
         level: 2,
         text: indicator.name[lang],
         lang: untranslated(indicator.name, lang),
       } as const,
+      ...said(isHeadline ? null : w.partial),
       ...said(indicator.definition[lang], untranslated(indicator.definition, lang)),
       facts([
         [

@@ -231,11 +231,10 @@ async function pickedActors(ctx: Ctx, { cohort, picked }: CohortChoice): Promise
   return actors;
 }
 
-/** The register as it is now: its counts, the totals that cover enough of it, and the actors to present. */
+/** The register as it is now: its counts, its totals, and the actors to present. */
 export async function readPressFacts(ctx: Ctx, mission: Mission | null, choice: CohortChoice | null = null) {
   const { counts, actors } = await listActors(ctx, { filters: everyActor, sort: 'linked', page: 1 });
-  const known = await keyTotals(ctx, everyActor, Number(civilDay(ctx.now()).slice(0, 4)));
-  const totals = known.filter((one) => one.isHeadline);
+  const totals = await keyTotals(ctx, everyActor, Number(civilDay(ctx.now()).slice(0, 4)));
   const mostLinked = actors.filter((one) => one.activeUntil === null).slice(0, portraitsMax);
   const shown = mission ? delegationOf(mission) : choice ? await pickedActors(ctx, choice) : mostLinked;
   const places = await cohortsByActor(ctx, shown);
