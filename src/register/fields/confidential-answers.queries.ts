@@ -17,12 +17,16 @@ export async function confidentialColumns({ db }: Pick<Reader, 'db'>): Promise<M
   return new Map(rows.map((row) => [row.id, row.keys]));
 }
 
-/** The `yearKey` of each yearly figure that is confidential in an accepted answer, in any territory. */
+/** The `yearKey` of each yearly figure that is confidential in an accepted answer and was not published since, in any territory. */
 export async function confidentialYears({ db }: Pick<Reader, 'db'>): Promise<Set<string>> {
   const { rows } = await sql<{ id: string; subject: string; year: string }>`
     select register.survivor(i.actor_id) as id, subject, c.year::text as year
     from register.survey_answer as r join register.survey_invitation as i on i.id = r.invitation_id
-    join register.campaign as c on c.id = i.campaign_id cross join jsonb_object_keys(r.confidential) as subject
-    where r.state = 'accepted' and subject in ('headcount', 'turnover', 'raised')`.execute(db);
+    join register.campaign as c on c.id = i.campaign_id cross join jsonb_object_keys(r.confidential) as given (subject)
+    where r.state = 'accepted' and subject in ('headcount', 'turnover', 'raised')
+      and (register.survivor(i.actor_id), given.subject || ' ' || c.year) in (
+        select register.survivor(h.actor_id), h.subject from register.hidden_item as h where h.subject is not null)`.execute(
+    db,
+  );
   return new Set(rows.map(({ id, subject, year }) => yearKey(id, subject, year)));
 }

@@ -25,6 +25,7 @@ import { filled } from '../../../test/harness/wording.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
 import { exposureRefusals, exposureWords } from '../exposures/messages.ts';
 import { exposuresPath } from '../exposures/page.ts';
+import { confidentialYears } from '../fields/confidential-answers.queries.ts';
 import { needWords } from '../needs/messages.ts';
 import { ownPageWords } from '../own-page/messages.ts';
 import { answerWords, invitationWords } from '../survey/messages.ts';
@@ -256,6 +257,7 @@ onPeople(
     assert.deepEqual(await published(world), []);
     for (const company of [a, b]) await chooseOwnFigures(company, 'accounts', 'public');
     assert.deepEqual(await published(world), ['731001', '731002']);
+    assert.deepEqual([...(await confidentialYears(world.ctx))], []);
   },
 );
 
