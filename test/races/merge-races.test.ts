@@ -4,8 +4,9 @@ import { after, test } from 'node:test';
 import { sql } from 'kysely';
 import { exampleId } from '#kit/base/ids.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
+import { separateCompanies } from '#register/access/separation.actions.ts';
 import { profilesPrint } from '#register/actors/lookup.queries.ts';
-import { mergeActors, unmergeActors } from '#register/duplicates/actions.ts';
+import { mergeActors } from '#register/duplicates/actions.ts';
 import { race, serverWorld } from './server-world.ts';
 
 const world = await serverWorld();
@@ -55,7 +56,7 @@ test('A into B and B into A at once: one only, and no circle', { skip }, async (
   );
   const [gone = ''] = await standing();
   assert.equal((await standing()).length, 1);
-  const undone = await race(5, () => unmergeActors(world.ctx, lead, { slug: gone, once: randomUUID() }));
+  const undone = await race(5, () => separateCompanies(world.ctx, lead, { slug: gone, once: randomUUID() }));
   assert.equal(undone.filter((one) => one.ok).length, 1, 'undone once too');
   assert.deepEqual(await standing(), []);
 });

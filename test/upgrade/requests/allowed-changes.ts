@@ -31,6 +31,17 @@ const changes: readonly Change[] = [
     report: /: journals application\.examined without award\.followed_up$/,
     reason: 'Release b8768ae6 gave the steps of a recovery this event, and an entry has only one.',
   },
+  {
+    releases: ['27228120', 'b8768ae6'],
+    report: /\/territoire\/acteurs\.csv has \w+ 2023 in the place of (Chiffre d’affaires|Turnover) 2025$/,
+    reason: 'Release d53429cc inserted columns there. Its own recording now fixes their order.',
+  },
+  {
+    releases: ['27228120'],
+    report:
+      /\/(demandes|reponses)\.csv has .+ in the place of (Type d’acteur|Modifications de la fiche|Profile changes)$/,
+    reason: 'A later release reworded this heading, and the earlier one is repeated further on.',
+  },
 ];
 
 export function isAllowedChange(release: string, report: string): boolean {
