@@ -99,6 +99,8 @@ interface Round {
   readonly company: string;
   /** Counted from January of year 0. */
   readonly month: number;
+  /** As written; empty where only the month is known. */
+  readonly date: string;
   readonly euros: number;
   /** `seed` or a series' letter; empty if the row claims neither. */
   readonly stage: string;
@@ -113,24 +115,27 @@ function roundOf(row: Row): Round | null {
   return {
     company: letters(company ?? name),
     month: day.getUTCFullYear() * 12 + day.getUTCMonth(),
+    date,
     euros: Math.round(Number.parseFloat(amount) * (amount.includes('k') ? 1e3 : 1e6)),
     stage: /seed|amorçage/i.test(round) ? 'seed' : (/^s[eé]ries? (\w)/i.exec(round)?.[1] ?? ''),
     host: URL.parse(website)?.hostname.replace('www.', '') ?? '',
   };
 }
 
-/** Amounts within a tenth and a month of each other; or one month, unless the stages differ. */
+/** One day; amounts within a tenth and a month of each other; or one month, unless the stages differ. */
 function isSameRound(a: Round, b: Round): boolean {
   const isNear = Math.min(a.euros, b.euros) >= 0.9 * Math.max(a.euros, b.euros);
   const differ = (key: 'stage' | 'host'): boolean => a[key] !== '' && b[key] !== '' && a[key] !== b[key];
   if (a.company !== b.company || differ('host')) return false;
+  if (a.date !== '' && a.date === b.date) return true;
   return isNear ? Math.abs(a.month - b.month) <= 1 : a.month === b.month && !differ('stage');
 }
 
-/** Euros by year. Of two reports of one round, the later row counts. */
+/** Euros by year. A repeated row is ignored. Of two reports of one round, the later row counts. */
 export function fundsRaised(lists: readonly RealList[]): Map<number, number> {
   const counted: Round[] = [];
-  for (const round of lists.flatMap(({ rows }) => rows.map(roundOf)).reverse())
+  const rows = new Map(lists.flatMap(({ rows }) => rows.map((row) => [JSON.stringify(row), row])));
+  for (const round of [...rows.values()].map(roundOf).reverse())
     if (round && !counted.some((other) => isSameRound(round, other))) counted.push(round);
   const years = Map.groupBy(counted, ({ month }) => Math.floor(month / 12));
   return new Map([...years].map(([year, rounds]) => [year, rounds.reduce((sum, one) => sum + one.euros, 0)]));
