@@ -50,6 +50,7 @@ export function companyMeasures({ register, today, year }: YearData, isLastYear:
     const kinds = leftOut.map(({ name, count }) => `${name[lang]} (${formatNumber(count, lang)})`);
     return w.alsoListed[lang](year, kinds.join(', '));
   });
+  const remark = leftOut.length > 0 && !isLastYear ? others : undefined;
   const isCreatedKnown = created > 0 || dated === total;
   const datedShare = both((lang) => w.datedShare[lang](w.outOf[lang](dated, total)));
   return [
@@ -59,7 +60,8 @@ export function companyMeasures({ register, today, year }: YearData, isLastYear:
       basis: isCreatedKnown && dated < total ? datedShare : undefined,
       isSparse: !coversEnough({ known: dated, companies: total }),
     },
-    { ...chart('kinds', kindLines), remark: leftOut.length > 0 && !isLastYear ? others : undefined },
+    // A single bar would only repeat the total.
+    ...(kindLines.length > 1 || isLastYear || remark ? [{ ...chart('kinds', kindLines), remark }] : []),
     {
       ...chart(
         'sectors',
