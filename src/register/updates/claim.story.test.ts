@@ -313,7 +313,7 @@ story(
     await undo(lead, done);
     assert.equal((await visitor.get(profile)).status, 200);
     assert.match(
-      (await judgeList(lead, 'Nom;Site\nMinalogic;https://autre.invalid\n')).text,
+      (await judgeList(lead, 'Nom;Résumé\nMinalogic;Un pôle de compétitivité\n')).text,
       /Organisations complétées \(1\)/,
     );
   },
