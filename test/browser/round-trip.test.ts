@@ -18,6 +18,7 @@ import { importStepsWords } from '#register/imports/steps.messages.ts';
 import { importWords } from '#register/sources/messages.ts';
 import { countsText, tableWords } from '#register/table/messages.ts';
 import { visitorAt } from '../harness/http-visitor.ts';
+import { shippedSectorsOf } from '../harness/laureate-sectors.ts';
 import { sharedData } from '../harness/shared-data.ts';
 import { chromiumWindow } from '../journey/chromium-window.ts';
 import { windowOf } from '../journey/in-process.ts';
@@ -122,12 +123,19 @@ test('a team imports its list, works in the table and in LibreOffice, and quotes
   const rows = (parse(file, { columns: true, bom: true }) as Row[]).filter(
     (row) => row['Région'] === 'Occitanie',
   );
+  const { actors } = await (await page.request.get('/acteurs.json')).json();
   for (const company of imported) {
     const own = rows.filter((row) => row['Libellé entreprise']?.trim() === company['Nom']);
     const sectors = company['Domaines']?.toLowerCase().split(' ; ');
     assert.ok(company['Domaines'], company['Nom']);
-    for (const row of own)
-      assert.ok(sectors?.includes(row['Domaine technologique']?.toLowerCase() ?? ''), company['Nom']);
+    // The cell leaves out the parent of a sector that it names.
+    const codes = actors.find(({ name }) => name === company['Nom']).sectors;
+    for (const { 'Domaine technologique': label = '' } of own)
+      assert.ok(
+        shippedSectorsOf[label]?.every((code) => codes.includes(code)) ??
+          sectors?.includes(label.toLowerCase()),
+        company['Nom'],
+      );
   }
 
   const says = (text: string) => page.locator('.grid-bar [role=status]', { hasText: text }).waitFor();

@@ -21,7 +21,7 @@ interface Link {
 }
 
 const exampleText =
-  /grenobl|\bis[eè]re\b|french[\s_-]?tech|minalogic|inovall[eé]e|gr[eé]sivaudan|voironnais|\bmeylan\b|\bcrolles\b|bpifrance|caisse des d[eé]p[oô]ts|investissements d.avenir|\b200\sM€|(?<![\w.-])2014(?!\w|-\d{3}|\/|\.\d)|charge[rz] l.exemple|load the example|totem example load|exemple\.invalid/gi;
+  /grenobl|\bis[eè]re\b|french[\s_-]?tech|minalogic|inovall[eé]e|gr[eé]sivaudan|voironnais|\bmeylan\b|\bcrolles\b|bpifrance|caisse des d[eé]p[oô]ts|investissements d.avenir|\b200\sM€|(?<![\w.-]|\b[xy]=")2014(?!\w|-\d{3}|\/|\.\d)|charge[rz] l.exemple|load the example|totem example load|exemple\.invalid/gi;
 
 // Links are resolved against this origin, which is never requested.
 const base = 'http://site.invalid';

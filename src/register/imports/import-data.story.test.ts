@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { sql } from 'kysely';
 import { plainWords } from '#kit/base/text.ts';
 import { checkColumns, confirmImport, judgeList, sendOwnFile } from '../../../test/harness/import-steps.ts';
+import { shippedSectorsOf } from '../../../test/harness/laureate-sectors.ts';
 import { territoryLead } from '../../../test/harness/territories.ts';
 import { storyWithData, type World } from '../../../test/harness/world.ts';
 
@@ -81,16 +82,9 @@ storyWithData(
       world.parts.database,
     );
     assert.ok(rows.length > 200, String(rows.length));
-    const shipped = {
-      'Informatique, logiciel & TIC': ['software'],
-      'Chimie et matériaux': ['materials'],
-      'Chimie & Sciences des matériaux': ['materials'],
-      'Chimie & environnement': ['materials', 'environment'],
-      'Chimie & Environnement': ['materials', 'environment'],
-    };
     const lost = rows.filter(
       ({ sector, domains, subdomains }) =>
-        !shipped[sector]?.every((code) => domains.includes(code)) &&
+        !shippedSectorsOf[sector]?.every((code) => domains.includes(code)) &&
         !subdomains.some((code) => code.endsWith(`.${plainWords(sector).replaceAll(' ', '-')}`)),
     );
     assert.deepEqual([...new Set(lost.map((one) => one.sector))], []);
