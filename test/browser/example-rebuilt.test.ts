@@ -148,6 +148,8 @@ test('who begins with nothing imports three raw lists, matches, reviews and merg
     'INP Grenoble: too many',
     'Isorg: siren null, not 522620285',
     'MicroOLED: siren null, not 498198167',
+    'Spartoo: commune Meylan, not null',
+    'Spartoo: communeCode 38229, not null',
     'Xenocs: activeFrom 2000-01-01, not 2000',
   ]);
   await walker.opens('/acteurs/carte');
@@ -156,6 +158,7 @@ test('who begins with nothing imports three raw lists, matches, reviews and merg
   await matchesAndReviews(walker);
   await mergesDoubles(walker);
   await correctsYear(walker);
+  await clearsTown(walker);
   const file = await walker.page.request.get(`${app.url}/acteurs.json`);
   assert.deepEqual(differences(await file.json(), await exampleFile()), [], 'nothing is left');
   assert.deepEqual(complaints, []);
@@ -230,6 +233,14 @@ async function correctsYear(walker: Walker): Promise<void> {
   await walker.page.getByLabel(/^2000 \(Minalogic/).check();
   await walker.sends(/^(Afficher|Choisir|Enregistrer|Retenir)/);
   await walker.opens('/acteurs/xenocs');
+}
+
+/** The notes give Spartoo another row's address. */
+async function clearsTown(walker: Walker): Promise<void> {
+  await walker.opens('/acteurs/spartoo/modifier');
+  await walker.fills({ commune: '' });
+  await walker.sends(/^Enregistrer/);
+  await walker.opens('/acteurs/spartoo');
 }
 
 /** The link that the notes mistyped, added by hand with its source. */
