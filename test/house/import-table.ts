@@ -34,6 +34,7 @@ export const kinds: Readonly<Record<string, readonly string[]>> = {
   component: ['rules', 'queries', 'messages', 'permissions'],
   page: ['rules', 'actions', 'queries', 'component', 'messages', 'permissions', 'tables'],
   routes: ['page', 'permissions', 'rules'],
+  tasks: ['rules', 'queries', 'actions', 'gateway'],
   command: ['rules', 'queries', 'messages'],
   example: ['rules', 'tables', 'actions', 'queries', 'writes', 'messages'],
   public: ['rules', 'queries', 'permissions', 'tables', 'command'],
