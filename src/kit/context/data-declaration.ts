@@ -1,0 +1,102 @@
+// What a feature says about its tables, in its `data.ts`: see docs/reference/data-declarations.md.
+import type { Lang } from '../base/i18n.ts';
+import type { ColumnPath } from '../db/refers-to.ts';
+import type { Ctx } from './ctx.ts';
+
+/** What an erasure removes. */
+export const erasedKinds = ['account', 'sign_in', 'mail', 'public_role', 'outside', 'contact'] as const;
+/** What an erasure keeps, under the person's id. Each has its reason in `people/privacy/kinds.messages.ts`. */
+export const keptKinds = [
+  'mandates',
+  'council',
+  'jury',
+  'label',
+  'funding',
+  'publishing',
+  'unsubscription',
+  'journal',
+] as const;
+export type ErasedKind = (typeof erasedKinds)[number];
+export type KeptKind = (typeof keptKinds)[number];
+
+/** Column names, separated by spaces. */
+export type Columns = string;
+
+/**
+ * What an export holds. `rows`: the records. `own_rows`: the records when the person asks, their number when an administrator
+ * does, who has no right to read them. `count`: their number, because they are an organisation's or about somebody else.
+ * `withheld`: nothing, because even their number is confidential.
+ */
+type Exported = 'rows' | 'own_rows' | 'count' | 'withheld';
+
+/** Deletes the row, or sets some of its columns to null. */
+export type Removal = 'delete' | { readonly clear: Columns };
+
+/** A column that holds the id of a person or of one of their mandates or seats, `person/<id>`, their address, or their mailbox's hash. */
+export type PersonColumn = {
+  readonly through?: NonNullable<ColumnPath['through']>;
+  readonly exported: Exported;
+  /** Left out of the export, besides secrets and the other people that a row names. */
+  readonly omit?: Columns;
+} & (
+  | { readonly kind: KeptKind; readonly erase: 'keep' }
+  /** `action`: code of the feature erases it. */
+  | { readonly kind: ErasedKind; readonly erase: Removal | 'action' }
+);
+
+/** Stored files that a table's rows own. `key`, `hashes` and `where` are SQL on the table. */
+export interface OwnedFiles {
+  /** Names a row in the verdict of `totem verify`; `id` by default. */
+  readonly key?: string;
+  readonly hashes: readonly string[];
+  readonly where?: string;
+  /** Singular and plural. */
+  readonly name: Readonly<Record<Lang, readonly [string, string]>>;
+}
+
+/** The file or folder of the territory's download that holds the rows, or why none does. */
+export type DownloadPlace = string | { readonly none: string };
+
+/** Each text or JSON column is named in `plain`, `text`, `personal`, `people` or `authors`. */
+export interface TableData {
+  /** Hold nothing about a person: codes, hashes, ids of things. */
+  readonly plain?: Columns;
+  /** Typed or imported, so they may name anybody. An erasure searches them, and says where the name stays. */
+  readonly text?: Columns;
+  /** About the person whom `people` finds: exported with the row, and erased or kept with it. */
+  readonly personal?: Columns;
+  readonly people?: Readonly<Record<string, PersonColumn>>;
+  /** Who wrote the row, by the reason for keeping that. Short for `people` that are kept, and counted in an export. */
+  readonly authors?: Readonly<Partial<Record<KeptKind, Columns>>>;
+  /** Finds a person who has no account. `id` is a uuid column, `id` by default. */
+  readonly address?: { readonly email: string; readonly name?: string; readonly id?: string };
+  /** A fixed retention period, counted from a date column. */
+  readonly expires?: { readonly from: string; readonly days: number; readonly erase: Removal };
+  readonly files?: OwnedFiles;
+  /**
+   * For each column that holds a company. A merge moves no row: it is read on the `survivor`, on the `holder` (the survivor
+   * unless it bought the company), or `stays` with the merged profile.
+   */
+  readonly merge?: Readonly<Record<string, 'survivor' | 'holder' | 'stays'>>;
+  /** Where it differs from the feature's. */
+  readonly download?: DownloadPlace;
+}
+
+export interface RetentionOptions {
+  /** Waits long enough for an upload under way to be recorded. */
+  readonly pause: () => Promise<void>;
+  readonly signal?: AbortSignal;
+}
+
+/** Runs daily, as the task `retention.<name>`. */
+export interface RetentionStep {
+  readonly name: string;
+  run(ctx: Ctx, options: RetentionOptions): Promise<unknown>;
+}
+
+export interface DataDeclaration {
+  readonly tables: Readonly<Record<string, TableData>>;
+  readonly download: DownloadPlace;
+  /** What a table's `expires` cannot say. */
+  readonly retention?: readonly RetentionStep[];
+}
