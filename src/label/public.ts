@@ -22,6 +22,7 @@ export type { Actor, CandidatureEvent, CandidatureState } from './model/candidat
 export type { HistoryItem } from './model/known-history.rules.ts';
 export { isMember } from './model/label-on.rules.ts';
 export { isSameCity, type PlaceAbroad, placeSaid, readPlaceAbroad } from './model/territory.rules.ts';
+export { type ApplicantLabel, applicantLabels } from './network/applicants.queries.ts';
 export { type ComparedCell, unlikeness } from './network/compare-territories.rules.ts';
 export { type ComparedRow, compareLabels } from './network/comparison.queries.ts';
 export {

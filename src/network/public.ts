@@ -1,4 +1,6 @@
-export { directoryPageShape, summaryShape } from './model/summary.rules.ts';
+export { applicantSite } from './members/applicants.queries.ts';
+export { directoryPageShape } from './model/summary.rules.ts';
+export { wholeSummaryShape as summaryShape } from './model/summary-parts.rules.ts';
 export { networkFileShape } from './national/network-file.rules.ts';
 export { readNetwork } from './national/queries.ts';
-export { pinnedIssuers } from './territory/queries.ts';
+export { findOffice, pinnedIssuers } from './territory/queries.ts';

@@ -10,6 +10,7 @@ export {
   mainOrganisation,
   type Organisation,
 } from './core/organisations.queries.ts';
+export { ownSites } from './core/own-sites.queries.ts';
 export { mayKeepMandate, peoplePermissions } from './core/permissions.ts';
 export { addressesOf, type PersonCard, personCards, personName } from './core/persons.queries.ts';
 export {

@@ -15,6 +15,7 @@ import { type BulkOrigin, mailboxHash, withUnsubscribeUrl } from './outbox/bulk.
 import { keptText } from './outbox/kept-text.rules.ts';
 import type { OutboxTables } from './outbox/tables.ts';
 
+export { removeOwnSite, setOwnSite } from './core/own-sites.writes.ts';
 export { newLink } from './links/rules.ts';
 export { revokeLinksOf, revokeLinksWhere, storeLinks, useLink } from './links/writes.ts';
 export { endRolesIn, grantCompanyRoles } from './mandates/company.writes.ts';

@@ -41,6 +41,16 @@ export interface ListView {
   readonly query: string;
 }
 
+/** An applicant's own site. It has keys only once the office has confirmed its address. */
+export interface ApplicantSite {
+  readonly url: string;
+  readonly isConfirmed: boolean;
+  readonly publicKey: string | null;
+  /** The territory's id on that site. */
+  readonly remoteId: string | null;
+  readonly keys: readonly string[];
+}
+
 /** What frames every page: composed by `app.ts`, which alone knows the whole site map. */
 export interface SiteFrame {
   readonly nav: readonly NavLink[];
@@ -78,6 +88,7 @@ export interface SiteFrame {
     visit: Visit,
     actors: readonly { readonly slug: string; readonly name: string }[],
   ) => Promise<readonly Publication[]>;
+  readonly applicantSite?: (ctx: Pick<Ctx, 'db'>, territoryId: string) => Promise<ApplicantSite | null>;
   /** What the network has read of the territory that holds this label: each measure's latest figure first. */
   readonly labelFigures?: (visit: Visit, slug: string) => Promise<readonly ReportedFigure[]>;
   /** The reader's team and its saved views of the list at this path; null for a reader without a team. */

@@ -1,8 +1,9 @@
 import { type RawBuilder, sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import { type LabelRow, labelsOn } from '#label/public.ts';
+import { applicantLabels, type LabelRow, labelsOn } from '#label/public.ts';
 import type { Champion, Member } from '../model/member.rules.ts';
+import { isApplicantSite, withApplicantLabels } from './applicants.rules.ts';
 
 type Reader = Pick<Ctx, 'db'>;
 
@@ -10,14 +11,17 @@ async function membersWhere({ db }: Reader, condition: RawBuilder<unknown>): Pro
   const { rows } = await sql<Member>`
     select id, kind, state, name, url, territory_id as "territoryId", label_slug as "labelSlug", public_key as "publicKey",
       remote_id as "remoteId", content, added_at as "addedAt", read_at as "readAt", tried_at as "triedAt", version, failure,
-      offered_key as "offeredKey"
+      offered_key as "offeredKey", needs_label as "needsLabel"
     from network.member where ${condition}`.execute(db);
   return rows;
 }
 
 /** The members and the requests, by name. The example's fictitious territories leave as soon as there is a real one. */
 export async function listMembers(ctx: Reader): Promise<Member[]> {
-  const members = await membersWhere(ctx, sql`state <> 'removed' order by name_key collate "C", id`);
+  const stored = await membersWhere(ctx, sql`state <> 'removed' order by name_key collate "C", id`);
+  const members = stored.some(isApplicantSite)
+    ? withApplicantLabels(stored, await applicantLabels(ctx))
+    : stored;
   const hasReal = members.some((one) => one.state === 'active' && one.kind !== 'example');
   return hasReal ? members.filter((one) => one.kind !== 'example') : members;
 }
@@ -31,7 +35,7 @@ export async function lockMember(ctx: Reader, id: string): Promise<Member | unde
 }
 
 export async function memberOfLabel(ctx: Reader, slug: string): Promise<Member | undefined> {
-  return (await membersWhere(ctx, sql`state = 'active' and label_slug = ${slug}`))[0];
+  return (await activeMembers(ctx)).find((one) => one.labelSlug === slug);
 }
 
 /** Those that the office removed included. */

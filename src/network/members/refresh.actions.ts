@@ -60,7 +60,9 @@ async function refreshOne(ctx: Ctx, reach: Reach, member: Member): Promise<Outco
   const { id } = member;
   const at = ctx.now();
   const kind = member.kind === 'hosted' ? 'hosted' : 'instance';
-  const reading = await readTerritory(ctx, { ...member, kind, url: member.url ?? '' }, reach, () =>
+  // An earlier release kept less of the same summary.
+  const version = member.content?.parts ? member.version : null;
+  const reading = await readTerritory(ctx, { ...member, kind, version, url: member.url ?? '' }, reach, () =>
     championsOfMember(ctx, id),
   );
   if (reading instanceof ReadError)

@@ -5,6 +5,7 @@ import { addDays } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { PublishedLists } from '#proof/public.ts';
 import type { Outline, Total } from './summary.rules.ts';
+import type { SummaryParts } from './summary-parts.rules.ts';
 
 export const networkPath = '/reseau';
 export const championsPath = '/reseau/champions';
@@ -57,6 +58,8 @@ export interface Content {
   readonly cohort: Outline['cohorts'][number] | null;
   readonly calls: Outline['calls'];
   readonly issuer: Issuer | null;
+  /** Absent from a reading by an earlier release. */
+  readonly parts?: SummaryParts | undefined;
 }
 
 export interface Member {
@@ -65,7 +68,10 @@ export interface Member {
   readonly state: 'asked' | 'active' | 'removed';
   readonly name: string;
   readonly url: string | null;
+  /** The hosted territory, or the applicant whose site this is. */
   readonly territoryId: string | null;
+  /** An applicant's site is shown in the network only with a label. */
+  readonly needsLabel?: boolean | null;
   readonly labelSlug: string | null;
   readonly publicKey: string | null;
   readonly remoteId: string | null;

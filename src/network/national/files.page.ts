@@ -11,6 +11,7 @@ import { latestCredentials, publishedLists } from '#proof/public.ts';
 import { nationalWords } from './messages.ts';
 import type { Network } from './network.rules.ts';
 import { networkFile } from './network-file.rules.ts';
+import { officeParts } from './office-parts.queries.ts';
 import { readNetwork } from './queries.ts';
 import { territoryList } from './table.component.tsx';
 
@@ -57,7 +58,8 @@ export const showNetworkJson: Screen = withNetwork(async ({ ctx, site }, network
     statusLists: await publishedLists(ctx),
     credentials,
   };
-  return json(await signedDocument(ctx, networkFile(network, publisher)));
+  const parts = await officeParts(ctx, network);
+  return json(await signedDocument(ctx, { ...networkFile(network, publisher), ...parts }));
 });
 
 /** GET /reseau.csv: the page's table, in the same order. */

@@ -15,6 +15,7 @@ import {
   totalShape,
 } from '../model/summary.rules.ts';
 import { type Network, type Territory, withExactJobs } from './network.rules.ts';
+import { officePartsShape } from './office-parts.rules.ts';
 
 const figure = z.number().nullable();
 
@@ -82,7 +83,7 @@ const contentShape = z.object({
   statusLists: publishedListsShape,
 });
 
-export const networkFileShape = contentShape.extend(signedShape.shape);
+export const networkFileShape = contentShape.extend({ ...officePartsShape.shape, ...signedShape.shape });
 
 /** As much of it as a territory reads. */
 export const readNetworkFileShape = contentShape
@@ -93,7 +94,8 @@ export const readNetworkFileShape = contentShape
     territories: z.array(territoryShape.pick({ territoryId: true, label: true })),
     totals: byMeasure(nationalShape.pick({ median: true, territories: true })),
     jobsAtLeast: nationalShape.pick({ median: true, territories: true }).optional(),
-  });
+  })
+  .loose();
 
 export type NetworkFile = z.output<typeof readNetworkFileShape>;
 

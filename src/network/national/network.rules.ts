@@ -156,7 +156,7 @@ function nationalTotal(
 
 type Pair = Pick<Territory, 'member' | 'label'>;
 
-/** A member that is linked to a label is there while the label is. Any other is there from the day it was added. */
+/** A member that is linked to a label is there while the label is. Any other, but an applicant, is there from the day it was added. */
 function pairsOf(
   members: readonly Member[],
   labels: readonly NetworkRow[],
@@ -173,6 +173,7 @@ function pairsOf(
     (one) =>
       scope === 'network' &&
       one.labelSlug === null &&
+      !one.needsLabel &&
       (one.kind === 'example' || civilDay(one.addedAt) <= day),
   );
   return [...labelled, ...others.map((member) => ({ member, label: null }))];

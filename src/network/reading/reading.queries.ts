@@ -1,10 +1,12 @@
 // One reading of one territory, wherever its data is. It writes nothing.
+
 import { keyRing } from '#journal/public.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { findScope } from '#people/public.ts';
 import { issuerOrigin } from '#proof/public.ts';
 import type { Champion, Issuer, Member } from '../model/member.rules.ts';
+import { validParts } from '../model/parts.rules.ts';
 import {
   type Directory,
   directoryPageShape,
@@ -12,7 +14,9 @@ import {
   readSummaryShape,
   summaryPath,
 } from '../model/summary.rules.ts';
+import { type SummaryParts, summaryPartsShape } from '../model/summary-parts.rules.ts';
 import { withListedChampions, withoutFictitious } from '../model/totals.rules.ts';
+import { summaryParts } from '../summary/parts.queries.ts';
 import { ownSummary } from '../summary/queries.ts';
 import { hostedFiles, type ReadChampions, readChampions, remoteFiles } from './champions.queries.ts';
 import { journalHeadOf, readOlderRelease } from './older-release.queries.ts';
@@ -33,6 +37,7 @@ export type Target = Pick<Member, 'territoryId' | 'publicKey' | 'remoteId' | 've
 };
 
 interface Published extends Directory {
+  readonly parts?: SummaryParts;
   readonly publicKey: string | null;
   readonly issuer: Issuer | null;
   readonly version: string | null;
@@ -50,7 +55,7 @@ async function readSummary(
   const path = client.prefix + summaryPath;
   const answer = await client.getChanged(path, target.publicKey && target.version);
   if (answer === null || answer === 'unchanged') return answer;
-  const { document, publicKey, keys } = verified(answer.body, readSummaryShape, target.publicKey);
+  const { document, publicKey, keys } = verified(answer.body, readSummaryShape.loose(), target.publicKey);
   const { territory, example } = document;
   if (target.remoteId !== null && territory.id !== target.remoteId) throw new ReadError('OTHER_TERRITORY');
   checkClaims(client.url, { url: territory.url, example }, reach);
@@ -61,7 +66,8 @@ async function readSummary(
     entries.push(...parsed(page.body, directoryPageShape).organisations);
   }
   const issuer = { origin: issuerOrigin(territory.url), keys, statusLists: document.statusLists };
-  return { outline: document, entries, publicKey, issuer, version: answer.etag };
+  const parts = validParts(summaryPartsShape, document);
+  return { outline: document, entries, parts, publicKey, issuer, version: answer.etag };
 }
 
 async function readInstance(
@@ -92,10 +98,11 @@ async function readHosted(ctx: Ctx, target: Target, reach: Reach): Promise<Publi
     target.territoryId === null ? null : await findScope(ctx, 'territory', target.territoryId);
   if (!territory) throw new ReadError('NOT_TOTEM');
   const { outline, entries, totals, hashes } = await ownSummary({ ...ctx, territory }, reach);
-  const version = sha256(JSON.stringify([outline, totals, hashes]));
+  const parts = await summaryParts({ ...ctx, territory });
+  const version = sha256(JSON.stringify([outline, totals, hashes, parts]));
   if (version === target.version) return 'unchanged';
   const issuer = { origin: issuerOrigin(reach.publicUrl), keys: (await keyRing(ctx)).keys };
-  return { outline, entries, publicKey: null, issuer, version };
+  return { outline, entries, parts, publicKey: null, issuer, version };
 }
 
 async function read(

@@ -5,6 +5,7 @@ import type { Screen } from '#kit/http/visit.ts';
 import { publishedLists } from '#proof/public.ts';
 import { networkWords } from '../model/messages.ts';
 import { summaryFormat } from '../model/summary.rules.ts';
+import { summaryParts } from './parts.queries.ts';
 import { ownSummary } from './queries.ts';
 
 /** GET /.well-known/totem.json: the signed summary, or with `?page=1` a page of the directory that it signs. */
@@ -27,6 +28,7 @@ export const showSummary: Screen = async ({ ctx, site, url, lang }) => {
     jobsAtLeast,
     pages: hashes,
     statusLists,
+    ...(await summaryParts({ ...ctx, territory })),
   });
   if (summary.signature !== null) return json(summary);
   return json({ error: 'KEY_UNAVAILABLE', message: networkWords.noKey[lang] }, 503);

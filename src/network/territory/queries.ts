@@ -4,7 +4,9 @@ import { labelHolder } from '#label/public.ts';
 import { issuerAt, issuerOrigin, keptLists, type PinnedIssuer } from '#proof/public.ts';
 import { activeMembers } from '../members/queries.ts';
 import { networkPath } from '../model/member.rules.ts';
+import { validParts } from '../model/parts.rules.ts';
 import { readNetworkFileShape } from '../national/network-file.rules.ts';
+import { officePartsShape } from '../national/office-parts.rules.ts';
 import { fetchBundle, isValidCredential } from '../reading/credentials.queries.ts';
 import { checkClaims, type Reach, ReadError, SiteClient, verified } from '../reading/site-client.queries.ts';
 import type { Office } from './rules.ts';
@@ -59,6 +61,7 @@ export async function readOffice(
   const { name, raisedYear, statusLists } = document;
   const totals = { ...document.totals, jobs: document.jobsAtLeast ?? document.totals.jobs };
   const issuer = { origin: issuerOrigin(document.url), keys, statusLists };
+  const parts = validParts(officePartsShape, document);
   const own = document.territories.find((one) => one.territoryId === target.territoryId);
   let label = null;
   if (own?.label) {
@@ -70,6 +73,6 @@ export async function readOffice(
     publicKey,
     version: answer.etag,
     isOffice: document.isOffice ?? document.territories.length > 0,
-    content: { name, raisedYear, totals, issuer, isListed: Boolean(own), label },
+    content: { name, raisedYear, totals, issuer, isListed: Boolean(own), label, parts },
   };
 }

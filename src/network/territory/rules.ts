@@ -1,6 +1,7 @@
 import type { Said } from '#kit/base/i18n.ts';
 import type { Failure, Issuer } from '../model/member.rules.ts';
 import type { NetworkFile } from '../national/network-file.rules.ts';
+import type { OfficeParts } from '../national/office-parts.rules.ts';
 
 /** What a territory is compared with. */
 export type Medians = Pick<NetworkFile, 'raisedYear' | 'totals'>;
@@ -9,6 +10,8 @@ export type Medians = Pick<NetworkFile, 'raisedYear' | 'totals'>;
 export interface OfficeContent extends Medians {
   readonly name: string;
   readonly issuer: Issuer;
+  /** Absent from a reading by an earlier release. */
+  readonly parts?: OfficeParts;
   /** Whether the office has added this territory. */
   readonly isListed: boolean;
   /** `isValid`: its credential is in force, and signed with the office's pinned key. */

@@ -1,0 +1,23 @@
+import type { ApplicantLabel } from '#label/public.ts';
+import type { Member } from '../model/member.rules.ts';
+
+/** A site that the office confirmed as an applicant's own. */
+export function isApplicantSite(member: Member): member is Member & { readonly territoryId: string } {
+  return member.state === 'active' && member.kind === 'instance' && member.territoryId !== null;
+}
+
+/** An applicant's site has the applicant's label, unless the office linked it to another that has not ended. */
+export function withApplicantLabels(members: readonly Member[], labels: readonly ApplicantLabel[]): Member[] {
+  const holders = new Map(
+    members.filter((one) => one.state === 'active').map((one) => [one.labelSlug, one.id]),
+  );
+  const byApplicant = Map.groupBy(labels, (one) => one.organisationId);
+  return members.map((member) => {
+    if (!isApplicantSite(member)) return member;
+    const own = byApplicant.get(member.territoryId) ?? [];
+    const hasEnded = own.some((one) => one.slug === member.labelSlug && one.hasEnded);
+    if (member.labelSlug !== null && !hasEnded) return member;
+    const label = own.find((one) => (holders.get(one.slug) ?? member.id) === member.id);
+    return { ...member, labelSlug: label?.slug ?? member.labelSlug };
+  });
+}

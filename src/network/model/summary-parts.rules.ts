@@ -1,0 +1,9 @@
+import { z } from 'zod';
+import { summaryShape } from './summary.rules.ts';
+
+/** The members of a summary that an earlier release neither sends nor reads. */
+export const summaryPartsShape = z.object({}).partial();
+
+export type SummaryParts = z.output<typeof summaryPartsShape>;
+
+export const wholeSummaryShape = summaryShape.extend(summaryPartsShape.shape);
