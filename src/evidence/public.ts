@@ -7,6 +7,7 @@ export type {
   CommitmentEventKind,
   CommitmentKind,
   CommitmentNow,
+  Target,
   Wording,
 } from './core/commitment.rules.ts';
 export {

@@ -2,7 +2,7 @@ import { sql } from 'kysely';
 import type { Said } from '#kit/base/i18n.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { Tx } from '#kit/db/database.ts';
-import type { CommitmentEventKind, CommitmentKind, Wording } from './core/commitment.rules.ts';
+import type { CommitmentEventKind, CommitmentKind, Target, Wording } from './core/commitment.rules.ts';
 import type { Mark, Precision, Standing } from './core/figure.rules.ts';
 import type { EvidenceTables } from './core/tables.ts';
 
@@ -81,6 +81,7 @@ export interface NewCommitment {
   readonly kind: CommitmentKind;
   /** Cents; null = unknown. Only money and in-kind commitments may carry one. */
   readonly amountCents: bigint | null;
+  readonly target?: Target | null | undefined;
   readonly amountReason?: Said | null;
   readonly due: PartialDate | null;
   readonly dueMark?: Mark | null;
@@ -112,6 +113,7 @@ export async function addCommitment(tx: Tx, made: NewCommitment): Promise<void> 
       owner: made.owner,
       kind: made.kind,
       amount_cents: made.amountCents,
+      target: made.target ? sql<Target>`${JSON.stringify(made.target)}::jsonb` : null,
       amount_reason_fr: made.amountReason?.fr ?? null,
       amount_reason_en: made.amountReason?.en ?? null,
       due: made.due,

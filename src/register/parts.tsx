@@ -1,3 +1,4 @@
+export { ChangeLines, ChangeSplit, FoldedChangeLines, JobsSince } from './change/split.component.tsx';
 export { mapOverview } from './charts/map-overview.component.tsx';
 export { mapPicture } from './charts/map-picture.component.tsx';
 export { worldSketch } from './charts/world-map.component.tsx';

@@ -12,6 +12,31 @@ export { actorNames, actorSirens, holderOf, survivorOf } from './actors/lookup.q
 export { slugInLink } from './actors/name-index.rules.ts';
 export { readPlace } from './actors/read-place.rules.ts';
 export { type SirenHolder, sharedSirenHolders } from './actors/shared-sirens.queries.ts';
+export {
+  type Employer,
+  type Headcount,
+  headcountIn,
+  headcountOn,
+  isActiveOn,
+} from './change/headcounts.rules.ts';
+export { formerlyListed } from './change/queries.ts';
+export {
+  type ChangeLine,
+  type ChangePart,
+  type ComparedCompany,
+  changeLines,
+  changeParts,
+  countedOnce,
+  isExact,
+  type Level,
+  type Measured,
+  progressTowards,
+  type Split,
+  splitOf,
+  type Tally,
+  tallyOf,
+} from './change/split.rules.ts';
+export { changePartNames, levelCoverage, levelText, signedText } from './change/text.rules.ts';
 export { franceLayout } from './charts/france.rules.ts';
 export {
   applicantsOf,

@@ -103,6 +103,7 @@ function madeOf(row: CommitmentRow, sources: Sources): CommitmentMade {
     source: row.source_id === null ? null : (sources.get(row.source_id) ?? null),
     mark: row.mark,
     note: bothOrNull(row.note_fr, row.note_en),
+    ...(row.target && { target: row.target }),
     publishedAt: row.published_at,
   };
 }

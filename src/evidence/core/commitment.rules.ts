@@ -41,6 +41,14 @@ export interface CommitmentEvent {
   readonly mark: Mark;
 }
 
+/** The value that a commitment promises for an indicator. */
+export interface Target {
+  /** A key that the commitment's subject understands. */
+  readonly indicator: string;
+  readonly name: Said;
+  readonly value: number;
+}
+
 /** A commitment as it was made, before any event. */
 export interface CommitmentMade {
   readonly id: string;
@@ -57,6 +65,7 @@ export interface CommitmentMade {
   readonly source: Source | null;
   readonly mark: Mark;
   readonly note: Said | null;
+  readonly target?: Target;
   /** Null while only those who may read the subject's draft may read it. */
   readonly publishedAt: Date | null;
 }

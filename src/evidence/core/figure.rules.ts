@@ -59,6 +59,8 @@ export interface Figure {
   readonly note: Said | null;
   readonly replaces: string | null;
   readonly replacedBy: string | null;
+  /** The code of what was counted, for a figure that Totem calculated. */
+  readonly definition?: string;
   /** The reason, once it is withdrawn. */
   readonly withdrawn?: string;
 }

@@ -1,5 +1,5 @@
 import type { PartialDate } from '#kit/dates/partial-date.ts';
-import type { CommitmentEventKind, CommitmentKind } from './commitment.rules.ts';
+import type { CommitmentEventKind, CommitmentKind, Target } from './commitment.rules.ts';
 import type { Mark, Precision, Reading, Standing } from './figure.rules.ts';
 
 /** The tables of the evidence schema. A numeric value comes and goes as text, so that no digit is lost. */
@@ -89,6 +89,7 @@ export type EvidenceTables = {
     wording_en: string | null;
     owner: string;
     kind: CommitmentKind;
+    target: Target | null;
     amount_cents: bigint | null;
     amount_reason_fr: string | null;
     amount_reason_en: string | null;

@@ -1,3 +1,4 @@
+import type { Target } from '#evidence/public.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { isPartialDate, type PartialDate } from '#kit/dates/partial-date.ts';
 import type { sourceMarks } from '../model/past-step.rules.ts';
@@ -31,6 +32,8 @@ export interface CommitmentDraft {
   readonly kind: (typeof commitmentKinds)[number];
   readonly amountCents: bigint | null;
   readonly due: PartialDate | null;
+  /** A correction keeps the target when this is undefined, and removes it when it is null. */
+  readonly target?: Target | null | undefined;
 }
 
 /** What happened to a commitment, dated; the first wording stays. */

@@ -43,5 +43,6 @@ export function correctedColumns({ now, events }: Commitment, typed: CommitmentD
     kind: typed.kind,
     ...((typed.amountCents !== now.amountCents || !isMoney) && amount),
     ...(typed.due !== now.due && due),
+    ...(typed.target !== undefined && { target: typed.target }),
   };
 }

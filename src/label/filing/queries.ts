@@ -135,12 +135,21 @@ export function frozenFigure({ indicator, figure }: CitedFigure): DepositFigure 
     source: source && { name: `${source.publisher}, ${source.title.fr}`, url: source.url },
     asOf,
     mark,
+    ...(figure.definition && { definition: figure.definition }),
   };
 }
 
-function frozenCommitment({ id, wording, owner, kind, now }: Commitment): DepositCommitment {
+function frozenCommitment({ id, wording, owner, kind, now, target }: Commitment): DepositCommitment {
   const amountCents = now.amountCents === null ? null : String(now.amountCents);
-  return { id, wording: { fr: wording.fr, en: wording.en ?? null }, owner, kind, amountCents, due: now.due };
+  return {
+    id,
+    wording: { fr: wording.fr, en: wording.en ?? null },
+    owner,
+    kind,
+    amountCents,
+    due: now.due,
+    ...(target && { target }),
+  };
 }
 
 /** Whether a submission of this candidature, received at this instant, is in time. */

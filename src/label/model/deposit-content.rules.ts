@@ -1,3 +1,4 @@
+import type { Target } from '#evidence/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
@@ -59,6 +60,8 @@ export interface DepositFigure {
   readonly source: { readonly name: string; readonly url: string | null } | null;
   readonly asOf: PartialDate | null;
   readonly mark: Mark;
+  /** The code of what was counted, for a figure taken from the directory. */
+  readonly definition?: string;
   /** The remark of a figure that was entered for this dossier. */
   readonly note?: Said;
   /** The same figure at earlier dates, oldest first, for a chart. Absent when there is none. */
@@ -81,6 +84,7 @@ export interface DepositCommitment {
   readonly kind: string;
   readonly amountCents: string | null;
   readonly due: PartialDate | null;
+  readonly target?: Target;
 }
 
 /** `how`: said in words, or corrected in this version; null while the team has not answered, which no deposit may hold. */

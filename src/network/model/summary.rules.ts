@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { signedShape } from '#journal/public.ts';
 import { publishedListsShape } from '#proof/public.ts';
+import { detailsShape } from './details.rules.ts';
 
 export const summaryPath = '/.well-known/totem.json';
 export const summaryFormat = 1;
@@ -86,6 +87,7 @@ export const entryShape = z.object({
     .record(yearKey, z.object({ low: peopleShape, high: peopleShape.nullable() }))
     .nullish()
     .describe('The years whose headcount is known only as a bracket. `high` is null for an open one'),
+  details: detailsShape.nullish(),
 });
 export type Entry = z.output<typeof entryShape>;
 

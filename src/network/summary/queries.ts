@@ -76,6 +76,15 @@ function entryOf(row: DirectoryRow): Entry {
     jobs: within(row.headcounts, limits.people),
     raised: within(row.raised, limits.cents),
     ...(brackets.length > 0 && { jobBrackets: Object.fromEntries(brackets) }),
+    details: {
+      kind: row.kind,
+      communeCode: row.communeCode,
+      foundedOn: row.activeFrom,
+      closedOn: row.activeUntil,
+      listedOn: row.listedOn,
+      turnover: within(row.turnover, Number.MAX_SAFE_INTEGER),
+      jobsEnteredOn: row.headcountsEnteredOn,
+    },
   };
 }
 

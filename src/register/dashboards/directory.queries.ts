@@ -1,4 +1,5 @@
 import { actorSirens } from '../actors/lookup.queries.ts';
+import { dayOfId, headcountsIn } from '../change/headcounts.rules.ts';
 import { type ListedRow, listedRows } from '../core/listed.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import { publicReader } from '../core/visibility.queries.ts';
@@ -16,6 +17,10 @@ export interface DirectoryRow extends ListedRow {
   readonly brackets: readonly (Bracket & { readonly year: number })[];
   /** By year, in cents. */
   readonly raised: Record<string, number>;
+  readonly turnover: Record<string, number>;
+  readonly listedOn: string | null;
+  /** By year, the day on which its headcount or bracket was entered. */
+  readonly headcountsEnteredOn: Record<string, string>;
 }
 
 function valuesByYear(years: readonly YearFigures[], type: TotalledType): Record<string, number> {
@@ -23,7 +28,7 @@ function valuesByYear(years: readonly YearFigures[], type: TotalledType): Record
     const quantity = one.type === type ? yearQuantity(one) : null;
     return quantity === null
       ? []
-      : [[one.year, Number(sumText(quantity, type === 'round' ? 'money' : 'number'))]];
+      : [[one.year, Number(sumText(quantity, type === 'headcount' ? 'number' : 'money'))]];
   });
   return Object.fromEntries(values);
 }
@@ -46,5 +51,12 @@ export async function publicDirectory(reader: Reader): Promise<DirectoryRow[]> {
       return bracket ? { ...bracket, year: one.year } : [];
     }),
     raised: valuesByYear(figures.get(row.id) ?? [], 'round'),
+    turnover: valuesByYear(figures.get(row.id) ?? [], 'turnover'),
+    listedOn: dayOfId(row.id),
+    headcountsEnteredOn: Object.fromEntries(
+      headcountsIn(figures.get(row.id) ?? []).flatMap(({ year, enteredOn }) =>
+        enteredOn ? [[year, enteredOn]] : [],
+      ),
+    ),
   }));
 }

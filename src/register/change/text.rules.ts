@@ -1,0 +1,38 @@
+import { counted } from '#kit/base/grammar.ts';
+import type { Lang, Said } from '#kit/base/i18n.ts';
+import { formatNumber } from '#kit/base/numbers.ts';
+import { lowerBoundWords } from '../figures/lower-bounds.rules.ts';
+import type { ChangePart, Level } from './split.rules.ts';
+
+export const changePartNames: Readonly<Record<ChangePart, Said>> = {
+  same: { fr: 'Mêmes entreprises', en: 'Same companies' },
+  founded: { fr: 'Créées depuis', en: 'Founded since' },
+  listed: { fr: 'Nouvellement recensées ou mesurées', en: 'Newly listed or measured' },
+  closed: { fr: 'Fermées ou sorties de l’annuaire', en: 'Closed or no longer listed' },
+};
+
+export function signedText(value: number, lang: Lang): string {
+  return (value > 0 ? '+' : value < 0 ? '−' : '') + formatNumber(Math.abs(value), lang);
+}
+
+/** « 1 515 », or « au moins 1 515 » with brackets. */
+export function levelText({ value, inBrackets }: Level, lang: Lang): string {
+  return (inBrackets > 0 ? `${lowerBoundWords.atLeast[lang]} ` : '') + formatNumber(value, lang);
+}
+
+/** « connu pour 28 sur 30, dont 2 tranches ; au plus 1 560 ». Empty for a total that was only declared. */
+export function levelCoverage({ known, of, inBrackets, ceiling }: Level, lang: Lang): string {
+  if (known === null || of === null) return '';
+  const [some, all] = [formatNumber(known, lang), formatNumber(of, lang)];
+  const covered = { fr: `connu pour ${some} sur ${all}`, en: `known for ${some} of ${all}` }[lang];
+  if (inBrackets === 0) return covered;
+  const brackets = {
+    fr: `, dont ${counted(inBrackets, 'fr', 'tranche')}`,
+    en: `, including ${counted(inBrackets, 'en', 'bracket')}`,
+  }[lang];
+  if (ceiling === null) return covered + brackets;
+  const most = formatNumber(ceiling, lang);
+  return (
+    covered + brackets + { fr: ` ; au plus ${most} pour celles-ci`, en: `; at most ${most} for these` }[lang]
+  );
+}
