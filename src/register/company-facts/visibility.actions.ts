@@ -8,13 +8,11 @@ import { found } from '#kit/http/stop.ts';
 import { holdValues } from '../actors/values.queries.ts';
 import { figurePermissions } from '../core/permissions.ts';
 import { hideFigures, publishFigures } from '../publishing/figures.actions.ts';
-import { isAsListed } from '../publishing/listed.rules.ts';
+import { type ListFault, listFault } from '../publishing/listed.rules.ts';
 import { storedFigures } from '../publishing/queries.ts';
 import { figuresToChange, teamLists, type VisibilityChoice } from './visibility.rules.ts';
 
-type VisibilityRefusal = Repeated<
-  'ALREADY_DONE' | 'NOTHING_TO_CHANGE' | 'SELECTION_CHANGED' | 'LIST_CHANGED'
->;
+type VisibilityRefusal = Repeated<'ALREADY_DONE' | 'NOTHING_TO_CHANGE' | 'SELECTION_CHANGED' | ListFault>;
 
 /** Makes facts and figures of these actors confidential or public. Answers how many actors had one to change. */
 export function changeFigureVisibility(
@@ -43,8 +41,8 @@ export function changeFigureVisibility(
       const changed = figuresToChange(stored, given);
       const actors = new Set(changed.filter((one) => one.stands).map((one) => one.actorId));
       if (actors.size === 0) return refuse({ field: null, code: 'NOTHING_TO_CHANGE' });
-      if (!confidential && !isAsListed(given.listed, teamLists(stored).publishable))
-        return refuse({ field: null, code: 'LIST_CHANGED' });
+      const unseen = confidential ? null : listFault(given.listed, teamLists(stored).publishable);
+      if (unseen) return refuse({ field: null, code: unseen });
       if (confidential)
         await hideFigures(
           tx,

@@ -1,8 +1,8 @@
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { itemLists, linesMax } from '../publishing/list.component.tsx';
-import { listDigest } from '../publishing/listed.rules.ts';
+import { itemLists } from '../publishing/list.component.tsx';
+import { linesMax, listDigest } from '../publishing/listed.rules.ts';
 import { publishingWords } from '../publishing/messages.ts';
 import { storedFigures } from '../publishing/queries.ts';
 import type { StoredFigure } from '../publishing/rules.ts';

@@ -13,7 +13,7 @@ import { declaredStageKey, type Stage } from '../figure-data/stage.rules.ts';
 import type { Need } from '../need-data/need.rules.ts';
 import { readNeeds } from '../need-data/queries.ts';
 import { storeNeeds } from '../need-data/store.actions.ts';
-import { isAsListed } from '../publishing/listed.rules.ts';
+import { listFault } from '../publishing/listed.rules.ts';
 import { type Requester, runChange, type Saved } from '../table/change.actions.ts';
 import { editsOf, type NeedAnswer } from './answers.rules.ts';
 import { type AudienceRefusal, audienceRefusals, readPrivateNeeds } from './visibility.queries.ts';
@@ -69,8 +69,10 @@ export async function saveNeeds(
       editsFor(stored.get(actorId)?.needs ?? [], civilDay(at)).map((one) => ({ actorId, ...one })),
     );
     if (!selection) refusals = await audienceRefusals(db, edits, 'team', civilDay(at));
-    else if (!isAsListed(selection.listed, (await readPrivateNeeds(db, actorIds, civilDay(at))).listed))
-      refusals = [{ field: null, code: 'LIST_CHANGED' }];
+    else {
+      const unseen = listFault(selection.listed, (await readPrivateNeeds(db, actorIds, civilDay(at))).listed);
+      if (unseen) refusals = [{ field: null, code: unseen }];
+    }
     if (refusals.length > 0) return { cells: [], detail: 0 };
     const cells = await storeNeeds(db, edits, { mandateId: acting.id, at });
     return { cells, detail: new Set(cells.map((cell) => cell.actorId)).size };

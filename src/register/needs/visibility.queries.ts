@@ -5,11 +5,12 @@ import { needCell, needOfCell } from '../need-data/cells.rules.ts';
 import { hasLapsed } from '../need-data/need.rules.ts';
 import { type NeedRow, readHeldNeeds } from '../need-data/visibility.queries.ts';
 import { mayPublishNeed } from '../need-data/visibility.rules.ts';
+import type { ListFault } from '../publishing/listed.rules.ts';
 import type { Side } from '../publishing/rules.ts';
 
 export interface AudienceRefusal {
   readonly field: string | null;
-  readonly code: 'HIDDEN_BY_COMPANY' | 'HIDDEN_BY_TEAM' | 'LIST_CHANGED';
+  readonly code: 'HIDDEN_BY_COMPANY' | 'HIDDEN_BY_TEAM' | ListFault;
 }
 
 /** Those of these edits that would publish a need which the other side hid. */

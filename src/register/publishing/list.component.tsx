@@ -1,9 +1,8 @@
 import type { VNode } from 'preact';
 import type { Lang } from '#kit/base/i18n.ts';
+import { linesMax } from './listed.rules.ts';
 import { publishingWords } from './messages.ts';
 
-/** A selection may be a whole register. */
-export const linesMax = 2000;
 const openLinesMax = 20;
 
 interface ItemList {

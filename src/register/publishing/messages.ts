@@ -53,6 +53,10 @@ export const publishingRefusals = {
     fr: 'Ce qui deviendrait public a changé depuis l’ouverture de cette page. Relisez la liste, puis enregistrez.',
     en: 'What would become public has changed since you opened this page. Read the list again, then save.',
   },
+  LIST_TOO_LONG: {
+    fr: 'Cette page ne peut pas afficher tout ce qui deviendrait public. Sélectionnez moins d’organisations.',
+    en: 'This page cannot show everything that would become public. Select fewer organisations.',
+  },
   HIDDEN_BY_COMPANY: {
     fr: 'L’entreprise a réservé ce besoin à votre équipe. Elle seule peut le publier.',
     en: 'The company shared this need with your team only. Only the company can publish it.',
