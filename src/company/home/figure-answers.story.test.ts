@@ -22,7 +22,7 @@ onPeople('a tied figure is filled in for those who may read it, and a new one is
   await addColleague(manager, { name: 'Léo (fictif)', email: 'leo@brassik.invalid' });
   const { visitor: member } = await followSignInLink(world, 'leo@brassik.invalid');
 
-  const { path } = await draftCall(team, '/places', { places: '2', prize: 'list' });
+  let { path } = await draftCall(team, '/places', { places: '2', prize: 'list' });
   const add = async (companyField: string, type: string, companyYear: string) =>
     team.send((await team.get(`${path}/questionnaire?ajout=question`)).form(editorWords.save), {
       ...{ labelFr: `${companyField} ${companyYear}`, required: false },
@@ -41,7 +41,7 @@ onPeople('a tied figure is filled in for those who may read it, and a new one is
     );
 
   const form = await open(manager);
-  assert.partialDeepStrictEqual(form.fields, { reply2: '12', reply3: '765432.10', reply4: '' });
+  assert.partialDeepStrictEqual(form.fields, { reply2: '12', reply3: '', reply4: '' });
   await manager.send(form, { siret, reply1: 'Exporter', reply2: '14', reply4: '500 000', reply5: '900 000' });
   const requests = await storedRows(world, 'register.company_fact_request');
   assert.partialDeepStrictEqual(
@@ -51,12 +51,17 @@ onPeople('a tied figure is filled in for those who may read it, and a new one is
       { type: 'turnover', date: '2024', cents: '50000000', confidential: true },
     ],
   );
-  assert.equal(requests.length, 2, 'neither the unchanged figure nor the forecast');
+  assert.equal(requests.length, 2, 'neither the blank figure nor the forecast');
   assert.deepEqual(await storedRows(world, 'register.correction'), []);
   assert.partialDeepStrictEqual((await open(member)).fields, { reply2: '14', reply3: '', reply4: '' });
 
   for (const request of requests)
     await team.post(`/acteurs/faits-entreprises/demandes/${request['id']}`, { answer: 'accepted' });
+  const next = await draftCall(team, '/places', { titleFr: 'Second appel', places: '2', prize: 'list' });
+  path = next.path;
+  await add('turnover', 'amount', '2024');
+  await team.send((await team.get(path)).form(winnerWords.publishCall));
+  assert.match((await open(manager)).fields['reply2'] ?? '', /^500000/);
   const shown = async (audience: 'public' | 'team') => {
     const facts = (await readFacts(world.ctx, audience, [id])).get(id);
     return [facts?.headcount.map((one) => one.number), facts?.turnover.length];

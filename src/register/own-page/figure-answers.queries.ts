@@ -9,20 +9,27 @@ import { yearContent } from '../company-facts/yearly.rules.ts';
 import { readFigureChoices } from '../figure-data/choices.queries.ts';
 import type { FactContent } from '../figure-data/fact.rules.ts';
 import { type Audience, readFacts } from '../figure-data/figures.queries.ts';
+import { storedFigures } from '../publishing/queries.ts';
 
 /** What the register shows, then what the company has proposed and the team has not answered. */
-async function readYearly({ ctx, company }: CompanyVisit, audience: Audience): Promise<FactContent[]> {
+async function readYearly(
+  { ctx, company }: CompanyVisit,
+  audience: Audience,
+  without: ReadonlySet<string> = new Set(),
+): Promise<FactContent[]> {
   const facts = (await readFacts(ctx, audience, [company.id])).get(company.id);
   const waiting = (await waitingOwnRequests(ctx.db, company.ids)).flatMap((one) => one.proposed ?? []);
   return [
-    ...companyFigures.flatMap((type) => facts?.[type] ?? []),
+    ...companyFigures.flatMap((type) => facts?.[type] ?? []).filter((one) => !without.has(one.id)),
     ...waiting.filter((one) => audience === 'team' || !one.confidential),
   ];
 }
 
-/** Only a manager reads the confidential ones, as on the company's page. A turnover without an amount in euros is left out. */
+/** Only a manager reads those that the company hid, as on its page. A turnover without an amount in euros is left out. */
 export async function figureTexts(visit: CompanyVisit): Promise<CompanyTexts> {
-  const facts = await readYearly(visit, visit.company.reader.isManager ? 'team' : 'public');
+  const stored = await storedFigures(visit.ctx, [visit.company.id]);
+  const hiddenByTeam = new Set(stored.filter((one) => one.hiddenBy === 'team').map((one) => one.id));
+  const facts = await readYearly(visit, visit.company.reader.isManager ? 'team' : 'public', hiddenByTeam);
   return Object.fromEntries(
     facts.flatMap(({ type, date, number, euroCents }) => {
       const value = number ?? euroCents;
