@@ -262,3 +262,29 @@ onPeople('each tab of an event has its title, its state, one dark button and a m
     assert.deepEqual(paths('.view-tabs a').slice(0, 2), [`${event}/inscrits`, `${event}/invites`]);
   }
 });
+
+onPeople('neither an import nor a silent API call mails anybody', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  const id = await publishEvent(lead, { capacity: '1' });
+  const api = await apiAs(world, 'territory-lead');
+  const importAna = async (status: string) => {
+    const list = `Nom;Email;Statut\nAna;${address('ana')};${status}\n`;
+    await lead.submit(
+      await previewList(lead, `${events}/${id}/import`, list),
+      attendanceWords.importCount.fr(1),
+    );
+  };
+  await importAna('Validé');
+  await world.visitor().post(`/agenda/${id}`, { name: 'Bob', email: address('bob') });
+  const mails = async () => (await storedRows(world, 'people.outbox_message')).length;
+  const states = async () => (await readRegistrations(world.ctx, id)).map((row) => row.state);
+  const before = await mails();
+
+  await importAna('Annulé');
+  assert.deepEqual(await states(), ['cancelled', 'waiting']);
+  await api.done('PATCH', `/events/${id}`, { place: 'Salle B', notify: false });
+  await api.done('PATCH', `/events/${id}`, { state: 'cancelled', notify: false });
+  assert.equal(await mails(), before);
+  await api.done('PATCH', `/events/${id}`, { state: 'published' });
+  assert.equal(await mails(), before + 1);
+});

@@ -36,8 +36,6 @@ export const membersImportWords = {
     en: (rows: number) => (rows === 1 ? 'Import this member' : `Import these ${rows} members`),
   },
   notify: { fr: 'Prévenir les nouveaux membres par e-mail', en: 'Tell new members by email' },
-  notifyAnswers: { fr: { no: 'Non', yes: 'Oui' }, en: { no: 'No', yes: 'Yes' } },
-  ifNotified: { fr: 'Si vous avez choisi de les prévenir', en: 'If you chose to tell them' },
   confirmHint: {
     fr: 'Tous les membres sont importés en une fois.',
     en: 'All members are imported at once.',

@@ -1,6 +1,7 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { ok } from '#kit/base/result.ts';
 import { toCsv } from '#kit/formats/csv.ts';
+import { notifyQuestion } from '#kit/forms/notify-question.ts';
 import { csvDownload } from '#kit/http/answers.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import { refusalsIn } from '../core/form.rules.ts';
@@ -16,7 +17,6 @@ import {
   type ListSpec,
   listNames,
   loadPlace,
-  notifyQuestion,
   reduceUpload,
   releasedText,
   rosterFor,
@@ -54,7 +54,10 @@ export const membersImport: ListSpec<ListPlace, Planned> = {
           </a>
         </p>
       ),
-      questions: [assemblyQuestion(visit.lang, place.among), notifyQuestion(visit)],
+      questions: [
+        assemblyQuestion(visit.lang, place.among),
+        notifyQuestion(membersImportWords.notify, visit.lang),
+      ],
     };
   },
   reduce: reduceUpload,

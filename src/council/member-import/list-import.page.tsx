@@ -6,9 +6,10 @@ import { refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import { MailNote } from '#kit/forms/mail-note.tsx';
+import { mailConditions } from '#kit/forms/mailed.ts';
 import { formWords } from '#kit/forms/messages.ts';
+import { notifies } from '#kit/forms/notify-question.ts';
 import type { Question } from '#kit/forms/questions.tsx';
-import { choicesOf } from '#kit/forms/questions.tsx';
 import type { Form } from '#kit/http/form.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Review } from '#kit/imports/review.ts';
@@ -121,19 +122,13 @@ export async function rosterFor(
   return readRoster(ctx.db, await ownMembersOf(visit), emails);
 }
 
-/** The page proposes no. Released posts lack the field, and mail as they did. */
-export function notifyQuestion({ lang }: Visit): Question {
-  const choices = choicesOf(membersImportWords.notifyAnswers[lang]);
-  return { kind: 'choice', name: 'notify', label: membersImportWords.notify[lang], prompt: false, choices };
-}
-
 export async function importingFor(
   tx: Tx,
   { ctx, viewer }: ActionContext,
   { visit }: ListPlace,
   sent: Form,
 ): Promise<Importing> {
-  const isSilent = sent.text('notify') === 'no';
+  const isSilent = !notifies(sent);
   const { assembly } = await ownMembersOf({ ...visit, ctx: { ...ctx, db: readOnly(tx) } });
   return {
     assembly,
@@ -158,7 +153,7 @@ export function Effects({ place: { visit, members }, people, text }: EffectsProp
     <>
       {groups.length > 0 && <p>{membersImportWords.newGroups[visit.lang](groups.join(', '))}</p>}
       <p>{text}</p>
-      <MailNote visit={visit} mails={{ to, when: membersImportWords.ifNotified, atMost: true }} />
+      <MailNote visit={visit} mails={{ to, when: mailConditions.notified, atMost: true }} />
       <MailNotice visit={visit} />
     </>
   );

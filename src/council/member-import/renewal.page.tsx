@@ -3,6 +3,7 @@ import { ok, present, refuse } from '#kit/base/result.ts';
 import { addDays } from '#kit/dates/calendar.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { WordedRefusal } from '#kit/forms/faults.ts';
+import { notifyQuestion } from '#kit/forms/notify-question.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { UploadPage } from '#kit/imports/spec.ts';
 import { Notice } from '#kit/ui/notice.tsx';
@@ -20,7 +21,6 @@ import {
   type ListSpec,
   listNames,
   loadPlace,
-  notifyQuestion,
   reduceUpload,
   releasedText,
   rosterFor,
@@ -87,7 +87,7 @@ function uploadPage(visit: Visit, place: RenewalPlace): UploadPage {
       { kind: 'day', name: 'day', label: w.day, hint: w.dayHint },
       { kind: 'number', name: 'seats', label: w.seats },
       assemblyQuestion(lang, place.among),
-      notifyQuestion(visit),
+      notifyQuestion(membersImportWords.notify, visit.lang),
       ...(corrects ? [{ kind: 'tick', name: 'corrects', label: corrects, optional: true } as const] : []),
     ],
   };

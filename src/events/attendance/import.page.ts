@@ -2,6 +2,8 @@ import { inLang } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok } from '#kit/base/result.ts';
 import { MailNote } from '#kit/forms/mail-note.tsx';
+import { mailConditions } from '#kit/forms/mailed.ts';
+import { notifies, notifyQuestion } from '#kit/forms/notify-question.ts';
 import { choicesOf } from '#kit/forms/questions.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { UnstoredImportSpec } from '#kit/imports/unstored-routes.ts';
@@ -39,6 +41,7 @@ export const attendeesImport: UnstoredImportSpec<Place, ImportedRegistration, ne
       crumbs: [{ path: registrationsPath(event), label: event.title }],
       questions: [
         { kind: 'choice', name: 'as', label: w.importAs, hint: w.importHint, prompt: false, choices },
+        notifyQuestion(attendanceWords.notify, lang),
       ],
     };
   },
@@ -47,12 +50,18 @@ export const attendeesImport: UnstoredImportSpec<Place, ImportedRegistration, ne
   plan: async ({ ctx }, { place }, file) => planImport(await readRegistrations(ctx, place.event.id), file),
   preview: (visit, rows, { event }) => {
     const freed = rows.filter((row) => row.state === 'cancelled').length;
-    return MailNote({ visit, mails: toWaitingList(visit, event, freed) });
+    const mails = toWaitingList(visit, event, freed);
+    return MailNote({ visit, mails: mails && { ...mails, when: mailConditions.notified } });
   },
   write: ({ ctx }, write, { event }) => importRegistrations(ctx, event.id, write),
-  apply: async (tx, { ctx }, { id, place: { event, site } }, items) => {
+  apply: async (tx, { ctx }, { id, sent, place: { event, site } }, items) => {
     const rows = items.map((row) => (row.id.startsWith(newPrefix) ? { ...row, id: newId(ctx.now()) } : row));
-    await storeImported({ ctx, site }, tx, { eventId: event.id, changeId: id }, rows);
+    await storeImported(
+      { ctx, site, isSilent: !notifies(sent) },
+      tx,
+      { eventId: event.id, changeId: id },
+      rows,
+    );
     return ok({ added: [], events: [] });
   },
   next: ({ id, place }) => `${registrationsPath(place.event)}?modification=${id}`,

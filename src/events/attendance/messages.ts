@@ -22,6 +22,10 @@ export const attendanceWords = {
     fr: (count: number) => `Importer ${counted(count, 'fr', 'inscription')}`,
     en: (count: number) => `Import ${counted(count, 'en', 'registration')}`,
   },
+  notify: {
+    fr: 'Donner les places libérées aux personnes en attente, et les prévenir',
+    en: 'Give freed seats to those who are waiting, and tell them',
+  },
   importAs: { fr: 'Importer ces personnes comme', en: 'Import these people as' },
   importHint: {
     fr: 'Ce choix sert si le fichier ne dit pas qui est venu. Ces personnes ne reçoivent aucun courriel.',

@@ -29,7 +29,7 @@ async function tellEverybody(locked: Locked, kind: Parameters<typeof tell>[2], n
 
 /** Adds a draft, or edits the event with this id. Answers its id. */
 export function saveEvent(
-  { ctx, site }: Sender,
+  { ctx, site, isSilent = false }: Sender,
   editedId: string | null,
   changes: Changes<EventValues>,
   once: string,
@@ -51,7 +51,7 @@ export function saveEvent(
         return ok(id);
       }
       await updateRow(tx, 'events.event', id, { ...columns, revision: before.revision + 1 });
-      const locked = { ctx, site, tx, event: { ...before, ...values } };
+      const locked = { ctx, site, isSilent, tx, event: { ...before, ...values } };
       if (before.state === 'published' && hasMoved(before, values)) await tellEverybody(locked, 'eventMoved');
       await fillSeats(locked);
       return ok(id);
@@ -67,7 +67,7 @@ const journalNames = {
 
 /** Publishes, cancels or deletes an event. `note` is added to the mail that announces a cancellation. */
 export function takeStep(
-  { ctx, site }: Sender,
+  { ctx, site, isSilent = false }: Sender,
   id: string,
   { step, note, once }: { readonly step: Step; readonly note: string; readonly once: string },
 ): Promise<Result<null, 'STATE_CHANGED' | Repeated>> {
@@ -86,7 +86,7 @@ export function takeStep(
       await sql`update events.event set state = ${state}, revision = revision + 1, updated_at = ${ctx.now()} where id = ${id}`.execute(
         tx,
       );
-      const locked: Locked = { ctx, site, tx, event: { ...before, state } };
+      const locked: Locked = { ctx, site, isSilent, tx, event: { ...before, state } };
       if (before.state !== 'draft')
         await tellEverybody(locked, step === 'cancel' ? 'eventCancelled' : 'eventRestored', note);
       await fillSeats(locked);

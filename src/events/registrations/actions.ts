@@ -177,7 +177,7 @@ export function importRegistrations(
   });
 }
 
-/** Those who wait in the file still wait, as its preview said, unless it frees a seat. */
+/** Those who wait in the file still wait, as its preview said, unless it frees a seat and they can be told. */
 export async function storeImported(
   sender: Sender,
   tx: Tx,
@@ -189,6 +189,7 @@ export async function storeImported(
   const held = await readRegistrations({ db: tx }, eventId);
   const seated = new Set(held.filter((row) => row.state === 'registered').map((row) => row.id));
   await store(locked, rows, changeId);
+  if (sender.isSilent) return;
   if (rows.some((row) => row.state === 'cancelled' && seated.has(row.id))) await fillSeats(locked);
 }
 

@@ -307,6 +307,7 @@ export const statementWords = {
     fr: 'Un relevé en euros, ou un zip de relevés, de 2 Mo au plus. Les PDF et les fichiers d’aide contenus dans le zip sont ignorés.',
     en: 'Upload one statement in euros, or a zip of statements, up to 2 MB. PDFs and help files in the zip are ignored.',
   },
+  notify: { fr: 'Prévenir par e-mail les bénéficiaires payés', en: 'Email the beneficiaries that were paid' },
   reconcile: { fr: 'Déposer et rapprocher', en: 'Upload and reconcile' },
   open: { fr: 'Lignes à expliquer', en: 'Lines to explain' },
   noneOpen: { fr: 'Aucune ligne à expliquer.', en: 'No lines to explain.' },

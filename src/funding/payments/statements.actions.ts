@@ -6,6 +6,7 @@ import { readOnly, type Tx } from '#kit/db/database.ts';
 import { mediaTypes } from '#kit/files/file-types.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
+import { notifies } from '#kit/forms/notify-question.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { tell } from '../applications/notify.actions.ts';
 import { readEnvelopes } from '../ledger/envelopes.queries.ts';
@@ -74,10 +75,11 @@ export async function recordStatements(
             application: order.award,
             ...paymentOf(order, line.day, line.references[0] ?? bankId(order.id)),
           });
-      await tell(
-        tx,
-        paid.map(({ news, application }) => ({ ...news, hand, application })),
-      );
+      if (notifies(sent.form))
+        await tell(
+          tx,
+          paid.map(({ news, application }) => ({ ...news, hand, application })),
+        );
       return ok({
         event: 'statement.recorded',
         subject: `funding/statement/${added[0]}`,

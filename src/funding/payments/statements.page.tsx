@@ -4,6 +4,8 @@ import { formatAmount } from '#kit/base/money.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { actScreens } from '#kit/forms/act-screens.tsx';
+import { mailConditions } from '#kit/forms/mailed.ts';
+import { notifyQuestion } from '#kit/forms/notify-question.ts';
 import { download } from '#kit/http/answers.ts';
 import { worded } from '#kit/http/objection.ts';
 import { found } from '#kit/http/stop.ts';
@@ -11,7 +13,6 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { rehearsalNotice } from '../core/layout.component.tsx';
-import { ifPaid } from '../core/mailed.component.ts';
 import { fundingWords } from '../core/messages.ts';
 import { readEnvelopes } from '../ledger/envelopes.queries.ts';
 import { booksShown, type Standing } from '../model/envelope.rules.ts';
@@ -117,11 +118,17 @@ export const statementForm = actScreens({
       title: w.upload,
       lead: w.uploadLead,
       crumbs: crumbsOf(lang, standing),
-      questions: [{ kind: 'files', name: 'files', label: w.file, hint: w.fileHint }],
+      questions: [
+        { kind: 'files', name: 'files', label: w.file, hint: w.fileHint },
+        notifyQuestion(statementWords.notify, lang),
+      ],
       button: w.reconcile,
     };
   },
-  mails: { to: { fr: 'chaque bénéficiaire payé', en: 'each beneficiary that was paid' }, when: ifPaid },
+  mails: {
+    to: { fr: 'chaque bénéficiaire payé', en: 'each beneficiary that was paid' },
+    when: mailConditions.notified,
+  },
   act: (visit, _standing, sent) => recordStatements(actionContextOf(visit), sent),
   next: (standing) => inBooks(statementsPath, standing),
 });

@@ -2,8 +2,10 @@ import assert from 'node:assert/strict';
 import { present } from '#kit/base/result.ts';
 import { bankCase, camt053, cfonb120, executed } from '../../../test/harness/bank-statement.ts';
 import { linkTo, payableLoans, press, upload } from '../../../test/harness/bank-steps.ts';
+import { storedRows } from '../../../test/harness/stored.ts';
 import type { SeenPage } from '../../../test/harness/visitor.ts';
 import { onPeople } from '../../../test/harness/world.ts';
+import { statementWords } from './messages.ts';
 
 /** The label and the amount of each line to explain. */
 function toExplain(page: SeenPage): string[] {
@@ -62,11 +64,15 @@ onPeople(
     const { operator, paid, send } = await payableLoans(world, [1]);
     const bank = executed((await send()).body);
     const debit = present(bank.lines[0], 'one order left');
+    const mails = await storedRows(world, 'people.outbox_message');
+    const { fields } = (await operator.get('/financements/releves/depot')).form(statementWords.reconcile);
     await upload(
       operator,
       cfonb120({ ...bank, lines: [{ ...debit, details: [`RCN${debit.endToEndId}`] }] }),
       'a.120',
+      fields['notify'],
     );
+    assert.deepEqual(await storedRows(world, 'people.outbox_message'), mails);
     assert.deepEqual(await paid(), [900_050n]);
     const page = await upload(
       operator,

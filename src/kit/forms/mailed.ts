@@ -21,6 +21,7 @@ export const mailConditions = {
   submitted: { fr: 'Au dépôt du dossier', en: 'When you submit the application' },
   published: { fr: 'À la publication', en: 'When you publish' },
   confirmed: { fr: 'À la confirmation', en: 'When you confirm' },
+  notified: { fr: 'Si vous avez choisi de les prévenir', en: 'If you chose to tell them' },
   addressGiven: { fr: 'Si une adresse est saisie', en: 'If an address is entered' },
   addressChanged: { fr: 'Si l’adresse change', en: 'If the address changes' },
   closingChanged: { fr: 'Si la clôture change', en: 'If the deadline changes' },
