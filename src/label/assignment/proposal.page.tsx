@@ -25,7 +25,7 @@ export function ProposalSection({ visit, jury, terms, proposal, print }: Props) 
   if (!proposal.feasible)
     return <Notice kind="error" role="status" title={w.impossible} text={proposal.why[lang]} />;
   const titles = new Map(jury.dossiers.map((one) => [one.id, one.title[lang]]));
-  const isNew = proposal.pairs.some((one) => one.standing !== 'kept');
+  const told = new Set(proposal.pairs.filter((one) => one.standing !== 'kept').map((one) => one.expert));
   return (
     <section>
       <h2 id="proposal">{w.proposal}</h2>
@@ -43,8 +43,12 @@ export function ProposalSection({ visit, jury, terms, proposal, print }: Props) 
         </Notice>
       )}
       <PairTable visit={visit} jury={jury} pairs={proposal.pairs} />
-      {isNew ? (
-        <proposalApproval.Form visit={visit} thing={{ ...termFields(terms), seen: print }} />
+      {told.size > 0 ? (
+        <proposalApproval.Form
+          visit={visit}
+          thing={{ ...termFields(terms), seen: print }}
+          mails={{ to: told.size }}
+        />
       ) : (
         <p>{w.allKept}</p>
       )}

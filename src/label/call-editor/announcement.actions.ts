@@ -1,9 +1,10 @@
 import { callMailSubject, versionMail } from '#intake/public.ts';
 import { mailTeams } from '#intake/writes.ts';
 import { lastDay } from '#kit/dates/calendar.ts';
-import type { Tx } from '#kit/db/database.ts';
+import { readOnly, type Tx } from '#kit/db/database.ts';
 import type { ReadEdition } from '../calls/call-file.rules.ts';
 import type { LabelTables } from '../model/tables.ts';
+import { teamsStillApplying } from './announcement.queries.ts';
 
 /** Tells the teams whose candidature to this call is not before the jury yet that it has a new version. */
 export async function announceEdition(
@@ -21,26 +22,11 @@ export async function announceEdition(
     .where('version', '=', version - 1)
     .executeTakeFirst();
   if (!previous) return;
-  const teams = await db
-    .selectFrom('label.candidature as candidature')
-    .innerJoin('label.edition as edition', 'edition.id', 'candidature.edition_id')
-    .select('candidature.organisation_id as id')
-    .where('edition.slug', '=', slug)
-    .where('candidature.standing', '<>', 'historical')
-    .where('candidature.state', 'in', [
-      'summary_received',
-      'invited',
-      'draft',
-      'filed',
-      'to_complete',
-      'co_construction',
-    ])
-    .execute();
   await mailTeams(
     tx,
     at,
     {
-      organisationIds: teams.map((one) => one.id),
+      organisationIds: await teamsStillApplying(readOnly(tx), slug),
       roles: ['territory_lead', 'territory_editor'],
       subject: callMailSubject('callChanged', edition.name),
       path: `/appels/${slug}`,

@@ -26,7 +26,7 @@ import { DraftFaults, listedDraft, openDraft, placeOf } from './draft.component.
 import { questionnaireIn } from './draft-file.rules.ts';
 import { raised } from './draft-form.rules.ts';
 import { criteriaKeys, draftPages, withNewCriterion, withoutCriterion } from './draft-parts.rules.ts';
-import { toCandidates } from './mailed.component.ts';
+import { toCandidatesOf } from './mailed.component.ts';
 import type { EditionDraft } from './queries.ts';
 
 type Props = {
@@ -122,7 +122,7 @@ function ActButton({ visit, draft, act, label, about }: ButtonProps): VNode {
       visit={visit}
       thing={draft}
       about={about}
-      mails={act === 'publish' ? toCandidates : null}
+      mails={act === 'publish' ? () => toCandidatesOf(visit.ctx, draft.slug) : null}
       button={{ label, kind, name: 'act', value: act }}
     />
   );

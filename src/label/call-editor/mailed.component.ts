@@ -1,4 +1,7 @@
+import type { Ctx } from '#kit/context/ctx.ts';
 import { type Mailed, mailConditions } from '#kit/forms/mailed.ts';
+import { countHolders } from '#people/public.ts';
+import { teamsStillApplying } from './announcement.queries.ts';
 
 export const toCandidates: Mailed = {
   to: {
@@ -7,3 +10,8 @@ export const toCandidates: Mailed = {
   },
   when: mailConditions.published,
 };
+
+export async function toCandidatesOf(ctx: Ctx, slug: string): Promise<Mailed> {
+  const teams = await teamsStillApplying(ctx.db, slug);
+  return { ...toCandidates, to: await countHolders(ctx, teams, ['territory_lead', 'territory_editor']) };
+}

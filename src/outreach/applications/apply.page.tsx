@@ -26,6 +26,7 @@ import { filesIn, slotOf } from '#kit/questionnaire/files.ts';
 import { type Attachments, type FillingSetup, openFilling } from '#kit/questionnaire/filling.ts';
 import { FillingNotices } from '#kit/questionnaire/filling-view.tsx';
 import { type ChosenFiles, questionnaireField } from '#kit/questionnaire/form-fields.ts';
+import { countHolders } from '#people/public.ts';
 import { type CompanyVisit, changedAnswers, siretFacts } from '#register/public.ts';
 import { callCrumbs, visibleCall } from '../calls/access.page.ts';
 import { type Application, isInPlay } from '../calls/application.rules.ts';
@@ -302,10 +303,10 @@ export const applyForm: FormScreens = fieldScreens<Applying, string, string, For
   revise: ({ filling }) => filling.revision,
   fields: applyFields,
   page: pageOf,
-  mails: {
-    to: { fr: 'chaque personne de l’équipe candidate', en: 'each person in the applicant’s team' },
-    when: mailConditions.submitted,
-  },
+  mails: async ({ ctx }, { organisationId }) =>
+    organisationId === null
+      ? { to: 1, when: mailConditions.addressGiven }
+      : { to: await countHolders(ctx, [organisationId], ['beneficiary']), when: mailConditions.submitted },
   act: send,
   autosave: { isOn: isDraft, save: autosave },
   next: (path) => path,

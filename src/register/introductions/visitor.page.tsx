@@ -44,10 +44,14 @@ const common = { load, refusals: requestRefusals, reloads: true, back: ({ path }
 const confirmForm: DeclaredForm<VisitorPage> = fieldForm({
   ...common,
   form: ({ lang, path }) => ({ path, hidden: { act: 'confirm' }, button: requestWords.confirm[lang] }),
-  mails: {
-    to: { fr: 'chaque entreprise', en: 'each company' },
+  // A visitor is not told how many contacts a company has.
+  mails: (_, { rows: { length } }) => ({
+    to:
+      length === 1
+        ? { fr: '1 entreprise', en: '1 company' }
+        : { fr: `${length} entreprises`, en: `${length} companies` },
     when: { fr: 'Quand la demande est transmise', en: 'When the request is passed on' },
-  },
+  }),
   act: ({ site }, { ctx, first }) => confirmRequest(ctx, site, first.requestId),
 });
 

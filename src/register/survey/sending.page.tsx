@@ -268,7 +268,10 @@ export const reminderForm: ActScreens = actScreens({
         rows.filter((row) => row.state !== 'unsubscribed'),
       ),
       ...closedQuestion(selection.closed, visit.lang),
-      mails: { to: rows.filter((row) => row.email !== null && row.state !== 'unsubscribed').length },
+      mails: {
+        to: selection.waiting.filter((row) => row.email !== null && row.state !== 'unsubscribed').length,
+        atMost: selection.closed.size > 0,
+      },
       title: isFirst ? w.mailAll : w.remindAll,
       lead: isFirst ? w.mailLead : w.remindLead,
     };
