@@ -17,7 +17,7 @@ export async function toSides(
   sides: Sides,
   applications: readonly Concerned[],
   when?: Said,
-): Promise<Mailed> {
+): Promise<Mailed & { readonly to: number }> {
   const today = civilDay(ctx.now());
   const applicants = applications.map((one) => one.organisationId);
   const managers = applications.flatMap((one) => managerOn(one.call.envelope, today)?.organisationId ?? []);

@@ -21,12 +21,13 @@ import { documentQuestions } from '../agreements/documents.component.tsx';
 import { agreementWords } from '../agreements/messages.ts';
 import { withKnownDetails } from '../agreements/parties.queries.ts';
 import { stepTitles, stepWords } from '../applications/messages.ts';
-import { countedTogether, ownApplications } from '../applications/queries.ts';
+import { applicationsById, countedTogether, ownApplications } from '../applications/queries.ts';
 import { UnansweredNotice } from '../applications/unanswered.component.tsx';
 import { deMinimisCount, deMinimisOn } from '../calls/ceilings.rules.ts';
 import { callWords } from '../calls/messages.ts';
 import { scheduleSentence } from '../calls/schedule.messages.ts';
 import { scheduleOf } from '../calls/schedule.rules.ts';
+import { toSides } from '../core/mailed.component.ts';
 import { selectionNotice } from '../de-minimis/notice.component.tsx';
 import { laterCorrections } from '../exchanges/corrections.page.tsx';
 import { assessedCalls } from '../jury/application.component.tsx';
@@ -232,5 +233,7 @@ export const grantCalls: CallKind = {
   ...assessedCalls,
   changes: laterCorrections,
   mailShortlisted: (tx, context, _, mail) => mailShortlisted(tx, context, mail),
+  countApplicants: async (visit, _, ids) =>
+    (await toSides(visit, 'applicant', await applicationsById(visit.ctx, ids))).to,
   deciding,
 };

@@ -209,3 +209,38 @@ onEmpty('a selection that the budget cannot pay for is not awarded at all', asyn
   const [, link = ''] = /Ana Roy.+ana@jury\.invalid.+(\/evaluation\/[\w-]+)/.exec(file.body) ?? [];
   (await world.visitor().get(link)).shows(scoringWords.promiseText);
 });
+
+onEmpty('a decline frees its own amount, whether or not an amount to allocate was typed', async (world) => {
+  const { manager } = await openCall(world);
+  const ids = await applications(world, 5);
+  const amounts = Object.fromEntries(ids.map((id) => [`amount-${id}`, '30 000']));
+  const common = { ...decision, ...terms, lineOpen: true };
+  const confirm = async (seen: SeenPage, fields = {}) =>
+    manager.send((await manager.send(seen.form(w.preview), { ...common, ...fields })).form(w.confirm));
+  const release = async (id = '') => {
+    await fills(manager, `${applicationPath(id)}/degagement`, { tranche: 'all', act: 'Renonciation' });
+    return manager.get(page);
+  };
+  const byHand = ids.flatMap((id, rank) =>
+    rank === 0
+      ? [[`choice-${id}`, 'chosen']]
+      : [
+          [`choice-${id}`, 'waiting'],
+          [`position-${id}`, String(rank)],
+        ],
+  );
+  const decided = await confirm(await manager.get(page), { ...amounts, ...Object.fromEntries(byHand) });
+  assert.deepEqual(new Set(choicesOn(decided, ids.slice(1))), new Set(['waiting']));
+  const freed = await release(ids[0]);
+  assert.deepEqual(choicesOn(freed, ids.slice(1)), ['chosen', 'waiting', 'waiting', 'waiting']);
+
+  const raised = await confirm(await manager.send(freed.form(w.redraw), { lineTarget: '70 000' }));
+  assert.deepEqual(choicesOn(raised, ids.slice(3)), ['waiting', 'waiting']);
+  const again = await release(ids[1]);
+  assert.deepEqual(choicesOn(again, ids.slice(3)), ['chosen', 'waiting']);
+  assert.equal(again.form(w.preview).fields['lineTarget'], '40000');
+  const over = await manager.send(again.form(w.preview), { ...common, [`choice-${ids[4]}`]: 'chosen' });
+  over.shows(filled(w.overTarget, '60 000 €', '40 000 €'));
+  await confirm(await manager.send(again.form(w.redraw), { lineTarget: '' }));
+  assert.deepEqual(await storedRows(world, 'jury.allocation'), []);
+});

@@ -37,7 +37,7 @@ export async function filedApplication(
 }
 
 /** Grant calls, for the jury. */
-export const assessedCalls: Omit<CallKind, 'mailShortlisted'> = {
+export const assessedCalls: Omit<CallKind, 'mailShortlisted' | 'countApplicants'> = {
   key: juryKind,
   calls: async (ctx) => (await publishedCalls(ctx)).map((call) => juryCallOf(call, ctx.now())),
   show: async (visit, id, filePath) =>

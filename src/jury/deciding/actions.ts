@@ -22,6 +22,7 @@ export interface Confirmed {
   readonly deciding: Deciding;
   readonly round: Round;
   readonly waiting: readonly Waiting[];
+  readonly allocation: bigint | null;
   /** The `stateHash` that the manager saw. */
   readonly seen: string;
 }
@@ -48,7 +49,14 @@ async function storeWaitingList(tx: Tx, subject: string, list: readonly Waiting[
   );
 }
 
-function recordRound(ctx: Ctx, { call, round, waiting, seen }: Confirmed): Done {
+async function storeAllocation(tx: Tx, subject: string, total: bigint | null): Promise<void> {
+  if (total === null) await sql`delete from jury.allocation where subject = ${subject}`.execute(tx);
+  else
+    await sql`insert into jury.allocation (subject, total) values (${subject}, ${String(total)}::bigint)
+      on conflict (subject) do update set total = excluded.total`.execute(tx);
+}
+
+function recordRound(ctx: Ctx, { call, round, waiting, allocation, seen }: Confirmed): Done {
   return runAction<null, FormRefusal<string>, unknown>(ctx, {
     allowed: signedIn(),
     once: round.sent.key,
@@ -61,6 +69,7 @@ function recordRound(ctx: Ctx, { call, round, waiting, seen }: Confirmed): Done 
       const state = await readCallState(reader, call, await readJury(reader, call));
       if (stateHash(state) !== seen) return refuse({ field: null, code: 'RANKING_CHANGED' });
       await storeWaitingList(tx, call.subject, waiting, ctx.now());
+      await storeAllocation(tx, call.subject, allocation);
       return ok(null);
     },
   });

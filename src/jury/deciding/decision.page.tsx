@@ -6,6 +6,7 @@ import { fieldForm, type WithValues } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
 import type { Button, FormSpec } from '#kit/forms/form-spec.ts';
 import { mailConditions } from '#kit/forms/mailed.ts';
+import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
@@ -16,7 +17,7 @@ import { juryWords } from '../panels/messages.ts';
 import { AbstentionNotice } from '../ranking/abstentions.component.tsx';
 import { balanceText, sizeText } from './balance.rules.ts';
 import { sheetFields } from './fields.component.tsx';
-import { choices } from './line.rules.ts';
+import { choices, totalOf } from './line.rules.ts';
 import { choiceNamesFor, decidingRefusals, decidingWords } from './messages.ts';
 import { DecidedRows, inTable, nameOf } from './rows.component.tsx';
 import { advisedChoice, hasFreedRoom, type PlannedRow, type SheetAnswers } from './rules.ts';
@@ -60,6 +61,8 @@ function formOf({ lang }: Visit, sheet: Sheet): WithValues<FormSpec, SheetAnswer
 function PreviewSection({ lang, sheet, preview }: { lang: Lang; sheet: Sheet; preview: Preview }): VNode {
   const w = inLang(decidingWords, lang);
   const { rows, deciding } = sheet;
+  const { target } = sheet.answers.settings;
+  const sized = (size: bigint): string => sizeText(size, deciding.limit, lang);
   const positions = new Map(preview.waiting.map((one) => [one.applicationId, one.position]));
   const positionOf = (row: PlannedRow): number => positions.get(row.id) ?? 0;
   const textOf = (row: PlannedRow): string => {
@@ -82,6 +85,9 @@ function PreviewSection({ lang, sheet, preview }: { lang: Lang; sheet: Sheet; pr
       <p>
         <strong>{balanceText(rows, deciding.limit, lang)}</strong>
       </p>
+      {target !== null && totalOf(rows) > target && (
+        <Notice kind="warning" text={w.overTarget(sized(totalOf(rows)), sized(target))} />
+      )}
       {choices
         .filter((choice) => groups.has(choice))
         .map((choice) => (
@@ -157,9 +163,19 @@ export function decisionScreens(kinds: readonly CallKind[]): { show: Screen; pos
     load,
     fields: fieldsOf,
     form: formOf,
-    mails: {
-      to: { fr: 'l’équipe de chaque dossier décidé', en: 'the team of each application decided' },
-      when: mailConditions.confirmed,
+    mails: async (visit, { call, rows }) => {
+      const told = rows.filter(
+        ({ choice, position }) => choice !== 'later' && !(choice === 'waiting' && position !== null),
+      );
+      const kind = found(kinds.find((one) => one.key === call.kind));
+      return {
+        to: await kind.countApplicants(
+          visit,
+          call,
+          told.map((row) => row.id),
+        ),
+        when: mailConditions.confirmed,
+      };
     },
     act: submitSheet,
     refusals: decidingRefusals,
@@ -173,6 +189,7 @@ export function decisionScreens(kinds: readonly CallKind[]): { show: Screen; pos
     const w = inLang(decidingWords, lang);
     const { deciding, rows, preview, state } = sheet;
     const { limit } = deciding;
+    const { target } = sheet.answers.settings;
     return page(visit, {
       ...juryFrame(visit, sheet),
       title: juryWords.deciding[lang],
@@ -185,6 +202,11 @@ export function decisionScreens(kinds: readonly CallKind[]): { show: Screen; pos
           {limit && (
             <dl class="facts">
               <Fact term={w[limit.unit]}>{sizeText(limit.left, limit, lang)}</Fact>
+              {target !== null && (
+                <Fact term={limit.unit === 'cents' ? w.targetCents : w.targetPlaces}>
+                  {sizeText(target, limit, lang)}
+                </Fact>
+              )}
             </dl>
           )}
           {rows.length === 0 ? (

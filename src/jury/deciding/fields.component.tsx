@@ -54,7 +54,7 @@ function lineField(lang: Lang, { deciding, state, rows }: Subject): FormField<Li
     state.scored.every(
       ({ application: { id, isOpen } }) => isOpen || deciding.standing(id).outcome === 'refused',
     );
-  const target = hasAmounts ? amountField(w.targetCents) : ask.integer(w.targetPlaces).map(BigInt, Number);
+  const target = hasAmounts ? amountField(w.targetCents, 0) : ask.integer(w.targetPlaces).map(BigInt, Number);
   const redraw = (
     <p>
       <button type="submit" class="button" data-kind="secondary" name="lineStep" value="redraw">

@@ -90,6 +90,11 @@ export const decidingWords = {
     en: 'These settings apply when you draw the line again. The applications you took out above the line stay out.',
   },
   targetCents: { fr: 'Montant à répartir', en: 'Amount to allocate' },
+  overTarget: {
+    fr: (chosen: string, target: string) => `Vous retenez plus que prévu : ${chosen} au lieu de ${target}.`,
+    en: (chosen: string, target: string) =>
+      `You are choosing more than planned: ${chosen} instead of ${target}.`,
+  },
   targetPlaces: { fr: 'Nombre de dossiers à retenir', en: 'Number of applications to choose' },
   waitingCount: { fr: 'Nombre de dossiers en liste d’attente', en: 'Size of the waiting list' },
   waitingCountHint: {

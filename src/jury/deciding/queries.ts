@@ -29,7 +29,9 @@ export async function readCallState(ctx: Reader, call: JuryCall, jury: Jury | nu
     : (await call.applications(ctx)).map((application) => ({ ...unscored, application }));
   const waitingOf = await waitingLists(ctx, [call.subject]);
   const meeting = await lastMeeting(ctx, ranking?.round ?? call);
-  return { scored, waiting: waitingOf(call.subject), meeting, ranking };
+  const { rows } = await sql<{ total: bigint }>`
+    select total from jury.allocation where subject = ${call.subject}`.execute(ctx.db);
+  return { scored, waiting: waitingOf(call.subject), allocation: rows[0]?.total ?? null, meeting, ranking };
 }
 
 /** Until a second round has met, decisions can cite the first meeting, whose advice no longer counts. */

@@ -30,6 +30,8 @@ export interface CallState {
   /** The best first. */
   readonly scored: readonly Scored[];
   readonly waiting: readonly Waiting[];
+  /** The cents or places that the manager chose to give in all. */
+  readonly allocation?: bigint | null;
   readonly meeting: Meeting | null;
   /** Null without a jury. */
   readonly ranking?: Pick<Ranking, 'round' | 'isClosed'> | null;

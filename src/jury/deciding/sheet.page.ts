@@ -17,6 +17,7 @@ import type { CallKind } from '../model/call.rules.ts';
 import type { Chosen, Deciding, Round, RoundPreview, RowCheck } from '../model/deciding.rules.ts';
 import { type Managed, managedCall } from '../panels/access.page.ts';
 import { decideRound } from './actions.ts';
+import { allocationAfter, leftToAllocate } from './allocation.rules.ts';
 import { shortfallOf } from './balance.rules.ts';
 import { sheetFields } from './fields.component.tsx';
 import { totalOf } from './line.rules.ts';
@@ -72,15 +73,13 @@ export async function loadSheet(kinds: readonly CallKind[], visit: Visit): Promi
   const open = openRows(state, deciding);
   const typed = await typedSoFar(ask.group(sheetFields(visit.lang, { deciding, state, rows: open })), visit);
   const isFirstVisit = visit.request.method !== 'POST';
-  const rows = planOf(
-    open,
-    typed.rows,
-    deciding.limit,
-    typed.settings,
-    isFirstVisit || typed.step === 'redraw',
-  );
+  const settings = isFirstVisit
+    ? { ...typed.settings, target: leftToAllocate(state, open, deciding) }
+    : typed.settings;
+  const rows = planOf(open, typed.rows, deciding.limit, settings, isFirstVisit || typed.step === 'redraw');
   const answers = {
     ...typed,
+    settings,
     ...(isFirstVisit && { citesMeeting: true, own: deciding.values }),
     rows: rows.map((row) => ({
       ...row.typed,
@@ -194,6 +193,15 @@ export async function submitSheet(
   const hash = previewHash(sheet, round, [waiting, previewed.value.version], visit.lang);
   if (confirmed !== hash)
     return ok({ ...sheet, preview: { ...previewed.value, hash, waiting, isOutdated: confirmed !== '' } });
-  const done = await decideRound(visit, { call, deciding, round, waiting, seen: stateHash(sheet.state) });
+  const given = { target: sheet.answers.settings.target, chosen: totalOf(rows), waiting };
+  const allocation = allocationAfter(sheet.state, rows, deciding, given);
+  const done = await decideRound(visit, {
+    call,
+    deciding,
+    round,
+    waiting,
+    allocation,
+    seen: stateHash(sheet.state),
+  });
   return done.ok ? ok(null) : refuse(...done.refusals.map((one) => withSentence(visit, deciding, one)));
 }

@@ -76,6 +76,8 @@ export interface CallKind {
   file(ctx: Ctx, applicationId: string, fileId: string): Promise<Response | null>;
   /** Queues that mail, in the transaction that saves the shortlist. */
   mailShortlisted(tx: Tx, context: ActionContext, call: JuryCall, mail: ShortlistMail): Promise<void>;
+  /** How many people a mail about these applications reaches. */
+  countApplicants(visit: Visit, call: JuryCall, applicationIds: readonly string[]): Promise<number>;
   /** Gives the kind the page that decides from the ranking. The reader manages this call. */
   deciding?(visit: Visit, call: JuryCall): Promise<Deciding>;
 }

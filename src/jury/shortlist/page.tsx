@@ -95,10 +95,15 @@ export function shortlistScreens(kinds: readonly CallKind[]): Record<'show' | 'p
       saved: shortlist.size === 0 ? null : { ids: [...shortlist] },
       button: shortlistWords.save[lang],
     }),
-    mails: {
-      to: { fr: 'chaque équipe présélectionnée', en: 'each shortlisted team' },
+    mails: async (visit, { kind, jury, open }) => ({
+      to: await kind.countApplicants(
+        visit,
+        jury.call,
+        open.map((row) => row.application.id),
+      ),
+      atMost: true,
       when: { fr: 'Si vous prévenez les candidats', en: 'If you tell the applicants' },
-    },
+    }),
     act: (visit, { kind, jury }, sent) => saveShortlist(actionContextOf(visit), kind, jury.call, sent),
     refusals: shortlistRefusals,
     next: ({ needsJury, notified }, _, { jury: { call } }) =>

@@ -13,6 +13,7 @@ import { jurorAnswers, jurorFiles, lastCorrection } from '../applications/answer
 import { juryCallOf, openRequests } from '../applications/queries.ts';
 import { type ApplicationState, inState } from '../calls/application.rules.ts';
 import { applicationPath, juryKind, phaseOf } from '../calls/call.rules.ts';
+import { toApplicants } from '../calls/mailed.component.ts';
 import { callById, filedApplications, findApplication, findCall, listCalls } from '../calls/queries.ts';
 import { type AddActor, decideApplications, mailShortlisted } from '../winners/actions.ts';
 import { winnerRefusals, winnerWords } from '../winners/messages.ts';
@@ -47,6 +48,16 @@ export const placeCalls = (addActor: AddActor): CallKind => ({
     return piece ? pieceStream(ctx, piece) : null;
   },
   mailShortlisted,
+  countApplicants: async (visit, { slug }, ids) => {
+    const all = await filedApplications(visit.ctx, found(await findCall(visit.ctx, slug)));
+    const wanted = new Set(ids);
+    return (
+      await toApplicants(
+        visit,
+        all.filter((one) => wanted.has(one.id)),
+      )
+    ).to;
+  },
   deciding: async (visit, { slug }): Promise<Deciding<MailChoices>> => {
     const { ctx, lang } = visit;
     const call = found(await findCall(ctx, slug));
