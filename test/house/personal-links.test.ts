@@ -10,7 +10,7 @@ const sources = readSources().filter(({ path }) => !path.startsWith('people/link
 function assertOnlyIn(pattern: RegExp, exceptions: Readonly<Record<string, string>>): void {
   assert.deepEqual(
     sources
-      .filter(({ path, text }) => kindOf(path) !== 'tables' && pattern.test(text))
+      .filter(({ path, text }) => !['tables', 'data'].includes(kindOf(path)) && pattern.test(text))
       .map(({ path }) => path),
     Object.values(exceptions)
       .flatMap((paths) => paths.trim().split(/\s+/))

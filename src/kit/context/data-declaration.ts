@@ -44,12 +44,16 @@ export type PersonColumn = {
   | { readonly kind: ErasedKind; readonly erase: Removal | 'action' }
 );
 
-/** Stored files that a table's rows own. `key`, `hashes` and `where` are SQL on the table. */
-export interface OwnedFiles {
+/** Stored files that a table's rows own. All but `name` is SQL on the table. */
+interface OwnedFiles {
   /** Names a row in the verdict of `totem verify`; `id` by default. */
   readonly key?: string;
   readonly hashes: readonly string[];
   readonly where?: string;
+  /** The rows whose file the retention task may be deleting. */
+  readonly withdrawn?: string;
+  /** A backup without one of them is incomplete, even after `totem files accept`. */
+  readonly isRequired?: true;
   /** Singular and plural. */
   readonly name: Readonly<Record<Lang, readonly [string, string]>>;
 }
@@ -57,19 +61,27 @@ export interface OwnedFiles {
 /** The file or folder of the territory's download that holds the rows, or why none does. */
 export type DownloadPlace = string | { readonly none: string };
 
-/** Each text or JSON column is named in `plain`, `text`, `personal`, `people` or `authors`. */
+/** Finds a person who has no account. Each is a column, or SQL on the table. `id` is a uuid, `id` by default. */
+interface Address {
+  readonly email: string;
+  readonly name?: string;
+  readonly id?: string;
+}
+
+/** Each text or JSON column is named in `plain`, `text`, `erasedText`, `personal`, `people` or `authors`. */
 export interface TableData {
   /** Hold nothing about a person: codes, hashes, ids of things. */
   readonly plain?: Columns;
   /** Typed or imported, so they may name anybody. An erasure searches them, and says where the name stays. */
   readonly text?: Columns;
+  /** The same, but the feature's `erase` removes what names the person. */
+  readonly erasedText?: Columns;
   /** About the person whom `people` finds: exported with the row, and erased or kept with it. */
   readonly personal?: Columns;
   readonly people?: Readonly<Record<string, PersonColumn>>;
   /** Who wrote the row, by the reason for keeping that. Short for `people` that are kept, and counted in an export. */
   readonly authors?: Readonly<Partial<Record<KeptKind, Columns>>>;
-  /** Finds a person who has no account. `id` is a uuid column, `id` by default. */
-  readonly address?: { readonly email: string; readonly name?: string; readonly id?: string };
+  readonly address?: Address | readonly Address[];
   /** A fixed retention period, counted from a date column. */
   readonly expires?: { readonly from: string; readonly days: number; readonly erase: Removal };
   readonly files?: OwnedFiles;
@@ -80,6 +92,14 @@ export interface TableData {
   readonly merge?: Readonly<Record<string, 'survivor' | 'holder' | 'stays'>>;
   /** Where it differs from the feature's. */
   readonly download?: DownloadPlace;
+  /** Other tables name the row's `person_id` by the row's `id`, as for a mandate. */
+  readonly standsForPerson?: true;
+  /** The column of an organisation's name, which an erasure never takes for a person's. */
+  readonly organisationName?: string;
+  /** The column of a message that the law requires: it leaves even if it names an erased person. */
+  readonly requiredMail?: string;
+  /** A row that names a withdrawn document does not keep its bytes from being deleted. */
+  readonly onlyDescribesFiles?: true;
 }
 
 export interface RetentionOptions {

@@ -1,13 +1,13 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 
 export const pressData: DataDeclaration = {
-  download: { none: 'The press kit has its own download' },
+  download: 'presse.csv',
   tables: {
-    'outreach.press_introduction': { text: 'text_fr text_en' },
     'outreach.press_contact': {
       personal: 'name phone',
       people: { email: { kind: 'contact', erase: 'delete', exported: 'rows' } },
       address: { email: 'email', name: 'name' },
     },
+    'outreach.press_introduction': { text: 'text_fr text_en' },
   },
 };

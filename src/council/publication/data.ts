@@ -1,0 +1,13 @@
+import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+
+export const publicationData: DataDeclaration = {
+  download: { none: 'A council’s records, which have their own exports' },
+  tables: {
+    'council.act_publication': { text: 'author capacity' },
+    'council.act_transmission': { text: 'receipt' },
+    'council.actes_message': { text: 'object annexes' },
+    'council.actes_setting': { plain: 'department' },
+    'council.communes_sending': { plain: 'what' },
+    'council.extract_content': { text: 'content' },
+  },
+};

@@ -1,0 +1,13 @@
+import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+
+export const invitationsData: DataDeclaration = {
+  download: 'invitations/',
+  tables: {
+    'events.invitation': {
+      plain: 'token_hash',
+      personal: 'name organisation',
+      people: { email: { kind: 'contact', erase: 'delete', exported: 'rows' } },
+      address: { email: 'email', name: 'name' },
+    },
+  },
+};

@@ -1,0 +1,25 @@
+import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+
+export const registrationsData: DataDeclaration = {
+  download: 'evenements/',
+  tables: {
+    'events.link': {
+      plain: 'token_hash',
+      people: {
+        registration_id: {
+          kind: 'contact',
+          erase: 'delete',
+          exported: 'count',
+          through: ['events.registration', 'id', 'email'],
+        },
+      },
+      download: { none: 'Means of access' },
+    },
+    'events.registration': {
+      plain: 'state lang change_id earlier imported',
+      personal: 'name organisation',
+      people: { email: { kind: 'contact', erase: { clear: 'name email organisation' }, exported: 'rows' } },
+      address: { email: 'email', name: 'name' },
+    },
+  },
+};

@@ -1,0 +1,19 @@
+import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+
+export const commitmentsData: DataDeclaration = {
+  download: 'engagements.csv',
+  tables: {
+    'evidence.commitment': {
+      plain: 'key subject kind due due_mark as_of mark',
+      text: `wording_fr wording_en owner amount_reason_fr amount_reason_en due_words_fr due_words_en
+        note_fr note_en`,
+      authors: { label: 'added_by' },
+    },
+    'evidence.commitment_event': {
+      plain: 'at kind due mark',
+      text: 'words_fr words_en',
+      authors: { label: 'added_by' },
+    },
+    'evidence.commitment_publication': { authors: { label: 'published_by' } },
+  },
+};

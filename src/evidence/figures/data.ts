@@ -1,0 +1,18 @@
+import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+
+export const figuresData: DataDeclaration = {
+  download: 'chiffres-du-territoire.csv',
+  tables: {
+    'evidence.figure': {
+      plain: 'precision as_of mark standing',
+      text: `perimeter_fr perimeter_en unit_fr unit_en value_text_fr value_text_en unknown_reason_fr
+        unknown_reason_en note_fr note_en`,
+      authors: { publishing: 'added_by' },
+    },
+    'evidence.figure_withdrawal': { text: 'reason', authors: { publishing: 'withdrawn_by' } },
+    'evidence.indicator': {
+      plain: 'slug reading',
+      text: 'name_fr name_en definition_fr definition_en unit_fr unit_en note_fr note_en',
+    },
+  },
+};

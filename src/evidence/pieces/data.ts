@@ -1,0 +1,26 @@
+import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+
+export const piecesData: DataDeclaration = {
+  download: 'candidatures/',
+  tables: {
+    'evidence.piece': {
+      plain: 'subject slot media_type sha256',
+      text: 'filename',
+      authors: { label: 'added_by' },
+      onlyDescribesFiles: true,
+      files: {
+        hashes: ['sha256'],
+        where: 'not exists (select from evidence.piece_deletion where piece_id = id)',
+        withdrawn: 'exists (select from evidence.piece_withdrawal where piece_id = id)',
+        isRequired: true,
+        name: { fr: ['pièce jointe', 'pièces jointes'], en: ['attachment', 'attachments'] },
+      },
+    },
+    'evidence.piece_deletion': { onlyDescribesFiles: true },
+    'evidence.piece_withdrawal': {
+      text: 'reason',
+      authors: { label: 'withdrawn_by' },
+      onlyDescribesFiles: true,
+    },
+  },
+};

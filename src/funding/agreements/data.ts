@@ -1,0 +1,11 @@
+import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+
+export const agreementsData: DataDeclaration = {
+  download: 'financements/',
+  tables: {
+    'funding.agreement': {},
+    'funding.document': { plain: 'kind', text: 'content' },
+    'funding.signed_copy': {},
+    'funding.signed_copy_review': { plain: 'outcome', text: 'reasons' },
+  },
+};

@@ -1,0 +1,13 @@
+import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+
+export const awardsData: DataDeclaration = {
+  download: 'financements/',
+  tables: {
+    'funding.cost_review': { plain: 'entry_key', text: 'rejections reasons' },
+    'funding.reminder': { plain: 'about stage', download: { none: 'The fund’s records' } },
+    'funding.report': { plain: 'kind', text: 'said results replies costs' },
+    'funding.report_review': { plain: 'outcome', text: 'reasons' },
+    'funding.report_waiver': { text: 'reasons' },
+    'funding.tranche': { plain: 'basis', text: 'condition' },
+  },
+};

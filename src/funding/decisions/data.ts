@@ -1,0 +1,11 @@
+import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+
+export const decisionsData: DataDeclaration = {
+  download: 'financements/',
+  tables: {
+    'funding.bulk_decision': { plain: 'key kind', text: 'results', download: { none: 'The fund’s records' } },
+    'funding.decision': { plain: 'outcome first_of', text: 'act reasons vote' },
+    'funding.proposal': { plain: 'seat pari_passu' },
+    'funding.valuation': { text: 'method', download: { none: 'The fund’s records' } },
+  },
+};

@@ -1,0 +1,17 @@
+import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+
+export const exchangesData: DataDeclaration = {
+  download: 'financements/',
+  tables: {
+    'funding.application_version': {
+      text: 'previous content',
+      download: { none: 'History: the download has the current values' },
+    },
+    'funding.request': {
+      plain: 'reason clock state resolution',
+      text: 'item about',
+      authors: { funding: 'person_id mandate_id' },
+    },
+    'funding.request_turn': { plain: 'kind', text: 'said', authors: { funding: 'person_id mandate_id' } },
+  },
+};

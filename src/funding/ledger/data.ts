@@ -1,0 +1,12 @@
+import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+
+export const ledgerData: DataDeclaration = {
+  download: { none: 'The fund’s records' },
+  tables: {
+    'funding.account': { plain: 'name scope' },
+    'funding.balance': { plain: 'holder_id account' },
+    'funding.entry': { plain: 'key kind', text: 'act bank_reference', authors: { funding: 'person_id' } },
+    'funding.move': { plain: 'kind credit debit side' },
+    'funding.turnover': { plain: 'grain account' },
+  },
+};

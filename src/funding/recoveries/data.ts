@@ -1,0 +1,13 @@
+import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+
+export const recoveriesData: DataDeclaration = {
+  download: 'financements/',
+  tables: {
+    'funding.insolvency': {},
+    'funding.recovery': { text: 'grounds calculation parties' },
+    'funding.recovery_abandonment': { text: 'reasons' },
+    'funding.recovery_claim': { text: 'reference grounds calculation appeal capacity parties signatory' },
+    'funding.recovery_entry': {},
+    'funding.recovery_reply': { text: 'said' },
+  },
+};

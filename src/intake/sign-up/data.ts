@@ -1,0 +1,13 @@
+import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+
+export const signUpData: DataDeclaration = {
+  download: { none: 'Means of access' },
+  tables: {
+    'intake.sign_up': {
+      plain: 'token_hash siret call',
+      personal: 'name organisation',
+      people: { email: { kind: 'outside', erase: 'delete', exported: 'rows' } },
+      address: { email: 'email', name: 'case when confirmed_at is null then name end' },
+    },
+  },
+};

@@ -1,0 +1,49 @@
+import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+
+export const panelsData: DataDeclaration = {
+  download: { none: 'Confidential to a call’s jury' },
+  tables: {
+    'jury.assignment': {
+      plain: 'application_id',
+      people: {
+        juror_id: {
+          kind: 'jury',
+          erase: 'keep',
+          exported: 'own_rows',
+          through: ['jury.juror', 'id', 'email'],
+        },
+      },
+    },
+    'jury.conflict': {
+      plain: 'application_id origin',
+      text: 'reason',
+      people: {
+        juror_id: {
+          kind: 'jury',
+          erase: 'keep',
+          exported: 'own_rows',
+          through: ['jury.juror', 'id', 'email'],
+        },
+      },
+    },
+    'jury.juror': {
+      personal: 'name organisation siren',
+      people: {
+        email: { kind: 'outside', erase: { clear: 'name email organisation siren' }, exported: 'rows' },
+      },
+      address: { email: 'email', name: 'name' },
+    },
+    'jury.link': {
+      plain: 'token_hash',
+      people: {
+        juror_id: {
+          kind: 'outside',
+          erase: 'delete',
+          exported: 'count',
+          through: ['jury.juror', 'id', 'email'],
+        },
+      },
+    },
+    'jury.panel': { plain: 'subject', text: 'grid' },
+  },
+};

@@ -1,0 +1,10 @@
+import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+
+export const callEditorData: DataDeclaration = {
+  download: { none: 'The programme office’s or a jury’s records' },
+  tables: {
+    'label.edition': { plain: 'slug kind opens closes', text: 'name_fr name_en content' },
+    'label.edition_draft': { plain: 'slug ended_why', authors: { label: 'started_by' } },
+    'label.edition_draft_text': { text: 'file', authors: { label: 'edited_by' } },
+  },
+};

@@ -1,0 +1,18 @@
+import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+
+export const committeeData: DataDeclaration = {
+  download: { none: 'The programme office’s or a jury’s records' },
+  tables: {
+    'label.advice': { plain: 'sha256', text: 'content', authors: { jury: 'person_id mandate_id' } },
+    'label.advice_version': {
+      plain: 'outcome',
+      text: 'synthesis points',
+      authors: { jury: 'person_id mandate_id' },
+    },
+    'label.outside_advice': {
+      plain: 'outcome',
+      text: 'synthesis minutes',
+      authors: { jury: 'person_id mandate_id' },
+    },
+  },
+};

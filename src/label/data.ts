@@ -1,0 +1,42 @@
+import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { assignmentData } from './assignment/data.ts';
+import { auditsData } from './audits/data.ts';
+import { callEditorData } from './call-editor/data.ts';
+import { candidaturesData } from './candidatures/data.ts';
+import { committeeData } from './committee/data.ts';
+import { conflictsData } from './conflicts/data.ts';
+import { decisionsData } from './decisions/data.ts';
+import { dossierData } from './dossier/data.ts';
+import { examinationData } from './examination/data.ts';
+import { externalData } from './external/data.ts';
+import { filingData } from './filing/data.ts';
+import { followUpData } from './follow-up/data.ts';
+import { juryData } from './jury/data.ts';
+import { lettersData } from './letters/data.ts';
+import { openingData } from './opening/data.ts';
+import { pastData } from './past/data.ts';
+import { scoringData } from './scoring/data.ts';
+import { siteVisitsData } from './site-visits/data.ts';
+import { teamData } from './team/data.ts';
+
+export const labelData: readonly DataDeclaration[] = [
+  callEditorData,
+  candidaturesData,
+  lettersData,
+  dossierData,
+  filingData,
+  openingData,
+  teamData,
+  examinationData,
+  juryData,
+  siteVisitsData,
+  conflictsData,
+  assignmentData,
+  scoringData,
+  committeeData,
+  decisionsData,
+  followUpData,
+  externalData,
+  auditsData,
+  pastData,
+];

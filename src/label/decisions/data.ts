@@ -1,0 +1,51 @@
+import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+
+export const decisionsData: DataDeclaration = {
+  download: 'candidatures/',
+  tables: {
+    'label.appeal': {
+      plain: 'standing',
+      text: 'text',
+      authors: { label: 'person_id mandate_id' },
+      download: { none: 'The programme office’s or a jury’s records' },
+    },
+    'label.appeal_answer': {
+      plain: 'answer',
+      text: 'reasons',
+      authors: { label: 'person_id mandate_id' },
+      download: { none: 'The programme office’s or a jury’s records' },
+    },
+    'label.approval_chain': {
+      plain: 'call',
+      text: 'steps',
+      authors: { label: 'person_id mandate_id' },
+      download: { none: 'The programme office’s or a jury’s records' },
+    },
+    'label.decision': { plain: 'state', text: 'steps' },
+    'label.decision_act': {
+      plain: 'until',
+      text: 'capacity_fr capacity_en',
+      authors: { label: 'person_id mandate_id' },
+    },
+    'label.decision_signature': {
+      plain: 'answer',
+      text: 'comment',
+      authors: { label: 'person_id mandate_id' },
+      download: { none: 'The programme office’s or a jury’s records' },
+    },
+    'label.decision_text': {
+      plain: 'outcome',
+      text: 'considerations reasons recommendations letter',
+      authors: { label: 'person_id mandate_id' },
+    },
+    'label.reply': {
+      text: 'text',
+      authors: { label: 'person_id mandate_id' },
+      download: { none: 'The programme office’s or a jury’s records' },
+    },
+    'label.reply_notice': {
+      authors: { label: 'person_id mandate_id' },
+      download: { none: 'The programme office’s or a jury’s records' },
+    },
+  },
+};

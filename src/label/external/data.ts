@@ -1,0 +1,11 @@
+import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+
+export const externalData: DataDeclaration = {
+  download: 'candidatures/',
+  tables: {
+    'label.external_call': {
+      plain: 'filed_on decision decided_on label_from label_until',
+      text: 'organiser reference note',
+    },
+  },
+};

@@ -1,0 +1,17 @@
+import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+
+export const followUpData: DataDeclaration = {
+  download: 'suivi-du-label.csv',
+  tables: {
+    'label.delivery': {
+      plain: 'outcome happened',
+      text: 'said url',
+      authors: { label: 'person_id mandate_id' },
+    },
+    'label.meeting': {
+      text: 'present said',
+      authors: { label: 'person_id mandate_id' },
+      download: { none: 'The programme office’s or a jury’s records' },
+    },
+  },
+};

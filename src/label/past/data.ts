@@ -1,0 +1,13 @@
+import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+
+export const pastData: DataDeclaration = {
+  download: { none: 'The programme office’s or a jury’s records' },
+  tables: {
+    'label.past_import': {
+      plain: 'state file_sha256 added',
+      text: 'file_name source choices',
+      erasedText: 'file',
+    },
+    'label.place': { plain: 'department mark' },
+  },
+};

@@ -1,0 +1,43 @@
+import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+
+const readingMessages = `(select recipient.link_id, message.recipient from label.reading_recipient as recipient
+  join people.outbox_message as message on message.id = recipient.message_id)`;
+
+export const teamData: DataDeclaration = {
+  download: { none: 'The programme office’s or a jury’s records' },
+  tables: {
+    'label.council_request': { authors: { label: 'person_id mandate_id' } },
+    'label.reading_end': { authors: { label: 'person_id mandate_id' } },
+    'label.reading_link': {
+      plain: 'token_hash',
+      personal: 'reader',
+      people: {
+        id: {
+          kind: 'outside',
+          erase: 'action',
+          exported: 'rows',
+          through: [readingMessages, 'link_id', 'recipient'],
+          omit: 'person_id mandate_id',
+        },
+      },
+      authors: { label: 'person_id mandate_id' },
+    },
+    'label.reading_opening': {},
+    'label.reading_recipient': {
+      personal: 'reader',
+      people: {
+        link_id: {
+          kind: 'outside',
+          erase: 'action',
+          exported: 'rows',
+          through: [readingMessages, 'link_id', 'recipient'],
+        },
+      },
+      address: {
+        email: '(select recipient from people.outbox_message where id = reading_recipient.message_id)',
+        name: 'reader',
+        id: 'link_id',
+      },
+    },
+  },
+};

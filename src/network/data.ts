@@ -1,0 +1,5 @@
+import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { membersData } from './members/data.ts';
+import { territoryData } from './territory/data.ts';
+
+export const networkData: readonly DataDeclaration[] = [membersData, territoryData];

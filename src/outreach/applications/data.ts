@@ -1,0 +1,26 @@
+import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+
+export const applicationsData: DataDeclaration = {
+  download: 'appels/',
+  tables: {
+    'outreach.application': {
+      plain: 'state siret seat',
+      text: 'name draft answers earlier reason',
+      people: { contact_email: { kind: 'contact', erase: { clear: 'contact_email' }, exported: 'count' } },
+      merge: { actor_id: 'holder' },
+      address: { email: 'contact_email' },
+    },
+    'outreach.request': {
+      plain: 'reason clock state resolution',
+      text: 'item about',
+      authors: { label: 'person_id mandate_id' },
+      download: { none: 'Internal to a call’s desk' },
+    },
+    'outreach.request_turn': {
+      plain: 'kind',
+      text: 'said',
+      authors: { label: 'person_id mandate_id' },
+      download: { none: 'Internal to a call’s desk' },
+    },
+  },
+};

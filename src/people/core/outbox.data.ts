@@ -1,0 +1,38 @@
+import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+
+export const outboxData: DataDeclaration = {
+  download: { none: 'Accounts and their mail: each person exports their own' },
+  tables: {
+    'people.mailbox_request': {
+      plain: 'form',
+      people: { mailbox_hash: { kind: 'mail', erase: 'delete', exported: 'rows' } },
+    },
+    'people.outbox_message': {
+      plain: 'state failure office_role company_id',
+      text: 'attachment',
+      erasedText: 'subject body kept_text',
+      personal: 'last_error',
+      people: {
+        id: {
+          kind: 'mail',
+          erase: 'action',
+          exported: 'own_rows',
+          through: ['people.email_change', 'message_id', 'person_id'],
+          omit: 'body',
+        },
+        // The text of a message may hold a link that still opens.
+        recipient: { kind: 'mail', erase: 'action', exported: 'own_rows', omit: 'body' },
+        reply_to: { kind: 'mail', erase: 'action', exported: 'count' },
+      },
+      authors: { mandates: 'mandate_id' },
+      address: [{ email: 'recipient' }, { email: 'reply_to', id: 'md5(id::text)::uuid' }],
+    },
+    'people.unsubscribe_link': {
+      plain: 'token_hash',
+      people: { mailbox_hash: { kind: 'mail', erase: 'delete', exported: 'count' } },
+    },
+    'people.unsubscription': {
+      people: { mailbox_hash: { kind: 'unsubscription', erase: 'keep', exported: 'rows' } },
+    },
+  },
+};

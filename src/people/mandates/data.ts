@@ -1,0 +1,22 @@
+import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+
+export const mandatesData: DataDeclaration = {
+  download: { none: 'Accounts and their mail: each person exports their own' },
+  tables: {
+    'people.former_title': { text: 'title' },
+    'people.main_organisation': { plain: 'kind' },
+    'people.mandate': {
+      plain: 'role',
+      people: { person_id: { kind: 'mandates', erase: 'keep', exported: 'rows' } },
+      authors: { mandates: 'granted_by' },
+      standsForPerson: true,
+    },
+    'people.organisation': { plain: 'slug kind figure_choices', text: 'name', organisationName: 'name' },
+    'people.person': {
+      plain: 'standing',
+      personal: 'name email mail_lang sign_in_lang',
+      people: { id: { kind: 'account', erase: 'action', exported: 'rows' } },
+      address: { email: 'email', name: 'name' },
+    },
+  },
+};

@@ -1,0 +1,15 @@
+import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+
+export const companiesData: DataDeclaration = {
+  download: { none: 'Means of access' },
+  tables: {
+    'register.access_request': {
+      plain: 'origin state',
+      personal: 'name',
+      people: { email: { kind: 'contact', erase: 'delete', exported: 'rows' } },
+      merge: { actor_id: 'holder' },
+      address: { email: 'email', name: 'name' },
+    },
+    'register.applicant_link': { plain: 'state', merge: { actor_id: 'holder' } },
+  },
+};

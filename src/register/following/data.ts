@@ -1,0 +1,13 @@
+import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+
+export const followingData: DataDeclaration = {
+  download: { none: 'Visitors’ subscriptions, which the team does not read' },
+  tables: {
+    'register.followed_search': {
+      plain: 'lang token_hash message_ids',
+      personal: 'search',
+      people: { email: { kind: 'contact', erase: 'delete', exported: 'rows', omit: 'message_ids' } },
+      address: { email: 'email' },
+    },
+  },
+};

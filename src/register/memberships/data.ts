@@ -1,0 +1,33 @@
+import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+
+const membershipAddresses = `(select own.id, other.email from register.membership as own
+  join register.membership as other on other.holder = own.holder and (other.id = own.id or other.name = own.name))`;
+
+export const membershipsData: DataDeclaration = {
+  download: 'adherents.xlsx',
+  tables: {
+    'register.dues_receipt': {
+      plain: 'membership_id',
+      text: 'document',
+      merge: { actor_id: 'survivor' },
+      download: { none: 'Each company downloads its own' },
+    },
+    'register.membership': {
+      plain: 'change_id announced',
+      text: 'organisation category earlier imported',
+      personal: 'holder name email',
+      people: {
+        // A member's address also leads to their other years under the same name.
+        id: {
+          kind: 'contact',
+          erase: { clear: 'name email' },
+          exported: 'rows',
+          through: [membershipAddresses, 'id', 'email'],
+        },
+      },
+      merge: { actor_id: 'survivor' },
+      address: { email: 'email', name: 'name' },
+    },
+    'register.membership_display': {},
+  },
+};

@@ -1,0 +1,12 @@
+import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+
+export const needsData: DataDeclaration = {
+  download: { none: 'Means of access' },
+  tables: {
+    'register.need_link': {
+      plain: 'token_hash kinds',
+      people: { email: { kind: 'contact', erase: 'delete', exported: 'count' } },
+      address: { email: 'email', id: 'md5(token_hash)::uuid' },
+    },
+  },
+};

@@ -1,0 +1,8 @@
+import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+
+export const openData: DataDeclaration = {
+  download: { none: 'Public: each version has its own download' },
+  tables: {
+    'register.publication': { plain: 'print', authors: { publishing: 'person_id mandate_id' } },
+  },
+};

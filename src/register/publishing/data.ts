@@ -1,0 +1,12 @@
+import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+
+export const publishingData: DataDeclaration = {
+  download: { none: 'Settings of pages' },
+  tables: {
+    'register.hidden_item': {
+      plain: 'kind side subject exposed_by',
+      text: 'texts',
+      merge: { actor_id: 'survivor' },
+    },
+  },
+};

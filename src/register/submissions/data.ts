@@ -1,0 +1,15 @@
+import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+
+export const submissionsData: DataDeclaration = {
+  download: 'demandes-ajout.xlsx',
+  tables: {
+    'register.submission': {
+      plain: 'lang state',
+      text: 'profile undo membership',
+      personal: 'name',
+      people: { email: { kind: 'contact', erase: 'delete', exported: 'rows', omit: 'undo' } },
+      merge: { actor_id: 'stays' },
+      address: { email: 'email', name: 'name' },
+    },
+  },
+};

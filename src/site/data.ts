@@ -1,0 +1,7 @@
+import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { ownPagesData } from './own-pages/data.ts';
+import { pagesData } from './pages/data.ts';
+import { postsData } from './posts/data.ts';
+import { settingsData } from './settings/data.ts';
+
+export const siteData: readonly DataDeclaration[] = [settingsData, postsData, ownPagesData, pagesData];

@@ -1,0 +1,8 @@
+import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+
+export const ownPagesData: DataDeclaration = {
+  download: 'site/',
+  tables: {
+    'site.page_address': { plain: 'address' },
+  },
+};

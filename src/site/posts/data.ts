@@ -1,0 +1,23 @@
+import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+
+export const postsData: DataDeclaration = {
+  download: 'site/',
+  tables: {
+    'site.post': {
+      plain: 'slug happened_on kind placement',
+      text: 'source address',
+      authors: { publishing: 'author_id' },
+    },
+    'site.post_draft': {},
+    'site.post_image': {
+      plain: 'sha256',
+      text: 'alt_fr alt_en credit',
+      files: {
+        hashes: ['sha256'],
+        name: { fr: ['image d’actualité', 'images d’actualité'], en: ['news image', 'news images'] },
+      },
+    },
+    'site.post_version': { text: 'title_fr title_en body_fr body_en' },
+    'site.post_withdrawal': { text: 'reason' },
+  },
+};
