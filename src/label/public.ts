@@ -32,5 +32,6 @@ export {
   type NetworkRow,
   openingDay,
 } from './network/labels.queries.ts';
+export { labelPlaces } from './network/places.queries.ts';
 export type { CandidatureThread, ThreadFigure } from './overview/thread.queries.ts';
 export { agendaCandidatures } from './team/council-request.queries.ts';

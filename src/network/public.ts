@@ -1,3 +1,8 @@
+export {
+  type AttributedAward,
+  awardTerritories,
+  readAttributedAwards,
+} from './awards/attribution.queries.ts';
 export { applicantSite } from './members/applicants.queries.ts';
 export { directoryPageShape } from './model/summary.rules.ts';
 export { wholeSummaryShape as summaryShape } from './model/summary-parts.rules.ts';
