@@ -2,8 +2,11 @@ import { type AppParts, contextOf, createServedApp } from '#app/app.ts';
 import { loadExample } from '#app/example.ts';
 import { loadExampleYear } from '#app/example-year/example.ts';
 import type { Settings } from '#app/settings.ts';
+import { recurringTasks } from '#app/tasks.ts';
+import { Scheduler } from '#journal/scheduler/actions.ts';
 import { addressIn, inLang } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { smtpMailer } from '#kit/context/mail.ts';
 import { mailWarnings } from '#kit/context/mail-settings.ts';
 import { nobody } from '#kit/context/viewer.ts';
 import { wallClock } from '#kit/dates/clock.ts';
@@ -22,10 +25,7 @@ import { restoreKeptValues } from '#register/duplicates/upgrade.actions.ts';
 import { followTimeZone } from '#site/public.ts';
 import { issueSetUpLink } from '#site/settings/set-up.actions.ts';
 import { fileStoreOf, keyFileOf, onlineRegisterOf } from './adapters.ts';
-import { startDeadlines } from './background-jobs.ts';
 import { type Handlers, siteUrlOn, startControl } from './control.ts';
-import { startDelivery } from './delivery-job.ts';
-import { startDiscovery } from './discovery-job.ts';
 import { fileStoreWarning } from './file-store-checks.ts';
 import { createHostingCheck, sayProblem } from './hosting-checks.ts';
 import { type HttpServer, startHttpServer } from './http-server.ts';
@@ -33,11 +33,8 @@ import { declareInstance, instanceContent } from './instance.ts';
 import type { ExitCode, Io } from './io.ts';
 import { createLog } from './log.ts';
 import { commandWords } from './messages.ts';
-import { startNetwork } from './network-job.ts';
 import { type Home, oneAtATime } from './open-home.ts';
-import { startRetention } from './retention-job.ts';
 import { keysContext, prepareSigningKey } from './signing-key.ts';
-import { startTimestamps } from './timestamp-job.ts';
 import { startWarmUp } from './warm-up.ts';
 
 /** A person waits in front of a page: three attempts of this many milliseconds at most, where the command line has twice as long. */
@@ -107,7 +104,7 @@ export async function serve(
           home.source,
         )
       : null;
-  const jobs = [...startJobs(settings, parts, publicUrl), startWarmUp(parts, server)];
+  const jobs = [startScheduler(settings, { ...parts, publicUrl }), startWarmUp(parts, server)];
   // Heard from before the address is told: whoever reads it may ask to stop at once.
   const stopped = options.untilStopped();
   io.out(w.serving(url));
@@ -152,16 +149,21 @@ function commandHandlers(ctx: Ctx, parts: AppParts): Handlers {
   };
 }
 
-/** Answers how to stop each. `publicUrl` has the port that was really opened. */
-function startJobs(settings: Settings, parts: AppParts, publicUrl: string): (() => Promise<void>)[] {
-  return [
-    startDelivery(settings, { ...parts, publicUrl }),
-    startDeadlines(parts),
-    startRetention(parts),
-    startTimestamps(settings.timestampUrl, parts),
-    startDiscovery(parts),
-    startNetwork({ ...parts, publicUrl }),
-  ];
+/** Returns how to stop. */
+function startScheduler(settings: Settings, parts: AppParts): () => Promise<void> {
+  const { smtpUrl, timestampUrl } = settings;
+  const mailer =
+    smtpUrl === null
+      ? null
+      : smtpMailer(smtpUrl, settings.mailFrom, { publicUrl: settings.publicUrl, oauth: settings.smtpOAuth });
+  const tasks = recurringTasks({ ...parts, mailer, timestampUrl });
+  const scheduler = new Scheduler(contextOf(parts, nobody), tasks, {
+    publicUrl: parts.publicUrl,
+    log: parts.log,
+    isAlone: settings.databaseUrl === null,
+  });
+  scheduler.start();
+  return () => scheduler.stop();
 }
 
 /** The link of the administrator just appointed, or that of the set-up form of an instance without the example. */

@@ -181,6 +181,7 @@ const writesWithoutRequester = [
   'intake/drafts/reminders.actions.ts',
   'journal/checkpoints/keys.actions.ts',
   'journal/checkpoints/timestamps.actions.ts',
+  'journal/scheduler/states.actions.ts',
   'label/deadlines/actions.ts',
   'people/endings/actions.ts',
   'people/outbox/delivery.actions.ts',

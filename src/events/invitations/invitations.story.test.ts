@@ -16,13 +16,13 @@ import { eraseAddress, publishEvent } from '../../../test/harness/community-step
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
 import { exported } from '../../../test/harness/list-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
+import { runTask } from '../../../test/harness/scheduler.ts';
 import { storedRow, storedRows } from '../../../test/harness/stored.ts';
 import { tablesWith } from '../../../test/harness/tables-with.ts';
 import { territoryLead } from '../../../test/harness/territories.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
 import { agendaWords } from '../agenda/messages.ts';
 import { editWords } from '../editing/messages.ts';
-import { eraseExpiredRegistrations } from '../registrations/actions.ts';
 import { inviteeWords } from './messages.ts';
 
 const address = (name: string) => `${name}@exemple.invalid`;
@@ -97,7 +97,7 @@ onPeople('a selection is invited, registers in one click, and shows on the event
   });
   world.at('2030-01-01T09:00:00Z');
   assert.equal((await guest.get(link)).status, 404);
-  await eraseExpiredRegistrations(world.ctx);
+  await runTask(world, 'retention.registrations');
   assert.deepEqual(await storedRows(world, 'events.invitation'), []);
 });
 

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { createApp } from '#app/app.ts';
 import { documentWords } from '#intake/parts.tsx';
-import { deleteExpiredSignUps } from '#intake/sign-up/actions.ts';
 import { signUpWords } from '#intake/sign-up/messages.ts';
 import {
   asksAccount,
@@ -18,6 +17,7 @@ import { fills, says } from '../../../test/harness/funding-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { pdfText, withoutPdftotext } from '../../../test/harness/pdf-text.ts';
 import { replyAddresses } from '../../../test/harness/reply-addresses.ts';
+import { runTask } from '../../../test/harness/scheduler.ts';
 import { type SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { onEmpty, type World } from '../../../test/harness/world.ts';
 import { testAmongStories as test } from '../../../test/plan.ts';
@@ -325,7 +325,7 @@ onEmpty('sign-ups are limited, expire, and go through the manager where no mail 
   const link = await linkSentTo(world, 'lea+a@ondine.invalid');
   world.at('2026-11-30T09:00:00Z');
   says(await world.visitor().post(link, {}), 404, signUpWords.linkGone.fr);
-  await deleteExpiredSignUps(world.ctx);
+  await runTask(world, 'retention.sign-ups');
   assert.equal(await count(world, 'intake.sign_up where email is not null'), 0);
 });
 

@@ -1,9 +1,8 @@
 import assert from 'node:assert/strict';
-import { nobody } from '#kit/context/viewer.ts';
 import { anotherFile, events, fileOf, fills, says } from '../../../test/harness/funding-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
+import { runTask } from '../../../test/harness/scheduler.ts';
 import { story } from '../../../test/harness/world.ts';
-import { settleDues } from '../applications/deadlines.actions.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
 import { rehearsalIbans, rehearsalSirets } from '../example/example.ts';
 
@@ -191,7 +190,7 @@ story(
     const file = await anotherFile(world, { until: 'awarded', days: -10 });
     const settle = async (today: string) => {
       world.at(`${today}T09:00:00Z`);
-      await settleDues({ ctx: world.ctx, viewer: nobody, today, publicUrl: 'http://localhost' });
+      await runTask(world, 'dues');
       return (await sqlOn(world, 'select from people.outbox_message where body like $1', [`%${file}%`]))
         .length;
     };

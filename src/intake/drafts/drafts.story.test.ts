@@ -5,15 +5,15 @@ import { issuePersonalLinks } from '#people/sign-in/operator.actions.ts';
 import { form, openCall } from '../../../test/harness/applying-steps.ts';
 import { applicant, apply } from '../../../test/harness/grant-jury-steps.ts';
 import { emailOf, openPlaceCall, signUpFor } from '../../../test/harness/place-steps.ts';
+import { runTask } from '../../../test/harness/scheduler.ts';
 import { leadOfNewTerritory } from '../../../test/harness/site-steps.ts';
 import { outbox, storedRow } from '../../../test/harness/stored.ts';
 import { onEmpty, type World } from '../../../test/harness/world.ts';
-import { remindDraftHolders } from '../../cli/draft-reminders-job.ts';
 import { closedDraftWords, draftReminder } from './messages.ts';
 
 async function remindedAt(world: World, instant: string): Promise<string[]> {
   world.at(instant);
-  await remindDraftHolders(world.ctx, 'http://localhost');
+  await runTask(world, 'drafts', { publicUrl: 'http://localhost' });
   return (await outbox(world, { body: draftReminder })).map((mail) => mail.to);
 }
 

@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { ok } from '#kit/base/result.ts';
 import { filesFolder } from '../../../test/harness/files-folder.ts';
+import { runTask } from '../../../test/harness/scheduler.ts';
 import { onEmpty } from '../../../test/harness/world.ts';
 import { testAmongStories as test } from '../../../test/plan.ts';
 import { journalHead } from '../chain.queries.ts';
@@ -57,7 +58,7 @@ else
     try {
       await write();
       const hash = await journalHead(world.ctx);
-      assert.equal(await stamp(), true);
+      await runTask(world, 'timestamps', { timestampUrl: url });
       const token = Buffer.from(await (await world.visitor().raw('/journal/horodatages/1')).arrayBuffer());
       writeFileSync(join(folder, 'saved.tsr'), token);
       assert.match(String(openssl(`ts -verify -digest ${hash} -in saved.tsr -CAfile tsa.pem`)), /OK/);

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { handOn } from '../../../test/harness/decision-steps.ts';
 import { addFiled, addLabelled, stepOn } from '../../../test/harness/life-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
+import { runTask } from '../../../test/harness/scheduler.ts';
 import { story, type World } from '../../../test/harness/world.ts';
-import { settleDeadlines } from '../deadlines/actions.ts';
 
 const acts = '/instruction/essai/label';
 
@@ -213,7 +213,7 @@ story('a label that expires closes a request that was never filed, which stays s
   await backInPlay(world);
   const { slug } = await ask(world);
   world.at('2027-05-25T09:00:00Z');
-  await settleDeadlines(world.ctx, 'http://localhost:3000');
+  await runTask(world, 'deadlines');
   const lead = await world.enter('mandate/essai-lead');
   assert.match((await lead.get(`/candidatures/${slug}`)).text, /Demande close.*n’est pas renouvelé/);
   const office = await world.enter('mandate/programme-office');

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { startDeadlines } from '#cli/background-jobs.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import {
   adviceOf,
@@ -19,6 +18,7 @@ import {
   session,
 } from '../../../test/harness/jury-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
+import { runTask } from '../../../test/harness/scheduler.ts';
 import { story, type World } from '../../../test/harness/world.ts';
 import { settleConflicts } from './conflict-refresh.actions.ts';
 
@@ -169,7 +169,7 @@ story(
     ]);
     assert.equal((await expert.get(`/expertise/${own?.id}`)).status, 404);
     assert.doesNotMatch((await expert.get('/expertise')).text, /Candidature lille/);
-    await startDeadlines(world.parts)();
+    await runTask(world, 'conflicts');
     assert.deepEqual(await standing(world), []);
   },
 );

@@ -11,11 +11,11 @@ import {
   sendFile,
   startSite,
 } from '../../../test/harness/network-site.ts';
+import { runTask } from '../../../test/harness/scheduler.ts';
 import { storedRows } from '../../../test/harness/stored.ts';
 import { onEmpty } from '../../../test/harness/world.ts';
 import { summaryPath } from '../model/summary.rules.ts';
 import { checkClaims } from '../reading/site-client.queries.ts';
-import { readWhatIsDue } from '../territory/nightly.actions.ts';
 
 async function joined(world, territory) {
   const site = await startSite(() => territory.files());
@@ -182,7 +182,7 @@ onEmpty(
     const requestsAt = async (moment) => {
       world.at(moment);
       site.requests.length = 0;
-      await readWhatIsDue(world.ctx, world.parts);
+      await runTask(world, 'network');
       return site.requests.map((one) => one.path);
     };
     assert.deepEqual(await requestsAt('2026-11-24T01:00:00Z'), []);

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { exampleId } from '#kit/base/ids.ts';
+import { runTask } from '../../../test/harness/scheduler.ts';
 import { outbox, storedRow } from '../../../test/harness/stored.ts';
 import { addEndpoint } from '../../../test/harness/webhook-receiver.ts';
 import { filled } from '../../../test/harness/wording.ts';
@@ -7,7 +8,6 @@ import { onPeople, type World } from '../../../test/harness/world.ts';
 import { departureWords, mandateWords } from '../mandates/messages.ts';
 import { createToken } from '../tokens/actions.ts';
 import { tokensPath } from '../tokens/rules.ts';
-import { mailEndings } from './actions.ts';
 
 const leadId = exampleId('mandate/territory-lead');
 const leadPath = `/mandats/${leadId}`;
@@ -22,7 +22,7 @@ async function addToken({ ctx }: World, name: string, days: number): Promise<voi
 async function mailedOn(world: World, day: string): Promise<Record<string, string[]>> {
   world.at(`${day}T10:00:00Z`);
   const before = new Set((await outbox(world)).map((mail) => JSON.stringify(mail)));
-  for (const _ of [1, 2]) await mailEndings(world.ctx, 'https://totem.invalid');
+  for (const _ of [1, 2]) await runTask(world, 'endings', { publicUrl: 'https://totem.invalid' });
   const mails = (await outbox(world)).filter((mail) => !before.has(JSON.stringify(mail)));
   assert.equal(new Set(mails.map((mail) => mail.to)).size, mails.length, 'one mail each');
   const links = (body: string) =>

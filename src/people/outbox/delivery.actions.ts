@@ -4,6 +4,7 @@ import { ok } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { MailError, type Mailer } from '#kit/context/mail.ts';
 import { readOnly } from '#kit/db/database.ts';
+import type { RecurringTask } from '#kit/jobs/recurring-task.ts';
 import type { Log } from '#kit/ui/handle.ts';
 import { attachmentPdf } from './attachment.queries.ts';
 import type { MailAttachment } from './attachment.rules.ts';
@@ -72,11 +73,17 @@ export async function deliverDue<Item>(channel: Channel<Item>): Promise<Delivery
  * A fault of the sender pauses all that waits. An answer that only looks like one must not block the others for ever, so when the
  * same message is refused again, another is tried before the pause goes on.
  */
-export function deliverOutbox(ctx: Ctx, mailer: Mailer, log: Log = () => {}): Promise<DeliveryCount> {
+export function deliverOutbox(
+  ctx: Ctx,
+  mailer: Mailer,
+  log: Log = () => {},
+  stopped?: AbortSignal,
+): Promise<DeliveryCount> {
   const signed: Ctx = { ...ctx, author: { kind: 'system', id: 'outbox', mandateId: null } };
   let isInDoubt = false;
   return deliverDue<Claimed>({
-    claim: async () => ((await somethingDue(signed)) ? claim(signed, isInDoubt, log) : null),
+    claim: async () =>
+      !stopped?.aborted && (await somethingDue(signed)) ? claim(signed, isInDoubt, log) : null,
     send: async (message) => {
       const error = await hand(ctx, mailer, message);
       const blamesSender = error !== null && isSendersFault(error.failure);
@@ -87,6 +94,14 @@ export function deliverOutbox(ctx: Ctx, mailer: Mailer, log: Log = () => {}): Pr
       return error === null;
     },
   });
+}
+
+export function mailTask(mailer: Mailer): RecurringTask {
+  return {
+    name: 'outbox.mail',
+    every: { pollSeconds: 2 },
+    run: (ctx, { log, signal }) => deliverOutbox(ctx, mailer, log, signal),
+  };
 }
 
 /** Asked before claiming, so that an idle program opens no transaction. */

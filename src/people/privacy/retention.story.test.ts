@@ -1,19 +1,20 @@
 import assert from 'node:assert/strict';
 import { sql } from 'kysely';
-import { applyRetention } from '#cli/retention-job.ts';
 import { verifyJournal } from '#journal/public.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { fileRehearsal, rehearsalFile } from '../../../test/harness/filed-candidature.ts';
 import { attachFile } from '../../../test/harness/piece-steps.ts';
+import { runTask } from '../../../test/harness/scheduler.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople, story, type World } from '../../../test/harness/world.ts';
-import { deliverOutbox } from '../outbox/delivery.actions.ts';
 
 const pieces = `${rehearsalFile}/dossier/pieces`;
 
-function applyOn(world: World, day: string, pause = async (): Promise<void> => {}) {
+async function applyOn(world: World, day: string, uploadPause = async (): Promise<void> => {}) {
   world.at(`${day}T10:00:00Z`);
-  return applyRetention(world.ctx, { pause });
+  const [mail] = await runTask(world, 'retention.messages');
+  const [files] = await runTask(world, 'retention.files', { uploadPause });
+  return { messages: mail?.messages ?? 0, files: files?.files ?? 0 };
 }
 
 async function attach(team: Visitor, name: string, content: string): Promise<void> {
@@ -41,7 +42,7 @@ onPeople(
   'mail is erased after the period that the administrator set and the privacy page shows',
   async (world) => {
     await world.visitor().post('/connexion', { email: 'expert@exemple.invalid' });
-    await deliverOutbox(world.ctx, { send: async () => {} });
+    await runTask(world, 'outbox.mail', { mailer: { send: async () => {} } });
     assert.match((await world.visitor().get('/confidentialite')).text, /après 365 jours.*Supprimés 90 jours/);
     const administrator = await world.enter('mandate/administrator');
     const form = await administrator.get('/donnees-personnelles/conservation');

@@ -3,7 +3,6 @@ import { after, mock } from 'node:test';
 import { sql } from 'kysely';
 import { createApp } from '#app/app.ts';
 import { webhookSources } from '#app/webhook-sources.ts';
-import { demoAccountsSend } from '#cli/delivery-job.ts';
 import { changeKey } from '#journal/checkpoints/keys.actions.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
@@ -14,6 +13,7 @@ import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts'
 import { rowNames } from '../../../test/harness/list-steps.ts';
 import { mergeProfiles } from '../../../test/harness/merge-steps.ts';
 import { roleMandates } from '../../../test/harness/role-mandates.ts';
+import { runTask } from '../../../test/harness/scheduler.ts';
 import { addCohort } from '../../../test/harness/stored-cohort.ts';
 import { territoryLead } from '../../../test/harness/territories.ts';
 import { Visitor } from '../../../test/harness/visitor.ts';
@@ -33,6 +33,7 @@ import { failureWords, stoppedWords, webhookWords as w, webhookRefusals } from '
 import { webhookPoster } from './post.gateway.ts';
 import { dueEndpoints, endpointsInForce } from './queries.ts';
 import { deliveriesPath, resources, resourcesOf, webhooksPath } from './rules.ts';
+import { demoAccountsSend } from './tasks.ts';
 
 const receiver = await startReceiver();
 after(() => receiver.close());
@@ -190,7 +191,7 @@ onPeople(
     await deleteExpiredWebhooks(world.ctx);
     assert.notEqual(await textsOf(world, 'people.outbox_webhook'), '');
     world.at('2026-12-23T09:32:00Z');
-    await deleteExpiredWebhooks(world.ctx);
+    await runTask(world, 'retention.webhooks');
     assert.equal(await textsOf(world, 'people.outbox_webhook'), '');
   },
 );

@@ -22,6 +22,7 @@ import { sampleLetterhead } from '../../../test/harness/letterhead.ts';
 import { addLabelled, stepOn } from '../../../test/harness/life-steps.ts';
 import { addCandidature, addTerritory, sqlOn } from '../../../test/harness/other-file.ts';
 import { otherVerdict } from '../../../test/harness/other-verifier.ts';
+import { runTask } from '../../../test/harness/scheduler.ts';
 import { storedMail } from '../../../test/harness/stored.ts';
 import { addCohort } from '../../../test/harness/stored-cohort.ts';
 import { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
@@ -45,7 +46,7 @@ const jsonOf = async (site: Visitor, path: string) => JSON.parse(await textOf(si
 /** Lyon is labelled on 23 November 2026 for a year. */
 async function labelled(world: World): Promise<Visitor> {
   await addLabelled(world, 'lyon');
-  await issueCredentials(world.ctx, origin);
+  await runTask(world, 'credentials', { publicUrl: origin });
   return siteAt(world);
 }
 

@@ -7,6 +7,7 @@ import { askLink, confirmClaimant } from '../../../test/harness/claim-steps.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
 import { exported, mailedTo, openMail, sendMail } from '../../../test/harness/list-steps.ts';
 import { mergeProfiles, separateProfile } from '../../../test/harness/merge-steps.ts';
+import { runTask } from '../../../test/harness/scheduler.ts';
 import { tablesWith } from '../../../test/harness/tables-with.ts';
 import { territoryLead } from '../../../test/harness/territories.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
@@ -146,9 +147,8 @@ onPeople('a deletion is undone, or restored from the bin, until it is made perma
   await deleteAll();
   await lead.submit(await lead.get(`${bin}/selection/effacement?ligne=${second.id}`), deletedWords.purge.fr);
   assert.deepEqual(await tablesWith(world, 'b.zqmark'), []);
-  const author = { kind: 'system', id: 'test', mandateId: null } as const;
   world.at('2026-12-22T09:00:00Z');
-  await eraseExpiredContacts({ ...world.ctx, author });
+  await runTask(world, 'retention.contacts');
   assert.deepEqual(await tablesWith(world, 'zqmark'), [
     'register.actor_change',
     'register.change',
@@ -156,6 +156,6 @@ onPeople('a deletion is undone, or restored from the bin, until it is made perma
     'register.note',
   ]);
   world.at('2026-12-24T09:00:00Z');
-  await eraseExpiredContacts({ ...world.ctx, author });
+  await runTask(world, 'retention.contacts');
   assert.deepEqual(await tablesWith(world, 'zqmark'), []);
 });

@@ -21,6 +21,7 @@ import {
   searchedUnits,
   searchReply,
 } from '../../../test/harness/online-register.ts';
+import { runTask } from '../../../test/harness/scheduler.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { filled } from '../../../test/harness/wording.ts';
 import { onPeople, type World, worldOn } from '../../../test/harness/world.ts';
@@ -213,8 +214,7 @@ onPeople(
     const run = async (day: string, next: SearchService) => {
       service = next;
       world.at(`${day}T09:00:00Z`);
-      const online = clientOf(server);
-      while (await advanceDiscovery(world.ctx, online, new AbortController().signal));
+      await runTask(world, 'discovery', { onlineRegister: clientOf(server) });
       lead = await world.enter('mandate/territory-lead');
       return [(await waiting(world, 'company')).length, await countMissing(world.ctx)];
     };

@@ -7,6 +7,7 @@ import { companyWithManager } from '../../../test/harness/company-steps.ts';
 import { checkColumns, confirmImport, judgeList, sendOwnFile } from '../../../test/harness/import-steps.ts';
 import { mergeProfiles, separateProfile } from '../../../test/harness/merge-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
+import { runTask } from '../../../test/harness/scheduler.ts';
 import { lastEntry, outbox, storedRow, storedRows } from '../../../test/harness/stored.ts';
 import { tablesWith } from '../../../test/harness/tables-with.ts';
 import { territoryLead } from '../../../test/harness/territories.ts';
@@ -194,7 +195,7 @@ onPeople(
     await editor.send((await editor.get(home)).form(words.stopMail));
     const sentBy = async (moment: string) => {
       world.at(moment);
-      await sendMorningMail(world.ctx, 'https://totem.invalid');
+      for (const _ of [1, 2]) await runTask(world, 'follow-ups', { publicUrl: 'https://totem.invalid' });
       return outbox(world, { subject: filled(morningWords.subject, 1) });
     };
     assert.deepEqual(await sentBy('2026-11-23T10:00:00Z'), []);

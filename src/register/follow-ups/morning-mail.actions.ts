@@ -17,7 +17,7 @@ import { morningWords } from './messages.ts';
 import { territoriesWithDueFollowUps } from './queries.ts';
 import { excerpt, homePath } from './rules.ts';
 
-const morningHour = '07:00';
+export const morningHour = '07:00';
 const listedMax = 20;
 
 /** Answers false while it is too early in the day, in the instance's time zone. */

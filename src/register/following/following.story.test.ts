@@ -7,6 +7,7 @@ import { searchSubjects } from '#people/privacy/subject.queries.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { askAndConfirm, askFor, mailedLink } from '../../../test/harness/introduction-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
+import { runTask } from '../../../test/harness/scheduler.ts';
 import { lastEntry, outbox, storedMail, storedRow, storedRows } from '../../../test/harness/stored.ts';
 import { tablesWith } from '../../../test/harness/tables-with.ts';
 import { Visitor } from '../../../test/harness/visitor.ts';
@@ -14,8 +15,6 @@ import { filled } from '../../../test/harness/wording.ts';
 import { onPeople, story } from '../../../test/harness/world.ts';
 import { requestWords } from '../introductions/request.messages.ts';
 import { needWords } from '../needs/messages.ts';
-import { deleteExpiredSearches } from './actions.ts';
-import { mailFollowedSearches } from './mail.actions.ts';
 import { followMailWords, followRefusals, followWords as w } from './messages.ts';
 import { feedPath, followLimits, followPath } from './rules.ts';
 
@@ -136,7 +135,7 @@ onPeople('a confirmed address gets a mail in a month with news, and leaves in on
   await add(lead, 'Dextra', { summary_fr: 'Enzymes.' });
   const mailsOn = async (day) => {
     world.at(`${day}T11:00:00Z`);
-    await mailFollowedSearches(world.ctx, 'http://localhost');
+    await runTask(world, 'followed-searches', { publicUrl: 'http://localhost' });
     return outbox(world, { body: followMailWords.results });
   };
   assert.deepEqual(await mailsOn('2026-12-22'), []);
@@ -191,7 +190,7 @@ onPeople('following has limits and an end, and is exported and erased', async (w
   const { path } = await follow(world, '2026-11-25T11', '', 'eve@fund.invalid');
   const keptOn = async (day) => {
     world.at(`${day}T12:00:00Z`);
-    await deleteExpiredSearches(world.ctx);
+    await runTask(world, 'retention.followed-searches');
     return (await storedRows(world, table)).map((row) => row.email);
   };
   assert.deepEqual(await keptOn('2026-12-01'), ['eve@fund.invalid']);

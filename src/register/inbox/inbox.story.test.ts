@@ -7,6 +7,7 @@ import { openLink } from '../../../test/harness/claim-steps.ts';
 import { sendFacts } from '../../../test/harness/fact-steps.ts';
 import { beginImport, confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
 import { decide, decideAll, itemKeys, openItem, undo } from '../../../test/harness/inbox-steps.ts';
+import { runTask } from '../../../test/harness/scheduler.ts';
 import { storedRow, storedRows } from '../../../test/harness/stored.ts';
 import {
   answerSurvey,
@@ -19,7 +20,6 @@ import { readContacts, readNotes } from '../contacts/queries.ts';
 import { mergeActWords } from '../duplicates/merge.messages.ts';
 import { readFacts } from '../figure-data/figures.queries.ts';
 import { tableWords } from '../table/messages.ts';
-import { expireDecisions } from './actions.ts';
 import { inboxPath } from './decision.rules.ts';
 import { inboxWords as w } from './messages.ts';
 
@@ -126,7 +126,8 @@ onPeople(
     await undo(lead, confirmed);
     assert.ok((await waiting()).includes('personnes'));
 
-    await expireDecisions({ ...world.ctx, now: () => new Date(world.ctx.now().getTime() + 91 * 86_400_000) });
+    world.at(new Date(world.ctx.now().getTime() + 91 * 86_400_000).toISOString());
+    await runTask(world, 'retention.inbox-decisions');
     assert.deepEqual(await storedRows(world, 'register.inbox_decision'), []);
   },
 );

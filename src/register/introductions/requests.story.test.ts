@@ -21,6 +21,7 @@ import {
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { announceMission } from '../../../test/harness/place-steps.ts';
 import { draftReport, reportCard } from '../../../test/harness/report-steps.ts';
+import { runTask } from '../../../test/harness/scheduler.ts';
 import { lastEntry, outbox, storedMail, storedRow, storedRows } from '../../../test/harness/stored.ts';
 import { tablesWith } from '../../../test/harness/tables-with.ts';
 import { territoryLead } from '../../../test/harness/territories.ts';
@@ -32,7 +33,6 @@ import { eraseExpiredIntroductions } from './erase.actions.ts';
 import { funnelByYear } from './funnel.queries.ts';
 import { mailWords } from './mail.messages.ts';
 import { introductionWords } from './messages.ts';
-import { askForOutcomes } from './outcome-mail.actions.ts';
 import { introductionsWhere } from './queries.ts';
 import { companySideWords, outcomeNames, requestRefusals, requestWords } from './request.messages.ts';
 import { followUpPath, limits, queuePath, requestPath, stageOf } from './rules.ts';
@@ -208,7 +208,7 @@ onPeople(
     await record('mission', '', teamWords.tie, { mission: mission.path.split('/').at(-1) });
 
     const questions = async () => {
-      await askForOutcomes(world.ctx, 'http://localhost');
+      await runTask(world, 'introductions', { publicUrl: 'http://localhost' });
       return (await outbox(world, { subject: mailWords.outcomeSubject })).map((one) => one.to).sort();
     };
     world.at('2026-12-22T09:00:00Z');
@@ -253,7 +253,7 @@ onPeople(
     assert.deepEqual(await tablesWith(world, bob), []);
     const retain = async (day) => {
       world.at(`${day}T09:00:00Z`);
-      await eraseExpiredIntroductions(world.ctx);
+      await runTask(world, 'retention.introductions');
       return (await storedRows(world, 'register.introduction', { email: investor.email })).length;
     };
     assert.deepEqual([await retain('2027-11-22'), await retain('2027-12-25')], [1, 0]);

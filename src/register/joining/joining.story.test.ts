@@ -7,6 +7,7 @@ import { decide, openItem, undo } from '../../../test/harness/inbox-steps.ts';
 import { exported, openMail, sendMail } from '../../../test/harness/list-steps.ts';
 import { mergeProfiles } from '../../../test/harness/merge-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
+import { runTask } from '../../../test/harness/scheduler.ts';
 import { mailWithAttachments } from '../../../test/harness/sent-mail.ts';
 import { lastEntry, outbox, storedMail, storedRow, storedRows } from '../../../test/harness/stored.ts';
 import { onPeople } from '../../../test/harness/world.ts';
@@ -75,7 +76,7 @@ onPeople(
 
     const { id: membership } = await storedRow(world, 'register.membership', { actor_id: id });
     await saveForm(team, `/territoire/adherents/${membership}`, { paid: 'yes' });
-    for (const _ of [1, 2]) await announceMemberships(world.ctx, site);
+    for (const _ of [1, 2]) await runTask(world, 'memberships', { publicUrl: site });
     const [mailed, ...others] = await mailWithAttachments(world);
     assert.deepEqual([mailed?.to, others], [email, []]);
     await saveForm(team, `/acteurs/${slug}/modifier`, { name: 'Brasserie K' });

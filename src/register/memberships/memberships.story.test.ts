@@ -16,13 +16,13 @@ import { listFixture } from '../../../test/harness/import-file.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
 import { exported, mailedTo, openMail, rowNames, sendMail } from '../../../test/harness/list-steps.ts';
 import { mergeProfiles, separateProfile } from '../../../test/harness/merge-steps.ts';
+import { runTask } from '../../../test/harness/scheduler.ts';
 import { storedRows } from '../../../test/harness/stored.ts';
 import { tablesWith } from '../../../test/harness/tables-with.ts';
 import { filled } from '../../../test/harness/wording.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { actorFinder } from '../actors/finder.queries.ts';
 import { linkWords } from '../links/messages.ts';
-import { eraseExpiredMembers } from './actions.ts';
 import { questions, remarks } from './import-words.rules.ts';
 import { memberWords as w } from './messages.ts';
 import { readMemberships } from './queries.ts';
@@ -104,7 +104,7 @@ onPeople(
     assert.deepEqual(await tablesWith(world, 'zqmark', 'Zqmark'), []);
     assert.equal(JSON.parse((await lead.get('/journal/verification?format=json')).body).intact, true);
     world.at('2031-01-02T09:00:00Z');
-    await eraseExpiredMembers(world.ctx);
+    await runTask(world, 'retention.members');
     assert.deepEqual(await tablesWith(world, 'Léo Fictif', 'Ana Fictif'), []);
     assert.deepEqual(await membershipYear(world.ctx, 2027), totals);
   },

@@ -6,6 +6,7 @@ import { addFact } from '../../../test/harness/fact-steps.ts';
 import { checkColumns, confirmImport, sendOwnFile } from '../../../test/harness/import-steps.ts';
 import { exported } from '../../../test/harness/list-steps.ts';
 import { mergeProfiles, separateProfile } from '../../../test/harness/merge-steps.ts';
+import { runTask } from '../../../test/harness/scheduler.ts';
 import { lastEntry, outbox, storedRow, storedRows } from '../../../test/harness/stored.ts';
 import { answerSurvey, createSurvey, downloadLinks } from '../../../test/harness/survey-steps.ts';
 import { rowsOf } from '../../../test/harness/table-steps.ts';
@@ -17,7 +18,6 @@ import { needLabels, needNames } from '../need-data/need.rules.ts';
 import { publicNeeds, readNeeds } from '../need-data/queries.ts';
 import { panelWords } from '../panel/messages.ts';
 import { answerWords } from '../survey/messages.ts';
-import { askAboutNeeds } from './link.actions.ts';
 import { needLinkWords, needRefusals, needWords as w } from './messages.ts';
 
 const tab = '/mon-entreprise/besoins';
@@ -135,7 +135,7 @@ onPeople(
     const { id, email, manager } = await companyWithManager(world);
     await saveNeeds(manager, tab, { investors: true, investorsUntil: '2026-12-08', hiring: true });
     const links = async () => {
-      await askAboutNeeds(world.ctx, 'https://totem.invalid');
+      await runTask(world, 'needs', { publicUrl: 'https://totem.invalid' });
       const mails = await outbox(world, { to: email });
       return mails.flatMap(({ body }) => /\/territoire\/besoins\/[\w-]{43}/.exec(body)?.[0] ?? []);
     };

@@ -3,13 +3,13 @@ import { listedNames } from '../../../test/harness/actor-steps.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
 import { decide, decideAll, openItem, undo } from '../../../test/harness/inbox-steps.ts';
 import { mailedTo, rowsIn } from '../../../test/harness/list-steps.ts';
+import { runTask } from '../../../test/harness/scheduler.ts';
 import { askToBeListed, respondent } from '../../../test/harness/survey-steps.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { readContacts } from '../contacts/queries.ts';
 import { editWords } from '../editing/messages.ts';
 import { originTasks } from '../inbox/messages.ts';
 import { answerWords } from '../survey/messages.ts';
-import { eraseExpiredSubmissions } from './actions.ts';
 import { replyWords, submissionWords as w } from './messages.ts';
 import { readSubmissions } from './queries.ts';
 
@@ -67,10 +67,8 @@ onPeople(
     for (const name of 'ABCDEF')
       statuses.push((await askToBeListed(visitor, { name: `Société ${name}` })).status);
     assert.deepEqual(statuses, [200, 200, 200, 200, 200, 429]);
-    await eraseExpiredSubmissions({
-      ...world.ctx,
-      now: () => new Date(world.ctx.now().getTime() + 91 * 86_400_000),
-    });
+    world.at(new Date(world.ctx.now().getTime() + 91 * 86_400_000).toISOString());
+    await runTask(world, 'retention.submissions');
     assert.equal((await readSubmissions(world.ctx)).length, 5);
   },
 );

@@ -8,6 +8,7 @@ import { companies, emailOf } from '../../../test/harness/company-names.ts';
 import { importFacts } from '../../../test/harness/fact-steps.ts';
 import { checkColumns, confirmImport, judgeList, sendOwnFile } from '../../../test/harness/import-steps.ts';
 import { exported, mailedTo, openMail, sendMail } from '../../../test/harness/list-steps.ts';
+import { runTask } from '../../../test/harness/scheduler.ts';
 import { answerSurvey, createSurvey, downloadLinks, respondent } from '../../../test/harness/survey-steps.ts';
 import { tablesWith } from '../../../test/harness/tables-with.ts';
 import { territoryLead } from '../../../test/harness/territories.ts';
@@ -16,7 +17,6 @@ import { onPeople, type World } from '../../../test/harness/world.ts';
 import { storedActors } from '../fields/queries.ts';
 import { readFacts } from '../figure-data/figures.queries.ts';
 import { actorLogos } from '../logos/queries.ts';
-import { eraseExpiredAnswers } from './campaign.actions.ts';
 import {
   answerStates,
   answerWords,
@@ -195,7 +195,8 @@ onPeople(
     });
     assert.deepEqual(await tablesWith(world, 'zqmark'), []);
     assert.deepEqual(await tablesWith(world, again.split('/').at(-1) ?? ''), []);
-    await eraseExpiredAnswers({ ...world.ctx, now: () => new Date('2030-03-02') });
+    world.at('2030-03-02T00:00:00Z');
+    await runTask(world, 'retention.survey-answers');
     assert.deepEqual(await tablesWith(world, 'leo@exemple'), []);
     assert.equal((await surveyResults(world.ctx, 2026))?.accepted, 1);
   },

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { applyRetention } from '#cli/retention-job.ts';
 import { verifyRecords } from '#journal/verification.queries.ts';
 import { undoDays } from '#people/public.ts';
 import { listedNames, saveForm } from '../../../test/harness/actor-steps.ts';
@@ -8,6 +7,7 @@ import { confirmImport, judgeList, someSource } from '../../../test/harness/impo
 import { rowNames } from '../../../test/harness/list-steps.ts';
 import { mergeProfiles } from '../../../test/harness/merge-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
+import { runTask } from '../../../test/harness/scheduler.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
 import { findActor } from '../actors/actor.queries.ts';
@@ -165,7 +165,7 @@ onPeople('earlier values and removed columns go with an erasure, or after their 
   const began = world.ctx.now().getTime();
   const keptAfter = async (days: number) => {
     world.at(new Date(began + days * 86_400_000).toISOString());
-    await applyRetention(world.ctx, { pause: async () => {} });
+    await runTask(world, 'retention.history');
     return [...new Set((await stored()).match(/Zqx\w+|Actuel/g))].sort();
   };
   assert.deepEqual(await keptAfter(undoDays - 1), ['Actuel', 'Zqxancien', 'Zqxchoix', 'Zqxretire']);

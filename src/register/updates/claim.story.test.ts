@@ -5,10 +5,10 @@ import { askLink, newestLink, openLink } from '../../../test/harness/claim-steps
 import { judgeList } from '../../../test/harness/import-steps.ts';
 import { importStockText } from '../../../test/harness/import-stock-text.ts';
 import { decide, itemKeys, openId, openItem, undo } from '../../../test/harness/inbox-steps.ts';
+import { runTask } from '../../../test/harness/scheduler.ts';
 import { stockCsv, unitColumns, unitRow } from '../../../test/harness/stock-files.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { story, type World } from '../../../test/harness/world.ts';
-import { eraseClaimContacts } from './claims.actions.ts';
 
 const profile = '/acteurs/minalogic';
 const claimer = 'contact@minalogic.com';
@@ -350,7 +350,7 @@ story(
     assert.equal(await contacts(world), 1, 'who did nothing waits for the end of the link');
     await deliverOutbox(world.ctx, { send: async () => {} });
     world.at('2026-12-05T09:00:00Z');
-    await eraseClaimContacts(world.ctx);
+    await runTask(world, 'outbox.claim-contacts', { mailer: { send: async () => {} } });
     assert.equal(await contacts(world), 0);
     const { rows } = await sql<{
       all: string;

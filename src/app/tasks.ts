@@ -1,0 +1,57 @@
+import { duesTask } from '#funding/awards/tasks.ts';
+import { closingGrantDrafts } from '#funding/public.ts';
+import { draftsTask } from '#intake/drafts/tasks.ts';
+import { timestampsTask } from '#journal/checkpoints/tasks.ts';
+import type { Mailer } from '#kit/context/mail.ts';
+import type { RecurringTask } from '#kit/jobs/recurring-task.ts';
+import { deadlinesTask } from '#label/deadlines/tasks.ts';
+import { conflictsTask } from '#label/jury/tasks.ts';
+import { networkTask } from '#network/territory/tasks.ts';
+import { closingPlaceDrafts } from '#outreach/public.ts';
+import { endingsTask } from '#people/endings/tasks.ts';
+import { mailTask } from '#people/outbox/delivery.actions.ts';
+import { webhooksTask } from '#people/webhooks/tasks.ts';
+import { credentialsTask } from '#proof/credentials/tasks.ts';
+import { discoveryTask } from '#register/discovery/tasks.ts';
+import { followUpsTask } from '#register/follow-ups/tasks.ts';
+import { followedSearchesTask } from '#register/following/tasks.ts';
+import { introductionsTask } from '#register/introductions/tasks.ts';
+import { membershipsTask } from '#register/memberships/tasks.ts';
+import { needsTask } from '#register/needs/tasks.ts';
+import { claimContactsTask } from '#register/updates/tasks.ts';
+import type { AppParts } from './app.ts';
+import { retentionSteps } from './retention.ts';
+import { retentionTasks } from './retention-tasks.ts';
+import { webhookSources } from './webhook-sources.ts';
+
+export interface TaskParts extends AppParts {
+  readonly mailer?: Mailer | null;
+  readonly timestampUrl?: string | null;
+  /** Set by tests. */
+  readonly uploadPause?: () => Promise<void>;
+}
+
+/** The recurring tasks of an instance. Those that are due together start in this order. */
+export function recurringTasks(parts: TaskParts): RecurringTask[] {
+  const { mailer, timestampUrl, onlineRegister } = parts;
+  const tasks: RecurringTask[] = [
+    ...(mailer ? [mailTask(mailer), claimContactsTask] : []),
+    webhooksTask(webhookSources, parts),
+    ...(onlineRegister ? [discoveryTask(onlineRegister)] : []),
+    deadlinesTask,
+    conflictsTask,
+    duesTask,
+    draftsTask([closingGrantDrafts, closingPlaceDrafts]),
+    endingsTask,
+    membershipsTask,
+    introductionsTask,
+    followUpsTask,
+    needsTask,
+    followedSearchesTask,
+    credentialsTask,
+    ...(timestampUrl ? [timestampsTask(timestampUrl)] : []),
+    networkTask(parts),
+    ...retentionTasks(retentionSteps, parts.uploadPause),
+  ];
+  return tasks.filter((task) => !task.needsMail || parts.smtp || parts.demo);
+}
