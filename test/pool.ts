@@ -15,7 +15,10 @@ const bytesPerProcess = 2.5 * 2 ** 30;
 
 export const processesAtOnce = Math.max(
   1,
-  Math.min(availableParallelism(), Math.floor(totalmem() / bytesPerProcess)),
+  Math.min(
+    Number(process.env['TOTEM_TEST_PROCESSES']) || availableParallelism(),
+    Math.floor(totalmem() / bytesPerProcess),
+  ),
 );
 
 export function longestFirst(jobs: readonly Job[]): Job[] {
