@@ -267,20 +267,20 @@ onPeople('neither an import nor a silent API call mails anybody', async (world) 
   const lead = await world.enter('mandate/territory-lead');
   const id = await publishEvent(lead, { capacity: '1' });
   const api = await apiAs(world, 'territory-lead');
-  const importAna = async (status: string) => {
-    const list = `Nom;Email;Statut\nAna;${address('ana')};${status}\n`;
-    await lead.submit(
-      await previewList(lead, `${events}/${id}/import`, list),
-      attendanceWords.importCount.fr(1),
-    );
-  };
-  await importAna('Validé');
-  await world.visitor().post(`/agenda/${id}`, { name: 'Bob', email: address('bob') });
+  for (const name of ['ana', 'bob'])
+    await world.visitor().post(`/agenda/${id}`, { name, email: address(name) });
   const mails = async () => (await storedRows(world, 'people.outbox_message')).length;
   const states = async () => (await readRegistrations(world.ctx, id)).map((row) => row.state);
   const before = await mails();
 
-  await importAna('Annulé');
+  const asked = await previewList(
+    lead,
+    `${events}/${id}/import`,
+    `Nom;Email;Statut\nana;${address('ana')};Annulé\n`,
+  );
+  const question = asked.root.querySelector('input[value="update"]')?.getAttribute('name') ?? '';
+  const preview = await lead.submit(asked, previewWords.nothing.fr, { [question]: 'update' });
+  await lead.submit(preview, attendanceWords.importCount.fr(1));
   assert.deepEqual(await states(), ['cancelled', 'waiting']);
   await api.done('PATCH', `/events/${id}`, { place: 'Salle B', notify: false });
   await api.done('PATCH', `/events/${id}`, { state: 'cancelled', notify: false });

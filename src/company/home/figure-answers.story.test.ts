@@ -61,7 +61,8 @@ onPeople('a tied figure is filled in for those who may read it, and a new one is
   path = next.path;
   await add('turnover', 'amount', '2024');
   await team.send((await team.get(path)).form(winnerWords.publishCall));
-  assert.match((await open(manager)).fields['reply2'] ?? '', /^500000/);
+  const second = await manager.get(`${path}/inscription`);
+  assert.match(second.form(applicationWords.submit).fields['reply2'] ?? '', /^500000/);
   const shown = async (audience: 'public' | 'team') => {
     const facts = (await readFacts(world.ctx, audience, [id])).get(id);
     return [facts?.headcount.map((one) => one.number), facts?.turnover.length];
