@@ -1,0 +1,140 @@
+-- Generated from migrations/ by `npm run schema`. Do not edit or run it.
+-- The generated functions and triggers of seals and of keys checked by statement are left out.
+
+CREATE TABLE site.identity (
+  territory_id uuid,
+  content jsonb NOT NULL,
+  CONSTRAINT identity_once UNIQUE NULLS NOT DISTINCT (territory_id),
+  FOREIGN KEY (territory_id) REFERENCES people.organisation(id)
+);
+
+CREATE TABLE site.page_address (
+  post_id uuid NOT NULL,
+  address text NOT NULL,
+  territory_id uuid,
+  PRIMARY KEY (post_id, address),
+  CONSTRAINT page_address_once UNIQUE NULLS NOT DISTINCT (address, territory_id),
+  FOREIGN KEY (post_id) REFERENCES site.post(id),
+  FOREIGN KEY (territory_id) REFERENCES people.organisation(id),
+  CHECK (address ~ '^[a-z0-9-]{1,80}$')
+);
+
+CREATE TABLE site.page_image (
+  id uuid NOT NULL,
+  territory_id uuid,
+  page text NOT NULL,
+  sha256 text NOT NULL,
+  PRIMARY KEY (id),
+  CONSTRAINT page_image_once UNIQUE NULLS NOT DISTINCT (sha256, territory_id, page),
+  FOREIGN KEY (territory_id) REFERENCES people.organisation(id),
+  CHECK (sha256 ~ '^[0-9a-f]{64}$')
+);
+CREATE TRIGGER page_image_only_added BEFORE DELETE OR UPDATE OR TRUNCATE ON site.page_image FOR EACH STATEMENT EXECUTE FUNCTION journal.refuse_change();
+
+CREATE TABLE site.page_version (
+  territory_id uuid,
+  page text NOT NULL,
+  number integer NOT NULL,
+  at timestamptz NOT NULL,
+  content jsonb NOT NULL,
+  draft boolean NOT NULL DEFAULT false,
+  CONSTRAINT page_version_once UNIQUE NULLS NOT DISTINCT (territory_id, page, number),
+  FOREIGN KEY (territory_id) REFERENCES people.organisation(id),
+  CHECK (number > 0),
+  CHECK (page IN ('home', 'territory', 'programme', 'legal', 'privacy'))
+);
+CREATE TRIGGER page_version_only_added BEFORE DELETE OR UPDATE OR TRUNCATE ON site.page_version FOR EACH STATEMENT EXECUTE FUNCTION journal.refuse_change();
+
+CREATE TABLE site.post (
+  id uuid NOT NULL,
+  slug text NOT NULL,
+  happened_on text,
+  published_at timestamptz NOT NULL,
+  author_id uuid,
+  source jsonb,
+  territory_id uuid,
+  kind text NOT NULL DEFAULT 'news',
+  address text,
+  placement text,
+  sort_order integer,
+  PRIMARY KEY (id),
+  CONSTRAINT post_slug_once UNIQUE NULLS NOT DISTINCT (slug, territory_id),
+  FOREIGN KEY (territory_id) REFERENCES people.organisation(id),
+  CHECK (kind IN ('news', 'page', 'deleted_page')),
+  CONSTRAINT post_page_placed CHECK (num_nonnulls(address, placement, sort_order) =
+CASE kind
+    WHEN 'page' THEN 3
+    ELSE 0
+END),
+  CHECK (placement IN ('menu', 'footer', 'none')),
+  CHECK (slug ~ '^[a-z0-9-]+$')
+);
+
+CREATE TABLE site.post_draft (
+  post_id uuid NOT NULL,
+  PRIMARY KEY (post_id),
+  FOREIGN KEY (post_id) REFERENCES site.post_withdrawal(post_id) ON DELETE CASCADE
+);
+
+CREATE TABLE site.post_image (
+  id uuid NOT NULL,
+  post_id uuid NOT NULL,
+  sha256 text NOT NULL,
+  width integer NOT NULL,
+  height integer NOT NULL,
+  alt_fr text NOT NULL,
+  alt_en text NOT NULL,
+  credit text,
+  added_at timestamptz NOT NULL,
+  PRIMARY KEY (id),
+  CONSTRAINT post_image_once UNIQUE (post_id, sha256),
+  FOREIGN KEY (post_id) REFERENCES site.post(id),
+  CHECK (length(alt_en) >= 1 AND length(alt_en) <= 300),
+  CHECK (length(alt_fr) >= 1 AND length(alt_fr) <= 300),
+  CHECK (length(credit) >= 1 AND length(credit) <= 200),
+  CHECK (height > 0),
+  CHECK (sha256 ~ '^[0-9a-f]{64}$'),
+  CHECK (width > 0)
+);
+
+CREATE TABLE site.post_version (
+  post_id uuid NOT NULL,
+  number integer NOT NULL,
+  at timestamptz NOT NULL,
+  title_fr text NOT NULL,
+  title_en text NOT NULL,
+  body_fr text NOT NULL,
+  body_en text NOT NULL,
+  CONSTRAINT post_version_once PRIMARY KEY (post_id, number),
+  FOREIGN KEY (post_id) REFERENCES site.post(id),
+  CHECK (number > 0),
+  CHECK (length(title_en) >= 1 AND length(title_en) <= 200),
+  CHECK (length(title_fr) >= 1 AND length(title_fr) <= 200)
+);
+CREATE TRIGGER post_version_only_added BEFORE DELETE OR UPDATE OR TRUNCATE ON site.post_version FOR EACH STATEMENT EXECUTE FUNCTION journal.refuse_change();
+
+CREATE TABLE site.post_withdrawal (
+  post_id uuid NOT NULL,
+  at timestamptz NOT NULL,
+  reason text NOT NULL,
+  PRIMARY KEY (post_id),
+  FOREIGN KEY (post_id) REFERENCES site.post(id)
+);
+
+CREATE TABLE site.set_up_link (
+  single boolean NOT NULL DEFAULT true,
+  token_hash text NOT NULL,
+  created_at timestamptz NOT NULL,
+  used_at timestamptz,
+  PRIMARY KEY (single),
+  CHECK (single)
+);
+
+CREATE TABLE site.settings (
+  single boolean NOT NULL DEFAULT true,
+  time_zone text NOT NULL,
+  runs jsonb NOT NULL,
+  areas_off jsonb,
+  PRIMARY KEY (single),
+  CHECK (single)
+);
