@@ -69,6 +69,7 @@ const kinds: readonly Kind[] = [
     browser: true,
     queued: true,
   },
+  { name: 'smoke', files: ['test/smoke/*.test.ts'], apart: true, prepared: true, browser: true },
   { name: 'races', files: ['test/races/*.test.ts'], server: 'required' },
   { name: 'upgrade', files: ['test/upgrade/*.test.ts'], split: true },
   {

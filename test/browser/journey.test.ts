@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { after, afterEach, test } from 'node:test';
+import { fromFixedDate } from '../harness/fixed-date.ts';
 import { closeWindows, launchChromium } from './chromium.ts';
 import { startApp } from './start-app.ts';
 import { streetOf } from './walk.ts';
@@ -21,7 +22,7 @@ import { citizenFindsActors, citizenReadsWhy, leadSignsInByLink } from './walk-p
 
 // The whole of Totem on foot, in order and as the people concerned: a citizen reads, the team signs in, prepares and
 // files its candidature, the council votes on it, and anybody verifies that nothing was changed since.
-const app = await startApp();
+const app = await startApp({ env: fromFixedDate });
 const browser = await launchChromium();
 const complaints: string[] = [];
 const street = streetOf(browser, app.url, complaints);

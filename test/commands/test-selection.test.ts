@@ -72,6 +72,14 @@ test('npm test runs the checks, every feature and one browser journey, without a
   );
 });
 
+test('CI runs a test of the grid, of backups and of SMTP outside its queue', () => {
+  const always = [...select(['--rest', '--share'], root).files].flatMap(([kind, own]) =>
+    kind.queued ? [] : own,
+  );
+  for (const name of ['grid', 'backup', 'smtp'])
+    assert.ok(always.includes(`test/smoke/${name}.test.ts`), name);
+});
+
 test('the generated tests and the write probes run on the server, or on the embedded database without one', () => {
   const leaks = join('test/stories/leaks.test.ts');
   const { files } = select(['--rest'], root);

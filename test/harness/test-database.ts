@@ -11,6 +11,7 @@ import { openServer } from '#kit/db/server-source.ts';
 import { asSetUp } from '../current-test.ts';
 import { analyzeFilled, freshDatabase, postgresServer } from '../postgres/server.ts';
 import { keptIn } from './example-cache.ts';
+import { atFixedDate, fixedDate } from './fixed-date.ts';
 
 const cache = fileURLToPath(new URL('../../node_modules/.cache/totem/', import.meta.url));
 const migrations = new URL('../../migrations/', import.meta.url);
@@ -40,7 +41,7 @@ async function open(load: Load, loaded?: () => Promise<string>): Promise<Connect
   const onServer = process.env['TOTEM_TEST_SERVER'];
   const source = onServer ? await openOnServer() : await openInThread(await (loaded ?? preparedArchive)());
   sources.push(source);
-  if (keptIn) await migrate(source, new Date());
+  if (keptIn) await migrate(source, fixedDate);
   await useGenericPlans(source);
   if (onServer || !loaded) await fill(source, load);
   return source;
@@ -82,7 +83,7 @@ async function openOnServer(): Promise<ConnectionSource> {
   const server = await postgresServer();
   if (!server) throw new Error('the PostgreSQL server of the tests does not answer');
   const pool = openServer(await freshDatabase(server, migratedTemplate), { max: 1 });
-  await migrate(pool, new Date());
+  await migrate(pool, fixedDate);
   // Held to the end: the pool would close an idle connection, and its plans with it.
   const connection = await pool.acquire();
   // Stories repeat the same statements on small tables, where planning costs more than running.
@@ -103,7 +104,7 @@ export async function openForServing(): Promise<ConnectionSource> {
   const server = process.env['TOTEM_TEST_PREPARED_DATABASE'] ? await postgresServer() : null;
   if (!server) return openInThread(await preparedArchive());
   const pool = openServer(await freshDatabase(server, migratedTemplate));
-  await migrate(pool, new Date());
+  await migrate(pool, fixedDate);
   return { ...pool, close: () => pool.close().then(server.stop) };
 }
 
@@ -130,7 +131,7 @@ export async function preparedArchive(): Promise<string> {
   const names = await migrationFiles();
   const texts = await Promise.all(names.map((name) => readFile(new URL(name, migrations), 'utf8')));
   return cachedArchive(`template-${sha256(texts.join('\n')).slice(0, 16)}`, blankArchive, (source) =>
-    migrate(source, new Date()),
+    migrate(source, fixedDate),
   );
 }
 
@@ -178,7 +179,7 @@ export async function inSandbox<T>(
   await connection.exec('begin');
   try {
     // A copy: what a story wraps around `query` ends with the story.
-    return await work(borrowed(base, { ...watch(connection) }));
+    return await work(borrowed(base, atFixedDate(watch(connection))));
   } finally {
     await connection.exec('rollback');
     await vacuumGrownTables(connection).finally(() => base.release(connection));

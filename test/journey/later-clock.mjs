@@ -1,5 +1,7 @@
 // Loaded into the server under test, so that a council's legal notice period can pass: its clock runs DAYS_LATER ahead.
-const offset = Number(process.env.DAYS_LATER) * 86_400_000;
+// With CLOCK_START, it runs from that moment instead.
+const { CLOCK_START, DAYS_LATER } = process.env;
+const offset = CLOCK_START ? Date.parse(CLOCK_START) - Date.now() : Number(DAYS_LATER) * 86_400_000;
 const RealDate = Date;
 const now = () => RealDate.now() + offset;
 

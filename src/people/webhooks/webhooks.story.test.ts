@@ -337,3 +337,19 @@ story(
     );
   },
 );
+
+onPeople('the scheduler finds a change, sends it, and tries again later after a failure', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  await addEndpoint(lead, url, ['event']);
+  await sql`update people.webhook_endpoint set url = ${receiver.url}`.execute(world.parts.database);
+  await publishEvent(lead, {});
+  const sentAt = async (time: string, status: number): Promise<string[]> => {
+    world.at(`2026-11-23T${time}Z`);
+    answerWith(status);
+    await runTask(world, 'outbox.webhooks', { webhookAllow: ['127.0.0.1'] });
+    return types(receiver.requests.splice(0));
+  };
+  assert.deepEqual(await sentAt('09:01', 500), ['event.created']);
+  assert.deepEqual(await sentAt('10:00', 204), ['event.created']);
+  assert.deepEqual(await sentAt('11:00', 204), []);
+});
