@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { sha256 } from '#kit/base/ids.ts';
 
 const yearKey = z.string().regex(/^\d{4}$/);
-const partialDate = z.string().regex(/^\d{4}(-(0[1-9]|1[0-2])(-(0[1-9]|[12]\d|3[01]))?)?$/);
+export const partialDateShape = z.string().regex(/^\d{4}(-(0[1-9]|1[0-2])(-(0[1-9]|[12]\d|3[01]))?)?$/);
 
 export const detailsShape = z.object({
   kind: z.string().regex(/^[a-z_]{1,40}$/),
@@ -11,8 +11,8 @@ export const detailsShape = z.object({
     .string()
     .regex(/^(\d{5}|2[AB]\d{3})$/)
     .nullable(),
-  foundedOn: partialDate.nullable().describe('A year, a month or a day'),
-  closedOn: partialDate.nullable(),
+  foundedOn: partialDateShape.nullable().describe('A year, a month or a day'),
+  closedOn: partialDateShape.nullable(),
   listedOn: z.iso.date().nullable().describe('When it entered the directory'),
   turnover: z.record(yearKey, z.int().min(0)).describe('By year, in euro cents'),
   jobsEnteredOn: z.record(yearKey, z.iso.date()).describe('When each year’s headcount entered the directory'),

@@ -27,9 +27,9 @@ export const changeWords = {
   },
   withheld: {
     fr: (count: number) =>
-      `Hors ${counted(count, 'fr', 'entreprise')} dont le chiffre de départ n’est plus publié.`,
+      `La valeur de départ ne compte plus ${counted(count, 'fr', 'entreprise')} dont le chiffre n’est plus publié.`,
     en: (count: number) =>
-      `Leaves out ${counted(count, 'en', 'company', 'companies')} whose baseline figure is no longer published.`,
+      `The baseline leaves out ${counted(count, 'en', 'company', 'companies')} whose figure is no longer published.`,
   },
   sinceSelection: { fr: 'Emplois depuis la sélection', en: 'Jobs since the selection' },
   sinceAward: { fr: 'Emplois des lauréats depuis l’attribution', en: 'Winners’ jobs since their award' },

@@ -126,7 +126,7 @@ export function ChangeLines({ visit, lines, caption, hrefOf }: LinesProps): VNod
 export function FoldedChangeLines(props: Omit<LinesProps, 'caption'>): VNode {
   const w = inLang(changeWords, props.visit.lang);
   return (
-    <details open={new URL(props.visit.request.url).searchParams.has(linesId)}>
+    <details open={props.visit.url.searchParams.has(linesId)}>
       <summary>{w.byCompany}</summary>
       <p class="muted">{w.method}</p>
       <ChangeLines {...props} caption={w.byCompany} />

@@ -59,7 +59,7 @@ export interface Split {
   readonly growth: Growth | null;
   /** False when every figure is still the first date's. */
   readonly isMeasured: boolean;
-  /** How many companies are left out at both dates, because their first figure is no longer public. */
+  /** How many companies are left out of the baseline, because their first figure is no longer public. */
   readonly withheld: number;
 }
 

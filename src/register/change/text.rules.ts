@@ -36,3 +36,8 @@ export function levelCoverage({ known, of, inBrackets, ceiling }: Level, lang: L
     covered + brackets + { fr: ` ; au plus ${most} pour celles-ci`, en: `; at most ${most} for these` }[lang]
   );
 }
+
+/** In whole per cent. A target that is not reached never reads 100. */
+export function percentDone(progress: number): number {
+  return Math.min(Math.round(progress * 100), progress < 1 ? 99 : Infinity);
+}
