@@ -1,6 +1,7 @@
 // The door that answers: views, their types, and the pure rules that others must apply in the same way.
 
 export { commitmentsOf, findCommitment, listCommitments } from './commitments/queries.ts';
+export { reportedCommitments } from './commitments/reports.queries.ts';
 export type {
   Commitment,
   CommitmentEvent,
@@ -18,6 +19,7 @@ export {
   sumAmounts,
   sumByBook,
 } from './core/commitment.rules.ts';
+export type { CommitmentProgress, CommitmentReport } from './core/commitment-report.rules.ts';
 export type {
   Figure,
   Indicator,

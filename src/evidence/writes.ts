@@ -6,6 +6,7 @@ import type { CommitmentEventKind, CommitmentKind, Target, Wording } from './cor
 import type { Mark, Precision, Standing } from './core/figure.rules.ts';
 import type { EvidenceTables } from './core/tables.ts';
 
+export { replaceCommitmentReports } from './commitments/reports.writes.ts';
 export {
   addCorrection,
   type CorrectionResult,

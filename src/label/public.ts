@@ -16,13 +16,19 @@ export { type GrantedLabel, grantedLabels, grantHashes } from './decisions/grant
 export { type LabelGrant, labelHolder } from './decisions/grants.rules.ts';
 export { evidenceSlug } from './dossier/figures/queries.ts';
 export { type TerritoryCommitment, territoryCommitments } from './external/commitments.queries.ts';
-export { externalApplications } from './external/queries.ts';
+export { matchApplications } from './external/office-record.rules.ts';
+export { type ExternalApplication, externalApplications } from './external/queries.ts';
+export { publicCommitments, sharedCommitments } from './follow-up/public-commitments.queries.ts';
 export type { CallContent, CallCriterion, CallIndicator, SourceRef } from './model/call-content.rules.ts';
 export type { Actor, CandidatureEvent, CandidatureState } from './model/candidature-states.rules.ts';
+export { candidatureStates } from './model/candidature-states.rules.ts';
+export { outcomes as commitmentOutcomes } from './model/commitment-standing.rules.ts';
 export type { HistoryItem } from './model/known-history.rules.ts';
 export { isMember } from './model/label-on.rules.ts';
+export { announcedEvents, type OfficeApplication } from './model/office-application.rules.ts';
 export { isSameCity, type PlaceAbroad, placeSaid, readPlaceAbroad } from './model/territory.rules.ts';
 export { type ApplicantLabel, applicantLabels } from './network/applicants.queries.ts';
+export { type PublicApplication, publicApplications } from './network/applications.queries.ts';
 export { type ComparedCell, unlikeness } from './network/compare-territories.rules.ts';
 export { type ComparedRow, compareLabels } from './network/comparison.queries.ts';
 export {

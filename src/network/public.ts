@@ -8,4 +8,5 @@ export { directoryPageShape } from './model/summary.rules.ts';
 export { wholeSummaryShape as summaryShape } from './model/summary-parts.rules.ts';
 export { networkFileShape } from './national/network-file.rules.ts';
 export { readNetwork } from './national/queries.ts';
+export { checkedLabel } from './territory/label.queries.ts';
 export { findOffice, pinnedIssuers } from './territory/queries.ts';

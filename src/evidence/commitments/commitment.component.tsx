@@ -7,6 +7,7 @@ import { Fact } from '#kit/ui/fact.tsx';
 import type { Commitment, Wording } from '../core/commitment.rules.ts';
 import { evidenceWords } from '../core/messages.ts';
 import { Mark, SourceLine } from '../sources/citation.component.tsx';
+import { ReportedFact } from './reports.component.tsx';
 
 interface Props {
   readonly visit: Pick<Visit, 'lang' | 'href'>;
@@ -56,6 +57,7 @@ export function CommitmentCard({ visit, commitment, level = 3, linked = true, he
             </Fact>
           </>
         )}
+        <ReportedFact lang={visit.lang} reported={commitment.reported} />
         {commitment.source && (
           <Fact term={w.saidIn}>
             <SourceLine visit={visit} source={commitment.source} />{' '}

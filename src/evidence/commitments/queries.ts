@@ -7,10 +7,12 @@ import {
   type CommitmentMade,
   commitmentNow,
 } from '../core/commitment.rules.ts';
+import { matchReports, type ReportedCommitment } from '../core/commitment-report.rules.ts';
 import type { Source } from '../core/figure.rules.ts';
 import type { EvidenceTables } from '../core/tables.ts';
 import { corrected } from '../corrections/queries.ts';
 import { bothOrNull, sourcesById } from '../sources/queries.ts';
+import { reportedCommitments } from './reports.queries.ts';
 
 type Sources = ReadonlyMap<string, Source>;
 
@@ -30,7 +32,10 @@ export async function findCommitment(
   id: string,
   { withdrawn = false } = {},
 ): Promise<Commitment | null> {
-  return isId(id) ? ((await read(ctx, { by: 'id', value: id }, withdrawn))[0] ?? null) : null;
+  const [commitment = null] = isId(id) ? await read(ctx, { by: 'id', value: id }, withdrawn) : [];
+  if (!commitment?.reported) return commitment;
+  // Whether the report is its own depends on the subject's other commitments.
+  return (await commitmentsOf(ctx, commitment.subject)).find((one) => one.id === id) ?? commitment;
 }
 
 async function read(
@@ -44,6 +49,7 @@ async function read(
     .leftJoin('evidence.commitment_publication as p', 'p.commitment_id', 'c.id')
     .selectAll('c')
     .select('p.published_at')
+    .select(sql<boolean>`c.subject in (select subject from evidence.commitment_report)`.as('has_report'))
     // A withdrawn subject takes its commitments with it.
     .where(
       sql<boolean>`c.subject not in (select kind || '/' || record_id from evidence.latest_correction where action = 'withdrawn')`,
@@ -69,14 +75,19 @@ async function read(
       .execute(),
     sourcesById(ctx),
   ]);
+  const reports = await reportsOn(
+    ctx,
+    rows.filter((row) => row.has_report),
+  );
   return rows.map((row) => {
+    const reported = reports.get(row.id);
     const made = madeOf(row, sources);
     const own = events
       .filter((event) => event.commitment_id === row.id)
       .map((event) => eventOf(event, sources));
     const { overridden_amounts = [], overridden_dues = [] }: CommitmentRow = row;
     const counted = own.filter(({ id }) => !overridden_amounts.includes(id) && !overridden_dues.includes(id));
-    return { ...made, events: own, now: commitmentNow(made, counted) };
+    return { ...made, events: own, now: commitmentNow(made, counted), ...(reported && { reported }) };
   });
 }
 
@@ -86,6 +97,17 @@ type CommitmentRow = EvidenceTables['evidence.commitment'] & {
   overridden_amounts?: readonly string[];
   overridden_dues?: readonly string[];
 };
+
+async function reportsOn(
+  ctx: Pick<Ctx, 'db'>,
+  rows: readonly CommitmentRow[],
+): Promise<Map<string, ReportedCommitment>> {
+  const bySubject = Map.groupBy(rows, (row) => row.subject);
+  const reports = await reportedCommitments(ctx, [...bySubject.keys()]);
+  return new Map(
+    [...bySubject].flatMap(([subject, own]) => [...matchReports(own, reports.get(subject) ?? [])]),
+  );
+}
 
 function madeOf(row: CommitmentRow, sources: Sources): CommitmentMade {
   return {

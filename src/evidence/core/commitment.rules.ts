@@ -1,5 +1,6 @@
 import type { Said } from '#kit/base/i18n.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
+import type { ReportedCommitment } from './commitment-report.rules.ts';
 import type { Mark, Source } from './figure.rules.ts';
 
 /**
@@ -83,6 +84,8 @@ export interface CommitmentNow {
 export type Commitment = CommitmentMade & {
   readonly events: readonly CommitmentEvent[];
   readonly now: CommitmentNow;
+  /** What the territory says of it on its own site. */
+  readonly reported?: ReportedCommitment;
 };
 
 /**

@@ -5,6 +5,7 @@ import type { Candidature } from '../candidatures/queries.ts';
 import { countedAs, evidenceSlug } from '../dossier/figures/queries.ts';
 import { readFiling } from '../filing/queries.ts';
 import { commitmentFacts, copiedFact, type Delivery } from '../follow-up/commitment-facts.rules.ts';
+import { copiedReport } from '../follow-up/progress.rules.ts';
 import { type Followed, readFollowUp } from '../follow-up/queries.ts';
 import type { AuditCopy, CopiedCommitment } from '../model/audit-copy.rules.ts';
 import { frozenPart } from '../model/deposit-content.rules.ts';
@@ -59,7 +60,7 @@ function copiedCommitment({ commitment, deliveries, standing }: Followed): Copie
   return {
     ...{ id, wording, owner, kind, due: now.due, standing },
     amountCents: now.amountCents === null ? null : String(now.amountCents),
-    facts: commitmentFacts(commitment, deliveries).map(copiedFact),
+    facts: [...commitmentFacts(commitment, deliveries).map(copiedFact), ...copiedReport(commitment)],
   };
 }
 

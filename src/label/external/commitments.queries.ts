@@ -1,9 +1,10 @@
-import { type CommitmentKind, commitmentNow, type Wording } from '#evidence/public.ts';
+import type { CommitmentKind, Wording } from '#evidence/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { earliestDay, type PartialDate } from '#kit/dates/partial-date.ts';
+import type { PartialDate } from '#kit/dates/partial-date.ts';
 import { candidatureOf, selectCandidatures } from '../candidatures/queries.ts';
-import { followedOf, readFollowUp } from '../follow-up/queries.ts';
+import { commitmentOn, followedOf, hadHappened } from '../follow-up/progress.rules.ts';
+import { readFollowUp } from '../follow-up/queries.ts';
 import { type CommitmentStanding, commitmentStanding } from '../model/commitment-standing.rules.ts';
 import { externalApplications } from './queries.ts';
 
@@ -31,9 +32,8 @@ export async function territoryCommitments(
   organisationId: string,
   day: string,
 ): Promise<TerritoryCommitment[]> {
-  const hadHappened = (date: PartialDate | null): boolean => date === null || earliestDay(date) <= day;
   const won = (await externalApplications(ctx, [organisationId]))
-    .filter((one) => one.decision === 'awarded' && hadHappened(one.decided_on))
+    .filter((one) => one.decision === 'awarded' && hadHappened(one.decided_on, day))
     .map((one) => one.slug);
   const rows = await selectCandidatures(ctx)
     .where('candidature.organisation_id', '=', organisationId)
@@ -44,21 +44,18 @@ export async function territoryCommitments(
     if (isExternal && !won.includes(slug)) continue;
     for (const { commitment, deliveries } of await readFollowUp(ctx, id, isExternal)) {
       // A team may type the commitments of an external call long after it made them.
-      if (!isExternal && !hadHappened(commitment.asOf)) continue;
-      const then = commitmentNow(
-        commitment,
-        commitment.events.filter((one) => hadHappened(one.at)),
-      );
-      const outcomes = deliveries.filter((one) => hadHappened(one.happened));
+      if (!isExternal && !hadHappened(commitment.asOf, day)) continue;
+      const then = commitmentOn(commitment, day);
+      const outcomes = deliveries.filter((one) => hadHappened(one.happened, day));
       commitments.push({
         id: commitment.id,
         application: title,
         wording: commitment.wording,
         owner: commitment.owner,
         kind: commitment.kind,
-        amountCents: then.amountCents,
-        due: then.due,
-        standing: commitmentStanding(followedOf({ ...commitment, now: then }, outcomes), day),
+        amountCents: then.now.amountCents,
+        due: then.now.due,
+        standing: commitmentStanding(followedOf(then, outcomes), day),
         isPublic: !isExternal,
         path: `/candidatures/${slug}/suivi#engagement-${commitment.id}`,
       });

@@ -137,7 +137,8 @@ async function holdRecord(tx: Tx, id: string): Promise<ExternalRecord> {
   return externalCall({ db: readOnly(tx) }, id);
 }
 
-async function store(tx: Tx, { candidature_id, ...record }: ExternalRecord): Promise<Result<null, Refusal>> {
+async function store(tx: Tx, stored: ExternalRecord): Promise<Result<null, Refusal>> {
+  const { candidature_id, office_slug, office_record, shared_commitments, ...record } = stored;
   if (record.filed_on && record.decided_on && record.decided_on < record.filed_on)
     return refuse('DECIDED_BEFORE_FILING');
   await tx

@@ -24,9 +24,14 @@ import { DownloadLinks } from '../core/download-links.component.tsx';
 import { labelPermissions } from '../core/permissions.ts';
 import { pieceWords } from '../dossier/pieces/messages.ts';
 import { filingWords } from '../filing/messages.ts';
+import { showFollowUp } from '../follow-up/list.page.tsx';
+import { sharingForm } from '../follow-up/sharing.page.tsx';
 import { pieceLimits } from '../model/completeness.rules.ts';
 import { deletion } from './list.page.tsx';
 import { externalRefusals, externalWords } from './messages.ts';
+import { OfficeSteps } from './office-record.component.tsx';
+import { officeRecordWords } from './office-record.messages.ts';
+import { isFiledAtOffice } from './office-record.rules.ts';
 import { noDecision, noFiling, saveDecision, saveFiling } from './outcome.actions.ts';
 import { decisionDocument } from './queries.ts';
 import { ExternalStatus } from './status.component.tsx';
@@ -188,6 +193,7 @@ export const postOutcome: Screen = byField('act', {
   removeFiling: filingRemoval.postOn(showOutcome),
   removeDecision: decisionRemoval.postOn(showOutcome),
   delete: deletion.postOn(showOutcome),
+  share: sharingForm.postOn(showFollowUp),
 });
 
 /** GET /candidatures/:slug/externe: when the application was sent, and what was decided. */
@@ -211,7 +217,7 @@ export async function showOutcome(visit: Visit): Promise<Response> {
       isLead && {
         path: `${path}/depot`,
         label: isFiled ? w.editFiling : w.recordFiling,
-        main: !isFiled && !isDecided,
+        main: !isFiled && !isDecided && !record.office_record,
       },
       isLead && {
         path: `${path}/decision`,
@@ -224,6 +230,7 @@ export async function showOutcome(visit: Visit): Promise<Response> {
       : { kind: 'info', text: w.leadOnly },
     body: (
       <>
+        <OfficeSteps lang={lang} record={record.office_record} />
         <section class="stack" aria-labelledby="filing">
           <h2 id="filing">{w.filing}</h2>
           <FilingFacts visit={visit} external={external} versions={versions} />
@@ -263,7 +270,9 @@ function FilingFacts({
   const others = versions.filter((number) => number !== record.deposit);
   return (
     <>
-      {record.deposit === null && <p>{w.notFiled}</p>}
+      {record.deposit === null && (
+        <p>{isFiledAtOffice(record) ? officeRecordWords.filed[lang] : w.notFiled}</p>
+      )}
       {versions.length > 0 && (
         <dl class="facts">
           {record.filed_on && <Fact term={w.filedOn}>{formatPartialDate(record.filed_on, lang)}</Fact>}

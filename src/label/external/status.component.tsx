@@ -3,7 +3,9 @@ import { inLang } from '#kit/base/i18n.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { ExternalRecord } from '../candidatures/external.queries.ts';
+import { stateNames } from '../core/messages.ts';
 import { externalWords } from './messages.ts';
+import { endAtOffice, isFiledAtOffice } from './office-record.rules.ts';
 
 const tones = {
   draft: 'todo',
@@ -19,7 +21,17 @@ interface Props {
 }
 
 export function ExternalBadge({ visit, record }: Props): VNode {
-  const status = record.decision ?? (record.filed_on === null ? 'draft' : 'filed');
+  const stopped = record.office_record?.application.state === 'suspended' ? 'suspended' : endAtOffice(record);
+  if (stopped) {
+    const name = stateNames[stopped][visit.lang];
+    return (
+      <span class="badge" data-tone="warning">
+        {name.charAt(0).toUpperCase() + name.slice(1)}
+      </span>
+    );
+  }
+  const status =
+    record.decision ?? (record.filed_on === null && !isFiledAtOffice(record) ? 'draft' : 'filed');
   return (
     <span class="badge" data-tone={tones[status]}>
       {externalWords[status][visit.lang]}
@@ -30,7 +42,8 @@ export function ExternalBadge({ visit, record }: Props): VNode {
 /** The status, the deadline while it matters, and who sees the application. */
 export function ExternalStatus({ visit, record, closes }: Props & { readonly closes: string | null }): VNode {
   const w = inLang(externalWords, visit.lang);
-  const isDue = closes !== null && record.filed_on === null && record.decision === null;
+  const isDue =
+    closes !== null && record.filed_on === null && record.decision === null && !isFiledAtOffice(record);
   return (
     <p>
       <ExternalBadge visit={visit} record={record} />{' '}

@@ -6,7 +6,9 @@ import { civilDay } from '#kit/dates/instant.ts';
 import { shortcut, type Task, type Tool, tab } from '#kit/http/workspace.ts';
 import { externalCallsPath } from '../candidatures/navigation.component.tsx';
 import { readFollowUp } from '../follow-up/queries.ts';
+import { sharingWords } from '../follow-up/sharing.messages.ts';
 import { externalWords } from './messages.ts';
+import { endAtOffice, isFiledAtOffice } from './office-record.rules.ts';
 import { externalApplications } from './queries.ts';
 
 const renewalNoticeMonths = 6;
@@ -30,15 +32,19 @@ export async function externalTasks(ctx: Ctx, organisationId: string): Promise<T
         label: { fr: `${what.fr} : ${about.fr}`, en: `${what.en}: ${about.en}` },
         due: due && lastDay(due),
       });
-    if (one.filed_on === null && one.decision === null)
+    if (one.filed_on === null && one.decision === null && !isFiledAtOffice(one))
       add(externalWords.finish, one.title, 'dossier', one.closes);
-    if (one.decision !== 'awarded') continue;
-    for (const { commitment, standing } of await readFollowUp(ctx, one.candidature_id, true)) {
+    if (one.decision !== 'awarded' || endAtOffice(one)) continue;
+    const followed = await readFollowUp(ctx, one.candidature_id, true);
+    if (one.office_record && one.shared_commitments === null && followed.length > 0)
+      add(sharingWords.task, one.title, 'suivi#transmis', null);
+    for (const { commitment, standing } of followed) {
       const { id, wording, now } = commitment;
       if (now.due === null || ['kept', 'not_kept', 'void'].includes(standing)) continue;
       add(externalWords.commitment, { fr: wording.fr, en: wording.en ?? wording.fr }, `suivi/${id}`, now.due);
     }
-    const until = one.label_until;
+    // A renewal has the dates of its label, which gives the reminder.
+    const until = one.office_record?.application.renews ? null : one.label_until;
     if (until !== null && today <= until && until <= addMonths(today, renewalNoticeMonths))
       add(externalWords.renew, one.title, 'externe', until);
   }

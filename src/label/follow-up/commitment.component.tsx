@@ -1,4 +1,4 @@
-import { CommitmentCard, Mark, SourceLine, Worded } from '#evidence/parts.tsx';
+import { CommitmentCard, Mark, ReportedFact, SourceLine, Worded } from '#evidence/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatPartialDate, type PartialDate } from '#kit/dates/partial-date.ts';
@@ -9,7 +9,9 @@ import { labelWords } from '../core/messages.ts';
 import type { CommitmentStanding, Slippage } from '../model/commitment-standing.rules.ts';
 import { type CommitmentFact, commitmentFacts } from './commitment-facts.rules.ts';
 import { followUpWords, standingNames, standingTones } from './messages.ts';
+import { hasFinding } from './progress.rules.ts';
 import type { Followed } from './queries.ts';
+import { sharingWords } from './sharing.messages.ts';
 
 interface FollowedCardProps {
   readonly visit: Visit;
@@ -50,9 +52,19 @@ export function FollowedCard({ visit, slug, followed, notePath, level = 3 }: Fol
             <DayOrWords visit={visit} date={commitment.now.due} />
           </Fact>
         )}
+        <ReportedFact lang={lang} reported={commitment.reported} />
+        {commitment.reported && (
+          <Fact term={sharingWords.finding[lang]}>
+            {hasFinding(commitment, deliveries) ? (
+              <StandingOf visit={visit} standing={standing} />
+            ) : (
+              sharingWords.noFinding[lang]
+            )}
+          </Fact>
+        )}
       </dl>
       {facts.length === 0 ? (
-        <p class="muted">{w.nothing}</p>
+        !commitment.reported && <p class="muted">{w.nothing}</p>
       ) : (
         <ol class="timeline">
           {facts.map((fact) => (

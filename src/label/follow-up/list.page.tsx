@@ -26,7 +26,9 @@ import { newMeetingFields } from './fields.component.ts';
 import { isFollowed, type Meeting, meetingOverdue } from './follow-up-form.rules.ts';
 import { engagementWords, followUpRefusals, followUpWords } from './messages.ts';
 import { type Followed, listMeetings, readFollowUp } from './queries.ts';
+import { otherReported } from './reported.component.tsx';
 import { reportedFigures } from './reported-figures.component.tsx';
+import { sharingSection } from './sharing.page.tsx';
 
 /** The meetings of a label: when, who by role, what was said. */
 export function Meetings({
@@ -123,6 +125,7 @@ export async function showFollowUp(visit: Visit): Promise<Response> {
           <h2 id="engagements">{w.commitments}</h2>
           <Commitments visit={visit} candidature={candidature} followed={followed} writes={writes} />
         </section>
+        {await otherReported(visit, candidature.id, followed)}
         {await reportedFigures(visit, candidature.slug)}
         <section aria-labelledby="reunions">
           <h2 id="reunions">{w.meetings}</h2>
@@ -171,10 +174,13 @@ async function showExternalFollowUp(visit: Visit, candidature: Candidature): Pro
     heading: { kicker: candidature.title[lang], lead: w.lead },
     actions: [{ path: `/candidatures/${candidature.slug}/dossier/engagements`, label: w.addCommitment }],
     body: (
-      <section aria-labelledby="engagements">
-        <h2 id="engagements">{w.commitments}</h2>
-        <Commitments visit={visit} candidature={candidature} followed={followed} writes={true} />
-      </section>
+      <>
+        <section aria-labelledby="engagements">
+          <h2 id="engagements">{w.commitments}</h2>
+          <Commitments visit={visit} candidature={candidature} followed={followed} writes={true} />
+        </section>
+        {await sharingSection(visit, candidature)}
+      </>
     ),
   });
 }

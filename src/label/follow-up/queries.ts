@@ -4,13 +4,13 @@ import { civilDay } from '#kit/dates/instant.ts';
 import {
   type CommitmentStanding,
   commitmentStanding,
-  type FollowedCommitment,
   type Slippage,
   slippageOf,
 } from '../model/commitment-standing.rules.ts';
 import type { LifeTables } from '../model/label-life.tables.ts';
 import type { Delivery } from './commitment-facts.rules.ts';
 import type { Meeting } from './follow-up-form.rules.ts';
+import { followedOf } from './progress.rules.ts';
 
 /** A published commitment with everything that followed. */
 export interface Followed {
@@ -41,17 +41,6 @@ export async function readFollowUp(
         slippage: slippageOf(followed, today),
       };
     });
-}
-
-export function followedOf({ due, now }: Commitment, deliveries: readonly Delivery[]): FollowedCommitment {
-  return {
-    firstDue: due,
-    due: now.due,
-    amountKnown: now.amountCents === null ? 'no' : 'yes',
-    state: now.state,
-    fulfilledAt: now.fulfilledAt,
-    outcomes: deliveries,
-  };
 }
 
 async function readDeliveries(ctx: Pick<Ctx, 'db'>, candidatureId: string): Promise<Delivery[]> {

@@ -28,7 +28,7 @@ export interface FollowedCommitment {
   readonly state: 'pledged' | 'fulfilled';
   readonly fulfilledAt: PartialDate | null;
   /** What was said during the follow-up, in its order. */
-  readonly outcomes: readonly { readonly outcome: Outcome; readonly happened: PartialDate }[];
+  readonly outcomes: readonly { readonly outcome: Outcome; readonly happened: PartialDate | null }[];
 }
 
 /** Months after the first promise, and what they lead to: its keeping, the new date, or today for one that is late. */

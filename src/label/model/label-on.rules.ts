@@ -139,7 +139,7 @@ export function effectDays(steps: readonly DatedStep[]): string[] {
 }
 
 /** The day from which a step counts. A label that expires is no longer held from the day after its last one, whenever that was written. */
-function effectOf(step: TermStep): PartialDate | null {
+export function effectOf(step: TermStep): PartialDate | null {
   if (step.event === 'not_renewed' && step.until !== null) return addDays(lastDay(step.until), 1);
   return step.at === null ? step.knownDate : civilDay(step.at);
 }

@@ -19,6 +19,7 @@ import type {
 } from './deposit-content.rules.ts';
 import type { JsonObject } from './draft-field.rules.ts';
 import type { GovernanceContent } from './governance.rules.ts';
+import type { OfficeRecord } from './office-application.rules.ts';
 import type { TypedAnswers } from './questionnaire.rules.ts';
 
 interface EditionRow {
@@ -261,6 +262,10 @@ export type ExternalCallTables = {
     decided_on: string | null;
     label_from: string | null;
     label_until: string | null;
+    /** Blank once the lead has said that it is none of the office's applications. */
+    office_slug: string | null;
+    office_record: OfficeRecord | null;
+    shared_commitments: readonly string[] | null;
     note: Defaulted<string>;
   };
 };

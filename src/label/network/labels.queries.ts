@@ -42,6 +42,8 @@ export interface LabelRow {
 }
 
 interface Row {
+  readonly id: string;
+  readonly organisation_id: string | null;
   readonly slug: string;
   readonly title_fr: string;
   readonly title_en: string;
@@ -86,12 +88,12 @@ export async function labelsOn(ctx: Pick<Ctx, 'db'>, day: string): Promise<reado
   });
 }
 
-async function readCandidatures(
+export async function readCandidatures(
   ctx: Pick<Ctx, 'db'>,
 ): Promise<(Row & { readonly dated: readonly DatedStep[] })[]> {
   const { rows } = await sql<Row>`
     with e as materialized (${callSummaries})
-    select c.slug, c.title_fr, c.title_en, e.slug as call_slug, e.name_fr, e.name_en, e.parameters,
+    select c.id, c.organisation_id, c.slug, c.title_fr, c.title_en, e.slug as call_slug, e.name_fr, e.name_en, e.parameters,
       c.standing = 'historical' as historical, c.state = 'closed' and ${isGrantedRenewal('c')} as granted,
       (select renewed.slug from label.renewal join label.candidature as renewed on renewed.id = renewal.renews
         where renewal.candidature_id = c.id) as renews,

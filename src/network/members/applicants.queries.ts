@@ -1,7 +1,9 @@
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { ApplicantSite } from '#kit/http/visit.ts';
+import { type OfficeApplication, publicApplications } from '#label/public.ts';
 import type { Member } from '../model/member.rules.ts';
-import { listMembers } from './queries.ts';
+import { applicationsOf } from './applicants.rules.ts';
+import { activeMembers, listMembers } from './queries.ts';
 
 type Reader = Pick<Ctx, 'db'>;
 
@@ -19,4 +21,18 @@ export async function applicantSite(ctx: Reader, territoryId: string): Promise<A
   const { url, publicKey, remoteId, state, content } = member;
   const keys = content?.issuer?.keys.map((one) => one.publicKey) ?? [];
   return { url, isConfirmed: state === 'active', publicKey, remoteId, keys };
+}
+
+/** For /reseau.json. Each has the id that its territory has on its own site. */
+export async function announcedApplications(
+  ctx: Reader,
+  day: string,
+): Promise<(OfficeApplication & { territoryId: string })[]> {
+  const sites = (await activeMembers(ctx)).filter((one) => one.kind === 'instance');
+  const all = sites.length > 0 ? await publicApplications(ctx, day) : [];
+  return sites.flatMap((member) => {
+    const territoryId = member.remoteId;
+    if (territoryId === null) return [];
+    return applicationsOf(member, all).map(({ application }) => ({ territoryId, ...application }));
+  });
 }

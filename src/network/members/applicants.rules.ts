@@ -1,4 +1,4 @@
-import type { ApplicantLabel } from '#label/public.ts';
+import type { ApplicantLabel, PublicApplication } from '#label/public.ts';
 import type { Member } from '../model/member.rules.ts';
 
 /** A site that the office confirmed as an applicant's own. */
@@ -20,4 +20,13 @@ export function withApplicantLabels(members: readonly Member[], labels: readonly
     const label = own.find((one) => (holders.get(one.slug) ?? member.id) === member.id);
     return { ...member, labelSlug: label?.slug ?? member.labelSlug };
   });
+}
+
+/** Its applicant's applications, and its label with the requests to renew it. */
+export function applicationsOf(member: Member, all: readonly PublicApplication[]): PublicApplication[] {
+  return all.filter(
+    ({ organisationId, application: { slug, renews } }) =>
+      (isApplicantSite(member) && organisationId === member.territoryId) ||
+      (renews ?? slug) === member.labelSlug,
+  );
 }

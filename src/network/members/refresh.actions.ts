@@ -1,6 +1,8 @@
 // Reads the members again. Each changed one is stored as soon as it is read, so only a few directories are in memory at a time.
+
 import { sql } from 'kysely';
 import { runAction } from '#journal/action.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { readOnly } from '#kit/db/database.ts';
@@ -8,6 +10,7 @@ import { type Failure, isRead, type Member, nameKey, placeName } from '../model/
 import { office } from '../model/permissions.ts';
 import { type Reading, readTerritory } from '../reading/reading.queries.ts';
 import { type Reach, ReadError } from '../reading/site-client.queries.ts';
+import { storeProgress } from './progress.actions.ts';
 import { championsOfMember, givenLabels, lockMember } from './queries.ts';
 import { directorySubject, storeReading } from './writes.ts';
 
@@ -31,7 +34,7 @@ async function takesLabelName(ctx: Ctx, member: Member, name: string): Promise<b
 
 async function store(ctx: Ctx, member: Member, reading: Reading, at: Date): Promise<Outcome['result']> {
   if (await takesLabelName(ctx, member, reading.outline.territory.name)) return 'NAME_TAKEN';
-  const done = await runAction<'read', Outcome['result']>(ctx, {
+  const done = await runAction<JournalEvent[], Outcome['result']>(ctx, {
     allowed: office,
     once: null,
     isLong: true,
@@ -44,16 +47,19 @@ async function store(ctx: Ctx, member: Member, reading: Reading, at: Date): Prom
         (now.readAt !== null && now.readAt > at);
       if (isOvertaken) return refuse('unchanged');
       await storeReading(tx, member.id, reading, at);
-      return ok('read');
+      return ok(await storeProgress(tx, member.id, at));
     },
-    events: {
-      event: 'territory.read',
-      subject: directorySubject(member.id),
-      data: { key: reading.publicKey },
-    },
+    events: (reported) => [
+      ...reported,
+      {
+        event: 'territory.read',
+        subject: directorySubject(member.id),
+        data: { key: reading.publicKey },
+      },
+    ],
     constraints: { member_remote: 'ALREADY_MEMBER', member_name: 'NAME_TAKEN' },
   });
-  return done.ok ? done.value : (done.refusals[0] ?? 'unchanged');
+  return done.ok ? 'read' : (done.refusals[0] ?? 'unchanged');
 }
 
 async function refreshOne(ctx: Ctx, reach: Reach, member: Member): Promise<Outcome> {

@@ -33,7 +33,7 @@ export async function insertMember(tx: Tx, one: NewMember, at: Date): Promise<vo
       ${one.labelSlug}, ${at})`.execute(tx);
 }
 
-export interface StoredReading extends Directory {
+export interface StoredReading extends Directory, Pick<Content, 'parts'> {
   readonly publicKey: string | null;
   readonly issuer: Issuer | null;
   readonly version: string | null;
@@ -90,6 +90,7 @@ export async function storeReading(tx: Tx, id: string, reading: StoredReading, a
     cohort: cohorts[0] ?? null,
     calls,
     issuer: reading.issuer,
+    parts: reading.parts ?? {},
   };
   await sql`update network.member set remote_id = ${territory.id}, public_key = ${reading.publicKey},
       content = ${JSON.stringify(content)}::jsonb, read_at = ${at}, tried_at = ${at}, version = ${reading.version},

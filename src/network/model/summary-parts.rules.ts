@@ -1,8 +1,13 @@
 import { z } from 'zod';
+import { progressShape } from './label-parts.rules.ts';
 import { summaryShape } from './summary.rules.ts';
 
 /** The members of a summary that an earlier release neither sends nor reads. */
-export const summaryPartsShape = z.object({}).partial();
+export const summaryPartsShape = z
+  .object({
+    commitments: progressShape,
+  })
+  .partial();
 
 export type SummaryParts = z.output<typeof summaryPartsShape>;
 

@@ -1,7 +1,10 @@
 import type { Ctx } from '#kit/context/ctx.ts';
+import { announcedApplications } from '../members/applicants.queries.ts';
 import type { Network } from './network.rules.ts';
 import type { OfficeParts } from './office-parts.rules.ts';
 
-export async function officeParts(_ctx: Ctx, _network: Network): Promise<OfficeParts> {
-  return {};
+export async function officeParts(ctx: Ctx, network: Network): Promise<OfficeParts> {
+  return {
+    applications: await announcedApplications(ctx, network.day),
+  };
 }

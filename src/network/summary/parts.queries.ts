@@ -1,7 +1,14 @@
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Scope } from '#kit/context/scope.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { sharedCommitments } from '#label/public.ts';
+import { commitmentsMax, progressShape } from '../model/label-parts.rules.ts';
 import type { SummaryParts } from '../model/summary-parts.rules.ts';
 
-export async function summaryParts(_ctx: Ctx & { readonly territory: Scope }): Promise<SummaryParts> {
-  return {};
+export async function summaryParts(ctx: Ctx & { readonly territory: Scope }): Promise<SummaryParts> {
+  const shared = await sharedCommitments(ctx, ctx.territory.id, civilDay(ctx.now()));
+  return {
+    // The shape keeps only the fields that are published.
+    commitments: progressShape.parse(shared.slice(0, commitmentsMax)),
+  };
 }

@@ -1,5 +1,6 @@
 import { sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import { labelHolder } from '#label/public.ts';
 import { issuerAt, issuerOrigin, keptLists, type PinnedIssuer } from '#proof/public.ts';
 import { activeMembers } from '../members/queries.ts';
@@ -63,16 +64,28 @@ export async function readOffice(
   const issuer = { origin: issuerOrigin(document.url), keys, statusLists };
   const parts = validParts(officePartsShape, document);
   const own = document.territories.find((one) => one.territoryId === target.territoryId);
+  if (parts.applications)
+    parts.applications = parts.applications.filter((one) => one.territoryId === target.territoryId);
   let label = null;
   if (own?.label) {
     const { slug, title, credential } = own.label;
     const bundle = credential === null ? null : await fetchBundle(client, labelHolder(slug), credential);
-    label = { slug, title, isValid: await isValidCredential(bundle, labelHolder(slug), issuer, now) };
+    const end = Date.parse(bundle?.credential.validUntil ?? '');
+    const until = Number.isNaN(end) ? null : civilDay(new Date(end - 1));
+    label = { slug, title, until, isValid: await isValidCredential(bundle, labelHolder(slug), issuer, now) };
   }
   return {
     publicKey,
     version: answer.etag,
     isOffice: document.isOffice ?? document.territories.length > 0,
-    content: { name, raisedYear, totals, issuer, isListed: Boolean(own), label, parts },
+    content: {
+      name,
+      raisedYear,
+      totals,
+      issuer,
+      isListed: Boolean(own || parts.applications?.length),
+      label,
+      parts,
+    },
   };
 }

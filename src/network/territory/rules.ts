@@ -1,4 +1,5 @@
 import type { Said } from '#kit/base/i18n.ts';
+import type { OfficeApplication } from '#label/public.ts';
 import type { Failure, Issuer } from '../model/member.rules.ts';
 import type { NetworkFile } from '../national/network-file.rules.ts';
 import type { OfficeParts } from '../national/office-parts.rules.ts';
@@ -15,7 +16,13 @@ export interface OfficeContent extends Medians {
   /** Whether the office has added this territory. */
   readonly isListed: boolean;
   /** `isValid`: its credential is in force, and signed with the office's pinned key. */
-  readonly label: { readonly slug: string; readonly title: Said; readonly isValid: boolean } | null;
+  readonly label: {
+    readonly slug: string;
+    readonly title: Said;
+    readonly isValid: boolean;
+    /** The last day of that credential. */
+    readonly until?: string | null;
+  } | null;
 }
 
 export interface Office {
@@ -28,4 +35,12 @@ export interface Office {
   readonly version: string | null;
   readonly failure: Failure | null;
   readonly offeredKey: string | null;
+}
+
+/** The territory's own applications at its office. An earlier release's office gives none. */
+export function ownApplications({
+  territoryId,
+  content,
+}: Pick<Office, 'territoryId' | 'content'>): OfficeApplication[] {
+  return content.parts?.applications?.filter((one) => one.territoryId === territoryId) ?? [];
 }

@@ -1,0 +1,61 @@
+import { plainWords } from '#kit/base/text.ts';
+import type { PartialDate } from '#kit/dates/partial-date.ts';
+
+/** What a territory publishes of a commitment on its own site. */
+export interface CommitmentProgress {
+  /** Its id on that site. */
+  readonly id: string;
+  readonly wording: { readonly fr: string; readonly en: string | null };
+  readonly owner: string;
+  readonly due: PartialDate | null;
+  readonly isPostponed: boolean;
+  /** Null while it is still to be kept. */
+  readonly outcome: 'kept' | 'partly_kept' | 'not_kept' | 'void' | null;
+  readonly happened: PartialDate | null;
+}
+
+export interface CommitmentReport {
+  readonly site: { readonly name: string; readonly url: string };
+  readonly commitments: readonly CommitmentProgress[];
+}
+
+export interface ReportedCommitment extends CommitmentProgress, Pick<CommitmentReport, 'site'> {
+  readonly readOn: string;
+}
+
+interface Recorded {
+  readonly id: string;
+  /** An imported commitment's key ends with its id on the territory's site. */
+  readonly key: string | null;
+  readonly wording_fr: string;
+  readonly owner: string;
+}
+
+function textKey(wording: string, owner: string): string {
+  return [wording, owner].map((text) => plainWords(text) || text).join('\n');
+}
+
+/** Each commitment's report, by its id here. One that was typed on both sites is found by its wording and owner, if no other has them. */
+export function matchReports<Report extends CommitmentProgress>(
+  commitments: readonly Recorded[],
+  reports: readonly Report[],
+): Map<string, Report> {
+  const unmatched = new Map(reports.map((one) => [one.id, one]));
+  const matches = new Map<string, Report>();
+  for (const { id, key } of commitments) {
+    const report = unmatched.get(key?.split('/').at(-1) ?? '');
+    if (!report) continue;
+    matches.set(id, report);
+    unmatched.delete(report.id);
+  }
+  const there = Map.groupBy(unmatched.values(), (one) => textKey(one.wording.fr, one.owner));
+  const here = Map.groupBy(
+    commitments.filter((one) => !matches.has(one.id)),
+    (one) => textKey(one.wording_fr, one.owner),
+  );
+  for (const [text, [commitment, otherCommitment]] of here) {
+    const [report, otherReport] = there.get(text) ?? [];
+    if (commitment && report && !otherCommitment && !otherReport) matches.set(commitment.id, report);
+  }
+  return matches;
+}

@@ -1,0 +1,1 @@
+export { removeOfficeRecord, storeOfficeRecord } from './external/office-record.writes.ts';

@@ -1,0 +1,32 @@
+import type { CommitmentReport } from '#evidence/public.ts';
+import { replaceCommitmentReports } from '#evidence/writes.ts';
+import type { JournalEvent } from '#journal/record.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { readOnly, type Tx } from '#kit/db/database.ts';
+import { publicApplications } from '#label/public.ts';
+import { applicationsOf } from './applicants.rules.ts';
+import { lockMember } from './queries.ts';
+
+/**
+ * Gives the follow-up what this member's last reading says of its commitments. Call it after a reading, and after a change of its
+ * label or its applicant. What it says of anybody else's application is ignored.
+ */
+export async function storeProgress(tx: Tx, memberId: string, at: Date): Promise<JournalEvent[]> {
+  const [reader, today] = [{ db: readOnly(tx) }, civilDay(at)];
+  const member = await lockMember(reader, memberId);
+  const progress = member?.content?.parts?.commitments ?? [];
+  const reports = new Map<string, CommitmentReport>();
+  if (member?.kind === 'instance' && member.url && progress.length > 0) {
+    const site = { name: member.name, url: member.url };
+    const own = applicationsOf(member, await publicApplications(reader, today)).filter(
+      (one) => one.application.decision === 'awarded',
+    );
+    // A renewal's commitments are followed on its label's page.
+    const labels = new Map(own.map(({ application: { slug, renews } }) => [slug, renews ?? slug]));
+    for (const { id, application } of own) {
+      const commitments = progress.filter((one) => labels.get(one.application) === application.slug);
+      if (commitments.length > 0) reports.set(`label/candidature/${id}`, { site, commitments });
+    }
+  }
+  return replaceCommitmentReports(tx, memberId, reports, today);
+}

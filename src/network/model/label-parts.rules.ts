@@ -1,0 +1,44 @@
+// What two sites tell each other of a label: the office its decisions, the territory its commitments' progress.
+import { z } from 'zod';
+import { announcedEvents, candidatureStates, commitmentOutcomes } from '#label/public.ts';
+import { lineShape, oneLine, saidShape, slugShape } from './summary.rules.ts';
+
+export const commitmentsMax = 300;
+
+const dateShape = z.union([z.iso.date(), z.string().regex(/^\d{4}(-(0[1-9]|1[0-2]))?$/)]).nullable();
+const wordingShape = z.string().overwrite((text) => oneLine(text, 2000));
+
+export const progressShape = z
+  .array(
+    z.object({
+      application: slugShape.describe('The slug of its application on the office’s site'),
+      id: z.guid(),
+      wording: z.object({ fr: wordingShape, en: wordingShape.nullable() }),
+      owner: lineShape,
+      due: dateShape,
+      isPostponed: z.boolean().describe('`due` is no longer the date first promised'),
+      outcome: z.enum(commitmentOutcomes).nullable(),
+      happened: dateShape,
+    }),
+  )
+  .max(commitmentsMax)
+  .describe('The commitments of its label whose progress its lead has agreed to publish');
+
+export const applicationsShape = z
+  .array(
+    z.object({
+      territoryId: z.uuid().describe('As in its summary'),
+      slug: slugShape,
+      title: saidShape,
+      call: z.object({ slug: slugShape, name: saidShape }),
+      renews: slugShape.nullable().describe('For a renewal request, the slug of its label'),
+      homeId: z.guid().nullable().describe('The id of the uploaded dossier on the territory’s site'),
+      state: z.enum(candidatureStates).nullable(),
+      decision: z.enum(['awarded', 'refused', 'withdrawn']).nullable(),
+      decidedOn: dateShape,
+      until: dateShape.describe('The label’s last day, after every confirmation, renewal or withdrawal'),
+      steps: z.array(z.object({ event: z.enum(announcedEvents), on: dateShape })).max(500),
+    }),
+  )
+  .max(5000)
+  .describe('The public applications and labels, ended or not, of the territories that have their own site');
