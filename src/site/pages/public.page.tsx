@@ -1,4 +1,4 @@
-import type { VNode } from 'preact';
+import type { ComponentChildren, VNode } from 'preact';
 import { OpenCalls } from '#intake/parts.tsx';
 import { listOpenCalls } from '#intake/public.ts';
 import { inLang, type Said } from '#kit/base/i18n.ts';
@@ -6,12 +6,12 @@ import { isOffered } from '#kit/context/areas.ts';
 import { scopedPath } from '#kit/context/scope.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
-import { page } from '#kit/ui/page.tsx';
+import { type PageOptions, page } from '#kit/ui/page.tsx';
 import { PrivacyNotice } from '#people/parts.tsx';
 import { findRetention, hasAdministrator } from '#people/public.ts';
 import { homeSearch } from '#register/parts.tsx';
 import { callListings } from '../core/calls.queries.ts';
-import { type PageHeading, type PageName, pages } from '../core/page.rules.ts';
+import { type PageContent, type PageHeading, type PageName, pages } from '../core/page.rules.ts';
 import { pageVerbs } from '../core/permissions.ts';
 import { canEdit } from '../core/scope.page.ts';
 import { identityOf, sitePath, siteSections, siteState } from '../core/site.queries.ts';
@@ -123,8 +123,19 @@ function Mountains(): VNode {
   );
 }
 
+/** Lets a higher module put its own content between the parts of an editable page. */
+export type PageLayout = (
+  visit: Visit,
+  content: PageContent,
+  parts: Readonly<Record<'head' | 'photo' | 'links' | 'sections', ComponentChildren>>,
+) => Promise<Pick<PageOptions, 'body' | 'status'>>;
+
+const plainLayout: PageLayout = async (_visit, _content, { head, photo, links, sections }) => ({
+  body: [head, photo, links, sections],
+});
+
 /** The screen that shows one of the editable pages. */
-export function showPage(name: PageName): Screen {
+export function showPage(name: PageName, layout: PageLayout = plainLayout): Screen {
   return async (visit) => {
     const edits = await canEdit(visit, pageVerbs[name]);
     const previews = edits && visit.url.searchParams.has('apercu');
@@ -143,22 +154,23 @@ export function showPage(name: PageName): Screen {
       title: heading.title?.[visit.lang] ?? visit.site.identity.name,
       description: (heading.lead ?? signature)?.[visit.lang] ?? visit.site.identity.name,
     };
-    if (name !== 'home')
-      return page(visit, {
-        ...about,
-        body: (
+    if (name !== 'home') {
+      const privacy = name === 'privacy' && (
+        <PrivacyNotice lang={visit.lang} retention={await findRetention(visit.ctx)} />
+      );
+      const parts = {
+        head: (
           <>
             {notice}
             <PageHead {...top} />
-            {heading.images?.[0] && <PageFigure visit={visit} image={heading.images[0]} />}
-            {await subsections(visit, pages[name].path)}
-            {drawn}
-            {name === 'privacy' && (
-              <PrivacyNotice lang={visit.lang} retention={await findRetention(visit.ctx)} />
-            )}
           </>
         ),
-      });
+        photo: heading.images?.[0] && <PageFigure visit={visit} image={heading.images[0]} />,
+        links: await subsections(visit, pages[name].path),
+        sections: [drawn, privacy],
+      };
+      return page(visit, { ...about, ...(await layout(visit, shown.content, parts)) });
+    }
     return page(visit, {
       ...about,
       layout: 'home',
