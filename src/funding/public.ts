@@ -12,9 +12,10 @@ export { type Application, type Award, isAward, presentName } from './model/appl
 export { awardTotals, lastResult, stateOf } from './model/application-state.rules.ts';
 export { type Amounts, type AwardSums, amountsByYear, sumAwards } from './model/award-sums.rules.ts';
 export { legalUnitOf, sirenOf } from './model/beneficiary.rules.ts';
-export { type Call, callState } from './model/call.rules.ts';
-export { booksShown, type Envelope, type Standing, standings } from './model/envelope.rules.ts';
+export { type Call, callState, instruments } from './model/call.rules.ts';
+export { axes, booksShown, type Envelope, type Standing, standings } from './model/envelope.rules.ts';
 export { applicationPath, callPath } from './model/paths.rules.ts';
 export { awardAsOf } from './model/position.rules.ts';
-export { type MeasureName, measures, measuresOf } from './model/results.rules.ts';
+export { type PublicAward, publicAmounts, publicAward } from './model/public-award.rules.ts';
+export { type MeasureName, measureNames, measures, measuresOf } from './model/results.rules.ts';
 export { manages, withAnyMandate } from './model/rights.rules.ts';

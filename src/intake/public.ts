@@ -11,6 +11,7 @@ export {
   newCallPath,
   nextStepOf,
   phaseNames,
+  sortCalls,
   stepTabs,
 } from './calls/rules.ts';
 export {
@@ -30,6 +31,7 @@ export {
   missingRequests,
   missingText,
 } from './completeness/rules.ts';
+export { withApplicantDetails } from './core/applicant-details.rules.ts';
 export { callMailSubject } from './core/subjects.rules.ts';
 export type { AnsweredCall, Desk, DeskKind, DeskList, JuryResult, RequestDraft } from './desk/rules.ts';
 export { documentFiles, type Upload } from './documents/rules.ts';

@@ -34,7 +34,7 @@ interface CardProps {
 export function ChampionCard({ visit, champion, isNew, isInDirectory, children }: CardProps): VNode {
   const { lang } = visit;
   const w = inLang(showcaseWords, lang);
-  const { actor, name, logo, headlines, countries, archived } = champion;
+  const { actor, name, logo, headlines, countries, archived, url } = champion;
   const known = headlineTypes.filter((type) => headlineText(headlines[type], lang).value !== null);
   const summary = summaryIn(actor, lang);
   const place = [
@@ -47,7 +47,7 @@ export function ChampionCard({ visit, champion, isNew, isInDirectory, children }
       <div class="logo-row">
         <Logo name={name} logo={logo} />
         <div>
-          <h3>{archived ? name : <a href={visit.href(`/acteurs/${actor.slug}`)}>{name}</a>}</h3>
+          <h3>{archived ? name : <a href={visit.href(url ?? `/acteurs/${actor.slug}`)}>{name}</a>}</h3>
           <p class="card-meta">{place.filter(Boolean).join(' · ')}</p>
         </div>
       </div>
@@ -98,13 +98,13 @@ export function ChampionCard({ visit, champion, isNew, isInDirectory, children }
       )}
       {isInDirectory && <ShortlistToggle visit={visit} slug={actor.slug} name={name} />}
       <div class="champion-links">
-        {!archived && (
+        {!archived && !url && (
           <a href={visit.href(sheetPath(actor.slug))} data-turbo="false">
             {w.sheet}
             <span class="visually-hidden">, {name}</span>
           </a>
         )}
-        {!archived && children}
+        {!archived && !url && children}
         {champion.handPick && <HandPick lang={lang} name={name} {...champion.handPick} />}
         <CardSources lang={lang} champion={champion} />
       </div>

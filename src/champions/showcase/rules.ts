@@ -31,6 +31,8 @@ export interface Champion {
   readonly fictitious: boolean;
   /** It left the directory: it has no profile, PDF or credential to link to. */
   readonly archived?: boolean;
+  /** Its page, when another site lists it. It has no PDF or credential here. */
+  readonly url?: string | undefined;
   readonly closed: boolean;
   readonly handPick?: CohortMember['handPick'];
   readonly logo: StoredLogo | undefined;

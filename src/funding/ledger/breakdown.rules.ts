@@ -1,7 +1,9 @@
+import type { Lang, Said } from '#kit/base/i18n.ts';
 import { present } from '#kit/base/result.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import { formOf } from '#kit/http/form.ts';
+import type { AwardLabels } from '#kit/http/network-reads.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Award } from '../model/application.rules.ts';
 import { isDeclined } from '../model/application-state.rules.ts';
@@ -10,16 +12,28 @@ import { type Axis, managerOn } from '../model/envelope.rules.ts';
 import { type Position, totalsOfAwards } from '../model/position.rules.ts';
 
 /** As `?par=` names them. */
-export const groupings = ['axe', 'territoire', 'annee', 'beneficiaire', 'gestionnaire'] as const;
+export const groupings = ['axe', 'label', 'territoire', 'annee', 'beneficiaire', 'gestionnaire'] as const;
 export type Grouping = (typeof groupings)[number];
 
 /** The three totals that an award has (FND-12). */
 export const spendingTotals = ['committed', 'payable', 'paid'] as const;
 
+interface GroupNames {
+  readonly axes: Record<Axis, string>;
+  readonly labels: AwardLabels | undefined;
+  readonly lang: Lang;
+}
+
+const elsewhere: Said = { fr: 'Ailleurs', en: 'Elsewhere' };
+
 /** Each award that was not declined, in one row: years in their order, otherwise the largest first. A beneficiary is a legal unit, a manager the one of that day. */
-export function breakdownOf({ awards, day }: Position, by: Grouping, axisName: Record<Axis, string>) {
+export function breakdownOf({ awards, day }: Position, by: Grouping, { axes, labels, lang }: GroupNames) {
   const groups: Record<Grouping, (award: Award) => { key: string | null; name: string | null }> = {
-    axe: ({ call: { envelope } }) => ({ key: envelope.axis, name: axisName[envelope.axis] }),
+    axe: ({ call: { envelope } }) => ({ key: envelope.axis, name: axes[envelope.axis] }),
+    label: ({ id }) => ({
+      key: labels?.get(id)?.labelSlug ?? null,
+      name: (labels?.get(id)?.labelTitle ?? elsewhere)[lang],
+    }),
     territoire: ({ territory }) => ({ key: territory.toLowerCase(), name: territory }),
     annee: ({ decision }) => ({ key: decision.day.slice(0, 4), name: decision.day.slice(0, 4) }),
     beneficiaire: (award) => ({ key: legalUnitOf(award), name: award.beneficiary }),

@@ -2,6 +2,7 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { type Cents, formatAmount } from '#kit/base/money.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { ErrorSummary, TextField } from '#kit/forms/fields.tsx';
+import type { AwardLabels } from '#kit/http/network-reads.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { type Column, DataTable } from '#kit/ui/data-table.tsx';
 import { paged } from '#kit/ui/paged.tsx';
@@ -101,11 +102,20 @@ function GroupAwards({ visit, id, name, awards }: GroupProps) {
 }
 
 /** The awards, grouped as the reader chose; a row unfolds onto them. */
-export function BreakdownTable({ visit, look, position }: PositionTablesProps) {
+export function BreakdownTable({
+  visit,
+  look,
+  position,
+  labels,
+}: PositionTablesProps & { labels: AwardLabels | undefined }) {
   const { lang, href } = visit;
   const w = { ...inLang(fundingWords, lang), ...inLang(lookWords, lang) };
   type Row = Pick<Position, 'awards' | 'totals'> & { name?: string | null };
-  const rows: readonly Row[] = breakdownOf(position, look.by, inLang(axisNames, lang));
+  const rows: readonly Row[] = breakdownOf(position, look.by, {
+    axes: inLang(axisNames, lang),
+    labels,
+    lang,
+  });
   const total: Row = { totals: position.totals, awards: rows.flatMap((row) => row.awards) };
   return (
     <section id="tableau" class="stack">

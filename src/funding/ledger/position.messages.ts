@@ -19,8 +19,8 @@ export const lookWords = {
     en: 'Enter a valid date no later than today, for example 31/12/2025.',
   },
   BAD_GROUPING: {
-    fr: 'Regroupez par axe, territoire, annee, beneficiaire ou gestionnaire.',
-    en: 'Group by axe, territoire, annee, beneficiaire or gestionnaire.',
+    fr: 'Regroupez par axe, label, territoire, annee, beneficiaire ou gestionnaire.',
+    en: 'Group by axe, label, territoire, annee, beneficiaire or gestionnaire.',
   },
   source: {
     fr: (day: string) => `Source : le grand livre de Totem, cumuls au soir du ${day}, par date d’effet.`,
@@ -70,7 +70,8 @@ export const lookWords = {
 
 export const groupingNames = {
   axe: { fr: 'Axe', en: 'Priority area' },
-  territoire: { fr: 'Territoire', en: 'Territory' },
+  label: { fr: 'Territoire labellisé', en: 'Labelled territory' },
+  territoire: { fr: 'Lieu déclaré', en: 'Place given' },
   annee: { fr: 'Année de décision', en: 'Year of decision' },
   beneficiaire: { fr: 'Bénéficiaire', en: 'Beneficiary' },
   gestionnaire: { fr: 'Gestionnaire', en: 'Manager' },

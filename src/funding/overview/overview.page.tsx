@@ -3,6 +3,7 @@ import { type Cents, decimalEuros, formatAmount } from '#kit/base/money.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { toCsv } from '#kit/formats/csv.ts';
 import { csvDownload, json } from '#kit/http/answers.ts';
+import type { AwardLabels } from '#kit/http/network-reads.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { readPosition } from '../audit/report.queries.ts';
@@ -82,6 +83,10 @@ function Ribbons({ ribbons }: { ribbons: readonly Ribbon[] }) {
   );
 }
 
+async function labelsFor({ ctx, site }: Visit, { by }: Look): Promise<AwardLabels | undefined> {
+  return by === 'label' ? site.network?.awardLabels(ctx) : undefined;
+}
+
 /** GET /financements: what the programme announced, then the books kept here. */
 export const showOverview: Screen = async (visit) => {
   const { ctx, lang } = visit;
@@ -125,7 +130,7 @@ export const showOverview: Screen = async (visit) => {
                 <FlowPicture key={one.id} visit={visit} look={look} envelope={one} />
               ))}
             </section>
-            <BreakdownTable {...shown} />
+            <BreakdownTable {...shown} labels={await labelsFor(visit, look)} />
             <PromiseTable {...shown} />
           </>
         )}
@@ -144,7 +149,8 @@ export function downloadBreakdown(format: 'csv' | 'json'): Screen {
     const look = readLook(visit);
     if (look.status !== 200) return refuseLook(look, lang);
     const position = await readPosition(visit.ctx, look);
-    const rows = breakdownOf(position, look.by, inLang(axisNames, lang)).map((row) => [
+    const names = { axes: inLang(axisNames, lang), labels: await labelsFor(visit, look), lang };
+    const rows = breakdownOf(position, look.by, names).map((row) => [
       ...[position.standing, look.day, look.by, row.key, row.name, row.awards.length],
       ...spendingTotals.map((one) => decimalEuros(row.totals[one])),
       decimalEuros(repaidOfAll(row.awards)),

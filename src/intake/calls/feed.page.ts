@@ -30,7 +30,7 @@ export function showCallsFeed(kinds: readonly CallListing[]): Screen {
       const published = call.publishedAt ?? ctx.now();
       return {
         id: call.id,
-        address: site.publicUrl + addressIn(lang, call.path),
+        address: (call.path.startsWith('/') ? site.publicUrl : '') + addressIn(lang, call.path),
         title: call.title[lang],
         text: `${facts.filter(Boolean).join(' · ')}\n${firstParagraph(call.text?.[lang] ?? '')}`.trim(),
         published,

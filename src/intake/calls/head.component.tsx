@@ -1,4 +1,5 @@
 // The heading and the tabs that every call has.
+
 import type { Lang } from '#kit/base/i18n.ts';
 import { type Scope, scopedPath } from '#kit/context/scope.ts';
 import { frameWords } from '#kit/http/messages.ts';
@@ -6,6 +7,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { Menu } from '#kit/ui/menu.tsx';
 import type { Crumb, PageOptions } from '#kit/ui/page.tsx';
 import type { PageAction, Tab } from '#kit/ui/page-head.tsx';
+import { readApplicantDetails, withApplicantDetails } from '../core/applicant-details.rules.ts';
 import type { CallLink } from './kind.rules.ts';
 import { nextStepNames, callPageWords as words } from './messages.ts';
 import { keyDate, PhaseBadge } from './rows.component.tsx';
@@ -87,6 +89,12 @@ export function callFrame(
     heading: { kicker: callOrigin(call, lang), details },
     crumbs: [allCallsCrumb(lang)],
     tabs: tabs ? callTabs(lang, tabs, current) : undefined,
-    actions: mainAndMenu(visit, main, others, tabs !== null),
+    actions: mainAndMenu(visit, main && keepingDetails(visit, main), others, tabs !== null),
   };
+}
+
+/** A company that comes from its territory's site reads the call, then finds its details in the sign-up form. */
+function keepingDetails({ url }: Visit, link: CallLink): CallLink {
+  if (!link.path.endsWith('/inscription')) return link;
+  return { ...link, path: withApplicantDetails(link.path, readApplicantDetails(url.searchParams)) };
 }

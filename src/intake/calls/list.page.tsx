@@ -1,6 +1,6 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
-import { hasArea } from '#kit/context/areas.ts';
+import { isOffered } from '#kit/context/areas.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { EmptyState } from '#kit/ui/empty-state.tsx';
 import { page } from '#kit/ui/page.tsx';
@@ -102,7 +102,7 @@ function staffActions(visit: Visit, kinds: readonly CallKindPages[]): PageAction
 export function showCalls(allKinds: readonly CallKindPages[], only?: CallKindPages): Screen {
   return async (visit) => {
     const w = inLang(callPageWords, visit.lang);
-    const kinds = allKinds.filter((one) => hasArea(visit.ctx, one.area));
+    const kinds = allKinds.filter((one) => isOffered(visit.ctx, one));
     const shown = only ?? kinds.find((one) => one.key === visit.url.searchParams.get('type'));
     const calls = await readCalls(visit, kinds);
     const tabs = kindTabs(visit, kinds, calls, shown);

@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
-import { hasArea } from '#kit/context/areas.ts';
+import { isOffered } from '#kit/context/areas.ts';
 import { eachMandate } from '#kit/context/viewer.ts';
 import { Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -11,9 +11,7 @@ import { callPageWords } from './messages.ts';
 
 /** The kinds that one of this person's mandates may open. */
 export function kindsToOpen({ ctx, viewer }: Visit, kinds: readonly CallKindPages[]): CallKindPages[] {
-  return kinds.filter(
-    (kind) => hasArea(ctx, kind.area) && eachMandate(viewer).some((one) => kind.mayOpen(one)),
-  );
+  return kinds.filter((kind) => isOffered(ctx, kind) && eachMandate(viewer).some((one) => kind.mayOpen(one)));
 }
 
 interface Choice extends CallStarts {

@@ -1,5 +1,6 @@
 import type { VNode } from 'preact';
 import { addressIn, type Lang, untranslated } from '#kit/base/i18n.ts';
+import { isOffered } from '#kit/context/areas.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { closingText } from '../closing/rules.ts';
@@ -80,7 +81,9 @@ export function OpenCalls({ visit, calls }: Omit<RowsProps, 'applications'>): VN
     <section class="page-section home-section" data-kind="calls" aria-labelledby="open-calls">
       <header>
         <h2 id="open-calls">{words.open[visit.lang]}</h2>
-        <a href={visit.href(allCallsPath)}>{words.seeAll[visit.lang]}</a>
+        {isOffered(visit.ctx, { path: allCallsPath }) && (
+          <a href={visit.href(allCallsPath)}>{words.seeAll[visit.lang]}</a>
+        )}
       </header>
       <CallRows visit={visit} calls={calls.slice(0, shownAtHome)} />
     </section>

@@ -25,10 +25,12 @@ export const phaseNames: Readonly<Record<CallPhase, Said>> = {
 export interface ListedCall {
   /** A UUID that no new version changes. */
   readonly id: string;
-  /** With the prefix of its territory. */
+  /** With the prefix of its territory, or a whole address for a call on the office's site. */
   readonly path: string;
   readonly title: Said;
   readonly organiser: string | null;
+  /** What the site that runs it calls its kind, for a call of another site. */
+  readonly kindName?: Said;
   /** The territory on whose site it is. Null for a programme's call, which is on every site. */
   readonly territoryId: string | null;
   readonly phase: CallPhase;
@@ -50,7 +52,8 @@ export interface ListedCall {
 export interface CallListing {
   /** The value of `?type=`. */
   readonly key: string;
-  readonly area: Area;
+  /** Absent for calls that another site runs. */
+  readonly area?: Area;
   readonly name: Said;
   /** Those of the whole instance, without drafts. */
   published(ctx: Ctx): Promise<readonly ListedCall[]>;
@@ -61,8 +64,8 @@ export interface CallOfKind extends ListedCall {
 }
 
 /** Its kind and its organiser. */
-export function callOrigin({ kind, organiser }: CallOfKind, lang: Lang): string {
-  return [kind.name[lang], organiser].filter(Boolean).join(' · ');
+export function callOrigin({ kind, kindName, organiser }: CallOfKind, lang: Lang): string {
+  return [kind.name[lang], kindName?.[lang], organiser].filter(Boolean).join(' · ');
 }
 
 export function isOnThisSite({ territory }: Pick<Ctx, 'territory'>, { territoryId }: ListedCall): boolean {

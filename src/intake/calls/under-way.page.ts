@@ -1,6 +1,6 @@
 // The calls that a mandate works on, for the home page.
 import type { Lang } from '#kit/base/i18n.ts';
-import { hasArea } from '#kit/context/areas.ts';
+import { isOffered } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import type { HomeLine } from '#kit/http/workspace.ts';
@@ -21,7 +21,7 @@ export async function callsUnderWay(
   ctx: Ctx,
   viewer: Viewer,
 ): Promise<HomeLine[]> {
-  const used = kinds.filter((kind) => hasArea(ctx, kind.area));
+  const used = kinds.filter((kind) => isOffered(ctx, kind));
   const calls = (await Promise.all(used.map((kind) => kind.underWay(ctx, viewer))))
     .flat()
     .filter(({ phase, next }) => phase === 'open' || phase === 'to_come' || next !== null);

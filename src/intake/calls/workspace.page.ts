@@ -1,4 +1,4 @@
-import { hasArea } from '#kit/context/areas.ts';
+import { isOffered } from '#kit/context/areas.ts';
 import { shortcut, tab, type WorkspaceSource } from '#kit/http/workspace.ts';
 import type { CallKindPages } from './kind.rules.ts';
 import { callPageWords } from './messages.ts';
@@ -15,7 +15,7 @@ export function callsWorkspace(
   return {
     dependsOn,
     tools: async (viewer, ctx) => {
-      const used = kinds.filter((kind) => hasArea(ctx, kind.area));
+      const used = kinds.filter((kind) => isOffered(ctx, kind));
       if (used.some((kind) => kind.mayOpen(viewer)))
         return [entry, shortcut(newCallPath, callPageWords.newCall)];
       for (const kind of used) if (await kind.isInMenu(viewer, ctx)) return [entry];

@@ -19,6 +19,7 @@ import { signUpFields } from './fields.component.ts';
 import { signUpRefusals as refusals, signUpWords } from './messages.ts';
 import { contactOf } from './queries.ts';
 import type { CallContact, NewSignUp, SignUp, SignUpCall, SignUpKind } from './rules.ts';
+import { suggestedApplicant } from './suggested.queries.ts';
 
 export function crumbsOf({ list, path, title }: SignUpCall, lang: Lang): Crumb[] {
   return [
@@ -27,13 +28,17 @@ export function crumbsOf({ list, path, title }: SignUpCall, lang: Lang): Crumb[]
   ];
 }
 
-type ShownCall = SignUpCall & { readonly shownContact: CallContact };
+type ShownCall = SignUpCall & { readonly shownContact: CallContact; readonly suggested: Partial<NewSignUp> };
 
 /** <call>/inscription. With `?envoi=`, what happens next. */
 export function signUpScreens(kind: SignUpKind): ActScreens {
   const load = async (visit: Visit): Promise<ShownCall> => {
     const call = found(await kind.atAddress(visit));
-    return { ...call, shownContact: await contactOf(visit.ctx, call) };
+    return {
+      ...call,
+      shownContact: await contactOf(visit.ctx, call),
+      suggested: await suggestedApplicant(visit),
+    };
   };
   const screens = fieldScreens<ShownCall, string, boolean, FormField<NewSignUp>>({
     refusals,
@@ -48,6 +53,7 @@ export function signUpScreens(kind: SignUpKind): ActScreens {
         title: w.signUp,
         lead: w.signUpLead,
         crumbs: crumbsOf(call, lang),
+        values: call.suggested,
         closed: call.closed?.[lang] ?? null,
         before: visit.viewer.personId === null && (
           <p>

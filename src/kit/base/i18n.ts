@@ -25,6 +25,8 @@ const picked: Readonly<Record<Lang, WeakMap<Words, unknown>>> = { fr: new WeakMa
 /** The address in a language: French at the root, English below /en. */
 export function addressIn(lang: Lang, path: string): string {
   if (lang === 'fr') return path;
+  // A page of another Totem site.
+  if (path.startsWith('http')) return path.replace(/^https?:\/\/[^/]+/, '$&/en');
   return path === '/' ? '/en' : `/en${path}`;
 }
 

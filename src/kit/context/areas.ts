@@ -84,6 +84,7 @@ export const areas: Readonly<Record<Area, AreaDeclaration>> = {
       '/api/v1/calls',
       '/api/v1/applications',
       '/api/v1/awards',
+      '/reseau/aides',
       ...meetings,
     ],
     roles: ['operator', 'fund_manager', 'auditor', 'beneficiary', ...meetingRoles],

@@ -7,6 +7,7 @@ import type { MapLibrary } from './assets.ts';
 import type { BasemapStyle } from './basemap.ts';
 import type { Form } from './form.ts';
 import type { FrenchTexts } from './french-texts.ts';
+import type { NetworkReads } from './network-reads.ts';
 import type { OnlineMaps } from './online-maps.ts';
 import type { HostingProblem, WorkspaceMenu } from './workspace.ts';
 
@@ -96,6 +97,7 @@ export interface SiteFrame {
     visit: Visit,
     path: string,
   ) => Promise<{ readonly id: string; readonly views: readonly ListView[] } | null>;
+  readonly network?: NetworkReads;
   readonly styleHref: string;
   readonly scriptHref: string;
   /** Fetched with the style sheet, so that the text does not move when the font arrives. */

@@ -117,8 +117,14 @@ export const threadWords = {
     fr: (amount: string, title: string) => `sur ${amount} engagés : ${title}`,
     en: (amount: string, title: string) => `of ${amount} committed: ${title}`,
   },
+  recovered: {
+    fr: (amount: string) => `${amount} remboursés ont été déduits`,
+    en: (amount: string) => `${amount} was repaid, and is deducted`,
+  },
   awardsNote: {
-    fr: 'Les sommes payées comprennent toutes les aides du programme à cette équipe, quelle que soit leur date. Elles ne sont pas rattachées à une candidature précise.',
-    en: 'The amounts paid cover all the programme’s awards to this team, regardless of date. They are not linked to a particular application.',
+    fr: (total: string) =>
+      `Le programme a payé ${total}, remboursements déduits, à cette équipe et aux organisations de son territoire, y compris avant le label. Ces aides ne découlent pas de la candidature.`,
+    en: (total: string) =>
+      `The programme has paid ${total}, net of repayments, to this team and to its territory’s organisations, including before the label. These awards do not follow from the application.`,
   },
 } as const;

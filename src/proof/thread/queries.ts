@@ -4,6 +4,7 @@ import { type Award, readAwards } from '#funding/public.ts';
 import { hasArea, isOffered } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Scope } from '#kit/context/scope.ts';
+import type { AwardLabels } from '#kit/http/network-reads.ts';
 import { type CandidatureThread, evidenceSlug } from '#label/public.ts';
 import { findScope } from '#people/public.ts';
 
@@ -17,8 +18,12 @@ export interface Thread extends CandidatureThread {
 }
 
 /** Adds what the other modules publish. Only the team also gets its unpublished commitments. */
-export async function completeThread(ctx: Ctx, label: CandidatureThread): Promise<Thread> {
-  const { id, organisationId, call, standing } = label.candidature;
+export async function completeThread(
+  ctx: Ctx,
+  label: CandidatureThread,
+  awardLabels?: AwardLabels,
+): Promise<Thread> {
+  const { id, slug, renews, organisationId, call, standing } = label.candidature;
   const subject = `label/candidature/${id}`;
   const territory = await findScope(ctx, 'territory', organisationId);
   const slugs = call.content.indicators.map(evidenceSlug);
@@ -33,6 +38,10 @@ export async function completeThread(ctx: Ctx, label: CandidatureThread): Promis
     published: territory && !label.file ? await figuresOf({ ...ctx, territory }, slugs) : [],
     deliberations: hasMeetings ? (await citedDeliberations(ctx, subject)).toReversed() : [],
     commitments: (await commitmentsOf(ctx, subject)).filter((one) => label.ours || one.publishedAt !== null),
-    awards: awards.filter((one) => one.organisationId === organisationId),
+    awards: awards.filter((one) => {
+      const { labelSlug = null, basis } = awardLabels?.get(one.id) ?? {};
+      const isUnplaced = standing === 'rehearsal' || (labelSlug === null && basis !== 'office');
+      return isUnplaced ? one.organisationId === organisationId : labelSlug === (renews ?? slug);
+    }),
   };
 }

@@ -1,6 +1,6 @@
 import { figureAddress } from '#evidence/parts.tsx';
 import { type Commitment, figureWords, mayStandAlone, unitOf, type Wording } from '#evidence/public.ts';
-import { applicationPath, awardTotals } from '#funding/public.ts';
+import { applicationPath, sumAwards } from '#funding/public.ts';
 import { addressIn, inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { scopedPath } from '#kit/context/scope.ts';
@@ -192,12 +192,17 @@ function eurosStep(thread: Thread, lang: Lang): Step {
       };
     });
   const awards = thread.awards.map((award): Item => {
-    const { committed, paid } = awardTotals(award);
+    const { committed, net, recovered } = sumAwards([award]);
     return {
       id: award.id,
-      title: w.paid(formatAmount(paid, lang)),
+      title: w.paid(formatAmount(net, lang)),
       value: w.awarded(formatAmount(committed, lang), award.title),
-      details: [award.call.title[lang], formatPartialDate(award.decision.day, lang)],
+      details: [
+        award.beneficiary,
+        award.call.title[lang],
+        formatPartialDate(award.decision.day, lang),
+        ...(recovered > 0n ? [w.recovered(formatAmount(recovered, lang))] : []),
+      ],
       href: addressIn(lang, applicationPath(award.id)),
       from: 'all',
       unrecorded: true,
@@ -207,6 +212,6 @@ function eurosStep(thread: Thread, lang: Lang): Step {
     name: 'euros',
     items: [...pledges, ...awards],
     empty: w.noEuros,
-    ...(awards.length > 0 && { note: w.awardsNote }),
+    ...(awards.length > 0 && { note: w.awardsNote(formatAmount(sumAwards(thread.awards).net, lang)) }),
   };
 }

@@ -18,7 +18,8 @@ export function showThread(readLabel: ReadLabel): Screen {
   return async (visit) => {
     const { lang } = visit;
     const w = inLang(threadWords, lang);
-    const thread = await completeThread(visit.ctx, await readLabel(visit));
+    const label = await readLabel(visit);
+    const thread = await completeThread(visit.ctx, label, await visit.site.network?.awardLabels(visit.ctx));
     const { candidature } = thread;
     const steps = stepsOf(thread, lang);
     return page(visit, {

@@ -1,0 +1,103 @@
+// A company's public fact as one site tells it to another: without its source, its parties or its note.
+import { z } from 'zod';
+import { compareTexts } from '#kit/cache/sorted-rows.ts';
+import type { FactSource } from '../core/actor.rules.ts';
+import { noFacts } from './count-once.rules.ts';
+import {
+  type CompanyFact,
+  type FactKind,
+  type FactsByType,
+  type FactType,
+  factKinds,
+  factTypes,
+  measures,
+} from './fact.rules.ts';
+
+export const sharedDateShape = z.union([z.iso.date(), z.string().regex(/^\d{4}(-(0[1-9]|1[0-2]))?$/)]);
+const amount = z.int().min(0).optional();
+
+export const sharedFactShape = z.object({
+  type: z.enum(Object.keys(factTypes) as FactType[]),
+  date: sharedDateShape,
+  readOn: z.iso.date(),
+  until: sharedDateShape.optional(),
+  kind: z.enum(Object.keys(factKinds) as FactKind[]).optional(),
+  euroCents: amount,
+  cents: amount.describe('In `currency`, where that is not the euro'),
+  currency: z
+    .string()
+    .regex(/^[A-Z]{3}$/)
+    .optional(),
+  number: amount.describe('A share in hundredths of a per cent; 1 for yes and 0 for no'),
+  country: z
+    .string()
+    .regex(/^[A-Z]{2}$/)
+    .optional(),
+  inYearTotal: z
+    .literal(true)
+    .optional()
+    .describe('A round whose year has a total, of kind `year_total`, for the rest'),
+});
+export type SharedFact = z.output<typeof sharedFactShape>;
+
+/** `facts` must hold no confidential one. Headcount and turnover are told by year, and grants are in no selection. */
+export function sharedFacts(facts: FactsByType): SharedFact[] {
+  return Object.values(facts)
+    .flat()
+    .filter(({ type }) => type !== 'headcount' && type !== 'turnover' && type !== 'grant')
+    .map(({ type, date, readOn, until, kind, euroCents, cents, currency, number, country, inYearTotal }) => ({
+      type,
+      date,
+      readOn,
+      ...(until && { until }),
+      ...(kind && { kind }),
+      ...(euroCents !== null && { euroCents: Number(euroCents) }),
+      ...(cents !== null && currency && currency !== 'EUR' && { cents: Number(cents), currency }),
+      ...(number !== null && { number }),
+      ...(country && { country }),
+      ...(inYearTotal && { inYearTotal }),
+    }));
+}
+
+function receivedFact(fact: SharedFact, rank: number, source: FactSource): CompanyFact {
+  const cents = fact.cents ?? fact.euroCents;
+  return {
+    id: String(rank),
+    rank,
+    type: fact.type,
+    date: fact.date,
+    until: fact.until ?? null,
+    kind: fact.kind ?? null,
+    cents: cents === undefined ? null : BigInt(cents),
+    currency: cents === undefined ? null : (fact.currency ?? 'EUR'),
+    euroCents: fact.euroCents === undefined ? null : BigInt(fact.euroCents),
+    number: fact.number ?? null,
+    country: fact.country ?? null,
+    city: null,
+    parties: [],
+    separate: false,
+    confidential: false,
+    note: null,
+    source,
+    mark: 'S',
+    readOn: fact.readOn,
+    disputed: false,
+    fromFigures: false,
+    repeats: [],
+    ...(fact.inYearTotal && { inYearTotal: true }),
+  };
+}
+
+/** Another site's facts as the register's rules read them, with that site as their source. */
+export function receivedFacts(told: readonly SharedFact[], source: FactSource): FactsByType {
+  const facts = told
+    .filter(
+      (one) =>
+        (measures[one.type] !== 'yes_no' && measures[one.type] !== 'share') || one.number !== undefined,
+    )
+    .map((one, rank) => receivedFact(one, rank, source))
+    .sort((a, b) => compareTexts(a.date, b.date));
+  return facts.length === 0
+    ? noFacts
+    : { ...noFacts, ...Object.fromEntries(Map.groupBy(facts, (one) => one.type)) };
+}
