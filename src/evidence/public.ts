@@ -39,6 +39,7 @@ export {
   unitOf,
 } from './core/figure.rules.ts';
 export { percentageFault } from './core/percentage.rules.ts';
+export { targetText } from './core/target.rules.ts';
 export {
   corrected,
   correctedContent,

@@ -24,6 +24,7 @@ import { publicRules } from '../rule-sets/queries.ts';
 import { RulesSection } from '../rule-sets/rules.component.tsx';
 import { verdictCounts } from '../selection/messages.ts';
 import { cohortsCsv, cohortsJson } from './export.rules.ts';
+import { cohortJobs } from './jobs.component.ts';
 import { CallOrigin, ChangesSection, HandPick, MemberLink } from './members.component.tsx';
 import { cohortWords } from './messages.ts';
 import { cohortChanges, findCohortEvenWithdrawn, listCohorts, membersOf, withSirens } from './queries.ts';
@@ -79,7 +80,14 @@ export const showCohort: Screen = async (visit) => {
       { path, label: w.result, current: !isPublicTab },
       { path: `${path}?${tabParameter}=regles`, label: w.publicPage, current: isPublicTab },
     ],
-    body: await (isPublicTab ? publicContent(visit, cohort, isOwn) : cohortResult(visit, cohort)),
+    body: isPublicTab ? (
+      await publicContent(visit, cohort, isOwn)
+    ) : (
+      <>
+        {await cohortResult(visit, cohort)}
+        {await cohortJobs(visit, cohort, await membersOf(visit.ctx, cohort))}
+      </>
+    ),
   });
 };
 
@@ -137,6 +145,7 @@ async function publicContent(visit: Visit, cohort: Cohort, isOwn: boolean): Prom
           },
         ]}
       />
+      {await cohortJobs(visit, cohort, members)}
       <ChangesSection visit={visit} changes={await cohortChanges(ctx, cohort)} />
       {byRules && <RulesSection visit={visit} rules={await publicRules(ctx, cohort)} />}
       {byRules && <Fingerprint lang={lang} sha256={cohort.hash} />}

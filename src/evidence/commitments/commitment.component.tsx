@@ -6,6 +6,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import type { Commitment, Wording } from '../core/commitment.rules.ts';
 import { evidenceWords } from '../core/messages.ts';
+import { targetText } from '../core/target.rules.ts';
 import { Mark, SourceLine } from '../sources/citation.component.tsx';
 import { ReportedFact } from './reports.component.tsx';
 
@@ -37,6 +38,7 @@ export function CommitmentCard({ visit, commitment, level = 3, linked = true, he
         )}
       </div>
       <Amount visit={visit} commitment={commitment} />
+      {commitment.target && <p>{targetText(commitment.target, visit.lang)}</p>}
       <dl class="facts">
         <Fact term={w.by}>{commitment.owner}</Fact>
         <Fact term={w.kind}>{w[commitment.kind]}</Fact>

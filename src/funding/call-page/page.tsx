@@ -15,6 +15,7 @@ import { askedVersion } from '../calls/versions.page.ts';
 import { rulesFiles } from '../calls/versions.queries.ts';
 import { rehearsalNotice } from '../core/layout.component.tsx';
 import { stateOf } from '../model/application-state.rules.ts';
+import { legalUnitOf, sirenOf } from '../model/beneficiary.rules.ts';
 import { callState } from '../model/call.rules.ts';
 import { grantCallHead } from './head.page.ts';
 
@@ -27,6 +28,7 @@ export const showCall: Screen = async (visit) => {
   const awards = (await readAwards(ctx, (one) => one.id === call.id)).filter(
     (one) => stateOf(one) !== 'cancelled',
   );
+  const winners = awards.map((one) => ({ id: legalUnitOf(one), siren: sirenOf(one), day: one.decision.day }));
   const invitation = url.searchParams.get('invitation');
   const done = new Map([
     ['version', w.versionPublished],
@@ -67,6 +69,7 @@ export const showCall: Screen = async (visit) => {
         />
         {awards.length === 0 && <p class="muted">{w.noLaureate}</p>}
         <ApplicationTable visit={visit} id="laureats" caption={w.laureates} applications={awards} />
+        {await visit.site.jobsSince?.(visit, 'sinceAward', winners)}
       </>
     ),
   });

@@ -6,9 +6,9 @@ import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { readOnly } from '#kit/db/database.ts';
 import type { Sent } from '#kit/forms/declare-form.tsx';
+import type { CountInDirectory } from '#kit/http/label-results.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
-import type { ReportedFigure } from '#kit/http/visit.ts';
 import { addressesOfRole } from '#people/public.ts';
 import { addMessage } from '#people/writes.ts';
 import { holdCandidature } from '../candidatures/locks.queries.ts';
@@ -22,10 +22,11 @@ import { firstAuditDay } from '../model/label-deadlines.rules.ts';
 import type { LifeTables } from '../model/label-life.tables.ts';
 import { auditDelays, lastReplacement } from '../model/reply-period.rules.ts';
 import { type FindingDraft, type FindingRefusal, findingRefusals } from './audit.rules.ts';
+import { withDirectoryFigures } from './directory-figures.rules.ts';
+import { auditIndicators } from './figures.queries.ts';
 import { noticeMessage } from './messages.ts';
 import { tellTerritory } from './notices.actions.ts';
-import { answeredBy, citableIn, copyAfter, copyBefore, openDeadlineOf } from './queries.ts';
-import { withReportedFigures } from './reported-figures.rules.ts';
+import { citableIn, copyAfter, copyBefore, openDeadlineOf } from './queries.ts';
 
 export type OpenAuditRefusal =
   | { readonly code: 'NOT_FROM_THIS_STATE' | 'AUDIT_OPEN' }
@@ -39,7 +40,7 @@ export async function openAudit(
   ctx: Ctx,
   viewer: Viewer,
   slug: string,
-  reported: readonly ReportedFigure[] = [],
+  countIn?: CountInDirectory,
 ): Promise<Result<null, OpenAuditRefusal>> {
   const { id } = found(await findCandidature(ctx, slug));
   const at = ctx.now();
@@ -60,7 +61,9 @@ export async function openAudit(
       if (refusals.length > 0) return refuse(...refusals);
       const candidature = found(await findCandidature(held, slug));
       const [before, typed] = [await copyBefore(held, id), await copyAfter(held, candidature)];
-      const after = withReportedFigures(typed, before, answeredBy(candidature, reported));
+      const after = countIn
+        ? withDirectoryFigures(typed, before, auditIndicators(candidature.call.content), countIn)
+        : typed;
       await tx
         .withTables<LifeTables>()
         .insertInto('label.audit')

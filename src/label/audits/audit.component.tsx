@@ -1,7 +1,8 @@
+import type { ComponentChildren } from 'preact';
 import { CorrectionLink } from '#evidence/parts.tsx';
+import { targetText } from '#evidence/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
-import { formatNumber } from '#kit/base/numbers.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -9,26 +10,30 @@ import { DataTable } from '#kit/ui/data-table.tsx';
 import { mayInstruct } from '../core/office.permissions.ts';
 import type { Audit, Finding } from '../decisions/audit.queries.ts';
 import { isOpenFinding } from '../decisions/audit.queries.ts';
-import { FigureProof, figureText } from '../dossier/figures/figure.component.tsx';
 import { StandingOf } from '../follow-up/commitment.component.tsx';
 import type { Delivery } from '../follow-up/commitment-facts.rules.ts';
 import { standingNames } from '../follow-up/messages.ts';
 import type { CopiedCommitment } from '../model/audit-copy.rules.ts';
 import type { CallContent } from '../model/call-content.rules.ts';
-import {
-  type ComparedCommitment,
-  type ComparedFigure,
-  compareCommitments,
-  compareFigures,
-  type FigureChange,
-} from './audit.rules.ts';
+import { type ComparedCommitment, compareCommitments } from './audit.rules.ts';
+import { AuditFigures } from './figures.component.tsx';
+import { figureWords } from './figures.messages.ts';
+import { auditIndicators } from './figures.queries.ts';
+import { compareFigures } from './figures.rules.ts';
 import { auditWords } from './messages.ts';
 import type { Citable } from './queries.ts';
 
-type AuditComparisonProps = { readonly visit: Visit; readonly audit: Audit; readonly call: CallContent };
+type AuditComparisonProps = {
+  readonly visit: Visit;
+  readonly audit: Audit;
+  readonly call: CallContent;
+  readonly editPath?: string | undefined;
+  /** Shown under the figures. */
+  readonly children?: ComponentChildren;
+};
 
 /** Both frozen copies of an audit on one page, what changed between them, and where each side was read (JRY-23). */
-export function AuditComparison({ visit, audit, call }: AuditComparisonProps) {
+export function AuditComparison({ visit, audit, call, editPath, children }: AuditComparisonProps) {
   const { lang } = visit;
   const w = inLang(auditWords, lang);
   const { before, after } = audit;
@@ -36,12 +41,17 @@ export function AuditComparison({ visit, audit, call }: AuditComparisonProps) {
     <>
       <p>
         {before === null
-          ? w.noBefore
+          ? !after.baselines?.length && w.noBefore
           : `${w.before}${lang === 'fr' ? '\u00a0' : ''}: ${w.beforeDeposit(before.deposit ?? 0, formatDay(new Date(before.at), lang))}.`}
       </p>
-      <section>
+      <section class="stack">
         <h2 id="chiffres">{w.figures}</h2>
-        <Figures visit={visit} call={call} rows={compareFigures(before, after)} />
+        <AuditFigures
+          visit={visit}
+          editPath={editPath}
+          rows={compareFigures(before, after, auditIndicators(call), audit.measures)}
+        />
+        {children}
       </section>
       <section>
         <h2 id="engagements">{w.commitments}</h2>
@@ -49,51 +59,6 @@ export function AuditComparison({ visit, audit, call }: AuditComparisonProps) {
       </section>
     </>
   );
-}
-
-function Figures({
-  visit,
-  call,
-  rows,
-}: {
-  visit: Visit;
-  call: CallContent;
-  rows: readonly ComparedFigure[];
-}) {
-  const w = inLang(auditWords, visit.lang);
-  const nameOf = (key: string): string =>
-    call.indicators.find((one) => one.key === key)?.name[visit.lang] ?? key;
-  return (
-    <DataTable
-      caption={w.figures}
-      hideCaption
-      rows={rows}
-      columns={[
-        { head: w.figure, cell: (row) => nameOf(row.indicator) },
-        { head: w.before, cell: (row) => <FigureSide visit={visit} side={row.before} /> },
-        { head: w.after, cell: (row) => <FigureSide visit={visit} side={row.after} /> },
-        { head: w.change, cell: (row) => changeSaid(visit, row.change) },
-      ]}
-    />
-  );
-}
-
-function FigureSide({ visit, side }: { visit: Visit; side: ComparedFigure['before'] }) {
-  if (side === null || !('given' in side))
-    return <span class="unknown">{auditWords.unknown[visit.lang]}</span>;
-  return (
-    <>
-      <strong>{figureText(side.given, visit.lang)}</strong>
-      <FigureProof visit={visit} figure={side.given} />
-    </>
-  );
-}
-
-function changeSaid({ lang }: Visit, change: FigureChange): string {
-  const w = inLang(auditWords, lang);
-  if (change.kind === 'changed') return w.by(`${change.by > 0 ? '+' : ''}${formatNumber(change.by, lang)}`);
-  if (change.kind === 'apart') return `${w.apart} (${change.why.map((one) => w[one]).join(', ')})`;
-  return w[change.kind];
 }
 
 function Commitments({ visit, rows }: { visit: Visit; rows: readonly ComparedCommitment[] }) {
@@ -134,7 +99,8 @@ function commitmentChange({ lang }: Visit, { before, after, changed }: ComparedC
   const w = inLang(auditWords, lang);
   if (before === null) return w.isNew;
   if (after === null) return w.isGone;
-  const changes: string[] = changed.map((one) => (one === 'amount' ? w.amountChanged : w.dueChanged));
+  const texts = { amount: w.amountChanged, due: w.dueChanged, target: figureWords.targetChanged[lang] };
+  const changes: string[] = changed.map((one) => texts[one]);
   if (after.standing && after.standing !== 'announced' && after.standing !== 'valued')
     changes.unshift(w.became(standingNames[after.standing][lang].toLowerCase()));
   return changes.join(', ') || w.same;
@@ -148,6 +114,7 @@ function CommitmentSide({ visit, side }: { visit: Visit; side: CopiedCommitment 
   return (
     <>
       {side.standing !== null && <StandingOf visit={visit} standing={side.standing} />}
+      {side.target && <p>{targetText(side.target, lang)}</p>}
       {hasAmount && (
         <p>
           {auditWords.amountIs[lang]} {formatAmount(cents, lang)}

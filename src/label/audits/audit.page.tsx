@@ -22,6 +22,7 @@ import { firstAuditDay } from '../model/label-deadlines.rules.ts';
 import { auditDelays, lastReplacement } from '../model/reply-period.rules.ts';
 import { addFinding, giveAuditReport, openAudit } from './audit.actions.ts';
 import { AuditComparison, deliverySaid, Findings } from './audit.component.tsx';
+import { measureSection } from './measure.page.tsx';
 import { auditRefusals, auditWords } from './messages.ts';
 import { Notices } from './notices.component.tsx';
 import { type Citable, citableIn, openDeadlineOf } from './queries.ts';
@@ -44,7 +45,12 @@ export const opening = declareForm({
   load: ({ params }) => params['slug'] ?? '',
   form: ({ lang }, slug) => ({ path: auditPath(slug), button: auditWords.open[lang] }),
   act: async (visit, slug) => {
-    const done = await openAudit(visit.ctx, visit.viewer, slug, await visit.site.labelFigures?.(visit, slug));
+    const done = await openAudit(
+      visit.ctx,
+      visit.viewer,
+      slug,
+      await visit.site.labelResults?.counter(visit, slug),
+    );
     return done.ok
       ? done
       : refuse(...done.refusals.map((one) => ('until' in one ? { ...one, day: one.until } : one)));
@@ -202,7 +208,15 @@ async function opened(visit: Visit, candidature: Candidature, audit: Audit) {
         {audit.endedAt !== null && w.endedOn(formatDay(audit.endedAt, lang))}
       </p>
       {audit.endedAt === null && <LabelTerm visit={visit} candidature={candidature} />}
-      <AuditComparison visit={visit} audit={audit} call={call.content} />
+      <AuditComparison
+        visit={visit}
+        audit={shown}
+        call={call.content}
+        editPath={keeps ? auditPath(slug) : undefined}
+      >
+        {keeps && (await measureSection(visit, candidature, audit))}
+        {audit.endedAt === null && (await visit.site.labelResults?.section(visit, slug, 'split'))}
+      </AuditComparison>
       <section aria-labelledby="constats">
         <h2 id="constats">{w.findings}</h2>
         <Findings visit={visit} audit={shown} citable={citable} />

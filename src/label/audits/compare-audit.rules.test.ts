@@ -2,7 +2,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { AuditCopy, CopiedCommitment } from '../model/audit-copy.rules.ts';
 import type { DepositFigure } from '../model/deposit-content.rules.ts';
-import { compareCommitments, compareFigures } from './audit.rules.ts';
+import { compareCommitments } from './audit.rules.ts';
+import { changeOf, compareFigures } from './figures.rules.ts';
 
 const figure = (
   id: string,
@@ -45,7 +46,7 @@ test('figures: subtracted only when unit and perimeter are the same; blank is un
   const changes = compareFigures(before, after).map(({ indicator, change }) => [indicator, change]);
   assert.deepEqual(changes, [
     ['jobs', { kind: 'changed', by: 30 }],
-    ['firms', { kind: 'same' }],
+    ['firms', { kind: 'not_measured', since: '2026' }],
     ['funds', { kind: 'given' }],
     ['events', { kind: 'gone' }],
     ['area', { kind: 'apart', why: ['UNIT', 'PERIMETER'] }],
@@ -69,4 +70,46 @@ test('commitments: what differs is named, one that is new or gone has a side onl
     ],
   );
   assert.equal(compareCommitments(null, after).length, 2);
+});
+
+test('counts are compared by their code, those of an earlier release included', () => {
+  const source = {
+    name: 'Annuaire, Compté dans l’annuaire le 2 mai 2026',
+    url: 'https://a.test/acteurs?kind=sme',
+  };
+  const filed = (value: number) => ({ ...figure('a', value, 'tout l’annuaire'), source });
+  const read = (id: string, value: number) => ({ ...figure(id, value, 'Autres mots'), source, asOf: '2027' });
+  assert.deepEqual(changeOf(filed(30), read('network/companies/2027-11-01', 30), 'companies'), {
+    kind: 'changed',
+    by: 0,
+  });
+  assert.deepEqual(changeOf(filed(1455), { ...read('b', 1515), definition: 'company_jobs' }, 'jobs'), {
+    kind: 'changed',
+    by: 60,
+  });
+  assert.deepEqual(changeOf(filed(1455), read('network/jobs/2027-11-01', 1915), 'jobs', true), {
+    kind: 'apart',
+    why: ['DEFINITION'],
+  });
+  assert.equal(changeOf(figure('a', 1, 'x', 'M€'), figure('b', 2, 'x', 'M$'), null).kind, 'apart');
+});
+
+test('a floor can reach a target, and can neither miss it nor give a rate', () => {
+  const verdict = (value: number, hasBrackets: boolean) => {
+    const promise = { target: { indicator: 'jobs', value: 200 }, due: null } as CopiedCommitment;
+    const present = { ...figure('b', value), hasBrackets };
+    const [{ targets }] = compareFigures(
+      copy({ jobs: figure('a', 100) }),
+      copy({ jobs: present }, [promise]),
+    );
+    return [targets[0].isReached, targets[0].progress];
+  };
+  assert.deepEqual(
+    [verdict(150, false), verdict(150, true), verdict(200, true)],
+    [
+      [false, 0.5],
+      [null, null],
+      [true, null],
+    ],
+  );
 });

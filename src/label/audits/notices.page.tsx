@@ -80,7 +80,9 @@ export async function showNotices(visit: Visit): Promise<Response> {
           <>
             <h2>{auditWords.findings[lang]}</h2>
             <Findings visit={visit} audit={audit} citable={citable} />
-            <AuditComparison visit={visit} audit={audit} call={candidature.call.content} />
+            <AuditComparison visit={visit} audit={audit} call={candidature.call.content}>
+              {audit.endedAt === null && (await visit.site.labelResults?.section(visit, slug, 'split'))}
+            </AuditComparison>
           </>
         )}
       </>

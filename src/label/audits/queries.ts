@@ -1,8 +1,6 @@
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import type { ReportedFigure } from '#kit/http/visit.ts';
 import type { Candidature } from '../candidatures/queries.ts';
-import { countedAs, evidenceSlug } from '../dossier/figures/queries.ts';
 import { readFiling } from '../filing/queries.ts';
 import { commitmentFacts, copiedFact, type Delivery } from '../follow-up/commitment-facts.rules.ts';
 import { copiedReport } from '../follow-up/progress.rules.ts';
@@ -12,7 +10,7 @@ import { frozenPart } from '../model/deposit-content.rules.ts';
 import type { DeadlineKind } from '../model/label-deadlines.rules.ts';
 import type { LifeTables } from '../model/label-life.tables.ts';
 import type { LabelTables } from '../model/tables.ts';
-import type { Answered } from './reported-figures.rules.ts';
+import { withLaterFigures } from './figures.queries.ts';
 
 /**
  * The version that was filed when the label was given: what the territory promised then. Null when none is kept here, as for a label
@@ -50,7 +48,7 @@ export async function copyAfter(ctx: Ctx, candidature: Candidature): Promise<Aud
   return {
     at: ctx.now().toISOString(),
     deposit: null,
-    figures: frozenPart(toFreeze).figures,
+    figures: await withLaterFigures(ctx, candidature, frozenPart(toFreeze).figures),
     commitments: followed.map(copiedCommitment),
   };
 }
@@ -59,6 +57,7 @@ function copiedCommitment({ commitment, deliveries, standing }: Followed): Copie
   const { id, wording, owner, kind, now } = commitment;
   return {
     ...{ id, wording, owner, kind, due: now.due, standing },
+    ...(commitment.target && { target: commitment.target }),
     amountCents: now.amountCents === null ? null : String(now.amountCents),
     facts: [...commitmentFacts(commitment, deliveries).map(copiedFact), ...copiedReport(commitment)],
   };
@@ -98,13 +97,4 @@ export async function openDeadlineOf(
     .where('ended_at', 'is', null)
     .executeTakeFirst();
   return row ?? null;
-}
-
-/** The call's indicators that these figures answer: those that a register can count. */
-export function answeredBy({ call }: Candidature, reported: readonly ReportedFigure[]): Answered[] {
-  return call.content.indicators.flatMap((indicator) => {
-    const counted = countedAs[evidenceSlug(indicator)];
-    const figure = reported.find((one) => one.measure === (counted === 'actors' ? 'organisations' : counted));
-    return figure ? { indicator, figure } : [];
-  });
 }

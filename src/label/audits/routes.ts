@@ -4,6 +4,7 @@ import { officePermissions } from '../core/office.permissions.ts';
 import { lifePermissions } from '../core/permissions.ts';
 import { newFinding, opening, report, showAudit } from './audit.page.tsx';
 import { announcement, decision, showLabelActs } from './label.page.tsx';
+import { measureForm } from './measure.page.tsx';
 import { reply, showNotices } from './notices.page.tsx';
 import { renewalScreens } from './renewal.page.tsx';
 
@@ -16,6 +17,7 @@ export const auditsRoutes: readonly Route[] = [
   ...form('/candidatures/:slug/renouvellement', signedIn(), renewalScreens),
   at('GET', '/instruction/:slug/audit', those(officePermissions, 'instruction.read'), showAudit),
   at('POST', '/instruction/:slug/audit', instructionKeep, opening.postOn(showAudit)),
+  at('POST', '/instruction/:slug/audit/chiffres', instructionKeep, measureForm.postOn(showAudit)),
   at('POST', '/instruction/:slug/audit/constats', instructionKeep, newFinding.postOn(showAudit)),
   at('POST', '/instruction/:slug/audit/rapport', instructionKeep, report.postOn(showAudit)),
   at('GET', '/instruction/:slug/label', labelAct, showLabelActs),

@@ -26,9 +26,10 @@ export const commitmentCorrection: ActScreens = correctionScreens({
       stage: await commitmentStage(ctx, own.id, commitment),
     };
   },
-  fields: commitmentFields,
+  fields: (_, { candidature, commitment }) =>
+    commitmentFields(candidature.call.content.indicators, commitment.target),
   page: ({ lang }, { candidature, commitment, stage }) => {
-    const { id, wording, owner, kind, now } = commitment;
+    const { id, wording, owner, kind, now, target } = commitment;
     const list = { path: commitmentsPath(candidature.slug), label: commitmentWords.title[lang] };
     return {
       record: {
@@ -39,7 +40,7 @@ export const commitmentCorrection: ActScreens = correctionScreens({
       },
       crumbs: [...dossierFrame(lang, candidature).crumbs, list],
       lead: inLang(commitmentCorrectionWords, lang)[stage],
-      saved: { wording, owner, kind, amountCents: now.amountCents, due: now.due },
+      saved: { wording, owner, kind, amountCents: now.amountCents, due: now.due, target },
       isPrivate: stage !== 'published',
       isDraft: stage === 'draft',
       closed: mayCorrectCommitment(candidature) ? null : commitmentCorrectionWords.closed[lang],

@@ -1,5 +1,6 @@
 // What is asked about a commitment. An amount or a date left blank is unknown, never zero.
-import type { Source } from '#evidence/public.ts';
+
+import type { Source, Target } from '#evidence/public.ts';
 import type { Cents } from '#kit/base/money.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import { isPartialDate, type PartialDate } from '#kit/dates/partial-date.ts';
@@ -7,7 +8,7 @@ import { ask } from '#kit/fields/ask.ts';
 import type { FormField, Label } from '#kit/fields/form-field.ts';
 import { draftCallWords } from '../calls/editor.messages.ts';
 import { pastWords } from '../core/past.messages.ts';
-import type { SourceRef } from '../model/call-content.rules.ts';
+import type { CallIndicator, SourceRef } from '../model/call-content.rules.ts';
 import {
   type Amendment,
   amendmentKinds,
@@ -16,6 +17,8 @@ import {
   dueFromParts,
 } from './commitment-form.rules.ts';
 import { commitmentWords as w } from './messages.ts';
+import { targetField } from './target.component.ts';
+import { targetWords } from './target.messages.ts';
 
 /** A date, a month or a year, or null. Programs may send `<name>_day`, `<name>_month` and `<name>_year` instead. */
 export function dateField(
@@ -65,18 +68,24 @@ export function hasMisplacedAmount(commitment: Pick<CommitmentDraft, 'kind' | 'a
   return commitment.amountCents !== null && commitment.kind !== 'cash' && commitment.kind !== 'in_kind';
 }
 
-export const commitmentFields: FormField<CommitmentDraft> = ask
-  .group<CommitmentDraft>({
-    wording: wordingField(
-      'wording',
-      ask.long(w.wording, { hint: w.wordingHint, max: 1000 }).codes({ REQUIRED: 'WORDING_REQUIRED' }),
-    ),
-    owner: ask.text(w.owner, { hint: w.ownerHint, max: 200 }).codes({ REQUIRED: 'OWNER_REQUIRED' }),
-    kind: kindField.codes({ default: 'KIND_REQUIRED' }),
-    amountCents: amountField(w.amount, w.amountHint).named('amount'),
-    due: dateField('due', w.due, { optional: true }),
-  })
-  .check((draft) => hasMisplacedAmount(draft) && { field: 'amountCents', code: 'AMOUNT_NOT_FOR_KIND' });
+export function commitmentFields(
+  indicators: readonly CallIndicator[],
+  saved?: Target,
+): FormField<CommitmentDraft> {
+  return ask
+    .group<CommitmentDraft>({
+      wording: wordingField(
+        'wording',
+        ask.long(w.wording, { hint: w.wordingHint, max: 1000 }).codes({ REQUIRED: 'WORDING_REQUIRED' }),
+      ),
+      owner: ask.text(w.owner, { hint: w.ownerHint, max: 200 }).codes({ REQUIRED: 'OWNER_REQUIRED' }),
+      kind: kindField.codes({ default: 'KIND_REQUIRED' }),
+      amountCents: amountField(w.amount, w.amountHint).named('amount'),
+      due: dateField('due', w.due, { optional: true }),
+      ...ask.section(targetWords.title, { target: targetField(indicators, saved) }, { folded: true }),
+    })
+    .check((draft) => hasMisplacedAmount(draft) && { field: 'amountCents', code: 'AMOUNT_NOT_FOR_KIND' });
+}
 
 /** The id of one of the territory's sources. */
 export function sourceIdField(

@@ -4,7 +4,7 @@ import { answersOf, faultsOf } from '../../../test/harness/read-fields.ts';
 import { amendmentFields, commitmentFields } from './fields.component.ts';
 
 const totem = { wording: 'Mettre à disposition un totem', owner: 'Collectivité 1', kind: 'in_kind' };
-const commitment = (answers = {}) => answersOf(commitmentFields, { ...totem, ...answers });
+const commitment = (answers = {}) => answersOf(commitmentFields([]), { ...totem, ...answers });
 const amendment = amendmentFields([]);
 
 test('an empty amount and an empty date are unknown, never zero', async () => {
@@ -14,6 +14,7 @@ test('an empty amount and an empty date are unknown, never zero', async () => {
     kind: 'in_kind',
     amountCents: null,
     due: null,
+    target: undefined,
   });
   assert.equal((await commitment({ amount: '0' })).amountCents, 0n);
 });
@@ -22,21 +23,25 @@ test('a date is read from its one field, or from the three that programs send', 
   assert.equal((await commitment({ due: '2027-06' })).due, '2027-06');
   assert.equal((await commitment({ due_month: '6', due_year: '2027' })).due, '2027-06');
   assert.equal((await commitment({ due: '2026', due_year: '2027' })).due, '2027');
-  assert.deepEqual(await faultsOf(commitmentFields, { ...totem, due: 'bientôt' }), { due: 'DUE_INVALID' });
+  assert.deepEqual(await faultsOf(commitmentFields([]), { ...totem, due: 'bientôt' }), {
+    due: 'DUE_INVALID',
+  });
 });
 
 test('every fault of a commitment at once', async () => {
-  assert.deepEqual(await faultsOf(commitmentFields, { amount: 'x', due_day: '3' }), {
+  assert.deepEqual(await faultsOf(commitmentFields([]), { amount: 'x', due_day: '3' }), {
     wording: 'WORDING_REQUIRED',
     owner: 'OWNER_REQUIRED',
     kind: 'KIND_REQUIRED',
     amount: 'AMOUNT_INVALID',
     due: 'DUE_INVALID',
   });
-  assert.deepEqual(await faultsOf(commitmentFields, { ...totem, kind: 'result', amount: '12' }), {
+  assert.deepEqual(await faultsOf(commitmentFields([]), { ...totem, kind: 'result', amount: '12' }), {
     amount: 'AMOUNT_NOT_FOR_KIND',
   });
-  assert.deepEqual(await faultsOf(commitmentFields, { ...totem, kind: 'gift' }), { kind: 'KIND_REQUIRED' });
+  assert.deepEqual(await faultsOf(commitmentFields([]), { ...totem, kind: 'gift' }), {
+    kind: 'KIND_REQUIRED',
+  });
 });
 
 test('an amendment says one thing, dated', async () => {
@@ -66,4 +71,19 @@ test('every fault of an amendment at once', async () => {
   assert.deepEqual(await faults({ what: 'due_changed' }), { due: 'DUE_REQUIRED' });
   assert.deepEqual(await faults({ what: 'note', amount: '3' }), { what: 'AMOUNT_OR_OTHER' });
   assert.deepEqual(await faults({ what: 'fulfilled', due_year: '2028' }), { what: 'DUE_OR_OTHER' });
+});
+
+test('a target needs its indicator and its value, and two blanks remove it', async () => {
+  const target_indicator = 'directory:company_jobs';
+  assert.partialDeepStrictEqual((await commitment({ target_indicator, target_value: '1 600' })).target, {
+    indicator: target_indicator,
+    value: 1600,
+  });
+  assert.equal((await commitment({ target_indicator: '', target_value: '' })).target, null);
+  assert.deepEqual(await faultsOf(commitmentFields([]), { ...totem, target_indicator }), {
+    target_value: 'REQUIRED',
+  });
+  assert.deepEqual(await faultsOf(commitmentFields([]), { ...totem, target_value: '3' }), {
+    target_indicator: 'REQUIRED',
+  });
 });

@@ -14,13 +14,14 @@ export function commitmentsPath(slug: string): string {
 export const newCommitment = fieldForm({
   load: async ({ ctx, viewer, params: { slug = '' } }) => {
     await candidatureFor(ctx, viewer, 'commitment.manage', slug);
-    return slug;
+    return found(await findCandidature(ctx, slug));
   },
-  fields: commitmentFields,
-  form: ({ lang }, slug) => ({ path: commitmentsPath(slug), button: commitmentWords.add[lang] }),
-  act: ({ ctx, viewer }, slug, { values: draft, once }) => takeCommitment(ctx, viewer, { slug, draft, once }),
+  fields: (_, { call }) => commitmentFields(call.content.indicators),
+  form: ({ lang }, { slug }) => ({ path: commitmentsPath(slug), button: commitmentWords.add[lang] }),
+  act: ({ ctx, viewer }, { slug }, { values: draft, once }) =>
+    takeCommitment(ctx, viewer, { slug, draft, once }),
   refusals: commitmentRefusals,
-  back: (_, slug) => commitmentsPath(slug),
+  back: (_, { slug }) => commitmentsPath(slug),
 });
 
 /** What happened to a commitment since. */

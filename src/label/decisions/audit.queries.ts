@@ -1,6 +1,7 @@
+import { sql } from 'kysely';
 import { corrected } from '#evidence/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import type { AuditCopy } from '../model/audit-copy.rules.ts';
+import type { AuditCopy, AuditMeasure } from '../model/audit-copy.rules.ts';
 import type { LifeTables } from '../model/label-life.tables.ts';
 import type { Told } from '../model/reply-period.rules.ts';
 
@@ -53,6 +54,8 @@ export interface Audit {
   readonly after: AuditCopy;
   readonly endedAt: Date | null;
   readonly findings: readonly Finding[];
+  /** Oldest first. */
+  readonly measures: readonly (AuditMeasure & { readonly at: Date })[];
   readonly reports: readonly Notice[];
 }
 
@@ -79,8 +82,13 @@ export async function readAudit(
     .orderBy('id')
     .execute();
   const reports = (await readNotices(ctx, candidatureId)).filter((one) => one.auditId === audit.id);
+  const measures = await sql<Audit['measures'][number]>`
+    select indicator, figure, reason, at from label.audit_measure where audit_id = ${audit.id} order by seq`.execute(
+    db,
+  );
   return {
     ...audit,
+    measures: measures.rows,
     findings: await corrected(ctx, 'label/finding', findings, (one) => one.id, options),
     reports,
   };
@@ -89,7 +97,12 @@ export async function readAudit(
 /** The audit as its last report gave it. The territory and whoever decides read this one: no finding weighs that could not be answered. */
 export function asReported(audit: Audit): Audit {
   const last = audit.reports.at(-1);
-  return { ...audit, findings: audit.findings.filter((one) => last !== undefined && one.at <= last.at) };
+  const isReported = ({ at }: { readonly at: Date }): boolean => last !== undefined && at <= last.at;
+  return {
+    ...audit,
+    findings: audit.findings.filter(isReported),
+    measures: audit.measures.filter(isReported),
+  };
 }
 
 /** A finding can be corrected until a report gives it to the territory. */

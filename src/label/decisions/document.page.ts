@@ -41,7 +41,8 @@ export const downloadDecision: Screen = async (visit) => {
 };
 
 /** Draws the act that this reader is about to sign, in both languages, and keeps its bytes: what is signed is what is served. */
-export function keepAct({ ctx, viewer, site }: Visit): KeepAct {
+export function keepAct(visit: Visit): KeepAct {
+  const { ctx, viewer, site } = visit;
   return async (file, decision, application = file.candidature) => {
     const { candidature } = file;
     const at = ctx.now();
@@ -83,7 +84,11 @@ export function keepAct({ ctx, viewer, site }: Visit): KeepAct {
       files.push(await store(lang, actFilename(candidature.slug, number, lang), document));
     }
     const signatory = { fr: `${facts.author}, ${capacity('fr')}`, en: `${facts.author}, ${capacity('en')}` };
-    const drafted = { ...dates, number, capacity: facts.capacity, signatory, files };
+    const freezeBaseline =
+      hasCredential && outcome === 'labelled'
+        ? await site.labelResults?.baselineWriter(visit, candidature)
+        : undefined;
+    const drafted = { ...dates, number, capacity: facts.capacity, signatory, files, freezeBaseline };
     if (!text.letter) return { ...drafted, letter: null };
     const { lang } = text.letter;
     const merged = await letterText(ctx, text.letter, {

@@ -48,13 +48,18 @@ export interface SignInput {
 export type SignRefusal = SignFault | 'LABEL_LIMIT' | 'TEXT_CHANGED' | 'SIGNED_ALREADY';
 type Signed = { readonly decisionId: string; readonly taken: readonly KeptAct[] | null };
 
+interface PreparedAct extends DraftedAct {
+  /** Set on an act that gives the label. */
+  readonly freezeBaseline?: ((tx: Tx) => Promise<void>) | undefined;
+}
+
 /** Writes the act down as files, kept, before it exists: a screen lends it, since paper is markup. */
 export type KeepAct = (
   file: DecisionFile,
   decision: Decision,
   /** The application that the act cites, where it is not the label's own: a renewal request. */
   application?: Candidature,
-) => Promise<DraftedAct>;
+) => Promise<PreparedAct>;
 
 /**
  * Answers a draft decision at the step of the chain that waits: approved, or back to its writer. The last approval takes the
@@ -81,7 +86,7 @@ interface Prepared {
   readonly file: DecisionFile;
   readonly judged: Judged;
   /** Null unless this answer takes the decision. */
-  readonly drafted: DraftedAct | null;
+  readonly drafted: PreparedAct | null;
 }
 
 function recordAnswer(
@@ -176,7 +181,7 @@ async function sign(tx: Tx, ctx: Ctx, viewer: Viewer, draft: Decision, input: Si
 interface Taking {
   readonly file: DecisionFile;
   readonly draft: Decision;
-  readonly drafted: DraftedAct;
+  readonly drafted: PreparedAct;
   readonly place: MailPlace;
 }
 
@@ -201,6 +206,7 @@ async function take(tx: Tx, ctx: Ctx, viewer: Viewer, taking: Taking): Promise<b
   if (text.outcome === 'sent_back')
     await storeRecommendations(tx, at, viewer, candidature.id, text.recommendations);
   await storeAct(tx, viewer, draft, drafted);
+  await drafted.freezeBaseline?.(tx);
   const mail = letter ? letterMail(place, letter) : takenMail(place, candidature.call.content, text, drafted);
   await tellTeam(tx, ctx.now(), candidature, mail);
   return true;

@@ -145,7 +145,7 @@ export async function showTeamCommitments(visit: Visit): Promise<Response> {
         {mayAddCommitment(candidature) ? (
           <section aria-labelledby="add-title">
             <h2 id="add-title">{w.addTitle}</h2>
-            <newCommitment.Form visit={visit} thing={slug} />
+            <newCommitment.Form visit={visit} thing={candidature} />
           </section>
         ) : (
           <Notice kind="info" text={w.closed} />

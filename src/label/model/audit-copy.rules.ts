@@ -15,12 +15,26 @@ export interface CopiedCommitment extends DepositCommitment {
   readonly facts: readonly CopiedFact[];
 }
 
+export interface AuditFigure extends DepositFigure {
+  /** Set on a figure that the audit took from the directory. */
+  readonly hasBrackets?: boolean;
+}
+
+/** What the office adds to an indicator: a present value, and why it can be compared with the baseline. */
+export interface AuditMeasure {
+  readonly indicator: string;
+  readonly figure: AuditFigure | null;
+  readonly reason: string | null;
+}
+
 /** One side of an audit, frozen when it opens: figures and commitments as they were, or as they are. */
 export interface AuditCopy {
   /** ISO 8601, UTC: the moment that this copy tells. */
   readonly at: string;
   /** The filed version it was taken from; null for the copy of the day. */
   readonly deposit: number | null;
-  readonly figures: readonly { readonly indicator: string; readonly figure: Filled<DepositFigure> }[];
+  readonly figures: readonly { readonly indicator: string; readonly figure: Filled<AuditFigure> }[];
+  /** In the copy of the day: the directory's baselines, which come before the filed figures. */
+  readonly baselines?: readonly { readonly indicator: string; readonly figure: AuditFigure }[];
   readonly commitments: readonly CopiedCommitment[];
 }

@@ -13,7 +13,7 @@ const yearsShown = 4;
 
 const inBoth = (text: (lang: Lang) => string): Said => ({ fr: text('fr'), en: text('en') });
 
-/** The figures of the territory that is linked to this label, for its follow-up and its audit. */
+/** The figures of the territory that is linked to this label, for its follow-up. */
 export async function labelFigures({ ctx, site, lang }: Visit, slug: string): Promise<ReportedFigure[]> {
   const member = await memberOfLabel(ctx, slug);
   if (!member?.content || !member.readAt) return [];
@@ -30,11 +30,8 @@ export async function labelFigures({ ctx, site, lang }: Visit, slug: string): Pr
         .reverse(),
     )
     .map((total) => ({
-      measure: total.measure,
       name: measureNames[total.measure],
-      value: total.value,
       text: inBoth((one) => valueText(total.measure, total.value, one)),
-      isMinimum: Boolean(total.inBrackets) || (total.known ?? 0) < (total.of ?? 0),
       definition: definitionTexts[total.definition],
       coverage: inBoth((one) => totalDetail(total, one)),
       asOf: String(total.year ?? total.date ?? readOn),

@@ -4,10 +4,12 @@ import { civilDay } from '#kit/dates/instant.ts';
 import { sharedCommitments } from '#label/public.ts';
 import { commitmentsMax, progressShape } from '../model/label-parts.rules.ts';
 import type { SummaryParts } from '../model/summary-parts.rules.ts';
+import { archivedOrganisations } from './archived.queries.ts';
 
 export async function summaryParts(ctx: Ctx & { readonly territory: Scope }): Promise<SummaryParts> {
   const shared = await sharedCommitments(ctx, ctx.territory.id, civilDay(ctx.now()));
   return {
+    archived: await archivedOrganisations(ctx),
     // The shape keeps only the fields that are published.
     commitments: progressShape.parse(shared.slice(0, commitmentsMax)),
   };

@@ -150,6 +150,15 @@ async function winnersTable(visit: Visit, call: PlaceCall): Promise<VNode | null
   );
 }
 
+async function winnersJobs(visit: Visit, call: PlaceCall): Promise<VNode | null> {
+  if (!hasPublicWinners(call) || !call.resultsAt) return null;
+  const day = civilDay(call.resultsAt);
+  const winners = (await winnersOf(visit.ctx, call))
+    .filter(({ state }) => state === 'chosen')
+    .map(({ id, actor, siren }) => ({ id, day, ...(actor ? { slug: actor.slug } : { siren }) }));
+  return (await visit.site.jobsSince?.(visit, 'sinceAward', winners)) ?? null;
+}
+
 /** What the manager reads above the public text, and below it. */
 async function managerParts(visit: Visit, thing: Steered, steps: Steps): Promise<[VNode, VNode]> {
   const { ctx, lang } = visit;
@@ -212,6 +221,7 @@ export async function showCall(visit: Visit, steps: Steps): Promise<Response> {
           <Fact term={w.closesOn}>{closingText(call, lang)}</Fact>
         </dl>
         {await winnersTable(visit, call)}
+        {await winnersJobs(visit, call)}
         <div
           class="prose"
           lang={untranslated(call.text, lang)}

@@ -6,7 +6,7 @@ import { bracketCounts } from '../figure-data/bracket.rules.ts';
 import type { YearFigures } from '../figure-data/figures.rules.ts';
 import { bracketOf } from '../figures/lower-bounds.rules.ts';
 import { sumText, yearQuantity } from '../figures/totals.rules.ts';
-import { isExact, type Measured } from './split.rules.ts';
+import { type ComparedCompany, isExact, type Measured } from './split.rules.ts';
 
 export interface Headcount extends Measured {
   /** The day on which it entered the directory, where that is known. */
@@ -64,4 +64,30 @@ export function headcountOn(headcounts: readonly Headcount[], day: string, known
 /** A founding or a closure that is dated by a year or a month counts from its start. */
 export function isActiveOn({ foundedOn, closedOn }: Employer, day: string): boolean {
   return (foundedOn ?? '') <= day && (closedOn === null || closedOn > day);
+}
+
+export interface ListedEmployer extends Employer {
+  /** False once it is archived. */
+  readonly isListed: boolean;
+}
+
+/** A company on the day that it was chosen, and today. Null stands for one that no public directory describes. */
+export function comparedSince(
+  employer: ListedEmployer | null,
+  { day, knownOn, today }: { day: string; knownOn?: string | undefined; today: string },
+): ComparedCompany {
+  const { slug = null, name = null, siren = null } = employer?.isListed ? employer : {};
+  const isThere = employer === null || (employer.isListed && isActiveOn(employer, today));
+  const isFoundedSince = (employer?.foundedOn ?? '') > day;
+  const headcounts = employer?.headcounts ?? [];
+  return {
+    slug,
+    name,
+    siren,
+    wasThere: !isFoundedSince,
+    isThere,
+    before: isFoundedSince ? null : headcountOn(headcounts, day, knownOn),
+    after: isThere ? headcountIn(headcounts, Number(today.slice(0, 4))) : null,
+    isFoundedSince,
+  };
 }

@@ -1,7 +1,7 @@
 import { sql } from 'kysely';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { readFiguresAs } from '../figure-data/figures.queries.ts';
-import { headcountsIn } from './headcounts.rules.ts';
+import { headcountsIn, type ListedEmployer } from './headcounts.rules.ts';
 
 /** The public organisations that were archived or merged, first listed first, with the years of their public headcounts. */
 export async function formerlyListed(
@@ -18,4 +18,27 @@ export async function formerlyListed(
     headcountsIn(figures.years).map((one) => one.year),
   );
   return rows.map(({ slug, id }) => ({ slug, years: years.get(id) ?? [] }));
+}
+
+/** The public organisations of any territory that have one of these slugs or SIRENs. A merged one is its survivor, unless that bought it. */
+export async function publicEmployers(
+  { db }: Reader,
+  slugs: readonly string[],
+  sirens: readonly string[],
+): Promise<Record<'bySlug' | 'bySiren', ReadonlyMap<string | null, readonly ListedEmployer[]>>> {
+  const { rows } = await sql<Omit<ListedEmployer, 'headcounts'> & { id: string; askedSlug: string }>`
+    select a.id, asked.slug as "askedSlug", a.slug, a.name, a.siren, a.active_from as "foundedOn",
+      a.active_until as "closedOn", a.state = 'listed' as "isListed"
+    from register.actor as asked join register.actor as a on a.id = coalesce(asked.survivor_id, asked.id)
+    where (asked.slug = any(${slugs}::text[]) or asked.siren = any(${sirens}::text[])) and a.visibility = 'public'
+      and (asked.id = a.id or register.holder(asked.id) = a.id)
+    order by a.slug`.execute(db);
+  const ids = [...new Set(rows.map((row) => row.id))];
+  const headcounts =
+    ids.length === 0 ? null : await readFiguresAs({ db }, 'public', ids, ({ years }) => headcountsIn(years));
+  const found = rows.map((row) => ({ ...row, headcounts: headcounts?.get(row.id) ?? [] }));
+  return {
+    bySlug: Map.groupBy(found, (one) => one.askedSlug),
+    bySiren: Map.groupBy(found, (one) => one.siren),
+  };
 }

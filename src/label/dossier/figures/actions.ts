@@ -15,6 +15,7 @@ import { holdCandidature } from '../../candidatures/locks.queries.ts';
 import { type Candidature, findCandidature } from '../../candidatures/queries.ts';
 import { labelPermissions, ownCandidature, signature } from '../../core/permissions.ts';
 import type { CallIndicator } from '../../model/call-content.rules.ts';
+import { countDefinitions } from '../../model/definitions.rules.ts';
 import { mayStillChange } from '../../model/support-window.rules.ts';
 import type { CandidatureTables, LabelTables } from '../../model/tables.ts';
 import { lockDraft } from '../draft.actions.ts';
@@ -248,6 +249,7 @@ function figureOf(count: RegisterCount, indicatorId: string, at: Date, publicUrl
     ...{ id, indicatorId, perimeter, note: definition, value: count.value, precision: count.precision },
     ...{ unit: null, text: null, unknownReason: null, replaces: null, replacedBy: null },
     ...{ asOf: day, mark: 'S', standing: 'equal' },
+    definition: count.isLocalJobs ? 'company_local_jobs' : countDefinitions[count.counted],
     source: {
       ...{ id, key: `registre-${id}`, publisher: publisher.fr },
       title: {

@@ -134,6 +134,8 @@ export type RegisterCount = {
   readonly territories: readonly NamedTerritory[];
   /** The list of those who are counted. */
   readonly path: string;
+  /** Jobs counted under the territory's own indicator, apart from its headcounts. */
+  readonly isLocalJobs?: boolean;
 } & (
   | { readonly counted: 'actors' }
   | { readonly counted: 'companies' }
@@ -141,7 +143,7 @@ export type RegisterCount = {
 );
 
 /** The indicators of evidence for which the register counts something of the same unit. */
-export const countedAs: Readonly<Record<string, RegisterCount['counted']>> = {
+const countedAs: Readonly<Record<string, RegisterCount['counted']>> = {
   acteurs: 'actors',
   entreprises: 'companies',
   emplois: 'jobs',
@@ -149,6 +151,12 @@ export const countedAs: Readonly<Record<string, RegisterCount['counted']>> = {
   'emplois-numeriques': 'jobs',
 };
 export const isCounted = (evidence: string): boolean => Object.hasOwn(countedAs, evidence);
+
+/** What the register counts for this indicator of a call, if anything. */
+export function countOf(indicator: CallIndicator | undefined): RegisterCount['counted'] | null {
+  const evidence = indicator ? evidenceSlug(indicator) : '';
+  return (isCounted(evidence) && countedAs[evidence]) || null;
+}
 
 /** A territory may count salaried jobs apart from headcounts; they then come first. */
 const jobsCode = 'emplois-salaries';
@@ -204,6 +212,7 @@ export async function registerCount(
   if (!known) return null;
   return {
     ...{ ...shared, counted, value: Number(known.sum), year: known.year, known: known.known, all: total },
+    isLocalJobs: known.code !== headcount?.code,
     precision: known.known < total || known.inBrackets ? 'more_than' : 'exact',
   };
 }

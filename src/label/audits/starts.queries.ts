@@ -1,0 +1,101 @@
+// Since when each label is measured, and against which targets.
+import { sql } from 'kysely';
+import { type Commitment, isWithdrawn, listCommitments, type Target } from '#evidence/public.ts';
+import { cached } from '#journal/public.ts';
+import type { Said } from '#kit/base/i18n.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import type { PartialDate } from '#kit/dates/partial-date.ts';
+import { countOf } from '../dossier/figures/queries.ts';
+import type { CallIndicator } from '../model/call-content.rules.ts';
+import {
+  countDefinitions,
+  countedPlaces,
+  definitionOf,
+  directoryPrefix,
+  followedDefinitions,
+  givenFigure,
+} from '../model/definitions.rules.ts';
+import type { DepositContent } from '../model/deposit-content.rules.ts';
+
+export interface LabelTarget {
+  readonly commitmentId: string;
+  readonly name: Said;
+  readonly value: number;
+  readonly due: PartialDate | null;
+  /** A definition that the directory counts, or `call:<key>` for a figure that only its team can give. */
+  readonly code: string;
+  /** The places to which the dossier limited its count. */
+  readonly places: string[];
+}
+
+export interface LabelStart {
+  readonly slug: string;
+  readonly organisationId: string;
+  /** The day of its first decision. */
+  readonly since: PartialDate | null;
+  /** Those of its published commitments, oldest first. */
+  readonly targets: readonly LabelTarget[];
+}
+
+interface Row extends Pick<LabelStart, 'slug' | 'organisationId'> {
+  readonly id: string;
+  readonly at: Date | null;
+  readonly knownDate: PartialDate | null;
+  readonly indicators: readonly CallIndicator[] | null;
+  readonly filed: DepositContent['figures'] | null;
+  /** The indicators whose typed figure was declared comparable with the directory's. */
+  readonly declared: readonly string[];
+}
+
+function measureOf({ indicator: key }: Target, row: Row): Pick<LabelTarget, 'code' | 'places'> {
+  if (key.startsWith(directoryPrefix)) return { code: key.slice(directoryPrefix.length), places: [] };
+  const count = countOf(row.indicators?.find((one) => one.key === key));
+  const filed = givenFigure(row.filed?.find((one) => one.indicator === key)?.figure);
+  if (count && (!filed || row.declared.includes(key)))
+    return { code: followedDefinitions[count], places: [] };
+  if (count && filed && definitionOf(filed, count) === countDefinitions[count])
+    return { code: followedDefinitions[count], places: countedPlaces(filed) };
+  return { code: `call:${key}`, places: [] };
+}
+
+function targetsOf(commitments: readonly Commitment[], row: Row): LabelTarget[] {
+  return commitments.flatMap(({ id, target, now }) =>
+    target
+      ? { commitmentId: id, name: target.name, value: target.value, due: now.due, ...measureOf(target, row) }
+      : [],
+  );
+}
+
+async function readStarts(ctx: Pick<Ctx, 'db'>): Promise<LabelStart[]> {
+  const withTarget = (await listCommitments(ctx)).filter((one) => one.target);
+  const commitments = Map.groupBy(withTarget, (one) => one.subject);
+  const hasTarget = sql`'label/candidature/' || c.id = any(${[...commitments.keys()]}::text[])`;
+  const { rows } = await sql<Row>`
+    select distinct on (c.id) c.id, c.slug, c.organisation_id as "organisationId", t.at, t.known_date as "knownDate",
+      (select content -> 'indicators' from label.edition where id = c.edition_id and ${hasTarget}) as indicators,
+      (select content -> 'figures' from label.deposit where candidature_id = c.id and ${hasTarget}
+        order by number desc limit 1) as filed,
+      array(select m.indicator from label.audit as a join label.audit_measure as m on m.audit_id = a.id
+        where a.candidature_id = c.id and m.reason is not null and m.figure is null
+          and jsonb_path_exists(a.after, '$.figures[*] ? (@.indicator == $key && @.figure.given.id starts with "directory")',
+            jsonb_build_object('key', m.indicator))
+          and m.seq = (select max(seq) from label.audit_measure where audit_id = a.id and indicator = m.indicator)) as declared
+    from label.candidature as c join label.corrected_transition as t on t.candidature_id = c.id and t.event = 'labelled'
+    where c.standing <> 'rehearsal' and not ${isWithdrawn('label/candidature', 'c.id')}
+    order by c.id, t.number`.execute(ctx.db);
+  return rows
+    .map((row) => ({
+      slug: row.slug,
+      organisationId: row.organisationId,
+      since: row.at ? civilDay(row.at) : row.knownDate,
+      targets: targetsOf(commitments.get(`label/candidature/${row.id}`) ?? [], row),
+    }))
+    .sort((a, b) => (a.since ?? '').localeCompare(b.since ?? ''));
+}
+
+/** Every label that was given, oldest first. */
+export const labelStarts: (ctx: Pick<Ctx, 'db'>) => Promise<LabelStart[]> = cached({
+  dependsOn: ['label', 'evidence'],
+  load: readStarts,
+});

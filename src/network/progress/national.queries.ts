@@ -1,0 +1,128 @@
+// Every label's progress, and the national split. A directory is read again only when it has changed.
+import { sql } from 'kysely';
+import { cached } from '#journal/public.ts';
+import { sha256 } from '#kit/base/ids.ts';
+import { memoize } from '#kit/base/memoize.ts';
+import { createCache } from '#kit/cache/cache.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import type { ReadDb } from '#kit/db/database.ts';
+import { isMember, labelStarts, labelsOn } from '#label/public.ts';
+import {
+  type ComparedCompany,
+  countedOnce,
+  type Split,
+  splitOf,
+  type Tally,
+  tallyOf,
+} from '#register/public.ts';
+import { activeMembers } from '../members/queries.ts';
+import { compared, type Followed, progressOf, resultDay, type TerritoryProgress } from './progress.rules.ts';
+import { frozenKeys, memberDirectory, withBaseline } from './queries.ts';
+
+type Reader = Pick<Ctx, 'db'>;
+
+export interface NetworkProgress {
+  readonly territories: ReadonlyMap<string, TerritoryProgress>;
+  readonly jobs: Split;
+  readonly companies: Split;
+  /** How many territories are in the split of jobs: those with a directory and a baseline. */
+  readonly covered: number;
+  /** How many further listings of one SIREN were left out of it. */
+  readonly duplicates: number;
+}
+
+/** What a territory brings to a national split: the companies that another one also has, and the sums of the rest. */
+interface Share {
+  readonly shared: readonly ComparedCompany[];
+  readonly rest: Tally;
+}
+
+interface Contribution {
+  readonly progress: TerritoryProgress;
+  readonly jobs: Share | null;
+  readonly companies: Share | null;
+}
+
+function contributionOf(followed: Followed, day: string, sirens: ReadonlySet<string | null>): Contribution {
+  const progress = progressOf(followed, day);
+  const shareOf = (code: string): Share => {
+    const { companies, withheld } = compared(followed, code, day);
+    const { shared = [], rest = [] } = Object.groupBy(companies, (one) =>
+      sirens.has(one.siren) ? 'shared' : 'rest',
+    );
+    return { shared, rest: tallyOf(rest, withheld) };
+  };
+  return {
+    progress,
+    jobs: progress.jobs.split && shareOf('company_jobs'),
+    companies: progress.companies.split && shareOf('companies'),
+  };
+}
+
+function nationalSplit(shares: readonly Share[]): { split: Split; duplicates: number } {
+  const listings = shares.flatMap((one) => one.shared);
+  const once = [...Map.groupBy(listings, (one) => one.siren).values()].map((same) =>
+    same.reduce(countedOnce),
+  );
+  return {
+    split: splitOf([...shares.map((one) => one.rest), tallyOf(once)]),
+    duplicates: listings.length - once.length,
+  };
+}
+
+/** By directory, the SIRENs that another one lists or had in its baseline. The argument is the number of baselines. */
+const sharedSirens = cached({
+  dependsOn: ['network/directory'],
+  limit: 1,
+  load: async ({ db }: Reader, _baselines: number): Promise<Map<string, string[]>> => {
+    const { rows } = await sql<{ id: string; sirens: string[] }>`
+      with listed as (
+        select coalesce(m.remote_id, m.id) as id, c.siren collate "C" as siren
+        from network.company as c join network.member as m on m.id = c.member_id where c.is_company
+        union select directory_id, one ->> 'siren' from network.baseline, jsonb_array_elements(content -> 'organisations') as one)
+      select id, array_agg(siren order by siren) as sirens
+      from (select *, count(*) over (partition by siren) as listings from listed where siren is not null) as counted
+      where listings > 1 group by id`.execute(db);
+    return new Map(rows.map((row) => [row.id, row.sirens]));
+  },
+});
+
+const contributions = memoize((_db: ReadDb) => createCache<Contribution>(2000));
+
+async function readProgress(ctx: Reader, day: string): Promise<NetworkProgress> {
+  const held = new Set((await labelsOn(ctx, day)).flatMap((one) => (isMember(one.standing) ? one.slug : [])));
+  const members = new Map((await activeMembers(ctx)).map((one) => [one.labelSlug, one]));
+  const frozen = await frozenKeys(ctx);
+  const shared = await sharedSirens(ctx, frozen.size);
+  const all: Contribution[] = [];
+  for (const label of (await labelStarts(ctx)).filter((one) => held.has(one.slug))) {
+    const member = members.get(label.slug);
+    const id = member?.remoteId ?? member?.id ?? '';
+    const sirens = shared.get(id) ?? [];
+    const version = sha256(JSON.stringify([day, label, member, sirens, frozen.has(`${label.slug} ${id}`)]));
+    const load = async (): Promise<Contribution> =>
+      contributionOf(
+        await withBaseline(ctx, label, await memberDirectory(ctx, member)),
+        day,
+        new Set(sirens),
+      );
+    all.push(await contributions(ctx.db).get(`${label.slug} ${day.slice(0, 4)}`, version, load));
+  }
+  const withJobs = all.flatMap((one) => one.jobs ?? []);
+  const { split: jobs, duplicates } = nationalSplit(withJobs);
+  return {
+    territories: new Map(all.map(({ progress }) => [progress.labelSlug, progress])),
+    jobs,
+    companies: nationalSplit(all.flatMap((one) => one.companies ?? [])).split,
+    covered: withJobs.length,
+    duplicates,
+  };
+}
+
+const cachedProgress = cached({ dependsOn: ['network', 'label', 'evidence'], load: readProgress });
+
+/** Of the labels held at the end of this year, or today. */
+export function networkProgress(ctx: Pick<Ctx, 'db' | 'now'>, year: number): Promise<NetworkProgress> {
+  return cachedProgress(ctx, resultDay(year, civilDay(ctx.now())));
+}

@@ -1,0 +1,143 @@
+import { sql } from 'kysely';
+import { cached } from '#journal/public.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { scopedPath } from '#kit/context/scope.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { type LabelStart, labelStarts } from '#label/public.ts';
+import { findScope, ownSites } from '#people/public.ts';
+import { type ChangeLine, changeLines } from '#register/public.ts';
+import { activeMembers } from '../members/queries.ts';
+import type { Member } from '../model/member.rules.ts';
+import { archivedOrganisations } from '../summary/archived.queries.ts';
+import { type OwnSite, ownSummary } from '../summary/queries.ts';
+import { type Baseline, type ListedEntry, type Organisation, organisationOf } from './baseline.rules.ts';
+import {
+  compared,
+  type Followed,
+  progressOf,
+  type ReadDirectory,
+  resultDay,
+  type TerritoryProgress,
+} from './progress.rules.ts';
+
+type Reader = Pick<Ctx, 'db'>;
+
+const rowsPerStatement = 5000;
+
+export const entryColumns = sql`slug, name, is_company as "isCompany", siren, commune, closed_in as "closedIn", jobs,
+  job_brackets as "jobBrackets", details`;
+
+/** As it was last read. */
+export async function memberDirectory(
+  { db }: Reader,
+  member: Member | undefined,
+): Promise<ReadDirectory | null> {
+  if (!member?.content || !member.readAt) return null;
+  const organisations: Organisation[] = [];
+  for (let isFull = true; isFull; ) {
+    const { rows } = await sql<ListedEntry>`select ${entryColumns} from network.company
+      where member_id = ${member.id} and slug > ${organisations.at(-1)?.slug ?? ''}
+      order by slug limit ${rowsPerStatement}`.execute(db);
+    organisations.push(...rows.map(organisationOf));
+    isFull = rows.length === rowsPerStatement;
+  }
+  return {
+    id: member.remoteId ?? member.id,
+    name: member.name,
+    url: member.url,
+    readOn: civilDay(member.readAt),
+    organisations,
+    archived: member.content.parts?.archived ?? [],
+    declared: member.kind === 'spreadsheet' ? member.content.totals : null,
+  };
+}
+
+/** The public directory of a territory of this site, as it is now. */
+export async function liveDirectory(ctx: Ctx, site: OwnSite, id: string): Promise<ReadDirectory | null> {
+  const territory = await findScope(ctx, 'territory', id);
+  if (!territory) return null;
+  const { entries, outline } = await ownSummary({ ...ctx, territory }, site);
+  if (entries.length === 0) return null;
+  return {
+    id,
+    name: outline.territory.name,
+    url: scopedPath('territory', territory, '/').replace(/\/$/, ''),
+    readOn: civilDay(ctx.now()),
+    organisations: entries.map(organisationOf),
+    archived: await archivedOrganisations({ ...ctx, territory }),
+    declared: null,
+  };
+}
+
+/** A label's directory, or an applicant's. With `site`, one that is kept here is read as it is now. */
+export async function labelDirectory(
+  ctx: Ctx,
+  { slug, organisationId }: Pick<LabelStart, 'slug' | 'organisationId'>,
+  site?: OwnSite,
+): Promise<ReadDirectory | null> {
+  const members = await activeMembers(ctx);
+  const member =
+    members.find((one) => one.labelSlug === slug) ??
+    members.find((one) => one.territoryId === organisationId);
+  const isHere = member ? member.kind === 'hosted' : !(await ownSites(ctx)).has(organisationId);
+  return site && isHere
+    ? liveDirectory(ctx, site, member?.territoryId ?? organisationId)
+    : memberDirectory(ctx, member);
+}
+
+export async function withBaseline(
+  { db }: Reader,
+  label: Followed['label'],
+  directory: ReadDirectory | null,
+): Promise<Followed> {
+  if (!directory) return { label, directory, frozen: null };
+  const { rows } = await sql<{ content: Baseline }>`
+    select content from network.baseline where label_slug = ${label.slug} and directory_id = ${directory.id}`.execute(
+    db,
+  );
+  return { label, directory, frozen: rows[0]?.content ?? null };
+}
+
+/** Each frozen baseline, as `<label's slug> <directory's id>`. */
+export async function frozenKeys({ db }: Reader): Promise<Set<string>> {
+  const { rows } = await sql<{
+    key: string;
+  }>`select label_slug || ' ' || directory_id as key from network.baseline`.execute(db);
+  return new Set(rows.map((row) => row.key));
+}
+
+export const followedLabel: (ctx: Ctx, slug: string, site?: OwnSite) => Promise<Followed | null> = cached({
+  limit: 2,
+  key: (ctx, slug, site) => `${slug} ${civilDay(ctx.now())} ${site?.example}`,
+  load: async (ctx, slug, site) => {
+    const label = (await labelStarts(ctx)).find((one) => one.slug === slug);
+    return label ? withBaseline(ctx, label, await labelDirectory(ctx, label, site)) : null;
+  },
+});
+
+/** The companies behind a split. One that left the directory has neither a name nor a SIREN. */
+export function linesOf(followed: Followed | null, code: string, day: string): ChangeLine[] {
+  const comparison = followed && compared(followed, code, day);
+  if (!comparison?.start) return [];
+  return changeLines(comparison.companies).map((one) => (one.name === null ? { ...one, siren: null } : one));
+}
+
+export async function labelProgress(
+  ctx: Ctx,
+  slug: string,
+  year: number,
+  site?: OwnSite,
+): Promise<TerritoryProgress | null> {
+  const followed = await followedLabel(ctx, slug, site);
+  return followed && progressOf(followed, resultDay(year, civilDay(ctx.now())));
+}
+
+export async function labelChangeLines(
+  ctx: Ctx,
+  slug: string,
+  year: number,
+  code: string,
+  site?: OwnSite,
+): Promise<ChangeLine[]> {
+  return linesOf(await followedLabel(ctx, slug, site), code, resultDay(year, civilDay(ctx.now())));
+}

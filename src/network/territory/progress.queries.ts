@@ -1,0 +1,43 @@
+// A territory's progress on its own pages, whether its label was given on this site or on its office's.
+import type { Ctx } from '#kit/context/ctx.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { labelStarts } from '#label/public.ts';
+import type { ChangeLine } from '#register/public.ts';
+import { type Followed, progressOf, resultDay, type TerritoryProgress } from '../progress/progress.rules.ts';
+import { followedLabel, linesOf, liveDirectory, withBaseline } from '../progress/queries.ts';
+import type { OwnSite } from '../summary/queries.ts';
+import { checkedLabel } from './label.queries.ts';
+import { findOffice } from './queries.ts';
+
+async function followedHere(ctx: Ctx, site: OwnSite, day: string): Promise<Followed | null> {
+  const id = ctx.territory?.id;
+  if (id === undefined) return null;
+  const checked = await checkedLabel(ctx, id);
+  if (checked) {
+    const { slug, since } = checked;
+    const targets = ((await findOffice(ctx, id))?.content.parts?.targets ?? []).filter(
+      (one) => one.label === slug,
+    );
+    return withBaseline(ctx, { slug, since, targets }, await liveDirectory(ctx, site, id));
+  }
+  const own = (await labelStarts(ctx)).filter((one) => one.organisationId === id);
+  const label = own.findLast((one) => (one.since ?? '') <= day) ?? own[0];
+  return label ? followedLabel(ctx, label.slug, site) : null;
+}
+
+/** Null without a label. */
+export async function ownProgress(ctx: Ctx, site: OwnSite, year: number): Promise<TerritoryProgress | null> {
+  const day = resultDay(year, civilDay(ctx.now()));
+  const followed = await followedHere(ctx, site, day);
+  return followed && progressOf(followed, day);
+}
+
+export async function ownChangeLines(
+  ctx: Ctx,
+  site: OwnSite,
+  year: number,
+  code: string,
+): Promise<ChangeLine[]> {
+  const day = resultDay(year, civilDay(ctx.now()));
+  return linesOf(await followedHere(ctx, site, day), code, day);
+}
