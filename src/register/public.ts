@@ -13,13 +13,15 @@ export { slugInLink } from './actors/name-index.rules.ts';
 export { readPlace } from './actors/read-place.rules.ts';
 export { type SirenHolder, sharedSirenHolders } from './actors/shared-sirens.queries.ts';
 export {
+  comparedSince,
   type Employer,
   type Headcount,
   headcountIn,
   headcountOn,
   isActiveOn,
+  type ListedEmployer,
 } from './change/headcounts.rules.ts';
-export { formerlyListed } from './change/queries.ts';
+export { formerlyListed, publicEmployers } from './change/queries.ts';
 export {
   type ChangeLine,
   type ChangePart,

@@ -7,6 +7,7 @@ import type { MapLibrary } from './assets.ts';
 import type { BasemapStyle } from './basemap.ts';
 import type { Form } from './form.ts';
 import type { FrenchTexts } from './french-texts.ts';
+import type { ChosenCompany, LabelResults, SinceTitle } from './label-results.ts';
 import type { NetworkReads } from './network-reads.ts';
 import type { OnlineMaps } from './online-maps.ts';
 import type { HostingProblem, WorkspaceMenu } from './workspace.ts';
@@ -92,6 +93,12 @@ export interface SiteFrame {
   readonly applicantSite?: (ctx: Pick<Ctx, 'db'>, territoryId: string) => Promise<ApplicantSite | null>;
   /** What the network has read of the territory that holds this label: each measure's latest figure first. */
   readonly labelFigures?: (visit: Visit, slug: string) => Promise<readonly ReportedFigure[]>;
+  readonly labelResults?: LabelResults<Visit>;
+  readonly jobsSince?: (
+    visit: Visit,
+    title: SinceTitle,
+    chosen: readonly ChosenCompany[],
+  ) => Promise<VNode | null>;
   /** The reader's team and its saved views of the list at this path; null for a reader without a team. */
   readonly listViews?: (
     visit: Visit,
@@ -149,12 +156,8 @@ export interface Publication {
 
 /** A figure that a territory publishes, with where it was read. */
 export interface ReportedFigure {
-  readonly measure: 'organisations' | 'companies' | 'jobs' | 'raised' | 'champions';
   readonly name: Said;
-  readonly value: number;
   readonly text: Said;
-  /** Some organisations have no figure. */
-  readonly isMinimum: boolean;
   readonly definition: Said;
   readonly coverage: Said;
   /** A year or a day. */
