@@ -22,6 +22,7 @@ import { keepFrame } from '#kit/jobs/progress.ts';
 import { type Log, refuseVisit, runScreen } from '#kit/ui/handle.ts';
 import { findScopeBySlug, mainOrganisation } from '#people/public.ts';
 import { frenchTextsOn, withinAreas } from '#site/public.ts';
+import { withOwnSite } from './own-sites.ts';
 import type { MenuReader } from './workspace-menu.ts';
 
 export interface DispatchParts {
@@ -92,7 +93,7 @@ async function tryMandates(route: Route, request: Visit, parts: DispatchParts): 
     const frenchTexts = await frenchTextsFor(route, visit, parts.log);
     const framed = { ...visit, site: { ...site, menu, frenchTexts } };
     keepFrame(framed);
-    return runScreen(route, framed, parts.log);
+    return runScreen(await withOwnSite(route, framed), framed, parts.log);
   };
   const [first = person, ...others] = candidates(route, person);
   let response = await attempt(first);

@@ -4,6 +4,7 @@ export {
   readAttributedAwards,
 } from './awards/attribution.queries.ts';
 export { applicantSite } from './members/applicants.queries.ts';
+export { ownNetworkPath, siteLink } from './model/member.rules.ts';
 export { directoryPageShape } from './model/summary.rules.ts';
 export { wholeSummaryShape as summaryShape } from './model/summary-parts.rules.ts';
 export { networkFileShape } from './national/network-file.rules.ts';

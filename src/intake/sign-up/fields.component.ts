@@ -4,6 +4,7 @@ import { ask } from '#kit/fields/ask.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
 import type { FormFields } from '#kit/fields/grouped-fields.ts';
 import { siretFault } from '#kit/forms/read-siret.ts';
+import { urlFault } from '#kit/http/outside-address.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { mayInvite } from '#people/public.ts';
 import { signUpWords as w } from './messages.ts';
@@ -32,7 +33,20 @@ function siretField({ applicant, allowsFounders }: SignUpCall): FormField<string
   return allowsFounders ? siret.optional() : siret;
 }
 
-export function signUpFields({ ctx }: Visit, call: SignUpCall): FormField<NewSignUp> {
+function siteField({ applicant: { site } }: SignUpCall, publicUrl: string): FormField<string | null> {
+  if (!site) return ask.fixed(null);
+  return ask
+    .text(site.label, { hint: site.hint, max: 490, autocomplete: 'url' })
+    .map((text) => (/^[^\s/:@]+\.[a-z]{2,}(\/|$)/i.test(text) ? `https://${text}` : text))
+    .check((url) => {
+      const fault = urlFault(url, []);
+      if (fault === 'URL_INVALID' || fault === 'URL_CREDENTIALS') return 'SITE_INVALID';
+      return new URL(url).origin === new URL(publicUrl).origin && 'SITE_IS_THIS_ONE';
+    })
+    .optional();
+}
+
+export function signUpFields({ ctx, site }: Visit, call: SignUpCall): FormField<NewSignUp> {
   const { applicant, closed } = call;
   return ask
     .group<NewSignUp>({
@@ -42,6 +56,7 @@ export function signUpFields({ ctx }: Visit, call: SignUpCall): FormField<NewSig
         async (name) => (await applicant.isNameTaken?.(ctx, name)) && 'NAME_TAKEN',
       ),
       siret: siretField(call),
+      site: siteField(call, site.publicUrl),
     })
     .check(() => closed && 'CALL_NOT_OPEN');
 }

@@ -82,6 +82,14 @@ export const signUpRefusals = {
     fr: 'En démonstration, utilisez une adresse en .invalid.',
     en: 'In a demo, use an address that ends in .invalid.',
   },
+  SITE_INVALID: {
+    fr: 'Saisissez l’adresse de votre site, par exemple https://annuaire.exemple.fr, ou laissez ce champ vide.',
+    en: 'Enter your site’s address, for example https://directory.example.org, or leave this blank.',
+  },
+  SITE_IS_THIS_ONE: {
+    fr: 'Cette adresse est celle du programme. Si vous n’avez pas votre propre site Totem, laissez ce champ vide.',
+    en: 'This is the programme’s address. If you have no Totem site of your own, leave this blank.',
+  },
   NAME_TAKEN: {
     fr: 'Ce nom est déjà inscrit. Si vous faites partie de son équipe, connectez-vous ou demandez-lui de vous inviter. Sinon, prévenez l’organisateur de l’appel.',
     en: 'This name is already registered. If you belong to its team, sign in or ask the team to invite you. Otherwise, tell the call’s organiser.',

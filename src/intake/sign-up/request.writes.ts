@@ -49,6 +49,7 @@ export async function requestSignUp(
     name,
     organisation,
     siret,
+    site: sent.values.site ?? null,
     organisation_id: team?.organisationId ?? null,
     needs_approval: site.mail !== 'smtp' && !isPlayed,
   };

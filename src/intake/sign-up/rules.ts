@@ -17,6 +17,8 @@ export interface SignUp {
   /** The name and the SIRET are only what somebody typed. */
   readonly organisation: string;
   readonly siret: string | null;
+  /** The address of a territory's own site. */
+  readonly site?: string | null;
   /** Set when a member invites a colleague. */
   readonly organisation_id: string | null;
   /** True where no mail leaves: the call's manager confirms it. */
@@ -24,7 +26,7 @@ export interface SignUp {
 }
 
 export type Invitee = Pick<SignUp, 'name' | 'email'>;
-export type NewSignUp = Pick<SignUp, 'name' | 'email' | 'organisation' | 'siret'>;
+export type NewSignUp = Pick<SignUp, 'name' | 'email' | 'organisation' | 'siret' | 'site'>;
 
 /** The manager's answer to a sign-up that needs approval. */
 export interface SignUpAnswer {
@@ -36,6 +38,8 @@ export interface Applicant {
   /** The label of the field `organisation`. */
   readonly label: Said;
   readonly asksSiret: boolean;
+  /** The question about its own site, for a kind that asks it. */
+  readonly site?: { readonly label: Said; readonly hint: Said };
   /** The role that a sign-up gives. Somebody who holds one of `roles` in the organisation already is given none. */
   readonly role: Role;
   readonly roles: readonly Role[];

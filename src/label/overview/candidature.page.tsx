@@ -70,6 +70,7 @@ import { noCallSlug } from '../model/no-call.rules.ts';
 import { pastMoves } from '../model/past-step.rules.ts';
 import { LabelToday } from '../network/label-today.component.tsx';
 import { labelsWords } from '../network/messages.ts';
+import { ownSiteLink } from '../network/own-site.component.tsx';
 import { correctionPath } from '../past/paths.rules.ts';
 
 /** On which day the committee hears a candidature; nothing while it is not before it. */
@@ -272,6 +273,7 @@ export const showCandidature: Screen = async (visit) => {
         <p class="row">
           <StateBadge visit={visit} candidature={candidature} />{' '}
           <StandingBadge visit={visit} candidature={candidature} />
+          {await ownSiteLink(visit, candidature.organisationId)}
         </p>
       ),
     },

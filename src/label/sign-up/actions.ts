@@ -6,14 +6,14 @@ import { keyWithContent, runAction } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
-import type { Ctx } from '#kit/context/ctx.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import type { Submitted } from '#kit/fields/submitted.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import type { Objection } from '#kit/http/objection.ts';
 import { those } from '#kit/http/route-line.ts';
+import type { Visit } from '#kit/http/visit.ts';
 import { invitedTeam, listOrganisations } from '#people/public.ts';
-import { endMandates, enterSecondaryTerritory } from '#people/writes.ts';
+import { endMandates, enterSecondaryTerritory, setOwnSite } from '#people/writes.ts';
 import { callKey } from '../calls/late-filing.queries.ts';
 import { callWords } from '../calls/messages.ts';
 import { callDoor } from '../calls/opening-period.rules.ts';
@@ -32,6 +32,7 @@ const office = those(callPermissions, 'call.publish');
 const applicant: Applicant = {
   label: words.territory,
   asksSiret: false,
+  site: { label: words.site, hint: words.siteHint },
   role: 'territory_lead',
   roles: ['territory_lead'],
   help: { title: words.knownTitle, texts: [words.knownText] },
@@ -61,7 +62,10 @@ async function createTerritory(
   ]);
 }
 
-export async function signUpCallOf(ctx: Pick<Ctx, 'db' | 'now'>, call: Call): Promise<SignUpCall> {
+export async function signUpCallOf(
+  { ctx, site }: Pick<Visit, 'ctx' | 'site'>,
+  call: Call,
+): Promise<SignUpCall> {
   const organisations = await listOrganisations(ctx);
   const organiser =
     organisations.find((one) => one.kind === 'programme_office') ??
@@ -76,7 +80,12 @@ export async function signUpCallOf(ctx: Pick<Ctx, 'db' | 'now'>, call: Call): Pr
     closed: !isOpen ? signUpRefusals.CALL_NOT_OPEN : isOffered ? null : words.notOffered,
     contact: { name: organiser?.name ?? null, organisationId: organiser?.id ?? null, details: null },
     applicant,
-    createOrganisation: (tx, { organisation }, id, at) => createTerritory(tx, organisation, id, at),
+    createOrganisation: async (tx, { organisation: name, site: url }, territoryId, at) => {
+      const created = await createTerritory(tx, name, territoryId, at);
+      if (!created.ok || !url || !site.requestOwnSite) return created;
+      const requested = await site.requestOwnSite(tx, { territoryId, name, url }, at);
+      return ok([...created.value, await setOwnSite(tx, territoryId, null), ...requested]);
+    },
     landing: async (reader, organisationId) => {
       const territory = (await listOrganisations(reader)).find(({ id }) => id === organisationId);
       return `/candidatures/nouvelle?appel=${call.slug}&pour=${territory?.slug ?? ''}`;
@@ -87,14 +96,14 @@ export async function signUpCallOf(ctx: Pick<Ctx, 'db' | 'now'>, call: Call): Pr
 export const labelSignUps: SignUpKind = {
   route: '/appels/:slug',
   area: 'labels',
-  atAddress: async ({ ctx, params }) => {
+  atAddress: async ({ ctx, site, params }) => {
     const call = (await listCalls(ctx)).find(({ slug }) => slug === params['slug']);
-    return call ? signUpCallOf(ctx, call) : null;
+    return call ? signUpCallOf({ ctx, site }, call) : null;
   },
   // Once the office withdraws the sign-up from a call, the links already sent no longer create a territory.
-  withKey: async ({ ctx }, key) => {
+  withKey: async ({ ctx, site }, key) => {
     const call = (await listCalls(ctx)).find(({ slug }) => callKey(slug) === key);
-    return call?.content.parameters.selfSignUp ? signUpCallOf(ctx, call) : null;
+    return call?.content.parameters.selfSignUp ? signUpCallOf({ ctx, site }, call) : null;
   },
 };
 

@@ -1,5 +1,13 @@
 export const territorySignUpWords = {
   territory: { fr: 'Nom du territoire', en: 'Name of the territory' },
+  site: { fr: 'Adresse de votre propre site Totem', en: 'Address of your own Totem site' },
+  siteHint: {
+    fr: 'Votre territoire a déjà son site Totem ? Votre annuaire y reste, et vous déposez ici le dossier que vous y préparez. Sinon, laissez vide : vous aurez un annuaire ici.',
+    en: 'Does your territory already have its own Totem site? Your directory stays there, and you upload here the application that you prepare there. If not, leave this blank: you will have a directory here.',
+  },
+  ownSite: { fr: 'Site du territoire', en: 'Territory’s site' },
+  hosted: { fr: 'Hébergé ici', en: 'Hosted here' },
+  siteUnconfirmed: { fr: 'Adresse à confirmer', en: 'Address to confirm' },
   knownTitle: {
     fr: 'Votre territoire a déjà un compte ?',
     en: 'Does your territory already have an account?',

@@ -18,6 +18,7 @@ import {
   isDemoAddress,
   letterheadPath,
   listOrganisations,
+  ownSites,
 } from '#people/public.ts';
 import { callWords } from '../calls/messages.ts';
 import { type Call, lastEdition } from '../calls/queries.ts';
@@ -30,7 +31,7 @@ async function loadEdition({ ctx, params }: Visit): Promise<Call> {
 }
 
 async function load(visit: Visit): Promise<SignUpCall> {
-  return signUpCallOf(visit.ctx, await loadEdition(visit));
+  return signUpCallOf(visit, await loadEdition(visit));
 }
 
 const approval = signUpApproval({
@@ -89,6 +90,12 @@ async function territoryTable(visit: Visit, call: SignUpCall): Promise<VNode> {
   const w = inLang(territorySignUpWords, lang);
   const filed = await territoriesThatFiled(visit.ctx);
   const rows = await signedUpTerritories(visit, call);
+  const sites = await ownSites(visit.ctx);
+  const siteOf = ({ organisationId }: Territory): VNode | string => {
+    const url = sites.get(organisationId);
+    if (url === undefined) return w.hosted;
+    return <a href={url ?? visit.href('/reseau/territoires?etat=asked')}>{url ?? w.siteUnconfirmed}</a>;
+  };
   return (
     <DataTable
       caption={w.signedUp}
@@ -98,6 +105,7 @@ async function territoryTable(visit: Visit, call: SignUpCall): Promise<VNode> {
       columns={[
         { head: w.name, cell: (one) => one.name },
         { head: w.leads, cell: (one) => (one.hasTeam ? one.leads.join(', ') : w.noAccess) },
+        { head: w.ownSite, cell: siteOf },
         { head: w.on, cell: (one) => formatDay(one.at, lang) },
         {
           head: signUpWords.action[lang],
@@ -153,7 +161,7 @@ export const showSignUps: Screen = async (visit) => {
   const { lang } = visit;
   const w = inLang(territorySignUpWords, lang);
   const edition = await loadEdition(visit);
-  const call = await signUpCallOf(visit.ctx, edition);
+  const call = await signUpCallOf(visit, edition);
   const done = visit.url.searchParams.get('fait') ?? '';
   const text = new Map([
     ['validation', w.accepted],

@@ -1,19 +1,25 @@
 import { sql } from 'kysely';
 import { type Repeated, runAction } from '#journal/action.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Scope } from '#kit/context/scope.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import { readOnly } from '#kit/db/database.ts';
 import { isMember, listNetwork } from '#label/public.ts';
-import { findScope, findScopeBySlug, mainOrganisation } from '#people/public.ts';
-import { countActors, everyActor } from '#register/public.ts';
+import { findScope, findScopeBySlug, mainOrganisation, ownSites } from '#people/public.ts';
+import type { Member } from '../model/member.rules.ts';
 import type { Refusal } from '../model/messages.ts';
 import { office } from '../model/permissions.ts';
 import { readAddress } from '../reading/address.rules.ts';
 import { readTerritory, type Target } from '../reading/reading.queries.ts';
 import { type Reach, ReadError } from '../reading/site-client.queries.ts';
-import { activeMembers, everyMember } from './queries.ts';
+import { hasDirectory, holderOf, impliedApplicant } from './applicants.queries.ts';
+import { isApplicantSite } from './applicants.rules.ts';
+import { linkApplicant, releaseMember, removeMember, unlinkApplicant } from './applicants.writes.ts';
+import { storeProgress } from './progress.actions.ts';
+import { activeMembers, everyMember, lockMember, memberOfLabel } from './queries.ts';
 import { directorySubject, insertMember, memberConstraints, memberSubject, storeReading } from './writes.ts';
 
 type Done<Value> = Promise<Result<Value, Refusal | Repeated>>;
@@ -39,7 +45,7 @@ async function addTarget(
   ctx: Ctx,
   reach: Reach,
   target: Target,
-  { labelSlug, once }: Omit<NewSite, 'url'>,
+  { labelSlug, once, applicantId }: Omit<NewSite, 'url'>,
 ): Done<string> {
   const reading = await readTerritory(ctx, target, reach);
   if (reading instanceof ReadError) return refuse(reading.failure);
@@ -47,37 +53,56 @@ async function addTarget(
   const at = ctx.now();
   const id = newId(at);
   const { name, id: remoteId } = reading.outline.territory;
+  const { url, kind } = target;
+  const applicant =
+    kind === 'hosted' ? null : (applicantId ?? (await impliedApplicant(ctx, { url, name, labelSlug })));
+  const members = await activeMembers(ctx);
+  const former = members.find((one) => applicant !== null && one.territoryId === applicant);
   // Only to choose the clearer refusal: the same territory at another address also has the same name.
   if (
     remoteId !== null &&
-    (await activeMembers(ctx)).some((one) => one.remoteId === remoteId && one.url !== target.url)
+    members.some((one) => one !== former && one.remoteId === remoteId && one.url !== url)
   )
-    return refuse('ALREADY_MEMBER');
-  return runAction<string, Refusal>(ctx, {
+    return refuse(applicantId ? 'SITE_TAKEN' : 'ALREADY_MEMBER');
+  const isNew = !members.some((one) => one.url === url);
+  if (isNew && (await isLabelOfAnotherSite(ctx, labelSlug, applicant))) return refuse('LABEL_TAKEN');
+  const wasListedWithoutLabel = former?.labelSlug === null && !former.needsLabel;
+  const needsLabel = applicant === null ? null : !wasListedWithoutLabel;
+  const done = await runAction<JournalEvent[], Refusal>(ctx, {
     allowed: office,
     once: once ?? id,
     isLong: true,
     work: async (tx) => {
-      await insertMember(tx, { ...target, id, state: 'active', name, labelSlug }, at);
-      await storeReading(tx, id, reading, at);
-      await sql`update network.member set state = 'removed' where state = 'asked' and url = ${target.url}`.execute(
+      const hasMoved = former?.kind === 'instance' && former.remoteId === remoteId;
+      const events = former ? await (hasMoved ? removeMember : releaseMember)(tx, former, at) : [];
+      await insertMember(
         tx,
+        { ...target, id, state: 'active', name, labelSlug, needsLabel },
+        former?.addedAt ?? at,
       );
-      return ok(id);
+      await storeReading(tx, id, reading, at);
+      if (applicant !== null) events.push(...(await linkApplicant(tx, { id, url }, applicant, former)));
+      return ok([...events, ...(await storeProgress(tx, id, at))]);
     },
-    events: {
-      event: 'territory.joined',
-      subject: directorySubject(id),
-      data: { url: target.url, key: reading.publicKey, label: labelSlug },
-    },
+    events: (events) => [
+      ...events,
+      {
+        event: 'territory.joined',
+        subject: directorySubject(id),
+        data: { url, key: reading.publicKey, label: labelSlug },
+      },
+    ],
     constraints: memberConstraints,
   });
+  return done.ok ? ok(id) : done;
 }
 
 interface NewSite {
   readonly url: string;
   readonly labelSlug: string | null;
   readonly once: string | null;
+  /** The territory of this site whose own site it is. */
+  readonly applicantId?: string;
 }
 
 /** Reads the site, then adds it and pins its key. A site that cannot be read is not added. Answers the member's id. */
@@ -85,49 +110,71 @@ export async function addMember(ctx: Ctx, reach: Reach, site: NewSite): Done<str
   const address = readAddress(site.url);
   if (!address.ok) return address;
   const target = await targetAt(ctx, address.value, reach);
+  if (target?.territoryId && (await ownSites(ctx)).has(target.territoryId)) return refuse('THIS_SITE');
   return target ? addTarget(ctx, reach, target, site) : refuse('NOT_TOTEM');
 }
 
 /** A labelled territory that keeps its directory on this site needs no address. One that the office removed stays out. */
 export async function addHostedTerritories(ctx: Ctx, reach: Reach): Promise<void> {
   const members = (await everyMember(ctx)).filter((one) => one.state === 'active' || one.kind === 'hosted');
+  const elsewhere = await ownSites(ctx);
   for (const { slug, standing, organisationId } of await listNetwork(ctx, civilDay(ctx.now()))) {
-    if (!isMember(standing) || organisationId === null) continue;
+    if (!isMember(standing) || organisationId === null || elsewhere.has(organisationId)) continue;
     if (members.some((one) => one.labelSlug === slug || one.territoryId === organisationId)) continue;
     const territory = await findScope(ctx, 'territory', organisationId);
-    if (territory && (await countActors({ ...ctx, territory }, everyActor)).total > 0)
+    if (territory && (await hasDirectory(ctx, territory.id)))
       await addTarget(ctx, reach, hostedTarget(territory), { labelSlug: slug, once: null });
   }
 }
 
 /** Takes these territories out of every view and deletes the copies of their directories. It also declines a request. */
-export function removeMembers(ctx: Ctx, ids: readonly string[]): Done<readonly string[]> {
-  return runAction<readonly string[], Refusal>(ctx, {
+export function removeMembers(ctx: Ctx, ids: readonly string[]): Done<unknown> {
+  return runAction<JournalEvent[], Refusal>(ctx, {
     allowed: office,
     once: null,
     isLong: true,
     work: async (tx) => {
-      const { rows } = await sql<{ id: string }>`update network.member set state = 'removed', content = null
-        where id = any(${ids}::uuid[]) and state <> 'removed' returning id`.execute(tx);
-      await sql`delete from network.company where member_id = any(${ids}::uuid[])`.execute(tx);
-      await sql`delete from network.logo where member_id = any(${ids}::uuid[])`.execute(tx);
-      return ok(rows.map((row) => row.id));
+      const events: JournalEvent[] = [];
+      for (const id of ids.toSorted()) {
+        const member = await lockMember({ db: readOnly(tx) }, id);
+        if (member && member.state !== 'removed') events.push(...(await removeMember(tx, member, ctx.now())));
+      }
+      return ok(events);
     },
-    events: (removed) => removed.map((id) => ({ event: 'territory.removed', subject: directorySubject(id) })),
+    events: (events) => events,
   });
 }
 
-export function linkLabel(ctx: Ctx, id: string, labelSlug: string | null): Done<null> {
-  return runAction<null, Refusal>(ctx, {
+/** A site that loses its applicant's label, or gets another territory's, is no longer that applicant's. */
+export async function linkLabel(ctx: Ctx, member: Member, labelSlug: string | null): Done<unknown> {
+  const { id, territoryId } = member;
+  if (await isLabelOfAnotherSite(ctx, labelSlug, territoryId)) return refuse('LABEL_TAKEN');
+  const holder = (await holderOf(ctx, labelSlug ?? member.labelSlug)) ?? undefined;
+  const leaves = labelSlug === null ? holder === territoryId : holder !== undefined && holder !== territoryId;
+  return runAction<JournalEvent[], Refusal>(ctx, {
     allowed: office,
     once: null,
     work: async (tx) => {
+      const events = leaves && isApplicantSite(member) ? await unlinkApplicant(tx, member, ctx.now()) : [];
       await sql`update network.member set label_slug = ${labelSlug} where id = ${id}`.execute(tx);
-      return ok(null);
+      return ok([...events, ...(await storeProgress(tx, id, ctx.now()))]);
     },
-    events: { event: 'territory.linked', subject: memberSubject(id), data: { label: labelSlug } },
+    events: (events) => [
+      ...events,
+      { event: 'territory.linked', subject: memberSubject(id), data: { label: labelSlug } },
+    ],
     constraints: memberConstraints,
   });
+}
+
+/** An applicant's site has its label without storing it, where the constraint cannot see it. */
+async function isLabelOfAnotherSite(
+  ctx: Ctx,
+  labelSlug: string | null,
+  applicantId: string | null,
+): Promise<boolean> {
+  const member = labelSlug === null ? undefined : await memberOfLabel(ctx, labelSlug);
+  return member !== undefined && isApplicantSite(member) && member.territoryId !== applicantId;
 }
 
 /** Pins the key that the person was shown. A site that was set up again also gives its territory a new id. */

@@ -1,7 +1,10 @@
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { ApplicantSite } from '#kit/http/visit.ts';
-import { type OfficeApplication, publicApplications } from '#label/public.ts';
+import { applicantLabels, type OfficeApplication, publicApplications } from '#label/public.ts';
+import { findScope } from '#people/public.ts';
+import { countActors, everyActor } from '#register/public.ts';
 import type { Member } from '../model/member.rules.ts';
+import { nameKey } from '../model/member.rules.ts';
 import { applicationsOf } from './applicants.rules.ts';
 import { activeMembers, listMembers } from './queries.ts';
 
@@ -35,4 +38,30 @@ export async function announcedApplications(
     if (territoryId === null) return [];
     return applicationsOf(member, all).map(({ application }) => ({ territoryId, ...application }));
   });
+}
+
+/** Whether the territory's directory on this site lists an organisation. */
+export async function hasDirectory(ctx: Ctx, territoryId: string): Promise<boolean> {
+  const territory = await findScope(ctx, 'territory', territoryId);
+  return territory !== null && (await countActors({ ...ctx, territory }, everyActor)).total > 0;
+}
+
+export async function holderOf(ctx: Reader, labelSlug: string | null): Promise<string | null> {
+  return (await applicantLabels(ctx)).find((one) => one.slug === labelSlug)?.organisationId ?? null;
+}
+
+/** A site that is added with a label is its holder's, if the holder named it, has its name, or has no directory here to close. */
+export async function impliedApplicant(
+  ctx: Ctx,
+  site: Pick<Member, 'url' | 'name' | 'labelSlug'>,
+): Promise<string | null> {
+  const territoryId = await holderOf(ctx, site.labelSlug);
+  const territory = territoryId && (await findScope(ctx, 'territory', territoryId));
+  if (!territory) return null;
+  const own = (await listMembers(ctx)).filter((one) => one.territoryId === territory.id);
+  if (own.some((one) => one.state === 'asked' && one.url === site.url)) return territory.id;
+  const listed = own.find((one) => one.state === 'active');
+  if (listed)
+    return listed.kind === 'hosted' && nameKey(listed.name) === nameKey(site.name) ? territory.id : null;
+  return territory.main || (await hasDirectory(ctx, territory.id)) ? null : territory.id;
 }

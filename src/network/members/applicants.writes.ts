@@ -1,9 +1,13 @@
 import { sql } from 'kysely';
+import { replaceCommitmentReports } from '#evidence/writes.ts';
 import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
-import { siteAddress } from '../model/member.rules.ts';
-import { insertMember, memberSubject } from './writes.ts';
+import { setOwnSite } from '#people/writes.ts';
+import { type Member, siteAddress } from '../model/member.rules.ts';
+import { isApplicantSite } from './applicants.rules.ts';
+import { directorySubject, insertMember, memberSubject } from './writes.ts';
 
 export interface SiteRequest {
   readonly territoryId: string;
@@ -25,4 +29,51 @@ export async function requestOwnSite(tx: Tx, request: SiteRequest, at: Date): Pr
   const dropped = await dropRequest(tx, territoryId);
   await insertMember(tx, { id, kind: 'instance', state: 'asked', name, url, territoryId, labelSlug }, at);
   return [...dropped, { event: 'territory.asked', subject: memberSubject(id) }];
+}
+
+/** Deletes the copies of what it published. An applicant's pages here stay closed, and no longer lead to it. */
+export async function removeMember(tx: Tx, member: Member, at: Date): Promise<JournalEvent[]> {
+  const { id } = member;
+  await sql`update network.member set state = 'removed', content = null where id = ${id}`.execute(tx);
+  await sql`delete from network.company where member_id = ${id}`.execute(tx);
+  await sql`delete from network.logo where member_id = ${id}`.execute(tx);
+  return [
+    ...(isApplicantSite(member) ? [await setOwnSite(tx, member.territoryId, null)] : []),
+    ...(await replaceCommitmentReports(tx, id, new Map(), civilDay(at))),
+    { event: 'territory.removed', subject: directorySubject(id) },
+  ];
+}
+
+/** The member no longer stands for a territory of this site, and has no label. */
+export async function unlinkApplicant(tx: Tx, member: Member, at: Date): Promise<JournalEvent[]> {
+  await sql`update network.member set territory_id = null, label_slug = null, needs_label = null
+    where id = ${member.id}`.execute(tx);
+  return [
+    ...(isApplicantSite(member) ? [await setOwnSite(tx, member.territoryId, null)] : []),
+    ...(await replaceCommitmentReports(tx, member.id, new Map(), civilDay(at))),
+    { event: 'applicant.unlinked', subject: memberSubject(member.id) },
+  ];
+}
+
+/** Unlinks a territory's member. It leaves the network, unless it is a site that the office had added on its own. */
+export async function releaseMember(tx: Tx, member: Member, at: Date): Promise<JournalEvent[]> {
+  const unlinked = await unlinkApplicant(tx, member, at);
+  if (member.kind === 'instance' && member.needsLabel === null) return unlinked;
+  return [...unlinked, ...(await removeMember(tx, { ...member, territoryId: null }, at))];
+}
+
+/** Makes this site the territory's, with the label of the member that it replaces. */
+export async function linkApplicant(
+  tx: Tx,
+  { id, url }: Pick<Member, 'id' | 'url'>,
+  territoryId: string,
+  former: Member | undefined,
+): Promise<JournalEvent[]> {
+  await sql`update network.member set territory_id = ${territoryId}, label_slug = coalesce(label_slug, ${former?.labelSlug ?? null})
+    where id = ${id}`.execute(tx);
+  return [
+    ...(await dropRequest(tx, territoryId)),
+    await setOwnSite(tx, territoryId, url),
+    { event: 'applicant.linked', subject: memberSubject(id), data: { territory: territoryId } },
+  ];
 }

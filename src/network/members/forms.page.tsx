@@ -1,4 +1,5 @@
 // The office's forms. They share one address, and a page that shows a selection, one territory, or the form that adds one.
+
 import type { VNode } from 'preact';
 import { keyIdOf } from '#journal/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
@@ -15,20 +16,32 @@ import { Fact } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { type Crumb, page } from '#kit/ui/page.tsx';
 import type { LabelRow } from '#label/public.ts';
+import type { Organisation } from '#people/public.ts';
 import { failures, fullAddress, isRead, type Member, membersPath } from '../model/member.rules.ts';
 import { failureTexts, networkWords, refusals } from '../model/messages.ts';
 import { acceptKey, addMember, linkLabel, removeMembers } from './actions.ts';
+import { confirmRequests, confirmSite } from './applicants.actions.ts';
+import { applicantWords } from './applicants.messages.ts';
+import {
+  ApplicantLink,
+  joinForm,
+  localTerritories,
+  requestFacts,
+  separateForm,
+  territoryField,
+} from './applicants.page.tsx';
 import { memberList, memberPath, refreshAllForm, refreshedPath, showMembers } from './list.page.tsx';
 import { memberWords, sourceNames, statusNames } from './messages.ts';
 import { activeMembers, givenLabels, listMembers } from './queries.ts';
 import { type Outcome, refreshMembers } from './refresh.actions.ts';
 import { sourceOf, statusOf } from './status.rules.ts';
 
-interface Labels {
+interface Choices {
   readonly labels: readonly LabelRow[];
+  readonly territories: readonly Organisation[];
 }
 
-interface Opened extends Labels {
+interface Opened extends Choices {
   readonly member: Member;
 }
 
@@ -46,10 +59,14 @@ function labelField(labels: readonly LabelRow[]): FormField<LabelRow | null> {
     .optional();
 }
 
+async function choicesOf(visit: Visit): Promise<Choices> {
+  return { labels: await givenLabels(visit.ctx), territories: await localTerritories(visit) };
+}
+
 async function opened(visit: Visit): Promise<Opened> {
   const id = await hiddenField(visit, 'id');
   const member = found((await activeMembers(visit.ctx)).find((one) => one.id === id));
-  return { member, labels: await givenLabels(visit.ctx) };
+  return { member, ...(await choicesOf(visit)) };
 }
 
 async function postedMembers(visit: Visit): Promise<readonly Member[]> {
@@ -60,23 +77,35 @@ async function postedMembers(visit: Visit): Promise<readonly Member[]> {
 const idsOf = (members: readonly Member[]): string[] => members.map((one) => one.id);
 
 const addForm = fieldForm({
-  load: async ({ ctx }): Promise<Labels & { member?: Member }> => ({ labels: await givenLabels(ctx) }),
-  fields: (_, { labels }) => ({
+  load: (visit): Promise<Choices & { member?: Member }> => choicesOf(visit),
+  fields: (_, { labels, territories }) => ({
     url: ask.text(memberWords.address, { hint: memberWords.addressHint, max: 500 }),
     label: labelField(labels),
+    territory: territoryField(territories)
+      .optional()
+      .askedIf(territories.length > 0),
   }),
-  form: ({ lang }, { labels, member }) => ({
+  form: ({ lang }, { labels, territories, member }) => ({
     path: membersPath,
     hidden: { act: 'add' },
-    values: member && { url: member.url, label: labels.find((one) => one.slug === member.labelSlug) },
+    values: member && {
+      url: member.kind === 'hosted' ? null : member.url,
+      territory: territories.find((one) => one.id === member.territoryId),
+      label: labels.find((one) => one.slug === member.labelSlug),
+    },
     button: memberWords.addButton[lang],
   }),
-  act: ({ ctx, site }, _, { values, key }) =>
-    addMember(ctx, site, { url: values.url, labelSlug: values.label?.slug ?? null, once: key }),
+  act: ({ ctx, site }, _, { values: { url, label, territory }, key }) => {
+    const added = { url, labelSlug: label?.slug ?? null, once: key };
+    return territory ? confirmSite(ctx, site, { ...added, territory }) : addMember(ctx, site, added);
+  },
   refusals,
   faultFields: {
-    ...Object.fromEntries([...failures, 'URL_INVALID', 'URL_CREDENTIALS'].map((code) => [code, 'url'])),
+    ...Object.fromEntries(
+      [...failures, 'URL_INVALID', 'URL_CREDENTIALS', 'SITE_TAKEN', 'THIS_SITE'].map((code) => [code, 'url']),
+    ),
     LABEL_TAKEN: 'label',
+    OTHER_APPLICANT: 'label',
   },
   back: () => membersPath,
 });
@@ -90,7 +119,7 @@ const labelForm = fieldForm({
     saved: { label: labels.find((one) => one.slug === member.labelSlug) ?? null },
     button: { label: memberWords.saveLabel[lang], kind: 'secondary' },
   }),
-  act: ({ ctx }, { member }, { values }) => linkLabel(ctx, member.id, values.label?.slug ?? null),
+  act: ({ ctx }, { member }, { values }) => linkLabel(ctx, member, values.label?.slug ?? null),
   refusals,
   faultFields: { LABEL_TAKEN: 'label' },
   back: (_, { member }) => memberPath(member.id),
@@ -144,13 +173,47 @@ const removeForm = fieldForm({
   back: () => membersPath,
 });
 
-function addPage(visit: Visit, { labels }: Labels): Response {
+const confirmForm = fieldForm({
+  load: postedMembers,
+  form: ({ lang }, members) => ({
+    path: membersPath,
+    hidden: { act: 'confirm', ids: idsOf(members).join(' ') },
+    button: applicantWords.confirm[lang],
+  }),
+  act: ({ ctx, site }, members, { key }) => confirmRequests(ctx, site, members, key),
+  refusals,
+  back: () => membersPath,
+});
+
+async function confirmPage(visit: Visit, members: readonly Member[]): Promise<Response> {
+  const w = inLang(memberWords, visit.lang);
+  const requests = members.filter((one) => one.state === 'asked');
+  const sections = requests.map(async (one) => (
+    <section key={one.id} class="stack">
+      <h2>{one.name}</h2>
+      {await requestFacts(visit, one)}
+    </section>
+  ));
+  return page(visit, {
+    title: applicantWords.confirm[visit.lang],
+    crumbs: crumbs(visit),
+    heading: { lead: requests.length > 0 ? w.count(requests.length) : applicantWords.noRequest[visit.lang] },
+    body: requests.length > 0 && (
+      <>
+        {await Promise.all(sections)}
+        <confirmForm.Form visit={visit} thing={requests} />
+      </>
+    ),
+  });
+}
+
+function addPage(visit: Visit, choices: Choices): Response {
   const w = inLang(memberWords, visit.lang);
   return page(visit, {
     title: w.add,
     crumbs: crumbs(visit),
     heading: { lead: w.addLead },
-    body: <addForm.Form visit={visit} thing={{ labels }} />,
+    body: <addForm.Form visit={visit} thing={choices} />,
   });
 }
 
@@ -175,14 +238,15 @@ function MemberFacts({ visit: { ctx, lang, site }, member }: { visit: Visit; mem
   );
 }
 
-function memberPage(visit: Visit, thing: Opened): Response {
+async function memberPage(visit: Visit, { member }: Pick<Opened, 'member'>): Promise<Response> {
   const { lang } = visit;
-  const { member, labels } = thing;
+  const thing = { member, ...(await choicesOf(visit)) };
   const w = inLang(memberWords, lang);
   const body =
     member.state === 'asked' ? (
       <>
         <p>{w.asked}</p>
+        {await requestFacts(visit, member)}
         <addForm.Form visit={visit} thing={thing} />
         <removeForm.Form visit={visit} thing={[member]} />
       </>
@@ -195,7 +259,11 @@ function memberPage(visit: Visit, thing: Opened): Response {
           </Notice>
         )}
         <MemberFacts visit={visit} member={member} />
-        {labels.length > 0 && <labelForm.Form visit={visit} thing={thing} />}
+        {thing.labels.length > 0 && <labelForm.Form visit={visit} thing={thing} />}
+        <ApplicantLink visit={visit} thing={thing} />
+        {member.kind === 'hosted' && (
+          <addForm.Form visit={visit} thing={thing} folded={applicantWords.join[lang]} />
+        )}
         <removeForm.Form visit={visit} thing={[member]} folded={w.remove} />
       </>
     );
@@ -227,11 +295,11 @@ function selectionPage(visit: Visit, members: readonly Member[], isRemoval: bool
 /** GET /reseau/territoires/selection */
 export const showSelection: Screen = async (visit) => {
   const act = visit.url.searchParams.get('act');
-  const labels = await givenLabels(visit.ctx);
-  if (act === 'add') return addPage(visit, { labels });
+  if (act === 'add') return addPage(visit, await choicesOf(visit));
   const members = await selectedRows(visit, await memberList(visit));
   const [member, other] = members;
-  if (member && !other && act === null) return memberPage(visit, { member, labels });
+  if (member && !other && act === null) return memberPage(visit, { member });
+  if (act === 'confirm') return confirmPage(visit, members);
   return selectionPage(visit, members, act === 'remove');
 };
 
@@ -239,6 +307,9 @@ export const showSelection: Screen = async (visit) => {
 export const postMembers: Screen = byField('act', {
   add: addForm.postOn(addPage),
   label: labelForm.postOn(memberPage),
+  join: joinForm.postOn(memberPage),
+  separate: separateForm.postOn(memberPage),
+  confirm: confirmForm.postOn(async (visit) => confirmPage(visit, await postedMembers(visit))),
   key: keyForm.postOn(memberPage),
   refresh: refreshForm.postOn((visit, members) => selectionPage(visit, members, false)),
   remove: removeForm.postOn((visit, members) => selectionPage(visit, members, true)),

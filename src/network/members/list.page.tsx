@@ -20,6 +20,7 @@ import {
 } from '../model/member.rules.ts';
 import { failureTexts, networkWords, refusals } from '../model/messages.ts';
 import { addHostedTerritories } from './actions.ts';
+import { applicantWords } from './applicants.messages.ts';
 import { memberExportNames, memberWords, sourceNames, statusNames } from './messages.ts';
 import { activeMembers, givenLabels, listMembers } from './queries.ts';
 import { type Outcome, refreshMembers } from './refresh.actions.ts';
@@ -103,6 +104,7 @@ export async function memberList(visit: Visit): Promise<List<Member>> {
     empty: { title: w.none, text: w.noneHint, action: { path: addPath, label: w.add } },
     actions: [
       { path: selectionPath, label: w.refresh, act: 'refresh' },
+      { path: selectionPath, label: applicantWords.confirm[visit.lang], act: 'confirm' },
       { path: selectionPath, label: w.remove, act: 'remove' },
     ],
   };

@@ -55,8 +55,8 @@ export const memberWords = {
   },
   decline: { fr: 'Refuser la demande', en: 'Decline the request' },
   asked: {
-    fr: 'Son équipe demande à rejoindre le réseau. Rien n’a encore été lu à cette adresse.',
-    en: 'Its team has asked to join the network. Nothing has been read at this address yet.',
+    fr: 'Son équipe indique que ce site est le sien. Rien n’a encore été lu à cette adresse.',
+    en: 'Its team says that this site is its own. Nothing has been read at this address yet.',
   },
   newKey: {
     fr: (id: string) =>

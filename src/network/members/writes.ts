@@ -18,6 +18,7 @@ export const memberConstraints = {
   member_url: 'ALREADY_MEMBER',
   member_remote: 'ALREADY_MEMBER',
   member_name: 'NAME_TAKEN',
+  member_applicant: 'ALREADY_MEMBER',
   member_label: 'LABEL_TAKEN',
 } as const;
 
@@ -25,12 +26,15 @@ export const memberSubject = (id: string): string => `network/member/${id}`;
 /** Written whenever a member's directory may have changed. */
 export const directorySubject = (id: string): string => `network/directory/${id}`;
 
-type NewMember = Pick<Member, 'id' | 'kind' | 'state' | 'name' | 'url' | 'territoryId' | 'labelSlug'>;
+type NewMember = Pick<
+  Member,
+  'id' | 'kind' | 'state' | 'name' | 'url' | 'territoryId' | 'labelSlug' | 'needsLabel'
+>;
 
 export async function insertMember(tx: Tx, one: NewMember, at: Date): Promise<void> {
-  await sql`insert into network.member (id, kind, state, name, name_key, url, territory_id, label_slug, added_at)
+  await sql`insert into network.member (id, kind, state, name, name_key, url, territory_id, label_slug, added_at, needs_label)
     values (${one.id}, ${one.kind}, ${one.state}, ${one.name}, ${nameKey(one.name)}, ${one.url}, ${one.territoryId},
-      ${one.labelSlug}, ${at})`.execute(tx);
+      ${one.labelSlug}, ${at}, ${one.needsLabel ?? null})`.execute(tx);
 }
 
 export interface StoredReading extends Directory, Pick<Content, 'parts'> {

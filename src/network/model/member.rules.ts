@@ -70,7 +70,7 @@ export interface Member {
   readonly url: string | null;
   /** The hosted territory, or the applicant whose site this is. */
   readonly territoryId: string | null;
-  /** An applicant's site is shown in the network only with a label. */
+  /** Null unless the site was added as an applicant's. If true, it is shown in the network only with a label. */
   readonly needsLabel?: boolean | null;
   readonly labelSlug: string | null;
   readonly publicKey: string | null;

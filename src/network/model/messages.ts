@@ -152,8 +152,8 @@ export const failureTexts: Readonly<Record<Failure, Said>> = {
     en: 'This address now belongs to a different territory.',
   },
   NAME_TAKEN: {
-    fr: 'Le site donne le nom d’un autre territoire du réseau. S’il le remplace, retirez d’abord l’ancien.',
-    en: 'The site gives the name of another territory in the network. If it replaces that one, remove the old one first.',
+    fr: 'Le site donne le nom d’un autre territoire du réseau. S’il le remplace, retirez d’abord l’ancien ou, s’il est hébergé ici, rattachez-le à ce site depuis sa page.',
+    en: 'The site gives the name of another territory in the network. If it replaces that one, remove the old one first or, if it is hosted here, link it to this site from its page.',
   },
   ALREADY_MEMBER: {
     fr: 'Ce territoire fait déjà partie du réseau.',
@@ -178,6 +178,22 @@ export const refusals = {
   NOT_AN_OFFICE: {
     fr: 'Ce site est celui d’un territoire, et ne présente aucun réseau. Demandez à la Mission du programme l’adresse de son site. Si c’est bien celle-ci, elle doit d’abord y ajouter un territoire.',
     en: 'This is a territory’s site, and it shows no network. Ask the programme office for the address of its site. If it is this one, the office must first add a territory to it.',
+  },
+  SITE_TAKEN: {
+    fr: 'Ce site est déjà celui d’un autre territoire du réseau. Refusez la demande ou, si c’est le même territoire, rattachez-le depuis la page de ce site dans la liste.',
+    en: 'This site already belongs to another territory in the network. Decline the request or, if it is the same territory, link it from that site’s page in the list.',
+  },
+  OTHER_APPLICANT: {
+    fr: 'Le label de ce site a été accordé à un autre territoire que celui-ci. Changez d’abord de label.',
+    en: 'This site’s label was granted to a different territory. Change the label first.',
+  },
+  THIS_SITE: {
+    fr: 'Cette adresse est celle du programme. Saisissez celle du site du territoire.',
+    en: 'This is the programme’s address. Enter the address of the territory’s own site.',
+  },
+  SITE_CONFIRMED: {
+    fr: 'La Mission a confirmé le site de ce territoire. Elle seule peut annuler ce rattachement.',
+    en: 'The programme office has confirmed this territory’s site. Only the office can undo that link.',
   },
   LABEL_TAKEN: {
     fr: 'Ce label est déjà rattaché à un autre territoire du réseau.',

@@ -1,10 +1,8 @@
 import { sql } from 'kysely';
 import { type Repeated, runAction } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
-import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { insertMember, memberSubject } from '../members/writes.ts';
 import type { Refusal } from '../model/messages.ts';
 import { territoryLead } from '../model/permissions.ts';
 import { readAddress } from '../reading/address.rules.ts';
@@ -96,36 +94,5 @@ export function leaveOffice(ctx: Ctx, territoryId: string): Done {
       return numAffectedRows ? ok(null) : refuse({ field: null, code: 'ALREADY_DONE' });
     },
     events: { event: 'office.left', subject: subjectOf(territoryId) },
-  });
-}
-
-interface JoinRequest {
-  readonly territoryId: string;
-  readonly name: string;
-  readonly url: string;
-  readonly labelSlug: string;
-}
-
-/** A labelled team gives the office its own site's address. A second request replaces the first. */
-export async function askToJoin(ctx: Ctx, request: JoinRequest, once: string): Done {
-  const address = readAddress(request.url);
-  if (!address.ok) return address;
-  const id = newId(ctx.now());
-  return runAction<null, Refusal>(ctx, {
-    allowed: territoryLead,
-    once,
-    work: async (tx) => {
-      await sql`update network.member set state = 'removed' where state = 'asked' and territory_id = ${request.territoryId}`.execute(
-        tx,
-      );
-      await insertMember(
-        tx,
-        { ...request, id, url: address.value, kind: 'instance', state: 'asked' },
-        ctx.now(),
-      );
-      return ok(null);
-    },
-    events: { event: 'territory.asked', subject: memberSubject(id) },
-    constraints: { member_request: 'ALREADY_MEMBER' },
   });
 }

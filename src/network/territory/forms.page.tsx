@@ -1,4 +1,5 @@
 // What a territory's lead does about the network: follow an office's, or ask to join this site's.
+
 import type { VNode } from 'preact';
 import { keyIdOf } from '#journal/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
@@ -11,14 +12,18 @@ import { byField } from '#kit/forms/declare-form.tsx';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
+import { listOrganisations, ownSites } from '#people/public.ts';
+import { hasDirectory } from '../members/applicants.queries.ts';
 import { memberWords } from '../members/messages.ts';
 import { listMembers } from '../members/queries.ts';
 import { failures, ownNetworkPath } from '../model/member.rules.ts';
 import { failureTexts, refusals } from '../model/messages.ts';
 import { networkPermissions } from '../model/permissions.ts';
 import { readNetwork } from '../national/queries.ts';
-import { askToJoin, followOffice, leaveOffice, refreshOffice } from './actions.ts';
+import { followOffice, leaveOffice, refreshOffice } from './actions.ts';
+import { dossierChoices, dossierForm } from './applications.page.tsx';
 import { territoryWords } from './messages.ts';
+import { askToJoin, hostHere } from './own-site.actions.ts';
 import { findOffice } from './queries.ts';
 import type { Office } from './rules.ts';
 
@@ -28,6 +33,10 @@ interface Connection {
   /** Its label on this site, while no member is linked to it. */
   readonly freeLabel: string | undefined;
   readonly isListed: boolean;
+  /** Whether this site is an office's, to which it may give the address of its own. */
+  readonly mayAsk: boolean;
+  /** Undefined while its directory is here; null until the office confirms an address. */
+  readonly ownSite: string | null | undefined;
 }
 
 export function mayConnect({ ctx, viewer }: Visit): boolean {
@@ -42,8 +51,12 @@ async function load(visit: Visit): Promise<Connection> {
   const own = (await readNetwork(ctx)).territories.filter(
     ({ label, member }) => label?.organisationId === territoryId || member?.territoryId === territoryId,
   );
+  const ownSite = (await ownSites(ctx)).get(territoryId);
+  const hasOffice = (await listOrganisations(ctx)).some((one) => one.kind === 'programme_office');
   return {
     territoryId,
+    ownSite,
+    mayAsk: ownSite !== undefined || own.length > 0 || (hasOffice && !ctx.territory?.main),
     office,
     freeLabel: own.find((one) => !one.member)?.label?.slug,
     isListed: office?.content.isListed ?? own.some((one) => one.member),
@@ -106,12 +119,50 @@ const askForm = fieldForm({
   ...shared,
   fields: { site: ask.text(territoryWords.ownAddress, { hint: territoryWords.askHint, max: 500 }) },
   form: ({ lang }) => ({ path: ownNetworkPath, hidden: { act: 'ask' }, button: territoryWords.ask[lang] }),
-  act: ({ ctx, viewer }, { territoryId, freeLabel }, { values, key }) => {
+  act: ({ ctx, viewer }, { territoryId, freeLabel, mayAsk }, { values, key }) => {
+    if (!mayAsk) throw new Stop('NOT_FOUND');
     const name = found(viewer.acting).organisationName;
-    return askToJoin(ctx, { territoryId, name, url: values.site, labelSlug: found(freeLabel) }, key);
+    return askToJoin(ctx, { territoryId, name, url: values.site, labelSlug: freeLabel }, key);
   },
   faultFields: { URL_INVALID: 'site', URL_CREDENTIALS: 'site' },
 });
+
+const hostForm = fieldForm({
+  ...shared,
+  form: ({ lang }) => ({
+    path: ownNetworkPath,
+    hidden: { act: 'host' },
+    folded: territoryWords.hostHere[lang],
+    intro: territoryWords.hostHint[lang],
+    button: { label: territoryWords.hostHere[lang], kind: 'secondary' },
+  }),
+  act: ({ ctx }, { territoryId }, { key }) => hostHere(ctx, territoryId, key),
+});
+
+/** On the office's site, for a team that has said that it has its own. */
+async function ownSiteSection(visit: Visit, thing: Connection, asked: string | null): Promise<VNode> {
+  const w = inLang(territoryWords, visit.lang);
+  const { ownSite, territoryId } = thing;
+  return (
+    <section class="stack no-print" aria-labelledby="lien">
+      <h2 id="lien">{w.ownSite}</h2>
+      {asked && <Notice kind="info" text={w.asked(asked)} />}
+      {ownSite && (
+        <p>
+          <a href={ownSite}>{ownSite}</a>. {w.confirmed}
+        </p>
+      )}
+      <p>{ownSite || asked ? w.followThere(visit.site.publicUrl) : w.noAddress}</p>
+      {(await hasDirectory(visit.ctx, territoryId)) && (
+        <p>
+          <a href={visit.href('/acteurs')}>{w.keptHere}</a>
+        </p>
+      )}
+      <askForm.Form visit={visit} thing={thing} folded={ownSite || asked ? w.otherAddress : undefined} />
+      {!ownSite && <hostForm.Form visit={visit} thing={thing} />}
+    </section>
+  );
+}
 
 export async function connectionSection(visit: Visit): Promise<VNode> {
   const { ctx, lang, site } = visit;
@@ -121,6 +172,7 @@ export async function connectionSection(visit: Visit): Promise<VNode> {
   const request = (await listMembers(ctx)).find(
     (one) => one.state === 'asked' && one.territoryId === territoryId,
   );
+  if (thing.ownSite !== undefined) return ownSiteSection(visit, thing, request?.url ?? null);
   const ownUrl = site.publicUrl + scopedPath('territory', ctx.territory, '/').replace(/\/$/, '');
   return (
     <section class="stack no-print" aria-labelledby="lien">
@@ -132,7 +184,12 @@ export async function connectionSection(visit: Visit): Promise<VNode> {
         </Notice>
       )}
       {request?.url && <Notice kind="info" text={w.asked(request.url)} />}
-      {freeLabel ? <askForm.Form visit={visit} thing={thing} /> : !isListed && <p>{w.notListed(ownUrl)}</p>}
+      {!freeLabel && !isListed && <p>{w.notListed(ownUrl)}</p>}
+      {thing.mayAsk && (
+        <askForm.Form visit={visit} thing={thing} folded={freeLabel ? undefined : w.ownSite} />
+      )}
+      {request && <hostForm.Form visit={visit} thing={thing} />}
+      {await dossierChoices(visit)}
       {office ? (
         <div class="row">
           <refreshForm.Form visit={visit} thing={thing} />
@@ -152,5 +209,7 @@ export function postConnection(page: Screen): Screen {
     refresh: refreshForm.postOn(page),
     leave: leaveForm.postOn(page),
     ask: askForm.postOn(page),
+    host: hostForm.postOn(page),
+    dossier: dossierForm.postOn(page),
   });
 }

@@ -30,6 +30,47 @@ export const territoryWords = {
     en: 'No credential in force could be verified for this label.',
   },
   credential: { fr: 'Voir l’attestation', en: 'View the credential' },
+  labelledBy: {
+    fr: (office: string, since: string | null, until: string | null) =>
+      `Territoire labellisé par ${office}${since ? ` depuis le ${since}` : ''}${until ? `, jusqu’au ${until}` : ''}.`,
+    en: (office: string, since: string | null, until: string | null) =>
+      `Label granted by ${office}${since ? ` on ${since}` : ''}${until ? `, valid until ${until}` : ''}.`,
+  },
+  checkedOn: { fr: (day: string) => `Label vérifié le ${day}.`, en: (day: string) => `Checked on ${day}.` },
+  ownSite: { fr: 'Votre propre site', en: 'Your own site' },
+  confirmed: {
+    fr: 'Adresse confirmée par la Mission du programme.',
+    en: 'Address confirmed by the programme office.',
+  },
+  noAddress: {
+    fr: 'La Mission n’a confirmé aucune adresse pour votre site.',
+    en: 'The programme office has not confirmed an address for your site.',
+  },
+  followThere: {
+    fr: (url: string) =>
+      `Sur votre site, ouvrez « Dans le réseau » et suivez ${url} : les appels, la décision et le label y arriveront.`,
+    en: (url: string) =>
+      `On your site, open “In the network” and follow ${url}: the calls, the decision and the label will arrive there.`,
+  },
+  otherAddress: { fr: 'Indiquer une autre adresse', en: 'Give another address' },
+  hostHere: { fr: 'Tenir notre annuaire ici', en: 'Keep our directory here' },
+  hostHint: {
+    fr: 'Votre demande est retirée, et les pages de votre territoire sont publiques sur ce site.',
+    en: 'Your request is withdrawn, and your territory’s pages are public on this site.',
+  },
+  keptHere: {
+    fr: 'Voir et exporter les organisations saisies ici',
+    en: 'View and export the organisations entered here',
+  },
+  dossierOf: {
+    fr: (title: string) => `Votre dossier pour « ${title} »`,
+    en: (title: string) => `Your application for “${title}”`,
+  },
+  dossierHint: {
+    fr: 'Il reçoit la décision et les dates du label. Laissez vide si aucun ne correspond.',
+    en: 'It receives the decision and the label’s dates. Leave this blank if none matches.',
+  },
+  saveDossier: { fr: 'Enregistrer le dossier', en: 'Save the application' },
   settings: { fr: 'Lien avec le réseau', en: 'Network connection' },
   notListed: {
     fr: (url: string) =>

@@ -7,6 +7,7 @@ import { DataTable } from '#kit/ui/data-table.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { labelHolder } from '#label/public.ts';
+import { ownSites } from '#people/public.ts';
 import { holderPath } from '#proof/public.ts';
 import { networkPath, siteLink, yearOf } from '../model/member.rules.ts';
 import { measureName, networkWords, valueText } from '../model/messages.ts';
@@ -62,6 +63,7 @@ async function comparedOf({ ctx, site }: Visit, office: Office | undefined): Pro
   const linked = network?.territories.find((one) => one.label?.organisationId === territory.id)?.member;
   if (linked?.content && linked.kind !== 'hosted')
     return { medians, totals: shownTotals(linked.content), url: linked.url };
+  if ((await ownSites(ctx)).has(territory.id)) return null;
   const totals = shownTotals(await ownSummary({ ...ctx, territory }, site));
   return { medians, totals, url: scopedPath('territory', territory, '/').replace(/\/$/, '') };
 }

@@ -15,6 +15,14 @@ export const taskWords = {
     en: (count: number) =>
       `Follow up ${counted(count, 'en', 'territory', 'territories')} with out-of-date figures`,
   },
+  unconfirmed: {
+    fr: 'La Mission du programme doit confirmer cette adresse.',
+    en: 'The programme office has yet to confirm this address.',
+  },
+  chooseDossier: {
+    fr: 'Indiquer le dossier qui a reçu le label',
+    en: 'Say which application received the label',
+  },
   officeKey: {
     fr: 'Vérifier la nouvelle clé du site du programme',
     en: 'Check the new key of the programme’s site',

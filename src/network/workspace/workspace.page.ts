@@ -11,6 +11,7 @@ import { networkPermissions } from '../model/permissions.ts';
 import { territoryWords } from '../territory/messages.ts';
 import { findOffice } from '../territory/queries.ts';
 import { taskWords } from './messages.ts';
+import { dossierTasks, ownSiteLines } from './territory.page.ts';
 
 async function officeTasks(ctx: Ctx): Promise<Task[]> {
   const statuses = (await listMembers(ctx)).map((one) => statusOf(one, civilDay(ctx.now())));
@@ -22,17 +23,19 @@ async function officeTasks(ctx: Ctx): Promise<Task[]> {
 }
 
 export const networkWorkspace: WorkspaceSource = {
-  dependsOn: ['network'],
+  dependsOn: ['network', 'label/draft'],
   tools: (viewer) => {
     if (may(viewer, networkPermissions, 'network.manage'))
       return [tab('labels', membersPath, memberWords.title)];
     const isLead = may(viewer, networkPermissions, 'network.join');
     return isLead ? [tab('figures', ownNetworkPath, territoryWords.title, [ownNetworkPath])] : [];
   },
+  lines: ownSiteLines,
   tasks: async (ctx, viewer) => {
     if (may(viewer, networkPermissions, 'network.manage')) return officeTasks(ctx);
     if (!may(viewer, networkPermissions, 'network.join')) return [];
     const office = await findOffice(ctx, viewer.acting?.organisationId);
-    return office?.offeredKey ? [{ path: ownNetworkPath, label: taskWords.officeKey, due: null }] : [];
+    if (office?.offeredKey) return [{ path: ownNetworkPath, label: taskWords.officeKey, due: null }];
+    return office ? dossierTasks(ctx, office) : [];
   },
 };

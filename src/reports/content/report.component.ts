@@ -33,7 +33,7 @@ import { surveyMeasures } from './survey.component.ts';
 
 /** What this draft says today. `editions` are all the territory's: a withdrawn one may have been read too. */
 export async function draftContent(
-  { ctx, site }: { readonly ctx: Ctx; readonly site: Pick<SiteFrame, 'identity'> },
+  { ctx, site }: { readonly ctx: Ctx; readonly site: Pick<SiteFrame, 'identity' | 'labelMention'> },
   draft: Draft,
   editions: readonly Edition[],
 ): Promise<{ content: Content; omissions: Omission[] }> {
@@ -84,6 +84,7 @@ export async function draftContent(
     day: civilDay(ctx.now()),
     sections,
     cover: settings.cover ?? undefined,
+    label: (await site.labelMention?.(ctx, territory.id, data.until)) ?? undefined,
     contact: { address, details: contact },
   };
   return { content: withNotesInReadingOrder(content), omissions: omissionsOf(material) };

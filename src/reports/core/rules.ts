@@ -172,6 +172,8 @@ export interface Content {
   readonly day: string;
   readonly sections: readonly Section[];
   readonly cover?: Photo | undefined;
+  /** The territory's label, as checked on that day. */
+  readonly label?: { readonly text: Said; readonly url: string } | undefined;
   /** Older editions have none, and end with their annex. */
   readonly contact?: Contact;
 }

@@ -137,6 +137,11 @@ export function ReportBody({ visit, content, logoAddress }: BodyProps): VNode {
   const contact = contactOf(content, visit.site, lang);
   return (
     <>
+      {content.label && (
+        <p>
+          <a href={content.label.url}>{content.label.text[lang]}</a>
+        </p>
+      )}
       {sections.length > 2 && (
         <nav class="no-print" aria-label={w.contents}>
           <ul class="report-links">

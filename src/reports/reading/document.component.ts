@@ -201,6 +201,7 @@ export function reportDocument(printed: Printed, printing: Printing, now: Date):
     status: publishedAt ? undefined : reportWords.draft[lang],
     meta: [
       ...(publishedAt ? [{ label: w.publication, value: editionText(printed, lang) }] : []),
+      ...(content.label ? [{ label: 'Label', value: content.label.text[lang] }] : []),
       { label: w.figures, value: readOnText(content, lang) },
       ...(reason ? [{ label: w.correction, value: reason }] : []),
     ],

@@ -12,7 +12,7 @@ import { defaultIdentity, type NavLink, type SiteFrame, type Visit } from '#kit/
 import { withViewer } from '#kit/http/with-mandate.ts';
 import type { Live } from '#kit/live/live.ts';
 import { callsTopic, publicCallOwners } from '#outreach/public.ts';
-import { listOrganisations, mainOrganisation } from '#people/public.ts';
+import { listOrganisations, mainOrganisation, ownSites } from '#people/public.ts';
 import { reportsTopic, territoriesWithReports } from '#reports/public.ts';
 import { type Identity, paletteOf } from './identity.rules.ts';
 import { type MenuEntry, menuOf, ownPagePath, type Placement, sectionsOf } from './menu.rules.ts';
@@ -37,6 +37,8 @@ export interface SiteState extends SiteSettings {
   readonly territories: readonly (Scope & { readonly name: string })[];
   /** The territory whose site is served at `/`; none when the instance runs only a programme or a council. */
   readonly root: Scope | undefined;
+  /** The territories that keep their directory on their own site, with its address once it is confirmed. */
+  readonly ownSites: ReadonlyMap<string, string | null>;
   readonly councilId: string | undefined;
   /** The main council while the council is off: committees may still meet under the same roles. */
   readonly stoppedCouncilId: string | undefined;
@@ -115,6 +117,7 @@ async function readState(ctx: Pick<Ctx, 'db'>): Promise<SiteState> {
     return ['territory', 'instance', 'other'].includes(kind) ? [] : ['programme'];
   });
   const areasOff = areasOffOf(settings, inUse);
+  const root = main && settings.runs.includes('territory') ? main : undefined;
   return {
     ...settings,
     areasOff,
@@ -126,7 +129,8 @@ async function readState(ctx: Pick<Ctx, 'db'>): Promise<SiteState> {
     territories: organisations
       .filter((one) => one.kind === 'territory')
       .map((one) => ({ ...one, main: one.id === main?.id })),
-    root: main && settings.runs.includes('territory') ? main : undefined,
+    root,
+    ownSites: new Map([...(await ownSites(ctx))].filter(([id]) => id !== root?.id)),
     councilId: settings.runs.includes('council') ? council?.id : undefined,
     identities: new Map(
       identities.map(({ territory_id, content }) => [
@@ -150,6 +154,11 @@ export async function withinAreas(visit: Visit): Promise<Visit> {
   const mandates = viewer.mandates.filter(isUsed);
   const acting = viewer.acting && !isUsed(viewer.acting) ? (mandates[0] ?? null) : viewer.acting;
   return withViewer(limited, { ...viewer, mandates, acting });
+}
+
+/** The territories whose public pages are on this instance. */
+export function hostedTerritories({ territories, ownSites }: SiteState): SiteState['territories'] {
+  return territories.filter((one) => !ownSites.has(one.id));
 }
 
 /** Whether this site is the one served at `/`. */

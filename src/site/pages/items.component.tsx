@@ -5,7 +5,7 @@ import { formatNumber } from '#kit/base/numbers.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { actorNames, countActors, everyActor } from '#register/public.ts';
 import type { Section, SectionItem } from '../core/page.rules.ts';
-import { langOf, TextLink } from '../core/text.component.tsx';
+import { hrefOf, langOf, TextLink } from '../core/text.component.tsx';
 import { pageWords } from './messages.ts';
 
 interface Card {
@@ -29,7 +29,7 @@ export function LinkCards({
       {cards.map(({ path, title, text }) => (
         <li key={path} class="card">
           <Title class="card-title">
-            <a href={visit.href(path)}>{title}</a>
+            <a href={hrefOf(visit, path)}>{title}</a>
           </Title>
           {text && <p>{text}</p>}
         </li>

@@ -220,11 +220,13 @@ function editorPath({ ctx: { territory }, viewer }: Visit, name: PageName): stri
 export const showTerritories: Screen = async (visit) => {
   const w = inLang(pageWords, visit.lang);
   const state = await siteState(visit.ctx);
-  const cards = state.territories.map((one) => ({
-    path: sitePath(state, one, '/'),
-    title: one.name,
-    text: identityOf(state, one).signature?.[visit.lang],
-  }));
+  const cards = state.territories
+    .filter((one) => state.ownSites.get(one.id) !== null)
+    .map((one) => ({
+      path: state.ownSites.get(one.id) ?? sitePath(state, one, '/'),
+      title: one.name,
+      text: identityOf(state, one).signature?.[visit.lang],
+    }));
   return page(visit, {
     title: w.territories,
     description: w.territoriesLead,

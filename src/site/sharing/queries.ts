@@ -6,7 +6,7 @@ import { type Scope, splitScope } from '#kit/context/scope.ts';
 import { nobody } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { actorAddresses, actorLogos, countActorAddresses, findActor } from '#register/public.ts';
-import { sitePath, siteSections, siteState } from '../core/site.queries.ts';
+import { hostedTerritories, sitePath, siteSections, siteState } from '../core/site.queries.ts';
 import { findPageAt } from '../own-pages/queries.ts';
 import { listPosts } from '../posts/queries.ts';
 import { entriesOf, type SearchReader } from '../search/entries.queries.ts';
@@ -37,8 +37,8 @@ export interface PublicPaths {
 export async function publicPaths(ctx: Ctx): Promise<PublicPaths> {
   const state = await siteState(ctx);
   const sites: (Scope | undefined)[] = state.root
-    ? [...state.territories]
-    : [undefined, ...state.territories];
+    ? [...hostedTerritories(state)]
+    : [undefined, ...hostedTerritories(state)];
   const paths = new Set<string>();
   for (const territory of sites) {
     const sections = siteSections(state, territory).flatMap(({ path }) => [path, ...(subpages[path] ?? [])]);

@@ -1,0 +1,1 @@
+export { requestOwnSite } from './members/applicants.writes.ts';
