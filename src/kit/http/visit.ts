@@ -3,6 +3,7 @@ import type { Lang, Said } from '../base/i18n.ts';
 import type { Area } from '../context/areas.ts';
 import type { Ctx } from '../context/ctx.ts';
 import type { Viewer } from '../context/viewer.ts';
+import type { Tx } from '../db/database.ts';
 import type { MapLibrary } from './assets.ts';
 import type { BasemapStyle } from './basemap.ts';
 import type { Form } from './form.ts';
@@ -41,6 +42,12 @@ export interface ListView {
   readonly name: string;
   /** Its filters, order, groups and columns, as in an address. */
   readonly query: string;
+}
+
+export interface LabelMention {
+  readonly text: Said;
+  /** Where anybody can check it. */
+  readonly url: string;
 }
 
 /** An applicant's own site. It has keys only once the office has confirmed its address. */
@@ -90,6 +97,14 @@ export interface SiteFrame {
     visit: Visit,
     actors: readonly { readonly slug: string; readonly name: string }[],
   ) => Promise<readonly Publication[]>;
+  /** Asks the office to confirm an applicant's address. Answers the journal's entries. */
+  readonly requestOwnSite?: (
+    tx: Tx,
+    request: { readonly territoryId: string; readonly name: string; readonly url: string },
+    at: Date,
+  ) => Promise<readonly { readonly event: string; readonly subject: string }[]>;
+  /** A territory's label, as checked on its office's site. Null if it has none, or got it after `by`. */
+  readonly labelMention?: (ctx: Ctx, territoryId: string, by?: string) => Promise<LabelMention | null>;
   readonly applicantSite?: (ctx: Pick<Ctx, 'db'>, territoryId: string) => Promise<ApplicantSite | null>;
   /** What the network has read of the territory that holds this label: each measure's latest figure first. */
   readonly labelFigures?: (visit: Visit, slug: string) => Promise<readonly ReportedFigure[]>;

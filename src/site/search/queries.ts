@@ -10,7 +10,7 @@ import {
   kinds,
   listActors,
 } from '#register/public.ts';
-import { isRoot, sitePath, siteState } from '../core/site.queries.ts';
+import { hostedTerritories, isRoot, sitePath, siteState } from '../core/site.queries.ts';
 import { entriesOf, type SearchReader } from './entries.queries.ts';
 import { type Entry, inBoth, matchEntries, type ResultKind, resultKinds } from './rules.ts';
 
@@ -87,7 +87,7 @@ export async function searchOtherTerritories(ctx: Ctx, q: string): Promise<Terri
   const state = await siteState(ctx);
   if (!isRoot(state, ctx.territory)) return [];
   const found: TerritoryResults[] = [];
-  for (const territory of state.territories.filter((one) => one.id !== ctx.territory?.id)) {
+  for (const territory of hostedTerritories(state).filter((one) => one.id !== ctx.territory?.id)) {
     const { total, match } = await countActors({ ...ctx, territory }, { ...everyActor, q });
     if (total > 0 && match === 'exact')
       found.push({ name: territory.name, searchPath: sitePath(state, territory, '/recherche'), total });
