@@ -1,6 +1,7 @@
 import { peopleItems } from '#company/people/items.component.ts';
 import { eventItems } from '#events/agenda/company.component.ts';
 import { fundingItems } from '#funding/overview/company.page.ts';
+import { nationalCallItems } from '#network/from-office/company.component.ts';
 import { placeItems } from '#outreach/review/company.page.ts';
 import { championItems } from '#proof/credentials/company.component.ts';
 import { introductionItems } from '#register/introductions/company.component.ts';
@@ -20,6 +21,7 @@ export const companySources: readonly CompanySource[] = [
   championItems,
   placeItems,
   fundingItems,
+  nationalCallItems,
   eventItems,
   peopleItems,
 ];

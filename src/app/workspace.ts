@@ -15,6 +15,7 @@ import type { HomeCard, SourceWithCards } from '#kit/http/home-cards.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { HomeLine, Link, Task, Tool, WorkspaceSource } from '#kit/http/workspace.ts';
 import { workspace as label } from '#label/overview/workspace.page.ts';
+import { awardTerritoriesWorkspace } from '#network/awards/workspace.page.ts';
 import { networkWorkspace } from '#network/workspace/workspace.page.ts';
 import { workspace as outreach } from '#outreach/overview/overview.page.tsx';
 import { placesWorkspace } from '#outreach/review/workspace.page.ts';
@@ -49,6 +50,7 @@ export const sources: readonly SourceWithCards[] = [
   placesWorkspace,
   outreach,
   networkWorkspace,
+  awardTerritoriesWorkspace,
   people,
   mailWorkspace,
   ownMailWorkspace,

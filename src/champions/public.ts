@@ -18,6 +18,8 @@ export {
 } from './core/cohort.rules.ts';
 
 export { followGoals } from './goals/queries.ts';
+export { leadingCompanies, networkCompanies } from './other-sites/queries.ts';
+export type { NetworkCompany } from './other-sites/rules.ts';
 export { ruleSetsUsing } from './rule-sets/queries.ts';
 export { readShowcase } from './showcase/queries.ts';
 export { isFictitiousName, shortened } from './showcase/rules.ts';

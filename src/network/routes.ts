@@ -2,6 +2,9 @@ import type { Route } from '#kit/http/route.ts';
 import { at, everybody } from '#kit/http/route-line.ts';
 import { unstoredImportRoutes } from '#kit/imports/unstored-routes.ts';
 import { listRoutes } from '#kit/lists/routes.ts';
+import { awardsPath } from './awards/attribution.rules.ts';
+import { awardList, showAwards, territoryForm } from './awards/list.page.tsx';
+import { withAcceleratorPage } from './from-office/accelerator.page.tsx';
 import { postMembers, showSelection } from './members/forms.page.tsx';
 import { memberList, showMembers } from './members/list.page.tsx';
 import {
@@ -26,7 +29,7 @@ const steady = { steady: true } as const;
 
 export const networkRoutes: readonly Route[] = [
   at('GET', summaryPath, everybody(), showSummary, steady),
-  at('GET', networkPath, everybody(), showNetwork, steady),
+  at('GET', networkPath, everybody(), withAcceleratorPage(showNetwork), steady),
   at('GET', `${networkPath}.json`, everybody(), showNetworkJson, steady),
   at('GET', `${networkPath}.csv`, everybody(), showNetworkCsv, steady),
   at('GET', championsPath, everybody(), showChampions, steady),
@@ -37,6 +40,9 @@ export const networkRoutes: readonly Route[] = [
   at('POST', membersPath, office, postMembers),
   at('GET', selectionPath, office, showSelection),
   ...listRoutes(membersPath, { readers: office, load: memberList }),
+  at('GET', awardsPath, office, showAwards),
+  at('POST', awardsPath, office, territoryForm.post),
+  ...listRoutes(awardsPath, { readers: office, load: awardList }),
   ...unstoredImportRoutes(importPath, office, figuresImport),
   at('GET', ownNetworkPath, everybody(), showOwnNetwork, steady),
   at('POST', ownNetworkPath, territoryLead, postConnection(showOwnNetwork)),

@@ -1,3 +1,4 @@
+export { eachCompanyOnce, type ReadNetworkSupport } from './accelerators/rules.ts';
 export { closingPlaceDrafts } from './applications/closing-drafts.queries.ts';
 export { callsTopic, phaseOf } from './calls/call.rules.ts';
 export { placeListing } from './calls/listing.queries.ts';

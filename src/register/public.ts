@@ -87,6 +87,7 @@ export { cachedForActors } from './core/cache.queries.ts';
 export { closureWords, isClosedOn } from './core/closure.rules.ts';
 export { placeText } from './core/country.rules.ts';
 export { registerPermissions } from './core/permissions.ts';
+export { byProperty } from './core/plain-fields.rules.ts';
 export { actorOwner } from './core/territory.queries.ts';
 export {
   codesOf,
@@ -101,6 +102,7 @@ export { websiteStanding } from './core/website.rules.ts';
 export { type DirectoryRow, publicDirectory } from './dashboards/directory.queries.ts';
 export { keyTotals } from './dashboards/key-totals.queries.ts';
 export { figureTotals, latestTotals } from './dashboards/numbers.queries.ts';
+export { publicSupportLinks } from './dashboards/support-links.queries.ts';
 export { listedTerms } from './dashboards/terms.queries.ts';
 export { type RegisterTotal, type RegisterYear, registerYear } from './dashboards/year.queries.ts';
 export { confidentialColumns } from './fields/confidential-answers.queries.ts';
@@ -123,6 +125,13 @@ export {
 } from './figure-data/fact.rules.ts';
 export { factText } from './figure-data/fact-text.rules.ts';
 export { latestHeadcount } from './figure-data/latest-headcount.rules.ts';
+export {
+  receivedFacts,
+  type SharedFact,
+  sharedDateShape,
+  sharedFactShape,
+  sharedFacts,
+} from './figure-data/shared-fact.rules.ts';
 export type { Stage } from './figure-data/stage.rules.ts';
 export { currentFact, isStale, latestFact, openOffices, totalOf } from './figure-data/summary.rules.ts';
 export { actorFigures, portraitFigures } from './figures/figures.queries.ts';

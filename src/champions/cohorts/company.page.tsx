@@ -25,7 +25,10 @@ export const showCompany: Screen = async (visit) => {
     (one) => one.ruleSetId === ruleSet.id && one.withdrawn === null,
   );
   const cohort = cohorts.find((one) => one.slug === visit.url.searchParams.get('promotion'));
-  const trace = cohort ? await frozenTrace(ctx, cohort, slug) : traceOf(run, decision);
+  const { url } = run.actors.get(decision.company.id) ?? {};
+  const trace = cohort
+    ? await frozenTrace(ctx, cohort, slug, url && decision.company.id)
+    : traceOf(run, decision);
   return page(visit, {
     title: name,
     heading: { kicker: (cohort ?? ruleSet.content).title[lang], lead: cohort ? w.frozenLead : w.currentLead },
@@ -35,7 +38,7 @@ export const showCompany: Screen = async (visit) => {
         ? { path, label: w.currentResult, main: true }
         : assessed.length > 0 && { path: `${path}/appreciation`, label: w.assess, main: true },
       !cohort && { path: `${handDecisionPath(ruleSet)}?selection=lignes&ligne=${slug}`, label: w.decide },
-      { path: `/acteurs/${slug}`, label: w.profile },
+      { path: url ?? `/acteurs/${slug}`, label: w.profile },
     ],
     body: (
       <>

@@ -30,6 +30,10 @@ export const cohortsShape = z.object({
           slug: z.string(),
           name: z.string(),
           status: z.enum(memberStatuses),
+          url: z
+            .string()
+            .optional()
+            .describe('Set for a company that another site of the network lists: its page there'),
           track: z.object({ id: z.string(), title: said }),
           handPick: z
             .object({ reason: z.string().nullable() })
@@ -66,12 +70,13 @@ export function cohortsJson(
         examined,
         ...(handPicked > 0 && { handPicked }),
         ...(setAside > 0 && { setAside }),
-        members: cohort.members.map(({ slug, name, status, track, handPick }) => ({
+        members: cohort.members.map(({ slug, name, status, track, handPick, elsewhere }) => ({
           slug,
           name,
           status,
           track,
           ...(handPick && { handPick }),
+          ...(elsewhere && { url: elsewhere.url }),
         })),
       };
     }),
@@ -112,7 +117,7 @@ export function cohortsCsv(cohorts: AsyncIterable<CohortWithSirens>): AsyncGener
         hash,
         one.slug,
         one.name,
-        sirens.get(one.slug) ?? null,
+        sirens.get(one.slug) ?? one.elsewhere?.siren ?? null,
         one.track.title.fr,
         one.status,
         String(one.handPick !== undefined),

@@ -10,7 +10,7 @@ import { refusals } from '../core/messages.ts';
 import { ruleSetPath } from '../core/paths.rules.ts';
 import { loadRuleSet, ruleSetCrumbs } from '../rule-sets/forms.page.ts';
 import { DecisionTable, SameSirenNotice } from '../selection/decisions.component.tsx';
-import { currentRun } from '../selection/queries.ts';
+import { runFor } from '../selection/queries.ts';
 import { withVerdict } from '../selection/run.rules.ts';
 import { SharedSirenNotice } from '../selection/shared-sirens.component.tsx';
 import { publishCohort, withdrawCohort } from './actions.ts';
@@ -21,7 +21,7 @@ import { resultKey } from './snapshot.rules.ts';
 export const publicationForm: ActScreens = fieldScreens({
   load: async (visit) => {
     const ruleSet = await loadRuleSet(visit);
-    return { ruleSet, run: await currentRun(visit.ctx, ruleSet) };
+    return { ruleSet, run: await runFor(visit, ruleSet) };
   },
   fields: (_, { ruleSet: { version, content }, run }) =>
     ask

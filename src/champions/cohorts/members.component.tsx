@@ -18,7 +18,7 @@ export function MemberLink({ visit, member }: { visit: Visit; member: CohortMemb
   if (member.status === 'listed')
     return (
       <>
-        <a href={visit.href(`/acteurs/${member.slug}`)}>{member.name}</a>
+        <a href={visit.href(member.elsewhere?.url ?? `/acteurs/${member.slug}`)}>{member.name}</a>
         <ClosedTag visit={visit} of={member} />
       </>
     );

@@ -19,7 +19,10 @@ import {
   unnamedCompany,
   winnerOf,
 } from '../core/cohort.rules.ts';
+import { networkCompanies } from '../other-sites/queries.ts';
+import { asActor } from '../other-sites/rules.ts';
 import type { CohortWithSirens } from './export.rules.ts';
+import { networkMembers } from './network-members.queries.ts';
 
 type Reader = Pick<Ctx, 'db' | 'territory'>;
 
@@ -89,11 +92,14 @@ export function cohortsOfActors(ctx: Reader, slugs: readonly string[]): Promise<
   );
 }
 
-/** A cohort in force with the members that are still listed, whoever published it. Its size is `selected`. */
+/** A cohort in force with the members that are still listed on this site, whoever published it. Its size is `selected`. */
 export async function findCohort(ctx: Reader, slug: string): Promise<CohortWithMembers | null> {
   const cohort = await findCohortEvenWithdrawn(ctx, slug);
   if (!cohort || cohort.withdrawn !== null) return null;
-  return { ...cohort, members: (await membersOf(ctx, cohort)).filter((one) => one.status === 'listed') };
+  return {
+    ...cohort,
+    members: (await membersOf(ctx, cohort)).filter((one) => one.status === 'listed' && !one.elsewhere),
+  };
 }
 
 export async function findCohortEvenWithdrawn(ctx: Reader, slug: string): Promise<Cohort | null> {
@@ -102,7 +108,14 @@ export async function findCohortEvenWithdrawn(ctx: Reader, slug: string): Promis
 }
 
 /** With the real name and slug of an unnamed member. */
-async function readMembers({ db }: Reader, cohort: Cohort): Promise<CohortMember[]> {
+async function readMembers(ctx: Reader, cohort: Cohort): Promise<CohortMember[]> {
+  const [here, elsewhere] = [await localMembers(ctx, cohort), await networkMembers(ctx, cohort)];
+  if (elsewhere.length === 0) return here;
+  const { compare } = new Intl.Collator('fr');
+  return [...here, ...elsewhere].sort((a, b) => compare(a.name, b.name));
+}
+
+async function localMembers({ db }: Reader, cohort: Cohort): Promise<CohortMember[]> {
   const { rows } = await sql<
     Omit<CohortMember, 'track' | 'joined'> & {
       track: string;
@@ -245,7 +258,7 @@ export interface CohortCompany {
 export const cohortDependencies = {
   actors: (cohort: Cohort, _day?: string): RawBuilder<unknown> =>
     sql`select actor_id from ${currentMembers} as m where cohort_id = ${cohort.id}`,
-  reloadAfter: ['sirene'],
+  reloadAfter: ['sirene', 'network'],
 } as const;
 
 /** Every member with today's public facts, except the team-only ones. */
@@ -257,7 +270,13 @@ export const cohortCompanies: (ctx: Reader, cohort: Cohort) => Promise<CohortCom
     const actors = await listedActors(ctx, [...slugs.values()], { withdrawn: true });
     const bySlug = new Map(actors.map((one) => [one.slug, one]));
     const allFacts = await publicFactsEvenWithdrawn(ctx, [...slugs.values()]);
+    const others = await networkCompanies(
+      ctx,
+      members.flatMap((one) => (one.elsewhere ? one.actorId : [])),
+    );
     return anonymised(members).flatMap((member) => {
+      const other = others.get(member.actorId);
+      if (other) return { member, actor: asActor(other), facts: other.facts };
       const slug = slugs.get(member.actorId) ?? '';
       const [actor, facts] = [bySlug.get(slug), allFacts.get(slug)];
       return actor && facts ? { member, actor, facts } : [];

@@ -4,6 +4,7 @@ import { present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { confidentialColumns, readConfidentiality } from '#register/public.ts';
 import type { Cohort } from '../core/cohort.rules.ts';
+import { networkCompanies } from '../other-sites/queries.ts';
 import { publicRules, rulesOfCohort } from '../rule-sets/queries.ts';
 import { everyCriterion } from '../rule-sets/rule-set.rules.ts';
 import { type Admission, admissionsOf, type Run, runSelection, withVerdict } from '../selection/run.rules.ts';
@@ -73,11 +74,18 @@ export const frozenRun: (ctx: Reader, cohort: Cohort) => Promise<Run> = cached({
  * How a company fared in a cohort, under its own profile or one merged into it since; null if it was not examined. What is
  * confidential today is masked too.
  */
-export async function frozenTrace(ctx: Reader, cohort: Cohort, slug: string): Promise<Trace | null> {
+export async function frozenTrace(
+  ctx: Reader,
+  cohort: Cohort,
+  slug: string,
+  networkId?: string,
+): Promise<Trace | null> {
   const run = await frozenRun(ctx, cohort);
   const { rows } = await sql<{ id: string }>`select a.id from register.actor as asked
     join register.actor as a on a.id = asked.id or a.survivor_id = asked.id and register.holder(a.id) = asked.id
-    where asked.slug = ${slug}`.execute(ctx.db);
+    where asked.slug = ${slug}
+    union select unnest(array[siren_id, listing_id]) from champions.network_listing
+    where siren_id = ${networkId ?? null} or listing_id = ${networkId ?? null}`.execute(ctx.db);
   const ids = new Set(rows.map((row) => row.id));
   const own = run.decisions.filter((one) => ids.has(one.company.id));
   const decision = own.find((one) => one.verdict === 'in') ?? own[0];
@@ -102,5 +110,17 @@ export async function examinedCompanies({ db }: Reader, ids: readonly string[]):
     from register.actor as examined
     join register.actor as a on a.id = case when examined.survivor_id is null then examined.id else register.holder(examined.id) end
     where examined.id = any(${ids}::uuid[])`.execute(db);
-  return rows;
+  if (rows.length === ids.length) return rows;
+  const today = await sql<{ id: string; actorId: string }>`
+    select id, champions.company_id(id) as "actorId" from unnest(${ids}::uuid[]) as asked (id)
+    where not exists (select from register.actor where actor.id = asked.id)`.execute(db);
+  const companies = await networkCompanies(
+    { db },
+    today.rows.map((row) => row.actorId),
+  );
+  const elsewhere = today.rows.map((row): ExaminedCompany => {
+    const { slug = '', name = '' } = companies.get(row.actorId) ?? {};
+    return { ...row, slug, name, isArchived: !companies.has(row.actorId), isTeamOnly: false };
+  });
+  return [...rows, ...elsewhere];
 }

@@ -52,6 +52,8 @@ export interface CohortMember {
   readonly status: (typeof memberStatuses)[number];
   /** Its team hid it since the publication. It is then not `listed`. */
   readonly isTeamOnly?: boolean;
+  /** Set when another site of the network lists it: it has no profile here. */
+  readonly elsewhere?: { readonly url: string; readonly siren: string | null };
   /** Set when a listed member has a closing date. */
   readonly activeUntil?: string;
   /** The track that admitted it, or `handTrack`. */

@@ -22,7 +22,7 @@ import { companyList, verdicts } from '../selection/companies.page.tsx';
 import { SameSirenNotice } from '../selection/decisions.component.tsx';
 import { verdictCounts } from '../selection/messages.ts';
 import { missingFactsTable } from '../selection/missing-facts.component.tsx';
-import { type CurrentRun, currentRun } from '../selection/queries.ts';
+import { type CurrentRun, runFor } from '../selection/queries.ts';
 import { resultPageParameter, resultTables, type ShownCompany } from '../selection/result.component.tsx';
 import { withVerdict } from '../selection/run.rules.ts';
 import { SharedSirenNotice, SharedSirenTable } from '../selection/shared-sirens.component.tsx';
@@ -44,7 +44,7 @@ export const showSelection: Screen = async (visit) => {
   const ruleSet = await loadRuleSet(visit);
   const { content, owner } = ruleSet;
   const path = ruleSetPath(ruleSet);
-  const run = content.tracks.length > 0 ? await currentRun(ctx, ruleSet) : null;
+  const run = content.tracks.length > 0 ? await runFor(visit, ruleSet) : null;
   const tab = run ? askedTab(visit) : 'rules';
   const [cohort] = (await cohortsOfOwner(ctx, owner))
     .filter((one) => one.ruleSetId === ruleSet.id && one.withdrawn === null)

@@ -14,7 +14,7 @@ import { loadRuleSet, ruleSetCrumbs } from '../rule-sets/forms.page.ts';
 import { factsNamed, type RuleSet } from '../rule-sets/rule-set.rules.ts';
 import { type Assessment, assessCompany } from './actions.ts';
 import { measureText, selectionWords } from './messages.ts';
-import { type CurrentRun, currentRun } from './queries.ts';
+import { type CurrentRun, runFor } from './queries.ts';
 
 interface Examined {
   readonly ruleSet: RuleSet;
@@ -28,7 +28,7 @@ interface Examined {
 
 export async function loadExamined(visit: Visit): Promise<Examined> {
   const [ruleSet, slug] = [await loadRuleSet(visit), visit.params['slug']];
-  const run = await currentRun(visit.ctx, ruleSet);
+  const run = await runFor(visit, ruleSet);
   const decision = found(run.decisions.find((one) => run.actors.get(one.company.id)?.slug === slug));
   return {
     ruleSet,

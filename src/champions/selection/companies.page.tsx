@@ -23,7 +23,7 @@ import { handNames, reasonText, selectionWords, verdictNames } from './messages.
 import { missingFactLabel } from './missing-facts.component.tsx';
 import { missingWords } from './missing-facts.messages.ts';
 import { missingFactsOf } from './missing-facts.rules.ts';
-import { type CurrentRun, currentRun } from './queries.ts';
+import { type CurrentRun, runFor } from './queries.ts';
 import { handOf, withVerdict } from './run.rules.ts';
 import { traceOf } from './trace.rules.ts';
 
@@ -45,7 +45,7 @@ export async function companyList(visit: Visit, given?: RuleSet): Promise<Compan
   const { ctx, lang } = visit;
   const w = inLang(selectionWords, lang);
   const ruleSet = given ?? (await loadRuleSet(visit));
-  const [run, fields] = [await currentRun(ctx, ruleSet), await testableFields(ctx, ruleSet.owner)];
+  const [run, fields] = [await runFor(visit, ruleSet), await testableFields(ctx, ruleSet.owner)];
   const missing = missingFactsOf(run);
   const lacking = {
     id: 'manque',

@@ -3,7 +3,8 @@ import { cached } from '#journal/public.ts';
 import { memoize } from '#kit/base/memoize.ts';
 import { recentResults } from '#kit/base/recent-results.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { findScope, listOrganisations } from '#people/public.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { findScope, listOrganisations, ownSites } from '#people/public.ts';
 import {
   actorFields,
   type Company,
@@ -17,6 +18,8 @@ import type { Owner } from '../core/cohort.rules.ts';
 import type { Decision } from '../evaluator/select.rules.ts';
 import { type FactName, metricOf } from '../metrics/catalogue.rules.ts';
 import { isActiveOn, type Measure, measurerOf } from '../metrics/measure.rules.ts';
+import { companiesOfSites } from '../other-sites/queries.ts';
+import { type NetworkCompany, withNetworkCompanies } from '../other-sites/rules.ts';
 import { measureField, testedField, withFieldLabels } from '../rule-sets/field-criteria.rules.ts';
 import { testableFields } from '../rule-sets/queries.ts';
 import { everyCriterion, factsNamed, type RuleSet } from '../rule-sets/rule-set.rules.ts';
@@ -28,21 +31,32 @@ type Reader = Pick<Ctx, 'db'>;
 export interface CurrentRun extends Run {
   readonly contenders: readonly Decision[];
   /** By actor id. */
-  readonly actors: ReadonlyMap<string, Pick<Company, 'slug' | 'name' | 'siren'>>;
+  readonly actors: ReadonlyMap<string, Pick<Company, 'slug' | 'name' | 'siren'> & { readonly url?: string }>;
   /** Empty for a territory, which selects among its own companies. */
   readonly sharedSirens: readonly SharedSiren[];
 }
 
 /** A rule set applied to the register as it stands. Kept until the register, an assessment, a choice or a decision changes. */
-export const currentRun: (ctx: Reader, ruleSet: RuleSet) => Promise<CurrentRun> = cached({
-  dependsOn: ['register', 'champions'],
-  key: (_ctx, { id, version }) => `${id} ${version}`,
-  limit: 2,
-  load: computeRun,
-});
+export const currentRun: (ctx: Reader, ruleSet: RuleSet, siteIds?: readonly string[]) => Promise<CurrentRun> =
+  cached({
+    dependsOn: ['register', 'champions', 'network'],
+    key: (_ctx, { id, version }, siteIds = []) => `${id} ${version} ${siteIds}`,
+    limit: 2,
+    load: computeRun,
+  });
 
-async function computeRun(ctx: Reader, { id, owner, content }: RuleSet): Promise<CurrentRun> {
-  const listed = inOrder(owner, await companiesOf(ctx, owner));
+/** A programme's selection also examines the companies of the network's other sites. */
+export async function runFor({ ctx, site }: Visit, ruleSet: RuleSet): Promise<CurrentRun> {
+  return currentRun(ctx, ruleSet, ruleSet.owner.kind === 'programme' ? await site.network?.siteIds(ctx) : []);
+}
+
+async function computeRun(
+  ctx: Reader,
+  { id, owner, content }: RuleSet,
+  siteIds: readonly string[] = [],
+): Promise<CurrentRun> {
+  const others = siteIds.length > 0 ? await companiesOfSites(ctx, siteIds) : [];
+  const listed = inOrder(owner, await companiesOf(ctx, owner), others);
   const sharedSirens = await readSharedSirens(ctx, owner);
   const leftOut = new Set(sharedSirens.flatMap(leftOutHolders).map((one) => one.id));
   const companies = listed.filter((one) => !leftOut.has(one.id) && isActiveOn(one, content.asOf));
@@ -76,9 +90,13 @@ const measurers = recentResults<(company: Company) => Measured>(2);
 function companyMeasurer(content: RuleSet['content']): (company: Company) => Measured {
   const facts = factsNamed(content).map((fact) => ({ fact, measure: measurerOf(fact, content) }));
   const needsRegion = content.tracks.some((one) => one.ranking?.minimumPerRegion);
-  return memoize((company: Company): Measured => {
+  return memoize((company: Company & Partial<Pick<NetworkCompany, 'hasTotalsOnly'>>): Measured => {
     const measures: Partial<Record<FactName, Measure>> = {};
-    for (const { fact, measure } of facts) measures[fact] = measure(company);
+    for (const { fact, measure } of facts)
+      measures[fact] =
+        company.hasTotalsOnly && (fact === 'acquired' || fact === 'ipo_amount')
+          ? { value: null, gap: 'not_recorded' }
+          : measure(company);
     return { id: company.id, region: needsRegion ? regionOf(company) : null, measures };
   });
 }
@@ -114,20 +132,25 @@ function regionOf({ communeCode }: Company): string | null {
   return [...((department && placeOf(department)?.regions) || [])][0] ?? null;
 }
 
-/** One list for each territory. */
+/** One list for each territory whose directory is here. */
 async function companiesOf(ctx: Reader, owner: Owner): Promise<(readonly Company[])[]> {
   const lists: (readonly Company[])[] = [];
+  const moved = owner.kind === 'programme' ? await ownSites(ctx) : null;
   for (const { id, kind } of owner.kind === 'territory' ? [owner] : await listOrganisations(ctx)) {
     const territory = kind === 'territory' ? await findScope(ctx, 'territory', id) : null;
-    if (territory) lists.push(await selectableCompanies({ ...ctx, territory }));
+    if (territory && !moved?.get(id)) lists.push(await selectableCompanies({ ...ctx, territory }));
   }
   return lists;
 }
 
-function inOrder(owner: Owner, lists: readonly (readonly Company[])[]): readonly Company[] {
+function inOrder(
+  owner: Owner,
+  lists: readonly (readonly Company[])[],
+  others: readonly NetworkCompany[],
+): readonly Company[] {
   if (owner.kind === 'territory') return lists[0] ?? [];
   const { compare } = new Intl.Collator('fr');
-  return lists.flat().sort((a, b) => compare(a.name, b.name));
+  return withNetworkCompanies(lists.flat(), others).toSorted((a, b) => compare(a.name, b.name));
 }
 
 /** One of a run's shared SIRENs, without the run. */
@@ -156,7 +179,7 @@ async function readSharedSirens(ctx: Reader, owner: Owner, siren?: string): Prom
 /** The answers in force, by actor id, then by criterion. */
 async function readAssessments({ db }: Reader, owner: Owner): Promise<Map<string, Record<string, Measure>>> {
   const { rows } = await sql<{ id: string; criterion: string; answer: boolean | null; basis: string }>`
-    select distinct on (1, 2) register.holder(s.actor_id) as id, s.criterion, s.answer, s.basis
+    select distinct on (1, 2) champions.company_id(s.actor_id) as id, s.criterion, s.answer, s.basis
     from champions.assessment as s where s.owner_id = ${owner.id} order by 1, 2, s.seq desc`.execute(db);
   const answers = new Map<string, Record<string, Measure>>();
   for (const { id, criterion, answer, basis } of rows)
@@ -168,7 +191,7 @@ async function readAssessments({ db }: Reader, owner: Owner): Promise<Map<string
 /** The owner's decisions in force in a rule set, by actor id. */
 async function readHandDecisions({ db }: Reader, ruleSetId: string): Promise<Map<string, HandDecision>> {
   const { rows } = await sql<{ id: string; verdict: HandDecision['verdict'] | null; reason: string }>`
-    select distinct on (1) register.holder(h.actor_id) as id, h.verdict, h.reason
+    select distinct on (1) champions.company_id(h.actor_id) as id, h.verdict, h.reason
     from champions.hand_decision as h where h.rule_set_id = ${ruleSetId} order by 1, h.seq desc`.execute(db);
   return new Map(rows.flatMap(({ id, verdict, reason }) => (verdict ? [[id, { verdict, reason }]] : [])));
 }

@@ -18,7 +18,7 @@ import { loadRuleSet, ruleSetCrumbs } from '../rule-sets/forms.page.ts';
 import { testableFields } from '../rule-sets/queries.ts';
 import { DecisionTable } from './decisions.component.tsx';
 import { selectionWords } from './messages.ts';
-import { currentRun } from './queries.ts';
+import { runFor } from './queries.ts';
 import { runAgain } from './run.rules.ts';
 import { SharedSirenNotice } from './shared-sirens.component.tsx';
 import { whatIfFields } from './what-if.component.ts';
@@ -37,7 +37,7 @@ export const showWhatIf: Screen = async (visit) => {
   const { values } = form;
   const answered = { lang, fields: fieldsOf(questions, lang), values };
   const state = { values, faults: asked.ok ? [] : faultsOf(asked.refusals, refusals, answered) };
-  const before = asked.ok && visit.url.search !== '' ? await currentRun(visit.ctx, ruleSet) : null;
+  const before = asked.ok && visit.url.search !== '' ? await runFor(visit, ruleSet) : null;
   const run = asked.ok && before && { ...before, ...runAgain(before, before.contenders, asked.value) };
   const changes = before && run && changesBetween(before.contenders, run.decisions);
   return page(visit, {

@@ -60,6 +60,7 @@ export const readShowcase: (ctx: Reader, cohort: Cohort, day: string) => Promise
       champion: {
         ...championOf(actor, facts, logos.get(member.slug), day, otherWords(member.slug)),
         needs: needs.get(member.slug) ?? [],
+        url: member.elsewhere?.url,
         archived: member.status !== 'listed',
         handPick: cohort.callPath ? undefined : member.handPick,
       },

@@ -31,7 +31,7 @@ const meanings = {
   none: 'neutral',
 } as const;
 
-function booksPath(standing: Standing): string {
+export function booksPath(standing: Standing): string {
   return `${awardsPath}?livres=${standing === 'real' ? 'reels' : 'repetition'}`;
 }
 

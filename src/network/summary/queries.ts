@@ -1,4 +1,5 @@
 // This territory's own summary. It is read as a visitor would: no team-only organisation and no confidential figure is in it.
+
 import { type Cohort, listCohorts, membersOf } from '#champions/public.ts';
 import { cached } from '#journal/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
@@ -11,6 +12,7 @@ import { findOrganisation } from '#people/public.ts';
 import { cohortHolder, latestCredentials } from '#proof/public.ts';
 import {
   actorLogos,
+  companiesWithPublicFacts,
   companyKinds,
   type DirectoryRow,
   departmentOf,
@@ -18,11 +20,14 @@ import {
   figureTotals,
   listedActors,
   publicDirectory,
+  publicSupportLinks,
+  sharedFacts,
   territoryAbroad,
   territoryPerimeter,
   totalledIndicators,
 } from '#register/public.ts';
 import { yearOf } from '../model/member.rules.ts';
+import { inGroups } from '../model/size.rules.ts';
 import {
   type AnnouncedChampion,
   type Directory,
@@ -55,6 +60,8 @@ export interface OwnSummary extends Directory {
 
 type TerritoryCtx = Ctx & { readonly territory: Scope };
 
+const pageBytes = 3_500_000;
+
 function within(values: Record<string, number>, most: number): Record<string, number> {
   return Object.fromEntries(
     Object.entries(values).filter(([year, value]) => year.length === 4 && value >= 0 && value <= most),
@@ -86,6 +93,20 @@ function entryOf(row: DirectoryRow): Entry {
       jobsEnteredOn: row.headcountsEnteredOn,
     },
   };
+}
+
+async function withFacts(ctx: TerritoryCtx, entries: readonly Entry[]): Promise<Entry[]> {
+  const companies = new Map((await companiesWithPublicFacts(ctx)).map((one) => [one.slug, one.facts]));
+  const links = await publicSupportLinks(ctx);
+  return entries.map((entry) => {
+    const [own, supportedBy] = [companies.get(entry.slug), links.get(entry.slug)];
+    const facts = own && entry.isCompany ? sharedFacts(own) : [];
+    if (!entry.details || (facts.length === 0 && !supportedBy)) return entry;
+    return {
+      ...entry,
+      details: { ...entry.details, ...(facts.length > 0 && { facts }), ...(supportedBy && { supportedBy }) },
+    };
+  });
 }
 
 async function indicatorsOf(ctx: TerritoryCtx): Promise<Outline['indicators']> {
@@ -150,11 +171,13 @@ async function outlineOf(ctx: TerritoryCtx, site: OwnSite, rows: readonly Direct
 async function readSummary(ctx: TerritoryCtx, site: OwnSite): Promise<OwnSummary> {
   const today = civilDay(ctx.now());
   const rows = await publicDirectory(ctx);
-  const whole = { outline: await outlineOf(ctx, site, rows), entries: rows.map(entryOf) };
+  const whole = {
+    outline: await outlineOf(ctx, site, rows),
+    entries: await withFacts(ctx, rows.map(entryOf)),
+  };
   const directory = withListedChampions(site.example ? whole : withoutFictitious(whole));
-  const size = limits.entriesPerPage;
-  const pages = Array.from({ length: Math.ceil(directory.entries.length / size) }, (_, rank) =>
-    JSON.stringify({ organisations: directory.entries.slice(rank * size, (rank + 1) * size) }),
+  const pages = inGroups(directory.entries, pageBytes, limits.entriesPerPage).map((organisations) =>
+    JSON.stringify({ organisations }),
   );
   return {
     ...directory,

@@ -10,6 +10,36 @@ export const acceleratorWords = {
     fr: 'Aides attribuées au SIREN de cette organisation dans le grand livre de ce site, au {day}. Les aides d’autres financeurs ne sont pas connues. Engagé : montant attribué, annulations déduites. Payé : montant effectivement versé.',
     en: 'Awards recorded for this organisation’s SIREN in this site’s ledger as of {day}. Awards from other funders are not known. Committed: awarded, less cancellations. Paid: actually paid out.',
   },
+  officeNote: {
+    fr: 'Aides attribuées au SIREN de cette organisation, lues sur le site du programme le {day}. Engagé : montant attribué, annulations déduites. Payé : montant effectivement versé.',
+    en: 'Awards to this organisation’s SIREN, read on the programme’s site on {day}. Committed: awarded, less cancellations. Paid: actually paid out.',
+  },
+  net: { fr: 'Payé, remboursements déduits', en: 'Paid, less repayments' },
+  privateMoney: { fr: 'Argent privé', en: 'Private money' },
+  privateNote: {
+    fr: 'Argent privé : montants connus des co-investisseurs nommés dans les conditions de l’aide.',
+    en: 'Private money: the known amounts of the co-investors named in the award’s terms.',
+  },
+  atLeast: { fr: (value: string) => `au moins ${value}`, en: (value: string) => `at least ${value}` },
+  reportedFor: {
+    fr: (known: number, all: number) =>
+      `Selon les comptes rendus du bénéficiaire (aides couvertes : ${known} sur ${all}).`,
+    en: (known: number, all: number) =>
+      `From the beneficiary’s reports (awards covered: ${known} of ${all}).`,
+  },
+  noNationalMoney: {
+    fr: 'Aucune aide à ce SIREN n’a été lue sur le site du programme. Les aides d’autres financeurs ne sont pas connues.',
+    en: 'No award to this SIREN was found on the programme’s site. Awards from other funders are not known.',
+  },
+  inNetwork: {
+    fr: (count: number) => `Entreprises accompagnées, selon les annuaires du réseau (${count})`,
+    en: (count: number) => `Companies supported, according to the network’s directories (${count})`,
+  },
+  inNetworkNote: {
+    fr: 'Données publiques des territoires à leur dernière lecture, y compris celles d’avant l’accompagnement. Une entreprise compte une fois, par SIREN. La liste peut être incomplète.',
+    en: 'The territories’ public data when last read, including data from before the support began. A company counts once, by SIREN. The list may be incomplete.',
+  },
+  listedBy: { fr: 'Territoire', en: 'Territory' },
   noSiren: {
     fr: 'Argent public reçu : non connu. Cette organisation n’a pas de SIREN, nécessaire pour retrouver les aides.',
     en: 'Public money received: not known. This organisation has no SIREN, which is needed to find its awards.',

@@ -101,6 +101,13 @@ export const missionWords = {
 export const pressWords = {
   title: { fr: 'Dossier de presse', en: 'Press kit' },
   territory: { fr: 'Le territoire et ses organisations', en: 'The territory and its organisations' },
+  network: { fr: 'Le réseau et ses entreprises', en: 'The network and its companies' },
+  networkFigures: { fr: 'Le réseau en chiffres', en: 'The network in figures' },
+  networkChosen: {
+    fr: 'Des entreprises en activité, prises tour à tour dans chaque territoire qui a son site : d’abord ses champions, puis les plus grands effectifs publiés.',
+    en: 'Active companies, taken in turn from each territory that has its own site: its champions first, then the largest published headcounts.',
+  },
+  town: { fr: 'Commune', en: 'Town' },
   otherTerritories: { fr: 'Choisir un autre territoire', en: 'Choose another territory' },
   download: { fr: 'Télécharger en français (PDF)', en: 'Download in English (PDF)' },
   drawn: { fr: 'Données de l’annuaire au {day}.', en: 'Directory data as of {day}.' },

@@ -17,7 +17,7 @@ import { renderPdf } from '#kit/pdf/pdf.ts';
 import type { PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
 import { page } from '#kit/ui/page.tsx';
 import { paged } from '#kit/ui/paged.tsx';
-import { letterheadOf, programmeLetterhead } from '#people/public.ts';
+import { letterheadOf, ownSites, programmeLetterhead } from '#people/public.ts';
 import {
   ageDetail,
   asMinimum,
@@ -38,6 +38,12 @@ import { raisedText } from '../core/raised.rules.ts';
 import { pressSettingsWords } from '../press/messages.ts';
 import type { PressSettings } from '../press/queries.ts';
 import { missionWords, pressWords } from './messages.ts';
+import {
+  type NetworkPress,
+  networkPortrait,
+  readNetworkPress,
+  withEveryMember,
+} from './network-press.component.ts';
 import {
   cohortPortraitsMax,
   findMission,
@@ -76,23 +82,51 @@ function introductionBlocks({ introFr, introEn, name, email, phone }: PressSetti
   return [...withFallback({ fr: introFr || null, en: introEn || null }, lang), ...(email ? contact : [])];
 }
 
-/** The one document behind the page and the PDF. */
-export function pressDocument(visit: Visit, known: PressFacts, territoryName?: string): PdfDocument {
-  const { lang } = visit;
-  const { mission, cohort } = known;
-  const w = inLang(all, lang);
-  const at = visit.ctx.now();
-  const territory = territoryBlocks(known, civilDay(at), lang, territoryName);
+const noNetwork: NetworkPress = { figures: null, companies: [] };
+
+/** A cohort's companies are in its own order, wherever they are listed. */
+function everyPortrait(
+  visit: Visit,
+  { mission, cohort, portraits }: PressFacts,
+  { companies }: NetworkPress,
+): PdfBlock[] {
+  const here = cohort || companies.length === 0 ? portraits : [];
+  const bySlug = new Map([
+    ...here.map((one) => [one.actor.slug, portraitBlocks(visit, one)] as const),
+    ...companies.map((one) => [one.slug, networkPortrait(visit, one)] as const),
+  ]);
   const withoutProfile = mission ? delegatesOf(mission).filter((one) => !one.actor) : [];
-  const portraits = [
-    ...known.portraits.flatMap((one) => portraitBlocks(visit, one)),
+  return [
+    ...(cohort ? cohort.members.flatMap((one) => bySlug.get(one.slug) ?? []) : [...bySlug.values()].flat()),
     ...withoutProfile.flatMap(({ name, siren }) => [
       heading(2, name),
       facts([['SIREN', siren && formatSiren(siren)]]),
     ]),
   ];
+}
+
+/** The one document behind the page and the PDF. */
+export function pressDocument(
+  visit: Visit,
+  known: PressFacts,
+  territoryName?: string,
+  network = noNetwork,
+): PdfDocument {
+  const { lang } = visit;
+  const { mission, cohort } = known;
+  const w = inLang(all, lang);
+  const at = visit.ctx.now();
+  const territory = network.figures
+    ? [
+        heading(1, w.networkFigures),
+        ...network.figures,
+        facts([[w.source, visit.site.publicUrl + visit.href('/reseau')]]),
+      ]
+    : territoryBlocks(known, civilDay(at), lang, territoryName);
+  const portraits = everyPortrait(visit, known, network);
+  const chosen = network.companies.length > 0 ? w.networkChosen : w.chosen;
   const introduction = introductionBlocks(known.settings, lang);
-  const subtitle = mission?.name ?? cohort?.title ?? all.territory;
+  const subtitle = mission?.name ?? cohort?.title ?? (network.figures ? all.network : all.territory);
   const warnings = mission?.standing === 'rehearsal' ? [w.rehearsal] : [];
   return {
     standard: 'ua-1',
@@ -119,7 +153,7 @@ export function pressDocument(visit: Visit, known: PressFacts, territoryName?: s
             heading(1, w.companies),
             ...said(
               w.ofCohort(
-                known.portraits.length,
+                known.portraits.length + network.companies.length,
                 cohort.selected,
                 cohort.owner.name,
                 formatPartialDate(cohort.asOf, lang),
@@ -137,7 +171,7 @@ export function pressDocument(visit: Visit, known: PressFacts, territoryName?: s
         : [
             ...introduction,
             ...territory,
-            ...(portraits.length > 0 ? [heading(1, w.portraits), ...said(w.chosen)] : []),
+            ...(portraits.length > 0 ? [heading(1, w.portraits), ...said(chosen)] : []),
             ...portraits,
           ],
   };
@@ -234,7 +268,7 @@ async function load(visit: Visit) {
   const territories = await listTerritories(visit.ctx);
   const { searchParams } = visit.url;
   const named = mission ? null : searchParams.get('cohorte');
-  const cohort = named ? found(await findCohort(visit.ctx, named)) : null;
+  const cohort = named ? await withEveryMember(visit, found(await findCohort(visit.ctx, named))) : null;
   const picked = cohort ? searchParams.getAll('entreprise') : [];
   const asked = searchParams.get('territoire');
   const own = visit.path.startsWith(pressPath) ? visit.ctx.territory : null;
@@ -243,7 +277,12 @@ async function load(visit: Visit) {
     : (territories.find((one) => one.id === (own?.id ?? mission?.owner?.id ?? cohort?.owner.id)) ??
       territories.find((one) => one.main));
   const scoped = { ...visit.ctx, ...(territory && { territory }) };
-  const facts = await readPressFacts(scoped, mission, cohort && { cohort, picked });
+  const choice = cohort && { cohort, picked };
+  const facts = await readPressFacts(scoped, mission, choice);
+  const isNational = !asked && !own && !mission?.owner && cohort?.owner.kind !== 'territory';
+  const network = await readNetworkPress(visit, { isNational, isMission: mission !== null, choice });
+  const presented = network.figures ? undefined : territory;
+  const moved = await ownSites(visit.ctx);
   const query = new URLSearchParams([
     ...(asked ? [['territoire', asked]] : []),
     ...(cohort ? [['cohorte', cohort.slug], ...picked.map((slug) => ['entreprise', slug])] : []),
@@ -252,10 +291,11 @@ async function load(visit: Visit) {
     mission,
     facts,
     territory,
-    issuerId: mission ? mission.owner?.id : (cohort?.owner.id ?? territory?.id),
-    kit: pressDocument(visit, facts, territory?.name),
+    issuerId: mission ? mission.owner?.id : (cohort?.owner.id ?? presented?.id),
+    kit: pressDocument(visit, facts, territory?.name, network),
+    shown: [...facts.portraits.map((one) => one.actor), ...network.companies].map((one) => one.slug),
     query: query.size > 0 ? `?${query}` : '',
-    others: own || mission?.owner ? [] : territories.filter((one) => one !== territory),
+    others: own || mission?.owner ? [] : territories.filter((one) => one !== presented && !moved.has(one.id)),
     cohorts: mission ? [] : await listCohorts(scoped),
   };
 }
@@ -264,11 +304,12 @@ interface PickerProps {
   readonly visit: Visit;
   readonly cohorts: readonly Cohort[];
   readonly facts: PressFacts;
+  /** The slugs of the companies that are presented. */
+  readonly shown: readonly string[];
 }
 
-function CohortPicker({ visit, cohorts, facts: { cohort, portraits } }: PickerProps): JSX.Element {
+function CohortPicker({ visit, cohorts, facts: { cohort }, shown }: PickerProps): JSX.Element {
   const w = inLang(all, visit.lang);
-  const shown = portraits.map((one) => one.actor.slug);
   const { rows, links } = paged(visit, cohort?.members ?? [], { label: w.companies, size: 150 });
   const elsewhere = shown.filter(
     (slug) => visit.url.searchParams.has('entreprise', slug) && !rows.some((one) => one.slug === slug),
@@ -326,7 +367,7 @@ function CohortPicker({ visit, cohorts, facts: { cohort, portraits } }: PickerPr
 
 export const showPressKit: Screen = async (visit) => {
   const { lang } = visit;
-  const { mission, kit, query, others, cohorts, facts, territory } = await load(visit);
+  const { mission, kit, query, others, cohorts, facts, territory, shown } = await load(visit);
   const mayEdit = territory && mayWithAny(visit.viewer, outreachPermissions, 'press.edit', territory.id);
   return page(visit, {
     title: kit.title,
@@ -369,7 +410,7 @@ export const showPressKit: Screen = async (visit) => {
             </ul>
           </details>
         )}
-        <CohortPicker visit={visit} cohorts={cohorts} facts={facts} />
+        <CohortPicker visit={visit} cohorts={cohorts} facts={facts} shown={shown} />
         <h2>{kit.subtitle}</h2>
         <div class="prose">
           <DocumentBlocks blocks={kit.blocks} />

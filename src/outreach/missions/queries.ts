@@ -212,7 +212,7 @@ export async function measuredMissions({ db }: Ctx): Promise<Set<string>> {
 
 export type PressFacts = Awaited<ReturnType<typeof readPressFacts>>;
 
-const portraitsMax = 8;
+export const portraitsMax = 8;
 export const cohortPortraitsMax = 40;
 
 /** A published cohort, and the slugs picked in it; none picked means all. */
@@ -221,10 +221,14 @@ export interface CohortChoice {
   readonly picked: readonly string[];
 }
 
-async function pickedActors(ctx: Ctx, { cohort, picked }: CohortChoice): Promise<Actor[]> {
+export function pickedMembers({ cohort, picked }: CohortChoice): CohortWithMembers['members'] {
   const members = cohort.members.filter((one) => picked.length === 0 || picked.includes(one.slug));
+  return members.slice(0, cohortPortraitsMax);
+}
+
+async function pickedActors(ctx: Ctx, choice: CohortChoice): Promise<Actor[]> {
   const actors: Actor[] = [];
-  for (const { slug } of members.slice(0, cohortPortraitsMax)) {
+  for (const { slug } of pickedMembers(choice).filter((one) => !one.elsewhere)) {
     const profile = await findActor(ctx, slug);
     if (profile) actors.push(profile.actor);
   }

@@ -35,6 +35,8 @@ interface Shown {
   readonly actor: Actor;
   readonly logo: StoredLogo | undefined;
   readonly facts: FactsByType;
+  /** Its page, when another site lists it. */
+  readonly url?: string | undefined;
 }
 
 /** The active companies of the latest cohort, those with a logo first. Without one, the companies that raised most or employ most. */
@@ -87,7 +89,7 @@ function CompanyCards({ visit, companies, first }: CardsProps): VNode {
   const day = civilDay(visit.ctx.now());
   return (
     <ul class="home-companies" data-count={companies.length}>
-      {companies.map(({ actor, logo, facts }) => {
+      {companies.map(({ actor, logo, facts, url }) => {
         const summary = summaryIn(actor, lang);
         const figures = [...new Set([first, 'round', 'headcount', 'turnover'] as const)]
           .map((type) => headlineOf(facts, type, day))
@@ -99,7 +101,7 @@ function CompanyCards({ visit, companies, first }: CardsProps): VNode {
               <Logo name={actor.name} logo={logo} size="medium" />
               <div>
                 <h3 class="card-title">
-                  <a href={visit.href(`/acteurs/${actor.slug}`)}>{actor.name}</a>
+                  <a href={visit.href(url ?? `/acteurs/${actor.slug}`)}>{actor.name}</a>
                 </h3>
                 {placeText(actor, lang) && <p class="card-meta">{placeText(actor, lang)}</p>}
               </div>

@@ -33,6 +33,8 @@ const bulkForms = [
 export const listSamples: Readonly<Record<string, string | null>> = {
   ...sharedSamples,
   ...Object.fromEntries(bulkForms.map((path) => [path, `${path}?selection=page`])),
+  '/reseau/aides.csv': null,
+  '/reseau/aides.xlsx': null,
   '/instruction.zip': null,
   '/instruction/selection/examen': '/instruction/selection/examen?act=demande&selection=page',
   '/financements/dossiers.zip': null,

@@ -1,0 +1,35 @@
+import { publicAward, readAwards, sirenOf } from '#funding/public.ts';
+import { compareTexts } from '#kit/cache/sorted-rows.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { inGroups } from '../model/size.rules.ts';
+import { type AttributedAward, readAttributedAwards } from './attribution.queries.ts';
+import type { PublishedAwards, Support } from './published.rules.ts';
+import { supportsByAccelerator } from './supported.queries.ts';
+
+const awardBytes = 2_000_000;
+const supportBytes = 600_000;
+
+function rankOf({ award, labelSlug }: AttributedAward): number {
+  return award.call.envelope.standing === 'real' ? Number(labelSlug === null) : 2;
+}
+
+/** Those that a territory can use: they are under a label, or have a SIREN. */
+export async function publishedAwards(ctx: Ctx, day: string): Promise<PublishedAwards> {
+  const all = (await readAttributedAwards(ctx, { day }))
+    .filter((one) => one.labelSlug !== null || one.siren !== null)
+    .sort((a, b) => rankOf(a) - rankOf(b) || compareTexts(b.award.decision.day, a.award.decision.day))
+    .map(({ award, labelSlug }) => {
+      const { url: _, ...told } = publicAward(award);
+      return { ...told, label: labelSlug };
+    });
+  const [list = [], ...leftOut] = inGroups(all, awardBytes);
+  return { list, incompleteLabels: [...new Set(leftOut.flat().flatMap((one) => one.label ?? []))] };
+}
+
+export async function publishedSupports(ctx: Ctx): Promise<Support[]> {
+  const funded = new Set((await readAwards(ctx)).map(sirenOf));
+  const all = [...(await supportsByAccelerator(ctx))]
+    .sort(([a], [b]) => Number(funded.has(b)) - Number(funded.has(a)))
+    .flatMap(([, own]) => own.map(({ url: _, ...told }) => told));
+  return inGroups(all, supportBytes)[0] ?? [];
+}

@@ -1,0 +1,56 @@
+import { awardsTo, publicAward } from '#funding/public.ts';
+import { formatSiren } from '#kit/base/siren.ts';
+import { hasArea } from '#kit/context/areas.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { found } from '#kit/http/stop.ts';
+import type { Screen } from '#kit/http/visit.ts';
+import { page } from '#kit/ui/page.tsx';
+import { AcceleratorResults } from '#outreach/parts.tsx';
+import type { ReadNetworkSupport } from '#outreach/public.ts';
+import { acceleratorParameter } from '../awards/published.rules.ts';
+import { supportsByAccelerator } from '../awards/supported.queries.ts';
+import { networkPath } from '../model/member.rules.ts';
+import { networkWords } from '../model/messages.ts';
+import { fromOfficeWords } from './messages.ts';
+import { followedOffice, officeAwards } from './queries.ts';
+
+/** This territory's own companies are left out: its directory is more recent than any reading of it, and may have hidden one. */
+export const networkSupport: ReadNetworkSupport = async (ctx, siren) => {
+  const office = await followedOffice(ctx, ctx.territory?.id);
+  const told = (office?.content.parts?.supported ?? [])
+    .filter((one) => one.accelerator === siren)
+    .map((one) => ({
+      ...one,
+      url: `${office?.url}${networkPath}?q=${encodeURIComponent(one.siren ?? one.name)}`,
+    }));
+  const read = (await supportsByAccelerator(ctx)).get(siren) ?? [];
+  return {
+    companies: [...read, ...told].filter((one) => one.territoryId !== ctx.territory?.id),
+    ledger: office?.content.parts?.awards
+      ? {
+          office: office.content.name,
+          day: civilDay(office.readAt),
+          awards: officeAwards(office, (one) => one.siren === siren),
+        }
+      : null,
+  };
+};
+
+/** GET /reseau?accelerateur=<SIREN>: an accelerator that the office funded, whichever site lists it. */
+export function withAcceleratorPage(showNetwork: Screen): Screen {
+  return async (visit) => {
+    const { ctx, lang, url } = visit;
+    const siren = url.searchParams.get(acceleratorParameter);
+    if (siren === null) return showNetwork(visit);
+    const awards = /^\d{9}$/.test(siren) && hasArea(ctx, 'funding') ? await awardsTo(ctx, siren) : [];
+    const { beneficiary } = found(awards.findLast((one) => one.call.purpose === 'accelerator'));
+    const ledger = { office: null, day: civilDay(ctx.now()), awards: awards.map(publicAward) };
+    const elsewhere = (await supportsByAccelerator(ctx)).get(siren) ?? [];
+    return page(visit, {
+      title: beneficiary,
+      crumbs: [{ path: networkPath, label: networkWords.network[lang] }],
+      heading: { kicker: fromOfficeWords.accelerator[lang], lead: `SIREN ${formatSiren(siren)}` },
+      body: <AcceleratorResults visit={visit} ledgers={[ledger]} companies={[]} elsewhere={elsewhere} />,
+    });
+  };
+}

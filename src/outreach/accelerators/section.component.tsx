@@ -1,0 +1,193 @@
+import type { ComponentChildren, JSX } from 'preact';
+import { publicAward, standings } from '#funding/public.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { formatAmount } from '#kit/base/money.ts';
+import { formatNumber } from '#kit/base/numbers.ts';
+import { hasArea } from '#kit/context/areas.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { worded } from '#kit/http/objection.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { PagedTable } from '#kit/ui/paged-table.tsx';
+import { type Actor, factKinds, factText, latestHeadcount, totalOf } from '#register/public.ts';
+import { cohortLinks, noted } from '../core/display.component.tsx';
+import { words } from '../core/messages.ts';
+import { raisedText } from '../core/raised.rules.ts';
+import { acceleratorWords } from './messages.ts';
+import { Money } from './money.component.tsx';
+import { readAccelerator, type SupportedCompany } from './queries.ts';
+import {
+  type AcceleratorLedger,
+  eachCompanyOnce,
+  type NetworkListing,
+  type ReadNetworkSupport,
+} from './rules.ts';
+
+const all = { ...words, ...acceleratorWords };
+
+/** On an accelerator's page: the money it received, here or from the office, beside what its companies became. */
+export function acceleratorSection(
+  readNetwork: ReadNetworkSupport,
+): (visit: Visit, actor: Actor) => Promise<ComponentChildren> {
+  return async (visit, actor) => {
+    const { ctx, viewer } = visit;
+    if (actor.kind !== 'accelerator') return null;
+    const { ledger, companies: elsewhere = [] } = actor.siren ? await readNetwork(ctx, actor.siren) : {};
+    const hasLedger = hasArea(ctx, 'funding');
+    if (!hasLedger && !ledger && elsewhere.length === 0) return null;
+    const { awards, companies } = await readAccelerator(ctx, actor);
+    const own =
+      hasLedger && awards
+        ? [{ office: null, day: civilDay(ctx.now()), awards: awards.map(publicAward) }]
+        : [];
+    const ledgers = ledger ? [...own, ledger] : own;
+    const isEmpty =
+      ledgers.every((one) => one.awards.length === 0) && companies.length + elsewhere.length === 0;
+    if (isEmpty && viewer.personId === null) return null;
+    return (
+      <AcceleratorResults
+        visit={visit}
+        ledgers={actor.siren ? ledgers : null}
+        companies={companies}
+        elsewhere={elsewhere}
+      />
+    );
+  };
+}
+
+interface Props {
+  readonly visit: Visit;
+  /** Null without a SIREN: its awards cannot be looked for. */
+  readonly ledgers: readonly AcceleratorLedger[] | null;
+  readonly companies: readonly SupportedCompany[];
+  readonly elsewhere: readonly NetworkListing[];
+}
+
+export function AcceleratorResults({ visit, ledgers, companies, elsewhere }: Props): JSX.Element {
+  const w = inLang(all, visit.lang);
+  const sirens = new Set(companies.flatMap((one) => one.actor.siren ?? []));
+  const others = eachCompanyOnce(elsewhere).filter((one) => !sirens.has(one.siren ?? ''));
+  const hasCompanies = companies.length + others.length > 0;
+  const hasMoney = ledgers?.some(({ awards }) => awards.some((one) => one.standing === 'real'));
+  const noMoney = ledgers?.some((one) => one.office) ? w.noNationalMoney : w.noMoney;
+  return (
+    <section class="stack" aria-labelledby="accelerator">
+      <h2 id="accelerator">{w.title}</h2>
+      {hasCompanies && <p>{w.noCause}</p>}
+      {!hasMoney && <p class="muted">{ledgers ? noMoney : w.noSiren}</p>}
+      {standings.map((standing) =>
+        ledgers?.map((ledger) => (
+          <Money key={`${standing} ${ledger.office}`} visit={visit} ledger={ledger} standing={standing} />
+        )),
+      )}
+      {companies.length > 0 && <Companies visit={visit} companies={companies} />}
+      {others.length > 0 && <NetworkCompanies visit={visit} companies={others} />}
+      {!hasCompanies && <p class="muted">{w.noCompany}</p>}
+    </section>
+  );
+}
+
+function NetworkCompanies({
+  visit,
+  companies,
+}: {
+  visit: Visit;
+  companies: readonly NetworkListing[];
+}): JSX.Element {
+  const { lang } = visit;
+  const w = inLang(all, lang);
+  const headcount = ({ jobs }: NetworkListing): string => {
+    if (!jobs) return w.unknown;
+    const count = formatNumber(jobs.value, lang);
+    return `${jobs.isLowerBound ? w.atLeast(count) : count} (${jobs.year})`;
+  };
+  return (
+    <PagedTable
+      visit={visit}
+      id="reseau"
+      caption={w.inNetwork(companies.length)}
+      note={w.inNetworkNote}
+      rows={companies}
+      columns={[
+        {
+          head: w.company,
+          cell: ({ name, url, since }) =>
+            noted(
+              url ? <a href={visit.href(url)}>{name}</a> : name,
+              since && w.since(formatPartialDate(since, lang)),
+            ),
+        },
+        {
+          head: w.listedBy,
+          text: true,
+          cell: (one) => noted(one.territory, one.closedIn === null ? null : `${w.ended} (${one.closedIn})`),
+        },
+        {
+          head: w.raised,
+          num: true,
+          cell: ({ raisedCents }) =>
+            raisedCents === null ? w.unknown : formatAmount(BigInt(raisedCents), lang),
+        },
+        { head: w.headcount, num: true, cell: headcount },
+      ]}
+    />
+  );
+}
+
+function Companies({
+  visit,
+  companies,
+}: {
+  visit: Visit;
+  companies: readonly SupportedCompany[];
+}): JSX.Element {
+  const { lang } = visit;
+  const w = inLang(all, lang);
+  const day = civilDay(visit.ctx.now());
+  const known = companies.filter((one) => totalOf(one.facts.round).euroCents !== null).length;
+  const raised = raisedText(
+    companies.flatMap((one) => one.facts.round),
+    lang,
+  );
+  const selected = companies.filter((one) => one.cohorts.length > 0).length;
+  const headcount = ({ facts }: SupportedCompany): string => {
+    const fact = latestHeadcount(facts, day);
+    return fact?.number == null ? w.unknown : `${factText(fact, lang)} (${fact.date.slice(0, 4)})`;
+  };
+  return (
+    <>
+      <p>{w.summary(companies.length, known, raised, selected)}</p>
+      <PagedTable
+        visit={visit}
+        id="entreprises"
+        caption={w.companies}
+        note={worded(all.companiesNote, { day }, lang)}
+        rows={companies}
+        columns={[
+          {
+            head: w.company,
+            cell: ({ actor, since }) =>
+              noted(
+                <a href={visit.href(`/acteurs/${actor.slug}`)}>{actor.name}</a>,
+                since && w.since(formatPartialDate(since, lang)),
+              ),
+          },
+          { head: w.raised, cell: (one) => raisedText(one.facts.round, lang) },
+          { head: w.headcount, num: true, cell: headcount },
+          { head: w.outcome, cell: (one) => outcomeText(one, lang) },
+          { head: w.cohorts, text: true, cell: (one) => cohortLinks(visit, one.cohorts) },
+        ]}
+      />
+    </>
+  );
+}
+
+function outcomeText({ actor, facts }: SupportedCompany, lang: Lang): string {
+  const events = [
+    ...facts.exit.map(({ kind, date }) => ({ name: kind ? factKinds[kind] : all.exit, date })),
+    ...(actor.activeUntil ? [{ name: all.ended, date: actor.activeUntil }] : []),
+  ];
+  return (
+    events.map(({ name, date }) => `${name[lang]} (${date.slice(0, 4)})`).join(', ') || all.unknown[lang]
+  );
+}

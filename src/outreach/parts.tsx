@@ -1,0 +1,1 @@
+export { AcceleratorResults } from './accelerators/section.component.tsx';
