@@ -18,7 +18,7 @@ const sampling = setInterval(() => {
   peakMb = Math.max(peakMb, megabytes());
 }, 20);
 const began = performance.now();
-const { chain, records } = await verifyAll({ db: readOnly(database), files: null });
+const { chain, records } = await verifyAll({ db: readOnly(database), files: null, data: [] });
 const seconds = (performance.now() - began) / 1000;
 clearInterval(sampling);
 await source.close();

@@ -3,6 +3,7 @@ import { bodyLimit } from 'hono/body-limit';
 import { TrieRouter } from 'hono/router/trie-router';
 import { secureHeaders } from 'hono/secure-headers';
 import { getPath } from 'hono/utils/url';
+import { dataDeclarations } from '#app/data.ts';
 import { wasSubmitted } from '#journal/once.ts';
 import { journalHead } from '#journal/public.ts';
 import { addressIn, type Lang, languages } from '#kit/base/i18n.ts';
@@ -54,6 +55,8 @@ export interface AppParts {
   readonly files: FileStore;
   readonly keyFile?: KeyFile;
   readonly live: Live;
+  /** Set by a test that adds a table. */
+  readonly data?: Ctx['data'];
   readonly log: Log;
   readonly assets: Assets;
   /** The ground laid under live maps; none where nobody gave an archive. */
@@ -217,7 +220,7 @@ function createRouter(routes: readonly Route[]): Router {
 
 /** The context of an act signed by this viewer. */
 export function contextOf(
-  parts: Pick<AppParts, 'database' | 'now' | 'files' | 'live' | 'keyFile' | 'identityProvider'>,
+  parts: Pick<AppParts, 'database' | 'now' | 'files' | 'live' | 'keyFile' | 'identityProvider' | 'data'>,
   viewer: Viewer,
 ): Ctx {
   const author: Author =
@@ -232,6 +235,7 @@ export function contextOf(
     keyFile: parts.keyFile,
     requiredIssuer: parts.identityProvider?.emailLinks === 'off' ? parts.identityProvider.issuer : undefined,
     live: parts.live,
+    data: parts.data ?? dataDeclarations,
     author,
   };
 }

@@ -8,7 +8,6 @@ import { withPasskeys } from '#app/passkey-routes.ts';
 import { webhookSources } from '#app/webhook-sources.ts';
 import { homesOf } from '#app/workspace.ts';
 import { showWaitingCounts } from '#app/workspace-menu.ts';
-import { championFiles } from '#champions/overview/download.page.ts';
 import { ruleSetsUsing } from '#champions/public.ts';
 import { championsRoutes } from '#champions/routes.ts';
 import { championSection } from '#champions/showcase/membership.component.tsx';
@@ -16,7 +15,6 @@ import { showcaseRoutes } from '#champions/showcase/routes.ts';
 import { companyPage } from '#company/core/frame.component.tsx';
 import { companyRoutes } from '#company/routes.ts';
 import { councilRoutes } from '#council/routes.ts';
-import { eventFiles } from '#events/editing/overview.page.tsx';
 import { invitedEvents } from '#events/invitations/mailing.page.ts';
 import { eventRoutes } from '#events/routes.ts';
 import { evidenceRoutes } from '#evidence/routes.ts';
@@ -25,7 +23,6 @@ import { fundingHandover } from '#funding/applications/handover.queries.ts';
 import { grantCalls } from '#funding/decisions/ranking.page.tsx';
 import { grantDeskKind } from '#funding/desk/kind.page.ts';
 import { signUpLinksPath } from '#funding/model/paths.rules.ts';
-import { fundingFiles } from '#funding/overview/download.page.ts';
 import { whyVoteApprovesNothing } from '#funding/public.ts';
 import { fundingRoutes } from '#funding/routes.ts';
 import { callListRoutes } from '#intake/calls/routes.ts';
@@ -48,7 +45,6 @@ import { listCandidatures } from '#label/candidatures/queries.ts';
 import { guarded } from '#label/candidatures/route-guards.page.ts';
 import { labelSessions } from '#label/committee/meeting.page.ts';
 import { labelHandover } from '#label/examination/handover.actions.ts';
-import { applicationFiles } from '#label/overview/download.page.ts';
 import { labelDeskKind } from '#label/overview/files-kind.page.ts';
 import { candidatureThread } from '#label/overview/thread.page.ts';
 import { agendaCandidatures } from '#label/public.ts';
@@ -62,7 +58,7 @@ import { acceleratorSection } from '#outreach/accelerators/section.page.tsx';
 import { placeSignUps } from '#outreach/applications/sign-up.actions.ts';
 import { missionsForIntroductions } from '#outreach/missions/introductions.queries.ts';
 import { placeCalls } from '#outreach/review/jury.page.ts';
-import { placeDesk, placeFiles } from '#outreach/review/list.page.tsx';
+import { placeDesk } from '#outreach/review/list.page.tsx';
 import { placeRoutes } from '#outreach/review/routes.ts';
 import { outreachRoutes } from '#outreach/routes.ts';
 import { handoverRoutes } from '#people/handover/routes.ts';
@@ -87,7 +83,6 @@ import { ownPageRoutes } from '#register/own-page/routes.ts';
 import { registerRoutes, withActorChecks } from '#register/routes.ts';
 import { listViewRoutes } from '#register/saved-views/routes.ts';
 import { visitorGuidePath } from '#register/shortlist-links/rules.ts';
-import { reportFiles } from '#reports/editing/overview.page.tsx';
 import { reportRoutes } from '#reports/routes.ts';
 import { sireneRoutes } from '#sirene/directory/routes.ts';
 import type { OnlineRegister } from '#sirene/public.ts';
@@ -152,7 +147,6 @@ export function routesWith(
     ...registerRoutes(
       online,
       [inArea('champions', championSection), inArea('funding', acceleratorSection)],
-      [applicationFiles, fundingFiles, eventFiles, reportFiles, championFiles, placeFiles],
       ruleSetsUsing,
       historySources,
     ),

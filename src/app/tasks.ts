@@ -10,6 +10,7 @@ import { networkTask } from '#network/territory/tasks.ts';
 import { closingPlaceDrafts } from '#outreach/public.ts';
 import { endingsTask } from '#people/endings/tasks.ts';
 import { mailTask } from '#people/outbox/delivery.actions.ts';
+import { declaredRetention } from '#people/privacy/expiry.actions.ts';
 import { webhooksTask } from '#people/webhooks/tasks.ts';
 import { credentialsTask } from '#proof/credentials/tasks.ts';
 import { discoveryTask } from '#register/discovery/tasks.ts';
@@ -19,8 +20,9 @@ import { introductionsTask } from '#register/introductions/tasks.ts';
 import { membershipsTask } from '#register/memberships/tasks.ts';
 import { needsTask } from '#register/needs/tasks.ts';
 import { claimContactsTask } from '#register/updates/tasks.ts';
+import { senderLookOf } from '#site/core/mail-look.queries.ts';
 import type { AppParts } from './app.ts';
-import { retentionSteps } from './retention.ts';
+import { dataDeclarations } from './data.ts';
 import { retentionTasks } from './retention-tasks.ts';
 import { webhookSources } from './webhook-sources.ts';
 
@@ -35,7 +37,7 @@ export interface TaskParts extends AppParts {
 export function recurringTasks(parts: TaskParts): RecurringTask[] {
   const { mailer, timestampUrl, onlineRegister } = parts;
   const tasks: RecurringTask[] = [
-    ...(mailer ? [mailTask(mailer), claimContactsTask] : []),
+    ...(mailer ? [mailTask(mailer, senderLookOf), claimContactsTask] : []),
     webhooksTask(webhookSources, parts),
     ...(onlineRegister ? [discoveryTask(onlineRegister)] : []),
     deadlinesTask,
@@ -51,7 +53,7 @@ export function recurringTasks(parts: TaskParts): RecurringTask[] {
     credentialsTask,
     ...(timestampUrl ? [timestampsTask(timestampUrl)] : []),
     networkTask(parts),
-    ...retentionTasks(retentionSteps, parts.uploadPause),
+    ...retentionTasks(declaredRetention(parts.data ?? dataDeclarations), parts.uploadPause),
   ];
   return tasks.filter((task) => !task.needsMail || parts.smtp || parts.demo);
 }

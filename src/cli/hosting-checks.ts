@@ -12,7 +12,7 @@ import { createBucketProbe, placeOfFiles, sayStoreFailure, withinLimit } from '.
 import { sayFileKinds, hostingWords as words } from './hosting.messages.ts';
 import { sayKeyRefusal } from './signing-key.ts';
 
-type Reader = Pick<Ctx, 'db' | 'files' | 'keyFile' | 'now'>;
+type Reader = Pick<Ctx, 'db' | 'files' | 'keyFile' | 'now' | 'data'>;
 
 /** The file store is asked at most once in this time. */
 const storeCheckMs = 60_000;
@@ -95,7 +95,7 @@ async function fileProblems(
     if (other === null && (await withinLimit(isSampleStored(ctx)))) return [];
     const tables = await missingFileTables(ctx);
     if (other === null && tables.length <= acceptedMissing) return [];
-    return [missingFilesProblem(tables, other, settings)];
+    return [missingFilesProblem(ctx, tables, other, settings)];
   } catch (error) {
     if (error instanceof DatabaseUnavailable || !(error instanceof Error)) throw error;
     const text = inBothLanguages((lang) => sayStoreFailure(error, place, lang));
@@ -104,6 +104,7 @@ async function fileProblems(
 }
 
 function missingFilesProblem(
+  { data }: Reader,
   tables: readonly string[],
   other: string | null,
   settings: Settings,
@@ -115,7 +116,7 @@ function missingFilesProblem(
     title: isAnyMissing
       ? inBothLanguages((lang) => words.missingTitle[lang](tables.length))
       : words.otherStoreTitle,
-    text: isAnyMissing ? inBothLanguages((lang) => sayFileKinds(tables, lang)) : words.noneMissing,
+    text: isAnyMissing ? inBothLanguages((lang) => sayFileKinds(data, tables, lang)) : words.noneMissing,
     cause: inBothLanguages((lang) =>
       other === null || other === place ? words.lostStore[lang](place) : words.otherStore[lang](place, other),
     ),

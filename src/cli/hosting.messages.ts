@@ -1,5 +1,7 @@
 import { counted } from '#kit/base/grammar.ts';
 import type { Lang } from '#kit/base/i18n.ts';
+import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { declaredTables } from '#kit/context/declared-tables.ts';
 
 const s3Variables = 'S3_ENDPOINT, S3_BUCKET, S3_ACCESS_KEY_ID, S3_SECRET_ACCESS_KEY';
 
@@ -128,46 +130,15 @@ export const hostingWords = {
   },
 } as const;
 
-/** What a file is called, in the singular and the plural, by the table that owns it. */
-export const fileKindNames: Readonly<Record<string, Record<Lang, readonly [string, string]>>> = {
-  'evidence.piece': { fr: ['pièce jointe', 'pièces jointes'], en: ['attachment', 'attachments'] },
-  'register.import_file': {
-    fr: ['fichier importé', 'fichiers importés'],
-    en: ['imported file', 'imported files'],
-  },
-  'register.logo': {
-    fr: ['logo de l’annuaire', 'logos de l’annuaire'],
-    en: ['directory logo', 'directory logos'],
-  },
-  'register.logo_proposal': {
-    fr: ['logo proposé', 'logos proposés'],
-    en: ['proposed logo', 'proposed logos'],
-  },
-  'funding.statement': {
-    fr: ['relevé bancaire', 'relevés bancaires'],
-    en: ['bank statement', 'bank statements'],
-  },
-  'people.letterhead': {
-    fr: ['logo d’en-tête', 'logos d’en-tête'],
-    en: ['letterhead logo', 'letterhead logos'],
-  },
-  'reports.edition': {
-    fr: ['PDF ou photo de rapport', 'PDF ou photos de rapport'],
-    en: ['report PDF or photo', 'report PDFs or photos'],
-  },
-  'reports.draft': {
-    fr: ['photo de rapport en brouillon', 'photos de rapport en brouillon'],
-    en: ['draft report photo', 'draft report photos'],
-  },
-  'site.page_image': { fr: ['image de page', 'images de page'], en: ['page image', 'page images'] },
-  'site.post_image': { fr: ['image d’actualité', 'images d’actualité'], en: ['news image', 'news images'] },
-  'site.identity': { fr: ['logo du site', 'logos du site'], en: ['site logo', 'site logos'] },
-};
-
 /** "Missing: 3 attachments and 1 site logo.", from the table of each missing file. */
-export function sayFileKinds(tables: readonly string[], lang: Lang): string {
+export function sayFileKinds(
+  data: readonly DataDeclaration[],
+  tables: readonly string[],
+  lang: Lang,
+): string {
+  const names = new Map(declaredTables(data).map(({ table, files }) => [table, files?.name]));
   const kinds = [...Map.groupBy(tables, (table) => table)].map(([table, files]) => {
-    const [one, many] = fileKindNames[table]?.[lang] ?? [table, table];
+    const [one, many] = names.get(table)?.[lang] ?? [table, table];
     return counted(files.length, lang, one, many);
   });
   return hostingWords.missingKinds[lang](new Intl.ListFormat(lang).format(kinds));

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { type AppParts, createApp } from '#app/app.ts';
+import { dataDeclarations } from '#app/data.ts';
 import { setUpKeys } from '#journal/checkpoints/keys.actions.ts';
-import { fileOwners } from '#journal/stored-files.queries.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { createDiskStore } from '#kit/files/disk-store.ts';
 import { filesFolder } from '../../test/harness/files-folder.ts';
@@ -11,7 +11,7 @@ import { Visitor } from '../../test/harness/visitor.ts';
 import { onEmpty, onPeople } from '../../test/harness/world.ts';
 import { logo } from '../../test/journey/site.ts';
 import { testAmongStories as test } from '../../test/plan.ts';
-import { fileKindNames, hostingWords, sayFileKinds } from './hosting.messages.ts';
+import { hostingWords, sayFileKinds } from './hosting.messages.ts';
 import { createHostingCheck } from './hosting-checks.ts';
 import { readCall } from './read-call.ts';
 
@@ -62,10 +62,9 @@ onEmpty('with the embedded database, lost files and a temporary disk are reporte
   assert.equal(files?.steps?.at(-1)?.en, acceptFiles.en(stopAndRun.en('totem files accept')));
 });
 
-test('missing files are counted by kind, and every kind has a name', () => {
+test('missing files are counted by kind', () => {
   assert.equal(
-    sayFileKinds(['evidence.piece', 'register.logo', 'evidence.piece'], 'en'),
+    sayFileKinds(dataDeclarations, ['evidence.piece', 'register.logo', 'evidence.piece'], 'en'),
     hostingWords.missingKinds.en('2 attachments and 1 directory logo'),
   );
-  assert.deepEqual(new Set(Object.keys(fileKindNames)), new Set(fileOwners.map(([table]) => table)));
 });

@@ -1,3 +1,4 @@
+import { dataDeclarations } from '#app/data.ts';
 import type { Settings } from '#app/settings.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { wallClock } from '#kit/dates/clock.ts';
@@ -16,6 +17,7 @@ export async function asOperator<T>(settings: Settings, work: (ctx: Ctx) => Prom
       now: wallClock,
       files: fileStoreOf(settings),
       live: createLive(),
+      data: dataDeclarations,
       author: { kind: 'system', id: 'command-line', mandateId: null },
     });
   } finally {

@@ -13,6 +13,7 @@ import { factsData } from './facts/data.ts';
 import { inKindData } from './in-kind/data.ts';
 import { ledgerData } from './ledger/data.ts';
 import { modelData } from './model/data.ts';
+import { overviewData } from './overview/data.ts';
 import { pastData } from './past/data.ts';
 import { paymentsData } from './payments/data.ts';
 import { recoveriesData } from './recoveries/data.ts';
@@ -37,4 +38,5 @@ export const fundingData: readonly DataDeclaration[] = [
   pastData,
   inKindData,
   factsData,
+  overviewData,
 ];

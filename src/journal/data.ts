@@ -3,6 +3,7 @@ import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 export const journalData: DataDeclaration = {
   download: { none: 'The whole instance’s, read at /journal' },
   tables: {
+    'journal.task_run': { plain: 'name claimed_by error' },
     'journal.entry': {
       plain: 'author_kind event previous hash batch',
       text: 'subject data',

@@ -29,6 +29,7 @@ export { eventRows, isClosedDebate, type JournalRow, listEntries, recentEntries 
 export { declaredSeals, keysSealedAsFound, verifyTable } from './seals.queries.ts';
 export {
   acceptedLoss,
+  deletionMs,
   filesSubject,
   isSampleStored,
   missingFileTables,

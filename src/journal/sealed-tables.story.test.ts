@@ -1,28 +1,22 @@
 import assert from 'node:assert/strict';
 import { sql } from 'kysely';
+import { dataDeclarations } from '#app/data.ts';
 import { ok } from '#kit/base/result.ts';
+import { columnsIn, declaredReferences, declaredTables } from '#kit/context/declared-tables.ts';
 import { onEmpty, type World } from '../../test/harness/world.ts';
 import { testAmongStories as test } from '../../test/plan.ts';
 import { record } from './record.ts';
 import { declaredSeals, verifyTable } from './seals.queries.ts';
 import type { Seal } from './seals.rules.ts';
-import { fileOwners } from './stored-files.queries.ts';
 
 /** Why a schema, a table or a column is not sealed. Everything else must be: see docs/reference/seals.md. */
 const unsealed: Readonly<Record<string, string>> = {
   'it is the proof itself': 'journal',
   'it describes the installation, and is written outside the journal': 'totem',
   'a copy of a public register, replaced at each import': 'sirene',
-  'an erasure removes it, and its hash would confirm a guess afterwards': `people.person people.public_role
-    intake.sign_up people.email_change people.outbox_message people.mailbox_request label.letter_signatory label.site_visit_names
-    label.letter_invitation.recipient_email register.contact register.contact_undo register.note
-    people.unsubscribe_link people.unsubscription register.survey_invitation register.survey_link register.survey_answer
-    register.submission register.introduction register.access_request outreach.press_contact outreach.application.contact_email
-    register.membership.organisation register.membership.name register.membership.email
-    events.registration.name events.registration.email events.registration.organisation events.invitation
-    register.followed_search register.claim_contact register.claim_message label.reading_recipient
-    jury.juror.name jury.juror.email jury.juror.organisation jury.juror.siren
-    council.member_precedence people.former_name`,
+  'an erasure removes it, and its hash would confirm a guess afterwards': `people.person people.outbox_message
+    label.letter_signatory label.site_visit_names people.unsubscription register.survey_invitation register.survey_answer
+    register.introduction register.membership.organisation register.claim_message label.reading_recipient`,
   'written without a journal entry, which would tell that a profile was claimed or that a challenge met an expert':
     'register.claim label.conflict label.declared_conflict label.assignment.ended_at label.assignment.ended_why',
   'a means of signing in, not a record': `people.session people.sign_in_link people.sign_in_link_use people.passkey
@@ -50,6 +44,12 @@ const unsealed: Readonly<Record<string, string>> = {
   'a copy of an imported file, whose hash is sealed':
     'funding.past_import.file label.past_import.file register.import_row register.import_count register.contour',
 };
+
+/** What a declaration erases needs no other reason. */
+const erased = declaredReferences(dataDeclarations).flatMap(({ table, erase }) => {
+  if (typeof erase === 'object') return columnsIn(erase.clear).map((column) => `${table}.${column}`);
+  return erase === 'delete' ? table : [];
+});
 
 interface Column {
   readonly table: string;
@@ -104,7 +104,8 @@ onEmpty('every column of every table is sealed, or says why not', async (world) 
     if (sealed.has(column))
       assert.ok(base === 'enum' || samples[base], `${column}: the text of a ${base} may vary`);
     else if (excuse) used.add(excuse);
-    else undeclared.set(table, [...(undeclared.get(table) ?? []), name]);
+    else if (!erased.includes(table) && !erased.includes(column))
+      undeclared.set(table, [...(undeclared.get(table) ?? []), name]);
   }
   assert.deepEqual(
     [...undeclared].map(([table, names]) => `${table}: ${names.join(', ')}`),
@@ -112,6 +113,11 @@ onEmpty('every column of every table is sealed, or says why not', async (world) 
     'call journal.seal_table in a migration, or give the reason in this file: see docs/reference/seals.md',
   );
   assert.deepEqual(new Set(excuses), used);
+  assert.deepEqual(
+    erased.filter((name) => sealed.has(name) || seals.some((seal) => seal.table === name)),
+    [],
+    'an erasure removes these, so their hash must not stay in a seal',
+  );
 });
 
 /** Tables whose `sha256` is that of their own text, or of a file that another row owns or that is not kept. */
@@ -125,7 +131,10 @@ test('a sealed table that holds a hash says whether it owns a stored file', asyn
   const hashing = (await declaredSeals()).filter((seal) =>
     seal.columns.some((name) => name.endsWith('sha256')),
   );
-  const owners = fileOwners.filter(([, , hash]) => hash.endsWith('sha256')).map(([table]) => table);
+  const owners = declaredTables(dataDeclarations)
+    .filter(({ files }) => files?.hashes.some((hash) => hash.endsWith('sha256')))
+    .map(({ table }) => table)
+    .filter((table) => !erased.includes(table));
   assert.deepEqual(new Set(hashing.map((seal) => seal.table)), new Set([...owners, ...ownNoFile]));
 });
 

@@ -1,58 +1,28 @@
 import { createHash } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { sql } from 'kysely';
+import { type RawBuilder, sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { declaredTables, ownedFileQueries } from '#kit/context/declared-tables.ts';
 import { type FileStore, isStored } from '#kit/files/file-store.ts';
 import { type Findings, faultsNamed, type RecordFault } from './seals.rules.ts';
 
-const reportPhotos = `jsonb_path_query(settings, 'strict $.**.sha256') #>> '{}'`;
-
-/** The sealed rows that own stored files: the table, its key, the files' hashes, and which rows count. */
-export const fileOwners: readonly (readonly [table: string, key: string, hash: string, where?: string])[] = [
-  ['evidence.piece', 'id', 'sha256', 'not exists (select from evidence.piece_deletion where piece_id = id)'],
-  [
-    'register.import_file',
-    'id',
-    'sha256',
-    'not exists (select from register.import_file_deletion where file_id = id)',
-  ],
-  ['register.logo', 'rank', 'sha256'],
-  ['register.logo_proposal', 'claim_id', 'sha256'],
-  ['funding.statement', 'id', 'file_sha256'],
-  ['people.letterhead', 'seq', `content ->> 'logo'`],
-  ['reports.edition', 'id', 'pdf_fr_sha256'],
-  ['reports.edition', 'id', 'pdf_en_sha256'],
-  ['reports.edition', 'id', 'docx_fr_sha256'],
-  ['reports.edition', 'id', 'docx_en_sha256'],
-  ['reports.edition', 'id', reportPhotos],
-  ['reports.draft', `territory_id, ', ', year`, reportPhotos],
-  ['site.page_image', 'id', 'sha256'],
-  ['site.post_image', 'id', 'sha256'],
-  ['site.identity', 'territory_id', `content #>> '{logo,sha256}'`],
-];
-
-const ownedFilesQuery = sql.raw(
-  fileOwners
-    .map(
-      ([table, key, hash, where = 'true']) =>
-        `select '${table}' as "table", concat(${key}) as key, owned_file.hash
-        from ${table}, lateral (select ${hash} as hash) as owned_file where owned_file.hash is not null and ${where}`,
-    )
-    .join(' union all '),
-);
+function ownedFilesQuery({ data }: Pick<Ctx, 'data'>): RawBuilder<OwnedFile> {
+  return sql.raw(declaredTables(data).flatMap(ownedFileQueries).join(' union all '));
+}
 
 interface OwnedFile {
   readonly table: string;
   readonly key: string;
   readonly hash: string;
+  readonly isWithdrawn: boolean;
 }
 
 /** Longer than the retention job takes between removing a file and recording that it did. */
-const deletionMs = 5000;
+export const deletionMs = 5000;
 
-/** Reads again every file that a sealed row owns, one at a time. A file is named by its row: its hash would confirm a guess. */
+/** Reads again every file that a row owns, one at a time. A file is named by its row: its hash would confirm a guess. */
 export async function verifyFiles(
-  ctx: Pick<Ctx, 'db' | 'files'>,
+  ctx: Pick<Ctx, 'db' | 'files' | 'data'>,
   pause: () => Promise<unknown> = () => sleep(deletionMs),
 ): Promise<Findings> {
   const byHash = Map.groupBy(await ownedFiles(ctx), (file) => file.hash);
@@ -63,7 +33,7 @@ export async function verifyFiles(
   }
   const faults: RecordFault[] = [];
   if (wrong.size > 0) {
-    if (await isAnyWithdrawn(ctx, [...wrong.keys()])) await pause();
+    if ([...wrong.keys()].some((hash) => byHash.get(hash)?.some((file) => file.isWithdrawn))) await pause();
     for (const { table, key, hash } of await ownedFiles(ctx)) {
       const fault = wrong.has(hash) && (await faultOf(ctx.files, hash));
       if (fault) faults.push({ fault, table, key });
@@ -78,15 +48,15 @@ const sampleSize = 20;
 export const filesSubject = 'journal/files';
 
 /** For each file that records own and the store lacks, the table of one of its owners. Reads no file. */
-export async function missingFileTables(ctx: Pick<Ctx, 'db' | 'files'>): Promise<string[]> {
+export async function missingFileTables(ctx: Pick<Ctx, 'db' | 'files' | 'data'>): Promise<string[]> {
   const missing = new Map((await ownedFiles(ctx)).map((file) => [file.hash, file.table]));
   for await (const hash of ctx.files.list()) missing.delete(hash);
   return [...missing.values()];
 }
 
 /** Quick on any number of files: it finds a lost disk, and may overlook a single lost file. */
-export async function isSampleStored(ctx: Pick<Ctx, 'db' | 'files'>): Promise<boolean> {
-  const { rows } = await sql<{ hash: string }>`select distinct hash from (${ownedFilesQuery}) as owned
+export async function isSampleStored(ctx: Pick<Ctx, 'db' | 'files' | 'data'>): Promise<boolean> {
+  const { rows } = await sql<{ hash: string }>`select distinct hash from (${ownedFilesQuery(ctx)}) as owned
     where hash ~ '^[0-9a-f]{64}$' order by hash limit ${sampleSize}`.execute(ctx.db);
   const found = await Promise.all(rows.map(({ hash }) => isStored(ctx.files, hash)));
   return found.every(Boolean);
@@ -100,14 +70,8 @@ export async function acceptedLoss({ db }: Pick<Ctx, 'db'>): Promise<{ seq: bigi
   return rows[0] ?? { seq: 0n, missing: 0 };
 }
 
-async function ownedFiles({ db }: Pick<Ctx, 'db'>): Promise<OwnedFile[]> {
-  return (await sql<OwnedFile>`${ownedFilesQuery} order by 1, 2`.execute(db)).rows;
-}
-
-async function isAnyWithdrawn({ db }: Pick<Ctx, 'db'>, hashes: readonly string[]): Promise<boolean> {
-  const { rows } = await sql`select 1 from evidence.piece join evidence.piece_withdrawal on piece_id = id
-    where sha256 in (select jsonb_array_elements_text(${JSON.stringify(hashes)}::jsonb)) limit 1`.execute(db);
-  return rows.length > 0;
+async function ownedFiles(ctx: Pick<Ctx, 'db' | 'data'>): Promise<OwnedFile[]> {
+  return (await sql<OwnedFile>`${ownedFilesQuery(ctx)} order by 1, 2`.execute(ctx.db)).rows;
 }
 
 async function faultOf(files: FileStore, hash: string): Promise<RecordFault['fault'] | null> {
@@ -120,11 +84,11 @@ async function faultOf(files: FileStore, hash: string): Promise<RecordFault['fau
 
 /**
  * Which of these hashes and document ids stand in another record: a filing, a convocation, a report, an import, a bank statement, a
- * logo. The columns are read from the schema, so a table added later protects its files too. The register's JSON is left out: it is
+ * logo. Besides the declared files, it reads the columns whose name or type suggests one. The register's JSON is left out: it is
  * large and holds cells of spreadsheets.
  */
 export async function namedInRecords(
-  ctx: Pick<Ctx, 'db'>,
+  ctx: Pick<Ctx, 'db' | 'data'>,
   keys: readonly string[],
   exceptTables: readonly string[],
 ): Promise<Set<string>> {
@@ -140,6 +104,8 @@ export async function namedInRecords(
   const texts = columns.rows.map(
     ({ schema, table, column }) => sql`select ${sql.id(column)}::text as text from ${sql.id(schema, table)}`,
   );
+  texts.push(sql`select hash from (${ownedFilesQuery(ctx)}) as owned
+    where "table" not in (${sql.join(exceptTables)}) and hash = any(${keys}::text[])`);
   const { rows } = await sql<{ key: string }>`
     select distinct found[1] as key from (${sql.join(texts, sql` union all `)}) as records,
       regexp_matches(text, '[0-9a-f-]{36,}', 'g') as found

@@ -12,15 +12,15 @@ import type { RecordsVerdict } from './seals.rules.ts';
 import { verifyFiles } from './stored-files.queries.ts';
 
 /** `files` is null where the store cannot be reached. */
-type Reader = Pick<Ctx, 'db'> & { readonly files: FileStore | null };
+type Reader = Pick<Ctx, 'db' | 'data'> & { readonly files: FileStore | null };
 
 /** Compares every sealed row and stored file with the journal, whose chain is verified apart. */
-export async function verifyRecords({ db, files }: Reader): Promise<RecordsVerdict> {
+export async function verifyRecords({ db, files, data }: Reader): Promise<RecordsVerdict> {
   const findings = [];
   for (const seal of await declaredSeals())
     findings.push({ seal, ...(await pausingIfLong(() => verifyTable({ db }, seal))) });
   const isReadable = findings.every((one) => one.faults[0]?.fault !== 'TABLE_UNREADABLE');
-  const stored = files && isReadable ? await verifyFiles({ db, files }) : null;
+  const stored = files && isReadable ? await verifyFiles({ db, files, data }) : null;
   const all = [
     await verifyBatches({ db }),
     await forgedSeals({ db }),
@@ -76,7 +76,7 @@ export interface Verification<Verdict> {
   readonly upTo: bigint;
 }
 
-type Asker = Pick<Ctx, 'db' | 'files' | 'now'>;
+type Asker = Pick<Ctx, 'db' | 'files' | 'now' | 'data'>;
 
 export interface SharedVerification<Verdict> {
   /** One that begins after this call. */

@@ -14,6 +14,7 @@ import { followUpData } from './follow-up/data.ts';
 import { juryData } from './jury/data.ts';
 import { lettersData } from './letters/data.ts';
 import { openingData } from './opening/data.ts';
+import { overviewData } from './overview/data.ts';
 import { pastData } from './past/data.ts';
 import { scoringData } from './scoring/data.ts';
 import { siteVisitsData } from './site-visits/data.ts';
@@ -39,4 +40,5 @@ export const labelData: readonly DataDeclaration[] = [
   externalData,
   auditsData,
   pastData,
+  overviewData,
 ];

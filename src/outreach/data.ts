@@ -5,6 +5,7 @@ import { competitionsData } from './competitions/data.ts';
 import { hubsData } from './hubs/data.ts';
 import { missionsData } from './missions/data.ts';
 import { pressData } from './press/data.ts';
+import { reviewData } from './review/data.ts';
 
 export const outreachData: readonly DataDeclaration[] = [
   hubsData,
@@ -13,4 +14,5 @@ export const outreachData: readonly DataDeclaration[] = [
   missionsData,
   callsData,
   applicationsData,
+  reviewData,
 ];

@@ -60,6 +60,7 @@ export { findMandate, hasAdministrator, type MandateHeld } from './mandates/mand
 export { isSlugOfName, organisationSlug } from './mandates/rules.ts';
 export type { EventSource, InvitedEvent, OfferedEvent } from './outbox/invitation.rules.ts';
 export { hiddenLink } from './outbox/kept-text.rules.ts';
+export type { SenderLook } from './outbox/look.queries.ts';
 export { mailboxOf } from './outbox/mailbox.rules.ts';
 export type { SentMailing } from './outbox/mailing.rules.ts';
 export { type MessageState, messageStates } from './outbox/queries.ts';
@@ -69,6 +70,7 @@ export { takenAddresses, withCorrectableAddress } from './privacy/correction.que
 export { findRetention } from './privacy/retention.queries.ts';
 export {
   contactRetentionYears,
+  expiredBefore,
   followedSearchRetention,
   introductionRetention,
   undoDays,

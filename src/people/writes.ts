@@ -33,7 +33,6 @@ export {
 export type { MailAttachment } from './outbox/attachment.rules.ts';
 export { countMailboxRequest, eraseMessages } from './outbox/writes.ts';
 export { correctPerson } from './privacy/correction.writes.ts';
-export { discardUploadsWith, removeDiscardedUploads } from './privacy/uploads.writes.ts';
 export { openSession } from './sign-in/writes.ts';
 
 /** Who answers for an organisation, or for the programme when there is none. */

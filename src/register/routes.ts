@@ -10,7 +10,6 @@ import { contactRoutes } from './contacts/routes.ts';
 import { dashboardsRoutes } from './dashboards/routes.ts';
 import { directoryRoutes } from './directory/routes.ts';
 import { discoveryRoutes } from './discovery/routes.ts';
-import type { TerritoryFiles } from './download/page.ts';
 import { downloadRoutes } from './download/routes.ts';
 import { leadingOn, registerMergeRoutes } from './duplicates/routes.ts';
 import { editingRoutes } from './editing/routes.ts';
@@ -49,7 +48,6 @@ import { checkOwner } from './workspace/owner-guard.page.ts';
 export function registerRoutes(
   online: OnlineRegister | null,
   profileSections: readonly ProfileSection[] = [],
-  territoryFiles: readonly TerritoryFiles[] = [],
   findRuleSets: FindRuleSets = async () => [],
   historySources: HistorySources = [],
 ): Route[] {
@@ -65,7 +63,7 @@ export function registerRoutes(
     ...linksRoutes,
     ...importsRoutes,
     ...logoRoutes.map(leadingToOwnPage),
-    ...downloadRoutes(territoryFiles),
+    ...downloadRoutes,
     ...contactRoutes,
     ...membershipRoutes,
     ...needRoutes,

@@ -121,6 +121,7 @@ export function worldOn(
     publicUrl?: string;
     onlineRegister?: AppParts['onlineRegister'];
     onlineMaps?: AppParts['onlineMaps'];
+    data?: Ctx['data'];
   },
 ): World {
   const { example, sandbox = true, publicUrl = 'http://localhost:3000' } = options;
@@ -139,6 +140,7 @@ export function worldOn(
     publicUrl,
     onlineRegister: options.onlineRegister,
     onlineMaps: options.onlineMaps,
+    ...(options.data && { data: options.data }),
     // A busy machine must not change what a story is answered.
     jobDelays: { job: Number.POSITIVE_INFINITY, heldUp: Number.POSITIVE_INFINITY },
   };

@@ -33,7 +33,7 @@ export const kinds: Readonly<Record<string, readonly string[]>> = {
   actions: ['rules', 'tables', 'permissions', 'messages', 'writes', 'queries'],
   component: ['rules', 'queries', 'messages', 'permissions'],
   page: ['rules', 'actions', 'queries', 'component', 'messages', 'permissions', 'tables'],
-  data: ['rules', 'queries', 'writes', 'actions', 'page'],
+  data: ['rules', 'messages', 'queries', 'writes', 'actions', 'page'],
   routes: ['page', 'permissions', 'rules'],
   tasks: ['rules', 'queries', 'actions', 'gateway'],
   command: ['rules', 'queries', 'messages'],

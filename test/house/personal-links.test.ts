@@ -56,6 +56,5 @@ test('other code names the column of a link’s hash only to copy or to join it'
       register/inbox/reopen.actions.ts site/settings/set-up.actions.ts`,
     'asks whether a link was sent or used':
       'council/sittings/unconvened.queries.ts people/mandates/holders.queries.ts',
-    'lists the columns to erase': 'people/privacy/inventory.rules.ts',
   });
 });

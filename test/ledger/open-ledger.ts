@@ -1,4 +1,5 @@
 import { tmpdir } from 'node:os';
+import { dataDeclarations } from '#app/data.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { openDatabase, readOnly } from '#kit/db/database.ts';
 import { openPglite } from '#kit/db/pglite-source.ts';
@@ -20,6 +21,7 @@ export async function openLedger(home: string, { max = 4, template = null as str
     now: () => new Date(),
     files: createDiskStore(tmpdir()),
     live: createLive(),
+    data: dataDeclarations,
   };
   return { ctx, source, home };
 }

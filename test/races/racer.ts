@@ -1,6 +1,8 @@
 // One process of several that race on the same database: says « ready », waits for « go », sends every submission of its
 // share at once, and prints what became of each. `node test/races/racer.ts <act> <share as JSON>`
+
 import { createInterface } from 'node:readline';
+import { dataDeclarations } from '#app/data.ts';
 import { castBallot } from '#council/votes/ballot.actions.ts';
 import type { Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -41,6 +43,7 @@ const ctx: Ctx = {
   now: () => new Date(),
   files: createDiskStore(filesFolder()),
   live: createLive(),
+  data: dataDeclarations,
 };
 const lines = createInterface({ input: process.stdin })[Symbol.asyncIterator]();
 const share = JSON.parse((await lines.next()).value ?? '[]') as Submission[];

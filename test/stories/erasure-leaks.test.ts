@@ -3,8 +3,8 @@ import { readFile } from 'node:fs/promises';
 import { sql } from 'kysely';
 import { record } from '#journal/record.ts';
 import { ok } from '#kit/base/result.ts';
+import { declaredReferences } from '#kit/context/declared-tables.ts';
 import { linkKinds } from '#people/links/kinds.rules.ts';
-import { references } from '#people/privacy/inventory.rules.ts';
 import { eraseExpiredMail } from '#people/privacy/retention.actions.ts';
 import { askLink, newestLink } from '../harness/claim-steps.ts';
 import { inviteLetter, rehearsal, signLetter } from '../harness/letter-steps.ts';
@@ -67,6 +67,7 @@ onEmpty('every table that holds the hash of a link is emptied or closed by an er
      where column_name ~ 'token|link_hash' and table_schema not in ('pg_catalog', 'information_schema') order by 1`,
   );
   const closed = Object.values(linkKinds).filter((one) => one.revoke === 'close');
+  const references = declaredReferences(world.ctx.data);
   const handled = [...closed, ...references.filter((one) => one.erase === 'delete')].map((one) => one.table);
   assert.deepEqual(
     tables.map((one) => one.name).filter((table) => !handled.includes(table)),

@@ -1,6 +1,11 @@
+import { rm } from 'node:fs/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { deletionMs } from '#journal/public.ts';
+import { present } from '#kit/base/result.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
 import type { Connection, ConnectionSource } from '#kit/db/connection.ts';
 import { appliedMigrations, pendingMigrations } from '#kit/db/migrate.ts';
-import { linesOf, portableSettings, select, sequencesOf, tablesOf } from '#kit/db/table-dump.ts';
+import { linesOf, portableSettings, sequencesOf, tablesOf } from '#kit/db/table-dump.ts';
 import { schemasOf } from '#kit/db/table-load.ts';
 import type { FileStore } from '#kit/files/file-store.ts';
 import { hashOf, temporaryCopy } from '#kit/files/temporary-file.ts';
@@ -12,6 +17,7 @@ import {
   manifestName,
   writeArchive,
 } from './archive.ts';
+import { type ExpectedFiles, expectedFiles, missingAmong } from './expected-files.ts';
 
 export interface BackupReport {
   rows: number;
@@ -20,30 +26,62 @@ export interface BackupReport {
   readonly missing: Set<string>;
 }
 
+type BackupContext = Pick<Ctx, 'files' | 'now' | 'data'>;
+
+const attemptsMax = 3;
+
 /**
- * Writes the database as of one instant, then the store's files. A file is stored before the row that names it is
- * committed, so a list taken after that instant has them all.
+ * An import, an erasure or the retention task may delete a file between the reading of the rows and the copy of the files. The backup
+ * is then taken again, since later rows record the deletion. A file that is absent twice is lost.
+ * `reopen` gives the database as it is by then.
  */
 export async function writeBackup(
   path: string,
-  source: ConnectionSource,
-  store: FileStore,
-  now: Date,
+  first: ConnectionSource,
+  reopen: () => Promise<ConnectionSource>,
+  ctx: BackupContext,
 ): Promise<BackupReport> {
+  let earlier = new Set<string>();
+  for (let attempt = 1; ; attempt += 1) {
+    const source = attempt === 1 ? first : await reopen();
+    const { report, absent, expected } = await writeOnce(path, source, ctx);
+    const isSettled = absent.length <= expected.acceptedLoss || absent.every((hash) => earlier.has(hash));
+    if (isSettled || attempt === attemptsMax) {
+      for (const hash of missingAmong(absent, expected)) report.missing.add(hash);
+      return report;
+    }
+    earlier = new Set(absent);
+    await rm(path);
+    if (absent.some((hash) => !expected.inUse.has(hash))) await sleep(deletionMs);
+  }
+}
+
+/**
+ * Writes the database as of one instant, then the store's files. A file is stored before the row that names it is
+ * committed, so a list taken after that instant has all but those deleted since.
+ */
+async function writeOnce(
+  path: string,
+  source: ConnectionSource,
+  { files, now, data }: BackupContext,
+): Promise<{ report: BackupReport; absent: string[]; expected: ExpectedFiles }> {
   const report: BackupReport = { rows: 0, files: 0, missing: new Set() };
+  const seen = new Set<string>();
+  let read: ExpectedFiles | undefined;
   async function* entries(): AsyncGenerator<Entry> {
     const connection = await source.acquire();
     try {
       await connection.exec(`begin isolation level repeatable read read only; ${portableSettings}`);
-      yield* databaseEntries(connection, now, report);
-      for (const hash of await expectedFiles(connection, source.kind)) report.missing.add(hash);
+      yield* databaseEntries(connection, now(), report);
+      read = await expectedFiles(connection, source.kind, data);
     } finally {
       await connection.exec('rollback').finally(() => source.release(connection));
     }
-    yield* fileEntries(store, report);
+    yield* fileEntries(files, report, seen);
   }
   await writeArchive(path, entries());
-  return report;
+  const expected = present(read, 'the rows are read before the archive ends');
+  return { report, expected, absent: [...expected.all].filter((hash) => !seen.has(hash)) };
 }
 
 async function* databaseEntries(
@@ -76,26 +114,15 @@ async function* databaseEntries(
   }
 }
 
-/** Enough of the files that the database names to tell a wrong or incomplete store: attached documents, and the store's marker. */
-async function expectedFiles(connection: Connection, kind: ConnectionSource['kind']): Promise<string[]> {
-  const queries = {
-    'evidence.piece':
-      'select sha256 from evidence.piece where id not in (select piece_id from evidence.piece_withdrawal)',
-    ...(kind === 'server' && { 'totem.file_store': 'select marker as sha256 from totem.file_store' }),
-  };
-  const hashes: string[] = [];
-  for (const [table, sql] of Object.entries(queries)) {
-    if ((await select(connection, 'select 1 where to_regclass($1::text) is not null', table)).length === 0)
-      continue;
-    for (const row of await select<{ sha256: string }>(connection, sql)) hashes.push(row.sha256);
-  }
-  return hashes;
-}
-
-async function* fileEntries(store: FileStore, report: BackupReport): AsyncGenerator<Entry> {
+async function* fileEntries(
+  store: FileStore,
+  report: BackupReport,
+  seen: Set<string>,
+): AsyncGenerator<Entry> {
   for await (const hash of store.list()) {
     const stream = await store.get(hash);
     if (stream === null) continue;
+    seen.add(hash);
     // Copied first: an entry states its size, and a damaged file is left out.
     const file = await temporaryCopy(stream);
     try {
@@ -103,7 +130,6 @@ async function* fileEntries(store: FileStore, report: BackupReport): AsyncGenera
         report.missing.add(hash);
         continue;
       }
-      report.missing.delete(hash);
       report.files += 1;
       yield { name: `files/${hash}`, bytes: file.size > inMemoryBytesMax ? file : file.read(0, file.size) };
     } finally {

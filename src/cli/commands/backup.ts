@@ -1,8 +1,10 @@
 import { rm, stat } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
+import { dataDeclarations } from '#app/data.ts';
 import type { Settings } from '#app/settings.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { wallClock } from '#kit/dates/clock.ts';
+import type { ConnectionSource } from '#kit/db/connection.ts';
 import { FolderInUse } from '#kit/db/folder-lock.ts';
 import { openPglite } from '#kit/db/pglite-source.ts';
 import { createFolder, renameSynced, syncFile } from '#kit/files/sync.ts';
@@ -22,18 +24,23 @@ export async function backupCommand(settings: Settings, io: Io, out: string | nu
   if (!out) return fail(io, 2, 'BAD_OPTIONS', w.outNeeded);
   const file = resolve(out);
   if (!(await mayReplace(file))) return fail(io, 3, 'FILE_EXISTS', w.outTaken(file));
-  const { source, close } = await openOrSnapshot(settings);
+  let opened: Opened | null = await openOrSnapshot(settings);
+  const reopen = async (): Promise<ConnectionSource> => {
+    await opened?.close();
+    opened = null;
+    opened = await openOrSnapshot(settings);
+    return opened.source;
+  };
   const unfinished = unfinishedPath(file);
   const stopListening = removeWhenStopped(unfinished);
   try {
     await createFolder(dirname(file));
     await removeAbandoned(file, wallClock());
-    const { rows, files, missing } = await writeBackup(
-      unfinished,
-      source,
-      fileStoreOf(settings),
-      wallClock(),
-    );
+    const { rows, files, missing } = await writeBackup(unfinished, opened.source, reopen, {
+      files: fileStoreOf(settings),
+      now: wallClock,
+      data: dataDeclarations,
+    });
     await syncFile(unfinished);
     const [first] = missing;
     // Under another name, so that it never replaces a complete backup.
@@ -48,7 +55,7 @@ export async function backupCommand(settings: Settings, io: Io, out: string | nu
     return fail(io, 1, 'FAILED', w.backupFailed((error as Error).message));
   } finally {
     stopListening();
-    await close();
+    await opened?.close();
   }
 }
 

@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { get, type IncomingMessage } from 'node:http';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
+import { dataDeclarations } from '#app/data.ts';
 import type { Settings } from '#app/settings.ts';
 import { type BooksVerdict, sayVerdict, verifyBooks } from '#funding/public.ts';
 import {
@@ -50,7 +51,7 @@ async function ask(settings: Settings): Promise<Verdicts> {
     try {
       // A server database may be verified from a machine that has none of the files. The verdict then says so.
       const files = settings.s3 || existsSync(settings.dataFolder) ? fileStoreOf(settings) : null;
-      const ctx = { db: readOnly(home.database), files };
+      const ctx = { db: readOnly(home.database), files, data: dataDeclarations };
       const full = await verifyAll(ctx);
       return [full, full.chain.intact ? await verifyBooks(ctx) : undefined];
     } finally {

@@ -1,5 +1,6 @@
 import { ok, refuse } from '#kit/base/result.ts';
 import type { Submitted } from '#kit/fields/submitted.ts';
+import { replaceApplicationContact } from '#outreach/writes.ts';
 import { endRolesIn } from '#people/writes.ts';
 import { type CompanyPerson, personName } from '#register/public.ts';
 import { contactIdOf, removeContact, updateContact } from '#register/writes.ts';
@@ -51,6 +52,7 @@ export function removePerson(
     if (isSelf(editor, leaver) && !values.shares && readAlone(people, leaver).length > 0)
       return refuse({ field: 'shares', code: 'LAST_READER' });
     const heir = successor && { ...successor, contactId: await contactIdOf(tx, company, successor, at) };
+    await replaceApplicationContact(tx, company.ids, leaver.email, heir?.email ?? null);
     const ended = await removeContact(tx, company, leaver, heir ?? null, at);
     const given = heir
       ? await takeOver(change, leaver, heir, values.shares ? passedOn(editor, leaver) : [])

@@ -1,4 +1,5 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { isInOffice, isNamedInMinutes } from './erasure.queries.ts';
 
 export const membersData: DataDeclaration = {
   download: { none: 'A council’s records, which have their own exports' },
@@ -18,4 +19,6 @@ export const membersData: DataDeclaration = {
       standsForPerson: true,
     },
   },
+  keepsName: { minutes: isNamedInMinutes },
+  isInOffice,
 };

@@ -1,4 +1,5 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { eraseExpiredRegistrations } from './actions.ts';
 
 export const registrationsData: DataDeclaration = {
   download: 'evenements/',
@@ -22,4 +23,5 @@ export const registrationsData: DataDeclaration = {
       address: { email: 'email', name: 'name' },
     },
   },
+  retention: [{ name: 'registrations', run: (ctx) => eraseExpiredRegistrations(ctx) }],
 };

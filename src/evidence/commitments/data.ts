@@ -1,7 +1,7 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 
 export const commitmentsData: DataDeclaration = {
-  download: 'engagements.csv',
+  download: 'candidatures/',
   tables: {
     'evidence.commitment': {
       plain: 'key subject kind due due_mark as_of mark',

@@ -1,7 +1,8 @@
-import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { type DataWithFiles, jsonFile } from '#kit/http/territory-files.ts';
+import { listEvents } from './queries.ts';
 
-export const eventsData: DataDeclaration = {
-  download: 'chronologie.csv',
+export const eventsData: DataWithFiles = {
+  download: 'chronologie.json',
   tables: {
     'evidence.event': {
       plain: 'key topic at not_before not_after date_mark mark',
@@ -10,4 +11,9 @@ export const eventsData: DataDeclaration = {
     'evidence.event_source': {},
     'evidence.event_withdrawal': { authors: { publishing: 'withdrawn_by' } },
   },
+  territoryFiles: jsonFile(
+    'chronologie.json',
+    { fr: 'la chronologie du territoire', en: 'the territory’s timeline' },
+    (ctx, { slug }) => listEvents(ctx, slug),
+  ),
 };

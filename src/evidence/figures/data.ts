@@ -1,7 +1,8 @@
-import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { type DataWithFiles, jsonFile } from '#kit/http/territory-files.ts';
+import { readFigures } from './queries.ts';
 
-export const figuresData: DataDeclaration = {
-  download: 'chiffres-du-territoire.csv',
+export const figuresData: DataWithFiles = {
+  download: 'chiffres-du-territoire.json',
   tables: {
     'evidence.figure': {
       plain: 'precision as_of mark standing',
@@ -15,4 +16,12 @@ export const figuresData: DataDeclaration = {
       text: 'name_fr name_en definition_fr definition_en unit_fr unit_en note_fr note_en',
     },
   },
+  territoryFiles: jsonFile(
+    'chiffres-du-territoire.json',
+    {
+      fr: 'les chiffres clés du territoire, avec leurs sources',
+      en: 'the territory’s key figures, with their sources',
+    },
+    (ctx, { id }) => readFigures(ctx, { owners: { only: id } }),
+  ),
 };

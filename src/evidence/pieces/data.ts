@@ -1,4 +1,5 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { deleteExpiredFiles } from './retention.actions.ts';
 
 export const piecesData: DataDeclaration = {
   download: 'candidatures/',
@@ -23,4 +24,5 @@ export const piecesData: DataDeclaration = {
       onlyDescribesFiles: true,
     },
   },
+  retention: [{ name: 'files', run: deleteExpiredFiles }],
 };

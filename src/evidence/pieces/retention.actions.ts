@@ -3,6 +3,8 @@ import { sql } from 'kysely';
 import { record } from '#journal/record.ts';
 import { ok } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import type { RetentionOptions } from '#kit/context/declaration-shape.ts';
+import { expiredBefore, findRetention } from '#people/public.ts';
 import { type StoredFile, unusedFiles } from './retention.queries.ts';
 
 /** Their bytes are held in memory meanwhile. */
@@ -56,4 +58,16 @@ async function recordDeletion(ctx: Ctx, pieceIds: readonly string[]): Promise<vo
       return ok(rows.map((row) => row.piece_id));
     },
   );
+}
+
+/** Deletes the withdrawn files that are past their period. Answers how many. */
+export async function deleteExpiredFiles(ctx: Ctx, { pause, signal }: RetentionOptions): Promise<number> {
+  const before = expiredBefore(await findRetention(ctx), 'withdrawnFileDays', ctx.now());
+  let files = 0;
+  while (before !== null && !signal?.aborted) {
+    const deleted = await deleteWithdrawnFiles(ctx, before, pause);
+    if (deleted === 0) break;
+    files += deleted;
+  }
+  return files;
 }

@@ -1,8 +1,9 @@
 import { sql } from 'kysely';
 import { namedInRecords } from '#journal/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { declaredTables } from '#kit/context/declared-tables.ts';
 
-type Reader = Pick<Ctx, 'db'>;
+type Reader = Pick<Ctx, 'db' | 'data'>;
 
 /** Stored bytes, and the documents that hold them. */
 export interface StoredFile {
@@ -24,15 +25,7 @@ export async function unusedFiles(ctx: Reader, withdrawnBefore: Date): Promise<S
   const named = await namedInRecords(
     ctx,
     rows.flatMap((file) => [file.sha256, ...file.pieceIds]),
-    descriptions,
+    declaredTables(ctx.data).flatMap((one) => (one.onlyDescribesFiles ? one.table : [])),
   );
   return rows.filter((file) => ![file.sha256, ...file.pieceIds].some((key) => named.has(key)));
 }
-
-/** These describe a document without needing its bytes. */
-const descriptions = [
-  'evidence.piece',
-  'evidence.piece_withdrawal',
-  'evidence.piece_deletion',
-  'label.site_visit_photo',
-];

@@ -1,4 +1,5 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { isNamedInAccounts } from './erasure.queries.ts';
 
 export const ledgerData: DataDeclaration = {
   download: { none: 'The fund’s records' },
@@ -9,4 +10,5 @@ export const ledgerData: DataDeclaration = {
     'funding.move': { plain: 'kind credit debit side' },
     'funding.turnover': { plain: 'grain account' },
   },
+  keepsName: { accounts: isNamedInAccounts },
 };

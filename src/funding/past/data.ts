@@ -1,4 +1,5 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { abandonDraftsWith } from '#kit/imports/stored.ts';
 
 export const pastData: DataDeclaration = {
   download: { none: 'The fund’s records' },
@@ -11,4 +12,5 @@ export const pastData: DataDeclaration = {
       erasedText: 'file',
     },
   },
+  erase: (tx, { email }) => abandonDraftsWith(tx, 'funding.past_import', email),
 };

@@ -1,4 +1,5 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { deleteExpiredSignUps } from './actions.ts';
 
 export const signUpData: DataDeclaration = {
   download: { none: 'Means of access' },
@@ -10,4 +11,5 @@ export const signUpData: DataDeclaration = {
       address: { email: 'email', name: 'case when confirmed_at is null then name end' },
     },
   },
+  retention: [{ name: 'sign-ups', run: (ctx) => deleteExpiredSignUps(ctx) }],
 };

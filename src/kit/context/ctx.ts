@@ -4,6 +4,7 @@ import type { FileStore } from '../files/file-store.ts';
 import type { KeyFile } from '../files/key-file.ts';
 import type { Live } from '../live/live.ts';
 import type { Area } from './areas.ts';
+import type { Declaration } from './declaration-shape.ts';
 import type { RunningJob } from './running-job.ts';
 import type { Scope } from './scope.ts';
 import type { Viewer } from './viewer.ts';
@@ -21,6 +22,8 @@ export interface Ctx {
   readonly author: Author;
   readonly files: FileStore;
   readonly live: Live;
+  /** What each feature says about its tables. */
+  readonly data: readonly Declaration<Ctx>[];
   /** Read through the journal's `keyRing`. Absent in commands that sign nothing. */
   readonly keyFile?: KeyFile | undefined;
   /** On a territory's pages, that territory. Absent elsewhere, and while the instance has none. */

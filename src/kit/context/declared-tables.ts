@@ -1,11 +1,6 @@
 // The lists that are derived from the features' declarations.
-import {
-  type Columns,
-  type DataDeclaration,
-  keptKinds,
-  type PersonColumn,
-  type TableData,
-} from './data-declaration.ts';
+import type { DataDeclaration } from './data-declaration.ts';
+import { type Columns, keptKinds, type PersonColumn, type TableData } from './declaration-shape.ts';
 
 export type DeclaredTable = TableData & { readonly table: string };
 export type Reference = PersonColumn & { readonly table: string; readonly column: string };
@@ -30,4 +25,16 @@ export function referencesIn({ table, people = {}, authors = {} }: DeclaredTable
 
 export function declaredReferences(data: readonly DataDeclaration[]): Reference[] {
   return declaredTables(data).flatMap(referencesIn);
+}
+
+/** For each kind of file that a table owns, a query of `table`, `key`, `hash` and `isWithdrawn`. */
+export function ownedFileQueries({ table, files }: DeclaredTable): string[] {
+  if (!files) return [];
+  const { key = 'id', hashes, where = 'true', withdrawn = 'false' } = files;
+  return hashes.map(
+    (
+      hash,
+    ) => `select '${table}' as "table", concat(${key}) as key, owned_file.hash, ${withdrawn} as "isWithdrawn"
+      from ${table}, lateral (select ${hash} as hash) as owned_file where owned_file.hash is not null and (${where})`,
+  );
 }

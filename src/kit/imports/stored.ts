@@ -1,9 +1,11 @@
 // An import whose file is kept as a draft until it is applied. Each feature has its own table, with these columns.
-import type { Selectable } from 'kysely';
+
+import { type Selectable, sql } from 'kysely';
 import { isId } from '../base/ids.ts';
 import type { Ctx } from '../context/ctx.ts';
 import type { Tx } from '../db/database.ts';
 import type { Jsonb } from '../db/parameters.ts';
+import { sheetsHold } from '../tables/search-sheets.ts';
 import type { Choices } from './target.ts';
 
 interface Columns {
@@ -18,7 +20,8 @@ interface Columns {
   at: Date;
 }
 
-export type ImportTable = 'label.past_import' | 'funding.past_import';
+/** A module's own table, with these columns. */
+export type ImportTable = `${string}.past_import`;
 type Tables = Record<ImportTable, Columns>;
 
 /** `source` is what the upload form said about the file; `added` names the records that it added. */
@@ -103,4 +106,17 @@ export async function updateImport(
     })
     .where('id', '=', id)
     .execute();
+}
+
+/** Abandons the drafts whose file holds an erased person's address. */
+export async function abandonDraftsWith(tx: Tx, table: ImportTable, email: string | null): Promise<void> {
+  if (email === null) return;
+  const { rows } = await sql<{
+    id: string;
+  }>`select id from ${sql.table(table)} where state = 'draft' for update`.execute(tx);
+  for (const { id } of rows) {
+    const draft = await findImport({ db: tx }, table, id);
+    if (draft && (await sheetsHold(bytesOf(draft), [email])))
+      await updateImport(tx, table, id, 'abandoned', {});
+  }
 }

@@ -1,4 +1,5 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { hasSignedDecision } from './erasure.queries.ts';
 
 export const decisionsData: DataDeclaration = {
   download: 'candidatures/',
@@ -48,4 +49,5 @@ export const decisionsData: DataDeclaration = {
       download: { none: 'The programme office’s or a jury’s records' },
     },
   },
+  keepsName: { decision: hasSignedDecision },
 };

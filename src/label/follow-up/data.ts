@@ -1,7 +1,7 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 
 export const followUpData: DataDeclaration = {
-  download: 'suivi-du-label.csv',
+  download: 'candidatures/',
   tables: {
     'label.delivery': {
       plain: 'outcome happened',
@@ -11,7 +11,6 @@ export const followUpData: DataDeclaration = {
     'label.meeting': {
       text: 'present said',
       authors: { label: 'person_id mandate_id' },
-      download: { none: 'The programme office’s or a jury’s records' },
     },
   },
 };

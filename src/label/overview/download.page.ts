@@ -9,6 +9,7 @@ import { listCandidatures } from '../candidatures/queries.ts';
 import { actSubject } from '../decisions/decision.rules.ts';
 import { readDecisions } from '../decisions/queries.ts';
 import { readDraft } from '../dossier/draft.queries.ts';
+import { listMeetings, readFollowUp } from '../follow-up/queries.ts';
 
 /** The documents, the draft, the submitted versions and the signed decisions of the territory's own applications. */
 export async function* applicationFiles({ ctx, viewer }: Visit): AsyncGenerator<ZipEntry> {
@@ -25,6 +26,11 @@ export async function* applicationFiles({ ctx, viewer }: Visit): AsyncGenerator<
       yield { path: ['candidatures', slug, `${rank + 1}-${filename}`], content: await ctx.files.get(sha256) };
     const draft = jsonText(await readDraft(ctx, id));
     yield { path: ['candidatures', slug, 'brouillon.json'], content: draft };
+    const followUp = {
+      commitments: await readFollowUp(ctx, id, isExternal),
+      meetings: await listMeetings(ctx, id),
+    };
+    yield { path: ['candidatures', slug, 'suivi.json'], content: jsonText(followUp) };
     if (isExternal) {
       const content = JSON.stringify({ call, ...(await externalCall(ctx, id)) }, null, 2);
       yield { path: ['candidatures', slug, 'appel-externe.json'], content };

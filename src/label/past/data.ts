@@ -1,4 +1,5 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { abandonDraftsWith } from '#kit/imports/stored.ts';
 
 export const pastData: DataDeclaration = {
   download: { none: 'The programme office’s or a jury’s records' },
@@ -10,4 +11,5 @@ export const pastData: DataDeclaration = {
     },
     'label.place': { plain: 'department mark' },
   },
+  erase: (tx, { email }) => abandonDraftsWith(tx, 'label.past_import', email),
 };

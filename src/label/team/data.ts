@@ -1,4 +1,5 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { eraseReaderNames } from './erasure.writes.ts';
 
 const readingMessages = `(select recipient.link_id, message.recipient from label.reading_recipient as recipient
   join people.outbox_message as message on message.id = recipient.message_id)`;
@@ -40,4 +41,5 @@ export const teamData: DataDeclaration = {
       },
     },
   },
+  afterMailErased: eraseReaderNames,
 };

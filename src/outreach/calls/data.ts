@@ -1,7 +1,8 @@
-import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { type DataWithFiles, jsonFile } from '#kit/http/territory-files.ts';
+import { callById, listCalls } from './queries.ts';
 
-export const callsData: DataDeclaration = {
-  download: 'appels.csv',
+export const callsData: DataWithFiles = {
+  download: 'appels.json',
   tables: {
     'outreach.call': {
       plain: 'slug prize mission state added_kind closes_at',
@@ -9,4 +10,15 @@ export const callsData: DataDeclaration = {
     },
     'outreach.call_version': { text: 'questionnaire' },
   },
+  territoryFiles: jsonFile(
+    'appels.json',
+    {
+      fr: 'vos appels aux entreprises et leurs questions',
+      en: 'your calls for companies and their questions',
+    },
+    async (ctx, { id }) => {
+      const own = (await listCalls(ctx)).filter((call) => call.owner.id === id);
+      return Promise.all(own.map((call) => callById(ctx, call.id)));
+    },
+  ),
 };

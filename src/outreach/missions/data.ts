@@ -1,7 +1,8 @@
-import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { type DataWithFiles, jsonFile } from '#kit/http/territory-files.ts';
+import { ownMissions } from './download.queries.ts';
 
-export const missionsData: DataDeclaration = {
-  download: 'missions.csv',
+export const missionsData: DataWithFiles = {
+  download: 'missions.json',
   tables: {
     'outreach.company_turn': { plain: 'mission siren', text: 'name' },
     'outreach.delegate_turn': { plain: 'mission actor', merge: { actor: 'survivor' } },
@@ -9,4 +10,12 @@ export const missionsData: DataDeclaration = {
     'outreach.mission_plan': { plain: 'mission country', text: 'name city' },
     'outreach.mission_result': { plain: 'mission measure', text: 'source' },
   },
+  territoryFiles: jsonFile(
+    'missions.json',
+    {
+      fr: 'vos missions, leurs délégations et leurs résultats',
+      en: 'your missions, delegations and results',
+    },
+    ownMissions,
+  ),
 };

@@ -1,7 +1,8 @@
-import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { type DataWithFiles, jsonFile } from '#kit/http/territory-files.ts';
+import { readPressSettings } from './queries.ts';
 
-export const pressData: DataDeclaration = {
-  download: 'presse.csv',
+export const pressData: DataWithFiles = {
+  download: 'presse.json',
   tables: {
     'outreach.press_contact': {
       personal: 'name phone',
@@ -10,4 +11,12 @@ export const pressData: DataDeclaration = {
     },
     'outreach.press_introduction': { text: 'text_fr text_en' },
   },
+  territoryFiles: jsonFile(
+    'presse.json',
+    {
+      fr: 'la présentation et le contact du dossier de presse',
+      en: 'the press kit’s introduction and contact',
+    },
+    async (ctx) => [await readPressSettings(ctx)],
+  ),
 };

@@ -17,7 +17,7 @@ import {
   withoutSecrets,
 } from './delivery.rules.ts';
 import { htmlPart } from './html-part.actions.ts';
-import { type SenderLook, senderLookOf } from './look.queries.ts';
+import type { FindLook, SenderLook } from './look.queries.ts';
 import { replyAddressOf, senderNameOf } from './sender.queries.ts';
 import type { OutboxTables } from './tables.ts';
 
@@ -78,12 +78,13 @@ export function deliverOutbox(
   mailer: Mailer,
   log: Log = () => {},
   stopped?: AbortSignal,
+  findLook: FindLook = async () => null,
 ): Promise<DeliveryCount> {
   const signed: Ctx = { ...ctx, author: { kind: 'system', id: 'outbox', mandateId: null } };
   let isInDoubt = false;
   return deliverDue<Claimed>({
     claim: async () =>
-      !stopped?.aborted && (await somethingDue(signed)) ? claim(signed, isInDoubt, log) : null,
+      !stopped?.aborted && (await somethingDue(signed)) ? claim(signed, isInDoubt, log, findLook) : null,
     send: async (message) => {
       const error = await hand(ctx, mailer, message);
       const blamesSender = error !== null && isSendersFault(error.failure);
@@ -96,11 +97,11 @@ export function deliverOutbox(
   });
 }
 
-export function mailTask(mailer: Mailer): RecurringTask {
+export function mailTask(mailer: Mailer, findLook: FindLook): RecurringTask {
   return {
     name: 'outbox.mail',
     every: { pollSeconds: 2 },
-    run: (ctx, { log, signal }) => deliverOutbox(ctx, mailer, log, signal),
+    run: (ctx, { log, signal }) => deliverOutbox(ctx, mailer, log, signal, findLook),
   };
 }
 
@@ -117,7 +118,12 @@ async function somethingDue(ctx: Ctx): Promise<boolean> {
   return due !== undefined;
 }
 
-async function claim(ctx: Ctx, leastTriedFirst: boolean, log: Log): Promise<Claimed | null> {
+async function claim(
+  ctx: Ctx,
+  leastTriedFirst: boolean,
+  log: Log,
+  findLook: FindLook,
+): Promise<Claimed | null> {
   const at = ctx.now();
   const claimed = await record<Claimed | null, never>(ctx, [], async (tx) => {
     const db = tx.withTables<OutboxTables>();
@@ -165,7 +171,7 @@ async function claim(ctx: Ctx, leastTriedFirst: boolean, log: Log): Promise<Clai
       await replyAddressOf(reader, message.id),
       await senderNameOf(reader, message.id),
     ];
-    return ok({ ...message, replyTo, senderName, look: await senderLookOf(reader, message.id) });
+    return ok({ ...message, replyTo, senderName, look: await findLook(reader, message.id) });
   });
   return claimed.ok ? claimed.value : null;
 }

@@ -3,6 +3,7 @@ import { record } from '#journal/record.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { ok } from '#kit/base/result.ts';
 import { type Mail, smtpMailer } from '#kit/context/mail.ts';
+import { senderLookOf } from '#site/core/mail-look.queries.ts';
 import { settingsWords } from '#site/settings/messages.ts';
 import { smtpServer } from '../../../test/harness/smtp-server.ts';
 import { onPeople } from '../../../test/harness/world.ts';
@@ -43,7 +44,10 @@ onPeople(
       sent.set(mail.subject, mail);
       return smtpMailer(server.url, 'totem@example.org').send(mail);
     };
-    assert.deepEqual(await deliverOutbox(world.ctx, { send }), { sent: 2, failed: 0 });
+    assert.deepEqual(await deliverOutbox(world.ctx, { send }, undefined, undefined, senderLookOf), {
+      sent: 2,
+      failed: 0,
+    });
 
     assert.equal(sent.get('council')?.html, undefined);
     const { text = '', html = '', unsubscribeUrl = '' } = sent.get('team') ?? {};

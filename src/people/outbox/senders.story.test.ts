@@ -6,6 +6,7 @@ import { exampleId } from '#kit/base/ids.ts';
 import { translatedMail } from '#kit/base/mail-text.ts';
 import { ok } from '#kit/base/result.ts';
 import { type Mail, smtpMailer } from '#kit/context/mail.ts';
+import { senderLookOf } from '#site/core/mail-look.queries.ts';
 import { openMail } from '../../../test/harness/list-steps.ts';
 import { smtpServer } from '../../../test/harness/smtp-server.ts';
 import { filled } from '../../../test/harness/wording.ts';
@@ -22,7 +23,13 @@ const expert = 'expert@exemple.invalid';
 
 async function delivered(world: World): Promise<Mail[]> {
   const taken: Mail[] = [];
-  await deliverOutbox(world.ctx, { send: async (mail) => void taken.push(mail) });
+  await deliverOutbox(
+    world.ctx,
+    { send: async (mail) => void taken.push(mail) },
+    undefined,
+    undefined,
+    senderLookOf,
+  );
   return taken;
 }
 
@@ -68,7 +75,13 @@ onPeople('replies go to the author, else to their office, else to the administra
     Rôle: 'council_member',
   });
   const server = await smtpServer();
-  await deliverOutbox(world.ctx, smtpMailer(server.url, 'totem@example.org'));
+  await deliverOutbox(
+    world.ctx,
+    smtpMailer(server.url, 'totem@example.org'),
+    undefined,
+    undefined,
+    senderLookOf,
+  );
   assert.match(server.texts[0] ?? '', /^Reply-To: council-secretariat@exemple\.invalid$/m);
 });
 

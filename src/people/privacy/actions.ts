@@ -7,19 +7,16 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
-import { refersTo } from '#kit/db/refers-to.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import { revokeLinksOf } from '../links/writes.ts';
 import { isLastAdministrator } from '../mandates/mandates.queries.ts';
-import { eraseMessages } from '../outbox/writes.ts';
 import { type PersonalData, readPersonalData } from './export.queries.ts';
-import { references } from './inventory.rules.ts';
-import { eraseReaderNames } from './links.actions.ts';
 import { eraseMailAbout } from './mail.actions.ts';
+import { fullNamesOf, termsOf } from './mentions.queries.ts';
 import { privacyPermissions } from './permissions.ts';
-import { findSubject, groundsForName, isInOffice, keysOf, type Subject } from './subject.queries.ts';
-import { discardUploadsWith, removeDiscardedUploads } from './uploads.writes.ts';
+import { eraseReferences } from './removal.writes.ts';
+import { findSubject, groundsForName, keysOf, type Subject } from './subject.queries.ts';
 
 /** The journal is public: an address gets a new id each time, which leads to no record. */
 function journalSubject({ personId }: Subject, at: Date): string {
@@ -58,17 +55,18 @@ export async function erasePerson(
       // In the order that ending a mandate takes: two administrators who erase each other do not both succeed.
       await sql`select from people.mandate where role = 'administrator' order by id for update`.execute(tx);
       await sql`select from people.person where id = ${given.id} for update`.execute(tx);
-      const reader = { db: readOnly(tx), now: ctx.now };
+      const reader = { db: readOnly(tx), now: ctx.now, data: ctx.data };
       const subject = found(await findSubject(reader, given.id, false));
       const refusals = await whyNotErasable(reader, viewer, subject);
       if (refusals.length > 0) return refuse(...refusals);
       const nameKeptFor = subject.name === null ? [] : await groundsForName(reader, subject.personId);
       const keys = await keysOf(reader, subject);
+      const names = await fullNamesOf(reader, subject);
       await revokeLinksOf(tx, subject, at);
-      await eraseMailAbout(tx, subject, at);
-      await eraseReferences(tx, keys, at);
-      await eraseEarlierValues(tx, subject);
-      await discardUploadsWith(tx, ctx, subject.email === null ? [] : [subject.email]);
+      await eraseMailAbout(tx, ctx, { email: subject.email, names }, at);
+      await eraseReferences(tx, ctx.data, keys, at);
+      const person = { email: subject.email, terms: termsOf(subject, names) };
+      for (const { erase } of ctx.data) await erase?.(tx, person, ctx);
       await sql`
         update people.person set email = null, mail_lang = null, sign_in_lang = null, erased_at = ${at},
           name = ${nameKeptFor.length > 0 ? subject.name : null}
@@ -77,55 +75,23 @@ export async function erasePerson(
       return ok([...(await endEveryMandate(tx, subject.personId, civilDay(at))), erased]);
     },
   });
-  await removeDiscardedUploads(ctx, at);
+  for (const { afterErasure } of ctx.data) await afterErasure?.(ctx, at);
   return done;
 }
 
 export async function whyNotErasable(
-  ctx: Pick<Ctx, 'db' | 'now'>,
+  ctx: Pick<Ctx, 'db' | 'now' | 'data'>,
   viewer: Viewer,
   { personId }: Subject,
 ): Promise<EraseRefusal[]> {
   if (personId === null) return [];
   if (personId === viewer.personId) return ['OWN_ACCOUNT'];
-  if (await isInOffice(ctx, personId)) return ['IN_OFFICE'];
+  for (const { isInOffice } of ctx.data) if (await isInOffice?.(ctx, personId)) return ['IN_OFFICE'];
   const { rows } = await sql<{ id: string }>`
     select id from people.mandate where person_id = ${personId} and role = 'administrator' and ends_on is null`.execute(
     ctx.db,
   );
   return rows[0] && (await isLastAdministrator(ctx, rows[0].id)) ? ['LAST_ADMINISTRATOR'] : [];
-}
-
-async function eraseReferences(tx: Tx, keys: readonly string[], at: Date): Promise<void> {
-  for (const reference of references) {
-    const { table, erase } = reference;
-    const theirs = refersTo(reference, keys);
-    if (table === 'people.outbox_message' && erase === 'action') await eraseMessages(tx, theirs, at);
-    else if (erase === 'delete') await sql`delete from ${sql.table(table)} where ${theirs}`.execute(tx);
-    else if (typeof erase === 'object')
-      await sql`update ${sql.table(table)} set ${sql.join(erase.clear.split(' ').map((column) => sql`${sql.ref(column)} = null`))} where ${theirs}`.execute(
-        tx,
-      );
-  }
-  await eraseReaderNames(tx);
-}
-
-/** The team can edit a current value that names the person, but not the register's history, a removed column or an API answer kept for a retry. */
-async function eraseEarlierValues(tx: Tx, { name, email }: Subject): Promise<void> {
-  for (const text of [name, email].filter((one) => one !== null)) {
-    const asJson = JSON.stringify(text).slice(1, -1);
-    await sql`delete from people.api_request where strpos(lower(body), lower(${asJson})) > 0`.execute(tx);
-    await sql`delete from register.change where exists (
-      select from jsonb_array_elements(cells) as cell
-      where strpos(lower(concat(cell -> 'before', cell -> 'value', cell -> 'about')), lower(${asJson})) > 0)`.execute(
-      tx,
-    );
-    await sql`delete from register.inbox_decision
-      where strpos(lower(concat(reason, ' ', array_to_string(names, ' '))), lower(${text})) > 0`.execute(tx);
-    await sql`delete from register.own_value as v using register.actor as a, register.own_column as c
-      where a.id = v.actor_id and c.territory_id = a.territory_id and c.key = v.field and c.removed_at is not null
-        and strpos(lower(v.value::text), lower(${asJson})) > 0`.execute(tx);
-  }
 }
 
 /** A mandate still to come ends on its first day, and so never holds. */

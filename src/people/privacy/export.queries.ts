@@ -1,9 +1,12 @@
 import { sql } from 'kysely';
 import { isClosedDebate, withholdsAuthor } from '#journal/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { columnsIn, declaredReferences, type Reference } from '#kit/context/declared-tables.ts';
 import { refersTo } from '#kit/db/refers-to.ts';
-import { type Reference, references, secretColumn } from './inventory.rules.ts';
 import { keysOf, type Subject } from './subject.queries.ts';
+
+/** Columns that no export holds: with them, one could sign in or test a guess against a hash. */
+const secretColumn = /hash$|token|secret|salt|public_key|challenge/;
 
 type Row = Readonly<Record<string, unknown>>;
 
@@ -36,11 +39,12 @@ export interface PersonalData {
 
 /** Everything stored about the subject (GDPR art. 15 and 20), without what would disclose somebody else's (art. 15(4)). */
 export async function readPersonalData(
-  ctx: Pick<Ctx, 'db'>,
+  ctx: Pick<Ctx, 'db' | 'data'>,
   subject: Subject,
   reader: 'self' | 'administrator',
 ): Promise<PersonalData> {
   const keys = await keysOf(ctx, subject);
+  const references = declaredReferences(ctx.data);
   const records: Holding[] = [];
   for (const reference of references) {
     const { kind, table, column, exported } = reference;
@@ -55,7 +59,7 @@ export async function readPersonalData(
         table,
         column,
         count: rows.length,
-        rows: rows.map(({ row }) => shown(reference, row)),
+        rows: rows.map(({ row }) => shown(references, reference, row)),
       });
     } else {
       const { rows } = await sql<{ count: number }>`select count(*)::int ${from}`.execute(ctx.db);
@@ -69,11 +73,11 @@ export async function readPersonalData(
   };
 }
 
-function shown(reference: Reference, row: Row): Row {
+function shown(references: readonly Reference[], reference: Reference, row: Row): Row {
   const others = references
     .filter((one) => one.table === reference.table && one.column !== reference.column && !one.through)
     .map((one) => one.column);
-  const hidden = new Set([...(reference.through ? [] : others), ...(reference.omit ?? [])]);
+  const hidden = new Set([...(reference.through ? [] : others), ...columnsIn(reference.omit)]);
   return Object.fromEntries(
     Object.entries(row).filter(([name]) => !hidden.has(name) && !secretColumn.test(name)),
   );

@@ -1,5 +1,5 @@
 import type { Said } from '#kit/base/i18n.ts';
-import type { ErasedKind, KeptKind, NameGround } from './inventory.rules.ts';
+import type { ErasedKind, KeptKind, NameGround } from '#kit/context/declaration-shape.ts';
 
 export const kindNames: Readonly<Record<ErasedKind | KeptKind, Said>> = {
   account: {
@@ -98,6 +98,15 @@ export const moduleNames: Readonly<Record<string, Said>> = {
   champions: { fr: 'Sélection des champions', en: 'Champion selection' },
   events: { fr: 'Événements', en: 'Events' },
   reports: { fr: 'Rapports annuels', en: 'Annual reports' },
+  intake: { fr: 'Notes et échanges sur les candidatures', en: 'Notes and messages on applications' },
+  jury: { fr: 'Jurys', en: 'Juries' },
+  people: {
+    fr: 'Comptes, organisations et pièces jointes des courriels',
+    en: 'Accounts, organisations and mail attachments',
+  },
+  proof: { fr: 'Attestations', en: 'Credentials' },
+  network: { fr: 'Réseau', en: 'Network' },
+  totem: { fr: 'Choix d’import', en: 'Import choices' },
   outreach: { fr: 'International', en: 'International' },
   site: { fr: 'Pages et actualités', en: 'Pages and news' },
   journal: { fr: 'Journal', en: 'Audit log' },

@@ -32,8 +32,8 @@ export const privacyWords = {
   },
   searchLabel: { fr: 'Nom ou adresse électronique', en: 'Name or e-mail address' },
   searchHint: {
-    fr: 'Pour une personne sans compte, saisissez son adresse en entier.',
-    en: 'For a person without an account, type their full address.',
+    fr: 'Pour une personne sans compte, saisissez son nom ou son adresse en entier.',
+    en: 'For a person without an account, type their full name or address.',
   },
   search: { fr: 'Rechercher', en: 'Search' },
   results: { fr: 'Personnes trouvées', en: 'People found' },
@@ -71,8 +71,8 @@ export const privacyWords = {
     en: 'The name itself is kept in three cases:',
   },
   mentions: {
-    fr: 'Ce nom figure aussi dans des enregistrements que l’effacement ne modifie pas',
-    en: 'This name also appears in records that erasure does not change',
+    fr: 'Son nom ou son adresse figure aussi dans des enregistrements que l’effacement ne modifie pas',
+    en: 'Their name or address also appears in records that erasure does not change',
   },
   mentionsHint: {
     fr: 'Il peut s’agir d’un homonyme. Demandez aux équipes concernées de corriger ces enregistrements si possible.',
@@ -105,6 +105,10 @@ export const eraseRefusals = {
 } as const;
 
 export const retentionWords = {
+  daysKept: {
+    fr: (days: number) => `Conservation : ${days} jours.`,
+    en: (days: number) => `Kept for ${days} days.`,
+  },
   title: { fr: 'Durées de conservation', en: 'Retention periods' },
   change: { fr: 'Modifier les durées', en: 'Edit retention periods' },
   save: { fr: 'Enregistrer', en: 'Save' },

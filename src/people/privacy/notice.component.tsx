@@ -1,8 +1,8 @@
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { erasedKinds, keptKinds, type NameGround, nameGrounds } from '#kit/context/declaration-shape.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { Notice } from '#kit/ui/notice.tsx';
-import { erasedKinds, keptKinds, type NameGround, nameGrounds } from './inventory.rules.ts';
 import { keptReasons, kindNames, nameGroundWords } from './kinds.messages.ts';
 import { privacyWords, retentionWords } from './messages.ts';
 import {
@@ -47,6 +47,11 @@ export function RetentionNotice({ lang, retention }: { lang: Lang; retention: Re
         <li>
           <strong>{w.history}.</strong> {w.historyKept(undoDays)}
         </li>
+        {retention.fixed?.map(({ about, days }) => (
+          <li key={about.en}>
+            <strong>{about[lang]}.</strong> {w.daysKept(days)}
+          </li>
+        ))}
         <li>
           <strong>{w.photos}.</strong> {w.photosKept}
         </li>

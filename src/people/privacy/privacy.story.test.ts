@@ -10,7 +10,8 @@ import { tablesWith } from '../../../test/harness/tables-with.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople, story } from '../../../test/harness/world.ts';
 import type { PersonalData } from './export.queries.ts';
-import { countMentions, groundsForName } from './subject.queries.ts';
+import { countMentions } from './mentions.queries.ts';
+import { groundsForName } from './subject.queries.ts';
 
 const pageOf = (person: string): string => `/donnees-personnelles/${exampleId(`person/${person}`)}`;
 
@@ -179,9 +180,8 @@ story(
     await erase(administrator, path);
     for (const text of [email, 'Signataire 1']) assert.deepEqual(await tablesWith(world, text), []);
     assert.deepEqual(await tablesWith(world, 'Nos équipes y prendront part'), ['label.letter']);
-    assert.deepEqual(await countMentions(world.ctx, 'NOS équipes y prendront'), [
-      { module: 'label', count: 1 },
-    ]);
+    const quoted = { id: '', personId: null, name: 'NOS équipes y prendront', email: null, erasedAt: null };
+    assert.deepEqual(await countMentions(world.ctx, quoted), [{ module: 'label', count: 1 }]);
     assert.match((await team.get(letters)).text, /Structure 1 \(fictive\)/);
   },
 );

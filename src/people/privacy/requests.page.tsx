@@ -20,20 +20,14 @@ import { WithAddress } from '../outbox/address.component.tsx';
 import { erasePerson, exportPerson, whyNotErasable } from './actions.ts';
 import { personalDataFile } from './export.page.tsx';
 import { moduleNames } from './kinds.messages.ts';
+import { countMentions, type MentionCount } from './mentions.queries.ts';
 import { eraseRefusals, privacyWords, retentionWords } from './messages.ts';
 import { ErasureNotice, RetentionNotice } from './notice.component.tsx';
 import { privacyPermissions } from './permissions.ts';
 import { setRetention } from './retention.actions.ts';
 import { findRetention } from './retention.queries.ts';
 import { retentionDaysMax, retentionDaysMin } from './retention.rules.ts';
-import {
-  countMentions,
-  findSubject,
-  foundMax,
-  groundsForName,
-  type Subject,
-  searchSubjects,
-} from './subject.queries.ts';
+import { findSubject, foundMax, groundsForName, type Subject, searchSubjects } from './subject.queries.ts';
 
 const base = '/donnees-personnelles';
 const noStore = { 'cache-control': 'private, no-store' };
@@ -150,13 +144,7 @@ export const showSubject: Screen = async (visit) => {
 export const postExport: Screen = async (visit) =>
   personalDataFile(visit, await exportPerson(visit.ctx, await subjectOf(visit)));
 
-function Mentions({
-  lang,
-  mentions,
-}: {
-  lang: Lang;
-  mentions: readonly { module: string; count: number }[];
-}): VNode | null {
+function Mentions({ lang, mentions }: { lang: Lang; mentions: readonly MentionCount[] }): VNode | null {
   const w = inLang(privacyWords, lang);
   if (mentions.length === 0) return null;
   return (
@@ -186,7 +174,7 @@ export const eraseForm: ActScreens = actScreens({
       obstacle,
       departure: await departureNotice(visit, mandates),
       grounds: subject.name === null ? [] : await groundsForName(ctx, subject.personId),
-      mentions: searches && subject.name ? await countMentions(ctx, subject.name) : [],
+      mentions: searches ? await countMentions(ctx, subject) : [],
     };
   },
   page: ({ lang }, { subject, obstacle, departure, grounds, mentions }) => {

@@ -5,7 +5,6 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { those } from '#kit/http/route-line.ts';
 import { mailboxWindowMs } from '../outbox/mailbox.rules.ts';
 import { eraseMessages } from '../outbox/writes.ts';
-import { eraseReaderNames } from './links.actions.ts';
 import { privacyPermissions } from './permissions.ts';
 import { findRetention } from './retention.queries.ts';
 import { expiredBefore, type RetentionPeriods } from './retention.rules.ts';
@@ -54,7 +53,7 @@ export async function eraseExpiredMail(ctx: Ctx): Promise<number> {
       const count = before === null ? 0 : await eraseMessages(tx, sql`created_at < ${before}`, at);
       await sql`delete from people.unsubscribe_link where message_id in (
         select id from people.outbox_message where erased_at is not null)`.execute(tx);
-      await eraseReaderNames(tx);
+      for (const { afterMailErased } of ctx.data) await afterMailErased?.(tx);
       return ok(count);
     },
   });

@@ -1,3 +1,4 @@
+import type { Expiry } from '#kit/context/declaration-shape.ts';
 import { linkKinds } from '../links/kinds.rules.ts';
 
 /** Periods in days; null keeps without limit. */
@@ -9,6 +10,8 @@ export interface RetentionPeriods {
 export interface Retention extends RetentionPeriods {
   /** On an upgraded instance, the day the periods were introduced: what is older counts from then. */
   readonly countedFrom: Date | null;
+  /** The periods that tables declare. */
+  readonly fixed?: readonly Expiry[];
 }
 
 /**

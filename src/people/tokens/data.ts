@@ -1,4 +1,6 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { eraseKeptAnswers } from './erasure.writes.ts';
+import { deleteExpiredAnswers } from './requests.actions.ts';
 
 export const tokensData: DataDeclaration = {
   download: { none: 'Accounts and their mail: each person exports their own' },
@@ -14,4 +16,6 @@ export const tokensData: DataDeclaration = {
       people: { person_id: { kind: 'sign_in', erase: 'delete', exported: 'rows' } },
     },
   },
+  erase: eraseKeptAnswers,
+  retention: [{ name: 'api-answers', run: (ctx) => deleteExpiredAnswers(ctx) }],
 };

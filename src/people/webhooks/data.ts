@@ -1,4 +1,5 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { deleteExpiredWebhooks } from './delivery.actions.ts';
 
 export const webhooksData: DataDeclaration = {
   download: { none: 'Accounts and their mail: each person exports their own' },
@@ -16,4 +17,5 @@ export const webhooksData: DataDeclaration = {
     'people.webhook_record': { plain: 'resource record_id version' },
     'people.webhook_subscription': { plain: 'resource revision' },
   },
+  retention: [{ name: 'webhooks', run: (ctx) => deleteExpiredWebhooks(ctx) }],
 };

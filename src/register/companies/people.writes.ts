@@ -52,7 +52,7 @@ export async function clearMemberAddress(tx: Tx, { ids }: Profiles, email: strin
     where actor_id = any(${ids}::uuid[]) and email = ${email}`.execute(tx);
 }
 
-/** Takes a person off the list. The successor gets their open surveys, and the mail about applications that the team filed. */
+/** Takes a person off the list. The successor gets their open surveys. */
 export async function removeContact(
   tx: Tx,
   company: Profiles,
@@ -65,8 +65,6 @@ export async function removeContact(
   if (email !== null) {
     await sql`delete from register.access_request where ${own} and email = ${email}`.execute(tx);
     await clearMemberAddress(tx, company, email);
-    await sql`update outreach.application set contact_email = ${successor?.email ?? null}
-      where ${own} and contact_email = ${email}`.execute(tx);
   }
   if (successor)
     await sql`update register.survey_invitation as i set contact_id = ${successor.contactId}, mailed = false

@@ -1,4 +1,5 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { eraseExpiredContacts } from './actions.ts';
 
 export const contactsData: DataDeclaration = {
   download: 'contacts.xlsx',
@@ -45,4 +46,5 @@ export const contactsData: DataDeclaration = {
       download: { none: 'History: the download has the current values' },
     },
   },
+  retention: [{ name: 'contacts', run: (ctx) => eraseExpiredContacts(ctx) }],
 };

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { unzipSync } from 'fflate';
 import { record } from '#journal/record.ts';
+import { languages } from '#kit/base/i18n.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { publishEvent } from '../../../test/harness/community-steps.ts';
@@ -14,7 +15,7 @@ import { territoryLead } from '../../../test/harness/territories.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { story, worldOn } from '../../../test/harness/world.ts';
 import { createColumn } from '../fields/create.actions.ts';
-import { downloadWords } from './messages.ts';
+import { declaredFiles } from './declared.page.ts';
 
 async function archive(lead: Visitor) {
   const response = await lead.raw('/territoire/donnees', { method: 'POST', body: new URLSearchParams() });
@@ -31,6 +32,15 @@ story('a lead downloads all the data of their territory, and no other’s', asyn
   await saveForm(lead, '/acteurs/soitec/contacts/nouveau', { name: 'Zoé (fictive)' });
   await saveForm(lead, '/acteurs/soitec/notes/nouvelle', { body: 'Rappeler', dueOn: '2026-12-16' });
   const files = await archive(lead);
+  const posts = await sqlOn<{ slug: string }>(world, `select slug from site.post where kind = 'news'`);
+  assert.ok(posts.length > 0);
+  for (const { slug } of posts) assert.ok(files['actualites.csv']?.includes(`\n${slug},published,`), slug);
+  for (const name of ['chiffres-du-territoire.json', 'chronologie.json', 'site/pages.json'])
+    assert.ok(JSON.parse(files[name] ?? assert.fail(name)).length > 0);
+  assert.deepEqual(
+    Object.keys(files).filter((name) => name.endsWith('.MISSING')),
+    [],
+  );
   assert.match(files['organisations.xlsx'] ?? '', /Soitec/);
   assert.match(files['contacts.xlsx'] ?? '', /Zoé/);
   assert.match(files['notes.csv'] ?? '', /soitec.*Rappeler,2026-12-16,Responsable/);
@@ -112,8 +122,13 @@ story(
       assert.doesNotMatch(files[name] ?? assert.fail(name), /,7654,/);
     for (const name of ['faits.csv', 'chiffres.csv']) assert.doesNotMatch(files[name] ?? '', /^kalray,/m);
     for (const name of Object.keys(files).filter((one) => !/^(README|enquete-)/.test(one)))
-      for (const contents of Object.values(downloadWords.contents))
-        assert.ok(contents.includes(name.replace(/\/.*/, '/')), name);
+      for (const lang of languages)
+        assert.ok(
+          declaredFiles(world.ctx.data).some(({ contents }) =>
+            contents[lang].includes(name.replace(/\/.*/, '/')),
+          ),
+          name,
+        );
   },
 );
 

@@ -10,7 +10,7 @@ export const downloadWords = {
 archives.xlsx : les organisations archivées, avec les mêmes colonnes
 archives/ : leurs liens, faits, chiffres et logos
 contacts.xlsx, notes.csv : vos contacts et vos notes
-adherents.xlsx, evenements.xlsx, evenements/ : vos adhésions, vos événements et leurs inscrits, si vous en avez
+adherents.xlsx : vos adhésions, si vous en avez
 mises-en-relation.xlsx : les demandes de mise en relation
 demandes-ajout.xlsx, enquete-AAAA.xlsx : les demandes d’ajout et les réponses à chaque enquête
 propositions.xlsx : les propositions trouvées dans les données publiques, si vous en avez
@@ -20,19 +20,12 @@ implantations.csv : les implantations, y compris celles des organisations archiv
 faits.csv, chiffres.csv : levées de fonds, comptes et indicateurs, même confidentiels
 faits-publics.csv : les données non confidentielles de faits.csv
 sources.csv : les sources des organisations et des chiffres
-logos/, imports/ : les logos affichés et les listes importées
-champions/ : vos règles de sélection, appréciations, décisions, objectifs et promotions (promotions.csv omet les promotions retirées)
-appels/ : les candidatures à chacun de vos appels aux entreprises
-rapports/ : le PDF de chaque édition de vos rapports annuels
-candidatures/ : les pièces, le brouillon, les versions déposées et les décisions de vos candidatures au label
-financements/ : vos demandes de financement, avec leurs pièces, échanges, courriers et conventions
-
-Les fichiers CSV sont en UTF-8, séparés par des virgules. Une cellule vide est une valeur non connue.`,
+logos/, imports/ : les logos affichés et les listes importées`,
     en: `organisations.xlsx: the directory, with your own columns, private ones too
 archives.xlsx: archived organisations, with the same columns
 archives/: their links, facts, figures and logos
 contacts.xlsx, notes.csv: your contacts and notes
-adherents.xlsx, evenements.xlsx, evenements/: your memberships, events and registrations, if you have any
+adherents.xlsx: your memberships, if you have any
 mises-en-relation.xlsx: introduction requests
 demandes-ajout.xlsx, enquete-YYYY.xlsx: requests to be listed, and the answers to each survey
 propositions.xlsx: proposals found in open data, if you have any
@@ -42,13 +35,10 @@ implantations.csv: locations, including those of archived organisations
 faits.csv, chiffres.csv: funding rounds, accounts and indicators, confidential ones too
 faits-publics.csv: the non-confidential entries in faits.csv
 sources.csv: the sources of organisations and figures
-logos/, imports/: the logos shown and the lists imported
-champions/: your selection rules, assessments, decisions, goals and cohorts (promotions.csv leaves out withdrawn cohorts)
-appels/: the applications to each of your calls for companies
-rapports/: the PDF of each edition of your annual reports
-candidatures/: the documents, draft, submitted versions and decisions of your label applications
-financements/: your funding applications, with their attachments, messages, letters and agreements
-
-CSV files are UTF-8, separated by commas. An empty cell is a value that is not known.`,
+logos/, imports/: the logos shown and the lists imported`,
+  },
+  format: {
+    fr: 'Les fichiers CSV sont en UTF-8, séparés par des virgules. Une cellule vide est une valeur non connue.',
+    en: 'CSV files are UTF-8, separated by commas. An empty cell is a value that is not known.',
   },
 } as const;

@@ -46,6 +46,7 @@ import { readCampaigns } from '../survey/queries.ts';
 import { actorTable } from '../table/list.page.tsx';
 import { recordDownload } from './actions.ts';
 import { archivedTable } from './archives.page.ts';
+import { declaredFiles } from './declared.page.ts';
 import { downloadWords } from './messages.ts';
 import {
   archivedRelations,
@@ -56,9 +57,6 @@ import {
   sourceColumns,
   territorySites,
 } from './queries.ts';
-
-/** The files that a higher module holds for the territory. */
-export type TerritoryFiles = (visit: Visit) => AsyncIterable<ZipEntry>;
 
 type Cells = readonly (string | null)[];
 
@@ -149,10 +147,8 @@ async function* otherWorkbooks(visit: Visit): AsyncGenerator<ZipEntry> {
 }
 
 /** The steps are percentages of the bar, by each part's usual share of the time. */
-async function* entries(visit: Visit, others: readonly TerritoryFiles[]): AsyncGenerator<ZipEntry> {
+export async function* registerFiles(visit: Visit): AsyncGenerator<ZipEntry> {
   const { ctx } = visit;
-  const w = inLang(downloadWords, visit.lang);
-  yield { path: ['README.txt'], content: `${w.lead}\n\n${w.contents}\n` };
   startStep(ctx, 0, 60);
   yield workbook(visit, await actorTable(visit));
   startStep(ctx, 60, 65);
@@ -179,36 +175,38 @@ async function* entries(visit: Visit, others: readonly TerritoryFiles[]): AsyncG
   yield* logoFiles(visit, ['logos'], await listedActorsWith(ctx, hasRowsIn('logo')));
   for (const [rank, { name, sha256 }] of (await importedFiles(ctx)).entries())
     yield { path: ['imports', `${rank + 1}-${name}`], content: await ctx.files.get(sha256) };
-  for (const files of others) yield* files(visit);
+}
+
+async function* entries(visit: Visit): AsyncGenerator<ZipEntry> {
+  const w = inLang(downloadWords, visit.lang);
+  const declared = declaredFiles(visit.ctx.data);
+  const contents = declared.map((files) => files.contents[visit.lang]).join('\n');
+  yield { path: ['README.txt'], content: `${w.lead}\n\n${contents}\n\n${w.format}\n` };
+  for (const files of declared) yield* files.write(visit);
 }
 
 /** /territoire/donnees */
-export function downloadForm(others: readonly TerritoryFiles[]): ActScreens {
-  return actScreens({
-    load: ({ ctx, viewer }) => {
-      const { id } = found(ctx.territory);
-      return found(may(viewer, registerPermissions, 'territory.download', id) ? id : null);
-    },
-    page: ({ lang }) => {
-      const { title, lead, button } = inLang(downloadWords, lang);
-      return { title, lead, button, crumbs: [], hidden: progressField, data: { turbo: 'false' } };
-    },
-    act: async ({ ctx }, id) => {
-      await takeTurn(ctx, 'large');
-      return recordDownload(ctx, id);
-    },
-    refusals: {},
-    next: (_, visit) => {
-      // Without a query, so that no list is filtered.
-      const body = zipStream(
-        entries(
-          { ...visit, ctx: teamReader(visit.ctx), url: new URL(visit.url.pathname, visit.url) },
-          others,
-        ),
-      );
-      const response = download(body, `totem-${civilDay(visit.ctx.now())}.zip`, 'application/zip');
-      response.headers.set('cache-control', 'private, no-store');
-      return response;
-    },
-  });
-}
+export const downloadForm: ActScreens = actScreens({
+  load: ({ ctx, viewer }) => {
+    const { id } = found(ctx.territory);
+    return found(may(viewer, registerPermissions, 'territory.download', id) ? id : null);
+  },
+  page: ({ lang }) => {
+    const { title, lead, button } = inLang(downloadWords, lang);
+    return { title, lead, button, crumbs: [], hidden: progressField, data: { turbo: 'false' } };
+  },
+  act: async ({ ctx }, id) => {
+    await takeTurn(ctx, 'large');
+    return recordDownload(ctx, id);
+  },
+  refusals: {},
+  next: (_, visit) => {
+    // Without a query, so that no list is filtered.
+    const body = zipStream(
+      entries({ ...visit, ctx: teamReader(visit.ctx), url: new URL(visit.url.pathname, visit.url) }),
+    );
+    const response = download(body, `totem-${civilDay(visit.ctx.now())}.zip`, 'application/zip');
+    response.headers.set('cache-control', 'private, no-store');
+    return response;
+  },
+});

@@ -1,4 +1,6 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { eraseEarlierValues } from './erasure.writes.ts';
+import { expireHistory } from './history.actions.ts';
 
 export const fieldsData: DataDeclaration = {
   download: 'organisations.xlsx',
@@ -29,4 +31,6 @@ export const fieldsData: DataDeclaration = {
       authors: { publishing: 'mandate_id' },
     },
   },
+  erase: eraseEarlierValues,
+  retention: [{ name: 'history', run: (ctx) => expireHistory(ctx) }],
 };

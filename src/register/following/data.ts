@@ -1,4 +1,5 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { deleteExpiredSearches } from './actions.ts';
 
 export const followingData: DataDeclaration = {
   download: { none: 'Visitors’ subscriptions, which the team does not read' },
@@ -10,4 +11,5 @@ export const followingData: DataDeclaration = {
       address: { email: 'email' },
     },
   },
+  retention: [{ name: 'followed-searches', run: (ctx) => deleteExpiredSearches(ctx) }],
 };

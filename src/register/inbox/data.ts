@@ -1,4 +1,6 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { expireDecisions } from './actions.ts';
+import { eraseDecisions } from './erasure.writes.ts';
 
 export const inboxData: DataDeclaration = {
   download: { none: 'History: the download has the current values' },
@@ -10,4 +12,6 @@ export const inboxData: DataDeclaration = {
       authors: { publishing: 'mandate_id undone_by' },
     },
   },
+  erase: eraseDecisions,
+  retention: [{ name: 'inbox-decisions', run: (ctx) => expireDecisions(ctx) }],
 };

@@ -1,4 +1,5 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { eraseExpiredIntroductions } from './erase.actions.ts';
 
 export const introductionsData: DataDeclaration = {
   download: 'mises-en-relation.xlsx',
@@ -31,4 +32,5 @@ export const introductionsData: DataDeclaration = {
     },
     'register.introduction_refusal': { merge: { actor_id: 'holder' } },
   },
+  retention: [{ name: 'introductions', run: (ctx) => eraseExpiredIntroductions(ctx) }],
 };

@@ -1,4 +1,5 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { eraseExpiredMembers } from './actions.ts';
 
 const membershipAddresses = `(select own.id, other.email from register.membership as own
   join register.membership as other on other.holder = own.holder and (other.id = own.id or other.name = own.name))`;
@@ -30,4 +31,5 @@ export const membershipsData: DataDeclaration = {
     },
     'register.membership_display': {},
   },
+  retention: [{ name: 'members', run: (ctx) => eraseExpiredMembers(ctx) }],
 };

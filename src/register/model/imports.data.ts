@@ -1,4 +1,5 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { discardUploadsWith, removeDiscardedUploads } from '../core/uploads.writes.ts';
 
 export const importsData: DataDeclaration = {
   download: 'imports/',
@@ -44,4 +45,6 @@ export const importsData: DataDeclaration = {
       merge: { actor_id: 'stays' },
     },
   },
+  erase: (tx, { email }, ctx) => discardUploadsWith(tx, ctx, email === null ? [] : [email]),
+  afterErasure: removeDiscardedUploads,
 };

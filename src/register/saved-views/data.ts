@@ -7,6 +7,13 @@ export const savedViewsData: DataDeclaration = {
       plain: 'slug picture list_path',
       text: 'name_fr name_en query',
       authors: { publishing: 'author_id' },
+      download: {
+        file: 'vues.csv',
+        about: { fr: 'vos vues enregistrées', en: 'your saved views' },
+        columns: 'name_fr name_en list_path picture query',
+        territory: 'territory_id',
+        where: 'id not in (select view_id from register.saved_view_withdrawal)',
+      },
     },
     'register.saved_view_withdrawal': {},
   },

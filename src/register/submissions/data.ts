@@ -1,4 +1,5 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { eraseExpiredSubmissions } from './actions.ts';
 
 export const submissionsData: DataDeclaration = {
   download: 'demandes-ajout.xlsx',
@@ -12,4 +13,5 @@ export const submissionsData: DataDeclaration = {
       address: { email: 'email', name: 'name' },
     },
   },
+  retention: [{ name: 'submissions', run: (ctx) => eraseExpiredSubmissions(ctx) }],
 };

@@ -1,4 +1,5 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { eraseExpiredAnswers } from './campaign.actions.ts';
 
 export const surveyData: DataDeclaration = {
   download: 'enquete-',
@@ -53,4 +54,5 @@ export const surveyData: DataDeclaration = {
       download: { none: 'Means of access' },
     },
   },
+  retention: [{ name: 'survey-answers', run: (ctx) => eraseExpiredAnswers(ctx) }],
 };

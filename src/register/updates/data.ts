@@ -1,4 +1,5 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { eraseClaimContacts } from './claims.actions.ts';
 
 export const updatesData: DataDeclaration = {
   download: { none: 'History: the download has the current values' },
@@ -39,4 +40,5 @@ export const updatesData: DataDeclaration = {
       merge: { actor_id: 'stays' },
     },
   },
+  retention: [{ name: 'claim-contacts', run: (ctx) => eraseClaimContacts(ctx) }],
 };

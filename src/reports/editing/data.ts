@@ -1,8 +1,9 @@
-import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import type { DataWithFiles } from '#kit/http/territory-files.ts';
+import { reportFiles } from './overview.page.tsx';
 
 const photos = `jsonb_path_query(settings, 'strict $.**.sha256') #>> '{}'`;
 
-export const editingData: DataDeclaration = {
+export const editingData: DataWithFiles = {
   download: 'rapports/',
   tables: {
     'reports.draft': {
@@ -28,5 +29,12 @@ export const editingData: DataDeclaration = {
       },
     },
     'reports.withdrawal': { text: 'reason' },
+  },
+  territoryFiles: {
+    contents: {
+      fr: 'rapports/ : le PDF de chaque édition de vos rapports annuels',
+      en: 'rapports/: the PDF of each edition of your annual reports',
+    },
+    write: reportFiles,
   },
 };

@@ -1,7 +1,7 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 
 export const ownPagesData: DataDeclaration = {
-  download: 'site/',
+  download: 'pages.csv',
   tables: {
     'site.page_address': { plain: 'address' },
   },

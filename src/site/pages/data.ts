@@ -1,6 +1,7 @@
-import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import type { DataWithFiles } from '#kit/http/territory-files.ts';
+import { siteFiles } from './download.page.ts';
 
-export const pagesData: DataDeclaration = {
+export const pagesData: DataWithFiles = {
   download: 'site/',
   tables: {
     'site.page_image': {
@@ -11,5 +12,12 @@ export const pagesData: DataDeclaration = {
       },
     },
     'site.page_version': { plain: 'page', text: 'content' },
+  },
+  territoryFiles: {
+    contents: {
+      fr: 'site/ : l’identité de votre site, son accueil et sa présentation',
+      en: 'site/: your site’s identity, home page and presentation',
+    },
+    write: siteFiles,
   },
 };

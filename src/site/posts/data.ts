@@ -1,7 +1,8 @@
-import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import type { DataWithFiles } from '#kit/http/territory-files.ts';
+import { postFiles } from './download.page.ts';
 
-export const postsData: DataDeclaration = {
-  download: 'site/',
+export const postsData: DataWithFiles = {
+  download: 'actualites.csv',
   tables: {
     'site.post': {
       plain: 'slug happened_on kind placement',
@@ -19,5 +20,12 @@ export const postsData: DataDeclaration = {
     },
     'site.post_version': { text: 'title_fr title_en body_fr body_en' },
     'site.post_withdrawal': { text: 'reason' },
+  },
+  territoryFiles: {
+    contents: {
+      fr: 'actualites.csv, pages.csv, images/ : vos actualités et vos pages, même non publiées',
+      en: 'actualites.csv, pages.csv, images/: your news posts and pages, unpublished ones too',
+    },
+    write: postFiles,
   },
 };

@@ -1,4 +1,5 @@
 // Lists uploaded to the register, which may hold people's names and addresses.
+
 import { sql } from 'kysely';
 import { namedInRecords } from '#journal/public.ts';
 import { record } from '#journal/record.ts';
@@ -6,25 +7,13 @@ import { ok } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { temporaryCopy } from '#kit/files/temporary-file.ts';
-import { openSheets } from '#kit/tables/read-sheets.ts';
-import { SheetFault } from '#kit/tables/sheet.ts';
+import { sheetsHold } from '#kit/tables/search-sheets.ts';
 
 async function fileMentions(ctx: Ctx, sha256: string, addresses: readonly string[]): Promise<boolean> {
   const bytes = await ctx.files.get(sha256);
   if (bytes === null) return false;
   const file = await temporaryCopy(bytes);
-  try {
-    for (const sheet of await openSheets(file))
-      for await (const { cells } of sheet.rows()) {
-        const text = cells.join(' ').toLowerCase();
-        if (addresses.some((address) => text.includes(address))) return true;
-      }
-  } catch (error) {
-    if (!(error instanceof SheetFault)) throw error;
-  } finally {
-    await file.close();
-  }
-  return false;
+  return sheetsHold(file, addresses).finally(() => file.close());
 }
 
 /** Discards the lists that are not imported yet and hold one of these addresses. Call `removeDiscardedUploads` after the commit. */

@@ -1,0 +1,169 @@
+// What a feature says about its tables, in its `data.ts`: see docs/reference/data-declarations.md.
+import type { Lang, Said } from '../base/i18n.ts';
+import type { Clock } from '../dates/clock.ts';
+import type { ReadDb, Tx } from '../db/database.ts';
+import type { ColumnPath } from '../db/refers-to.ts';
+
+/** What an erasure removes. */
+export const erasedKinds = ['account', 'sign_in', 'mail', 'public_role', 'outside', 'contact'] as const;
+/** What an erasure keeps, under the person's id. Each has its reason in `people/privacy/kinds.messages.ts`. */
+export const keptKinds = [
+  'mandates',
+  'council',
+  'jury',
+  'label',
+  'funding',
+  'publishing',
+  'unsubscription',
+  'journal',
+] as const;
+export type ErasedKind = (typeof erasedKinds)[number];
+export type KeptKind = (typeof keptKinds)[number];
+
+/** Why a name survives an erasure. */
+export const nameGrounds = ['minutes', 'decision', 'accounts'] as const;
+export type NameGround = (typeof nameGrounds)[number];
+
+/** Column names, separated by spaces. */
+export type Columns = string;
+
+/**
+ * What an export holds. `rows`: the records. `own_rows`: the records when the person asks, their number when an administrator
+ * does, who has no right to read them. `count`: their number, because they are an organisation's or about somebody else.
+ * `withheld`: nothing, because even their number is confidential.
+ */
+type Exported = 'rows' | 'own_rows' | 'count' | 'withheld';
+
+/** Deletes the row, or sets some of its columns to null. */
+export type Removal = 'delete' | { readonly clear: Columns };
+
+/** A column that holds the id of a person or of one of their mandates or seats, `person/<id>`, their address, or their mailbox's hash. */
+export type PersonColumn = {
+  readonly through?: NonNullable<ColumnPath['through']>;
+  readonly exported: Exported;
+  /** Left out of the export, besides secrets and the other people that a row names. */
+  readonly omit?: Columns;
+} & (
+  | { readonly kind: KeptKind; readonly erase: 'keep' }
+  /** `action`: code of the feature erases it. */
+  | { readonly kind: ErasedKind; readonly erase: Removal | 'action' }
+);
+
+/** Stored files that a table's rows own. All but `name` is SQL on the table. */
+interface OwnedFiles {
+  /** Names a row in the verdict of `totem verify`; `id` by default. */
+  readonly key?: string;
+  readonly hashes: readonly string[];
+  readonly where?: string;
+  /** The rows whose file the retention task may be deleting. */
+  readonly withdrawn?: string;
+  /** A backup without one of them is incomplete, even after `totem files accept`. */
+  readonly isRequired?: true;
+  /** Singular and plural. */
+  readonly name: Readonly<Record<Lang, readonly [string, string]>>;
+}
+
+/** The file or folder of the territory's download that holds the rows, or why none does. */
+type DownloadPlace = string | { readonly none: string };
+
+/** A table's own CSV file in the territory's download. A column of `merge` gives the company's identifier and name. */
+export interface DownloadedCsv {
+  readonly file: `${string}.csv`;
+  /** Its line in the archive's README. */
+  readonly about: Said;
+  readonly columns: Columns;
+  /** A column, or SQL on the table: the id of the row's territory. The table needs a uuid `id`. */
+  readonly territory: string;
+  readonly where?: string;
+}
+
+/** A fixed retention period, counted from a date column. */
+export interface Expiry {
+  readonly from: string;
+  readonly days: number;
+  readonly erase: Removal;
+  /** Names the records on the privacy page, which gives the period. */
+  readonly about: Said;
+}
+
+/** Finds a person who has no account. Each is a column, or SQL on the table. `id` is a uuid, `id` by default. */
+interface Address {
+  readonly email: string;
+  readonly name?: string;
+  readonly id?: string;
+}
+
+/** Each text or JSON column is named in `plain`, `text`, `erasedText`, `personal`, `people` or `authors`. */
+export interface TableData {
+  /** Hold nothing about a person: codes, hashes, ids of things. */
+  readonly plain?: Columns;
+  /** Typed or imported, so they may name anybody. An erasure searches them, and says where the name stays. */
+  readonly text?: Columns;
+  /** The same, but the feature's `erase` removes what names the person. */
+  readonly erasedText?: Columns;
+  /** About the person whom `people` finds: exported with the row, and erased or kept with it. */
+  readonly personal?: Columns;
+  readonly people?: Readonly<Record<string, PersonColumn>>;
+  /** Who wrote the row, by the reason for keeping that. Short for `people` that are kept, and counted in an export. */
+  readonly authors?: Readonly<Partial<Record<KeptKind, Columns>>>;
+  readonly address?: Address | readonly Address[];
+  readonly expires?: Expiry;
+  readonly files?: OwnedFiles;
+  /**
+   * For each column that holds a company. A merge moves no row: it is read on the `survivor`, on the `holder` (the survivor
+   * unless it bought the company), or `stays` with the merged profile.
+   */
+  readonly merge?: Readonly<Record<string, 'survivor' | 'holder' | 'stays'>>;
+  /** Where it differs from the feature's. */
+  readonly download?: DownloadPlace | DownloadedCsv;
+  /** Other tables name the row's `person_id` by the row's `id`, as for a mandate. */
+  readonly standsForPerson?: true;
+  /** The column of an organisation's name, which an erasure never takes for a person's. */
+  readonly organisationName?: string;
+  /** The column of a message that the law requires: it leaves even if it names an erased person. */
+  readonly requiredMail?: string;
+  /** A row that names a withdrawn document does not keep its bytes from being deleted. */
+  readonly onlyDescribesFiles?: true;
+}
+
+export interface RetentionOptions {
+  /** Waits long enough for an upload under way to be recorded. */
+  readonly pause: () => Promise<void>;
+  readonly signal?: AbortSignal;
+}
+
+/** Runs daily, as the task `retention.<name>`. */
+export interface Step<Ctx> {
+  readonly name: string;
+  run(ctx: Ctx, options: RetentionOptions): Promise<unknown>;
+}
+
+export interface ErasedPerson {
+  readonly email: string | null;
+  /** Their address and names, to look for in texts. */
+  readonly terms: readonly string[];
+}
+
+type PersonTest = (
+  ctx: { readonly db: ReadDb; readonly now: Clock },
+  personId: string | null,
+) => Promise<boolean>;
+
+/** `Ctx` is a parameter because the context holds the declarations. Features use `DataDeclaration`. */
+export interface Declaration<Ctx> {
+  readonly tables: Readonly<Record<string, TableData>>;
+  /** For the tables that give none. */
+  readonly download?: DownloadPlace;
+  /** What a table's `expires` cannot say. */
+  readonly retention?: readonly Step<Ctx>[];
+  /** What `people` cannot say. It runs in the erasure's transaction, after the declared rows are erased. */
+  readonly erase?: (tx: Tx, person: ErasedPerson, ctx: Ctx) => Promise<void>;
+  /** After the commit of an erasure that began at this time: removes stored files. */
+  readonly afterErasure?: (ctx: Ctx, at: Date) => Promise<void>;
+  /** In a transaction that erased messages, on request or by age. */
+  readonly afterMailErased?: (tx: Tx) => Promise<void>;
+  /** When the law keeps a person's name after their erasure. */
+  readonly keepsName?: Readonly<Partial<Record<NameGround, PersonTest>>>;
+  /** Such a person cannot be erased yet. */
+  readonly isInOffice?: PersonTest;
+}

@@ -1,0 +1,16 @@
+import type { Ctx } from '#kit/context/ctx.ts';
+import type { Scope } from '#kit/context/scope.ts';
+import { delegationOf } from '../core/model.rules.ts';
+import { findMission, listMissions } from './queries.ts';
+
+/** The missions that a territory runs itself, for the download of all its data. */
+export async function ownMissions(ctx: Ctx, territory: Scope): Promise<object[]> {
+  const missions: object[] = [];
+  for (const plan of await listMissions(ctx)) {
+    const mission = plan.owner?.id === territory.id && (await findMission(ctx, plan.slug));
+    if (!mission) continue;
+    const delegation = delegationOf(mission).map(({ name, siren }) => ({ name, siren }));
+    missions.push({ ...plan, delegation, results: mission.results });
+  }
+  return missions;
+}

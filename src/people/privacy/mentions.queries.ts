@@ -1,0 +1,69 @@
+import { type RawBuilder, sql } from 'kysely';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { columnsIn, type DeclaredTable, declaredTables, referencesIn } from '#kit/context/declared-tables.ts';
+import { mentionsAny } from '#kit/db/mentions.ts';
+import { refersTo } from '#kit/db/refers-to.ts';
+import { knownAddresses } from './addresses.queries.ts';
+import { folded } from './mentions.rules.ts';
+import { keysOf, type Subject } from './subject.queries.ts';
+
+type Reader = Pick<Ctx, 'db' | 'data'>;
+
+export interface MentionCount {
+  readonly module: string;
+  readonly count: number;
+}
+
+/** A single word, or an organisation's name typed in place of one's own, would find texts that are about something else. */
+export async function fullNamesOf(ctx: Reader, { email, name, personId }: Subject): Promise<string[]> {
+  const organisations = declaredTables(ctx.data).flatMap(({ table, organisationName }) =>
+    organisationName ? sql`select lower(${sql.ref(organisationName)}) as name from ${sql.table(table)}` : [],
+  );
+  const { rows } = await sql<{ name: string }>`
+    select name from (
+      select name from ${knownAddresses(ctx)} where email = ${email}
+      union select name from people.former_name where person_id = ${personId}
+      union select ${name}::text) as own
+    where name is not null and not exists (
+      select from (${sql.join(organisations, sql` union all `)}) as other where other.name = lower(own.name))`.execute(
+    ctx.db,
+  );
+  return rows.map((row) => folded(row.name)).filter((one) => one.includes(' '));
+}
+
+/** What to look for in free text. */
+export function termsOf({ name, email }: Subject, fullNames: readonly string[]): string[] {
+  return [name, email, ...fullNames].filter((one) => one !== null);
+}
+
+/** How many records will still spell out this person's name or address after their erasure, by module. */
+export async function countMentions(ctx: Reader, subject: Subject): Promise<MentionCount[]> {
+  const terms = termsOf(subject, await fullNamesOf(ctx, subject));
+  const keys = await keysOf(ctx, subject);
+  const searched = declaredTables(ctx.data).filter((one) => one.text || one.personal);
+  const found: MentionCount[] = [];
+  for (const [module, tables] of Map.groupBy(searched, ({ table }) => table.replace(/\..*/, ''))) {
+    const records = tables.map(
+      (one) => sql`select from ${sql.table(one.table)} where ${mentionsAny(keptText(one, keys), terms)}`,
+    );
+    const { rows } = await sql<{ count: number }>`
+      select count(*)::int from (${sql.join(records, sql` union all `)}) as records`.execute(ctx.db);
+    if (rows[0]?.count) found.push({ module, count: rows[0].count });
+  }
+  return found;
+}
+
+/** A row's texts, without those that the erasure removes. */
+function keptText(table: DeclaredTable, keys: readonly string[]): RawBuilder<string> {
+  const references = referencesIn(table);
+  const texts = columnsIn(table.text, table.personal).map((column) => {
+    const erased = references
+      .filter(({ erase }) =>
+        typeof erase === 'object' ? columnsIn(erase.clear).includes(column) : erase !== 'keep',
+      )
+      .map((reference) => refersTo(reference, keys));
+    if (erased.length === 0) return sql.ref(column);
+    return sql`case when ${sql.join(erased, sql` or `)} then null else ${sql.ref(column)} end`;
+  });
+  return sql`concat_ws('|', ${sql.join(texts)})`;
+}

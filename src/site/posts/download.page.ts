@@ -1,0 +1,49 @@
+import type { ZipEntry } from '#kit/files/zip-stream.ts';
+import { spreadsheetText, toCsv } from '#kit/formats/csv.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { listPosts, type Post } from './queries.ts';
+
+const heads = [
+  'slug',
+  'state',
+  'date',
+  'published_at',
+  'title_fr',
+  'title_en',
+  'body_fr',
+  'body_en',
+  'source',
+  'images',
+];
+
+/** The last version of the territory's news posts and own pages, published or not, with their images. */
+export async function* postFiles({ ctx }: Visit): AsyncGenerator<ZipEntry> {
+  for (const [kind, name] of [
+    ['news', 'actualites'],
+    ['page', 'pages'],
+  ] as const) {
+    const posts = await listPosts(ctx, { kind, state: 'any' });
+    if (posts.length === 0) continue;
+    yield { path: [`${name}.csv`], content: spreadsheetText(toCsv(heads, posts.map(cellsOf))) };
+    for (const { id, sha256 } of posts.flatMap((post) => post.images))
+      yield { path: ['images', `${id}.webp`], content: await ctx.files.get(sha256) };
+  }
+}
+
+function cellsOf(post: Post): (string | null)[] {
+  const { title, typedBody, source } = post;
+  const state = post.withdrawn ? 'withdrawn' : 'published';
+  const images = post.images.map(({ id, alt, credit }) => ({ file: `images/${id}.webp`, alt, credit }));
+  return [
+    post.slug,
+    post.draft ? 'draft' : state,
+    post.happenedOn,
+    post.draft ? null : post.publishedAt.toISOString(),
+    title.fr,
+    title.en,
+    typedBody.fr,
+    typedBody.en,
+    source && JSON.stringify(source),
+    images.length === 0 ? null : JSON.stringify(images),
+  ];
+}
