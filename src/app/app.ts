@@ -34,7 +34,7 @@ import type { Live } from '#kit/live/live.ts';
 import { answerFailure, type Log, refuseVisit, visitOf } from '#kit/ui/handle.ts';
 import { rateLimitAnswer } from '#kit/ui/rate-limit-page.tsx';
 import { unavailableAnswer } from '#kit/ui/unavailable-page.tsx';
-import { labelFigures } from '#network/parts.tsx';
+import { labelFigures, networkReads } from '#network/parts.tsx';
 import { applicantSite } from '#network/public.ts';
 import { isLocalRequest } from '#people/core/demo.rules.ts';
 import type { IdentityProvider } from '#people/oidc/provider.rules.ts';
@@ -353,6 +353,7 @@ function visitWith(
     wasSubmitted,
     listViews: teamViews,
     publicationsNaming,
+    network: networkReads,
     labelFigures,
     applicantSite,
     styleHref: parts.assets.styleHref,

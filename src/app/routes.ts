@@ -50,11 +50,12 @@ import { candidatureThread } from '#label/overview/thread.page.ts';
 import { agendaCandidatures } from '#label/public.ts';
 import { labelRoutes } from '#label/routes.ts';
 import { labelSignUps } from '#label/sign-up/actions.ts';
+import { networkSupport } from '#network/from-office/accelerator.page.tsx';
 import { networkChampionsLink } from '#network/parts.tsx';
 import { pinnedIssuers } from '#network/public.ts';
 import { networkRoutes } from '#network/routes.ts';
 import { showOpenData } from '#opendata/datasets.page.tsx';
-import { acceleratorSection } from '#outreach/accelerators/section.page.tsx';
+import { acceleratorSection } from '#outreach/accelerators/section.component.tsx';
 import { placeSignUps } from '#outreach/applications/sign-up.actions.ts';
 import { missionsForIntroductions } from '#outreach/missions/introductions.queries.ts';
 import { placeCalls } from '#outreach/review/jury.page.ts';
@@ -146,7 +147,7 @@ export function routesWith(
     ...peopleRoutes(provider),
     ...registerRoutes(
       online,
-      [inArea('champions', championSection), inArea('funding', acceleratorSection)],
+      [inArea('champions', championSection), acceleratorSection(networkSupport)],
       ruleSetsUsing,
       historySources,
     ),

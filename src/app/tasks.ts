@@ -6,6 +6,7 @@ import type { Mailer } from '#kit/context/mail.ts';
 import type { RecurringTask } from '#kit/jobs/recurring-task.ts';
 import { deadlinesTask } from '#label/deadlines/tasks.ts';
 import { conflictsTask } from '#label/jury/tasks.ts';
+import { awardTerritoriesTask } from '#network/awards/tasks.ts';
 import { networkTask } from '#network/territory/tasks.ts';
 import { closingPlaceDrafts } from '#outreach/public.ts';
 import { endingsTask } from '#people/endings/tasks.ts';
@@ -52,6 +53,7 @@ export function recurringTasks(parts: TaskParts): RecurringTask[] {
     followedSearchesTask,
     credentialsTask,
     ...(timestampUrl ? [timestampsTask(timestampUrl)] : []),
+    awardTerritoriesTask,
     networkTask(parts),
     ...retentionTasks(declaredRetention(parts.data ?? dataDeclarations), parts.uploadPause),
   ];
