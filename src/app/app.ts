@@ -35,7 +35,7 @@ import { answerFailure, type Log, refuseVisit, visitOf } from '#kit/ui/handle.ts
 import { rateLimitAnswer } from '#kit/ui/rate-limit-page.tsx';
 import { unavailableAnswer } from '#kit/ui/unavailable-page.tsx';
 import { labelFigures, networkReads } from '#network/parts.tsx';
-import { applicantSite } from '#network/public.ts';
+import { applicantSite, officeLabelCalls } from '#network/public.ts';
 import { isLocalRequest } from '#people/core/demo.rules.ts';
 import type { IdentityProvider } from '#people/oidc/provider.rules.ts';
 import { findViewers } from '#people/public.ts';
@@ -356,6 +356,7 @@ function visitWith(
     network: networkReads,
     labelFigures,
     applicantSite,
+    officeLabelCalls,
     styleHref: parts.assets.styleHref,
     scriptHref: parts.assets.scriptHref,
     fontHref: parts.assets.fontHref,

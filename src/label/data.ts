@@ -11,6 +11,7 @@ import { examinationData } from './examination/data.ts';
 import { externalData } from './external/data.ts';
 import { filingData } from './filing/data.ts';
 import { followUpData } from './follow-up/data.ts';
+import { dossierImportData } from './import/data.ts';
 import { juryData } from './jury/data.ts';
 import { lettersData } from './letters/data.ts';
 import { openingData } from './opening/data.ts';
@@ -38,6 +39,7 @@ export const labelData: readonly DataDeclaration[] = [
   decisionsData,
   followUpData,
   externalData,
+  dossierImportData,
   auditsData,
   pastData,
   overviewData,

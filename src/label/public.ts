@@ -16,6 +16,8 @@ export { type GrantedLabel, grantedLabels, grantHashes } from './decisions/grant
 export { type LabelGrant, labelHolder } from './decisions/grants.rules.ts';
 export { evidenceSlug } from './dossier/figures/queries.ts';
 export { type TerritoryCommitment, territoryCommitments } from './external/commitments.queries.ts';
+export { publishedLabelCalls } from './external/office-call.queries.ts';
+export { labelCallsShape } from './external/office-call.rules.ts';
 export { matchApplications } from './external/office-record.rules.ts';
 export { type ExternalApplication, externalApplications } from './external/queries.ts';
 export { publicCommitments, sharedCommitments } from './follow-up/public-commitments.queries.ts';

@@ -15,6 +15,7 @@ import { examinationRoutes } from './examination/routes.ts';
 import { externalRoutes } from './external/routes.ts';
 import { filingRoutes } from './filing/routes.ts';
 import { followUpRoutes } from './follow-up/routes.ts';
+import { importRoutes } from './import/routes.ts';
 import { juryRoutes } from './jury/routes.ts';
 import { lettersRoutes } from './letters/routes.ts';
 import { networkRoutes } from './network/routes.ts';
@@ -44,6 +45,7 @@ export const labelRoutes: readonly Route[] = guarded([
   ...externalRoutes,
   ...filingRoutes,
   ...followUpRoutes,
+  ...importRoutes,
   ...juryRoutes,
   ...lettersRoutes,
   ...networkRoutes,

@@ -10,4 +10,5 @@ export { wholeSummaryShape as summaryShape } from './model/summary-parts.rules.t
 export { networkFileShape } from './national/network-file.rules.ts';
 export { readNetwork } from './national/queries.ts';
 export { checkedLabel } from './territory/label.queries.ts';
+export { officeLabelCalls } from './territory/label-calls.queries.ts';
 export { findOffice, pinnedIssuers } from './territory/queries.ts';

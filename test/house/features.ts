@@ -216,6 +216,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'follow-up',
     'external',
     'audits',
+    'import',
     'network',
     'deadlines',
     'past',

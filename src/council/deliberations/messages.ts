@@ -158,7 +158,8 @@ export const deliberationWords = {
   journal: { fr: 'Voir dans le journal', en: 'View in the audit log' },
 } as const;
 
-export const standingWords: Readonly<Record<DeliberationStanding | 'outside', Said>> = {
+export const standingWords: Readonly<Record<DeliberationStanding | 'outside' | 'imported', Said>> = {
+  imported: { fr: 'Reprise du site du territoire', en: 'Imported from the territory’s site' },
   outside: { fr: 'Saisie par l’équipe, d’après le PDF signé', en: 'Entered by the team from the signed PDF' },
   historical: deliberationWords.historical,
   rehearsal: deliberationWords.rehearsal,

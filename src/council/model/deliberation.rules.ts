@@ -126,7 +126,7 @@ export interface CitedDeliberation
     Deliberation,
     'id' | 'slug' | 'title' | 'number' | 'date' | 'bounds' | 'dateMark' | 'outcome' | 'wording'
   > {
-  readonly standing: DeliberationStanding | 'outside';
+  readonly standing: DeliberationStanding | 'outside' | 'imported';
   readonly assembly: { readonly name: string };
 }
 

@@ -98,6 +98,10 @@ export const withdrawalWords = {
 
 /** The vote of a council that does not use Totem. */
 export const outsideWords = {
+  onItsSite: {
+    fr: 'Voir la délibération sur le site du territoire',
+    en: 'See the resolution on the territory’s site',
+  },
   assembly: { fr: 'Nom de l’assemblée', en: 'Name of the council' },
   assemblyHint: {
     fr: 'Par exemple : Conseil communautaire du Pays de…',

@@ -6,7 +6,7 @@ import { found, Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { blockWords, outcomeWords } from '../deliberations/messages.ts';
+import { blockWords, outcomeWords, standingWords } from '../deliberations/messages.ts';
 import { outsideWords, pastWords } from './messages.ts';
 import { outsideVotes } from './outside.queries.ts';
 import { outsideCounts, outsidePrefix } from './outside.rules.ts';
@@ -28,16 +28,20 @@ export async function showOutsideVote(
   const { state, subject, content, pieceId } = found((await outsideVotes(ctx, 'id', id))[0]);
   if (state !== 'in_force' || !(await mayOpen(visit, subject))) throw new Stop('NOT_FOUND');
   if (visit.url.searchParams.has('fichier'))
-    return found(await pieceStream(ctx, found(await findPiece(ctx, pieceId))));
+    return found(await pieceStream(ctx, found(await findPiece(ctx, found(pieceId)))));
   const w = inLang(outsideWords, lang);
+  const { origin } = content;
   return page(visit, {
     title: content.object,
-    heading: { kicker: content.assembly, lead: w.lead },
+    heading: {
+      kicker: content.assembly,
+      lead: origin?.page ? standingWords[origin.page.isRehearsal ? 'rehearsal' : 'imported'][lang] : w.lead,
+    },
     actions: [{ path: `/sujets/${subject}`, label: w.dossier }],
     body: (
       <>
         <dl class="facts">
-          <Fact term={w.number}>{content.number}</Fact>
+          {content.number && <Fact term={w.number}>{content.number}</Fact>}
           <Fact term={pastWords.date[lang]}>{formatPartialDate(content.date, lang)}</Fact>
           <Fact term={w.outcome}>{outcomeWords[content.outcome][lang]}</Fact>
           {outsideCounts
@@ -48,15 +52,24 @@ export async function showOutsideVote(
               </Fact>
             ))}
         </dl>
-        <p>
-          <a
-            class="button"
-            data-turbo="false"
-            href={visit.href(`/conseil/deliberations/${outsidePrefix}${id}?fichier`)}
-          >
-            {w.file}
-          </a>
-        </p>
+        {origin?.page && (
+          <p>
+            <a href={new URL(`/conseil/deliberations/${origin.page.slug}`, origin.site).href}>
+              {w.onItsSite}
+            </a>
+          </p>
+        )}
+        {pieceId && (
+          <p>
+            <a
+              class="button"
+              data-turbo="false"
+              href={visit.href(`/conseil/deliberations/${outsidePrefix}${id}?fichier`)}
+            >
+              {w.file}
+            </a>
+          </p>
+        )}
       </>
     ),
   });

@@ -11,21 +11,27 @@ export const outsideCounts = ['for', 'against', 'abstain'] as const;
 /** What a team reads on a signed deliberation. A count that it does not give is null. */
 export interface OutsideVoteContent extends Readonly<Record<(typeof outsideCounts)[number], number | null>> {
   readonly assembly: string;
-  readonly date: string;
+  readonly date: string | null;
+  /** Empty if the council has not numbered it yet. */
   readonly number: string;
   readonly object: string;
-  readonly outcome: OutcomeName;
+  readonly outcome: CitedDeliberation['outcome'];
+  /** For a vote that came in a dossier file: the territory's site, and the vote's page if its council uses Totem there. */
+  readonly origin?: {
+    readonly site: string;
+    readonly page: { readonly slug: string; readonly wording: Said; readonly isRehearsal: boolean } | null;
+  };
 }
 
-/** The vote of a council that does not use Totem. */
+/** The vote of a council that does not use this site. */
 export interface OutsideVote {
   readonly id: string;
   readonly version: number;
   readonly subject: string;
   readonly state: 'in_force' | 'withdrawn';
   readonly content: OutsideVoteContent;
-  /** The signed PDF. */
-  readonly pieceId: string;
+  /** The signed PDF. Null for a vote that has a page on another site. */
+  readonly pieceId: string | null;
 }
 
 /** Its address is `/conseil/deliberations/` followed by this and its id. */
@@ -34,7 +40,7 @@ export const outsidePrefix = 'externe-';
 export function readOutsideVote(form: Form, today: string): Result<OutsideVoteContent, PastObjection> {
   const read = new FormReader<PastRefusal>(form);
   const count = (field: string): number | null => (read.has(field) ? read.count(field, 0, 999) : null);
-  const content: OutsideVoteContent = {
+  const content: OutsideVoteContent & { readonly outcome: OutcomeName } = {
     assembly: read.text('assembly', 200),
     date: read.day('date', today),
     number: read.text('number', 60),
@@ -48,10 +54,12 @@ export function readOutsideVote(form: Form, today: string): Result<OutsideVoteCo
   return read.result(content);
 }
 
-const results: Readonly<Record<OutcomeName, Said>> = {
+const results: Readonly<Record<OutsideVoteContent['outcome'], Said>> = {
   adopted: { fr: 'adoptée', en: 'adopted' },
   rejected: { fr: 'rejetée', en: 'rejected' },
   not_adopted: { fr: 'non adoptée', en: 'not adopted' },
+  noted: { fr: 'prise d’acte', en: 'noted' },
+  appointed: { fr: 'désignation', en: 'appointment' },
 };
 
 const countWords = {
@@ -61,6 +69,7 @@ const countWords = {
 
 export function citedOutsideVote({ id, content }: OutsideVote): CitedDeliberation {
   const { assembly, date, number, object, outcome } = content;
+  const page = content.origin?.page;
   const given = outsideCounts.filter((name) => content[name] !== null);
   const result = (lang: keyof Said): string => {
     const counts = given.map((name) => `${countWords[lang][name]}${content[name]}`).join(', ');
@@ -69,15 +78,15 @@ export function citedOutsideVote({ id, content }: OutsideVote): CitedDeliberatio
   return {
     id,
     slug: outsidePrefix + id,
-    standing: 'outside',
+    standing: !page ? 'outside' : page.isRehearsal ? 'rehearsal' : 'imported',
     assembly: { name: assembly },
     title: { fr: object, en: object },
-    number: { text: number, source: null },
+    number: number === '' ? null : { text: number, source: null },
     date,
     bounds: null,
-    dateMark: 'S',
+    dateMark: date === null ? '?' : 'S',
     outcome,
-    wording: {
+    wording: page?.wording ?? {
       fr: `délibération n° ${number}, ${result('fr')}`,
       en: `resolution no. ${number}, ${result('en')}`,
     },

@@ -8,7 +8,7 @@ export type OutsideTables = {
     subject: string;
     state: OutsideVote['state'];
     content: Jsonb<OutsideVoteContent>;
-    piece_id: string;
+    piece_id: string | null;
     at: Date;
   };
 };

@@ -60,6 +60,7 @@ export const areas: Readonly<Record<Area, AreaDeclaration>> = {
       '/api/v1/calls',
       '/api/v1/applications',
       '/candidatures/nouvelle',
+      '/candidatures/import',
       '/instruction',
       '/jury',
       '/jurys/label',

@@ -60,6 +60,12 @@ export interface ApplicantSite {
   readonly keys: readonly string[];
 }
 
+/** The label calls of the office that a territory follows, as they were last read. */
+export interface OfficeLabelCalls {
+  readonly office: { readonly name: string; readonly url: string };
+  readonly calls: { id: string; file: Record<string, unknown> }[];
+}
+
 /** What frames every page: composed by `app.ts`, which alone knows the whole site map. */
 export interface SiteFrame {
   readonly nav: readonly NavLink[];
@@ -105,6 +111,7 @@ export interface SiteFrame {
   ) => Promise<readonly { readonly event: string; readonly subject: string }[]>;
   /** A territory's label, as checked on its office's site. Null if it has none, or got it after `by`. */
   readonly labelMention?: (ctx: Ctx, territoryId: string, by?: string) => Promise<LabelMention | null>;
+  readonly officeLabelCalls?: (ctx: Pick<Ctx, 'db'>, territoryId: string) => Promise<OfficeLabelCalls | null>;
   readonly applicantSite?: (ctx: Pick<Ctx, 'db'>, territoryId: string) => Promise<ApplicantSite | null>;
   /** What the network has read of the territory that holds this label: each measure's latest figure first. */
   readonly labelFigures?: (visit: Visit, slug: string) => Promise<readonly ReportedFigure[]>;

@@ -1,5 +1,3 @@
-import { piecesOf } from '#evidence/public.ts';
-import { addPiece } from '#evidence/writes.ts';
 import { runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
@@ -15,62 +13,9 @@ import { type Candidature, findAim, findCandidature } from '../candidatures/quer
 import { renewalCalls, renewalsOf } from '../candidatures/renewal.queries.ts';
 import { mayAskRenewal } from '../candidatures/renewal.rules.ts';
 import { labelPermissions, ownCandidature, signature } from '../core/permissions.ts';
-import { readDraft } from '../dossier/draft.queries.ts';
-import { findGovernance } from '../dossier/governance/queries.ts';
-import type { CallContent } from '../model/call-content.rules.ts';
-import { pieceSlots } from '../model/completeness.rules.ts';
+import { copyDraft } from '../dossier/copy.actions.ts';
 import type { LifeTables } from '../model/label-life.tables.ts';
 import type { CandidatureTables, LabelTables } from '../model/tables.ts';
-
-/**
- * Fills a new draft with what another one says and the new call still asks: answers, figures with their blanks, pieces, steering body.
- * A piece is referred to by its print: its bytes are kept once.
- * Everything is to be read again, so no answer is marked ready. Answers how many were copied.
- */
-export async function copyDraft(
-  ctx: Ctx,
-  tx: Tx,
-  copy: { readonly from: string; readonly to: string; readonly content: CallContent; readonly by: string },
-): Promise<number> {
-  const { from, to, content, by } = copy;
-  const at = ctx.now();
-  const held: Ctx = { ...ctx, db: readOnly(tx) };
-  const draft = await readDraft(held, from);
-  const db = tx.withTables<LabelTables & CandidatureTables>();
-  const edited = { candidature_id: to, version: 1, edited_by: by, edited_at: at };
-  const questions = content.criteria.flatMap((one) => one.questions.map(({ key }) => key));
-  const answers = draft.answers
-    .filter((one) => questions.includes(one.question))
-    .map(({ question, text, blankReason }) => ({
-      ...{ ...edited, question, text, blank_reason: blankReason, readiness: 'in_progress' as const },
-    }));
-  if (answers.length > 0) {
-    await db.insertInto('label.answer').values(answers).execute();
-    await db.insertInto('label.answer_revision').values(answers).execute();
-  }
-  const indicators = content.indicators.map((one) => one.key);
-  const figures = draft.figures
-    .filter((one) => indicators.includes(one.indicator))
-    .map(({ indicator, figureId, blankReason }) => ({
-      ...{ ...edited, indicator, figure_id: figureId, blank_reason: blankReason },
-    }));
-  if (figures.length > 0) await db.insertInto('label.figure_choice').values(figures).execute();
-  const pieces = (await piecesOf(held, `label/candidature/${from}`)).filter(
-    (one) => one.withdrawal === null && pieceSlots(content).includes(one.slot),
-  );
-  for (const { slot, filename, mediaType, bytes, sha256 } of pieces) {
-    const subject = `label/candidature/${to}`;
-    const addedBy = `person/${by}`;
-    await addPiece(tx, { id: newId(at), subject, slot, filename, mediaType, bytes, sha256, at, addedBy });
-  }
-  const body = await findGovernance(held, from);
-  if (body)
-    await db
-      .insertInto('label.governance')
-      .values({ ...edited, content: JSON.stringify(body.content) })
-      .execute();
-  return (body ? 1 : 0) + answers.length + figures.length + pieces.length;
-}
 
 export type OpenRenewalRefusal = 'NOT_RENEWABLE' | 'EDITION_REQUIRED' | 'ALREADY_ASKED';
 
@@ -98,18 +43,28 @@ export async function openRenewal(
       if (!mayAskRenewal(held)) refusals.push('NOT_RENEWABLE');
       if (edition === undefined) refusals.push('EDITION_REQUIRED');
       if (refusals.length > 0 || edition === undefined) return refuse(...refusals);
-      return ok({ slug: await write(ctx, tx, viewer, { id, label, edition }) });
+      const { slug, from } = await addRenewal(ctx, tx, viewer, { id, label, edition });
+      const by = signature(viewer, ctx.now()).person_id;
+      const version = await copyDraft(ctx, tx, { from, to: id, content: edition.content, by });
+      await tx
+        .withTables<LabelTables>()
+        .updateTable('label.candidature')
+        .set({ version })
+        .where('id', '=', id)
+        .execute();
+      return ok({ slug });
     },
     constraints: { renewal_once: 'ALREADY_ASKED', candidature_slug: 'ALREADY_ASKED' },
   });
 }
 
-async function write(
+/** Adds a renewal request with an empty draft. `from` is the id of the label's last filed application. */
+export async function addRenewal(
   ctx: Ctx,
   tx: Tx,
   viewer: Viewer,
   { id, label, edition }: { id: string; label: Candidature; edition: OpenEdition },
-): Promise<string> {
+): Promise<{ readonly slug: string; readonly from: string }> {
   const at = ctx.now();
   const signed = signature(viewer, at);
   const year = civilDay(at).slice(0, 4);
@@ -161,9 +116,5 @@ async function write(
       .insertInto('label.candidature_territory')
       .values(ground.map((one) => ({ ...one, candidature_id: id })))
       .execute();
-  const copied = await copyDraft(ctx, tx, {
-    ...{ from, to: id, content: edition.content, by: signed.person_id },
-  });
-  await db.updateTable('label.candidature').set({ version: copied }).where('id', '=', id).execute();
-  return slug;
+  return { slug, from };
 }

@@ -2,7 +2,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { may } from '#kit/context/viewer.ts';
 import { actScreens } from '#kit/forms/act-screens.tsx';
 import { ownDossier } from '../candidatures/access.page.ts';
-import { publicCrumbs } from '../candidatures/navigation.component.tsx';
+import { ImportLink, publicCrumbs } from '../candidatures/navigation.component.tsx';
 import { renewalCalls, renewalsOf } from '../candidatures/renewal.queries.ts';
 import { mayAskRenewal } from '../candidatures/renewal.rules.ts';
 import { labelPermissions } from '../core/permissions.ts';
@@ -36,6 +36,7 @@ export const renewalScreens = actScreens({
       questions: [
         { kind: 'choice', name: 'edition', label: w.edition, hint: w.editionHint, prompt: false, choices },
       ],
+      before: leads && mayAskRenewal(candidature) && <ImportLink visit={visit} />,
       button: w.open,
       after: renewals.length > 0 && <RenewalList visit={visit} renewals={renewals} />,
     };

@@ -1,9 +1,11 @@
+import type { VNode } from 'preact';
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { conflictOfInterest } from '#kit/context/conflict.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Crumb } from '#kit/ui/page.tsx';
 import { type Tab, Tabs } from '#kit/ui/page-head.tsx';
 import { dossierNavWords } from '../core/dossier.messages.ts';
+import { originWords } from '../core/origin.messages.ts';
 import type { Candidature } from './queries.ts';
 
 const words = {
@@ -51,6 +53,21 @@ export function dossierTabs(lang: Lang, slug: string): Tab[] {
 }
 
 export const externalCallsPath = '/candidatures/externes';
+
+export const importPath = '/candidatures/import';
+
+/** Leads to the upload of a dossier file, for the territory that the reader acts for. */
+export function ImportLink({ visit, call }: { readonly visit: Visit; readonly call?: string }): VNode {
+  const query = new URLSearchParams({
+    ...(call && { appel: call }),
+    pour: visit.viewer.acting?.organisationSlug ?? '',
+  });
+  return (
+    <p>
+      <a href={visit.href(`${importPath}?${query}`)}>{originWords.import[visit.lang]}</a>
+    </p>
+  );
+}
 
 const externalPlaces = [
   ['dossier', 'tasks'],

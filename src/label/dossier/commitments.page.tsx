@@ -10,6 +10,7 @@ import {
 import { inLang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { byField } from '#kit/forms/declare-form.tsx';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { EmptyState } from '#kit/ui/empty-state.tsx';
@@ -24,7 +25,9 @@ import { commitmentsPath, newAmendment, newCommitment } from '../commitments/for
 import { commitmentWords } from '../commitments/messages.ts';
 import { candidatureFor } from '../core/permissions.ts';
 import { LetterPromiseFacts } from '../letters/letter.component.tsx';
-import { lettersInForce, type SignedLetter } from '../letters/queries.ts';
+import { pledgesForm } from '../letters/pledge.page.ts';
+import { uncountedPledges } from '../letters/pledge.queries.ts';
+import type { SignedLetter } from '../letters/queries.ts';
 import { mayAddCommitment, mayAmendCommitment } from '../model/support-window.rules.ts';
 
 /** The commitments of a candidature, each with what is unknown of it. `path`: where its team follows one; null elsewhere. */
@@ -110,7 +113,10 @@ function Total({ visit, sum }: { visit: Visit; sum: Sum }) {
   );
 }
 
-export const postCommitment: Screen = newCommitment.postOn(showTeamCommitments);
+export const postCommitment: Screen = byField('act', {
+  pledges: pledgesForm.postOn(showTeamCommitments),
+  '': newCommitment.postOn(showTeamCommitments),
+});
 export const postAmendment: Screen = newAmendment.postOn(showTeamCommitment);
 
 /** GET /candidatures/:slug/dossier/engagements: what is promised, totals that say « non connu », a form to add one. */
@@ -121,7 +127,7 @@ export async function showTeamCommitments(visit: Visit): Promise<Response> {
   const own = await candidatureFor(ctx, visit.viewer, 'commitment.manage', slug);
   const candidature = found(await findCandidature(ctx, slug));
   const commitments = await commitmentsOf(ctx, `label/candidature/${own.id}`);
-  const promising = (await lettersInForce(ctx, own.id)).filter((letter) => letter.promise !== null);
+  const promising = await uncountedPledges(ctx, own.id);
   const path = commitmentsPath(slug);
   const mayCorrect = mayCorrectCommitment(candidature);
   const corrections = await commitmentCorrections(ctx, slug, ['draft', 'filed', 'published']);
@@ -142,6 +148,9 @@ export async function showTeamCommitments(visit: Visit): Promise<Response> {
           </>
         )}
         <Promises visit={visit} letters={promising} />
+        {promising.length > 0 && mayAddCommitment(candidature) && (
+          <pledgesForm.Form visit={visit} thing={{ id: own.id, slug, letters: promising }} />
+        )}
         {mayAddCommitment(candidature) ? (
           <section aria-labelledby="add-title">
             <h2 id="add-title">{w.addTitle}</h2>

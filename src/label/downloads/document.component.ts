@@ -8,9 +8,11 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { PdfBlock, PdfDocument, PdfFact } from '#kit/pdf/pdf-document.ts';
 import { fillingWords } from '#kit/questionnaire/messages.ts';
 import { answerBlocks as replyBlocks } from '#kit/questionnaire/reading/shown.ts';
+import { originWords } from '../core/origin.messages.ts';
 import { governanceWords } from '../dossier/governance/messages.ts';
 import { filingWords } from '../filing/messages.ts';
 import type { LetterPromise } from '../letters/letter.rules.ts';
+import { pledgeId } from '../letters/pledge.rules.ts';
 import type { SignedLetter } from '../letters/queries.ts';
 import type { CallCriterion } from '../model/call-content.rules.ts';
 import type { DepositCommitment, DepositPiece, Filled, Frozen } from '../model/deposit-content.rules.ts';
@@ -166,9 +168,10 @@ function printedPledge({ deposit }: PrintedDossier, { promise }: SignedLetter): 
 
 function pledgeBlocks(dossier: PrintedDossier, lang: Lang): PdfBlock[] {
   const w = inLang(downloadWords, lang);
+  const listed = new Set(dossier.content.commitments.map(({ id }) => id));
   const rows = dossier.letters.flatMap((letter) => {
     const pledge = printedPledge(dossier, letter);
-    if (!pledge) return [];
+    if (!pledge || listed.has(pledgeId(letter))) return [];
     const amount = amountText(pledge.kind, pledge.amountCents, lang);
     return [[pledge.wording, letter.structureName, amount, formatPartialDate(pledge.due, lang)]];
   });
@@ -229,6 +232,7 @@ function letterBlocks(dossier: PrintedDossier, lang: Lang): PdfBlock[] {
       { kind: 'paragraph', text: body },
       ...(pledge ? [pledgeParagraph(pledge, lang)] : []),
       muted([signatoryName, capacity, formatDay(signedAt, lang)].filter(Boolean).join(', ')),
+      ...(letter.origin ? [muted(originWords.signedOn[lang](letter.origin.site))] : []),
     ];
   });
 }

@@ -1,3 +1,4 @@
+import { signedDocument } from '#journal/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { mediaTypes } from '#kit/files/file-types.ts';
 import { type ZipEntry, zipStream } from '#kit/files/zip-stream.ts';
@@ -13,6 +14,8 @@ import { readableDeposit } from '../filing/deposit.page.tsx';
 import { readFiling } from '../filing/queries.ts';
 import { frozenPart } from '../model/deposit-content.rules.ts';
 import { attachmentsOf, dossierDocument } from './document.component.ts';
+import { readDossierFile } from './dossier-file.queries.ts';
+import { type Attachment, dossierFileName } from './dossier-file.rules.ts';
 import { downloadWords } from './messages.ts';
 import { type DossierVersion, readPrintedDossier } from './queries.ts';
 
@@ -43,23 +46,40 @@ export function downloadDossier(format: (typeof formats)[number], load: VersionL
 }
 
 async function fileOf(
-  { ctx, lang }: Visit,
+  visit: Visit,
   version: DossierVersion,
   format: (typeof formats)[number],
 ): Promise<Response> {
   const { candidature, deposit, content } = version;
-  const document = dossierDocument(await readPrintedDossier(ctx, version), lang);
+  const { ctx, lang } = visit;
+  const printed = await readPrintedDossier(ctx, version);
+  const document = dossierDocument(printed, lang);
   const head = await letterheadOf(ctx, candidature.organisationId);
   const name = `${candidature.slug}-${deposit ? `v${deposit.number}` : downloadWords.draft[lang].toLowerCase()}`;
   const render = { pdf: renderPdf, docx: renderDocx };
   if (format !== 'zip')
     return download(await render[format](document, head), `${name}.${format}`, mediaTypes[format]);
   // Made before the archive starts, so that a failure is an error page and not a cut file.
-  const documents = [
+  const documents: ZipEntry[] = [
     { path: [`${name}.pdf`], content: await renderPdf(document, head) },
     { path: [`${name}.docx`], content: await renderDocx(document, head) },
   ];
-  const entries = archiveEntries(ctx, documents, downloadWords.folder[lang], content);
+  const files: Attachment[] = attachmentsOf(content).map(({ number, filename, sha256 }) => ({
+    filename: `${number}-${filename}`,
+    sha256,
+  }));
+  if (candidature.isExternal) {
+    const file = await readDossierFile(visit, printed);
+    documents.push({
+      path: [dossierFileName],
+      content: JSON.stringify(await signedDocument(ctx, file), null, 2),
+    });
+    // A resolution's signed PDF is usually among the attachments already.
+    for (const { filename, sha256 } of file.votes.flatMap((one) => one.file ?? []))
+      if (!files.some((one) => one.sha256 === sha256))
+        files.push({ filename: `${files.length + 1}-${filename}`, sha256 });
+  }
+  const entries = archiveEntries(ctx, documents, downloadWords.folder[lang], files);
   return download(zipStream(entries), `${name}.zip`, mediaTypes.zip);
 }
 
@@ -67,9 +87,9 @@ async function* archiveEntries(
   ctx: Ctx,
   documents: readonly ZipEntry[],
   folder: string,
-  content: DossierVersion['content'],
+  files: readonly Attachment[],
 ): AsyncGenerator<ZipEntry> {
   yield* documents;
-  for (const { number, filename, sha256 } of attachmentsOf(content))
-    yield { path: [folder, `${number}-${filename}`], content: await ctx.files.get(sha256) };
+  for (const { filename, sha256 } of files)
+    yield { path: [folder, filename], content: await ctx.files.get(sha256) };
 }

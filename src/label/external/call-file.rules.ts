@@ -1,5 +1,5 @@
 import type { Said } from '#kit/base/i18n.ts';
-import { ok, present, type Result, refuse } from '#kit/base/result.ts';
+import { present, type Result, refuse } from '#kit/base/result.ts';
 import { type CallFault, callFileOf, type ReadEdition, readCallFile } from '../calls/call-file.rules.ts';
 import type { CallContent } from '../model/call-content.rules.ts';
 
@@ -9,15 +9,14 @@ interface FileFault {
 }
 
 /** Reads a call file, or the JSON that a published call's page offers. */
-export function readCallText(text: string): Result<CallContent, FileFault> {
+export function readCallText(text: string): Result<ReadEdition, FileFault> {
   let value: unknown;
   try {
     value = JSON.parse(text.replace(/^\ufeff/, ''));
   } catch (error) {
     return refuse({ code: 'NOT_JSON', at: (error as Error).message });
   }
-  const read = readCallFile(asCallFile(value));
-  return read.ok ? ok(read.value.content) : read;
+  return readCallFile(asCallFile(value));
 }
 
 function asCallFile(value: unknown): unknown {

@@ -10,9 +10,11 @@ import { readOnly, type Tx } from '#kit/db/database.ts';
 import type { Sent } from '#kit/forms/declare-form.tsx';
 import { hidden } from '#kit/http/route-line.ts';
 import { personCards } from '#people/public.ts';
+import type { ExternalRecord } from '../candidatures/external.queries.ts';
 import { holdCandidature } from '../candidatures/locks.queries.ts';
 import { type Candidature, findCandidature } from '../candidatures/queries.ts';
 import { labelPermissions } from '../core/permissions.ts';
+import { copyDraft } from '../dossier/copy.actions.ts';
 import { readDraft } from '../dossier/draft.queries.ts';
 import { tasksOf } from '../dossier/tasks.rules.ts';
 import type { CallContent } from '../model/call-content.rules.ts';
@@ -22,7 +24,7 @@ import { type OutlineFault, withOutline } from './outline.rules.ts';
 export interface CallDetails {
   readonly title: string;
   readonly carrier: string;
-  readonly callName: string;
+  readonly callName: string | Said;
   readonly organiser: string;
   readonly closes: string | null;
 }
@@ -38,13 +40,22 @@ type Tables = ExternalCallTables & {
   'label.candidature': LabelTables['label.candidature'] & CandidatureTables['label.candidature'];
 };
 
+export interface NewExternal {
+  readonly details: CallDetails;
+  readonly content: CallContent;
+  /** With `renews`, the draft starts as a copy of that dossier, which is the caller's own. */
+  readonly origin?: Partial<
+    Pick<ExternalRecord, 'office_url' | 'call_slug' | 'call_version' | 'call_id' | 'renews'>
+  >;
+  readonly once: string;
+}
+
 /** Starts a private application, with the first version of its call. Answers its slug. */
 export async function startExternal(
   ctx: Ctx,
   viewer: Viewer,
-  input: { readonly details: CallDetails; readonly content: CallContent; readonly sent: Sent },
+  { details, content, origin, once }: NewExternal,
 ): Promise<Result<string, Repeated>> {
-  const { details, content, sent } = input;
   const { organisationId } = present(viewer.acting, 'a team member acts under a mandate');
   const at = ctx.now();
   const id = newId(at);
@@ -55,7 +66,7 @@ export async function startExternal(
   const subject = `label/draft/${id}`;
   return runAction<string>(ctx, {
     allowed: hidden(labelPermissions, 'candidature.open'),
-    once: keyWithContent(sent),
+    once,
     events: [
       { event: madePrivate, subject },
       { event: 'external_call.started', subject },
@@ -85,8 +96,9 @@ export async function startExternal(
         .execute();
       await db
         .insertInto('label.external_call')
-        .values({ candidature_id: id, organiser: details.organiser })
+        .values({ candidature_id: id, organiser: details.organiser, ...origin })
         .execute();
+      if (origin?.renews) await copyDraft(ctx, tx, { from: origin.renews, to: id, content, by: personId });
       return ok(slug);
     },
   });
@@ -167,12 +179,13 @@ async function droppedAnswers(
     .map((task) => task.name);
 }
 
-async function addPrivateEdition(
+export async function addPrivateEdition(
   tx: Tx,
   at: Date,
   edition: Edition,
-  { callName, closes }: CallDetails,
+  { callName, closes }: Pick<CallDetails, 'callName' | 'closes'>,
 ): Promise<string> {
+  const name = typeof callName === 'string' ? { fr: callName, en: callName } : callName;
   const id = newId(at);
   await tx
     .withTables<LabelTables>()
@@ -182,8 +195,8 @@ async function addPrivateEdition(
       slug: edition.slug,
       version: edition.version,
       organisation_id: edition.organisationId,
-      name_fr: callName,
-      name_en: callName,
+      name_fr: name.fr,
+      name_en: name.en,
       kind: closes === null ? 'permanent' : 'dated',
       closes,
       content: JSON.stringify(edition.content),

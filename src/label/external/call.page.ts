@@ -5,10 +5,11 @@ import { type ActScreens, actScreens, type Sent } from '#kit/forms/act-screens.t
 import type { FormRefusal } from '#kit/forms/faults.ts';
 import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
 import { choicesOf, type Question } from '#kit/forms/questions.tsx';
+import { keyWithContent } from '#kit/forms/submission-keys.ts';
 import { callTemplates } from '../call-editor/queries.ts';
+import type { ReadEdition } from '../calls/call-file.rules.ts';
 import { publishCallWords } from '../calls/editor.messages.ts';
 import { dossierFrame, externalCallsPath } from '../candidatures/navigation.component.tsx';
-import type { CallContent } from '../model/call-content.rules.ts';
 import { emptyCall } from '../model/no-call.rules.ts';
 import { type CallDetails, editExternalCall, startExternal } from './call.actions.ts';
 import { readCallText, templateContent } from './call-file.rules.ts';
@@ -50,15 +51,19 @@ async function readContent(
   { form, files: [file] }: Sent,
   templates: Templates,
   lang: Lang,
-): Promise<Result<CallContent, Refusal>> {
+): Promise<Result<Pick<ReadEdition, 'content'> & Partial<ReadEdition>, Refusal>> {
   const source = form.text('source');
   if (source === 'typed') {
     const read = withOutline(emptyCall, form.text('questions'), lang);
-    return read.ok ? read : refuse(...read.refusals.map((one) => ({ ...one, field: 'questions' })));
+    return read.ok
+      ? ok({ content: read.value })
+      : refuse(...read.refusals.map((one) => ({ ...one, field: 'questions' })));
   }
   if (source === 'template') {
     const template = templates.find((one) => one.key === form.text('template'));
-    return template ? ok(templateContent(template.file)) : refuse({ field: 'template', code: 'NOT_OFFERED' });
+    return template
+      ? ok({ content: templateContent(template.file) })
+      : refuse({ field: 'template', code: 'NOT_OFFERED' });
   }
   if (source !== 'file') return refuse({ field: 'source', code: 'NOT_OFFERED' });
   if (!file) return refuse({ field: 'files', code: 'FILE_MISSING' });
@@ -109,10 +114,12 @@ export const newExternalForm: ActScreens = actScreens({
     const [details, content] = [readDetails(sent), await readContent(sent, templates, lang)];
     if (!details.ok || !content.ok)
       return refuse(...(details.ok ? [] : details.refusals), ...(content.ok ? [] : content.refusals));
+    const { slug = null, version = null, closes = null } = content.value;
     return startExternal(ctx, viewer, {
-      details: details.value,
-      content: content.value,
-      sent,
+      details: { ...details.value, closes: details.value.closes ?? closes },
+      content: content.value.content,
+      origin: { call_slug: slug, call_version: version },
+      once: keyWithContent(sent),
     });
   },
   refusals: callFileRefusals,

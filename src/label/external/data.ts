@@ -4,7 +4,7 @@ export const externalData: DataDeclaration = {
   download: 'candidatures/',
   tables: {
     'label.external_call': {
-      plain: 'filed_on decision decided_on label_from label_until',
+      plain: 'office_url call_slug filed_on decision decided_on label_from label_until',
       text: 'organiser reference note',
     },
   },

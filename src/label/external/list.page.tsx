@@ -1,15 +1,16 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { declareForm } from '#kit/forms/declare-form.tsx';
+import { byField, declareForm } from '#kit/forms/declare-form.tsx';
 import { found } from '#kit/http/stop.ts';
-import type { Visit } from '#kit/http/visit.ts';
+import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { isTeamRole } from '../candidatures/membership.queries.ts';
 import { externalCallsPath } from '../candidatures/navigation.component.tsx';
 import { labelPermissions } from '../core/permissions.ts';
 import { externalRefusals, externalWords } from './messages.ts';
+import { officeCallTable, startForm, updateForm } from './office-call.page.tsx';
 import { setDeleted } from './outcome.actions.ts';
 import { type ExternalApplication, externalApplications } from './queries.ts';
 import { ExternalBadge } from './status.component.tsx';
@@ -55,6 +56,7 @@ export async function showExternalCalls(visit: Visit): Promise<Response> {
   const all = await externalApplications(ctx, teams);
   const isLead = mayWithAny(viewer, labelPermissions, 'candidature.open');
   const deleted = all.find((one) => one.isDeleted && one.slug === visit.url.searchParams.get('supprime'));
+  const officeCalls = await officeCallTable(visit);
   return page(visit, {
     title: w.title,
     heading: { lead: w.lead },
@@ -65,26 +67,34 @@ export async function showExternalCalls(visit: Visit): Promise<Response> {
       children: isLead && <restoration.Form visit={visit} thing={deleted} />,
     },
     body: (
-      <DataTable
-        caption={w.title}
-        hideCaption
-        empty={{
-          title: w.none,
-          text: w.noneHint,
-          action: isLead && { href: visit.href(`${externalCallsPath}/nouveau`), label: w.startFirst },
-        }}
-        rows={all.filter((one) => !one.isDeleted)}
-        columns={[
-          {
-            head: w.application,
-            cell: (one) => <a href={visit.href(`/candidatures/${one.slug}/dossier`)}>{one.title[lang]}</a>,
-          },
-          { head: w.callName, text: true, cell: (one) => one.callName[lang] },
-          { head: w.status, cell: (one) => <ExternalBadge visit={visit} record={one} /> },
-          { head: w.closes, cell: ({ closes }) => closes && formatPartialDate(closes, lang) },
-          { head: w.labelUntil, cell: ({ label_until: until }) => until && formatPartialDate(until, lang) },
-        ]}
-      />
+      <>
+        {officeCalls}
+        <DataTable
+          caption={w.title}
+          hideCaption={!officeCalls}
+          empty={{
+            title: w.none,
+            text: w.noneHint,
+            action: isLead && { href: visit.href(`${externalCallsPath}/nouveau`), label: w.startFirst },
+          }}
+          rows={all.filter((one) => !one.isDeleted)}
+          columns={[
+            {
+              head: w.application,
+              cell: (one) => <a href={visit.href(`/candidatures/${one.slug}/dossier`)}>{one.title[lang]}</a>,
+            },
+            { head: w.callName, text: true, cell: (one) => one.callName[lang] },
+            { head: w.status, cell: (one) => <ExternalBadge visit={visit} record={one} /> },
+            { head: w.closes, cell: ({ closes }) => closes && formatPartialDate(closes, lang) },
+            { head: w.labelUntil, cell: ({ label_until: until }) => until && formatPartialDate(until, lang) },
+          ]}
+        />
+      </>
     ),
   });
 }
+
+export const postExternalCalls: Screen = byField('act', {
+  start: startForm.postOn(showExternalCalls),
+  update: updateForm.postOn(showExternalCalls),
+});

@@ -32,6 +32,7 @@ import { externalRefusals, externalWords } from './messages.ts';
 import { OfficeSteps } from './office-record.component.tsx';
 import { officeRecordWords } from './office-record.messages.ts';
 import { isFiledAtOffice } from './office-record.rules.ts';
+import { officeSteps } from './office-steps.page.tsx';
 import { noDecision, noFiling, saveDecision, saveFiling } from './outcome.actions.ts';
 import { decisionDocument } from './queries.ts';
 import { ExternalStatus } from './status.component.tsx';
@@ -231,6 +232,7 @@ export async function showOutcome(visit: Visit): Promise<Response> {
     body: (
       <>
         <OfficeSteps lang={lang} record={record.office_record} />
+        {await officeSteps(visit, candidature)}
         <section class="stack" aria-labelledby="filing">
           <h2 id="filing">{w.filing}</h2>
           <FilingFacts visit={visit} external={external} versions={versions} />

@@ -2,7 +2,7 @@ import type { Route } from '#kit/http/route.ts';
 import { at, form, hidden, those } from '#kit/http/route-line.ts';
 import { labelPermissions } from '../core/permissions.ts';
 import { editCallForm, newExternalForm } from './call.page.ts';
-import { restoration, showExternalCalls } from './list.page.tsx';
+import { postExternalCalls, restoration, showExternalCalls } from './list.page.tsx';
 import { decisionForm, downloadDecision, filingForm, postOutcome, showOutcome } from './outcome.page.tsx';
 
 const team = hidden(labelPermissions, 'candidature.edit');
@@ -10,6 +10,7 @@ const lead = hidden(labelPermissions, 'candidature.file');
 
 export const externalRoutes: readonly Route[] = [
   at('GET', '/candidatures/externes', those(labelPermissions, 'candidature.edit'), showExternalCalls),
+  at('POST', '/candidatures/externes', those(labelPermissions, 'candidature.edit'), postExternalCalls),
   ...form('/candidatures/externes/nouveau', those(labelPermissions, 'candidature.open'), newExternalForm),
   at('GET', '/candidatures/:slug/externe', team, showOutcome),
   at('POST', '/candidatures/:slug/externe', lead, postOutcome),

@@ -11,6 +11,9 @@ import { dossierWords } from '../core/dossier.messages.ts';
 import { readDraft } from '../dossier/draft.queries.ts';
 import { missingFrom, type Task, tasksOf } from '../dossier/tasks.rules.ts';
 import { MissingList } from './missing-items.component.tsx';
+import { OldFigures } from './old-figures.component.tsx';
+import { oldFigureWords } from './old-figures.messages.ts';
+import { oldFigures } from './old-figures.queries.ts';
 
 /** GET /candidatures/:slug/dossier/verification: everything missing at once, each with the page where it is fixed. */
 export const showCompleteness: Screen = async (visit) => {
@@ -21,6 +24,11 @@ export const showCompleteness: Screen = async (visit) => {
   const draft = await readDraft(ctx, candidature.id);
   const missing = missingFrom(call.content, draft);
   const tasks = tasksOf(call.content, draft).flatMap((group) => group.tasks);
+  const old = await oldFigures(ctx, candidature);
+  const status =
+    missing.length === 0 && old.length > 0
+      ? oldFigureWords.count[lang](old.length)
+      : w.missingCount(missing.length);
   const file = candidature.isExternal ? null : await fileNow(ctx, candidature.slug);
   return page(visit, {
     title: w.checkTitle,
@@ -31,7 +39,7 @@ export const showCompleteness: Screen = async (visit) => {
         {file && candidature.standing !== 'historical' && (
           <ExpectedLine visit={visit} expected={file.expected} />
         )}
-        <Notice kind={missing.length === 0 ? 'success' : 'warning'} text={w.missingCount(missing.length)}>
+        <Notice kind={missing.length + old.length === 0 ? 'success' : 'warning'} text={status}>
           {missing.length === 0 && (
             <p>
               <a
@@ -44,6 +52,7 @@ export const showCompleteness: Screen = async (visit) => {
           )}
         </Notice>
         <MissingList visit={visit} slug={slug} missing={missing} />
+        <OldFigures visit={visit} slug={slug} figures={old} />
         <Listed
           visit={visit}
           slug={slug}

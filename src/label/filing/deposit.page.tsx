@@ -12,6 +12,7 @@ import { answeredCall } from '../calls/queries.ts';
 import { knownCandidature } from '../candidatures/access.page.ts';
 import { type Deposit, findDeposit } from '../candidatures/deposits.queries.ts';
 import { dossierFrame, publicCrumbs } from '../candidatures/navigation.component.tsx';
+import { originNotice } from '../candidatures/origin.component.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
 import { commitmentCorrections } from '../commitments/correction.queries.ts';
 import { AreaLink } from '../core/area-link.component.tsx';
@@ -73,6 +74,7 @@ export const showDeposit: Screen = async (visit) => {
             <Facts visit={visit} candidature={candidature} deposit={deposit} filedBy={filedBy} />
           </>
         )}
+        {await originNotice(visit, candidature, deposit.at)}
         <FrozenAnswers visit={visit} slug={slug} call={call.content} content={deposit.content} />
         <FrozenSupport visit={visit} slug={slug} content={deposit.content} />
         <Corrections visit={visit} corrections={corrections} mayEdit={false} />

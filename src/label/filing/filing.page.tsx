@@ -23,6 +23,8 @@ import { FrozenAnswers, FrozenSupport } from './deposit-content.component.tsx';
 import { DepositList } from './deposit-list.component.tsx';
 import { filingWords } from './messages.ts';
 import { MissingList } from './missing-items.component.tsx';
+import { OldFigures } from './old-figures.component.tsx';
+import { oldFigures } from './old-figures.queries.ts';
 import { filingDoor, readFiling } from './queries.ts';
 
 /** Files, or shows the summary again, up to date, with every reason at once. */
@@ -85,6 +87,7 @@ export const showFiling: Screen = async (visit) => {
     body: (
       <>
         <MissingList visit={visit} slug={slug} missing={missing} />
+        <OldFigures visit={visit} slug={slug} figures={await oldFigures(ctx, candidature)} />
         <FrozenAnswers visit={visit} slug={slug} call={call.content} content={frozenPart(toFreeze)} />
         <FrozenSupport visit={visit} slug={slug} content={frozenPart(toFreeze)} />
         <FrozenGovernance visit={visit} content={frozenPart(toFreeze).governance} />

@@ -17,6 +17,7 @@ import { publicCrumbs } from '../candidatures/navigation.component.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
 import { StandingNotice } from '../candidatures/status.component.tsx';
 import { labelPermissions } from '../core/permissions.ts';
+import { pledgeNotice } from '../letters/pledge.component.tsx';
 import { publishEngagements } from './actions.ts';
 import { isFollowed } from './follow-up-form.rules.ts';
 import { engagementRefusals, engagementWords } from './messages.ts';
@@ -140,6 +141,7 @@ export async function showEngagementDocument(visit: Visit): Promise<Response> {
             </p>
           </section>
         )}
+        {await pledgeNotice(visit, candidature)}
         <Preview visit={visit} candidature={candidature} all={all} />
       </>
     ),

@@ -7,7 +7,7 @@ export const lettersData: DataDeclaration = {
   download: 'candidatures/',
   tables: {
     'label.letter': {
-      plain: 'promise_kind promise_due publication lang sha256',
+      plain: 'promise_kind promise_due publication lang sha256 origin',
       text: 'structure_name structure_key capacity body promise_wording',
     },
     'label.letter_invitation': {

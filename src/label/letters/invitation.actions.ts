@@ -14,6 +14,7 @@ import { mayStillChange } from '../model/support-window.rules.ts';
 import type { SupportTables } from '../model/tables.ts';
 import type { InvitationDraft } from './letter-form.rules.ts';
 import { letterMessage } from './messages.ts';
+import { withdrawPledge } from './pledge.actions.ts';
 
 export type InviteLetterRefusal = 'FILE_CLOSED';
 
@@ -168,6 +169,7 @@ export async function revokeLetter(
         .values({ invitation_id: invitationId, ...signature(viewer, ctx.now()) })
         .execute();
       await db.deleteFrom('label.letter_structure').where('invitation_id', '=', invitationId).execute();
+      await withdrawPledge(tx, viewer, invitationId, ctx.now());
       return ok(null);
     },
     constraints: { letter_revoked_once: 'ALREADY_REVOKED' },

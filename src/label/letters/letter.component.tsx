@@ -4,6 +4,7 @@ import { formatDay, formatInstant } from '#kit/dates/instant.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import { Day } from '../core/day.component.tsx';
+import { originWords } from '../core/origin.messages.ts';
 import { type LetterContent, type LetterPromise, letterParagraphs } from './letter.rules.ts';
 import type { AlsoSupported } from './queries.ts';
 import { letterSigningWords } from './signing.messages.ts';
@@ -51,7 +52,7 @@ export function LetterPromiseFacts({ visit, promise }: { visit: Visit; promise: 
 /** A letter as it reads on paper: before its signature when `signedAt` is null. */
 export type LetterOnPaper = Pick<
   LetterContent,
-  'structureName' | 'capacity' | 'body' | 'promise' | 'lang'
+  'structureName' | 'capacity' | 'body' | 'promise' | 'lang' | 'origin'
 > & {
   /** Null once erased, and where the public reads: the name is not published. */
   readonly signatoryName: string | null;
@@ -90,6 +91,7 @@ export function LetterSheet({ visit, letter }: { visit: Visit; letter: LetterOnP
       <footer class="letter-sign">
         {letter.signatoryName !== null && <p>{letter.signatoryName}</p>}
         <p>{letter.capacity}</p>
+        {letter.origin && <p class="muted">{originWords.signedOn[visit.lang](letter.origin.site)}</p>}
       </footer>
     </article>
   );

@@ -1,6 +1,6 @@
 import { sha256 } from '#kit/base/ids.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
-import type { PromiseKind, TextPublication } from '../model/deposit-content.rules.ts';
+import type { LetterOrigin, PromiseKind, TextPublication } from '../model/deposit-content.rules.ts';
 
 /** What the team sees of an invitation. One word per invitation, from records only. */
 const letterStates = ['invited', 'opened', 'signed', 'expired', 'revoked'] as const;
@@ -48,6 +48,13 @@ export interface LetterContent {
   readonly publication: TextPublication;
   readonly lang: 'fr' | 'en';
   readonly signedAt: Date;
+  readonly origin?: LetterOrigin;
+}
+
+export interface StoredLetter extends Omit<LetterContent, 'signatoryName'> {
+  /** Null once the person was erased. */
+  readonly signatoryName: string | null;
+  readonly sha256: string;
 }
 
 /**
@@ -61,11 +68,12 @@ export function letterHash(letter: LetterContent): string {
 /** The exact text that is hashed. */
 export function frozenLetter(letter: LetterContent): string {
   const { promise } = letter;
+  const { id, candidatureId, invitationId } = letter.origin ?? letter;
   return JSON.stringify([
     'totem-letter-1',
-    letter.id,
-    letter.candidatureId,
-    letter.invitationId,
+    id,
+    candidatureId,
+    invitationId,
     letter.version,
     letter.structureName,
     letter.capacity,

@@ -20,6 +20,7 @@ export interface OpenLetterLink {
   readonly candidature: {
     readonly title: { readonly fr: string; readonly en: string };
     readonly carrier: string;
+    /** False for a call of another Totem site, which publishes letters as this one does. */
     readonly isExternal: boolean;
     readonly call: { readonly fr: string; readonly en: string };
     readonly oneSignatoryPerStructure: 'yes' | 'no' | null;
@@ -44,7 +45,11 @@ export async function findLetterLink(ctx: Pick<Ctx, 'db' | 'now'>, secret: strin
     .select(['link.expires_at', 'invitation.id', 'invitation.candidature_id', 'invitation.structure_name'])
     .select(['opening.at as openedAt', 'revocation.at as revokedAt'])
     .select(['candidature.title_fr', 'candidature.title_en', 'candidature.carrier', 'candidature.state'])
-    .select(sql<boolean>`candidature.known_from = 'never'`.as('isExternal'))
+    .select(
+      sql<boolean>`exists (select from label.external_call where candidature_id = candidature.id and call_slug is null)`.as(
+        'isExternal',
+      ),
+    )
     .select(['edition.name_fr', 'edition.name_en', 'edition.content'])
     .where(hasSecret('letter', secret))
     .where(isNotDeleted)

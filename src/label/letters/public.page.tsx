@@ -5,6 +5,7 @@ import { Fingerprint } from '#kit/ui/fingerprint.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { knownCandidature } from '../candidatures/access.page.ts';
 import { publicCrumbs } from '../candidatures/navigation.component.tsx';
+import { originWords } from '../core/origin.messages.ts';
 import { publicStates } from '../model/support-window.rules.ts';
 import { AlsoSupports, LetterSheet } from './letter.component.tsx';
 import { letterWords } from './messages.ts';
@@ -30,6 +31,7 @@ export function LetterList({ visit, letters }: { visit: Visit; letters: readonly
               {letter.capacity},{' '}
               <time datetime={letter.signedAt.toISOString()}>{formatDay(letter.signedAt, visit.lang)}</time>
             </p>
+            {letter.site && <p class="piece-meta">{originWords.signedOn[visit.lang](letter.site)}</p>}
             <Fingerprint lang={visit.lang} sha256={letter.sha256} />
             {letter.elsewhere.length > 0 && (
               <p>

@@ -5,19 +5,16 @@ import { isKnownTo, publicEyes } from '../candidatures/queries.ts';
 import { publicStates } from '../model/support-window.rules.ts';
 import type { LabelTables, SupportTables } from '../model/tables.ts';
 import {
-  type LetterContent,
   type LetterPromise,
   type LetterState,
   letterHash,
   letterState,
+  type StoredLetter,
 } from './letter.rules.ts';
 
 /** One version of a letter, whole: for the team, its signatory, and those who examine a deposited file. */
-export interface SignedLetter extends Omit<LetterContent, 'signatoryName'> {
+export interface SignedLetter extends StoredLetter {
   readonly structureKey: string;
-  /** Null once the person was erased. */
-  readonly signatoryName: string | null;
-  readonly sha256: string;
   /** Does the content still give the hash it was signed with? Not known once the name is erased. */
   readonly hashHolds: 'yes' | 'no' | 'unknown';
 }
@@ -87,6 +84,7 @@ function readLetter(row: Row): SignedLetter {
     publication: row.publication,
     lang: row.lang,
     signedAt: row.signed_at,
+    ...(row.origin && { origin: row.origin }),
   };
   const { signatoryName } = row;
   const again = signatoryName === null ? null : letterHash({ ...content, signatoryName });
@@ -142,6 +140,8 @@ export interface PublicLetter {
   readonly signedAt: Date;
   readonly sha256: string;
   readonly lang: 'fr' | 'en';
+  /** Where it was signed, if not here. */
+  readonly site: string | undefined;
   /** The other candidatures that the same structure supports (LBL-14). */
   readonly elsewhere: readonly AlsoSupported[];
   readonly text: { readonly body: string; readonly promise: LetterPromise | null } | null;
@@ -159,6 +159,7 @@ export async function publicLetters(ctx: Pick<Ctx, 'db'>, candidatureId: string)
     signedAt: letter.signedAt,
     sha256: letter.sha256,
     lang: letter.lang,
+    site: letter.origin?.site,
     text: letter.publication === 'published' ? { body: letter.body, promise: letter.promise } : null,
   }));
 }

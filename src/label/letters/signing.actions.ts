@@ -11,8 +11,9 @@ import { hasSecret, linkState } from '#people/public.ts';
 import { filedLetters, holdCandidature, holdInvitation } from '../candidatures/locks.queries.ts';
 import { letterWindow } from '../model/support-window.rules.ts';
 import type { SupportTables } from '../model/tables.ts';
-import { type LetterContent, letterHash } from './letter.rules.ts';
+import { type LetterContent, letterHash, type StoredLetter } from './letter.rules.ts';
 import type { LetterDraft } from './letter-form.rules.ts';
+import { recordPledge } from './pledge.actions.ts';
 
 /**
  * Remembers that a link of this invitation was followed, the first time only: the team sees « lien ouvert ». Two readers
@@ -95,9 +96,10 @@ export async function signLetter(
         lang: input.lang,
         signedAt: at,
       };
-      await takePlace(tx, letter);
-      await keep(tx, letter);
-      return ok({ version: letter.version, sha256: letterHash(letter) });
+      const sha256 = letterHash(letter);
+      await storeLetter(tx, { ...letter, sha256 });
+      await recordPledge(tx, letter);
+      return ok({ version: letter.version, sha256 });
     },
     constraints: {
       letter_version_once: 'STALE',
@@ -124,7 +126,7 @@ async function linkOf(ctx: Ctx, secret: string) {
  * Takes the structure's place where the edition allows one signatory per structure (LBL-15): no row is added where it
  * allows several, so the named constraint depends on the edition and on nothing looked at beforehand.
  */
-async function takePlace(tx: Tx, letter: LetterContent): Promise<void> {
+async function takePlace(tx: Tx, letter: StoredLetter): Promise<void> {
   const key = structureKey(letter.structureName);
   await tx
     .withTables<SupportTables>()
@@ -141,7 +143,8 @@ async function takePlace(tx: Tx, letter: LetterContent): Promise<void> {
     on conflict (invitation_id, structure_key) do nothing`.execute(tx);
 }
 
-async function keep(tx: Tx, letter: LetterContent): Promise<void> {
+export async function storeLetter(tx: Tx, letter: StoredLetter): Promise<void> {
+  await takePlace(tx, letter);
   const db = tx.withTables<SupportTables>();
   await db
     .insertInto('label.letter')
@@ -160,7 +163,8 @@ async function keep(tx: Tx, letter: LetterContent): Promise<void> {
       promise_due: letter.promise?.due ?? null,
       publication: letter.publication,
       lang: letter.lang,
-      sha256: letterHash(letter),
+      sha256: letter.sha256,
+      origin: letter.origin ? JSON.stringify(letter.origin) : null,
       signed_at: letter.signedAt,
     })
     .execute();

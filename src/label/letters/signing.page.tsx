@@ -17,6 +17,7 @@ import { LetterProof, LetterSheet } from './letter.component.tsx';
 import type { LetterDraft } from './letter-form.rules.ts';
 import { findLetterLink, type LetterLink, type OpenLetterLink } from './link.queries.ts';
 import { letterWords } from './messages.ts';
+import { pledgeWords } from './pledge.messages.ts';
 import { openLetter, signLetter } from './signing.actions.ts';
 import { letterSigningWords, signingRefusals } from './signing.messages.ts';
 
@@ -147,6 +148,7 @@ function letterPreviewPage(visit: Visit, writing: Writing, draft: LetterDraft): 
       {!writing.link.candidature.isExternal && (
         <p>{draft.publication === 'published' ? w.willPublish : w.wontPublish}</p>
       )}
+      {draft.promise && <p>{pledgeWords.willBeFollowed[visit.lang]}</p>}
       <letter.Form visit={visit} thing={{ ...writing, stage: 'preview' }} intro={w.signMeans} />
     </section>,
   ]);

@@ -247,3 +247,11 @@ export type PromiseKind = (typeof promiseKinds)[number];
 
 /** May the public read the text? « publier » was ticked, or it was not. */
 export type TextPublication = 'published' | 'withheld';
+
+/** The site on which an imported letter was signed, and its ids there, which its hash covers. */
+export interface LetterOrigin {
+  readonly site: string;
+  readonly id: string;
+  readonly candidatureId: string;
+  readonly invitationId: string;
+}

@@ -13,6 +13,7 @@ import type { Readiness } from './completeness.rules.ts';
 import type {
   DepositContent,
   DepositPiece,
+  LetterOrigin,
   PromiseKind,
   SummaryContent,
   TextPublication,
@@ -225,6 +226,7 @@ export type SupportTables = {
     lang: 'fr' | 'en';
     sha256: string;
     signed_at: Date;
+    origin: Jsonb<LetterOrigin | null> | null;
   };
   'label.letter_signatory': { letter_id: string; name: string | null };
   'label.letter_structure': { invitation_id: string; candidature_id: string; structure_key: string };
@@ -267,5 +269,12 @@ export type ExternalCallTables = {
     office_record: OfficeRecord | null;
     shared_commitments: readonly string[] | null;
     note: Defaulted<string>;
+    /** The call of another Totem site that it was started from. A call's file gives neither the address nor the id. */
+    office_url: string | null;
+    call_slug: string | null;
+    call_version: number | null;
+    call_id: string | null;
+    /** The earlier dossier whose label it renews. */
+    renews: string | null;
   };
 };

@@ -108,16 +108,23 @@ function store(ctx: Ctx, viewer: Viewer, kept: Kept): Promise<Result<Opened, Ope
       data: { call, version },
     },
     work: async (tx) => {
-      await addCandidature(tx, viewer, { ...kept, id });
-      if (summary !== null) {
-        await addSummary(tx, viewer, { ...kept, id, summary });
-        const link = kept.linkTo(`/candidatures/${slug}/synthese`);
-        await tellOffice(tx, at, instructionMail('summary', summary.title, link));
-      }
+      await storeOpening(tx, viewer, { ...kept, id });
       return ok({ id, slug });
     },
     constraints: { candidature_slug: { code: 'TITLE_TAKEN', slug } },
   });
+}
+
+type NewCandidature = Omit<Kept, 'once'> & { readonly id: string };
+
+/** Adds a candidature inside the caller's action. The office is told of its summary, if it has one. */
+export async function storeOpening(tx: Tx, viewer: Viewer, kept: NewCandidature): Promise<void> {
+  const { at, slug, summary } = kept;
+  await addCandidature(tx, viewer, kept);
+  if (summary === null) return;
+  await addSummary(tx, viewer, { ...kept, summary });
+  const link = kept.linkTo(`/candidatures/${slug}/synthese`);
+  await tellOffice(tx, at, instructionMail('summary', summary.title, link));
 }
 
 /** A title that the territory already used keeps its stored slug, even one from before œ was spelled out, so that the repeat is noticed. */
@@ -139,7 +146,7 @@ async function slugFor(
   return stored?.slug ?? slug;
 }
 
-async function addCandidature(tx: Tx, viewer: Viewer, kept: Kept & { id: string }): Promise<void> {
+async function addCandidature(tx: Tx, viewer: Viewer, kept: NewCandidature): Promise<void> {
   const { id, at, call, opening, summary } = kept;
   const event = summary === null ? 'draft_opened' : 'summary_filed';
   const step = transition(null, event, 'carrier');
@@ -206,7 +213,7 @@ async function addCandidature(tx: Tx, viewer: Viewer, kept: Kept & { id: string 
 async function addSummary(
   tx: Tx,
   viewer: Viewer,
-  kept: Kept & { id: string; summary: SummaryContent },
+  kept: NewCandidature & { summary: SummaryContent },
 ): Promise<void> {
   const { id, at, summary, opening } = kept;
   const signed = signature(viewer, at);
@@ -246,7 +253,20 @@ async function summaryOf(
   const territory = await findScope(ctx, 'territory', organisationId);
   const own = territory ? (await allFigures({ ...ctx, territory })).flatMap((one) => one.figures) : [];
   if (wanted.some((id) => !own.some((one) => one.id === id))) return refuse({ code: 'FIGURE_NOT_OFFERED' });
-  return ok({
+  const filled = figures.map(({ indicator, figureId, blankReason }) => {
+    const given = found.find((one) => one.figure.id === figureId);
+    return { indicator, figure: given ? { given: frozenFigure(given) } : { blank: blankReason ?? '' } };
+  });
+  return ok(summaryContent(call, opening, text, filled));
+}
+
+export function summaryContent(
+  call: Call,
+  opening: Opening,
+  text: string,
+  figures: SummaryContent['figures'],
+): SummaryContent {
+  return {
     format: 'totem-summary-1',
     call: { slug: call.slug, version: call.version },
     carrier: opening.carrier,
@@ -255,11 +275,8 @@ async function summaryOf(
     territories: opening.abroad
       ? [`${opening.abroad.city}, ${opening.abroad.country}`]
       : opening.territories.map((one) => one.code),
-    figures: figures.map(({ indicator, figureId, blankReason }) => {
-      const given = found.find((one) => one.figure.id === figureId);
-      return { indicator, figure: given ? { given: frozenFigure(given) } : { blank: blankReason ?? '' } };
-    }),
-  });
+    figures,
+  };
 }
 
 export interface Reader {

@@ -12,6 +12,7 @@ import { type CallDates, type CallDoor, callDoor } from '../calls/opening-period
 import { type Call, findCall, lastEdition, listCalls } from '../calls/queries.ts';
 import { toOfficeWithSummary } from '../candidatures/mailed.component.ts';
 import { openingWords } from '../candidatures/messages.ts';
+import { ImportLink } from '../candidatures/navigation.component.tsx';
 import { doorSaid } from '../candidatures/status.component.tsx';
 import { labelWords } from '../core/messages.ts';
 import { labelPermissions } from '../core/permissions.ts';
@@ -92,7 +93,7 @@ export const showOpening: Screen = async (visit) => {
 export const postOpening = openingForm.postOn(drawForm);
 
 /** A person who leads several territories says which one applies. */
-function forTerritory(visit: Visit, slug: string | null): Visit {
+export function forTerritory(visit: Visit, slug: string | null): Visit {
   return withMandate(
     visit,
     (viewer) => viewer.acting?.organisationSlug === slug && may(viewer, labelPermissions, 'candidature.open'),
@@ -188,6 +189,7 @@ async function drawForm(_visit: Visit, opening: Opening): Promise<Response> {
               </a>
             </p>
           ))}
+        {isOpen && <ImportLink visit={visit} call={call.slug} />}
         {isOpen && <openingForm.Form visit={visit} thing={opening} />}
         <p>
           <a href={visit.href('/candidatures/nouvelle')}>{w.backToCalls}</a>

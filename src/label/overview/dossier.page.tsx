@@ -28,7 +28,11 @@ import { readDraft, type SavedDraft } from '../dossier/draft.queries.ts';
 import { missingFrom, progressOf, type Task, type TaskGroup, tasksOf } from '../dossier/tasks.rules.ts';
 import { requestWords } from '../examination/messages.ts';
 import { externalWords } from '../external/messages.ts';
+import { noLongerAsked, officeSteps } from '../external/office-steps.page.tsx';
 import { ExternalStatus } from '../external/status.component.tsx';
+import { oldFigureWords } from '../filing/old-figures.messages.ts';
+import { oldFigures } from '../filing/old-figures.queries.ts';
+import { importLinks } from '../import/links.component.tsx';
 import { eventsFor } from '../model/candidature-steps.rules.ts';
 import { mayStillChange } from '../model/support-window.rules.ts';
 import { TeamVisits } from '../site-visits/plan.component.tsx';
@@ -153,9 +157,10 @@ export const showDossier: Screen = async (visit) => {
               />
             </div>
             <aside class="aside">
-              <WhatIsMissing visit={visit} slug={slug} count={missing.length} />
+              {await whatIsMissing(visit, candidature, missing.length)}
               {await councilLinks(visit, candidature)}
               <DownloadLinks visit={visit} folder={`/candidatures/${slug}`} />
+              {await importLinks(visit, candidature)}
               <Team visit={visit} team={team} />
               <p>
                 <a href={visit.href(`/candidatures/${slug}/dossier/equipe`)}>{teamWords.manage[lang]}</a>
@@ -203,10 +208,12 @@ async function showExternalDossier(
       <div class="with-aside">
         <div class="stack">
           <TaskList visit={visit} slug={slug} groups={groups} waivers={[]} />
+          {await noLongerAsked(visit, candidature)}
           {deliberations.length > 0 && <CouncilSupport visit={visit} deliberations={deliberations} />}
         </div>
         <aside class="aside">
-          <WhatIsMissing visit={visit} slug={slug} count={missingFrom(call.content, draft).length} />
+          {await whatIsMissing(visit, candidature, missingFrom(call.content, draft).length)}
+          {await officeSteps(visit, candidature)}
           {await councilLinks(visit, candidature)}
           <DownloadLinks visit={visit} folder={`/candidatures/${slug}`} />
         </aside>
@@ -215,12 +222,15 @@ async function showExternalDossier(
   });
 }
 
-function WhatIsMissing({ visit, slug, count }: { visit: Visit; slug: string; count: number }): VNode {
+async function whatIsMissing(visit: Visit, candidature: Candidature, count: number): Promise<VNode> {
+  const { slug } = candidature;
+  const old = (await oldFigures(visit.ctx, candidature)).length;
   const w = inLang(dossierWords, visit.lang);
   return (
     <>
       <h2>{w.missing}</h2>
-      <p>{w.missingCount(count)}</p>
+      {(count > 0 || old === 0) && <p>{w.missingCount(count)}</p>}
+      {old > 0 && <p>{oldFigureWords.count[visit.lang](old)}</p>}
       <p>
         <a class="button" href={visit.href(`/candidatures/${slug}/dossier/verification`)}>
           {w.check}

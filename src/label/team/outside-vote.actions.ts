@@ -63,9 +63,15 @@ export function changeOutsideVote(ctx: Ctx, viewer: Viewer, change: Change): Pro
     work: async (tx) => {
       const held = await holdCandidature(tx, change.candidatureId);
       const before = (await outsideVotes({ db: tx }, 'subject', subject)).find((one) => one.id === id);
-      const former = before ? await findPiece({ db: tx }, before.pieceId) : null;
-      const file = found(change.file ?? former);
+      const former = before?.pieceId ? await findPiece({ db: tx }, before.pieceId) : null;
       const state = change.state ?? before?.state ?? 'in_force';
+      // A vote from another site has no PDF. It can be withdrawn as it is, and corrected only with one.
+      if (before && !former && !change.file) {
+        if (change.content) return refuse({ field: 'files', code: 'REQUIRED' });
+        await storeOutsideVote(tx, { ...before, state, version: before.version + 1 }, at);
+        return ok(null);
+      }
+      const file = found(change.file ?? former);
       const attach = async (owner: string, slot: string): Promise<string> => {
         const piece = { ...file, id: newId(at), subject: owner, slot, at, addedBy: by };
         await addPiece(tx, piece);

@@ -39,7 +39,7 @@ export const outsideVoteForm: ActScreens = actScreens({
     const w = inLang(outsideVoteWords, lang);
     const crumbs = dossierFrame(lang, candidature).crumbs;
     const saved = Object.entries(vote?.content ?? {}).map(([name, value]) => [name, String(value ?? '')]);
-    const hint = vote ? w.keptHint : w.fileHint;
+    const hint = vote?.pieceId ? w.keptHint : w.fileHint;
     return {
       kicker: candidature.title[lang],
       title: vote ? w.editTitle : w.title,
@@ -50,7 +50,14 @@ export const outsideVoteForm: ActScreens = actScreens({
       saved: vote ? Object.fromEntries(saved) : undefined,
       questions: [
         ...outsideVoteQuestions(lang),
-        { kind: 'files', name: 'files', label: w.file, hint, accept: '.pdf', optional: vote !== null },
+        {
+          kind: 'files',
+          name: 'files',
+          label: w.file,
+          hint,
+          accept: '.pdf',
+          optional: Boolean(vote?.pieceId),
+        },
       ],
     };
   },

@@ -1,9 +1,11 @@
 import { z } from 'zod';
+import { labelCallsShape } from '#label/public.ts';
 import { applicationsShape } from '../model/label-parts.rules.ts';
 
 /** The members of /reseau.json that an earlier release neither sends nor reads. */
 export const officePartsShape = z
   .object({
+    labelCalls: labelCallsShape,
     applications: applicationsShape,
   })
   .partial();

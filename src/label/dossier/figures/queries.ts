@@ -32,10 +32,14 @@ import type { CandidatureTables, LabelTables } from '../../model/tables.ts';
 import { findFigureChoice } from '../draft.queries.ts';
 
 /** The private figures that a file may present: those its team typed or took from the register, and those it began with as the copy of an earlier one. */
-export async function countedFigures(ctx: Pick<Ctx, 'db'>, candidatureId: string): Promise<CitedFigure[]> {
+export async function countedFigures(
+  ctx: Pick<Ctx, 'db'>,
+  candidatureId: string,
+  alsoIds: readonly string[] = [],
+): Promise<CitedFigure[]> {
   const { rows } = await sql<{ content: CitedFigure }>`
     select content from label.counted_figure
-    where candidature_id = ${candidatureId}
+    where candidature_id = ${candidatureId} or id = any(${alsoIds}::uuid[])
       or id in (select figure_id from label.figure_choice where candidature_id = ${candidatureId})
     order by at, id`.execute(ctx.db);
   const newer = new Map(rows.map(({ content: { figure } }) => [figure.replaces, figure.id]));

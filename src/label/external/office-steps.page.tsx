@@ -1,0 +1,111 @@
+// What a dossier's page says about the office's call: how to submit, a newer version, the renewal.
+import type { VNode } from 'preact';
+import { inLang } from '#kit/base/i18n.ts';
+import { may } from '#kit/context/viewer.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { Fact } from '#kit/ui/fact.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
+import { TypedText } from '#kit/ui/typed-text.tsx';
+import { answeredCall } from '../calls/queries.ts';
+import { externalCall } from '../candidatures/external.queries.ts';
+import { importPath } from '../candidatures/navigation.component.tsx';
+import type { Candidature } from '../candidatures/queries.ts';
+import { labelPermissions } from '../core/permissions.ts';
+import { figureText } from '../dossier/figures/figure.component.tsx';
+import { readFiling } from '../filing/queries.ts';
+import { officeCallWords } from './office-call.messages.ts';
+import { answers, renewable, startForm, updateForm } from './office-call.page.tsx';
+import { officeCalls } from './office-call.queries.ts';
+import { externalApplications } from './queries.ts';
+
+export async function officeSteps(visit: Visit, candidature: Candidature): Promise<VNode | null> {
+  const { ctx, lang } = visit;
+  const w = inLang(officeCallWords, lang);
+  const record = await externalCall(ctx, candidature.id);
+  if (record.decision !== null) return renewalOffer(visit, candidature);
+  const call = (await officeCalls(visit, candidature.organisationId)).find((one) => answers(record, one));
+  const office = record.office_url ?? call?.office.url;
+  if (!office) return null;
+  return (
+    <>
+      {call && call.version > (record.call_version ?? 0) && (
+        <Notice kind="warning" title={w.newer} text={call.content.effect?.[lang]}>
+          <updateForm.Form visit={visit} thing={{ call: call.id, dossier: candidature.slug }} />
+        </Notice>
+      )}
+      <section aria-labelledby="office-filing">
+        <h2 id="office-filing">{w.filing}</h2>
+        <ol class="stack" data-gap="small">
+          <li>
+            <a href={visit.href(`/candidatures/${candidature.slug}/dossier.zip`)} data-turbo="false">
+              {w.download}
+            </a>
+          </li>
+          <li>
+            <a href={`${office}/appels/${record.call_slug}`}>{w.signUp}</a>
+          </li>
+          <li>
+            <a href={`${office}${importPath}`}>{w.upload}</a>
+          </li>
+        </ol>
+      </section>
+    </>
+  );
+}
+
+async function renewalOffer(visit: Visit, { slug, organisationId }: Candidature): Promise<VNode | null> {
+  if (!may(visit.viewer, labelPermissions, 'candidature.open', organisationId)) return null;
+  const label = renewable(await externalApplications(visit.ctx, [organisationId])).find(
+    (one) => one.slug === slug,
+  );
+  if (!label) return null;
+  const calls = (await officeCalls(visit, organisationId)).filter(
+    (call) => (label.office_url ?? call.office.url) === call.office.url,
+  );
+  // A dossier that names no office may answer another organiser's call.
+  const choices = label.office_url && calls.length > 0 ? calls : [...calls, { id: '', name: label.callName }];
+  return (
+    <details>
+      <summary>{officeCallWords.renew[visit.lang]}</summary>
+      <p>{officeCallWords.renewHint[visit.lang]}</p>
+      {choices.map(({ id, name }) => (
+        <startForm.Form key={id} visit={visit} thing={{ call: id, dossier: slug }} intro={name[visit.lang]} />
+      ))}
+    </details>
+  );
+}
+
+/** The answers and figures that were given to an earlier version of the office's call, and have no place in this one. */
+export async function noLongerAsked({ ctx, lang }: Visit, candidature: Candidature): Promise<VNode | null> {
+  const { slug, version } = candidature.call;
+  if (version === 1 || (await externalCall(ctx, candidature.id)).call_id === null) return null;
+  const { toFreeze: draft } = await readFiling(ctx, candidature);
+  const items = new Map<string, { readonly name: string; readonly text: string }>();
+  for (let number = 1; number <= version; number += 1) {
+    const { criteria, indicators } = (await answeredCall(ctx, { slug, version: number })).content;
+    const note = (key: string, name: string, text: string | undefined): void => {
+      if (text && number < version) items.set(key, { name, text });
+      else items.delete(key);
+    };
+    for (const { key, ask } of criteria.flatMap((one) => one.questions))
+      note(`question/${key}`, ask[lang], draft.answers.find((one) => one.question === key)?.text);
+    for (const { key, name } of indicators) {
+      const id = draft.figures.find((one) => one.indicator === key)?.figureId;
+      const figure = draft.chosen.find((one) => one.id === id);
+      note(`figure/${key}`, name[lang], figure && figureText(figure, lang));
+    }
+  }
+  if (items.size === 0) return null;
+  return (
+    <section aria-labelledby="not-asked">
+      <h2 id="not-asked">{officeCallWords.notAsked[lang]}</h2>
+      <dl class="facts">
+        {[...items].map(([key, { name, text }]) => (
+          <Fact key={key} term={name}>
+            <TypedText text={text} />
+          </Fact>
+        ))}
+      </dl>
+    </section>
+  );
+}

@@ -1,0 +1,53 @@
+import type { VNode } from 'preact';
+import { inLang } from '#kit/base/i18n.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { DataTable } from '#kit/ui/data-table.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
+import { figureText, saidFigure } from '../dossier/figures/figure.component.tsx';
+import type { OfferedFigure } from '../dossier/figures/queries.ts';
+import { oldFigureWords } from './old-figures.messages.ts';
+import type { OldFigure } from './old-figures.queries.ts';
+
+interface Props {
+  readonly visit: Visit;
+  readonly slug: string;
+  readonly figures: readonly OldFigure[];
+}
+
+/** Each old figure beside the newer ones, which lead to the page where one is chosen. */
+export function OldFigures({ visit, slug, figures }: Props): VNode | null {
+  if (figures.length === 0) return null;
+  const { lang } = visit;
+  const w = inLang(oldFigureWords, lang);
+  const dated = (one: OfferedFigure): string =>
+    `${figureText(saidFigure(one), lang)} (${formatPartialDate(one.asOf, lang)})`;
+  const offers = ({ indicator, figure, newer, count }: OldFigure): VNode | VNode[] => {
+    const path = `/candidatures/${slug}/dossier/chiffres/${indicator.key}`;
+    const texts = newer.map(dated);
+    if (count) {
+      const counted = { ...saidFigure(figure), value: count.value, precision: count.precision };
+      texts.push(`${figureText({ ...counted, unit: indicator.unit }, lang)} (${w.directory})`);
+    }
+    if (texts.length === 0) return <a href={visit.href(`${path}?saisie=nouveau`)}>{w.enter}</a>;
+    return texts.map((text) => (
+      <p key={text}>
+        <a href={visit.href(path)}>{text}</a>
+      </p>
+    ));
+  };
+  return (
+    <>
+      <Notice kind="warning" text={w.why} />
+      <DataTable
+        caption={w.title}
+        rows={figures}
+        columns={[
+          { head: w.indicator, cell: (one) => one.indicator.name[lang] },
+          { head: w.presented, text: true, cell: (one) => dated(one.figure) },
+          { head: w.newer, text: true, cell: offers },
+        ]}
+      />
+    </>
+  );
+}

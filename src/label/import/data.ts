@@ -1,0 +1,12 @@
+import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+
+export const dossierImportData: DataDeclaration = {
+  download: { none: 'The territory holds the dossier on its own site' },
+  tables: {
+    'label.dossier_import': {
+      plain: 'state call_slug site_url public_key',
+      text: 'report',
+      authors: { label: 'person_id mandate_id' },
+    },
+  },
+};

@@ -1,0 +1,317 @@
+import assert from 'node:assert/strict';
+import { zipSync } from 'fflate';
+import { citedDeliberations } from '#council/public.ts';
+import { commitmentsOf } from '#evidence/public.ts';
+import { present } from '#kit/base/result.ts';
+import { sampleFiles } from '#kit/files/sample-files.ts';
+import {
+  datedCall,
+  enterFigure,
+  gatherPledge,
+  rezipped,
+  signedAgain,
+  type TwoSites,
+  uploadZip,
+  withStartedDossier,
+  writeAnswer,
+} from '../../../test/harness/dossier-steps.ts';
+import { labelCall, publishLabelCall } from '../../../test/harness/label-call-steps.ts';
+import { attachFile } from '../../../test/harness/piece-steps.ts';
+import { outbox, storedRow, storedRows } from '../../../test/harness/stored.ts';
+import { night, withOtherSite } from '../../../test/harness/two-sites.ts';
+import { filled } from '../../../test/harness/wording.ts';
+import { onEmpty, type World } from '../../../test/harness/world.ts';
+import { callTemplates } from '../call-editor/queries.ts';
+import { openingWords } from '../candidatures/messages.ts';
+import { externalCallsPath, importPath } from '../candidatures/navigation.component.tsx';
+import { type Candidature, findCandidature } from '../candidatures/queries.ts';
+import { homeCommitmentIds } from '../commitments/origin.queries.ts';
+import { dossierWords } from '../core/dossier.messages.ts';
+import { originWords } from '../core/origin.messages.ts';
+import { readDraft } from '../dossier/draft.queries.ts';
+import { externalWords } from '../external/messages.ts';
+import { officeCallWords } from '../external/office-call.messages.ts';
+import { filingWords } from '../filing/messages.ts';
+import { readFiling } from '../filing/queries.ts';
+import { uncountedPledges } from '../letters/pledge.queries.ts';
+import { lettersInForce } from '../letters/queries.ts';
+import { frozenPart } from '../model/deposit-content.rules.ts';
+import { outsideVoteWords } from '../team/outside-vote.messages.ts';
+import { fileRefusals, previewRefusals, importWords as w } from './messages.ts';
+
+const imported = '/candidatures/armor';
+const place = { territory: '22' };
+const said = (text: string): object => ({ fr: text, en: text });
+const questionnaire = {
+  items: [
+    {
+      kind: 'question',
+      key: 'q1',
+      type: 'text',
+      label: said('Votre devise'),
+      required: true,
+    },
+  ],
+  rules: [],
+  lastKey: 1,
+};
+
+async function candidatureAt(world: World, path: string): Promise<Candidature> {
+  return present(await findCandidature(world.ctx, path.split('/')[2] ?? ''), path);
+}
+
+/** What filing would freeze, without the ids that differ between sites. */
+async function contentAt(world: World, path: string): Promise<unknown> {
+  const { toFreeze } = await readFiling(world.ctx, await candidatureAt(world, path));
+  const pieces = toFreeze.pieces.toSorted((a, b) => a.filename.localeCompare(b.filename));
+  return JSON.parse(
+    JSON.stringify(frozenPart({ ...toFreeze, pieces }), (key, value) => (key === 'id' ? undefined : value)),
+  );
+}
+
+async function writeDossier(home: World, { lead, dossier }: TwoSites): Promise<Buffer> {
+  await writeAnswer(lead, dossier, 'atouts', 'La **mer** <b>');
+  await writeAnswer(lead, dossier, 'projet', 'Un atelier partagé');
+  await enterFigure(lead, dossier, 'acteurs', { value: '84', asOf: '2026' });
+  await enterFigure(lead, dossier, 'emplois', { value: '1100', asOf: '2024' });
+  await enterFigure(lead, dossier, 'emplois', { value: '1250', asOf: '2025', present: true });
+  await gatherPledge(home, lead, dossier);
+  const seats = { version: '0', 'college-0': 'Entrepreneurs', 'holder-0': 'startup', 'seats-0': '7' };
+  (await lead.post(`${dossier}/dossier/gouvernance`, seats)).withStatus(200);
+  await attachFile(lead, `${dossier}/dossier/pieces`, 'annexe', new File(['a;b\n1;2\n'], 'Budget prévu.csv'));
+  const vote = (await lead.get(`${dossier}/dossier/deliberations`)).form(outsideVoteWords.save);
+  await lead.send(vote, {
+    assembly: 'Conseil d’Armor',
+    date: '2026-11-02',
+    number: '2026-14',
+    object: 'Soutien',
+    outcome: 'adopted',
+    for: '31',
+    files: new File([sampleFiles.pdf], 'vote.pdf'),
+  });
+  return lead.download(`${dossier}/dossier.zip`);
+}
+
+function atOffice(
+  name: string,
+  work: (world: World, home: World, sites: TwoSites) => Promise<void>,
+  call: object = {},
+): void {
+  onEmpty(name, (national) =>
+    withOtherSite(national, (home) =>
+      withStartedDossier({ national, home, ...call }, (sites) => work(national, home, sites)),
+    ),
+  );
+}
+
+atOffice(
+  'a whole dossier is filed in three submissions, and a second upload changes nothing',
+  async (world, home, sites) => {
+    const { applicant, lead, office, rival, dossier } = sites;
+    const typed = (await lead.get(`${dossier}/dossier/questionnaire`)).form(dossierWords.save);
+    await lead.send(typed, { [typed.named('Votre devise')]: 'Face au large' });
+    const zip = await writeDossier(home, sites);
+    const preview = await uploadZip(applicant, zip);
+    preview.lacks(w.replaced, w.leftOut, w.reworded, w.moved);
+    (await rival.get(preview.path)).withStatus(404);
+    assert.deepEqual(await storedRows(world, 'label.candidature'), []);
+    const filing = await applicant.send(preview.form(w.confirm), place);
+    const { path } = await applicant.send(filing.form(filingWords.button), { attests: true });
+    (await office.get(path)).shows(
+      originWords.unconfirmed,
+      'Face au large',
+      'Entrepreneurs',
+      'Enquête annuelle',
+    );
+    assert.deepEqual(await contentAt(world, imported), await contentAt(home, dossier));
+
+    const { id } = await candidatureAt(world, imported);
+    const [letter] = await lettersInForce(world.ctx, id);
+    assert.equal(letter?.hashHolds, 'yes');
+    (await office.get(`${imported}/dossier/lettres/${letter.id}`)).shows(
+      filled(originWords.signedOn, home.parts.publicUrl),
+    );
+    assert.deepEqual(await outbox(world, { to: 'banque@exemple.invalid' }), []);
+    assert.deepEqual(await uncountedPledges(world.ctx, id), []);
+    const pledge = await storedRow(home, 'evidence.commitment');
+    assert.deepEqual([...(await homeCommitmentIds(world.ctx, id)).values()], [pledge['id']]);
+    const [vote] = await citedDeliberations(world.ctx, `label/candidature/${id}`);
+    assert.deepEqual(
+      await office.download(`/conseil/deliberations/${vote?.slug}?fichier`),
+      Buffer.from(sampleFiles.pdf),
+    );
+
+    (await applicant.send(preview.form(w.confirm), place)).shows(w.allImported);
+    const again = await uploadZip(applicant, zip);
+    again.shows(w.unchanged);
+    assert.equal(again.has('button', w.confirm), false);
+    assert.equal((await storedRows(world, 'label.candidature')).length, 1);
+  },
+  { call: { questionnaire } },
+);
+
+atOffice(
+  'a revised file replaces what it imported, and keeps what was written here',
+  async (world, home, sites) => {
+    const { applicant } = sites;
+    const zip = await writeDossier(home, sites);
+    await applicant.send((await uploadZip(applicant, zip)).form(w.confirm), place);
+    const { id } = await candidatureAt(world, imported);
+    const subject = `label/candidature/${id}`;
+    const [pledge] = await commitmentsOf(world.ctx, subject);
+    await attachFile(applicant, `${imported}/dossier/pieces`, 'annexe', new File(['ici'], 'ici.csv'));
+    await writeAnswer(applicant, imported, 'projet', 'Écrit ici');
+    const revised = await signedAgain(home, zip, (file) => ({
+      exportedAt: '2026-12-01T00:00:00.000Z',
+      answers: [{ ...file.answers[0], text: 'Le port' }],
+      commitments: [{ ...file.commitments[0], amountCents: '6000000' }],
+      documents: [],
+      letters: [],
+      votes: [],
+    }));
+    world.at(new Date(world.ctx.now().getTime() + 60_000).toISOString());
+    const preview = await uploadZip(applicant, revised);
+    await writeAnswer(applicant, imported, 'atouts', 'Écrit entre-temps');
+    const stale = await applicant.send(preview.form(w.confirm));
+    assert.deepEqual(stale.refusals(previewRefusals), { _form: 'PREVIEW_STALE' });
+    await applicant.send(stale.form(w.confirm));
+    (await applicant.get(preview.path))
+      .find('region', w.replaced)
+      .shows('Écrit entre-temps', 'Budget prévu.csv');
+    const { answers, pieces } = await readDraft(world.ctx, id);
+    assert.deepEqual(answers.map((one) => one.text).sort(), ['Le port', 'Écrit ici']);
+    assert.deepEqual(
+      pieces.map((one) => one.filename),
+      ['ici.csv'],
+    );
+    const amounts = (await commitmentsOf(world.ctx, subject)).map((one) => [one.id, one.now.amountCents]);
+    assert.deepEqual(amounts, [[pledge?.id, 6_000_000n]]);
+    const support = async (): Promise<number> =>
+      (await lettersInForce(world.ctx, id)).length + (await citedDeliberations(world.ctx, subject)).length;
+    assert.equal(await support(), 0);
+
+    const older = await uploadZip(applicant, zip);
+    older.shows(w.older);
+    await applicant.send(older.form(w.confirm));
+    assert.equal(await support(), 2);
+    assert.equal((await readDraft(world.ctx, id)).pieces.length, 3);
+  },
+);
+
+atOffice(
+  'a bad file is refused with its cause, and one that was zipped again is read',
+  async (world, home, sites) => {
+    const { applicant } = sites;
+    const zip = await writeDossier(home, sites);
+    await applicant.send((await uploadZip(applicant, zip)).form(w.confirm), place);
+    const withJson = (change: (text: string) => string): Uint8Array =>
+      rezipped(zip, (files) => ({
+        ...files,
+        'dossier.json': Buffer.from(change(new TextDecoder().decode(files['dossier.json']))),
+      }));
+    const cases: [keyof typeof fileRefusals, Uint8Array][] = [
+      ['NOT_ZIP', sampleFiles.pdf],
+      ['ZIP_DAMAGED', zip.subarray(0, -300)],
+      ['ZIP_TOO_LARGE', zipSync({ 'dossier.json': new Uint8Array(11_000_000) })],
+      ['NO_DOSSIER', rezipped(zip, ({ 'dossier.json': _, ...files }) => files)],
+      ['SEVERAL_DOSSIERS', rezipped(zip, (files) => ({ ...files, 'autre/dossier.json': new Uint8Array(1) }))],
+      ['ALTERED', withJson((text) => text.replace('5000000', '9000000'))],
+      ['ALTERED', withJson((text) => text.slice(0, 500))],
+      ['UNSIGNED', withJson((text) => JSON.stringify({ ...JSON.parse(text), signature: null }))],
+      [
+        'ATTACHMENT_ALTERED',
+        rezipped(zip, (files) =>
+          Object.fromEntries(Object.entries(files).filter(([name]) => !name.endsWith('.csv'))),
+        ),
+      ],
+      [
+        'ATTACHMENT_REFUSED',
+        await signedAgain(home, zip, ({ votes: [vote] }) => ({
+          votes: [{ ...vote, file: { ...vote?.file, filename: 'vote.html' } }],
+        })),
+      ],
+      ['NEWER_FORMAT', await signedAgain(home, zip, () => ({ format: 2 }))],
+      [
+        'INVALID_MEMBER',
+        await signedAgain(home, zip, (file) => ({ letters: [{ ...file.letters[0], body: 'Autre' }] })),
+      ],
+      [
+        'INVALID_MEMBER',
+        await signedAgain(home, zip, (file) => ({ answers: [...file.answers, ...file.answers] })),
+      ],
+      ['OTHER_CALL', await signedAgain(home, zip, ({ call }) => ({ call: { ...call, slug: 'autre' } }))],
+      [
+        'OTHER_CALL',
+        await signedAgain(home, zip, ({ call }) => ({ call: { ...call, id: crypto.randomUUID() } })),
+      ],
+      ['EXAMPLE', await signedAgain(home, zip, ({ site }) => ({ site: { ...site, example: true } }))],
+      ['OTHER_KEY', await signedAgain(world, zip, () => ({}))],
+    ];
+    for (const [code, bytes] of cases)
+      assert.deepEqual((await uploadZip(applicant, bytes)).refusals(fileRefusals), { files: code });
+    const elsewhere = await uploadZip(applicant, zip, `${importPath}?appel=autre`);
+    assert.deepEqual(elsewhere.refusals(fileRefusals), { files: 'OTHER_CALL' });
+    assert.equal((await storedRows(world, 'label.dossier_import')).length, 1);
+
+    const renamed = (name: (was: string) => string): Uint8Array =>
+      rezipped(zip, (files) => ({
+        'Armor/': new Uint8Array(),
+        '__MACOSX/Armor/._dossier.json': new Uint8Array(4),
+        'Armor/Thumbs.db': new Uint8Array(4),
+        ...Object.fromEntries(Object.entries(files).map(([was, bytes]) => [name(was), bytes])),
+      }));
+    for (const bytes of [
+      renamed((was) => `Armor/${was.normalize('NFD')}`),
+      renamed((was) => `Armor (1)/${was}`.replaceAll('/', '\\').replace(/[èé]/g, '_')),
+      withJson((text) => `\ufeff${text.replaceAll('\n', '\r\n')}`),
+    ])
+      (await uploadZip(applicant, bytes)).shows(w.unchanged);
+  },
+);
+
+onEmpty('answers follow a newer call on both sites, and what no longer fits is listed', (home) =>
+  withOtherSite(home, (national) =>
+    withStartedDossier({ national, home }, async (sites) => {
+      const { office, applicant, lead, dossier } = sites;
+      assert.equal((await candidatureAt(home, dossier)).call.closes, datedCall.closes);
+      assert.equal((await lead.get(externalCallsPath)).has('button', officeCallWords.start), false);
+      const zip = await writeDossier(home, sites);
+      const template = (await callTemplates()).find(({ key }) => key.includes('short'));
+      const { criteria } = JSON.parse(JSON.stringify(template?.file), (_, value) => {
+        if (value?.key === 'projet') return { ...value, key: 'budget', ask: said('Votre budget ?') };
+        return value?.key === 'atouts' ? { ...value, ask: said('Vos forces ?') } : value;
+      });
+      await publishLabelCall(office, 2, {}, { ...datedCall, closes: '2027-04-30', criteria });
+      const preview = await uploadZip(applicant, zip);
+      preview.find('region', w.reworded).shows('Vos forces ?');
+      await applicant.send(preview.form(w.confirm), place);
+      (await applicant.get(preview.path)).find('region', w.leftOut).shows('Un atelier partagé');
+      assert.partialDeepStrictEqual(await storedRow(national, 'label.answer'), { question: 'atouts' });
+
+      const files = new File([(await office.get(`${labelCall}?format=json`)).body], 'appel.json');
+      const form = (await lead.get(`${externalCallsPath}/nouveau`)).form(externalWords.create);
+      const { path } = await lead.send(form, { title: 'Copie', callName: 'Label', source: 'file', files });
+      assert.equal((await candidatureAt(home, path)).call.closes, '2027-04-30');
+
+      await night(national, home);
+      const updated = await lead.send((await lead.get(`${dossier}/dossier`)).form(officeCallWords.update));
+      updated.find('region', officeCallWords.notAsked).shows('Un atelier partagé');
+      assert.equal((await candidatureAt(home, dossier)).call.closes, '2027-04-30');
+    }),
+  ),
+);
+
+atOffice(
+  'where the call wants a summary first, only its text is asked',
+  async (world, home, sites) => {
+    const preview = await uploadZip(sites.applicant, await writeDossier(home, sites));
+    const summary = await sites.applicant.send(preview.form(openingWords.fileSummary), {
+      ...place,
+      summary: 'En bref',
+    });
+    summary.shows('En bref', '1 250');
+    assert.equal((await candidatureAt(world, imported)).state, 'summary_received');
+    assert.deepEqual(await contentAt(world, imported), await contentAt(home, sites.dossier));
+  },
+  { parameters: { summaryFirst: true } },
+);

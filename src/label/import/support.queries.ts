@@ -1,0 +1,179 @@
+// The letters, commitments and votes that an import would add, change or withdraw. Those that were entered here stay.
+import { isDeepStrictEqual } from 'node:util';
+import { type OutsideVote, outsideVotes } from '#council/public.ts';
+import { commitmentsOf, findPiece, type Piece } from '#evidence/public.ts';
+import { nameBasedId } from '#kit/base/ids.ts';
+import { structureKey } from '#kit/base/structure-key.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import type { CommitmentDraft } from '../commitments/commitment-form.rules.ts';
+import { homeCommitmentIds, importedKey } from '../commitments/origin.queries.ts';
+import { draftOf, isSameCommitment } from '../commitments/revision.rules.ts';
+import type { FileLetter } from '../downloads/dossier-file.rules.ts';
+import type { StoredLetter } from '../letters/letter.rules.ts';
+import { pledgeId } from '../letters/pledge.rules.ts';
+import { lettersInForce, type SignedLetter } from '../letters/queries.ts';
+import { attachmentKey } from './archive.queries.ts';
+import type { Fit } from './fit.rules.ts';
+import type { Upload } from './queries.ts';
+import { centsOf, homeLetter } from './signed-file.rules.ts';
+import type { Target } from './target.queries.ts';
+
+interface CommitmentChange {
+  readonly id: string;
+  readonly key?: string;
+  /** Null withdraws it. */
+  readonly draft: CommitmentDraft | null;
+  readonly before: CommitmentDraft | undefined;
+}
+
+interface VoteChange {
+  readonly vote: OutsideVote;
+  /** Its signed PDF, if that is new. */
+  readonly file: Piece | undefined;
+  readonly before: OutsideVote | undefined;
+}
+
+export interface SupportChanges {
+  /** `before` is the letter's earlier version, whose invitation it shares. */
+  readonly addedLetters: readonly {
+    readonly letter: StoredLetter;
+    readonly before: SignedLetter | undefined;
+  }[];
+  readonly removedLetters: readonly SignedLetter[];
+  readonly commitments: readonly CommitmentChange[];
+  readonly votes: readonly VoteChange[];
+}
+
+type Refused = { readonly refusedLetters: FileLetter[] };
+
+export async function readSupportChanges(
+  ctx: Ctx,
+  upload: Upload,
+  target: Target,
+  fit: Fit,
+): Promise<SupportChanges & Refused> {
+  return {
+    ...(await letterChanges(ctx, upload, target)),
+    commitments: await commitmentChanges(ctx, upload, target.id, fit),
+    votes: await voteChanges(ctx, upload, target.id),
+  };
+}
+
+async function letterChanges(
+  ctx: Ctx,
+  { file, record }: Upload,
+  { id: candidatureId, call }: Target,
+): Promise<Pick<SupportChanges, 'addedLetters' | 'removedLetters'> & Refused> {
+  const inForce = await lettersInForce(ctx, candidatureId);
+  const unmatched = new Map(
+    inForce.flatMap((one) => (one.origin ? [[one.origin.invitationId, one] as const] : [])),
+  );
+  const structures = new Set(inForce.filter((one) => !one.origin).map((one) => one.structureKey));
+  const addedLetters: SupportChanges['addedLetters'][number][] = [];
+  const refusedLetters: FileLetter[] = [];
+  for (const given of file.letters) {
+    const structure = structureKey(given.structureName);
+    if (call.content.parameters.oneSignatoryPerStructure === 'yes' && structures.has(structure)) {
+      refusedLetters.push(given);
+      continue;
+    }
+    structures.add(structure);
+    const held = unmatched.get(given.invitationId);
+    // A signatory's correction is never undone by an older file.
+    unmatched.delete(given.invitationId);
+    if (held && held.version >= given.version) continue;
+    const letter = {
+      ...homeLetter(file, given),
+      id: nameBasedId(`${record.id}/letter/${given.invitationId}`),
+      candidatureId,
+      invitationId: held?.invitationId ?? nameBasedId(`${record.id}/invitation/${given.invitationId}`),
+      origin: {
+        site: record.site_url,
+        id: given.id,
+        candidatureId: file.id,
+        invitationId: given.invitationId,
+      },
+    };
+    addedLetters.push({ letter, before: held });
+  }
+  return { addedLetters, removedLetters: [...unmatched.values()], refusedLetters };
+}
+
+async function commitmentChanges(
+  ctx: Ctx,
+  { file }: Upload,
+  candidatureId: string,
+  fit: Fit,
+): Promise<CommitmentChange[]> {
+  const homeIds = await homeCommitmentIds(ctx, candidatureId);
+  const localIds = new Map<string, string>([
+    ...file.letters.map(
+      ({ invitationId }) =>
+        [
+          pledgeId({ candidatureId: file.id, invitationId }),
+          pledgeId({ candidatureId, invitationId }),
+        ] as const,
+    ),
+    ...[...homeIds].map(([id, homeId]) => [homeId, id] as const),
+  ]);
+  const inForce = await commitmentsOf(ctx, `label/candidature/${candidatureId}`);
+  const unmatched = new Map(inForce.map((one) => [one.id, draftOf(one)]));
+  const indicators = new Map(fit.figures.placed.map(({ given, place }) => [given.key, place.key]));
+  const changes: CommitmentChange[] = [];
+  const identity = (one: CommitmentDraft): string => `${structureKey(one.owner)}/${one.wording.fr}`;
+  const inFile = new Set<string>();
+  for (const { id: homeId, amountCents, target, ...given } of file.commitments) {
+    const key = importedKey(candidatureId, homeId);
+    const id = localIds.get(homeId) ?? nameBasedId(key);
+    const draft = {
+      ...given,
+      amountCents: centsOf(amountCents),
+      target: target && { ...target, indicator: indicators.get(target.indicator) ?? target.indicator },
+    };
+    const before = unmatched.get(id);
+    unmatched.delete(id);
+    inFile.add(identity(draft));
+    if (!before || !isSameCommitment(before, draft)) changes.push({ id, key, draft, before });
+  }
+  // One that was typed on both sites gives way to the file's, so that it counts once.
+  for (const [id, before] of unmatched)
+    if (homeIds.has(id) || inFile.has(identity(before))) changes.push({ id, draft: null, before });
+  return changes;
+}
+
+async function voteChanges(
+  ctx: Ctx,
+  { file, record, stored }: Upload,
+  candidatureId: string,
+): Promise<VoteChange[]> {
+  const subject = `label/candidature/${candidatureId}`;
+  const unmatched = new Map((await outsideVotes(ctx, 'subject', subject)).map((one) => [one.id, one]));
+  const changes: VoteChange[] = [];
+  for (const { id: homeId, file: attachment, page, ...given } of file.votes) {
+    const id = nameBasedId(`${candidatureId}/vote/${homeId}`);
+    const before = unmatched.get(id);
+    unmatched.delete(id);
+    const content = { ...given, origin: { site: record.site_url, page } };
+    const signed = attachment ? stored.get(attachmentKey(attachment)) : undefined;
+    const held = before?.pieceId ? await findPiece(ctx, before.pieceId) : null;
+    const newFile = signed?.sha256 === held?.sha256 ? undefined : signed;
+    if (before?.state === 'in_force' && !newFile && isDeepStrictEqual(before.content, content)) continue;
+    const version = (before?.version ?? 0) + 1;
+    changes.push({
+      vote: { id, version, subject, state: 'in_force', content, pieceId: held?.id ?? null },
+      file: newFile,
+      before,
+    });
+  }
+  for (const before of unmatched.values()) {
+    const { origin, number, date } = before.content;
+    const isTypedTwice = file.votes.some((one) => one.number === number && one.date === date);
+    if (before.state === 'in_force' && (origin || isTypedTwice))
+      changes.push({
+        vote: { ...before, version: before.version + 1, state: 'withdrawn' },
+        file: undefined,
+        before,
+      });
+  }
+  return changes;
+}

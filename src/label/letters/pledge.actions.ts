@@ -1,0 +1,77 @@
+import { isDeepStrictEqual } from 'node:util';
+import { commitmentsOf } from '#evidence/public.ts';
+import { type Repeated, runAction } from '#journal/action.ts';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
+import { readOnly, type Tx } from '#kit/db/database.ts';
+import { those } from '#kit/http/route-line.ts';
+import { holdCandidature } from '../candidatures/locks.queries.ts';
+import { reviseCommitment } from '../commitments/revision.actions.ts';
+import { supportPermissions } from '../core/permissions.ts';
+import { mayAddCommitment } from '../model/support-window.rules.ts';
+import type { LetterContent } from './letter.rules.ts';
+import { pledgeWords } from './pledge.messages.ts';
+import { uncountedPledges } from './pledge.queries.ts';
+import { pledgeId, pledgeOf, resembles } from './pledge.rules.ts';
+import { letterVersions } from './queries.ts';
+
+/** Called once a version of a letter is stored. A pledge that may be a duplicate is left for the team to add. */
+export async function recordPledge(tx: Tx, letter: LetterContent): Promise<void> {
+  const reader = { db: readOnly(tx) };
+  const { candidatureId, invitationId, signedAt: at } = letter;
+  const [id, draft] = [pledgeId(letter), pledgeOf(letter)];
+  const [, previous] = await letterVersions(reader, invitationId);
+  if (isDeepStrictEqual(draft, previous ? pledgeOf(previous) : null)) return;
+  const commitments = await commitmentsOf(reader, `label/candidature/${candidatureId}`);
+  const isCounted = commitments.some((one) => one.id === id);
+  if (draft && !isCounted && commitments.some((one) => resembles(draft, one))) return;
+  const reason = pledgeWords.corrected[letter.lang];
+  await reviseCommitment(tx, { candidatureId, id, draft, reason, at, addedBy: `link/${invitationId}` });
+}
+
+export async function withdrawPledge(tx: Tx, viewer: Viewer, invitationId: string, at: Date): Promise<void> {
+  const [letter] = await letterVersions({ db: readOnly(tx) }, invitationId);
+  if (!letter) return;
+  await reviseCommitment(tx, {
+    candidatureId: letter.candidatureId,
+    id: pledgeId(letter),
+    draft: null,
+    reason: pledgeWords.withdrawn[letter.lang],
+    at,
+    addedBy: `person/${viewer.personId}`,
+  });
+}
+
+/** Adds these letters' pledges to the commitments of the caller's own candidature. */
+export function addPledges(
+  ctx: Ctx,
+  viewer: Viewer,
+  candidatureId: string,
+  { letterIds, once }: { readonly letterIds: readonly string[]; readonly once: string },
+): Promise<Result<string[], 'FILE_CLOSED' | Repeated>> {
+  return runAction<string[], 'FILE_CLOSED'>(ctx, {
+    allowed: those(supportPermissions, 'commitment.manage'),
+    once,
+    events: (commitments) => ({
+      event: 'pledges.added',
+      subject: `label/draft/${candidatureId}`,
+      data: { commitments },
+    }),
+    work: async (tx) => {
+      if (!mayAddCommitment(await holdCandidature(tx, candidatureId))) return refuse('FILE_CLOSED');
+      const uncounted = await uncountedPledges({ db: readOnly(tx) }, candidatureId);
+      const letters = uncounted.filter(({ id }) => letterIds.includes(id));
+      for (const letter of letters)
+        await reviseCommitment(tx, {
+          candidatureId,
+          id: pledgeId(letter),
+          draft: pledgeOf(letter),
+          reason: pledgeWords.added[letter.lang],
+          at: ctx.now(),
+          addedBy: `person/${viewer.personId}`,
+        });
+      return ok(letters.map(pledgeId));
+    },
+  });
+}

@@ -1,0 +1,19 @@
+export const pledgeWords = {
+  corrected: { fr: 'Le signataire a corrigé sa lettre.', en: 'The signatory corrected the letter.' },
+  withdrawn: { fr: 'La lettre de soutien a été retirée.', en: 'The letter of support was withdrawn.' },
+  added: { fr: 'Repris de la lettre de soutien.', en: 'Taken from the letter of support.' },
+  which: { fr: 'Promesses à ajouter', en: 'Pledges to add' },
+  whichHint: {
+    fr: 'Ne cochez pas celles que vous avez déjà saisies. Les engagements sont publiés après le label : si une lettre n’est pas publique, demandez l’accord de son signataire.',
+    en: 'Leave out those that you have already entered. Commitments are published once the label is awarded: if a letter is not public, ask its signatory first.',
+  },
+  add: { fr: 'Ajouter aux engagements', en: 'Add to the commitments' },
+  uncounted: {
+    fr: 'Des promesses de vos lettres de soutien ne figurent pas dans les engagements.',
+    en: 'Some pledges in your letters of support are not among the commitments.',
+  },
+  willBeFollowed: {
+    fr: 'Votre engagement rejoint ceux du dossier. Si le territoire est labellisé, il peut être publié avec son montant et son suivi, même si votre lettre ne l’est pas.',
+    en: 'Your commitment is added to the application’s. If the territory gets the label, it may be published with its amount and progress, even if your letter is not.',
+  },
+} as const;
