@@ -1,5 +1,6 @@
 // The door that answers: calls, candidatures, their history and filed versions. Drafts have no door: only their team reads them.
 export { assignInput, calibrateInput } from '#jury/public.ts';
+export { type LabelStart, type LabelTarget, labelStarts } from './audits/starts.queries.ts';
 export { labelListing } from './calls/listing.queries.ts';
 export { type Call, findCall, listCalls } from './calls/queries.ts';
 export { type DepositStub, listDeposits } from './candidatures/deposits.queries.ts';
@@ -25,6 +26,7 @@ export type { CallContent, CallCriterion, CallIndicator, SourceRef } from './mod
 export type { Actor, CandidatureEvent, CandidatureState } from './model/candidature-states.rules.ts';
 export { candidatureStates } from './model/candidature-states.rules.ts';
 export { outcomes as commitmentOutcomes } from './model/commitment-standing.rules.ts';
+export { directoryIndicators } from './model/definitions.rules.ts';
 export type { HistoryItem } from './model/known-history.rules.ts';
 export { isMember } from './model/label-on.rules.ts';
 export { announcedEvents, type OfficeApplication } from './model/office-application.rules.ts';

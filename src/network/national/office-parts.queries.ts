@@ -1,12 +1,15 @@
 import { hasArea } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { publishedLabelCalls } from '#label/public.ts';
+import { labelStarts, publishedLabelCalls } from '#label/public.ts';
 import { announcedApplications } from '../members/applicants.queries.ts';
 import type { Network } from './network.rules.ts';
 import type { OfficeParts } from './office-parts.rules.ts';
 
 export async function officeParts(ctx: Ctx, network: Network): Promise<OfficeParts> {
   return {
+    targets: (await labelStarts(ctx)).flatMap(({ slug, targets }) =>
+      targets.map((one) => ({ label: slug, ...one })),
+    ),
     labelCalls: hasArea(ctx, 'labels') ? await publishedLabelCalls(ctx) : [],
     applications: await announcedApplications(ctx, network.day),
   };

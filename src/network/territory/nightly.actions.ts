@@ -6,6 +6,7 @@ import { activeMembers } from '../members/queries.ts';
 import { noteAttempts, readMembers } from '../members/refresh.actions.ts';
 import type { Reach } from '../reading/site-client.queries.ts';
 import { refreshOffice } from './actions.ts';
+import { freezeBaselines } from './baselines.actions.ts';
 import { listOffices } from './queries.ts';
 
 /** The last time that it was this hour, in the instance's time zone. */
@@ -34,4 +35,5 @@ export async function readWhatIsDue(ctx: Ctx, reach: Reach, hasWrites = true): P
   );
   for (const office of await listOffices(ctx))
     if (office.triedAt < last('05:00', ctx.now())) await refreshOffice(ctx, reach, office);
+  await freezeBaselines(ctx, reach);
 }
