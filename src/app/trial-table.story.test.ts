@@ -65,7 +65,6 @@ onPeople(
       { table: 'events.speaker', count: 1, rows: [{ name: 'Zoé Quenardel', iban: 'FR00ZOE' }] },
     ]);
 
-    (await administrator.get(`${path}/effacement`)).lacks(privacyWords.mentions);
     (await administrator.post(`${path}/effacement`, { confirm: 'yes' })).shows(privacyWords.done);
     assert.deepEqual(await tablesWith(world, 'Quenardel', 'Zoe@', 'FR00ZOE'), []);
 

@@ -1,6 +1,7 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 import { assignmentData } from './assignment/data.ts';
 import { auditsData } from './audits/data.ts';
+import { auditMeasureData } from './audits/measure.data.ts';
 import { callEditorData } from './call-editor/data.ts';
 import { candidaturesData } from './candidatures/data.ts';
 import { committeeData } from './committee/data.ts';
@@ -43,4 +44,5 @@ export const labelData: readonly DataDeclaration[] = [
   auditsData,
   pastData,
   overviewData,
+  auditMeasureData,
 ];

@@ -3,9 +3,14 @@ import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 export const commitmentsData: DataDeclaration = {
   download: 'candidatures/',
   tables: {
+    'evidence.commitment_report': {
+      plain: 'subject member_id',
+      text: 'content',
+      download: { none: 'A copy of what another site publishes' },
+    },
     'evidence.commitment': {
       plain: 'key subject kind due due_mark as_of mark',
-      text: `wording_fr wording_en owner amount_reason_fr amount_reason_en due_words_fr due_words_en
+      text: `target wording_fr wording_en owner amount_reason_fr amount_reason_en due_words_fr due_words_en
         note_fr note_en`,
       authors: { label: 'added_by' },
     },

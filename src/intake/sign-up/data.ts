@@ -5,6 +5,7 @@ export const signUpData: DataDeclaration = {
   download: { none: 'Means of access' },
   tables: {
     'intake.sign_up': {
+      text: 'site',
       plain: 'token_hash siret call',
       personal: 'name organisation',
       people: { email: { kind: 'outside', erase: 'delete', exported: 'rows' } },

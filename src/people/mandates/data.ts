@@ -3,6 +3,7 @@ import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 export const mandatesData: DataDeclaration = {
   download: { none: 'Accounts and their mail: each person exports their own' },
   tables: {
+    'people.own_site': { plain: 'url' },
     'people.former_title': { text: 'title' },
     'people.main_organisation': { plain: 'kind' },
     'people.mandate': {

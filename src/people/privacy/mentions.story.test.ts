@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { sql } from 'kysely';
+import { createApp } from '#app/app.ts';
 import { record } from '#journal/record.ts';
 import { verifyRecords } from '#journal/verification.queries.ts';
 import { newId, sha256 } from '#kit/base/ids.ts';
@@ -8,6 +9,7 @@ import type { Tx } from '#kit/db/database.ts';
 import { addDraft } from '#kit/imports/stored.ts';
 import { storedRow } from '../../../test/harness/stored.ts';
 import { tablesWith } from '../../../test/harness/tables-with.ts';
+import { Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
 import { moduleNames } from './kinds.messages.ts';
 import { countMentions } from './mentions.queries.ts';
@@ -20,9 +22,22 @@ async function write(world: World, work: (tx: Tx) => Promise<unknown>): Promise<
   assert.ok((await record(world.ctx, [], async (tx) => ok(await work(tx)))).ok);
 }
 
-async function erase(world: World): Promise<void> {
+/** Texts are not searched for a demo visitor. */
+async function realAdministrator(world: World): Promise<Visitor> {
+  const address = 'admin@exemple.test';
+  await sql`update people.person set standing = 'user', email = ${address}
+    where id in (select person_id from people.mandate where role = 'administrator')`.execute(
+    world.parts.database,
+  );
+  const visitor = new Visitor(createApp({ ...world.parts, demo: false, smtp: true }));
+  await visitor.post('/connexion', { email: address });
+  const { body } = await storedRow(world, 'people.outbox_message', { recipient: address });
+  await visitor.post(/\/connexion\/[\w-]{43}/.exec(String(body))?.[0] ?? assert.fail(), {});
+  return visitor;
+}
+
+async function erase(world: World, administrator: Visitor): Promise<void> {
   const [subject] = await searchSubjects(world.ctx, email, false);
-  const administrator = await world.enter('mandate/administrator');
   (await administrator.post(`/donnees-personnelles/${subject?.id}/effacement`, { confirm: 'yes' })).shows(
     privacyWords.done,
   );
@@ -51,13 +66,13 @@ onPeople(
     });
     const [subject = assert.fail()] = await searchSubjects(world.ctx, email, false);
     assert.deepEqual(await countMentions(world.ctx, subject), [{ module: 'intake', count: 2 }]);
-    const administrator = await world.enter('mandate/administrator');
+    const administrator = await realAdministrator(world);
     (await administrator.get(`/donnees-personnelles/${subject.id}/effacement`)).shows(
       moduleNames['intake'] ?? assert.fail(),
     );
-    await erase(world);
+    await erase(world, administrator);
     assert.deepEqual(await tablesWith(world, 'D’Anjou'), []);
-    assert.equal((await storedRow(world, 'people.outbox_message'))['state'], 'given_up');
+    assert.equal((await storedRow(world, 'people.outbox_message', { state: 'given_up' }))['body'], '');
   },
 );
 
@@ -80,7 +95,7 @@ onPeople('an erasure abandons the draft imports of past records that hold the ad
         });
       }
   });
-  await erase(world);
+  await erase(world, await world.enter('mandate/administrator'));
   for (const table of tables) {
     assert.partialDeepStrictEqual(await storedRow(world, table, { file_name: 'own' }), {
       state: 'abandoned',
