@@ -34,8 +34,9 @@ import type { Live } from '#kit/live/live.ts';
 import { answerFailure, type Log, refuseVisit, visitOf } from '#kit/ui/handle.ts';
 import { rateLimitAnswer } from '#kit/ui/rate-limit-page.tsx';
 import { unavailableAnswer } from '#kit/ui/unavailable-page.tsx';
-import { labelFigures, networkReads } from '#network/parts.tsx';
+import { labelFigures, labelMention, networkReads } from '#network/parts.tsx';
 import { applicantSite, officeLabelCalls } from '#network/public.ts';
+import { requestOwnSite } from '#network/writes.ts';
 import { isLocalRequest } from '#people/core/demo.rules.ts';
 import type { IdentityProvider } from '#people/oidc/provider.rules.ts';
 import { findViewers } from '#people/public.ts';
@@ -356,6 +357,8 @@ function visitWith(
     network: networkReads,
     labelFigures,
     applicantSite,
+    requestOwnSite,
+    labelMention,
     officeLabelCalls,
     styleHref: parts.assets.styleHref,
     scriptHref: parts.assets.scriptHref,

@@ -32,23 +32,24 @@ import { workspace as register } from '#register/workspace/page.ts';
 import { workspace as reports } from '#reports/editing/overview.page.tsx';
 import { workspace as guides } from '#site/guides/guides.page.tsx';
 import { workspace as site } from '#site/workspace/workspace.page.ts';
+import { forHosted } from './own-sites.ts';
 
 export const sources: readonly SourceWithCards[] = [
   companyWorkspace,
-  register,
-  events,
-  reports,
-  callsMenu,
+  forHosted(register),
+  forHosted(events),
+  forHosted(reports),
+  forHosted(callsMenu),
   label,
   council,
   convocationWorkspace,
   funding,
   closuresWorkspace,
-  site,
-  champions,
-  evidence,
-  placesWorkspace,
-  outreach,
+  forHosted(site),
+  forHosted(champions),
+  forHosted(evidence),
+  forHosted(placesWorkspace),
+  forHosted(outreach),
   networkWorkspace,
   awardTerritoriesWorkspace,
   people,

@@ -5,6 +5,8 @@ import type { OfficeApplication, OfficeRecord, RecordedDecision } from '../model
 export interface HomeDossier extends RecordedDecision {
   readonly candidature_id: string;
   readonly callName: Said;
+  readonly call_slug: string | null;
+  readonly renews: string | null;
   readonly isDeleted: boolean;
   readonly office_slug: string | null;
   readonly office_record: OfficeRecord | null;
@@ -14,8 +16,12 @@ type Test = (dossier: HomeDossier, application: OfficeApplication) => boolean;
 
 const wasUploaded: Test = (dossier, { homeId }) => dossier.candidature_id === homeId;
 
-const answersSameCall: Test = (dossier, { homeId, call }) =>
-  homeId === null && plainWords(dossier.callName.fr) === plainWords(call.name.fr);
+const answersSameCall: Test = (dossier, { homeId, call, renews }) =>
+  homeId === null &&
+  (dossier.renews === null || renews !== null) &&
+  (dossier.call_slug === null
+    ? plainWords(dossier.callName.fr) === plainWords(call.name.fr)
+    : dossier.call_slug === call.slug);
 
 /** A label and its renewal request answer the same call. */
 const isSameLabel: Test = (dossier, application) =>

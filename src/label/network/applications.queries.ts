@@ -1,3 +1,4 @@
+import { sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { hadHappened } from '../follow-up/progress.rules.ts';
 import { effectOf, endedPeriod, labelOn } from '../model/label-on.rules.ts';
@@ -37,6 +38,10 @@ function decisionOf(row: Row, label: Row, day: string): Decided {
 export async function publicApplications(ctx: Pick<Ctx, 'db'>, day: string): Promise<PublicApplication[]> {
   const rows = await readCandidatures(ctx);
   const bySlug = new Map(rows.map((row) => [row.slug, row]));
+  const imports = await sql<{ id: string; homeId: string }>`
+    select candidature_id as id, home_id as "homeId" from label.dossier_import
+    where state = 'applied' order by applied_at, at`.execute(ctx.db);
+  const homeIds = new Map(imports.rows.map(({ id, homeId }) => [id, homeId]));
   return rows.map((row) => ({
     id: row.id,
     organisationId: row.organisation_id,
@@ -45,7 +50,7 @@ export async function publicApplications(ctx: Pick<Ctx, 'db'>, day: string): Pro
       title: { fr: row.title_fr, en: row.title_en },
       call: { slug: row.call_slug, name: { fr: row.name_fr, en: row.name_en } },
       renews: row.renews,
-      homeId: null,
+      homeId: homeIds.get(row.id) ?? null,
       state: labelOn(row.dated, day, row.parameters).state,
       ...decisionOf(row, bySlug.get(row.renews ?? '') ?? row, day),
       steps: row.dated.flatMap((step) => {

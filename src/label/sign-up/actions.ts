@@ -12,7 +12,7 @@ import type { Sent } from '#kit/forms/act-screens.tsx';
 import type { Objection } from '#kit/http/objection.ts';
 import { those } from '#kit/http/route-line.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { invitedTeam, listOrganisations } from '#people/public.ts';
+import { invitedTeam, listOrganisations, ownSites } from '#people/public.ts';
 import { endMandates, enterSecondaryTerritory, setOwnSite } from '#people/writes.ts';
 import { callKey } from '../calls/late-filing.queries.ts';
 import { callWords } from '../calls/messages.ts';
@@ -88,7 +88,10 @@ export async function signUpCallOf(
     },
     landing: async (reader, organisationId) => {
       const territory = (await listOrganisations(reader)).find(({ id }) => id === organisationId);
-      return `/candidatures/nouvelle?appel=${call.slug}&pour=${territory?.slug ?? ''}`;
+      const path = (await ownSites(reader)).has(organisationId)
+        ? '/candidatures/import'
+        : '/candidatures/nouvelle';
+      return `${path}?appel=${call.slug}&pour=${territory?.slug ?? ''}`;
     },
   };
 }

@@ -12,7 +12,7 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { download } from '#kit/http/answers.ts';
 import { worded } from '#kit/http/objection.ts';
 import { found } from '#kit/http/stop.ts';
-import type { Screen, Visit } from '#kit/http/visit.ts';
+import type { LabelMention, Screen, Visit } from '#kit/http/visit.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
 import type { PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
 import { page } from '#kit/ui/page.tsx';
@@ -111,6 +111,7 @@ export function pressDocument(
   known: PressFacts,
   territoryName?: string,
   network = noNetwork,
+  label?: LabelMention | null,
 ): PdfDocument {
   const { lang } = visit;
   const { mission, cohort } = known;
@@ -125,7 +126,10 @@ export function pressDocument(
     : territoryBlocks(known, civilDay(at), lang, territoryName);
   const portraits = everyPortrait(visit, known, network);
   const chosen = network.companies.length > 0 ? w.networkChosen : w.chosen;
-  const introduction = introductionBlocks(known.settings, lang);
+  const introduction = [
+    ...said(label ? `${label.text[lang]} ${label.url}` : null),
+    ...introductionBlocks(known.settings, lang),
+  ];
   const subtitle = mission?.name ?? cohort?.title ?? (network.figures ? all.network : all.territory);
   const warnings = mission?.standing === 'rehearsal' ? [w.rehearsal] : [];
   return {
@@ -292,7 +296,13 @@ async function load(visit: Visit) {
     facts,
     territory,
     issuerId: mission ? mission.owner?.id : (cohort?.owner.id ?? presented?.id),
-    kit: pressDocument(visit, facts, territory?.name, network),
+    kit: pressDocument(
+      visit,
+      facts,
+      territory?.name,
+      network,
+      presented && (await visit.site.labelMention?.(visit.ctx, presented.id)),
+    ),
     shown: [...facts.portraits.map((one) => one.actor), ...network.companies].map((one) => one.slug),
     query: query.size > 0 ? `?${query}` : '',
     others: own || mission?.owner ? [] : territories.filter((one) => one !== presented && !moved.has(one.id)),

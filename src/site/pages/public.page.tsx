@@ -7,6 +7,7 @@ import { scopedPath } from '#kit/context/scope.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { type PageOptions, page } from '#kit/ui/page.tsx';
+import { labelLine } from '#network/parts.tsx';
 import { PrivacyNotice } from '#people/parts.tsx';
 import { findRetention, hasAdministrator } from '#people/public.ts';
 import { homeSearch } from '#register/parts.tsx';
@@ -180,6 +181,7 @@ export function showPage(name: PageName, layout: PageLayout = plainLayout): Scre
           {notice}
           <Hero {...top} signature={signature} search={await homeSearch(visit)} />
           <div class="page">
+            {await labelLine(visit)}
             {!(await hasAdministrator(visit.ctx)) && (
               <Notice kind="info" text={pageWords.notSetUp[visit.lang]} />
             )}

@@ -1,0 +1,183 @@
+import assert from 'node:assert/strict';
+import { reportedWords } from '#evidence/commitments/reports.messages.ts';
+import { commitmentWords } from '#label/commitments/messages.ts';
+import { externalWords } from '#label/external/messages.ts';
+import { sharingWords } from '#label/follow-up/sharing.messages.ts';
+import { publicCommitments } from '#label/public.ts';
+import { issueCredentials } from '#proof/credentials/actions.ts';
+import { addFiled, addLabelled, addPromise, stepOn } from '../../../test/harness/life-steps.ts';
+import { allowLoopback, order, SimulatedTerritory, startSite } from '../../../test/harness/network-site.ts';
+import { ownProgramme } from '../../../test/harness/own-programme.ts';
+import { followOfficeAt, noteOutcome, shareProgress } from '../../../test/harness/own-site-steps.ts';
+import { draftReport } from '../../../test/harness/report-steps.ts';
+import { storedRow, storedRows } from '../../../test/harness/stored.ts';
+import { night, serve, withOtherSite } from '../../../test/harness/two-sites.ts';
+import type { Visitor } from '../../../test/harness/visitor.ts';
+import type { Receiver } from '../../../test/harness/webhook-receiver.ts';
+import { story, type World } from '../../../test/harness/world.ts';
+import { ownNetworkPath } from '../model/member.rules.ts';
+import { summaryPath } from '../model/summary.rules.ts';
+import { taskWords } from '../workspace/messages.ts';
+import { checkedLabel } from './label.queries.ts';
+import { territoryWords } from './messages.ts';
+
+interface Sites {
+  readonly lead: Visitor;
+  readonly editor: Visitor;
+  readonly territoryId: string;
+  readonly dossier: string;
+  readonly label: { readonly id: string; readonly subject: string };
+  readonly officeSite: Receiver;
+}
+
+/** Armor has a dossier at home, and the label `essai` at the office that it follows. */
+async function twoSites(world: World, home: World, callName?: string): Promise<Sites> {
+  const label = await addLabelled(world, 'essai');
+  const { person, ids } = await ownProgramme(home);
+  const [lead, editor] = [
+    await person('Léa', ['territory_lead', 'armor']),
+    await person('Éric', ['territory_editor', 'armor']),
+  ];
+  const { name_fr } = await storedRow(world, 'label.edition', { slug: 'appel-essai' });
+  const form = (await lead.get('/candidatures/externes/nouveau')).form(externalWords.create);
+  const { path } = await lead.send(form, {
+    title: 'Armor',
+    callName: callName ?? String(name_fr),
+    questions: '# Projet\nLequel ?',
+  });
+  const officeSite = await serve(world);
+  await order(world, 'add', (await serve(home)).url, { label: 'essai' });
+  await issueCredentials(world.ctx, world.parts.publicUrl);
+  await followOfficeAt(lead, officeSite.url);
+  return {
+    lead,
+    editor,
+    label,
+    officeSite,
+    territoryId: ids.get('armor') ?? '',
+    dossier: path.replace(/\/dossier$/, ''),
+  };
+}
+
+story('each decision reaches the territory’s record and its public pages', (world) =>
+  withOtherSite(world, async (home) => {
+    const { lead, dossier, territoryId, officeSite } = await twoSites(world, home, 'Un autre nom');
+    const record = async (): Promise<unknown[]> => {
+      const { decision, label_from, label_until } = await storedRow(home, 'label.external_call');
+      return [decision, label_from, label_until];
+    };
+    const choose = async (slug: string) =>
+      lead.send((await lead.get(ownNetworkPath)).form(territoryWords.saveDossier), { dossier: slug });
+    (await lead.get('/mon-espace')).shows(taskWords.chooseDossier);
+    const slug = dossier.replace('/candidatures/', '');
+    await choose(slug);
+    await choose('');
+    assert.deepEqual(await record(), [null, null, null]);
+    await choose(slug);
+    assert.deepEqual((await record()).slice(0, 2), ['awarded', '2026-11-23']);
+    const credential = `${officeSite.url}/attestations/label_essai`;
+    const isShown = async (path: string): Promise<boolean> =>
+      (await home.visitor().get(path)).body.includes(credential);
+    assert.deepEqual([await isShown('/'), await isShown('/territoire/presse')], [true, true]);
+    assert.ok((await draftReport(lead, 2026)).body.includes(credential));
+    assert.ok(!(await draftReport(lead, 2025)).body.includes(credential));
+
+    for (const [opening, event, until] of [
+      ['audit_opened', 'confirmed', '2028-12-31'],
+      ['put_back_in_play', 'renewed', '2034-12-31'],
+    ] as const) {
+      await stepOn(world, 'essai', opening);
+      await stepOn(world, 'essai', event, { until });
+      await issueCredentials(world.ctx, world.parts.publicUrl);
+      await night(world, home);
+      assert.deepEqual(await record(), ['awarded', '2026-11-23', until]);
+      assert.partialDeepStrictEqual((await storedRow(home, 'network.office'))['content'], {
+        label: { until, isValid: true },
+      });
+    }
+
+    const { answer } = officeSite;
+    officeSite.answer = (response) => response.writeHead(500).end();
+    await night(world, home);
+    assert.ok(await isShown('/'));
+    assert.equal(await checkedLabel({ ...home.ctx, now: () => new Date('2035-01-02') }, territoryId), null);
+    officeSite.answer = answer;
+    await stepOn(world, 'essai', 'revoked');
+    await night(world, home);
+    assert.deepEqual(await record(), ['awarded', '2026-11-23', '2026-11-26']);
+    assert.deepEqual([await isShown('/'), await isShown('/territoire/presse')], [false, false]);
+    assert.equal((await home.visitor().get('/journal/verification?format=json')).status, 200);
+  }),
+);
+
+story('progress is entered at home, and stands beside the office’s finding', (world) =>
+  withOtherSite(world, async (home) => {
+    const { lead, editor, dossier, label } = await twoSites(world, home);
+    const ids: string[] = [];
+    for (const wording of ['Lieu', 'Fonds', 'Ajout', 'Secret']) {
+      const form = (await lead.get(`${dossier}/dossier/engagements`)).form(commitmentWords.add);
+      await lead.send(form, { wording, owner: 'Métropole', kind: 'result' });
+      ids.push(String((await storedRow(home, 'evidence.commitment', { wording_fr: wording }))['id']));
+      await noteOutcome(editor, `${dossier}/suivi/${ids.at(-1)}`, 'kept', 'Commentaire', '2026-11-20');
+    }
+    const promise = (key: string) =>
+      addPromise(world, label.subject, { key, owner: 'Métropole', due: '2026-10' });
+    const [place, fund] = [await promise('Lieu'), await promise('Fonds')];
+    await addFiled(world, label.id, { jobs: 1, commitments: [] });
+    await (await world.enter('mandate/essai-lead')).post('/candidatures/essai/engagements', {});
+    const office = await world.enter('mandate/programme-office');
+    await noteOutcome(office, `/candidatures/essai/suivi/${fund}`, 'partly_kept', 'La moitié', '2026-11-10');
+    const standings = async (): Promise<unknown[]> => {
+      await order(world, 'refresh');
+      const all = (await publicCommitments(world.ctx, '2026-11-23')).get('essai') ?? [];
+      return [place, fund].map((id) => all.find((one) => one.id === id)?.standing);
+    };
+    assert.equal((await editor.post(`${dossier}/externe`, { act: 'share', shared: ids[0] })).status, 404);
+    assert.deepEqual(await standings(), ['late', 'partly_kept']);
+
+    const shared = await shareProgress(lead, dossier, ids.slice(0, 3));
+    assert.doesNotMatch((await home.visitor().get(summaryPath)).body, /Secret|Commentaire|privee/);
+    assert.deepEqual(await standings(), ['kept', 'partly_kept']);
+    (await world.visitor().get('/candidatures/essai/suivi')).shows(reportedWords.term, 'La moitié', 'Ajout');
+    for (const path of ['/candidatures/essai', `/engagements/${place}`])
+      (await world.visitor().get(path)).shows(reportedWords.term);
+    world.at('2027-11-01T09:00:00Z');
+    await (await world.enter('mandate/programme-office')).post('/instruction/essai/audit', {});
+    const { after } = await storedRow(world, 'label.audit', { candidature_id: label.id });
+    assert.partialDeepStrictEqual(after, {
+      commitments: [{ id: place, standing: 'kept', facts: [{ at: '2026-11-20' }] }],
+    });
+
+    await lead.send(shared.form(sharingWords.save), { shared: [] });
+    assert.deepEqual(await standings(), ['late', 'partly_kept']);
+  }),
+);
+
+story('progress on another’s label, or in a wrong form, is ignored and stops no reading', async (world) => {
+  allowLoopback(world, true);
+  await addLabelled(world, 'essai');
+  const territory = new SimulatedTerritory('Tiers', []);
+  const kept = {
+    application: 'essai',
+    id: crypto.randomUUID(),
+    wording: { fr: '<b>Lieu</b>\0', en: null },
+    owner: 'Métropole',
+    due: null,
+    isPostponed: false,
+    outcome: 'kept',
+    happened: '2026-11',
+  };
+  const { url } = await startSite(() => territory.files());
+  const reportsAfter = async (commitment: object, label: string | null): Promise<number> => {
+    Object.assign(territory.outline, { commitments: [commitment] });
+    await order(world, 'remove', url);
+    assert.partialDeepStrictEqual(await order(world, 'add', url, { label }), {
+      territories: [{ result: 'read' }],
+    });
+    return (await storedRows(world, 'evidence.commitment_report')).length;
+  };
+  assert.equal(await reportsAfter(kept, null), 0);
+  assert.equal(await reportsAfter(kept, 'essai'), 1);
+  (await world.visitor().get('/candidatures/essai/suivi')).shows('<b>Lieu</b>');
+  assert.equal(await reportsAfter({ ...kept, happened: '2026-02-31' }, 'essai'), 0);
+});
