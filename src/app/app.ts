@@ -34,7 +34,8 @@ import type { Live } from '#kit/live/live.ts';
 import { answerFailure, type Log, refuseVisit, visitOf } from '#kit/ui/handle.ts';
 import { rateLimitAnswer } from '#kit/ui/rate-limit-page.tsx';
 import { unavailableAnswer } from '#kit/ui/unavailable-page.tsx';
-import { labelFigures, labelMention, networkReads } from '#network/parts.tsx';
+import { jobsSince, labelFigures, labelMention, networkReads } from '#network/parts.tsx';
+import { labelResults } from '#network/progress/label-results.page.tsx';
 import { applicantSite, officeLabelCalls } from '#network/public.ts';
 import { requestOwnSite } from '#network/writes.ts';
 import { isLocalRequest } from '#people/core/demo.rules.ts';
@@ -356,6 +357,8 @@ function visitWith(
     publicationsNaming,
     network: networkReads,
     labelFigures,
+    labelResults,
+    jobsSince,
     applicantSite,
     requestOwnSite,
     labelMention,
