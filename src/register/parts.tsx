@@ -10,6 +10,7 @@ export { companyHistory } from './panel/company-history.component.ts';
 export type { HistorySource } from './panel/record.component.ts';
 export { YearChart, yearChartSize } from './profile/year-chart.component.tsx';
 export { languageHint } from './search/language-hint.component.tsx';
+export { Marked, MatchingNotes, PartialMatches } from './search/matches.component.tsx';
 export { actorSuggestions } from './search/suggestions.component.ts';
 export {
   ShortlistBar,

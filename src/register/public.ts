@@ -203,6 +203,13 @@ export {
   yearText,
   yearTotals,
 } from './profile/company-figures.rules.ts';
+export { searchDirectory } from './search/directory-search.queries.ts';
+export {
+  needFilterNames,
+  readFilterWords,
+  sectorFilterNames,
+  townFilterNames,
+} from './search/filter-words.rules.ts';
 export { type ActorCounts, countActors } from './search/filters.queries.ts';
 export {
   type ActorList,
@@ -211,10 +218,17 @@ export {
   listedActors,
   pageSize as actorsPerPage,
 } from './search/list.queries.ts';
-export { stemOf } from './search-index/french-stem.rules.ts';
-export { wordTest } from './search-index/related-words.rules.ts';
+export {
+  documentOf,
+  indexDocuments,
+  type Matches,
+  type SearchedItem,
+  searchItems,
+  searchRanks,
+} from './search-index/list-search.rules.ts';
+export { hasMatch } from './search-index/marks.rules.ts';
+export { createSearchIndex, type SearchIndex } from './search-index/search-index.rules.ts';
 export { publicTags } from './search-index/tags.queries.ts';
-export { searchWords, wordsOf } from './search-index/words.rules.ts';
 export { namedCompanies } from './shortlist-links/companies.queries.ts';
 export { readShortlist } from './shortlist-links/queries.ts';
 export { bookletPath, companiesIn, shortlistPath, withCompanies } from './shortlist-links/rules.ts';

@@ -68,6 +68,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'fields',
     'publishing',
     'need-data',
+    'search-glossary',
     'search-index',
     'search',
     'links',

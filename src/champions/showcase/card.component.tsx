@@ -2,7 +2,7 @@ import type { ComponentChildren, VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { Logo, NeedTags, ShortlistToggle, SourceLink } from '#register/parts.tsx';
+import { Logo, Marked, MatchingNotes, NeedTags, ShortlistToggle, SourceLink } from '#register/parts.tsx';
 import {
   closureWords,
   countryName,
@@ -27,11 +27,13 @@ interface CardProps {
   readonly isNew: boolean;
   /** It is in the directory that is being read, from which a shortlist is made. */
   readonly isInDirectory: boolean;
+  /** The search whose words are marked. */
+  readonly query: string;
   /** Links that other modules add. */
   readonly children?: ComponentChildren;
 }
 
-export function ChampionCard({ visit, champion, isNew, isInDirectory, children }: CardProps): VNode {
+export function ChampionCard({ visit, champion, isNew, isInDirectory, query, children }: CardProps): VNode {
   const { lang } = visit;
   const w = inLang(showcaseWords, lang);
   const { actor, name, logo, headlines, countries, archived, url } = champion;
@@ -47,43 +49,26 @@ export function ChampionCard({ visit, champion, isNew, isInDirectory, children }
       <div class="logo-row">
         <Logo name={name} logo={logo} />
         <div>
-          <h3>{archived ? name : <a href={visit.href(url ?? `/acteurs/${actor.slug}`)}>{name}</a>}</h3>
+          <h3>
+            {archived ? (
+              name
+            ) : (
+              <a href={visit.href(url ?? `/acteurs/${actor.slug}`)}>
+                <Marked text={name} query={query} />
+              </a>
+            )}
+          </h3>
           <p class="card-meta">{place.filter(Boolean).join(' · ')}</p>
         </div>
       </div>
-      <ul class="tags">
-        {archived && (
-          <li class="tag" data-state="archived">
-            {cohortWords.archived[lang]}
-          </li>
-        )}
-        {champion.closed && (
-          <li class="tag" data-state="closed">
-            {closureWords.closed[lang]}
-          </li>
-        )}
-        {isNew && (
-          <li class="tag" data-state="new">
-            {w.isNew}
-          </li>
-        )}
-        {champion.fictitious && (
-          <li class="tag" data-state="fictitious">
-            {w.fictitious}
-          </li>
-        )}
-        {sectorsOf(actor).map(({ code, name }) => (
-          <li key={code} class="tag">
-            {name[lang]}
-          </li>
-        ))}
-      </ul>
+      <CardTags visit={visit} champion={champion} isNew={isNew} query={query} />
       {summary && (
         <p class="champion-pitch" lang={summary.lang === lang ? undefined : summary.lang}>
-          {shortened(summary.text, 180)}
+          <Marked text={query === '' ? shortened(summary.text, 180) : summary.text} query={query} />
         </p>
       )}
       <NeedTags needs={champion.needs} lang={lang} />
+      <MatchingNotes needs={champion.needs} query={query} lang={lang} />
       {countries.length > 0 && (
         <p class="card-meta">
           <strong>{w.abroad}</strong> · {countries.map((code) => countryName(code, lang)).join(', ')}
@@ -109,6 +94,40 @@ export function ChampionCard({ visit, champion, isNew, isInDirectory, children }
         <CardSources lang={lang} champion={champion} />
       </div>
     </li>
+  );
+}
+
+function CardTags({ visit: { lang }, champion, isNew, query }: Omit<CardProps, 'isInDirectory'>): VNode {
+  const w = inLang(showcaseWords, lang);
+  const { actor, archived } = champion;
+  return (
+    <ul class="tags">
+      {archived && (
+        <li class="tag" data-state="archived">
+          {cohortWords.archived[lang]}
+        </li>
+      )}
+      {champion.closed && (
+        <li class="tag" data-state="closed">
+          {closureWords.closed[lang]}
+        </li>
+      )}
+      {isNew && (
+        <li class="tag" data-state="new">
+          {w.isNew}
+        </li>
+      )}
+      {champion.fictitious && (
+        <li class="tag" data-state="fictitious">
+          {w.fictitious}
+        </li>
+      )}
+      {sectorsOf(actor).map(({ code, name }) => (
+        <li key={code} class="tag">
+          <Marked text={name[lang]} query={query} />
+        </li>
+      ))}
+    </ul>
   );
 }
 

@@ -73,7 +73,11 @@ export function FilterForm({ visit, cohort, champions, filters }: FormProps): VN
   const w = inLang(showcaseWords, lang);
   const labels = { ...w, need: needFilterLabels.need[lang], partnerCountry: needFilterLabels.country[lang] };
   const facets = facetsOf(champions, lang);
-  const sortNames = { ...inLang(headlineWords, lang), name: w.name, growth: w.growth };
+  const sortNames = {
+    ...inLang(headlineWords, lang),
+    name: filters.q === '' ? w.name : w.relevance,
+    growth: w.growth,
+  };
   return (
     <details class="showcase-search" open={isFiltered(filters) || filters.sort !== 'name'}>
       <summary>{w.filters}</summary>

@@ -57,6 +57,7 @@ export const showcaseWords = {
   growth: { fr: 'Croissance', en: 'Growth' },
   apply: { fr: 'Filtrer', en: 'Filter' },
   clear: { fr: 'Voir toute la promotion', en: 'See the whole cohort' },
+  relevance: { fr: 'Pertinence', en: 'Relevance' },
   noMatch: { fr: 'Aucune entreprise ne répond à ces filtres.', en: 'No company matches these filters.' },
   unnamed: {
     fr: (count: number) =>

@@ -1,5 +1,4 @@
 import { type Cents, sumCents } from '#kit/base/money.ts';
-import { plainWords } from '#kit/base/text.ts';
 import {
   type Actor,
   type CompanyFact,
@@ -13,15 +12,17 @@ import {
   isClosedOn,
   kinds,
   lacksAmount,
+  type Matches,
   type Need,
   openOffices,
   quantityOf,
+  type SearchedItem,
   type StoredLogo,
-  wordTest,
   type YearTotal,
   yearTotals,
 } from '#register/public.ts';
 import type { CohortMember } from '../core/cohort.rules.ts';
+import { searchChampions } from './search.rules.ts';
 
 /** A member of a cohort as the public may see it. The track that admitted it is left out: it would bound a confidential figure. */
 export interface Champion {
@@ -43,7 +44,7 @@ export interface Champion {
   readonly countries: readonly string[];
   /** Today's public ones. */
   readonly needs: readonly Need[];
-  readonly searched: string;
+  readonly searched: SearchedItem;
 }
 
 const fictitiousMark = /\s*\((?:entreprise )?(?:fictif|fictive|fictitious)\)/i;
@@ -84,7 +85,12 @@ export function championOf(
     offices,
     countries: [...new Set(offices.flatMap((one) => one.country ?? []))].sort(),
     needs: [],
-    searched: plainWords([name, ...otherNames, ...otherWords, commune, ...activity, ...investors].join(' ')),
+    searched: {
+      names: [name, ...otherNames],
+      town: commune,
+      sectors: actor.domains,
+      texts: [...otherWords, ...activity, ...investors],
+    },
   };
 }
 
@@ -134,21 +140,29 @@ export function sheetPath(slug: string): string {
   return `/champions/entreprises/${slug}/fiche.pdf`;
 }
 
-/** `champions` is in the order of names, which also breaks ties. An unknown figure comes last, and closed or archived companies after all others. */
-export function filtered(
+export function matchesOf(
   champions: readonly Champion[],
-  { q, domain, commune, country, need, partnerCountry, sort }: Filters,
-): Champion[] {
-  const words = plainWords(q).split(' ').map(wordTest);
-  const kept = champions.filter(
-    ({ actor, countries, needs, searched }) =>
-      words.every((isIn) => isIn(searched)) &&
+  { q, domain, commune, country, need, partnerCountry }: Filters,
+): Matches<Champion> {
+  return searchChampions(
+    champions,
+    q,
+    ({ actor, countries, needs }) =>
       (need === '' || needs.some((one) => one.kind === need)) &&
       (partnerCountry === '' || needs.some((one) => one.countries.includes(partnerCountry))) &&
       (domain === '' || [...actor.domains, ...actor.subdomains.map((one) => one.code)].includes(domain)) &&
       (commune === '' || actor.commune === commune) &&
       (country === '' || countries.includes(country)),
   );
+}
+
+/**
+ * The full matches. Ties are by relevance, then in the order of `champions`, which is that of names. An unknown figure comes last, and
+ * closed or archived companies after all others.
+ */
+export function filtered(champions: readonly Champion[], filters: Filters): Champion[] {
+  const { sort } = filters;
+  const kept = matchesOf(champions, filters).full;
   const byActivity = (a: Champion, b: Champion): number => Number(isInactive(a)) - Number(isInactive(b));
   if (sort === 'name') return kept.sort(byActivity);
   const size = ({ headlines }: Champion): number =>

@@ -11,7 +11,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { EmbedCode } from '#kit/ui/embed-code.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { paged } from '#kit/ui/paged.tsx';
-import { Logo, ShortlistBar, withShortlist } from '#register/parts.tsx';
+import { Logo, PartialMatches, ShortlistBar, withShortlist } from '#register/parts.tsx';
 import { type ActorName, headlineTypes, namedCompanies } from '#register/public.ts';
 import { CallOrigin, ChangesSection } from '../cohorts/members.component.tsx';
 import { cohortWords } from '../cohorts/messages.ts';
@@ -26,7 +26,16 @@ import { ChampionCard } from './card.component.tsx';
 import { FilterForm } from './filters.component.tsx';
 import { showcaseWords } from './messages.ts';
 import { readShowcase, type Showcase } from './queries.ts';
-import { addressWith, type Champion, type Filters, filtered, isFiltered, readFilters } from './rules.ts';
+import {
+  addressWith,
+  type Champion,
+  type Filters,
+  filtered,
+  isFiltered,
+  matchesOf,
+  readFilters,
+} from './rules.ts';
+import { withFiltersInWords } from './search.rules.ts';
 import { CohortCharts, CohortTotals, SourceList } from './totals.component.tsx';
 
 /** Links that a higher module adds to a company's card. */
@@ -57,6 +66,14 @@ async function viewOf(visit: Visit, cohorts: readonly Cohort[]): Promise<View | 
   return { visit, cohort, asked, showcase, filters, matching: filtered(showcase.champions, filters) };
 }
 
+/** For the page, whose form shows the filters. They are not read in the words if that would lose a full match. */
+function withWordsRead(view: View): View {
+  const filters = withFiltersInWords(view.showcase.champions, view.filters);
+  const matching = filters === view.filters ? view.matching : filtered(view.showcase.champions, filters);
+  const kept = new Set(matching);
+  return view.matching.every((one) => kept.has(one)) ? { ...view, filters, matching } : view;
+}
+
 /** GET /champions?cohort=&q=&domain=&commune=&country=&sort=&page= */
 export async function showShowcase(
   request: Visit,
@@ -67,12 +84,15 @@ export async function showShowcase(
   const { lang } = visit;
   const w = inLang(showcaseWords, lang);
   const cohorts = await listCohorts(visit.ctx);
-  const view = await viewOf(visit, cohorts);
-  if (view === null) return emptyPage(visit, 'site', await emptyLink?.(visit));
+  const typed = await viewOf(visit, cohorts);
+  if (typed === null) return emptyPage(visit, 'site', await emptyLink?.(visit));
+  const view = withWordsRead(typed);
   const { cohort, asked, showcase, filters } = view;
   const { champions } = showcase;
   const changes = await cohortChanges(visit.ctx, cohort);
-  const cards = cardsOf(view, cardLinks, changes?.entered, await inDirectory(view));
+  const { partial } = matchesOf(champions, filters);
+  const listed = await inDirectory({ ...view, matching: [...view.matching, ...partial] });
+  const cards = cardsOf(view, cardLinks, changes?.entered, listed, partial);
   return page(visit, {
     title: asked === null ? w.title : cohort.title[lang],
     description: cohort.callPath ? w.winnersLead : w.lead,
@@ -126,28 +146,35 @@ function cardsOf(
   cardLinks?: CardLinks,
   entered: readonly CohortMember[] = [],
   listed: ReadonlySet<string> = new Set(),
+  partial: readonly Champion[] = [],
 ): VNode {
   const w = inLang(showcaseWords, visit.lang);
-  if (matching.length === 0 && isFiltered(filters)) return <p class="empty">{w.noMatch}</p>;
+  const listOf = (champions: readonly Champion[]): VNode => (
+    <ul class="champions">
+      {champions.map((one) => (
+        <ChampionCard
+          key={one.actor.slug}
+          visit={visit}
+          champion={one}
+          isNew={entered.some(({ slug }) => slug === one.actor.slug)}
+          isInDirectory={listed.has(one.actor.slug)}
+          query={filters.q}
+        >
+          {cardLinks?.(visit, cohort, one.actor)}
+        </ChampionCard>
+      ))}
+    </ul>
+  );
+  const others = partial.length > 0 && <PartialMatches lang={visit.lang}>{listOf(partial)}</PartialMatches>;
+  if (matching.length === 0 && isFiltered(filters)) return others || <p class="empty">{w.noMatch}</p>;
   const { rows, links } = paged(visit, matching, { label: w.list, size: 24, anchor: 'entreprises' });
   const unnamed = showcase.unnamed.length;
   const merged = cohort.selected - showcase.champions.length - unnamed - showcase.teamOnly;
   return (
     <>
-      <ul class="champions">
-        {rows.map((one) => (
-          <ChampionCard
-            key={one.actor.slug}
-            visit={visit}
-            champion={one}
-            isNew={entered.some(({ slug }) => slug === one.actor.slug)}
-            isInDirectory={listed.has(one.actor.slug)}
-          >
-            {cardLinks?.(visit, cohort, one.actor)}
-          </ChampionCard>
-        ))}
-      </ul>
+      {listOf(rows)}
       {links}
+      {rows.at(-1) === matching.at(-1) && others}
       {unnamed > 0 && <p class="showcase-note">{w.unnamed(unnamed)}</p>}
       {showcase.teamOnly > 0 && <p class="showcase-note">{w.notShown(showcase.teamOnly)}</p>}
       {merged > 0 && <p class="showcase-note">{cohortWords.merged[visit.lang](merged)}</p>}

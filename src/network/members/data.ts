@@ -5,7 +5,7 @@ export const membersData: DataDeclaration = {
   tables: {
     'network.company': {
       plain: 'siren sectors jobs raised hash job_brackets',
-      text: 'slug name commune champion searched',
+      text: 'slug name commune champion searched summary details',
     },
     'network.logo': { plain: 'hash png' },
     'network.member': {

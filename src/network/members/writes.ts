@@ -66,10 +66,10 @@ async function storeCompanies(tx: Tx, id: string, { entries, champions }: Stored
   );
   for (let from = 0; from < added.length; from += rowsPerStatement)
     await sql`insert into network.company
-        (member_id, slug, name, is_company, siren, commune, sectors, closed_in, jobs, raised, champion, searched, hash, job_brackets, details)
+        (member_id, slug, name, is_company, siren, commune, sectors, closed_in, jobs, raised, champion, searched, hash, job_brackets, summary, details)
       select ${id}::uuid, one.* from jsonb_to_recordset(${JSON.stringify(added.slice(from, from + rowsPerStatement))}::jsonb)
         as one (slug text, name text, "isCompany" boolean, siren text, commune text, sectors jsonb, "closedIn" integer,
-          jobs jsonb, raised jsonb, champion jsonb, searched text, hash text, "jobBrackets" jsonb, details jsonb)`.execute(
+          jobs jsonb, raised jsonb, champion jsonb, searched text, hash text, "jobBrackets" jsonb, summary jsonb, details jsonb)`.execute(
       tx,
     );
 }

@@ -87,6 +87,10 @@ export const entryShape = z.object({
     .record(yearKey, z.object({ low: peopleShape, high: peopleShape.nullable() }))
     .nullish()
     .describe('The years whose headcount is known only as a bracket. `high` is null for an open one'),
+  summary: z
+    .object({ fr: lineShape.nullable(), en: lineShape.nullable() })
+    .nullish()
+    .describe('The first 300 characters of its public summaries. Absent where it has none'),
   details: detailsShape.nullish(),
 });
 export type Entry = z.output<typeof entryShape>;

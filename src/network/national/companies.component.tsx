@@ -2,7 +2,7 @@ import type { VNode } from 'preact';
 import { inLang, type Lang, untranslated } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { holderPath } from '#proof/public.ts';
-import { Logo } from '#register/parts.tsx';
+import { Logo, Marked } from '#register/parts.tsx';
 import { type Domain, domains } from '#register/public.ts';
 import { networkPath, siteLink } from '../model/member.rules.ts';
 import { measureNames, valueText, yearSpan } from '../model/messages.ts';
@@ -16,7 +16,7 @@ export function sectorName(code: string, lang: Lang): string | null {
 }
 
 /** A text that opens the company's page on its territory's site. */
-export function ProfileLink({ lang, row, text }: { lang: Lang; row: Listed; text: string }): VNode {
+export function ProfileLink({ lang, row, text }: { lang: Lang; row: Listed; text: string | VNode }): VNode {
   const { url } = row.member;
   return url === null ? (
     <span>{text}</span>
@@ -79,7 +79,15 @@ function Credential({ lang, row: { champion, member } }: { lang: Lang; row: List
   );
 }
 
-export function ChampionCard({ lang, company, year }: { lang: Lang; company: Company; year: number }): VNode {
+interface CardProps {
+  readonly lang: Lang;
+  readonly company: Company;
+  readonly year: number;
+  /** The search whose words are marked. */
+  readonly query?: string;
+}
+
+export function ChampionCard({ lang, company, year, query = '' }: CardProps): VNode {
   const { main, listings } = company;
   const pitch = main.champion?.pitch;
   const jobs = minimumJobs(main, year);
@@ -120,7 +128,7 @@ export function ChampionCard({ lang, company, year }: { lang: Lang; company: Com
       </ul>
       {pitch && (
         <p class="champion-pitch" lang={untranslated(pitch, lang)}>
-          {pitch[lang]}
+          <Marked text={pitch[lang]} query={query} />
         </p>
       )}
       {figures.length > 0 && (

@@ -1,18 +1,20 @@
 import type { VNode } from 'preact';
-import { inLang } from '#kit/base/i18n.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { type Crumb, page } from '#kit/ui/page.tsx';
 import { paged } from '#kit/ui/paged.tsx';
+import { Marked, PartialMatches } from '#register/parts.tsx';
 import { championsPath, networkPath } from '../model/member.rules.ts';
 import { networkWords } from '../model/messages.ts';
 import { oneLine } from '../model/summary.rules.ts';
 import { ChampionCard, CompanySearch, ProfileLink, sectorName } from './companies.component.tsx';
-import { type ChampionFilters, type Company, matching } from './companies.rules.ts';
+import { type ChampionFilters, type Company, type Listed, matching, summaryOf } from './companies.rules.ts';
 import { companyWords } from './messages.ts';
 import { membersIn } from './network.rules.ts';
-import { findLogo, readChampions, readNetwork, searchCompanies } from './queries.ts';
+import { findLogo, readChampions, readNetwork } from './queries.ts';
+import { searchCompanies } from './search.queries.ts';
 
 export function askedText({ url }: Visit, name: string): string {
   return oneLine(url.searchParams.get(name) ?? '', name === 'q' ? 100 : 300);
@@ -22,12 +24,70 @@ function crumbs({ lang }: Visit): Crumb[] {
   return [{ path: networkPath, label: networkWords.network[lang] }];
 }
 
+function activityOf(row: Listed, lang: Lang, query: string): VNode {
+  const summary = summaryOf(row);
+  const written = summary[lang] ? lang : lang === 'fr' ? 'en' : 'fr';
+  return (
+    <span lang={written}>
+      <Marked text={summary[written] ?? ''} query={query} />
+    </span>
+  );
+}
+
+interface TableProps {
+  readonly lang: Lang;
+  readonly query: string;
+  readonly caption: string;
+  readonly note: string | false;
+  readonly rows: readonly Company[];
+}
+
+function ResultTable({ lang, query, ...table }: TableProps): VNode {
+  const w = inLang(companyWords, lang);
+  return (
+    <DataTable
+      {...table}
+      empty={w.noResult}
+      columns={[
+        {
+          head: w.name,
+          cell: ({ main, listings }) => (
+            <>
+              <ProfileLink lang={lang} row={main} text={<Marked text={main.name} query={query} />} />{' '}
+              {listings.some((one) => one.champion) && <span class="tag">{w.champion}</span>}
+            </>
+          ),
+        },
+        { head: w.activity, text: true, cell: ({ main }) => activityOf(main, lang, query) },
+        { head: w.town, cell: ({ main }) => main.commune },
+        {
+          head: w.sector,
+          cell: ({ main }) => main.sectors.flatMap((one) => sectorName(one, lang) ?? []).join(', '),
+        },
+        {
+          head: networkWords.territory[lang],
+          text: true,
+          cell: ({ listings }) =>
+            listings.map((row, rank) => [
+              rank > 0 && ', ',
+              <ProfileLink key={rank} lang={lang} row={row} text={row.member.name} />,
+            ]),
+        },
+      ]}
+    />
+  );
+}
+
 /** /reseau?q=…: one search through every territory's directory. */
 export const showSearch: Screen = async (visit) => {
   const { ctx, lang } = visit;
   const w = inLang(companyWords, lang);
   const text = askedText(visit, 'q');
-  const { companies, isCut } = await searchCompanies(ctx, membersIn(await readNetwork(ctx)), text);
+  const {
+    full: companies,
+    partial,
+    isCut,
+  } = await searchCompanies(ctx, membersIn(await readNetwork(ctx)), text);
   const { rows, links } = paged(visit, companies, { label: w.results });
   return page(visit, {
     title: w.results,
@@ -36,38 +96,19 @@ export const showSearch: Screen = async (visit) => {
     body: (
       <>
         <CompanySearch visit={visit} text={text} />
-        <DataTable
+        <ResultTable
           caption={w.resultCount(companies.length)}
           note={isCut && w.tooMany}
-          empty={w.noResult}
           rows={rows}
-          columns={[
-            {
-              head: w.name,
-              cell: ({ main, listings }) => (
-                <>
-                  <ProfileLink lang={lang} row={main} text={main.name} />{' '}
-                  {listings.some((one) => one.champion) && <span class="tag">{w.champion}</span>}
-                </>
-              ),
-            },
-            { head: w.town, cell: ({ main }) => main.commune },
-            {
-              head: w.sector,
-              cell: ({ main }) => main.sectors.flatMap((one) => sectorName(one, lang) ?? []).join(', '),
-            },
-            {
-              head: networkWords.territory[lang],
-              text: true,
-              cell: ({ listings }) =>
-                listings.map((row, rank) => [
-                  rank > 0 && ', ',
-                  <ProfileLink key={rank} lang={lang} row={row} text={row.member.name} />,
-                ]),
-            },
-          ]}
+          lang={lang}
+          query={text}
         />
         {links}
+        {partial.length > 0 && rows.at(-1) === companies.at(-1) && (
+          <PartialMatches lang={lang}>
+            <ResultTable caption={w.closest} note={false} rows={partial} lang={lang} query={text} />
+          </PartialMatches>
+        )}
       </>
     ),
   });
@@ -110,7 +151,7 @@ function Filters({ visit, champions, filters }: FiltersProps): VNode {
   return (
     <form class="showcase-filters no-print" method="get" action={visit.href(championsPath)}>
       <div class="field">
-        <label for="f-q">{w.name}</label>
+        <label for="f-q">{w.nameOrActivity}</label>
         <input id="f-q" type="search" name="q" value={filters.q} maxlength={100} />
       </div>
       {select('domain', w.sector, sectors)}
@@ -133,7 +174,14 @@ export const showChampions: Screen = async (visit) => {
     (name) => askedText(visit, name),
   );
   const filters = { q, domain, territory, commune };
-  const kept = matching(champions, filters);
+  const { full: kept, partial } = matching(champions, filters);
+  const cardsOf = (companies: readonly Company[]): VNode => (
+    <ul class="champions">
+      {companies.map((company, rank) => (
+        <ChampionCard key={rank} lang={lang} company={company} year={network.years.latest} query={q} />
+      ))}
+    </ul>
+  );
   const { rows, links } = paged(visit, kept, { label: w.champions, size: 24 });
   return page(visit, {
     title: w.champions,
@@ -144,12 +192,11 @@ export const showChampions: Screen = async (visit) => {
       <section class="showcase-list" aria-labelledby="champions">
         {champions.length > 0 && <Filters visit={visit} champions={champions} filters={filters} />}
         <h2 id="champions">{kept.length > 0 ? w.championCount(kept.length) : w.noChampion}</h2>
-        <ul class="champions">
-          {rows.map((company, rank) => (
-            <ChampionCard key={rank} lang={lang} company={company} year={network.years.latest} />
-          ))}
-        </ul>
+        {cardsOf(rows)}
         {links}
+        {partial.length > 0 && rows.at(-1) === kept.at(-1) && (
+          <PartialMatches lang={lang}>{cardsOf(partial)}</PartialMatches>
+        )}
       </section>
     ),
   });

@@ -1,6 +1,12 @@
+import type { Said } from '#kit/base/i18n.ts';
 import { memoize } from '#kit/base/memoize.ts';
-import { plainWords } from '#kit/base/text.ts';
-import { searchWords, wordTest } from '#register/public.ts';
+import {
+  documentOf,
+  indexDocuments,
+  type Matches,
+  type SearchedItem,
+  searchItems,
+} from '#register/public.ts';
 import type { Champion, Member } from '../model/member.rules.ts';
 import type { Entry } from '../model/summary.rules.ts';
 
@@ -40,25 +46,30 @@ export function companiesOf(rows: readonly CompanyRow[], members: readonly Membe
   });
 }
 
-/** At most eight. A SIREN or a SIRET may be typed with spaces. */
-export function searchedWords(text: string): string[] {
-  const siren = /^(\d{9})(\d{5})?$/.exec(text.replace(/\s/g, ''))?.[1];
-  return siren ? [siren] : plainWords(text).split(' ').filter(Boolean).slice(0, 8);
+/** A SIRET finds its company. It may be typed with spaces. */
+export function searchedText(text: string): string {
+  return /^(\d{9})(\d{5})?$/.exec(text.replace(/\s/g, ''))?.[1] ?? text;
 }
 
-/** The codes of the shipped sectors that a word names, in either language. */
-export function sectorsNamed(word: string): readonly string[] {
-  return searchWords(word)[0]?.domains ?? [];
+export type SearchedRow = Pick<CompanyRow, 'name' | 'commune' | 'siren' | 'sectors' | 'summary' | 'champion'>;
+
+/** An older release sends a summary only for its champions. */
+export function summaryOf({ summary, champion }: SearchedRow): Said<string | null> {
+  return summary ?? champion?.pitch ?? { fr: null, en: null };
 }
 
-/** Whether a champion's pitch has this word, in either language. Other organisations send none. */
-export function pitchTest(word: string): (row: CompanyRow) => boolean {
-  const isIn = wordTest(word);
-  return (row) => isIn(plainPitch(row));
+/** One company, as these rows list it. */
+export function searchedItem(rows: readonly SearchedRow[]): SearchedItem {
+  return {
+    names: rows.map((row) => row.name),
+    town: rows.map((row) => row.commune).join(' '),
+    sectors: [...new Set(rows.flatMap((row) => row.sectors))],
+    texts: [...new Set(rows.flatMap((row) => [row.siren, summaryOf(row).fr, summaryOf(row).en]))],
+  };
 }
 
-const plainPitch = memoize(({ champion }: CompanyRow): string =>
-  plainWords([champion?.pitch?.fr, champion?.pitch?.en].join(' ')),
+const indexOf = memoize((champions: readonly Company[]) =>
+  indexDocuments(champions.map(({ listings }, at) => documentOf(searchedItem(listings), at))),
 );
 
 /** An empty text is no filter. */
@@ -73,26 +84,16 @@ export interface ChampionFilters {
 export function matching(
   champions: readonly Company[],
   { q, domain, territory, commune }: ChampionFilters,
-): Company[] {
-  const words = searchedWords(q).map((word) => ({
-    word,
-    sectors: sectorsNamed(word),
-    isInPitch: pitchTest(word),
-  }));
-  return champions.filter(({ listings }) =>
+): Matches<Company> {
+  const isKept = ({ listings }: Company): boolean =>
     listings.some(
       (one) =>
         (domain === '' || one.sectors.includes(domain)) &&
         (territory === '' || one.memberId === territory) &&
-        (commune === '' || one.commune === commune) &&
-        words.every(
-          ({ word, sectors, isInPitch }) =>
-            one.searched.includes(word) ||
-            sectors.some((code) => one.sectors.includes(code)) ||
-            isInPitch(one),
-        ),
-    ),
-  );
+        (commune === '' || one.commune === commune),
+    );
+  if (q === '') return { full: champions.filter(isKept), partial: [] };
+  return searchItems(champions, indexOf(champions), searchedText(q), isKept);
 }
 
 /** Champions from as many territories as possible, those with a logo first. */

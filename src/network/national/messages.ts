@@ -153,10 +153,17 @@ export const companyWords = {
     fr: 'Chercher une entreprise dans tous les territoires',
     en: 'Search for a company in every territory',
   },
-  searchHint: { fr: 'Nom, commune ou SIREN', en: 'Name, town or SIREN' },
+  searchHint: { fr: 'Activité, nom, commune ou SIREN', en: 'Activity, name, town or SIREN' },
   search: { fr: 'Rechercher', en: 'Search' },
   results: { fr: 'Recherche dans le réseau', en: 'Search the network' },
   inNetwork: { fr: 'Organisations du réseau national', en: 'Organisations in the national network' },
+  partlyInNetwork: {
+    fr: 'Résultats partiels dans le réseau national',
+    en: 'Partial matches in the national network',
+  },
+  closest: { fr: 'Les plus proches d’abord', en: 'Closest first' },
+  activity: { fr: 'Activité', en: 'Activity' },
+  nameOrActivity: { fr: 'Nom ou activité', en: 'Name or activity' },
   allResults: { fr: 'Voir tous les résultats du réseau', en: 'See all the network’s results' },
   resultCount: {
     fr: (count: number) => counted(count, 'fr', 'résultat'),

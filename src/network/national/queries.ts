@@ -5,20 +5,12 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { listNetwork } from '#label/public.ts';
 import { activeMembers } from '../members/queries.ts';
-import type { Member } from '../model/member.rules.ts';
-import {
-  type Company,
-  type CompanyRow,
-  companiesOf,
-  pitchTest,
-  searchedWords,
-  sectorsNamed,
-} from './companies.rules.ts';
+import { type Company, type CompanyRow, companiesOf } from './companies.rules.ts';
 import { type Listing, membersIn, type Network, networkOf, type Question } from './network.rules.ts';
 
 type Reader = Pick<Ctx, 'db'>;
 
-const directories = ['network/directory'];
+export const directories = ['network/directory'];
 
 /** A total is its territories' sum less what they repeat, so only these companies are ever read together. */
 const sharedCompanies = cached({
@@ -54,8 +46,8 @@ export function readNetwork(
   return cachedNetwork(ctx, { today, day: day ?? today, year, scope });
 }
 
-const companyColumns = sql`member_id as "memberId", slug, name, is_company as "isCompany", siren, commune, sectors,
-  closed_in as "closedIn", jobs, job_brackets as "jobBrackets", raised, champion, searched`;
+export const companyColumns = sql`member_id as "memberId", slug, name, is_company as "isCompany", siren, commune, sectors,
+  closed_in as "closedIn", jobs, job_brackets as "jobBrackets", raised, champion, searched, summary`;
 
 const championRows = cached({
   dependsOn: directories,
@@ -73,29 +65,6 @@ const championsIn = memoize((network: Network, rows: readonly CompanyRow[]) =>
 /** By name. */
 export async function readChampions(ctx: Reader, network: Network): Promise<Company[]> {
   return championsIn(network, await championRows(ctx));
-}
-
-export const resultsMax = 500;
-
-/** The organisations whose name, town, SIREN, sectors or pitch has all these words: names that start with them first, then champions. */
-export async function searchCompanies(
-  ctx: Reader,
-  members: readonly Member[],
-  text: string,
-): Promise<{ companies: Company[]; isCut: boolean }> {
-  const words = searchedWords(text);
-  if (words.length === 0 || members.length === 0) return { companies: [], isCut: false };
-  const champions = await championRows(ctx);
-  const conditions = words.map((word) => {
-    const pitched = champions.filter(pitchTest(word)).map((one) => `${one.memberId} ${one.slug}`);
-    return sql`(strpos(searched, ${word}) > 0 or jsonb_exists_any(sectors, ${sectorsNamed(word)}::text[])
-      or champion is not null and member_id || ' ' || slug = any(${pitched}::text[]))`;
-  });
-  const { rows } = await sql<CompanyRow>`select ${companyColumns} from network.company
-    where ${sql.join(conditions, sql` and `)} and member_id = any(${members.map((one) => one.id)}::uuid[])
-    order by not starts_with(searched, ${words.join(' ')}), champion is null, searched collate "C", member_id, slug
-    limit ${resultsMax + 1}`.execute(ctx.db);
-  return { companies: companiesOf(rows.slice(0, resultsMax), members), isCut: rows.length > resultsMax };
 }
 
 export async function findLogo({ db }: Reader, hash: string): Promise<Buffer | null> {

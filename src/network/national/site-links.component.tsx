@@ -1,4 +1,5 @@
 // What the site's other pages show of the network.
+
 import type { VNode } from 'preact';
 import { hasArea } from '#kit/context/areas.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -6,7 +7,8 @@ import { championsPath, networkPath } from '../model/member.rules.ts';
 import { ProfileLink } from './companies.component.tsx';
 import { companyWords } from './messages.ts';
 import { membersIn } from './network.rules.ts';
-import { readChampions, readNetwork, searchCompanies } from './queries.ts';
+import { readChampions, readNetwork } from './queries.ts';
+import { searchCompanies } from './search.queries.ts';
 
 const resultsShown = 5;
 
@@ -25,11 +27,12 @@ export async function networkChampionsLink({ ctx, lang, href }: Visit): Promise<
 export async function networkResults({ ctx, lang, href }: Visit, query: string): Promise<VNode | null> {
   if (!hasArea(ctx, 'programme')) return null;
   const members = membersIn(await readNetwork(ctx)).filter((one) => one.kind !== 'hosted');
-  const { companies } = await searchCompanies(ctx, members, query);
+  const { full, partial } = await searchCompanies(ctx, members, query);
+  const companies = full.length > 0 ? full : partial;
   if (companies.length === 0) return null;
   return (
     <section class="stack" data-gap="small" aria-labelledby="network">
-      <h2 id="network">{companyWords.inNetwork[lang]}</h2>
+      <h2 id="network">{companyWords[full.length > 0 ? 'inNetwork' : 'partlyInNetwork'][lang]}</h2>
       <ul class="stack" data-gap="small">
         {companies.slice(0, resultsShown).map(({ main, listings }) => (
           <li key={`${main.memberId} ${main.slug}`}>

@@ -130,6 +130,7 @@ function entryOf(actor: Actor, facts: readonly Fact[]): Entry {
     closedIn: actor.activeUntil ? yearOf(actor.activeUntil) : null,
     jobs: byYear(facts, 'headcount'),
     raised: byYear(facts, 'round'),
+    ...((actor.summary?.fr || actor.summary?.en) && { summary: actor.summary }),
   };
 }
 

@@ -53,8 +53,8 @@ export interface OwnSite {
 export interface OwnSummary extends Directory {
   readonly totals: Total[];
   readonly jobsAtLeast: Total[];
-  /** The text of each page of the directory. */
-  readonly pages: readonly string[];
+  readonly pages: readonly (readonly Entry[])[];
+  /** Of each `pageText`. */
   readonly hashes: string[];
 }
 
@@ -69,6 +69,7 @@ function within(values: Record<string, number>, most: number): Record<string, nu
 }
 
 function entryOf(row: DirectoryRow): Entry {
+  const { fr, en } = row.summary;
   const brackets = row.brackets.map(
     ({ year, low, high }) => [year, { low, high: Number.isFinite(high) ? high : null }] as const,
   );
@@ -83,6 +84,7 @@ function entryOf(row: DirectoryRow): Entry {
     jobs: within(row.headcounts, limits.people),
     raised: within(row.raised, limits.cents),
     ...(brackets.length > 0 && { jobBrackets: Object.fromEntries(brackets) }),
+    ...((fr || en) && { summary: { fr: fr && oneLine(fr, 300), en: en && oneLine(en, 300) } }),
     details: {
       kind: row.kind,
       communeCode: row.communeCode,
@@ -168,6 +170,11 @@ async function outlineOf(ctx: TerritoryCtx, site: OwnSite, rows: readonly Direct
   };
 }
 
+/** It is not kept: the texts would take as much memory again as the entries. */
+export function pageText(organisations: readonly Entry[]): string {
+  return JSON.stringify({ organisations });
+}
+
 async function readSummary(ctx: TerritoryCtx, site: OwnSite): Promise<OwnSummary> {
   const today = civilDay(ctx.now());
   const rows = await publicDirectory(ctx);
@@ -176,15 +183,13 @@ async function readSummary(ctx: TerritoryCtx, site: OwnSite): Promise<OwnSummary
     entries: await withFacts(ctx, rows.map(entryOf)),
   };
   const directory = withListedChampions(site.example ? whole : withoutFictitious(whole));
-  const pages = inGroups(directory.entries, pageBytes, limits.entriesPerPage).map((organisations) =>
-    JSON.stringify({ organisations }),
-  );
+  const pages = inGroups(directory.entries, pageBytes, limits.entriesPerPage);
   return {
     ...directory,
     totals: totalsOf(directory, yearOf(today)),
     jobsAtLeast: jobsAtLeastOf(directory, yearOf(today)),
     pages,
-    hashes: pages.map(sha256),
+    hashes: pages.map((page) => sha256(pageText(page))),
   };
 }
 

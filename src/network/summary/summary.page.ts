@@ -6,7 +6,7 @@ import { publishedLists } from '#proof/public.ts';
 import { networkWords } from '../model/messages.ts';
 import { summaryFormat } from '../model/summary.rules.ts';
 import { summaryParts } from './parts.queries.ts';
-import { ownSummary } from './queries.ts';
+import { ownSummary, pageText } from './queries.ts';
 
 /** GET /.well-known/totem.json: the signed summary, or with `?page=1` a page of the directory that it signs. */
 export const showSummary: Screen = async ({ ctx, site, url, lang }) => {
@@ -16,7 +16,8 @@ export const showSummary: Screen = async ({ ctx, site, url, lang }) => {
   const { outline, totals, jobsAtLeast, pages, hashes } = await ownSummary({ ...ctx, territory }, site);
   const asked = url.searchParams.get('page');
   if (asked !== null) {
-    const text = /^\d+$/.test(asked) ? pages[Number(asked) - 1] : undefined;
+    const page = /^\d+$/.test(asked) ? pages[Number(asked) - 1] : undefined;
+    const text = page && pageText(page);
     const headers = { 'content-type': 'application/json; charset=utf-8' };
     return text === undefined ? notFound() : openToAll(new Response(text, { headers }));
   }

@@ -106,7 +106,8 @@ story(
       JSON.parse(await text(world, new URL(hosted.url).pathname + summaryPath)).territory.name,
       hosted.name,
     );
-    assert.match(await text(world, '/reseau?q=kalray'), /acteurs\/kalray/);
+    for (const q of ['kalray', 'companies+that+make+processors'])
+      assert.match(await text(world, `/reseau?q=${q}`), /acteurs\/kalray/);
 
     await saveForm(await world.enter('mandate/territory-lead'), '/acteurs/kalray/modifier', {
       visibility: 'team',

@@ -1,8 +1,11 @@
+import { sql } from 'kysely';
+import type { Said } from '#kit/base/i18n.ts';
 import { actorSirens } from '../actors/lookup.queries.ts';
 import { dayOfId, headcountsIn } from '../change/headcounts.rules.ts';
+import { thoseInBatches } from '../core/cache.queries.ts';
 import { type ListedRow, listedRows } from '../core/listed.queries.ts';
-import type { Reader } from '../core/territory.queries.ts';
-import { publicReader } from '../core/visibility.queries.ts';
+import { owned, type Reader } from '../core/territory.queries.ts';
+import { listedFor, publicReader } from '../core/visibility.queries.ts';
 import type { Bracket } from '../figure-data/bracket.rules.ts';
 import { publicFigureRows } from '../figure-data/cache.queries.ts';
 import type { TotalledType, YearFigures } from '../figure-data/figures.rules.ts';
@@ -11,6 +14,8 @@ import { sumText, yearQuantity } from '../figures/totals.rules.ts';
 
 export interface DirectoryRow extends ListedRow {
   readonly siren: string | null;
+  /** Its first 300 characters. */
+  readonly summary: Said<string | null>;
   /** By year. */
   readonly headcounts: Record<string, number>;
   /** The years whose headcount is known only as a bracket. */
@@ -33,6 +38,17 @@ function valuesByYear(years: readonly YearFigures[], type: TotalledType): Record
   return Object.fromEntries(values);
 }
 
+async function summariesByRank(ctx: Reader): Promise<Map<number, DirectoryRow['summary']>> {
+  const summaries = new Map<number, DirectoryRow['summary']>();
+  for await (const those of thoseInBatches(ctx)) {
+    const { rows } = await sql<DirectoryRow['summary'] & { rank: number }>`
+      select rank, left(summary_fr, 300) as fr, left(summary_en, 300) as en from register.actor
+      where ${listedFor(ctx)} and ${owned(ctx)} and ${those('id')}`.execute(ctx.db);
+    for (const { rank, fr, en } of rows) summaries.set(rank, { fr, en });
+  }
+  return summaries;
+}
+
 /** The directory as a visitor reads it, with what each organisation brings to the dashboard's totals. */
 export async function publicDirectory(reader: Reader): Promise<DirectoryRow[]> {
   const ctx = publicReader(reader);
@@ -42,8 +58,10 @@ export async function publicDirectory(reader: Reader): Promise<DirectoryRow[]> {
     ctx,
     rows.map((row) => row.slug),
   );
+  const summaries = await summariesByRank(ctx);
   return rows.map((row) => ({
     ...row,
+    summary: summaries.get(row.rank) ?? { fr: null, en: null },
     siren: sirens.get(row.slug) ?? null,
     headcounts: valuesByYear(figures.get(row.id) ?? [], 'headcount'),
     brackets: (figures.get(row.id) ?? []).flatMap((one) => {

@@ -16,6 +16,7 @@ import type { StoredLogo } from '../logos/rules.ts';
 import { memberWords } from '../memberships/messages.ts';
 import type { Need } from '../need-data/need.rules.ts';
 import { NeedTags } from '../need-data/tags.component.tsx';
+import { Marked, MatchingNotes } from '../search/matches.component.tsx';
 import { ShortlistToggle } from '../shortlist-links/links.component.tsx';
 
 interface CardProps {
@@ -30,11 +31,13 @@ interface CardProps {
   readonly stage?: Stage | undefined;
   /** The year on its member's badge. */
   readonly memberIn?: number | undefined;
+  /** The search whose words are marked. */
+  readonly query?: string;
 }
 
 /** An actor in the list, without what is unknown. The whole card is its link; the profile has the rest, and the sources. */
 export function ActorCard(props: CardProps): VNode {
-  const { visit, actor, logo, namesake, facts, needs, stage, memberIn } = props;
+  const { visit, actor, logo, namesake, facts, needs, stage, memberIn, query = '' } = props;
   const { lang } = visit;
   const summary = summaryIn(actor, lang);
   const closure = closureText(visit, actor);
@@ -49,20 +52,23 @@ export function ActorCard(props: CardProps): VNode {
         <Logo name={actor.name} logo={logo} />
         <div>
           <h3 class="card-title">
-            <a href={visit.href(`/acteurs/${actor.slug}`)}>{actor.name}</a>
+            <a href={visit.href(`/acteurs/${actor.slug}`)}>
+              <Marked text={actor.name} query={query} />
+            </a>
           </h3>
           <p class="card-meta" data-namesake={namesake === undefined ? undefined : ''}>
-            {about.filter(Boolean).join(' · ')}
+            <Marked text={about.filter(Boolean).join(' · ')} query={query} />
           </p>
         </div>
       </div>
       {summary !== null && (
         <p class="actor-pitch" lang={summary.lang === lang ? undefined : summary.lang}>
-          {summary.text}
+          <Marked text={summary.text} query={query} />
         </p>
       )}
       {facts && <CardFigures lang={lang} facts={facts} />}
       <NeedTags needs={needs} lang={lang} />
+      <MatchingNotes needs={needs} query={query} lang={lang} />
       <ul class="tags">
         {closure && (
           <li class="tag" data-state="closed">
@@ -81,7 +87,7 @@ export function ActorCard(props: CardProps): VNode {
         )}
         {fieldsInOrder(actor).map(({ code, name }) => (
           <li key={code} class="tag">
-            {name[lang]}
+            <Marked text={name[lang]} query={query} />
           </li>
         ))}
       </ul>

@@ -4,6 +4,7 @@ import { formatNumber } from '#kit/base/numbers.ts';
 import { hasArea } from '#kit/context/areas.ts';
 import { may } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import { targetInPlace } from '#kit/http/embeds.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
@@ -25,10 +26,14 @@ import { memberWords } from '../memberships/messages.ts';
 import { memberBadges } from '../memberships/queries.ts';
 import { type ActorRequest, addressOf, countFilters, withoutValues } from '../model/filters.rules.ts';
 import { addressWith } from '../model/pictures.rules.ts';
+import { searchDirectory } from '../search/directory-search.queries.ts';
+import { asWordsOnly } from '../search/filter-words.rules.ts';
 import { EmptyList, FacetForm, FiltersOn, ListNotices } from '../search/filters.component.tsx';
 import { readCurrentFilters } from '../search/filters.queries.ts';
 import { languageHint } from '../search/language-hint.component.tsx';
-import { type ActorList, listActors, pageSize } from '../search/list.queries.ts';
+import { type ActorCards, type ActorList, pageSize } from '../search/list.queries.ts';
+import { PartialMatches } from '../search/matches.component.tsx';
+import { matchWords } from '../search/messages.ts';
 import { ignoredNotices } from '../search/read-filters.rules.ts';
 import { untranslatedNotice } from '../settings/translations.page.tsx';
 import { ShortlistBar, shortlistFields, withShortlist } from '../shortlist-links/links.component.tsx';
@@ -40,16 +45,17 @@ import { countOutsideYear } from './outside-year.queries.ts';
 /** What the address asks for, read the same way for the page and the frame. */
 async function readDirectory(visit: Visit): Promise<Shown & { finder: VNode }> {
   const asked = await readCurrentFilters(visit.ctx, visit.url.searchParams);
-  const list = await listActors(visit.ctx, asked.request);
+  const { list, partial, request: read } = await searchDirectory(visit.ctx, asked.request);
   const { ignored } = list.counts;
-  const filters = withoutValues(asked.request.filters, ignored);
-  const request = { ...asked.request, filters, page: list.page };
-  const slugs = list.actors.map((one) => one.slug);
+  const filters = withoutValues(read.filters, ignored);
+  const request = { ...read, filters, page: list.page };
+  const typed = { ...asked.request, filters: withoutValues(asked.request.filters, ignored) };
+  const slugs = [...list.actors, ...(partial?.actors ?? [])].map((one) => one.slug);
   const logos = await actorLogos(visit.ctx, slugs);
   const badges = await memberBadges(visit.ctx, slugs);
   const year = Number(civilDay(visit.ctx.now()).slice(0, 4));
   const outside = { year, count: await countOutsideYear(visit.ctx, filters, year) };
-  const hint = list.counts.total === 0 ? await languageHint(visit, filters.q) : null;
+  const hint = list.counts.total === 0 && !partial ? await languageHint(visit, filters.q) : null;
   const finder = (
     <>
       <ListNotices notices={[...asked.notices, ...ignoredNotices(ignored)]} lang={visit.lang} />
@@ -64,6 +70,8 @@ async function readDirectory(visit: Visit): Promise<Shown & { finder: VNode }> {
           visit={visit}
           request={request}
           list={list}
+          typed={typed}
+          partial={partial}
           logos={logos}
           badges={badges}
           outside={outside}
@@ -174,6 +182,9 @@ function Landscape({ visit, heading, request, list }: Shown & { heading: string 
 }
 
 type ResultsProps = Shown & {
+  /** Before filters were read in its words. */
+  typed: ActorRequest;
+  partial: ActorCards | null;
   logos: ReadonlyMap<string, StoredLogo>;
   badges: ReadonlyMap<string, number>;
   /** Those of the results that were closed before this year, or founded after it. */
@@ -181,7 +192,40 @@ type ResultsProps = Shown & {
   hint: VNode | null;
 };
 
-function Results({ visit, request, list, logos, badges, outside, hint }: ResultsProps) {
+function Cards({ visit, typed, logos, badges, cards }: ResultsProps & { cards: ActorCards }): VNode {
+  return (
+    <ul class="cards">
+      {cards.actors.map((actor) => (
+        <ActorCard
+          key={actor.slug}
+          visit={visit}
+          actor={actor}
+          logo={logos.get(actor.slug)}
+          memberIn={badges.get(actor.slug)}
+          facts={cards.facts.get(actor.slug)}
+          needs={cards.needs.get(actor.slug)}
+          stage={cards.stages.get(actor.slug)}
+          namesake={cards.namesakes.get(actor.slug)}
+          query={typed.filters.q}
+        />
+      ))}
+    </ul>
+  );
+}
+
+function WordsOnlyLink({ visit, typed: { filters } }: ResultsProps): VNode {
+  const address = addressOf(visit.path, { filters: { ...filters, q: asWordsOnly(filters.q) } });
+  return (
+    <p>
+      <a href={visit.href(address)} target={targetInPlace(visit.path)}>
+        {matchWords.wordsOnly[visit.lang](filters.q)}
+      </a>
+    </p>
+  );
+}
+
+function Results(props: ResultsProps) {
+  const { visit, request, typed, list, partial, outside, hint } = props;
   const { lang } = visit;
   const w = inLang(listWords, lang);
   const { counts, actors, page: number, pages } = list;
@@ -208,6 +252,7 @@ function Results({ visit, request, list, logos, badges, outside, hint }: Results
         counts={counts}
         addressOf={(to) => addressOf(visit.path, to)}
       />
+      {typed.filters.q !== request.filters.q && <WordsOnlyLink {...props} />}
       <NeedLinks visit={visit} request={request} counts={counts} />
       {counts.match === 'near' && counts.total > 0 && (
         <Notice kind="info" role="status">
@@ -216,34 +261,27 @@ function Results({ visit, request, list, logos, badges, outside, hint }: Results
           </p>
         </Notice>
       )}
-      {actors.length === 0 ? (
-        <EmptyList visit={visit} request={request} counts={counts} hint={hint} />
-      ) : (
-        <ul class="cards">
-          {actors.map((actor) => (
-            <ActorCard
-              key={actor.slug}
-              visit={visit}
-              actor={actor}
-              logo={logos.get(actor.slug)}
-              memberIn={badges.get(actor.slug)}
-              facts={list.facts.get(actor.slug)}
-              needs={list.needs.get(actor.slug)}
-              stage={list.stages.get(actor.slug)}
-              namesake={list.namesakes.get(actor.slug)}
-            />
-          ))}
-        </ul>
-      )}
+      {actors.length > 0 && <Cards {...props} cards={list} />}
+      {actors.length === 0 &&
+        (partial ? (
+          <p>{matchWords.noFull[lang]}</p>
+        ) : (
+          <EmptyList visit={visit} request={request} counts={counts} hint={hint} />
+        ))}
       <PageLinks
         visit={visit}
         label={w.title}
         page={number}
         pages={pages}
-        address={(to) => addressOf(visit.path, { ...request, page: to })}
+        address={(to) => addressOf(visit.path, { ...typed, page: to })}
       />
       {visit.ctx.territory && visit.path !== directoryFrame && (
         <FollowLinks visit={visit} filters={appliedFilters(request.filters, counts.own)} />
+      )}
+      {partial && (
+        <PartialMatches lang={lang}>
+          <Cards {...props} cards={partial} />
+        </PartialMatches>
       )}
     </section>
   );

@@ -20,9 +20,11 @@ import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { codesOf } from '../core/vocabulary.rules.ts';
 import { filtersSaid } from '../model/facet-label.rules.ts';
-import { addressOf } from '../model/filters.rules.ts';
+import { type ActorFilters, addressOf } from '../model/filters.rules.ts';
 import { ownFilterText } from '../model/own-filters.rules.ts';
 import { addressWith, framePath, isPicture, type Picture, picturePaths } from '../model/pictures.rules.ts';
+import { filtersInWords } from '../search/directory-search.queries.ts';
+import { asWordsOnly } from '../search/filter-words.rules.ts';
 import { ListNotices } from '../search/filters.component.tsx';
 import { readLooking } from '../search/filters.queries.ts';
 import { saveView, withdrawView } from './actions.ts';
@@ -120,7 +122,13 @@ export const showSavedView: Screen = async (visit) => {
         </>
       ),
     },
-    actions: [{ path: viewAddress(picture, query), label: w.open, main: true }],
+    actions: [
+      {
+        path: viewAddress(picture, picture === 'list' ? await listQuery(visit, filters, query) : query),
+        label: w.open,
+        main: true,
+      },
+    ],
     body: (
       <>
         <ListNotices
@@ -214,3 +222,11 @@ export const viewForm: ActScreens = fieldScreens({
   refusals: viewRefusals,
   next: (slug: string) => `/vues/${slug}`,
 });
+
+/** A view keeps its full matches, so the directory must not read filters in its words. */
+async function listQuery({ ctx }: Visit, filters: ActorFilters, query: string): Promise<string> {
+  if (!(await filtersInWords(ctx, filters))) return query;
+  const params = new URLSearchParams(query);
+  params.set('q', asWordsOnly(filters.q));
+  return params.toString();
+}

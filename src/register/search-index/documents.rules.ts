@@ -7,6 +7,7 @@ import { inclusionReasons, isIncluded } from '../model/inclusion.rules.ts';
 import { addDoc, type DocSet, eachDoc, emptySet, grown, removeDoc } from './doc-set.rules.ts';
 import type { Lexicon } from './lexicon.rules.ts';
 import { firstInName, inName, inTown } from './postings.rules.ts';
+import type { WordOrder } from './word-order.rules.ts';
 import { eachWord, hashOf, initialsOf, joinedUp, tellingWords, tokensOf } from './words.rules.ts';
 
 /** What the search index reads of an actor; the texts are plain already (`register.plain`). */
@@ -68,11 +69,12 @@ export interface ActorNames {
 /** A word that was met, at no place that counts: bits of places begin below. */
 const met = 8;
 
-export function createTextReader(lexicon: Lexicon): TextReader {
+export function createTextReader(lexicon: Lexicon, wordOrder: WordOrder): TextReader {
   // What the actor being read holds, by word; only what was touched is put back to 0.
   const placesOf: number[] = [];
   const words: number[] = [];
   const put = (word: number, places: number): void => {
+    wordOrder.add(lexicon.wordAt(word));
     const before = placesOf[word] ?? 0;
     if (before === 0) words.push(word);
     while (placesOf.length <= word) placesOf.push(0);
@@ -84,6 +86,7 @@ export function createTextReader(lexicon: Lexicon): TextReader {
   };
   return {
     read: (actor, visit) => {
+      wordOrder.startDocument();
       const names = actor.names.split(' | ').map(tokensOf);
       for (const name of names) {
         const [first] = tellingWords(name);

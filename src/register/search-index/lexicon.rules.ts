@@ -68,7 +68,7 @@ export interface LettersIndex {
 
 export const groupLength = 3;
 /** Letters, digits, and one sign for all others. */
-const signs = 37;
+export const signs = 37;
 
 /** `words` as they are now: those added later are not in it. */
 export function lettersIndex(words: readonly string[]): LettersIndex {
@@ -113,7 +113,7 @@ function eachGroup(word: string, visit: (group: number) => void): void {
   }
 }
 
-function signOf(code: number): number {
+export function signOf(code: number): number {
   if (code >= 97 && code <= 122) return code - 97;
   return code >= 48 && code <= 57 ? code - 22 : signs - 1;
 }
@@ -207,6 +207,7 @@ export interface Lexicon {
   /** The number of the word that stands there in a text, made now when it is new. `hash`: its `hashOf`. */
   intern(text: string, from: number, until: number, hash: number): number;
   numberOf(word: string): number | undefined;
+  wordAt(number: number): string;
   /** Words that hold these letters anywhere: three at least. */
   containing(letters: string): readonly number[];
   /** Words that begin so. */
@@ -227,6 +228,10 @@ export interface BegunWords {
   readonly from: number;
   readonly until: number;
   readonly later: readonly number[];
+}
+
+export function numbersOf({ from, until, later }: BegunWords): number[] {
+  return [...Array.from({ length: until - from }, (_, at) => from + at), ...later];
 }
 
 export function createLexicon(): Lexicon {
@@ -262,6 +267,7 @@ export function createLexicon(): Lexicon {
       const number = table.find(word, 0, word.length, hashOf(word));
       return number === -1 ? undefined : number;
     },
+    wordAt: (number) => words[number] ?? '',
     containing: (asked) => {
       const found: number[] = [];
       letters.containing(asked, (number) => found.push(number));

@@ -38,9 +38,3 @@ export function relatedWords(word: string): string[] {
 export function relatedStems(word: string): Set<string> {
   return new Set(relatedWords(word).map(stemOf));
 }
-
-/** For a short list that has no index: whether a plain text holds the word, or a related one. */
-export function wordTest(word: string): (plain: string) => boolean {
-  const stems = relatedStems(word);
-  return (plain) => plain.includes(word) || plain.split(' ').some((one) => stems.has(stemOf(one)));
-}

@@ -21,6 +21,7 @@ import {
 import { createFacetCells, type FacetCells } from './facets.rules.ts';
 import { createLexicon, type Lexicon } from './lexicon.rules.ts';
 import { createPostings, type Postings } from './postings.rules.ts';
+import { WordOrder } from './word-order.rules.ts';
 
 /**
  * Every listed actor, ready to be searched, counted and put in order. An actor is a document, numbered as it came; one that changes
@@ -29,6 +30,7 @@ import { createPostings, type Postings } from './postings.rules.ts';
 export interface SearchIndex {
   readonly lexicon: Lexicon;
   readonly postings: Postings;
+  readonly wordOrder: WordOrder;
   readonly cells: FacetCells;
   readonly documents: Documents;
   /**
@@ -53,7 +55,8 @@ export interface SearchIndex {
 
 export function createSearchIndex(): SearchIndex {
   const lexicon = createLexicon();
-  const reader = createTextReader(lexicon);
+  const wordOrder = new WordOrder();
+  const reader = createTextReader(lexicon, wordOrder);
   const postings = createPostings();
   const cells = createFacetCells();
   const documents = createDocuments();
@@ -87,6 +90,7 @@ export function createSearchIndex(): SearchIndex {
     const move = (doc: number): number => renumbered[doc] ?? 0;
     runs = starts;
     documents.renumber(renumbered);
+    wordOrder.renumber(renumbered);
     wholeNames.renumber(move);
     for (const [letters, list] of initials) initials.set(letters, list.map(move));
     fresh = fresh.map(move);
@@ -95,6 +99,7 @@ export function createSearchIndex(): SearchIndex {
   let settled = false;
   return {
     ...{ lexicon, postings, cells, documents, initials, wholeNames, pool: createSetPool() },
+    wordOrder,
     get runs() {
       return runs;
     },

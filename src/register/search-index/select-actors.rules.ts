@@ -10,7 +10,7 @@ import {
   withoutValues,
 } from '../model/filters.rules.ts';
 import { isOwnSector } from '../model/subdomain.rules.ts';
-import { addDoc, type DocSet, eachDoc, intersectCounted, someDoc } from './doc-set.rules.ts';
+import { addDoc, countDocs, type DocSet, eachDoc, intersectCounted, someDoc } from './doc-set.rules.ts';
 import { allPass, type CellCounts, countCells } from './facets.rules.ts';
 import { type DocGroup, type Found, findDocuments } from './find-documents.rules.ts';
 import { addCells, perCell, type SearchIndex } from './search-index.rules.ts';
@@ -104,7 +104,7 @@ export function cutList(
 ): number[] {
   const ranks: number[] = [];
   let skip = from;
-  for (const { docs: group, count } of groups) {
+  for (const { docs: group, count, scoreOf } of groups) {
     if (skip >= count) {
       skip -= count;
       continue;
@@ -112,14 +112,40 @@ export function cutList(
     const wanted = Math.min(count, skip + limit - ranks.length);
     // Either the order is walked until enough of the group were met, or the group is marked in the order.
     const isDense = wanted * index.documents.size < stepsPerMark * count * count;
-    const docs = isDense
-      ? metInOrder(group, order, skip, wanted)
-      : markedInOrder(index, group, order, skip, wanted);
+    const docs = scoreOf
+      ? bestScored(group, scoreOf, order, wanted).slice(skip)
+      : isDense
+        ? metInOrder(group, order, skip, wanted)
+        : markedInOrder(index, group, order, skip, wanted);
     for (const doc of docs) ranks.push(index.documents.rankOf[doc] ?? 0);
     if (ranks.length === limit) break;
     skip = 0;
   }
   return ranks;
+}
+
+/** The first `count` by score, then in the order given. It holds twice as many at most. */
+function bestScored(
+  group: DocSet,
+  scoreOf: (doc: number) => number,
+  { docs, places }: ListOrder,
+  count: number,
+): number[] {
+  // A score and a place in one number, the best being the lowest.
+  const keys = new Float64Array(2 * count + 1);
+  const size = places.length;
+  let [length, worst] = [0, Number.POSITIVE_INFINITY];
+  eachDoc(group, (doc) => {
+    const key = (places[doc] ?? 0) - Math.round(scoreOf(doc) * 1000) * size;
+    if (key > worst) return;
+    keys[length] = key;
+    length += 1;
+    if (length < keys.length) return;
+    worst = keys.sort()[count] ?? worst;
+    length = count;
+  });
+  const best = keys.subarray(0, length).sort().subarray(0, count);
+  return Array.from(best, (key) => docs[((key % size) + size) % size] ?? 0);
 }
 
 function metInOrder(group: DocSet, { docs }: ListOrder, from: number, until: number): number[] {
@@ -165,14 +191,23 @@ export interface Selection {
   readonly nameOf: FacetNames;
   /** The database’s numbers of those at these places of the list, in its order. */
   ranks(sort: ActorSort, links: LinkCounts, from: number, limit: number): number[];
+  /** The best partial matches that pass the filters. With `shown`, the matches that are not in it come first. */
+  partialRanks(shown?: RankSet): number[];
+  /** Whether a name holds every word. */
+  isName(): boolean;
 }
+
+type RankSet = Pick<ReadonlySet<number>, 'has'>;
+
+const partialMax = 24;
 
 /** `own`: the names of the territory’s own fields that stand, by their codes. `only`: the ranks to keep to, if any. */
 export function selectActors(
   index: SearchIndex,
   filters: ActorFilters,
   own: ReadonlyMap<string, Said>,
-  only: ReadonlySet<number> | null = null,
+  only: RankSet | null = null,
+  notes: SearchIndex | null = null,
 ): Selection {
   const known = wholeRegister(index);
   const exists: Partial<Record<Facet, (value: string) => boolean>> = {
@@ -188,7 +223,7 @@ export function selectActors(
   const searched = filters.q !== '';
   // A list without words takes sets too: unless the pool begins again, they would be kept until the next search.
   if (!searched) index.pool.restart(index.documents.size);
-  const matched = searched ? findDocuments(index, filters.q) : null;
+  const matched = searched ? findDocuments(index, filters.q, notes) : null;
   const found = only === null ? matched : keepOnly(index, matched, only);
   const { turn } = index.pool;
   const passing = index.cells.passing(heard);
@@ -223,10 +258,34 @@ export function selectActors(
       const order = known.order(sort, links);
       return cutList(index, listed, order, from, limit);
     },
+    partialRanks: (shown) => {
+      heldStill();
+      const groups = partialGroups(index, matched, only, shown);
+      const listed = filtered ? eachPassing(index, groups, passing) : groups;
+      return cutList(index, listed, known.order('relevance', new Map()), 0, partialMax);
+    },
+    isName: () => matched?.isName?.() ?? false,
   };
 }
 
-function keepOnly(index: SearchIndex, found: Found | null, ranks: ReadonlySet<number>): Found {
+function* partialGroups(
+  index: SearchIndex,
+  found: Found | null,
+  only: RankSet | null,
+  shown?: RankSet,
+): Iterable<DocGroup> {
+  if (!found?.partial) return;
+  for (const group of [...(shown ? found.groups() : []), found.partial()]) {
+    const docs = index.pool.take();
+    eachDoc(group.docs, (doc) => {
+      const rank = index.documents.rankOf[doc] ?? -1;
+      if ((only?.has(rank) ?? true) && !shown?.has(rank)) addDoc(docs, doc);
+    });
+    yield { ...group, docs, count: countDocs(docs) };
+  }
+}
+
+function keepOnly(index: SearchIndex, found: Found | null, ranks: RankSet): Found {
   const all = index.pool.take();
   let total = 0;
   eachDoc(found?.all ?? index.documents.alive, (doc) => {
@@ -237,7 +296,7 @@ function keepOnly(index: SearchIndex, found: Found | null, ranks: ReadonlySet<nu
   function* groups(): Iterable<DocGroup> {
     for (const group of found?.groups() ?? [{ docs: all }]) {
       const docs = index.pool.copy(all);
-      yield { docs, count: intersectCounted(docs, group.docs) };
+      yield { ...group, docs, count: intersectCounted(docs, group.docs) };
     }
   }
   return { match: found?.match ?? 'exact', all, total, groups };
@@ -258,9 +317,9 @@ function* eachPassing(
 ): Iterable<DocGroup> {
   const whole = index.pool.take();
   addCells(index, (cell) => passing[cell] === allPass, whole);
-  for (const { docs: group } of groups) {
+  for (const group of groups) {
     const docs = index.pool.copy(whole);
-    yield { docs, count: intersectCounted(docs, group) };
+    yield { ...group, docs, count: intersectCounted(docs, group.docs) };
   }
 }
 

@@ -1,4 +1,5 @@
-import type { Said } from '#kit/base/i18n.ts';
+import type { Lang, Said } from '#kit/base/i18n.ts';
+import { memoize } from '#kit/base/memoize.ts';
 import { plainText } from '../core/plain-text.rules.ts';
 import { codesOf, type Domain, domains, kinds, layers } from '../core/vocabulary.rules.ts';
 import { stemOf } from './french-stem.rules.ts';
@@ -9,10 +10,40 @@ const dottedLetters = /(?<![\p{L}\p{N}])(?:[\p{L}\p{N}]\. ?){2,}(?:[\p{L}\p{N}](
 /** What an apostrophe leaves of an article: « l'éducation », « qu'une ». */
 const elision = /(?<![\p{L}\p{N}])(?:[cdjlmnst]|qu|jusqu|lorsqu|puisqu)['´`ʼ](?=[\p{L}\p{N}])/gu;
 
-/** Words that join others: a text may be found without them, and they decide nothing. */
-const joining = new Set(
+/** The words that initials leave out. */
+const particles = new Set(
   'a au aux avec d de des du en et l la le les of ou par pour sur the un une and for in'.split(' '),
 );
+
+const frenchJoining = new Set(
+  'au aux avec de des du et la le les ou par pour sur un une dans qui que vos votre leur leurs ses nos notre mes chez sont'.split(
+    ' ',
+  ),
+);
+const englishJoining = new Set(
+  'of the and for to with that which who from by your their our is are into'.split(' '),
+);
+const joining = new Set([
+  ...particles,
+  ...frenchJoining,
+  ...englishJoining,
+  'an',
+  'on',
+  'at',
+  'as',
+  'my',
+  'via',
+]);
+
+/** Words that join others: a text may be found without them, and they decide nothing. The letter of « série A » is not one. */
+export function isJoining(word: string, previous = ''): boolean {
+  return joining.has(word) && !(word === 'a' && /^series?$/.test(previous));
+}
+
+/** Only joining words tell. */
+export function languageOfWord(word: string): Lang | null {
+  return frenchJoining.has(word) ? 'fr' : englishJoining.has(word) ? 'en' : null;
+}
 
 /**
  * The words of a text that `plainText` (or `register.plain`) has made plain already, as the search compares them: « & » is `et`,
@@ -77,13 +108,13 @@ export function wordsOf(text: string): readonly string[] {
 
 /** Words without those that only join; all of them when nothing else is there. */
 export function tellingWords(words: readonly string[]): readonly string[] {
-  const telling = words.filter((word) => !joining.has(word));
+  const telling = words.filter((word, at) => !isJoining(word, words[at - 1]));
   return telling.length > 0 ? telling : words;
 }
 
 /** The first letters of the words of a name: « Commissariat à l’énergie atomique » is `cea`; none below three words. */
 export function initialsOf(words: readonly string[]): string | null {
-  const telling = words.filter((word) => !joining.has(word) && /^\p{L}/u.test(word));
+  const telling = words.filter((word) => !particles.has(word) && /^\p{L}/u.test(word));
   return telling.length < 3 ? null : telling.map((word) => word[0]).join('');
 }
 
@@ -109,7 +140,7 @@ export function searchWords(query: string): readonly SearchWord[] {
   if (plain.trim() === '') return [];
   const words = tellingWords(tokensOf(plain)).slice(0, wordsMax);
   // Nothing but signs (« % ») is still a question, and the answer is not « everything ».
-  return (words.length > 0 ? words : [plain.trim()]).map(searchWord);
+  return (words.length > 0 ? words : [plain.trim()]).map((word) => searchWord(word));
 }
 
 /** Common words for a shipped sector, in English and in French, that do not begin its name. All are plain and singular. */
@@ -147,24 +178,54 @@ function sectorsCalled(word: string): Domain[] {
   return sectorsBySynonym.get(singular)?.map((one) => one.code) ?? [];
 }
 
-export function searchWord(text: string): SearchWord {
+/** « Tourisme et voyage » is also « tourisme » and « voyage ». */
+export function sectorNames({ fr, en }: Said): string[] {
+  return [fr, en].flatMap((name) => [name, ...name.split(/ (?:et|and|&) /)]);
+}
+
+/** The same for a phrase in any gender and number. */
+function phraseKey(words: readonly string[]): string {
+  return tellingWords(words).map(stemOf).join(' ');
+}
+
+const sectorsByName = new Map(
+  codesOf(domains).flatMap((code) =>
+    sectorNames(domains[code]).map((name) => [phraseKey(wordsOf(name)), code] as const),
+  ),
+);
+
+/** The shipped sector that has exactly this name, if any. */
+export function sectorsNamed(words: readonly string[]): Domain[] {
+  const code = sectorsByName.get(phraseKey(words));
+  return code ? [code] : [];
+}
+
+type Extent = 'whole' | 'beginning';
+
+export function searchWord(text: string, extent: Extent = 'beginning'): SearchWord {
   return {
     text,
-    kinds: begunBy(text, kinds),
-    layers: begunBy(text, layers),
-    domains: [...new Set([...begunBy(text, domains), ...sectorsCalled(text)])],
+    kinds: begunBy(text, kinds, extent),
+    layers: begunBy(text, layers, extent),
+    domains: [...new Set([...begunBy(text, domains, extent), ...sectorsCalled(text)])],
   };
 }
 
-function begunBy(word: string, vocabulary: Readonly<Record<string, Said>>): string[] {
+function begunBy(word: string, vocabulary: Readonly<Record<string, Said>>, extent: Extent): string[] {
   if (word.length < prefixLengthMin) return [];
   const stems = relatedStems(word);
   return codesOf(vocabulary).filter((code) =>
-    Object.values(vocabulary[code] ?? {})
-      .flatMap(beginningsOf)
-      .some((one) => one.startsWith(word) || stems.has(stemOf(one))),
+    wordsOfName(vocabulary[code] ?? {}).some(
+      ({ text, stem }) => (extent === 'beginning' && text.startsWith(word)) || stems.has(stem),
+    ),
   );
 }
+
+const wordsOfName = memoize((name: Partial<Said>) =>
+  Object.values(name)
+    .flatMap(beginningsOf)
+    .map((text) => ({ text, stem: stemOf(text) })),
+);
 
 /** « Start-up » answers to start, to up and to startup; « Pôle ou cluster » to each of its words. */
 export function beginningsOf(name: string): string[] {

@@ -264,7 +264,13 @@ export function FiltersOn({
   const on = [
     ...(filters.q === ''
       ? []
-      : [{ key: 'q', said: w.searched(filters.q), left: withoutFilter(filters, 'q') }]),
+      : [
+          {
+            key: 'q',
+            said: w.searched(filters.q.replace(/^"(.+)"$/, '$1')),
+            left: withoutFilter(filters, 'q'),
+          },
+        ]),
     ...facets.flatMap((facet) =>
       filters[facet].map((value) => ({
         key: `${facet}-${value}`,

@@ -11,6 +11,7 @@ import {
 } from '../model/filters.rules.ts';
 import type { OwnFacet } from '../model/own-filters.rules.ts';
 import { isOwnSector } from '../model/subdomain.rules.ts';
+import { needsIndex } from '../search-index/needs.queries.ts';
 import { searchIndex } from '../search-index/queries.ts';
 import { type Selection, selectActors } from '../search-index/select-actors.rules.ts';
 import { withinLimits } from './figure-filters.queries.ts';
@@ -48,8 +49,9 @@ export async function matchedActors(
   const passing = await withOwnFilters(ctx, filters.own, await withinLimits(ctx, filters));
   const only = amongRanks ? new Set(amongRanks.filter((rank) => passing?.has(rank) ?? true)) : passing;
   const current = await withCurrentSectors(ctx, filters);
+  const needs = filters.q === '' ? null : await needsIndex(ctx);
   const { index, ownFields } = await searchIndex(ctx);
-  return selectActors(index, current, ownFields, only);
+  return selectActors(index, current, ownFields, only, needs);
 }
 
 /** One value of a facet, and how many actors it would show with the search and the other facets as they are. */

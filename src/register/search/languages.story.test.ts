@@ -1,12 +1,15 @@
 import assert from 'node:assert/strict';
 import { listedNames, saveForm } from '../../../test/harness/actor-steps.ts';
+import { companyWithManager } from '../../../test/harness/company-steps.ts';
 import { storedRow } from '../../../test/harness/stored.ts';
 import { rowsOf, save } from '../../../test/harness/table-steps.ts';
+import type { SeenPage } from '../../../test/harness/visitor.ts';
 import { filled } from '../../../test/harness/wording.ts';
 import { onPeople } from '../../../test/harness/world.ts';
+import { needWords } from '../needs/messages.ts';
 import { translationRefusals, translationWords as w } from '../settings/translations.messages.ts';
 import { untranslatedNames } from '../settings/translations.queries.ts';
-import { languageHintWords } from './messages.ts';
+import { languageHintWords, matchWords } from './messages.ts';
 
 const taxonomy = '/territoire/taxonomie';
 
@@ -46,7 +49,8 @@ onPeople(
     assert.deepEqual(await found('AI'), ['Gamma']);
     assert.deepEqual(await found('cleantech'), ['Beta']);
     assert.deepEqual(await found('peche'), ['Beta']);
-    for (const q of ['wind', 'fishing', 'zqsecret']) assert.deepEqual(await found(q), [], q);
+    for (const q of ['wind', 'fishing']) assert.deepEqual(await found(q), ['Beta'], q);
+    for (const q of ['power', 'zqsecret']) assert.deepEqual(await found(q), [], q);
     (await visitor.get('/en/recherche?q=robotics')).link('Alpha');
     assert.equal(JSON.parse((await visitor.get('/api/v1/actors?q=robotics')).body).items.length, 2);
     assert.equal((await rowsOf(team, 'q=robotics')).length, 3);
@@ -67,7 +71,7 @@ onPeople(
       'en-col_1': 'Thèmes',
     });
     assert.deepEqual(await missing(), ['Robotique', 'Quantique']);
-    for (const q of ['wind', 'éolien', 'fishing']) assert.deepEqual(await found(q), ['Beta'], q);
+    for (const q of ['power', 'éolien', 'fishing']) assert.deepEqual(await found(q), ['Beta'], q);
     (await visitor.get('/en/acteurs')).shows('Wind power', 'Fishing');
 
     await saveForm(team, `${taxonomy}/${wind['id']}`, { nameFr: 'Hydrolien', nameEn: 'Tidal power' });
@@ -86,14 +90,14 @@ onPeople(
     const company = (name, more) => [null, { name, kind: 'Start-up', domains: 'Énergie', ...more }];
     await save(
       team,
-      company('Alpha', { summary_fr: 'Batteries pour bateaux.' }),
+      company('Alpha', { summary_fr: 'Batteries pour péniches.' }),
       company('Beta', { summary_fr: 'Des hélices.', summary_en: 'Propellers.' }),
       company('Gamma', { summary_fr: 'Des voiles.', visibility: 'Équipe seulement' }),
       company('Delta', {}),
     );
     const hint = filled(languageHintWords.otherLanguage, 1);
     for (const path of ['/en/acteurs', '/en/acteurs/carte', '/en/recherche']) {
-      const page = await visitor.get(`${path}?q=boats`);
+      const page = await visitor.get(`${path}?q=barges`);
       page.shows(hint);
       assert.match(page.root.querySelector('.empty li a').getAttribute('href'), /acteurs\?domain=energy$/);
     }
@@ -112,3 +116,78 @@ onPeople(
     (await team.get(taxonomy)).lacks(w.translateSummaries);
   },
 );
+
+const textsOf = (page: SeenPage, selector: string): string[] =>
+  page.root.querySelectorAll(selector).map((one) => one.text);
+const matchesOn = (page: SeenPage): string[][] =>
+  ['#resultats > .cards', '[aria-labelledby=partial-matches]'].map((list) => textsOf(page, `${list} h3`));
+
+onPeople('the page reads filters and adds partial matches; files and the API do neither', async (world) => {
+  const [team, visitor] = [await world.enter('mandate/territory-lead'), world.visitor()];
+  const company = (name: string, more: object) => [null, { name, kind: 'Start-up', ...more }];
+  await save(
+    team,
+    company('Alpha', {
+      summary_en: 'Recycling of waste',
+      commune: 'Grenoble',
+      domains: 'Santé',
+      declared_stage: 'Série A',
+    }),
+    company('Beta', { summary_fr: 'Collecte des déchets de Grenoble', commune: 'Meylan' }),
+  );
+  const search = (q: string, path = '/acteurs') => visitor.get(`${path}?${new URLSearchParams({ q })}`);
+  const page = await search('recyclage des déchets');
+  assert.deepEqual(matchesOn(page), [['Alpha'], ['Beta']]);
+  assert.deepEqual(textsOf(page, 'mark'), ['Recycling', 'waste', 'déchets']);
+  assert.deepEqual(await listedNames(visitor, page.link('JSON')), ['Alpha']);
+  assert.equal(JSON.parse((await search('recyclage des déchets', '/api/v1/actors')).body).items.length, 1);
+  assert.deepEqual(matchesOn(await search('recyclage des déchets', '/recherche'))[1]?.[0], 'Beta');
+
+  const inTown = await search('waste Grenoble');
+  assert.deepEqual(matchesOn(inTown), [['Alpha'], ['Beta']]);
+  const asWords = await visitor.follow(inTown, filled(matchWords.wordsOnly, 'waste Grenoble'));
+  assert.deepEqual(matchesOn(asWords), [['Alpha', 'Beta'], []]);
+  assert.deepEqual(await listedNames(visitor, '/acteurs.json?q=waste+Grenoble'), ['Alpha', 'Beta']);
+  const chips = (await search('santé Grenoble série A')).root.querySelectorAll('.filters-on a');
+  assert.deepEqual(
+    chips.map((chip) => chip.getAttribute('href')),
+    [
+      '/acteurs?commune=38185&stage=series_a',
+      '/acteurs?domain=health&stage=series_a',
+      '/acteurs?domain=health&commune=38185',
+      '/acteurs',
+    ],
+  );
+
+  const before = (await search('waste, energy, Voiron')).text;
+  await save(
+    team,
+    company('Gamma', {
+      summary_en: 'Waste',
+      commune: 'Voiron',
+      domains: 'Énergie',
+      visibility: 'Équipe seulement',
+    }),
+  );
+  assert.equal((await search('waste, energy, Voiron')).text, before);
+});
+
+onPeople('a need is searched while it is public and has not ended', async (world) => {
+  world.at('2026-11-23T09:00:00Z');
+  const { name, manager } = await companyWithManager(world);
+  await manager.send((await manager.get('/mon-entreprise/besoins')).form(needWords.save), {
+    investors: true,
+    investorsAudience: 'public',
+    investorsUntil: '2026-11-24',
+    investorsNote: 'Série A pour un bâtiment',
+    hiring: true,
+    hiringNote: 'zqsecret',
+  });
+  const search = (q: string) => world.visitor().get(`/acteurs?${new URLSearchParams({ q })}`);
+  for (const q of ['series A', 'raising']) assert.deepEqual(matchesOn(await search(q)), [[name], []], q);
+  assert.deepEqual(textsOf(await search('series A'), 'mark'), ['Série A']);
+  for (const q of ['series B', 'zqsecret', 'hiring'])
+    assert.deepEqual(matchesOn(await search(q)), [[], []], q);
+  world.at('2026-11-25T09:00:00Z');
+  assert.deepEqual(matchesOn(await search('series A')), [[], []]);
+});

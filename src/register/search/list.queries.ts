@@ -53,8 +53,13 @@ export async function namesakeForms(
 export const pageSize = 24;
 
 /** What a list address shows: the counts of every facet, and one page of actors. */
-export interface ActorList {
+export interface ActorList extends ActorCards {
   readonly counts: ActorCounts;
+  readonly page: number;
+  readonly pages: number;
+}
+
+export interface ActorCards {
   readonly actors: readonly Actor[];
   /** For namesakes on the page (`namesakeForms`), by slug. */
   readonly namesakes: ReadonlyMap<string, string | null>;
@@ -63,8 +68,6 @@ export interface ActorList {
   readonly stages: ReadonlyMap<string, Stage>;
   /** Today's public needs, by slug. */
   readonly needs: ReadonlyMap<string, readonly StoredNeed[]>;
-  readonly page: number;
-  readonly pages: number;
 }
 
 /**
@@ -82,7 +85,17 @@ export async function listActors(
   const pages = Math.max(1, Math.ceil(counts.total / pageSize));
   const page = Math.min(asked, pages);
   const ranks = selection.ranks(sort, values, (page - 1) * pageSize, pageSize);
-  const actors = await actorsOf(ctx, ranks, selection.nameOf, sort === 'linked' ? values : null);
+  const cards = await cardsOf(ctx, ranks, selection.nameOf, sort === 'linked' ? values : null);
+  return { ...cards, counts, page, pages };
+}
+
+export async function cardsOf(
+  ctx: Reader,
+  ranks: readonly number[],
+  nameOf: FacetNames,
+  links: ReadonlyMap<number, number> | null = null,
+): Promise<ActorCards> {
+  const actors = await actorsOf(ctx, ranks, nameOf, links);
   const namesakes = await namesakeForms(ctx, actors);
   const bySlug = <Value>(byRank: ReadonlyMap<number, Value>): Map<string, Value> =>
     new Map(
@@ -93,7 +106,7 @@ export async function listActors(
     );
   const [facts, stages] = [bySlug(await figuresByRank(ctx)), bySlug(await stagesByRank(ctx))];
   const needs = bySlug(needsByRank(await currentNeeds(publicReader(ctx))));
-  return { counts, actors, namesakes, facts, stages, needs, page, pages };
+  return { actors, namesakes, facts, stages, needs };
 }
 
 /** The stage that the directory shows, by slug, for those of the territory's actors that have one. */

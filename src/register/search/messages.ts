@@ -31,3 +31,16 @@ export const languageHintWords = {
   },
   sectors: { fr: 'Vous pouvez aussi parcourir un domaine :', en: 'You can also browse a sector:' },
 } as const;
+
+export const matchWords = {
+  partial: { fr: 'Résultats partiels', en: 'Partial matches' },
+  partialHint: {
+    fr: 'Ils répondent à une partie de la recherche, ou à un sujet voisin. Ils ne sont pas comptés.',
+    en: 'These match part of your search, or a related subject. They are not counted.',
+  },
+  noFull: { fr: 'Aucun résultat ne répond à toute la recherche.', en: 'Nothing matches the whole search.' },
+  wordsOnly: {
+    fr: (typed: string) => `Chercher plutôt les mots « ${typed} »`,
+    en: (typed: string) => `Search for the words “${typed}” instead`,
+  },
+} as const;

@@ -40,6 +40,7 @@ export const searchPageWords = {
     fr: (kind: string, total: string) => `${kind} : voir les ${total} résultats`,
     en: (kind: string, total: string) => `${kind}: see all ${total} results`,
   },
+  inDirectory: { fr: 'Filtrer dans l’annuaire', en: 'Filter in the directory' },
   elsewhere: { fr: 'Organisations des autres territoires', en: 'Organisations in other territories' },
   restricted: { fr: 'Non public', en: 'Not public' },
   closed: { fr: 'Activité terminée', en: 'Closed' },

@@ -9,9 +9,11 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { askedPage, pageLinks } from '#kit/ui/paged.tsx';
 import { networkResults } from '#network/parts.tsx';
-import { languageHint } from '#register/parts.tsx';
+import { languageHint, Marked, PartialMatches } from '#register/parts.tsx';
+import { hasMatch } from '#register/public.ts';
 import { canEdit } from '../core/scope.page.ts';
 import { isRoot, siteState } from '../core/site.queries.ts';
+import { summaryOf } from '../posts/text.rules.ts';
 import { kindNames, searchPageWords } from './messages.ts';
 import {
   type Results,
@@ -83,7 +85,12 @@ async function answer(search: Search): Promise<VNode> {
   const { visit, query, only } = search;
   const w = inLang(searchPageWords, visit.lang);
   const reader = { ...actionContextOf(visit), writesPosts: await canEdit(visit, 'post.write') };
-  const found = (await searchSite(reader, query, only ? askedPage(visit) : 1)).filter((one) => one.total > 0);
+  const all = await searchSite(reader, query, only ? askedPage(visit) : 1);
+  const found = all.filter((one) => one.total > 0);
+  const partial = all.flatMap((one) => {
+    if (only) return one.kind === only ? one.partial : [];
+    return one.partial.slice(0, Math.max(0, overviewSize - one.total));
+  });
   const shown = found.filter((one) => !only || one.kind === only);
   const elsewhere = only ? [] : await searchOtherTerritories(visit.ctx, query);
   const inNetwork =
@@ -91,7 +98,7 @@ async function answer(search: Search): Promise<VNode> {
   return (
     <>
       {found.length > 0 && <KindLinks {...search} found={found} />}
-      {shown.length + elsewhere.length === 0 && !inNetwork && (
+      {shown.length + elsewhere.length + partial.length === 0 && !inNetwork && (
         <div class="empty">
           <h2>
             {only && `${kindNames[only][visit.lang]} · `}
@@ -106,6 +113,15 @@ async function answer(search: Search): Promise<VNode> {
       ))}
       {elsewhere.length > 0 && <OtherTerritories {...search} territories={elsewhere} />}
       {inNetwork}
+      {partial.length > 0 && (
+        <PartialMatches lang={visit.lang}>
+          <ol class="posts">
+            {partial.map((entry) => (
+              <Result key={entry.path} {...search} entry={entry} />
+            ))}
+          </ol>
+        </PartialMatches>
+      )}
     </>
   );
 }
@@ -143,9 +159,14 @@ function ResultList({ results, ...search }: Search & { readonly results: Results
       {near && <p>{w.near}</p>}
       <ol class="posts">
         {(only ? entries : entries.slice(0, overviewSize)).map((entry) => (
-          <Result key={entry.path} visit={visit} entry={entry} />
+          <Result key={entry.path} {...search} entry={entry} />
         ))}
       </ol>
+      {kind === 'acteurs' && (
+        <p>
+          <a href={searchHref(search, undefined, '/acteurs')}>{w.inDirectory}</a>
+        </p>
+      )}
       {only && pageLinks(visit, total, { label: name, size: resultsPerPage })}
       {!only && total > overviewSize && (
         <p>
@@ -156,8 +177,12 @@ function ResultList({ results, ...search }: Search & { readonly results: Results
   );
 }
 
-function Result({ visit, entry }: { readonly visit: Visit; readonly entry: Entry }): VNode {
+function Result({ visit, query, entry }: Search & { readonly entry: Entry }): VNode {
   const { lang } = visit;
+  const lines =
+    !entry.body || hasMatch(entry.detail[lang], query) ? [] : entry.body[lang].split(/\n|(?<=[.!?]) /);
+  const line = lines.find((one) => hasMatch(one, query));
+  const detail = <Marked text={(line && summaryOf(line)) || entry.detail[lang]} query={query} />;
   return (
     <li class="post-entry">
       <h3>
@@ -165,7 +190,7 @@ function Result({ visit, entry }: { readonly visit: Visit; readonly entry: Entry
           href={entry.isFullPath ? addressIn(lang, entry.path) : visit.href(entry.path)}
           lang={entry.summary ? undefined : untranslated(entry.title, lang)}
         >
-          {entry.title[lang]}
+          <Marked text={entry.title[lang]} query={query} />
         </a>
       </h3>
       {(entry.date || entry.flag) && (
@@ -180,10 +205,13 @@ function Result({ visit, entry }: { readonly visit: Visit; readonly entry: Entry
       )}
       {entry.summary?.[lang] ? (
         <p>
-          {entry.detail[lang]} · <span lang={untranslated(entry.summary, lang)}>{entry.summary[lang]}</span>
+          {detail} ·{' '}
+          <span lang={untranslated(entry.summary, lang)}>
+            <Marked text={entry.summary[lang]} query={query} />
+          </span>
         </p>
       ) : (
-        <p lang={entry.summary ? undefined : untranslated(entry.detail, lang)}>{entry.detail[lang]}</p>
+        <p lang={entry.summary ? undefined : untranslated(entry.detail, lang)}>{detail}</p>
       )}
     </li>
   );

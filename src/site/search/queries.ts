@@ -8,10 +8,11 @@ import {
   everyActor,
   isClosedOn,
   kinds,
-  listActors,
+  searchDirectory,
 } from '#register/public.ts';
 import { hostedTerritories, isRoot, sitePath, siteState } from '../core/site.queries.ts';
 import { entriesOf, type SearchReader } from './entries.queries.ts';
+import { fixedPages } from './fixed-pages.queries.ts';
 import { type Entry, inBoth, matchEntries, type ResultKind, resultKinds } from './rules.ts';
 
 export const resultsPerPage = actorsPerPage;
@@ -21,6 +22,8 @@ export interface Results {
   readonly total: number;
   /** Those of the page asked for, or of the last one. */
   readonly entries: readonly Entry[];
+  /** After the last page; not in the total. */
+  readonly partial: readonly Entry[];
   /** No actor holds the words as typed: these have a close name. */
   readonly near: boolean;
 }
@@ -33,12 +36,17 @@ export async function searchSite(reader: SearchReader, query: string, page: numb
       all.push(await searchActors(reader.ctx, query, page));
       continue;
     }
-    const matches = matchEntries(offered(reader.ctx, await entriesOf[kind](reader)), query);
+    const entries = [
+      ...(await entriesOf[kind](reader)),
+      ...(kind === 'pages' ? await fixedPages(reader.ctx) : []),
+    ];
+    const { full: matches, partial } = matchEntries(offered(reader.ctx, entries), query);
     const from = (Math.min(page, Math.ceil(matches.length / resultsPerPage)) - 1) * resultsPerPage;
     all.push({
       kind,
       total: matches.length,
       entries: matches.slice(from, from + resultsPerPage),
+      partial: from + resultsPerPage < matches.length ? [] : partial,
       near: false,
     });
   }
@@ -46,21 +54,23 @@ export async function searchSite(reader: SearchReader, query: string, page: numb
 }
 
 async function searchActors(ctx: Ctx, q: string, page: number): Promise<Results> {
-  if (!ctx.territory) return { kind: 'acteurs', total: 0, entries: [], near: false };
-  const { counts, actors } = await listActors(ctx, {
+  if (!ctx.territory) return { kind: 'acteurs', total: 0, entries: [], partial: [], near: false };
+  const { list, partial } = await searchDirectory(ctx, {
     filters: { ...everyActor, q },
     sort: 'relevance',
     page,
   });
   const today = civilDay(ctx.now());
+  const entryOf = (one: Actor): Entry => ({
+    ...actorEntry(one),
+    flag: isClosedOn(one.activeUntil, today) ? 'closed' : null,
+  });
   return {
     kind: 'acteurs',
-    total: counts.total,
-    entries: actors.map((one) => ({
-      ...actorEntry(one),
-      flag: isClosedOn(one.activeUntil, today) ? 'closed' : null,
-    })),
-    near: counts.match === 'near',
+    total: list.counts.total,
+    entries: list.actors.map(entryOf),
+    partial: partial?.actors.map(entryOf) ?? [],
+    near: list.counts.match === 'near',
   };
 }
 
@@ -69,7 +79,7 @@ export function actorEntry({ slug, name, kind, ownKind, commune, summary }: Acto
     path: `/acteurs/${slug}`,
     title: { fr: name, en: name },
     detail: inBoth((lang) => [(ownKind?.name ?? kinds[kind])[lang], commune].filter(Boolean).join(' · ')),
-    summary: inBoth((lang) => summary[lang] ?? summary.fr ?? ''),
+    summary: inBoth((lang) => summary[lang] ?? summary.fr ?? summary.en ?? ''),
     text: '',
     date: null,
     flag: null,

@@ -1,10 +1,11 @@
 import type { Lang, Said } from '#kit/base/i18n.ts';
+import { sha256 } from '#kit/base/ids.ts';
 import { memoize } from '#kit/base/memoize.ts';
 import { recentResults } from '#kit/base/recent-results.ts';
 import { compareTexts } from '#kit/cache/sorted-rows.ts';
 import type { InArea } from '#kit/context/areas.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
-import { searchWords, stemOf, wordsOf } from '#register/public.ts';
+import { documentOf, indexDocuments, type Matches, type SearchIndex, searchItems } from '#register/public.ts';
 
 /** The kinds of result, in the order shown; also the values of `?type=`. */
 export const resultKinds = ['acteurs', 'actualites', 'pages', 'appels', 'deliberations', 'aides'] as const;
@@ -24,6 +25,8 @@ export interface Entry extends InArea {
   readonly summary?: Said | undefined;
   /** Searched too. It holds only what the page shows to whoever may open it. */
   readonly text: string;
+  /** Its first line that matches is shown, when the detail does not match. */
+  readonly body?: Said;
   readonly date: PartialDate | null;
   readonly flag: 'restricted' | 'rehearsal' | 'closed' | null;
 }
@@ -35,42 +38,33 @@ export function readQuery(typed: string | null): string {
   return (typed ?? '').replace(/[\p{Cc}\p{Cf}\s]+/gu, ' ').trim();
 }
 
-// Splitting thousands of texts costs more than searching them.
-const splitTexts = recentResults<string>(20_000);
+/** Entries are read again for each search, so an index is kept under the hash of its texts. */
+const recentIndexes = recentResults<SearchIndex>(24);
 
-/** The plain words of a text, each after a space. Digits written in groups also count as one word, as in a query. */
-function spacedWords(text: string): string {
-  return splitTexts(text, () => {
-    const words = ` ${wordsOf(text).join(' ')}`;
-    const numbers = words.match(/ \d+( \d+)+/g) ?? [];
-    return words + numbers.map((number) => ` ${number.replaceAll(' ', '')}`).join('');
-  });
+const hashOf = memoize(({ title, detail, text }: Entry): string =>
+  sha256(JSON.stringify([title, detail, text])),
+);
+
+function indexOf(entries: readonly Entry[]): SearchIndex {
+  return indexDocuments(
+    entries.map(({ title, detail, text }, at) => {
+      const [names, texts] = [
+        [title.fr, title.en],
+        [detail.fr, detail.en, text],
+      ];
+      // Digits written in groups also count as one word, as in a query.
+      const numbers = [...names, ...texts].join('|').match(/\b\d+(?:[\s.,/-]\d+)+/g) ?? [];
+      return documentOf({ names, texts: [...texts, ...numbers.map((one) => one.replace(/\D/g, ''))] }, at);
+    }),
+  );
 }
 
-const entryWords = memoize(({ title, detail, text }: Entry) => ({
-  title: spacedWords(`${title.fr}\n${title.en}`),
-  all: spacedWords([title.fr, title.en, detail.fr, detail.en, text].join('\n')),
-}));
-
-/**
- * The entries in which each word of the query begins a word, in either language, whatever its accents, case or number.
- * Open calls come first, then those found by their title, then the latest.
- */
-export function matchEntries(entries: readonly Entry[], query: string): Entry[] {
-  const words = searchWords(query).map(({ text }) => [` ${text}`, ` ${stemOf(text)}`]);
-  if (words.length === 0) return [];
-  const holdsAll = (text: string): boolean =>
-    words.every((forms) => forms.some((form) => text.includes(form)));
-  return entries
-    .filter((entry) => holdsAll(entryWords(entry).all))
-    .map((entry) => ({ entry, inTitle: Number(holdsAll(entryWords(entry).title)) }))
-    .sort(
-      (a, b) =>
-        Number(b.entry.isCurrent ?? false) - Number(a.entry.isCurrent ?? false) ||
-        b.inTitle - a.inTitle ||
-        compareTexts(b.entry.date ?? '', a.entry.date ?? ''),
-    )
-    .map(({ entry }) => entry);
+/** Open calls come first, then those found by their title, then by relevance. Of equal ones, the latest. */
+export function matchEntries(entries: readonly Entry[], query: string): Matches<Entry> {
+  const byDate = entries.toSorted((a, b) => compareTexts(b.date ?? '', a.date ?? ''));
+  const index = recentIndexes(sha256(byDate.map((entry) => hashOf(entry)).join()), () => indexOf(byDate));
+  const { full, partial } = searchItems(byDate, index, query);
+  return { full: full.sort((a, b) => Number(b.isCurrent ?? false) - Number(a.isCurrent ?? false)), partial };
 }
 
 /** One text in each language. */

@@ -1,0 +1,76 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { glossarySubjects } from '../search-glossary/subjects.rules.ts';
+import { documentOf, indexDocuments, searchItems, searchRanks } from './list-search.rules.ts';
+import { markMatches } from './marks.rules.ts';
+
+const companies = Object.entries({
+  'Air Alpin': 'Un réseau de gaz pour les usines',
+  Bravo: 'AI for the recycling of waste',
+  Kilo: 'Collecte des déchets',
+  Delta: 'Une solution de paiement',
+  Tango: 'Payroll for restaurants',
+  Foxtrot: 'Drones that inspect real estate',
+  Sierra: 'A real wine estate',
+  Zulu: 'Indoor location of tools',
+  Juliet: 'Location de bateaux',
+  Yankee: 'Clean water for farmers',
+});
+const documents = companies.map(([name, text], at) =>
+  documentOf({ names: [name], texts: [text], town: 'Brest' }, at),
+);
+const names = companies.map(([name]) => name);
+const index = indexDocuments(documents);
+
+const searches: readonly (readonly [query: string, full: string[], partial: string[]])[] = [
+  ['recyclage des déchets', ['Bravo'], ['Kilo']],
+  ['recylage', [], ['Bravo']],
+  ['AI', ['Bravo'], []],
+  ['intelligence artificielle', ['Bravo'], []],
+  ['eau', ['Yankee'], []],
+  ['paie', ['Tango'], []],
+  ['farm', ['Yankee'], []],
+  ['immobilier', ['Foxtrot'], []],
+  ['rental', ['Juliet'], []],
+  ['companies that make drones', ['Foxtrot'], []],
+  ['je cherche une entreprise qui fabrique des drones', ['Foxtrot'], []],
+  ['drones Brest', ['Foxtrot'], []],
+  ['foxtrto', [], ['Foxtrot']],
+  ['solution zqxw', [], []],
+];
+for (const [query, full, partial] of searches)
+  test(`full and partial matches of « ${query} »`, () =>
+    assert.deepEqual(searchItems(names, index, query), { full, partial }));
+
+test('documents that have left the index change no order, and a page is the start of the whole list', () => {
+  const many = Array.from({ length: 300 }, (_, at) =>
+    documentOf({ names: [], texts: [['boat', 'bateau', 'drone'][at % 3], 'x '.repeat(at % 17)] }, at),
+  );
+  const gone = many.filter(({ rank }) => rank > 9 && rank % 3 < 2);
+  const changed = indexDocuments(many);
+  assert.deepEqual(
+    searchRanks(changed, 'boat', { limit: 7 }).full,
+    searchRanks(changed, 'boat').full.slice(0, 7),
+  );
+  changed.put(gone.map((one) => ({ ...one, listed: false })));
+  const fresh = indexDocuments(many.filter((one) => !gone.includes(one)));
+  assert.deepEqual(searchRanks(changed, 'boat drone'), searchRanks(fresh, 'boat drone'));
+});
+
+test('translations and phrases are marked, and the text is kept whole', () => {
+  const text = 'L’IA <b>& l’air des pompes à chaleur';
+  const parts = markMatches(text, 'AI heat pump');
+  assert.equal(parts.map((part) => part.text).join(''), text);
+  assert.deepEqual(
+    parts.filter((part) => part.isMarked).map((part) => part.text),
+    ['IA', 'pompes à chaleur'],
+  );
+});
+
+test('every line of the glossary has both languages', () => {
+  const lines = glossarySubjects.flatMap((text) => text.trim().split('\n'));
+  assert.deepEqual(
+    lines.filter((line) => !/^[^=>]+ = [^=>]+(?: > [^=>]+)?$/.test(line)),
+    [],
+  );
+});

@@ -1,0 +1,56 @@
+// How every search shows why something was found.
+import type { ComponentChildren, VNode } from 'preact';
+import type { Lang } from '#kit/base/i18n.ts';
+import { type Need, needLabels } from '../need-data/need.rules.ts';
+import { hasMatch, markMatches } from '../search-index/marks.rules.ts';
+import { matchWords } from './messages.ts';
+
+interface MarkedProps {
+  readonly text: string;
+  readonly query: string;
+}
+
+export function Marked({ text, query }: MarkedProps): VNode {
+  return (
+    <>
+      {markMatches(text, query).map((part, at) =>
+        part.isMarked ? <mark key={at}>{part.text}</mark> : part.text,
+      )}
+    </>
+  );
+}
+
+interface NotesProps {
+  readonly needs: readonly Need[] | undefined;
+  readonly query: string;
+  readonly lang: Lang;
+}
+
+/** A card shows the note of a need only when the search is found in it. */
+export function MatchingNotes({ needs = [], query, lang }: NotesProps): VNode {
+  return (
+    <>
+      {needs.map(
+        ({ kind, note }) =>
+          note &&
+          hasMatch(note, query) && (
+            <p key={kind} class="muted">
+              {needLabels[kind][lang]} · <Marked text={note} query={query} />
+            </p>
+          ),
+      )}
+    </>
+  );
+}
+
+export function PartialMatches({ lang, children }: { lang: Lang; children: ComponentChildren }): VNode {
+  return (
+    <section class="stack" aria-labelledby="partial-matches">
+      <div>
+        <h2 id="partial-matches">{matchWords.partial[lang]}</h2>
+        <p class="muted">{matchWords.partialHint[lang]}</p>
+      </div>
+      {children}
+    </section>
+  );
+}
