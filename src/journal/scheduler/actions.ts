@@ -15,7 +15,7 @@ export interface SchedulerOptions extends Pick<TaskRun, 'publicUrl' | 'log'> {
 
 const pollMs = 2_000;
 const defaultTurnMs = 5_000;
-const defaultStopMs = 25_000;
+const defaultStopMs = 20_000;
 
 /** Runs the recurring tasks: see docs/reference/scheduler.md. */
 export class Scheduler {
@@ -27,6 +27,7 @@ export class Scheduler {
   readonly #pending = new Set<Promise<unknown>>();
   #timers: NodeJS.Timeout[] = [];
   #lastSave: Promise<unknown> = Promise.resolve();
+  #round: Promise<void> = Promise.resolve();
   #isClaiming = false;
   #isStopped = false;
 
@@ -59,7 +60,8 @@ export class Scheduler {
   /** Claims the other tasks that are due, and resolves when each has ended or has had its turn. Never rejects. */
   runDue(): Promise<void> {
     for (const runner of this.#runners) runner.abortIfLate();
-    return this.#isClaiming || this.#isStopped ? Promise.resolve() : this.#track(this.#claimAndRun());
+    if (!this.#isClaiming && !this.#isStopped) this.#round = this.#track(this.#claimAndRun());
+    return this.#round;
   }
 
   /** Resolves when nothing is running. */
@@ -68,10 +70,11 @@ export class Scheduler {
     await Promise.all(this.#runners.flatMap((runner) => [...runner.detached.values()]));
   }
 
-  /** Aborts the runs, and waits for them this long at most. */
+  /** Gives the claimed tasks one turn's time to end. Then aborts the runs, and waits for them this long at most. */
   async stop(waitMs: number = defaultStopMs): Promise<void> {
-    this.#isStopped = true;
     for (const timer of this.#timers) clearInterval(timer);
+    await within(this.#options.turnMs ?? defaultTurnMs, this.#round);
+    this.#isStopped = true;
     for (const runner of this.#runners) runner.abort();
     await within(waitMs, this.idle());
   }
