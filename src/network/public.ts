@@ -3,10 +3,13 @@ export {
   awardTerritories,
   readAttributedAwards,
 } from './awards/attribution.queries.ts';
+export { acceleratorsOf } from './awards/supported.queries.ts';
+export { nationalAwards, nationalListing } from './from-office/queries.ts';
 export { applicantSite } from './members/applicants.queries.ts';
 export { ownNetworkPath, siteLink } from './model/member.rules.ts';
 export { directoryPageShape } from './model/summary.rules.ts';
 export { wholeSummaryShape as summaryShape } from './model/summary-parts.rules.ts';
+export { callListings } from './national/calls.queries.ts';
 export { networkFileShape } from './national/network-file.rules.ts';
 export { readNetwork } from './national/queries.ts';
 export { networkProgress } from './progress/national.queries.ts';

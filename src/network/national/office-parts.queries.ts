@@ -1,12 +1,15 @@
-import { hasArea } from '#kit/context/areas.ts';
+import { hasArea, hasArea } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { labelStarts, publishedLabelCalls } from '#label/public.ts';
+import { publishedAwards, publishedSupports } from '../awards/published.queries.ts';
 import { announcedApplications } from '../members/applicants.queries.ts';
+import { programmeCalls } from './calls.queries.ts';
 import type { Network } from './network.rules.ts';
 import type { OfficeParts } from './office-parts.rules.ts';
 
 export async function officeParts(ctx: Ctx, network: Network): Promise<OfficeParts> {
   return {
+calls: await programmeCalls(ctx), ...(hasArea(ctx, 'funding') && { awards: await publishedAwards(ctx, network.day) }), supported: await publishedSupports(ctx),
     targets: (await labelStarts(ctx)).flatMap(({ slug, targets }) =>
       targets.map((one) => ({ label: slug, ...one })),
     ),
