@@ -1,4 +1,4 @@
-import { hasArea, hasArea } from '#kit/context/areas.ts';
+import { hasArea } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { labelStarts, publishedLabelCalls } from '#label/public.ts';
 import { publishedAwards, publishedSupports } from '../awards/published.queries.ts';
@@ -9,7 +9,9 @@ import type { OfficeParts } from './office-parts.rules.ts';
 
 export async function officeParts(ctx: Ctx, network: Network): Promise<OfficeParts> {
   return {
-calls: await programmeCalls(ctx), ...(hasArea(ctx, 'funding') && { awards: await publishedAwards(ctx, network.day) }), supported: await publishedSupports(ctx),
+    calls: await programmeCalls(ctx),
+    ...(hasArea(ctx, 'funding') && { awards: await publishedAwards(ctx, network.day) }),
+    supported: await publishedSupports(ctx),
     targets: (await labelStarts(ctx)).flatMap(({ slug, targets }) =>
       targets.map((one) => ({ label: slug, ...one })),
     ),
