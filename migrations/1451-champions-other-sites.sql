@@ -6,13 +6,12 @@ return md5(member_id::text || slug)::uuid;
 
 create index company_listing_id on network.company (network.listing_id(member_id, slug)) where is_company;
 create index company_siren_id on network.company ((md5(siren)::uuid)) where is_company;
-create index company_supported on network.company (member_id) where details -> 'supportedBy' is not null;
 
--- All that `champions` reads of `network`.
+-- All that `champions` reads of `network`. `company` is the whole row, which has the columns added later too.
 create view champions.network_listing as
   select md5(c.siren)::uuid as siren_id, network.listing_id(c.member_id, c.slug) as listing_id, m.id as site_id, m.name as site_name,
     m.url as site_url, m.read_at, c.slug, c.name, c.siren, c.commune, c.sectors, c.closed_in, c.jobs, c.job_brackets,
-    c.raised, c.champion, c.details
+    c.raised, c.champion, c as company
   from network.company as c join network.member as m on m.id = c.member_id
   where c.is_company and m.state = 'active' and m.kind = 'instance';
 
