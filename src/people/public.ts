@@ -38,7 +38,7 @@ export {
   savedLetterhead,
 } from './letterhead/queries.ts';
 export { letterheadPath } from './letterhead/rules.ts';
-export { linkKinds } from './links/kinds.rules.ts';
+export { signInLinkKind, unsubscribeLinkKind } from './links/kinds.rules.ts';
 export { hasSecret, isClosedLink, readLink } from './links/queries.ts';
 export { isLinkSecret, lifetimeMs, linkState } from './links/rules.ts';
 export type { HandoverFile } from './mandates/handover.rules.ts';

@@ -8,6 +8,7 @@ import type { Role } from '#kit/context/viewer.ts';
 import { prepared } from '#kit/db/connection.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { rowsAsJson } from '#kit/db/parameters.ts';
+import { unsubscribeLinkKind } from './links/kinds.rules.ts';
 import { newLink } from './links/rules.ts';
 import { storeLinks } from './links/writes.ts';
 import type { MailAttachment } from './outbox/attachment.rules.ts';
@@ -17,7 +18,7 @@ import type { OutboxTables } from './outbox/tables.ts';
 
 export { removeOwnSite, setOwnSite } from './core/own-sites.writes.ts';
 export { newLink } from './links/rules.ts';
-export { revokeLinksOf, revokeLinksWhere, storeLinks, useLink } from './links/writes.ts';
+export { type Revocation, revokeLinksOf, revokeLinksWhere, storeLinks, useLink } from './links/writes.ts';
 export { endRolesIn, grantCompanyRoles } from './mandates/company.writes.ts';
 export { postponeHolders, replaceHolders } from './mandates/holders.writes.ts';
 export { changeOrganisationKind } from './mandates/kind.writes.ts';
@@ -133,7 +134,7 @@ export async function addBulkMessages<Bulk extends Omit<Message, 'versions'>>(
   const all = messages.map((message) => ({
     message,
     mailbox: mailboxHash(message.recipient),
-    link: newLink('unsubscribe', origin.at),
+    link: newLink(unsubscribeLinkKind, origin.at),
   }));
   const { rows } = await sql<{ mailbox: string }>`select mailbox_hash as mailbox from people.unsubscription
     where mailbox_hash = any(${all.map((one) => one.mailbox)}::text[])`.execute(tx);

@@ -86,6 +86,7 @@ export type { Actor, ActorName, ActorRelation, FactSource, Mark } from './core/a
 export { cachedForActors } from './core/cache.queries.ts';
 export { closureWords, isClosedOn } from './core/closure.rules.ts';
 export { placeText } from './core/country.rules.ts';
+export { surveyLinkKind } from './core/link-kinds.rules.ts';
 export { registerPermissions } from './core/permissions.ts';
 export { byProperty } from './core/plain-fields.rules.ts';
 export { actorOwner } from './core/territory.queries.ts';

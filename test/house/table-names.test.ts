@@ -51,9 +51,7 @@ test('a higher or neighbouring module’s table is seen in SQL and in a list', (
 
 test('a module names no table, view or function of a higher or neighbouring one', () => {
   assert.deepEqual(
-    sources
-      .filter((file) => file.path !== 'people/links/kinds.rules.ts')
-      .flatMap((file) => namesFromAbove(file).map((name) => `${file.path}: ${name}`)),
+    sources.flatMap((file) => namesFromAbove(file).map((name) => `${file.path}: ${name}`)),
     [],
     'declare it in the owner’s data.ts, or have app/ pass a function in',
   );

@@ -3,8 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { sql } from 'kysely';
 import { record } from '#journal/record.ts';
 import { ok } from '#kit/base/result.ts';
-import { declaredReferences } from '#kit/context/declared-tables.ts';
-import { linkKinds } from '#people/links/kinds.rules.ts';
+import { declaredLinks, declaredReferences } from '#kit/context/declared-tables.ts';
 import { eraseExpiredMail } from '#people/privacy/retention.actions.ts';
 import { askLink, newestLink } from '../harness/claim-steps.ts';
 import { inviteLetter, rehearsal, signLetter } from '../harness/letter-steps.ts';
@@ -66,7 +65,7 @@ onEmpty('every table that holds the hash of a link is emptied or closed by an er
     `select table_schema || '.' || table_name as name from information_schema.columns
      where column_name ~ 'token|link_hash' and table_schema not in ('pg_catalog', 'information_schema') order by 1`,
   );
-  const closed = Object.values(linkKinds).filter((one) => one.revoke === 'close');
+  const closed = declaredLinks(world.ctx.data).filter((one) => one.revoke === 'close');
   const references = declaredReferences(world.ctx.data);
   const handled = [...closed, ...references.filter((one) => one.erase === 'delete')].map((one) => one.table);
   assert.deepEqual(

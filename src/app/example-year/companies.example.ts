@@ -20,7 +20,7 @@ export function addCompanies({ ctx, content }: Year): Promise<number> {
   return saved(
     record<number, never>(ctx, events, async (tx) => {
       await storeFictitiousActors(tx, content.companies);
-      await upsertContacts({ db: tx, territory: ctx.territory, at: ctx.now() }, contacts);
+      await upsertContacts({ db: tx, territory: ctx.territory, at: ctx.now(), data: ctx.data }, contacts);
       return ok(content.companies.length + contacts.length);
     }),
   );

@@ -4,7 +4,13 @@ import { readOnly } from '#kit/db/database.ts';
 import { hidden } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import { newLink, storeLinks } from '#people/writes.ts';
-import { type CompanyVisit, companyPermissions, openSurveysOf, readPeople } from '#register/public.ts';
+import {
+  type CompanyVisit,
+  companyPermissions,
+  openSurveysOf,
+  readPeople,
+  surveyLinkKind,
+} from '#register/public.ts';
 import { contactIdOf, lockCompany } from '#register/writes.ts';
 
 /** Makes the reader a link of their own to the company's survey, and answers its secret. It ends when they leave. */
@@ -24,7 +30,7 @@ export function openSurvey(
       if (!survey || survey.hasAnswered) return refuse('SURVEY_CLOSED');
       const people = (await readPeople(reader, [company])).get(company.id);
       const self = found(people?.find((one) => one.email === company.reader.email && one.role !== null));
-      const link = newLink('survey', at);
+      const link = newLink(surveyLinkKind, at);
       await storeLinks(tx, [
         { link, invitation_id: survey.invitationId, contact_id: await contactIdOf(tx, company, self, at) },
       ]);

@@ -53,7 +53,7 @@ export function removePerson(
       return refuse({ field: 'shares', code: 'LAST_READER' });
     const heir = successor && { ...successor, contactId: await contactIdOf(tx, company, successor, at) };
     await replaceApplicationContact(tx, company.ids, leaver.email, heir?.email ?? null);
-    const ended = await removeContact(tx, company, leaver, heir ?? null, at);
+    const ended = await removeContact(tx, company, leaver, heir ?? null, { at, data: change.reader.data });
     const given = heir
       ? await takeOver(change, leaver, heir, values.shares ? passedOn(editor, leaver) : [])
       : ok([]);

@@ -44,13 +44,13 @@ export function savePerson(list: PeopleList, key: string | null, sent: Submitted
 
 /** A corrected address keeps nothing: it may be a stranger's. */
 async function leaveAddress(
-  { tx, at, company }: Change,
+  { tx, at, company, reader }: Change,
   person: CompanyPerson | null,
   { email }: PersonValues,
 ): Promise<JournalEvent[]> {
   if (!person?.email || person.email === email) return [];
   const former = { actorId: company.id, contactId: person.contactId, email: person.email, isRemoved: true };
-  const ended = await endAddresses(tx, [former], at);
+  const ended = await endAddresses(tx, [former], { at, data: reader.data });
   if (email === null) await clearMemberAddress(tx, company, person.email);
   return [...ended, ...(await endRolesIn(tx, person.email, person.applicantIds, at))];
 }

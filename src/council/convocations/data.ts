@@ -1,4 +1,5 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { convocationLinkKind } from '../core/link-kind.rules.ts';
 
 export const convocationsData: DataDeclaration = {
   download: { none: 'A council’s records, which have their own exports' },
@@ -57,4 +58,5 @@ export const convocationsData: DataDeclaration = {
     },
     'council.urgency_ruling': { plain: 'outcome', text: 'account' },
   },
+  links: [convocationLinkKind],
 };

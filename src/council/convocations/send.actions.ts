@@ -17,6 +17,7 @@ import {
   readMembers,
 } from '../assemblies/queries.ts';
 import { declareKnownInterests } from '../attendance/interests.actions.ts';
+import { convocationLinkKind } from '../core/link-kind.rules.ts';
 import { convocationPermissions } from '../core/permissions.ts';
 import { actsMatterOf } from '../law/acts-matter.rules.ts';
 import { fillsPosts } from '../law/item-kind.rules.ts';
@@ -180,7 +181,7 @@ export async function sendToMembers(
       sendings.push({ ...common, channel: 'by_hand' as const, message_id: null, link_hash: null });
       continue;
     }
-    const link = newLink('convocation', at);
+    const link = newLink(convocationLinkKind, at);
     const said = convocationMessage(given.draft, { link: given.linkTo(link.secret), page, live });
     const message = await addMessage(tx, { recipient: member.email, ...said }, at);
     sendings.push({ ...common, channel: 'email' as const, message_id: message, link_hash: link.hash });

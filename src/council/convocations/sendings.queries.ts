@@ -1,6 +1,7 @@
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { ReadDb } from '#kit/db/database.ts';
 import { hasSecret, type MessageState, messageStates, personName } from '#people/public.ts';
+import { convocationLinkKind } from '../core/link-kind.rules.ts';
 import type { Answer, ConvocationTables, Through } from '../model/convocation.tables.ts';
 import type { SubstituteTables } from '../model/sitting.tables.ts';
 import { isLatestSending, isStillMember } from '../sittings/unconvened.queries.ts';
@@ -50,7 +51,7 @@ export async function readOwnSending(db: ReadDb, key: SendingKey): Promise<OwnSe
     .where(isStillMember);
   const row =
     key.by === 'link'
-      ? await base.where(hasSecret('convocation', key.secret, 'sending')).executeTakeFirst()
+      ? await base.where(hasSecret(convocationLinkKind, key.secret, 'sending')).executeTakeFirst()
       : await base
           .where('sitting.slug', '=', key.slug)
           .where('sending.person_id', '=', key.personId)

@@ -6,7 +6,7 @@ import type { Tx } from '#kit/db/database.ts';
 import { hidden } from '#kit/http/route-line.ts';
 import type { ImportResult, ImportWrite } from '#kit/imports/spec.ts';
 import type { UnstoredImportSpec } from '#kit/imports/unstored-routes.ts';
-import { correctPerson, enterPerson, openMandate } from '#people/writes.ts';
+import { correctPerson, enterPerson, openMandate, type Revocation } from '#people/writes.ts';
 import { lockAssembly } from '../assemblies/lock.actions.ts';
 import { memberPermissions } from '../core/permissions.ts';
 import { storeCommune } from '../members/communes.actions.ts';
@@ -21,10 +21,9 @@ import { councilRoles } from './roster.queries.ts';
 export type JournalledSpec<Place, Item> = UnstoredImportSpec<Place, Item, JournalEvent>;
 
 /** Who stores a list, into which locked assembly. */
-export interface Importing {
+export interface Importing extends Revocation {
   readonly assembly: AssemblyNow;
   readonly grantedBy: string;
-  readonly at: Date;
   /** Both are null when nobody is to be mailed. */
   readonly notice: Notice | null;
   readonly substituteNotice: Notice | null;
@@ -75,7 +74,7 @@ export async function storeGroups(
 /** Gives everybody an account, and changes the addresses that the preview announced. */
 export async function storePeople(
   tx: Tx,
-  { assembly, at }: Importing,
+  { assembly, at, data }: Importing,
   people: readonly Planned[],
   events: JournalEvent[],
 ): Promise<(Planned & { readonly personId: string })[]> {
@@ -84,7 +83,7 @@ export async function storePeople(
   for (const one of people) {
     const person = { name: one.name, email: one.email || null };
     const personId = one.personId ?? (await enterPerson(tx, { ...person, standing: 'user' }, at));
-    if (one.readdress && (await correctPerson(tx, { id: personId, ...person }, managed, at)).ok)
+    if (one.readdress && (await correctPerson(tx, { id: personId, ...person }, managed, { at, data })).ok)
       events.push(correctionEvent(assembly, { ...one, personId }, 'email'));
     stored.push({ ...one, personId });
   }

@@ -134,6 +134,7 @@ export async function importingFor(
     assembly,
     grantedBy: viewer.acting?.id ?? '',
     at: ctx.now(),
+    data: ctx.data,
     notice: isSilent ? null : noticeOf(visit, assembly),
     substituteNotice: isSilent ? null : substituteNoticeOf(visit, assembly),
   };

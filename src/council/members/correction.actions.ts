@@ -45,7 +45,7 @@ export function correctMember(
             tx,
             { id: held.personId, name: given.name, email: given.email || null },
             { organisationId: assembly.organisationId, roles: ['council_member', 'council_president'] },
-            ctx.now(),
+            { at: ctx.now(), data: ctx.data },
           );
       if (!done.ok) return done;
       const fields = [...done.value, ...(moved ? ['commune'] : [])];

@@ -2,6 +2,7 @@ import { type RawBuilder, sql } from 'kysely';
 import type { ReadDb } from '#kit/db/database.ts';
 import { isClosedLink } from '#people/public.ts';
 import { type ConvenedMember, readMembers } from '../assemblies/queries.ts';
+import { convocationLinkKind } from '../core/link-kind.rules.ts';
 
 /** For a query on `sending`: nothing was sent to that person since. */
 export const isLatestSending: RawBuilder<boolean> = sql<boolean>`not exists (
@@ -36,7 +37,7 @@ export async function unconvenedMembers(db: ReadDb, sittingId: string): Promise<
     left join council.convocation_sending as sending
       on sending.convocation_id = convocation.id and sending.person_id = seat.person_id and ${isLatestSending}
     where sitting.id = ${sittingId}
-      and not (sending.link_hash is not null and not ${isClosedLink('convocation', 'sending')})
+      and not (sending.link_hash is not null and not ${isClosedLink(convocationLinkKind, 'sending')})
       and not exists (select from council.convocation_handover where sending_id = sending.id)
     order by seat.number`.execute(db);
   if (rows.length === 0) return [];

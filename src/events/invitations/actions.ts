@@ -7,6 +7,7 @@ import { newLink, storeLinks } from '#people/writes.ts';
 import { lockEvent } from '../core/queries.ts';
 import { publicEventPath } from '../core/rules.ts';
 import type { Sender } from '../registrations/seats.actions.ts';
+import { eventInvitationLinkKind } from './link-kind.rules.ts';
 
 type Link = ReturnType<typeof newLink>;
 
@@ -18,7 +19,7 @@ export function invitationLinks(
   const at = ctx.now();
   const links = new Map<string, Link>();
   const linkOf = (address: string): Link => {
-    const link = links.get(address) ?? newLink('eventInvitation', at);
+    const link = links.get(address) ?? newLink(eventInvitationLinkKind, at);
     links.set(address, link);
     return link;
   };

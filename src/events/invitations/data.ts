@@ -1,4 +1,5 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { eventInvitationLinkKind } from './link-kind.rules.ts';
 
 export const invitationsData: DataDeclaration = {
   download: 'invitations/',
@@ -10,4 +11,5 @@ export const invitationsData: DataDeclaration = {
       address: { email: 'email', name: 'name' },
     },
   },
+  links: [eventInvitationLinkKind],
 };

@@ -1,6 +1,7 @@
 import { sql } from 'kysely';
 import { hasSecret } from '#people/public.ts';
 import type { Reader } from '../core/queries.ts';
+import { eventInvitationLinkKind } from './link-kind.rules.ts';
 import type { Invitee } from './rules.ts';
 
 type Db = Pick<Reader, 'db'>;
@@ -25,6 +26,6 @@ export async function findInvitation(
   token: string,
 ): Promise<(Invitee & { readonly eventId: string }) | null> {
   const { rows } = await sql<Invitee & { eventId: string }>`select ${columns}, i.event_id as "eventId"
-    from events.invitation as i where ${hasSecret('eventInvitation', token, 'i')}`.execute(db);
+    from events.invitation as i where ${hasSecret(eventInvitationLinkKind, token, 'i')}`.execute(db);
   return rows[0] ?? null;
 }

@@ -20,6 +20,7 @@ import { eventPermissions } from '../core/permissions.ts';
 import { lockEvent } from '../core/queries.ts';
 import { givesSeats, type TerritoryEvent } from '../core/rules.ts';
 import { type EnteredRegistration, registrationFields } from './fields.rules.ts';
+import { registrationLinkKind } from './link-kind.rules.ts';
 import { readRegistrations } from './queries.ts';
 import {
   enteredValues,
@@ -130,7 +131,12 @@ export function saveRegistration(
       const row = { ...changed.value, id, attended, lang: before?.lang ?? lang };
       // The links went to a wrong address.
       if (before?.email && before.email !== email)
-        await revokeLinksWhere(locked.tx, 'registration', sql`registration_id = ${id}`, locked.ctx.now());
+        await revokeLinksWhere(
+          locked.tx,
+          registrationLinkKind,
+          sql`registration_id = ${id}`,
+          locked.ctx.now(),
+        );
       await sql`update events.registration set name = ${name}, email = ${email}, organisation = ${organisation} where id = ${id}`.execute(
         locked.tx,
       );

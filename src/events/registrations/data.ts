@@ -1,5 +1,6 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 import { eraseExpiredRegistrations } from './actions.ts';
+import { registrationLinkKind } from './link-kind.rules.ts';
 
 export const registrationsData: DataDeclaration = {
   download: 'evenements/',
@@ -24,4 +25,5 @@ export const registrationsData: DataDeclaration = {
     },
   },
   retention: [{ name: 'registrations', run: (ctx) => eraseExpiredRegistrations(ctx) }],
+  links: [registrationLinkKind],
 };

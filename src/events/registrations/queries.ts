@@ -1,6 +1,7 @@
 import { sql } from 'kysely';
 import { hasSecret } from '#people/public.ts';
 import type { Reader } from '../core/queries.ts';
+import { registrationLinkKind } from './link-kind.rules.ts';
 import type { Registration } from './rules.ts';
 
 const columns = sql`id, state, seat, rank, attended, name, email, organisation, lang, created_at as "createdAt",
@@ -25,6 +26,6 @@ export async function findByLink(
 ): Promise<(Registration & { readonly eventId: string }) | null> {
   const { rows } = await sql<Registration & { eventId: string }>`
     select ${columns}, event_id as "eventId" from events.link join events.registration on id = registration_id
-    where ${hasSecret('registration', token)} and name is not null and state <> 'removed'`.execute(db);
+    where ${hasSecret(registrationLinkKind, token)} and name is not null and state <> 'removed'`.execute(db);
   return rows[0] ?? null;
 }

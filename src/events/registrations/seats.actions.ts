@@ -1,4 +1,5 @@
 // The steps that actions on an event share. They run in the caller's transaction, under the event's lock.
+
 import { sql } from 'kysely';
 import { addressIn } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -9,6 +10,7 @@ import type { SiteFrame } from '#kit/http/visit.ts';
 import { addMessages, newLink, storeLinks } from '#people/writes.ts';
 import { givesSeats, isOver, publicPlace, type TerritoryEvent } from '../core/rules.ts';
 import { whenAndZone } from '../core/schedule.rules.ts';
+import { registrationLinkKind } from './link-kind.rules.ts';
 import { linkSentence, mailWords } from './messages.ts';
 import { readRegistrations } from './queries.ts';
 import { placed, promotions, type RegistrationValues } from './rules.ts';
@@ -47,7 +49,7 @@ export async function store(
 
 /** A new personal link for each registration: the paths, in the same order. */
 export async function addLinks(tx: Tx, ids: readonly string[], at: Date): Promise<string[]> {
-  const rows = ids.map((id) => ({ link: newLink('registration', at), registration_id: id }));
+  const rows = ids.map((id) => ({ link: newLink(registrationLinkKind, at), registration_id: id }));
   await storeLinks(tx, rows);
   return rows.map(({ link }) => `/agenda/inscription/${link.secret}`);
 }

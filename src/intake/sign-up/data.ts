@@ -1,5 +1,6 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 import { deleteExpiredSignUps } from './actions.ts';
+import { signUpLinkKind } from './link-kind.rules.ts';
 
 export const signUpData: DataDeclaration = {
   download: { none: 'Means of access' },
@@ -13,4 +14,5 @@ export const signUpData: DataDeclaration = {
     },
   },
   retention: [{ name: 'sign-ups', run: (ctx) => deleteExpiredSignUps(ctx) }],
+  links: [signUpLinkKind],
 };

@@ -16,6 +16,7 @@ import { formatSiret } from '#sirene/public.ts';
 import { askForAccount, confirmSignUp } from './actions.ts';
 import { Contact } from './contact.component.tsx';
 import { signUpFields } from './fields.component.ts';
+import { signUpLinkKind } from './link-kind.rules.ts';
 import { signUpRefusals as refusals, signUpWords } from './messages.ts';
 import { contactOf } from './queries.ts';
 import type { CallContact, NewSignUp, SignUp, SignUpCall, SignUpKind } from './rules.ts';
@@ -107,7 +108,7 @@ interface Link {
 }
 
 async function findLink(visit: Visit, kinds: readonly SignUpKind[]): Promise<Link | null> {
-  const link = await readLink<SignUp>(visit.ctx, 'signUp', visit.params['token'] ?? '');
+  const link = await readLink<SignUp>(visit.ctx, signUpLinkKind, visit.params['token'] ?? '');
   if (link?.state !== 'open') return null;
   const signUp = link.row;
   for (const kind of kinds.filter(({ area }) => isOffered(visit.ctx, { area }))) {

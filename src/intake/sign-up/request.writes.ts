@@ -9,12 +9,13 @@ import type { Tx } from '#kit/db/database.ts';
 import type { Submitted } from '#kit/fields/submitted.ts';
 import { type Objection, worded } from '#kit/http/objection.ts';
 import { everybody } from '#kit/http/route-line.ts';
-import { isDemoAddress, lifetimeMs, linkKinds } from '#people/public.ts';
+import { isDemoAddress, lifetimeMs } from '#people/public.ts';
 import { addMessage, countMailboxRequest, newLink, storeLinks } from '#people/writes.ts';
 import { callMailSubject } from '../core/subjects.rules.ts';
+import { signUpLinkKind } from './link-kind.rules.ts';
 import { type MailSite, type NewSignUp, type SignUpCall, signUpLinksPath, signUpSubject } from './rules.ts';
 
-const validityMs = lifetimeMs(linkKinds.signUp.lifetime);
+const validityMs = lifetimeMs(signUpLinkKind.lifetime);
 /** Unconfirmed ones, for one call. */
 const dailySignUpsMax = 2000;
 const invitationsMax = 10;
@@ -43,7 +44,7 @@ export async function requestSignUp(
   const at = hand.ctx.now();
   const row = {
     id: newId(at),
-    link: newLink('signUp', at),
+    link: newLink(signUpLinkKind, at),
     call: call.key,
     email,
     name,

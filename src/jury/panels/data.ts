@@ -1,4 +1,5 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { jurorLinkKind } from './link-kind.rules.ts';
 
 export const panelsData: DataDeclaration = {
   download: { none: 'Confidential to a call’s jury' },
@@ -46,4 +47,5 @@ export const panelsData: DataDeclaration = {
     },
     'jury.panel': { plain: 'subject', text: 'grid' },
   },
+  links: [jurorLinkKind],
 };

@@ -2,10 +2,10 @@ import { counted } from '#kit/base/grammar.ts';
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import type { MailText } from '#kit/base/mail-text.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { linkKinds } from '#people/public.ts';
+import { jurorLinkKind } from './link-kind.rules.ts';
 
 /** How long a juror's link works. */
-export const linkDays: number = linkKinds.juror.lifetime.days;
+export const linkDays: number = jurorLinkKind.lifetime.days;
 
 export interface IssuedLink {
   /** The juror's. */

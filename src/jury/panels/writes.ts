@@ -16,6 +16,7 @@ import {
   tasksByJuror,
 } from '../model/jury.rules.ts';
 import { addAssignments, closeAssignments } from '../reviews/pairs.writes.ts';
+import { jurorLinkKind } from './link-kind.rules.ts';
 import { type IssuedLink, jurorMail, type MailKind } from './mail.rules.ts';
 import { type PlanMode, planOf } from './plan.rules.ts';
 
@@ -30,7 +31,7 @@ export interface Moment {
 /** A new link for each of these jurors who has an address. */
 export async function issueLinks(tx: Tx, at: Date, jurors: readonly Juror[]): Promise<IssuedLink[]> {
   const links = jurors.flatMap(({ id, name, email }) =>
-    email === null ? [] : [{ id, name, email, link: newLink('juror', at) }],
+    email === null ? [] : [{ id, name, email, link: newLink(jurorLinkKind, at) }],
   );
   await storeLinks(
     tx,

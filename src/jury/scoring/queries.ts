@@ -1,6 +1,7 @@
 import { sql } from 'kysely';
 import { readLink } from '#people/public.ts';
 import type { CallKind, JuryCall, Reader } from '../model/call.rules.ts';
+import { jurorLinkKind } from '../panels/link-kind.rules.ts';
 import { withSecondRounds } from '../panels/second-round.queries.ts';
 
 /** A juror's place on one jury. */
@@ -36,7 +37,7 @@ export async function seatOfLink(
   kinds: readonly CallKind[],
   token: string,
 ): Promise<Seat | null> {
-  const link = await readLink<{ juror_id: string }>(ctx, 'juror', token);
+  const link = await readLink<{ juror_id: string }>(ctx, jurorLinkKind, token);
   if (link?.state !== 'open') return null;
   const { rows } = await sql<SeatRow>`${seated} and juror.id = ${link.row.juror_id}`.execute(ctx.db);
   return (await withCalls(ctx, kinds, rows))[0] ?? null;

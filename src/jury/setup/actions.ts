@@ -21,6 +21,7 @@ import {
   tasksByJuror,
 } from '../model/jury.rules.ts';
 import { type Invited, jurorsMax, type PastedAddresses } from '../panels/addresses.rules.ts';
+import { jurorLinkKind } from '../panels/link-kind.rules.ts';
 import type { IssuedLink } from '../panels/mail.rules.ts';
 import type { PlanMode } from '../panels/plan.rules.ts';
 import { lockJury, readJury } from '../panels/queries.ts';
@@ -144,7 +145,7 @@ export function removeJuror(
     const juror = jurorOf(asked, jury);
     if (!juror) return jurorGone;
     await sql`update jury.juror set removed_at = ${asked.ctx.now()} where id = ${juror.id}`.execute(tx);
-    await revokeLinksWhere(tx, 'juror', sql`juror_id = ${juror.id}`, asked.ctx.now());
+    await revokeLinksWhere(tx, jurorLinkKind, sql`juror_id = ${juror.id}`, asked.ctx.now());
     if (replacement) return seat(tx, asked, jury.panel.id, replacement, jury);
     await settle(tx, asked, 'complete', jury);
     return ok(null);

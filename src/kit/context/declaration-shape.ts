@@ -1,8 +1,10 @@
 // What a feature says about its tables, in its `data.ts`: see docs/reference/data-declarations.md.
+
 import type { Lang, Said } from '../base/i18n.ts';
 import type { Clock } from '../dates/clock.ts';
 import type { ReadDb, Tx } from '../db/database.ts';
 import type { ColumnPath } from '../db/refers-to.ts';
+import type { LinkKind } from './link-kind.ts';
 
 /** What an erasure removes. */
 export const erasedKinds = ['account', 'sign_in', 'mail', 'public_role', 'outside', 'contact'] as const;
@@ -154,6 +156,8 @@ export interface Declaration<Ctx> {
   readonly tables: Readonly<Record<string, TableData>>;
   /** For the tables that give none. */
   readonly download?: DownloadPlace;
+  /** The personal links that its tables hold. An erasure revokes them. */
+  readonly links?: readonly LinkKind[];
   /** What a table's `expires` cannot say. */
   readonly retention?: readonly Step<Ctx>[];
   /** What `people` cannot say. It runs in the erasure's transaction, after the declared rows are erased. */

@@ -1,6 +1,8 @@
 // The lists that are derived from the features' declarations.
+
 import type { DataDeclaration } from './data-declaration.ts';
 import { type Columns, keptKinds, type PersonColumn, type TableData } from './declaration-shape.ts';
+import type { LinkKind } from './link-kind.ts';
 
 export type DeclaredTable = TableData & { readonly table: string };
 export type Reference = PersonColumn & { readonly table: string; readonly column: string };
@@ -37,4 +39,8 @@ export function ownedFileQueries({ table, files }: DeclaredTable): string[] {
     ) => `select '${table}' as "table", concat(${key}) as key, owned_file.hash, ${withdrawn} as "isWithdrawn"
       from ${table}, lateral (select ${hash} as hash) as owned_file where owned_file.hash is not null and (${where})`,
   );
+}
+
+export function declaredLinks(data: readonly DataDeclaration[]): LinkKind[] {
+  return data.flatMap((one) => one.links ?? []);
 }

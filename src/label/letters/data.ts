@@ -1,4 +1,5 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { letterLinkKind } from './link-kind.rules.ts';
 
 const signedLetters = `(select letter.id, invitation.recipient_email from label.letter as letter
   join label.letter_invitation as invitation on invitation.id = letter.invitation_id)`;
@@ -39,4 +40,5 @@ export const lettersData: DataDeclaration = {
     },
     'label.letter_structure': { text: 'structure_key' },
   },
+  links: [letterLinkKind],
 };

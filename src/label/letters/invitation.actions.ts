@@ -13,6 +13,7 @@ import { candidatureFor, signature, supportPermissions } from '../core/permissio
 import { mayStillChange } from '../model/support-window.rules.ts';
 import type { SupportTables } from '../model/tables.ts';
 import type { InvitationDraft } from './letter-form.rules.ts';
+import { letterLinkKind } from './link-kind.rules.ts';
 import { letterMessage } from './messages.ts';
 import { withdrawPledge } from './pledge.actions.ts';
 
@@ -36,7 +37,7 @@ export async function inviteLetter(
   const candidature = await candidatureFor(ctx, viewer, 'letter.manage', input.slug);
   const at = ctx.now();
   const invitationId = newId(at);
-  const link = newLink('letter', at);
+  const link = newLink(letterLinkKind, at);
   const { secret, expiresAt } = link;
   const event = {
     event: 'letter.invited',
@@ -96,7 +97,7 @@ export async function remindLetter(
   const candidature = await candidatureFor(ctx, viewer, 'letter.manage', input.slug);
   const at = ctx.now();
   const { invitationId } = input;
-  const link = newLink('letter', at);
+  const link = newLink(letterLinkKind, at);
   const { secret, expiresAt } = link;
   const event = {
     event: 'letter.reminded',

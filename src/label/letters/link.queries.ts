@@ -5,6 +5,7 @@ import { filedLetters } from '../candidatures/locks.queries.ts';
 import { isNotDeleted } from '../candidatures/queries.ts';
 import { type LetterWindow, letterWindow } from '../model/support-window.rules.ts';
 import type { LabelTables, SupportTables } from '../model/tables.ts';
+import { letterLinkKind } from './link-kind.rules.ts';
 import { letterVersions, type SignedLetter } from './queries.ts';
 
 /** What an open link shows: who asks, for what, and what may be done. */
@@ -51,7 +52,7 @@ export async function findLetterLink(ctx: Pick<Ctx, 'db' | 'now'>, secret: strin
       ),
     )
     .select(['edition.name_fr', 'edition.name_en', 'edition.content'])
-    .where(hasSecret('letter', secret))
+    .where(hasSecret(letterLinkKind, secret))
     .where(isNotDeleted)
     .executeTakeFirst();
   if (!row) return { door: 'unknown' };

@@ -13,6 +13,7 @@ import { letterWindow } from '../model/support-window.rules.ts';
 import type { SupportTables } from '../model/tables.ts';
 import { type LetterContent, letterHash, type StoredLetter } from './letter.rules.ts';
 import type { LetterDraft } from './letter-form.rules.ts';
+import { letterLinkKind } from './link-kind.rules.ts';
 import { recordPledge } from './pledge.actions.ts';
 
 /**
@@ -118,7 +119,7 @@ async function linkOf(ctx: Ctx, secret: string) {
       'invitation.id as invitationId',
       'invitation.candidature_id as candidatureId',
     ])
-    .where(hasSecret('letter', secret))
+    .where(hasSecret(letterLinkKind, secret))
     .executeTakeFirst();
 }
 

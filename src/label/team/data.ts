@@ -1,8 +1,6 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 import { eraseReaderNames } from './erasure.writes.ts';
-
-const readingMessages = `(select recipient.link_id, message.recipient from label.reading_recipient as recipient
-  join people.outbox_message as message on message.id = recipient.message_id)`;
+import { readingLinkKind, readingMessages } from './link-kind.rules.ts';
 
 export const teamData: DataDeclaration = {
   download: { none: 'The programme office’s or a jury’s records' },
@@ -42,4 +40,5 @@ export const teamData: DataDeclaration = {
     },
   },
   afterMailErased: eraseReaderNames,
+  links: [readingLinkKind],
 };

@@ -13,6 +13,7 @@ import { addMessage, newLink, storeLinks } from '#people/writes.ts';
 import { findCandidature } from '../candidatures/queries.ts';
 import { labelPermissions, ownCandidature, signature } from '../core/permissions.ts';
 import type { CandidatureTables } from '../model/tables.ts';
+import { readingLinkKind } from './link-kind.rules.ts';
 import { teamWords } from './messages.ts';
 import type { ReaderInvited } from './rules.ts';
 
@@ -34,7 +35,7 @@ export async function lendDraft(
   const { title } = present(await findCandidature(ctx, slug), 'an owned candidature exists');
   const at = ctx.now();
   const id = newId(at);
-  const link = newLink('reading', at, { days });
+  const link = newLink(readingLinkKind, at, { days });
   const { secret, expiresAt } = link;
   return runAction<string>(ctx, {
     allowed: those(labelPermissions, 'candidature.lend'),

@@ -2,6 +2,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { hasSecret, isClosedLink, linkState } from '#people/public.ts';
 import { isNotDeleted } from '../candidatures/queries.ts';
 import type { CandidatureTables } from '../model/tables.ts';
+import { readingLinkKind } from './link-kind.rules.ts';
 import type { ReadingState } from './rules.ts';
 
 /** A guest's link as the team sees it: never its secret. */
@@ -35,7 +36,7 @@ export async function openReadingLink(
   const row = await links(ctx)
     .innerJoin('label.candidature as candidature', 'candidature.id', 'link.candidature_id')
     .select('candidature.slug')
-    .where(hasSecret('reading', secret))
+    .where(hasSecret(readingLinkKind, secret))
     .where(isNotDeleted)
     .executeTakeFirst();
   if (!row) return null;
@@ -60,7 +61,7 @@ function links(ctx: Pick<Ctx, 'db'>) {
     .leftJoin('label.reading_end as end', 'end.link_id', 'link.id')
     .leftJoin('label.reading_recipient as recipient', 'recipient.link_id', 'link.id')
     .select(({ fn }) => fn.coalesce('recipient.reader', 'link.reader').as('reader'))
-    .select(isClosedLink('reading').as('isClosed'))
+    .select(isClosedLink(readingLinkKind).as('isClosed'))
     .select(['link.id', 'link.candidature_id as candidatureId', 'link.expires_at as expiresAt'])
     .select(['opening.at as openedAt', 'end.at as endedAt']);
 }

@@ -4,10 +4,12 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { declaredLinks } from '#kit/context/declared-tables.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { signedIn } from '#kit/http/route-line.ts';
 import { hourBefore, linksPerHourMax, longLinkHours } from '../core/session.rules.ts';
 import type { PeopleTables } from '../core/tables.ts';
+import { emailChangeLinkKind, signInLinkKind } from '../links/kinds.rules.ts';
 import { newLink } from '../links/rules.ts';
 import { revokeLinksOf, storeLinks } from '../links/writes.ts';
 import { addMessage } from '../writes.ts';
@@ -95,9 +97,14 @@ export function confirmEmail(ctx: Ctx, given: Confirmation): Promise<Result<null
       await closeRequests(tx, personId, at);
       const { email } = link.row;
       // The account's contacts follow it, so a survey link would show the new address.
-      await revokeLinksOf(tx, { email: before.email }, at, ['survey', 'claim']);
+      await revokeLinksOf(
+        tx,
+        { email: before.email },
+        at,
+        declaredLinks(ctx.data).filter((kind) => kind.endsWithAddress),
+      );
       await db.updateTable('people.person').set({ email }).where('id', '=', personId).execute();
-      await revokeLinksOf(tx, { personId }, at, ['signIn']);
+      await revokeLinksOf(tx, { personId }, at, [signInLinkKind]);
       await db
         .deleteFrom('people.session')
         .where('person_id', '=', personId)
@@ -123,7 +130,7 @@ function lockPerson(tx: Tx, id: string): Promise<{ name: string | null; email: s
 
 async function addRequest(tx: Tx, change: AccountChange, at: Date): Promise<void> {
   const w = inLang(accountWords, change.lang);
-  const link = newLink('emailChange', at);
+  const link = newLink(emailChangeLinkKind, at);
   const message = {
     recipient: change.email,
     from: 'site' as const,
@@ -144,7 +151,7 @@ async function closeRequests(tx: Tx, personId: string, at: Date): Promise<void> 
     select message_id from people.email_change where person_id = ${personId} and expires_at > ${at})`.execute(
     tx,
   );
-  await revokeLinksOf(tx, { personId }, at, ['emailChange']);
+  await revokeLinksOf(tx, { personId }, at, [emailChangeLinkKind]);
 }
 
 /** Undelivered messages follow the account, so that the old address's next holder gets none; that address is warned. */

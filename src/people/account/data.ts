@@ -1,4 +1,5 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { emailChangeLinkKind } from '../links/kinds.rules.ts';
 
 export const accountData: DataDeclaration = {
   download: { none: 'Accounts and their mail: each person exports their own' },
@@ -27,4 +28,5 @@ export const accountData: DataDeclaration = {
       },
     },
   },
+  links: [emailChangeLinkKind],
 };

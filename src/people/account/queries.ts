@@ -1,5 +1,6 @@
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { PeopleTables } from '../core/tables.ts';
+import { emailChangeLinkKind } from '../links/kinds.rules.ts';
 import { readLink, type StoredLink } from '../links/queries.ts';
 
 export type Account = PeopleTables['people.person'];
@@ -34,6 +35,6 @@ export async function findEmailChangeLink(
   personId: string,
   token: string,
 ): Promise<StoredLink<EmailChange> | null> {
-  const link = await readLink<EmailChange>(ctx, 'emailChange', token);
+  const link = await readLink<EmailChange>(ctx, emailChangeLinkKind, token);
   return link?.row.person_id === personId ? link : null;
 }

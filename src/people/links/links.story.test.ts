@@ -1,16 +1,22 @@
 import assert from 'node:assert/strict';
+import { dataDeclarations } from '#app/data.ts';
 import { record } from '#journal/record.ts';
 import { ok } from '#kit/base/result.ts';
+import { declaredLinks } from '#kit/context/declared-tables.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { letterLinkKind } from '#label/letters/link-kind.rules.ts';
+import { surveyLinkKind } from '#register/core/link-kinds.rules.ts';
+import { setUpLinkKind } from '#site/settings/link-kind.rules.ts';
 import { addItem, convene, draftSitting } from '../../../test/harness/convocation-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { storedRow } from '../../../test/harness/stored.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { onEmpty, story, type World } from '../../../test/harness/world.ts';
-import { type LinkName, linkKind, linkNames } from './kinds.rules.ts';
 import { readLink } from './queries.ts';
+import { hashColumn } from './rules.ts';
 import { revokeLinksOf, useLink } from './writes.ts';
 
+const kinds = declaredLinks(dataDeclarations);
 const now = '2026-11-23T09:00:00Z';
 const end = '2026-11-23T10:00:00Z';
 
@@ -181,8 +187,9 @@ const ownStatuses = (one: Member & { visitor: Visitor }) =>
 const expected = (status: (name: Released) => number) =>
   Object.fromEntries(names.map((name) => [name, status(name)]));
 
-async function stateOf(world: World, name: LinkName, member: Member) {
-  return (await readLink(world.ctx, name, secretOf(name, member)))?.state;
+async function stateOf(world: World, name: string, member: Member) {
+  const kind = kinds.find((one) => one.name === name) ?? assert.fail(name);
+  return (await readLink(world.ctx, kind, secretOf(name, member)))?.state;
 }
 
 async function write<T>(world: World, work: (tx: Tx) => Promise<T>): Promise<T> {
@@ -219,16 +226,19 @@ story('one call revokes the links of a person, and nobody else’s', async (worl
   const at = world.ctx.now();
 
   const address = { email: zoe.email.toUpperCase() };
-  assert.equal(await write(world, (tx) => revokeLinksOf(tx, address, at, ['survey', 'letter'])), 2);
+  assert.equal(
+    await write(world, (tx) => revokeLinksOf(tx, address, at, [surveyLinkKind, letterLinkKind])),
+    2,
+  );
   assert.equal(await stateOf(world, 'juror', zoe), 'open');
 
-  await write(world, (tx) => revokeLinksOf(tx, zoe, at));
+  await write(world, (tx) => revokeLinksOf(tx, zoe, at, kinds));
   assert.deepEqual(
     await ownStatuses(zoe),
     expected((name) => released[name].revoked),
   );
   assert.equal(await stateOf(world, 'emailChange', zoe), 'expired');
-  assert.equal(await write(world, (tx) => revokeLinksOf(tx, zoe, at)), 0);
+  assert.equal(await write(world, (tx) => revokeLinksOf(tx, zoe, at, kinds)), 0);
   assert.deepEqual(
     await ownStatuses(noe),
     expected(() => 200),
@@ -244,10 +254,10 @@ onEmpty('a set-up link stored as the releases stored it opens, and is used once'
   );
   assert.equal((await world.visitor().get(`/installation/${secret}`)).status, 200);
   assert.equal((await world.visitor().get(`/installation/${'x'.repeat(43)}`)).status, 404);
-  const use = (given: string) => write(world, (tx) => useLink(tx, 'setUp', given, world.ctx.now()));
+  const use = (given: string) => write(world, (tx) => useLink(tx, setUpLinkKind, given, world.ctx.now()));
   assert.deepEqual([await use('x'.repeat(43)), await use(secret), await use(secret)], [false, true, false]);
   assert.deepEqual((await storedRow(world, 'site.set_up_link'))['used_at'], world.ctx.now());
-  assert.equal((await readLink(world.ctx, 'setUp', secret))?.state, 'used');
+  assert.equal((await readLink(world.ctx, setUpLinkKind, secret))?.state, 'used');
 });
 
 onEmpty('every table that holds the hash of a link has a kind, which fits its columns', async (world) => {
@@ -257,12 +267,11 @@ onEmpty('every table that holds the hash of a link has a kind, which fits its co
      where column_name ~ 'token|link_hash|^expires_at$' and table_schema !~ '^(pg_|information_schema)'`,
   );
   const columns = rows.map((row) => row.name);
-  const kinds = linkNames.map(linkKind);
   const notLinks = ['session', 'api_token', 'sign_in_link_use', 'closed_link'];
   assert.deepEqual(
     columns.filter((name) => !name.endsWith('.expires_at')).sort(),
     [
-      ...kinds.map(({ table, hash }) => `${table}.${hash}`),
+      ...kinds.map((kind) => `${kind.table}.${hashColumn(kind)}`),
       ...notLinks.map((table) => `people.${table}.token_hash`),
     ].sort(),
   );

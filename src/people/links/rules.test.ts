@@ -1,12 +1,18 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { linkNames } from './kinds.rules.ts';
+import { dataDeclarations } from '#app/data.ts';
+import { declaredLinks } from '#kit/context/declared-tables.ts';
+import { readingLinkKind } from '#label/team/link-kind.rules.ts';
+import { surveyLinkKind } from '#register/core/link-kinds.rules.ts';
 import { isLinkSecret, linkHash, linkState, newLink } from './rules.ts';
 
 const at = new Date('2026-11-23T09:00:00Z');
 
 test('each kind lasts as long as it was released', () => {
-  const ends = linkNames.map((name) => [name, newLink(name, at).expiresAt?.toISOString() ?? null]);
+  const ends = declaredLinks(dataDeclarations).map((kind) => [
+    kind.name,
+    newLink(kind, at).expiresAt?.toISOString() ?? null,
+  ]);
   assert.partialDeepStrictEqual(Object.fromEntries(ends), {
     signIn: '2026-11-23T09:15:00.000Z',
     emailChange: '2026-11-24T09:00:00.000Z',
@@ -21,11 +27,11 @@ test('each kind lasts as long as it was released', () => {
     convocation: null,
     registration: null,
   });
-  assert.equal(newLink('reading', at, { days: 7 }).expiresAt.toISOString(), '2026-11-30T09:00:00.000Z');
+  assert.equal(newLink(readingLinkKind, at, { days: 7 }).expiresAt.toISOString(), '2026-11-30T09:00:00.000Z');
 });
 
 test('each link has its own secret, kept as its SHA-256 in hexadecimal', () => {
-  const [one, other] = [newLink('survey', at), newLink('survey', at)];
+  const [one, other] = [newLink(surveyLinkKind, at), newLink(surveyLinkKind, at)];
   assert.notEqual(one.secret, other.secret);
   assert.deepEqual([isLinkSecret(one.secret), isLinkSecret(`${one.secret}/`)], [true, false]);
   assert.equal(one.hash, linkHash(one.secret));

@@ -1,29 +1,29 @@
 import { newSecret, sha256 } from '#kit/base/ids.ts';
-import { type Lifetime, type LinkName, linkKind, type linkKinds } from './kinds.rules.ts';
+import type { Lifetime, LinkKind } from '#kit/context/link-kind.ts';
 
-export interface NewLink<Name extends LinkName = LinkName> {
-  readonly name: Name;
+export interface NewLink<Kind extends LinkKind = LinkKind> {
+  readonly kind: Kind;
   /** Goes in the link's address, and is never stored. */
   readonly secret: string;
   readonly hash: string;
-  readonly expiresAt: ExpiryOf<Name>;
+  readonly expiresAt: ExpiryOf<Kind>;
 }
 
-type ExpiryOf<Name extends LinkName> = Name extends unknown
-  ? (typeof linkKinds)[Name] extends { lifetime: Lifetime }
-    ? Date
-    : null
-  : never;
+type ExpiryOf<Kind extends LinkKind> = Kind extends { lifetime: Lifetime } ? Date : Date | null;
+
+export function hashColumn(kind: LinkKind): string {
+  return kind.hash ?? 'token_hash';
+}
 
 /** A link made at `at`. It opens nothing until `storeLinks` has stored it. */
-export function newLink<Name extends LinkName>(
-  name: Name,
+export function newLink<Kind extends LinkKind>(
+  kind: Kind,
   at: Date,
-  lifetime: Lifetime | undefined = linkKind(name).lifetime,
-): NewLink<Name> {
+  lifetime: Lifetime | undefined = kind.lifetime,
+): NewLink<Kind> {
   const secret = newSecret();
   const expiresAt = lifetime ? new Date(at.getTime() + lifetimeMs(lifetime)) : null;
-  return { name, secret, hash: linkHash(secret), expiresAt: expiresAt as ExpiryOf<Name> };
+  return { kind, secret, hash: linkHash(secret), expiresAt: expiresAt as ExpiryOf<Kind> };
 }
 
 export function lifetimeMs({ days = 0, hours = 0, minutes = 0 }: Lifetime): number {

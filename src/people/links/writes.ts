@@ -1,9 +1,10 @@
 import { type RawBuilder, sql } from 'kysely';
+import type { Ctx } from '#kit/context/ctx.ts';
+import type { LinkKind } from '#kit/context/link-kind.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { rowsAsJson } from '#kit/db/parameters.ts';
 import { refersTo } from '#kit/db/refers-to.ts';
-import { type LinkName, linkKind, linkNames } from './kinds.rules.ts';
-import { linkHash, type NewLink } from './rules.ts';
+import { hashColumn, linkHash, type NewLink } from './rules.ts';
 
 /** A link, and the other columns of its row. */
 export interface LinkRow {
@@ -14,10 +15,11 @@ export interface LinkRow {
 /** Stores links of one kind in one statement. Every row gives the same columns. */
 export async function storeLinks(tx: Tx, given: readonly LinkRow[]): Promise<void> {
   if (!given[0]) return;
-  const { table, hash, lifetime } = linkKind(given[0].link.name);
+  const { kind } = given[0].link;
+  const { table, lifetime } = kind;
   const rows = given.map(({ link, ...columns }) => ({
     ...columns,
-    [hash]: link.hash,
+    [hashColumn(kind)]: link.hash,
     ...(lifetime && { expires_at: link.expiresAt }),
   }));
   const columns = sql.join(Object.keys(rows[0] ?? {}).map((column) => sql.id(column)));
@@ -31,10 +33,10 @@ export async function storeLinks(tx: Tx, given: readonly LinkRow[]): Promise<voi
  * Uses up a link whose table has `used_at`. False if it is unknown, expired or used: of two requests at once, the second waits
  * for the row and then finds it used.
  */
-export async function useLink(tx: Tx, name: LinkName, secret: string, at: Date): Promise<boolean> {
-  const { table, hash, lifetime } = linkKind(name);
+export async function useLink(tx: Tx, kind: LinkKind, secret: string, at: Date): Promise<boolean> {
+  const { table, lifetime } = kind;
   const { numAffectedRows } = await sql`update ${sql.table(table)} set used_at = ${at}
-    where ${sql.id(hash)} = ${linkHash(secret)} and used_at is null
+    where ${sql.id(hashColumn(kind))} = ${linkHash(secret)} and used_at is null
       ${lifetime ? sql`and expires_at > ${at}` : sql``}`.execute(tx);
   return Boolean(numAffectedRows);
 }
@@ -42,12 +44,11 @@ export async function useLink(tx: Tx, name: LinkName, secret: string, at: Date):
 /** Revokes the links of one kind whose rows meet a condition. Answers how many were not revoked before. */
 export async function revokeLinksWhere(
   tx: Tx,
-  name: LinkName,
+  kind: LinkKind,
   which: RawBuilder<unknown>,
   at: Date,
 ): Promise<number> {
-  const kind = linkKind(name);
-  const [table, hash] = [sql.table(kind.table), sql.id(kind.hash)];
+  const [table, hash] = [sql.table(kind.table), sql.id(hashColumn(kind))];
   const statements = {
     delete: sql`delete from ${table} where ${which}`,
     expire: sql`update ${table} set expires_at = ${at} where expires_at > ${at} and (${which})`,
@@ -57,27 +58,32 @@ export async function revokeLinksWhere(
   return Number((await statements[kind.revoke].execute(tx)).numAffectedRows);
 }
 
+/** What a write needs to revoke links of other modules: their kinds are in `data`. */
+export interface Revocation extends Pick<Ctx, 'data'> {
+  readonly at: Date;
+}
+
 export interface LinkRecipient {
   readonly personId?: string | null;
   readonly email?: string | null;
 }
 
 /**
- * Revokes the links sent to an account or to an address, of every kind or of those named. Answers how many. Call it before
+ * Revokes the links sent to an account or to an address, of these kinds. Answers how many. Call it before
  * the address is changed or erased: it is how the links are found.
  */
 export async function revokeLinksOf(
   tx: Tx,
   { personId, email }: LinkRecipient,
   at: Date,
-  names: readonly LinkName[] = linkNames,
+  kinds: readonly LinkKind[],
 ): Promise<number> {
   let count = 0;
-  for (const name of names) {
-    const { account, address } = linkKind(name);
-    if (account && personId) count += await revokeLinksWhere(tx, name, refersTo(account, [personId]), at);
+  for (const kind of kinds) {
+    const { account, address } = kind;
+    if (account && personId) count += await revokeLinksWhere(tx, kind, refersTo(account, [personId]), at);
     if (address && email)
-      count += await revokeLinksWhere(tx, name, refersTo(address, [email.toLowerCase()]), at);
+      count += await revokeLinksWhere(tx, kind, refersTo(address, [email.toLowerCase()]), at);
   }
   return count;
 }

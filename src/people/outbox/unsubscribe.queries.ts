@@ -1,5 +1,6 @@
 import { sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { unsubscribeLinkKind } from '../links/kinds.rules.ts';
 import { hasSecret } from '../links/queries.ts';
 import { mailboxHash } from './bulk.rules.ts';
 
@@ -28,6 +29,6 @@ export async function findUnsubscribeLink(
   const { rows } = await sql<UnsubscribeLink>`
     select mailbox_hash as "mailboxHash", message_id as "messageId", at is not null as "isUnsubscribed"
     from people.unsubscribe_link as link left join people.unsubscription using (mailbox_hash)
-    where ${hasSecret('unsubscribe', token)}`.execute(ctx.db);
+    where ${hasSecret(unsubscribeLinkKind, token)}`.execute(ctx.db);
   return rows[0] ?? null;
 }

@@ -4,6 +4,7 @@ import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { declaredLinks } from '#kit/context/declared-tables.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
@@ -62,7 +63,7 @@ export async function erasePerson(
       const nameKeptFor = subject.name === null ? [] : await groundsForName(reader, subject.personId);
       const keys = await keysOf(reader, subject);
       const names = await fullNamesOf(reader, subject);
-      await revokeLinksOf(tx, subject, at);
+      await revokeLinksOf(tx, subject, at, declaredLinks(ctx.data));
       await eraseMailAbout(tx, ctx, { email: subject.email, names }, at);
       await eraseReferences(tx, ctx.data, keys, at);
       const person = { email: subject.email, terms: termsOf(subject, names) };

@@ -1,10 +1,11 @@
 import { sql } from 'kysely';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { declaredLinks } from '#kit/context/declared-tables.ts';
 import type { Tx } from '#kit/db/database.ts';
 import type { Fault } from '#kit/http/form.ts';
 import { renamePerson } from '../account/former-names.writes.ts';
 import type { PeopleTables } from '../core/tables.ts';
-import { revokeLinksOf } from '../links/writes.ts';
+import { type Revocation, revokeLinksOf } from '../links/writes.ts';
 
 /**
  * Corrects an account for the organisation that entered it, and answers the fields that changed. Whoever sets the address can
@@ -14,7 +15,7 @@ export async function correctPerson(
   tx: Tx,
   given: { readonly id: string; readonly name: string; readonly email: string | null },
   managed: { readonly organisationId: string; readonly roles: readonly string[] },
-  at: Date,
+  { at, data }: Revocation,
 ): Promise<Result<readonly ('name' | 'email')[], Fault<'ACCOUNT_SHARED' | 'ACCOUNT_USED'>>> {
   const db = tx.withTables<PeopleTables>();
   const { id, name, email } = given;
@@ -38,7 +39,7 @@ export async function correctPerson(
   if (email !== before.email) {
     if (await hasSignedIn(tx, id)) return refuse({ field: 'email', code: 'ACCOUNT_USED' });
     // What was sent to the wrong address must stop working.
-    await revokeLinksOf(tx, { personId: id }, at);
+    await revokeLinksOf(tx, { personId: id }, at, declaredLinks(data));
   }
   await renamePerson(tx, id, name, at);
   await db.updateTable('people.person').set({ email }).where('id', '=', id).execute();

@@ -1,5 +1,4 @@
 import type { Expiry } from '#kit/context/declaration-shape.ts';
-import { linkKinds } from '../links/kinds.rules.ts';
 
 /** Periods in days; null keeps without limit. */
 export interface RetentionPeriods {
@@ -31,7 +30,7 @@ export const introductionRetention = { unconfirmedDays: 7, months: 12 } as const
 
 /** How long a followed search and its address are kept: without a confirmation, and after the last one. */
 export const followedSearchRetention = {
-  unconfirmedDays: linkKinds.followedSearch.lifetime.days,
+  unconfirmedDays: 7,
   months: 24,
 } as const;
 

@@ -1,4 +1,5 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { signInLinkKind } from '../links/kinds.rules.ts';
 
 export const signInData: DataDeclaration = {
   download: { none: 'Accounts and their mail: each person exports their own' },
@@ -23,4 +24,5 @@ export const signInData: DataDeclaration = {
       },
     },
   },
+  links: [signInLinkKind],
 };

@@ -8,6 +8,7 @@ import type { Tx } from '#kit/db/database.ts';
 import { realMandates } from '../core/demo.queries.ts';
 import { longLinkHours } from '../core/session.rules.ts';
 import type { PeopleTables } from '../core/tables.ts';
+import { signInLinkKind } from '../links/kinds.rules.ts';
 import { newLink } from '../links/rules.ts';
 import { revokeLinksWhere, storeLinks } from '../links/writes.ts';
 
@@ -24,7 +25,7 @@ export interface Administrator {
  */
 export async function appointAdministrator(ctx: Ctx, { email, name }: Administrator): Promise<string> {
   const at = ctx.now();
-  const link = newLink('signIn', at);
+  const link = newLink(signInLinkKind, at);
   const done = await record<string, never>(
     ctx,
     (personId) => ({ event: 'administrator.appointed', subject: `people/person/${personId}` }),
@@ -121,7 +122,7 @@ export async function issuePersonalLinks(ctx: Ctx, email: string, publicUrl: str
         .where('email', '=', email)
         .executeTakeFirst();
       if (!person) return ok({ link: null, undelivered });
-      const link = newLink('signIn', at, { hours: longLinkHours });
+      const link = newLink(signInLinkKind, at, { hours: longLinkHours });
       await storeLinks(tx, [
         { link, person_id: person.id, return_path: '/mon-espace', printed: true, created_at: at },
       ]);
@@ -167,7 +168,7 @@ export async function endDemo(ctx: Ctx): Promise<string[]> {
         .where('demo', '=', true)
         .returning('person_id')
         .execute();
-      const links = await revokeLinksWhere(tx, 'signIn', sql`demo`, at);
+      const links = await revokeLinksWhere(tx, signInLinkKind, sql`demo`, at);
       const tokens = await sql`delete from people.api_token where demo returning id`.execute(tx);
       return ok(sessions.length + links + tokens.rows.length);
     },

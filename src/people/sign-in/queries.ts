@@ -8,6 +8,7 @@ import { isDemoAccount } from '../core/demo.queries.ts';
 import { inForceOn } from '../core/in-force.queries.ts';
 import { isCompanyOnly, type SignInMethod, sessionEnd } from '../core/session.rules.ts';
 import type { PeopleTables } from '../core/tables.ts';
+import { signInLinkKind } from '../links/kinds.rules.ts';
 import { hasSecret, type StoredLink } from '../links/queries.ts';
 import { linkState } from '../links/rules.ts';
 
@@ -159,7 +160,7 @@ export async function findLink(
       'link.administrator',
       'link.printed',
     ])
-    .where(hasSecret('signIn', token))
+    .where(hasSecret(signInLinkKind, token))
     .executeTakeFirst();
   if (link?.demo && !(demoMode && (await isDemoAccount(ctx, link.personId)))) return null;
   if (link && !link.printed && (await mustUseProvider(ctx, link.personId))) return null;

@@ -12,6 +12,7 @@ import { demoAccount } from '../core/demo.queries.ts';
 import { mailWords } from '../core/messages.ts';
 import { isCompanyOnly, linkMinutes } from '../core/session.rules.ts';
 import type { PeopleTables } from '../core/tables.ts';
+import { signInLinkKind } from '../links/kinds.rules.ts';
 import { newLink } from '../links/rules.ts';
 import { storeLinks } from '../links/writes.ts';
 import { addMessage, openSession } from '../writes.ts';
@@ -46,7 +47,7 @@ export async function requestSignInLink(ctx: Ctx, request: LinkRequest): Promise
       const person = await lockPerson(tx, request.email);
       const minutes = nextLinkMinutes(await unusedLinks(tx, person?.id ?? newId(at), dayBefore(at)), at);
       const isOff = await mustUseProvider({ ...ctx, db: readOnly(tx) }, person?.id ?? newId(at));
-      const link = newLink('signIn', at, { minutes: minutes ?? linkMinutes });
+      const link = newLink(signInLinkKind, at, { minutes: minutes ?? linkMinutes });
       const demo = request.demo === true && person?.demo === true;
       await addMessage(
         tx,

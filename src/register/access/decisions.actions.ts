@@ -115,7 +115,7 @@ export async function reopenProposal(ctx: Ctx, receipt: AccessReceipt): Promise<
         where id = any(${contactIds}::uuid[]) and deleted_at is null returning id as "contactId", actor_id as "actorId", email`.execute(
           tx,
         );
-      await endAddresses(tx, rows, at);
+      await endAddresses(tx, rows, { at, data: ctx.data });
       if (organisationId) await linkApplicant(tx, { organisationId, actorId }, 'proposed', at);
       else
         await sql`update register.access_request as r set state = 'waiting' where id = ${id} and not exists (

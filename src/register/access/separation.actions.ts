@@ -1,4 +1,5 @@
 // Undoes a merge, and gives each person back to their company.
+
 import { sql } from 'kysely';
 import { newId } from '#kit/base/ids.ts';
 import { present, type Result } from '#kit/base/result.ts';
@@ -7,10 +8,11 @@ import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { among } from '#kit/db/parameters.ts';
-import { grantCompanyRoles, revokeLinksWhere } from '#people/writes.ts';
+import { grantCompanyRoles, type Revocation, revokeLinksWhere } from '#people/writes.ts';
 import { linkApplicant, unlinkApplicant } from '../companies/applicants.writes.ts';
 import { clearMemberAddress, lockCompany } from '../companies/people.writes.ts';
 import { endAddresses } from '../contacts/access.writes.ts';
+import { needLinkKind, surveyLinkKind } from '../core/link-kinds.rules.ts';
 import { type UnmergeRefusal, unmergeActors } from '../duplicates/actions.ts';
 import { readSeparation, type Separation } from './separation.queries.ts';
 import { type MergedPerson, type Placement, type Side, sides, sidesOf } from './separation.rules.ts';
@@ -23,9 +25,8 @@ interface GivenSeparation {
   readonly once: string;
 }
 
-interface Placing extends Separation {
+interface Placing extends Separation, Revocation {
   readonly tx: Tx;
-  readonly at: Date;
   readonly grantedBy: string;
 }
 
@@ -40,6 +41,7 @@ export function separateCompanies(
     const separation = present(await readSeparation(tx, absorbedId, at), 'the merge stands');
     await undo();
     const placing = {
+      data: ctx.data,
       ...separation,
       tx,
       at,
@@ -68,7 +70,7 @@ async function placeContacts(
     const isAlone = sql`not exists (select from register.contact where actor_id = ${actorId} and deleted_at is null)`;
     const moved = misplaced.shift();
     if (moved) {
-      await revokeLinksWhere(tx, 'need', sql`contact_id = ${moved.id}`, at);
+      await revokeLinksWhere(tx, needLinkKind, sql`contact_id = ${moved.id}`, at);
       await sql`update register.contact set actor_id = ${actorId}, main = ${isAlone}, billing = false where id = ${moved.id}`.execute(
         tx,
       );
@@ -90,13 +92,13 @@ async function placeAccess(
   { name, email, roles, isAsked }: MergedPerson,
   own: readonly Side[],
 ): Promise<void> {
-  const { tx, at, companies } = placing;
+  const { tx, companies } = placing;
   if (email === null) return;
   const others = sides.filter((side) => !own.includes(side)).map((side) => companies[side].id);
   await endAddresses(
     tx,
     others.map((actorId) => ({ actorId, email, isRemoved: true })),
-    at,
+    placing,
   );
   if (!isAsked || own.length === 0) return;
   for (const id of others) await clearMemberAddress(tx, { id, ids: [id] }, email);
@@ -123,7 +125,7 @@ async function placeSurveyInvitations({ tx, at, profileIds }: Placing): Promise<
       and register.survivor(i.actor_id) <> register.survivor(c.actor_id) returning i.id`.execute(tx);
   await revokeLinksWhere(
     tx,
-    'survey',
+    surveyLinkKind,
     among(
       'invitation_id',
       rows.map((row) => row.id),

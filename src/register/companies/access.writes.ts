@@ -6,7 +6,7 @@ import type { CompanyRole } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { rowsAsJson } from '#kit/db/parameters.ts';
 import type { SiteFrame } from '#kit/http/visit.ts';
-import { isDemoAddress } from '#people/public.ts';
+import { isDemoAddress, signInLinkKind } from '#people/public.ts';
 import { addMessages, grantCompanyRoles, newLink, storeLinks } from '#people/writes.ts';
 import { companyPath, type ListedCompany } from './company.rules.ts';
 import { invitationDays, invitationMail } from './invitation.rules.ts';
@@ -76,7 +76,7 @@ export async function invitePeople(tx: Tx, guests: readonly Guest[], inviter: In
   const invited = guests.map((guest) => {
     const { personId, hasOtherRoles } = present(accounts.get(guest.email), 'each guest has an account');
     // A week-long link must not open an account that can do more.
-    const link = hasOtherRoles ? null : newLink('signIn', at, { days: invitationDays });
+    const link = hasOtherRoles ? null : newLink(signInLinkKind, at, { days: invitationDays });
     return { ...guest, personId, link, demo: site.demo && isDemoAddress(guest.email) };
   });
   await storeLinks(

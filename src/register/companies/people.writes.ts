@@ -1,9 +1,11 @@
 // Changes to a company's list of people. The caller has checked the right, and holds `lockCompany`.
+
 import { sql } from 'kysely';
 import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
+import type { Revocation } from '#people/writes.ts';
 import { endAddresses } from '../contacts/access.writes.ts';
 import { firstNameAfter } from '../contacts/fields.rules.ts';
 import type { ListedCompany } from './company.rules.ts';
@@ -58,7 +60,7 @@ export async function removeContact(
   company: Profiles,
   { contactId, email }: CompanyPerson,
   successor: { readonly contactId: string; readonly email: string } | null,
-  at: Date,
+  { at, data }: Revocation,
 ): Promise<JournalEvent[]> {
   const own = sql`actor_id = any(${company.ids}::uuid[])`;
   const theirs = sql`select id from register.contact where ${own} and (id = ${contactId} or email = ${email})`;
@@ -73,5 +75,5 @@ export async function removeContact(
           where campaign_id = i.campaign_id and contact_id = ${successor.contactId})`.execute(tx);
   await sql`update register.contact set deletion_id = ${newId(at)}, deleted_at = ${at}, billing = false
     where id in (${theirs}) and deleted_at is null`.execute(tx);
-  return endAddresses(tx, [{ actorId: company.id, contactId, email, isRemoved: true }], at);
+  return endAddresses(tx, [{ actorId: company.id, contactId, email, isRemoved: true }], { at, data });
 }

@@ -1,7 +1,9 @@
 // Who asks to see a company's pages, and which applicants say that they are that company.
+
 import { type RawBuilder, sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { hasSecret } from '#people/public.ts';
+import { claimLinkKind, surveyLinkKind } from '../core/link-kinds.rules.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import type { AccessRequest } from './people.rules.ts';
 
@@ -18,10 +20,10 @@ export async function findLinkHolder(
   const { rows } = await sql<LinkHolder>`
     select c.actor_id as "actorId", lower(contact.email) as email, null as name, 'claim' as origin
     from register.claim as c join register.claim_contact as contact on contact.claim_id = c.id
-    where ${hasSecret('claim', token, 'c')} and c.expires_at > ${ctx.now()}
+    where ${hasSecret(claimLinkKind, token, 'c')} and c.expires_at > ${ctx.now()}
     union all select c.actor_id, c.email, c.name, 'survey'
     from register.survey_link as l join register.contact as c on c.id = l.contact_id
-    where ${hasSecret('survey', token, 'l')} and c.deleted_at is null and c.email is not null`.execute(
+    where ${hasSecret(surveyLinkKind, token, 'l')} and c.deleted_at is null and c.email is not null`.execute(
     ctx.db,
   );
   return rows[0] ?? null;

@@ -2,10 +2,17 @@
 
 import { type RawBuilder, sql } from 'kysely';
 import type { JournalEvent } from '#journal/record.ts';
+import { declaredLinks } from '#kit/context/declared-tables.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { among, rowsAsJson } from '#kit/db/parameters.ts';
-import { eraseMessages, revokeLinksWhere } from '#people/writes.ts';
+import { eraseMessages, type Revocation, revokeLinksWhere } from '#people/writes.ts';
+import {
+  claimLinkKind,
+  introductionLinkKind,
+  needLinkKind,
+  surveyLinkKind,
+} from '../core/link-kinds.rules.ts';
 import { correctedHash } from './corrected.rules.ts';
 
 export interface FormerAddress {
@@ -30,7 +37,7 @@ type Addresses = RawBuilder<unknown>;
 export async function endAddresses(
   tx: Tx,
   former: readonly FormerAddress[],
-  at: Date,
+  { at, data }: Revocation,
 ): Promise<JournalEvent[]> {
   await resetContacts(
     tx,
@@ -45,7 +52,7 @@ export async function endAddresses(
   if (!ended) return [];
   // The mail first, since some of it is found through its link.
   await cancelMail(tx, ended, at);
-  await revokeLinks(tx, ended, at);
+  await revokeLinks(tx, ended, { at, data });
   const lastDay = sql`greatest(starts_on, ${civilDay(at)}::date)`;
   const { rows } = await sql<{ id: string }>`update people.mandate set ends_on = ${lastDay}
     where (organisation_id, person_id) in (select actor_id, p.id from (${ended}) as ended join people.person as p using (email))
@@ -66,8 +73,8 @@ async function rememberCorrected(tx: Tx, former: readonly FormerAddress[]): Prom
 /** These links name a contact, and would show its new address. That address can then be invited to the survey. */
 async function resetContacts(tx: Tx, ids: readonly string[], at: Date): Promise<void> {
   if (ids.length === 0) return;
-  await revokeLinksWhere(tx, 'survey', among('contact_id', ids), at);
-  await revokeLinksWhere(tx, 'need', among('contact_id', ids), at);
+  await revokeLinksWhere(tx, surveyLinkKind, among('contact_id', ids), at);
+  await revokeLinksWhere(tx, needLinkKind, among('contact_id', ids), at);
   await sql`update register.survey_invitation set mailed = false where mailed and ${among('contact_id', ids)}`.execute(
     tx,
   );
@@ -105,7 +112,7 @@ async function cancelMail(tx: Tx, ended: Addresses, at: Date): Promise<void> {
   );
 }
 
-async function revokeLinks(tx: Tx, ended: Addresses, at: Date): Promise<void> {
+async function revokeLinks(tx: Tx, ended: Addresses, { at, data }: Revocation): Promise<void> {
   const from = sql`from (${ended}) as ended`;
   const ofContact = sql`contact_id in (select c.id ${from} join register.contact as c using (actor_id, email))`;
   const ofIntroduction = sql`side = 'company' and (introduction_id, email) in (
@@ -117,24 +124,22 @@ async function revokeLinks(tx: Tx, ended: Addresses, at: Date): Promise<void> {
     at,
   );
   const conditions = [
-    ['survey', ofContact],
-    ['need', ofContact],
+    [surveyLinkKind, ofContact],
+    [needLinkKind, ofContact],
     [
-      'claim',
+      claimLinkKind,
       sql`(actor_id, id) in (select actor_id, claim_id ${from} join register.claim_contact using (email))`,
     ],
-    ['introduction', ofIntroduction],
-    [
-      'eventInvitation',
-      sql`(message_id, email) in (select message_id, ended.email ${from} join register.sent_mail using (actor_id))`,
-    ],
-    [
-      'signUp',
-      sql`(organisation_id, email) in (
-        select organisation_id, ended.email ${from} join register.applicant_link using (actor_id) where state = 'confirmed')`,
-    ],
+    [introductionLinkKind, ofIntroduction],
   ] as const;
   for (const [kind, condition] of conditions) await revokeLinksWhere(tx, kind, condition, at);
+  const ofCompany = {
+    message_id: sql`(message_id, email) in (select message_id, ended.email ${from} join register.sent_mail using (actor_id))`,
+    organisation_id: sql`(organisation_id, email) in (
+      select organisation_id, ended.email ${from} join register.applicant_link using (actor_id) where state = 'confirmed')`,
+  };
+  for (const kind of declaredLinks(data))
+    if (kind.companyBy) await revokeLinksWhere(tx, kind, ofCompany[kind.companyBy], at);
   await sql`delete from register.access_request where state = 'waiting' and (actor_id, email) in (${ended})`.execute(
     tx,
   );

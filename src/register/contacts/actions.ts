@@ -13,6 +13,7 @@ import type { Objection } from '#kit/http/objection.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import { contactRetentionYears, undoDays } from '#people/public.ts';
+import type { Revocation } from '#people/writes.ts';
 import { holdValues } from '../actors/values.queries.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { plainText } from '../core/plain-text.rules.ts';
@@ -93,7 +94,10 @@ export async function saveContact(
       writeContact(tx, { ...changed.value, id, actorId }, before === null),
     );
     if (before?.email && before.email !== changed.value.email)
-      await endAddresses(tx, [{ actorId, contactId: id, email: before.email }], ctx.now());
+      await endAddresses(tx, [{ actorId, contactId: id, email: before.email }], {
+        at: ctx.now(),
+        data: ctx.data,
+      });
     return null;
   });
   return done.ok ? ok({ id, changeId }) : done;
@@ -145,7 +149,7 @@ export async function deleteRows(
 ): Promise<Result<string, Refusal>> {
   const deletionId = newId(ctx.now());
   const done = await change(ctx, `${kind}.deleted`, once, async (tx) => {
-    const cells = await moveToBin(tx, kind, ids, { deletionId, at: ctx.now() });
+    const cells = await moveToBin(tx, kind, ids, { deletionId, at: ctx.now(), data: ctx.data });
     await storeOwnChange(tx, ctx, cells, deletionId);
     return null;
   });
@@ -196,7 +200,7 @@ interface ContactEntry extends Omit<Row, 'id' | 'main' | 'firstName'>, Partial<P
  * its address, or else by `replaces` or its name. A null keeps the stored value; an organisation's first contact becomes its main one.
  */
 export async function upsertContacts(
-  writer: Reader & { readonly db: Tx; readonly at: Date },
+  writer: Reader & Revocation & { readonly db: Tx },
   given: readonly ContactEntry[],
   origin: 'person' | 'import' = 'person',
 ): Promise<ContactChange[]> {
@@ -241,7 +245,7 @@ export async function upsertContacts(
     if (!changes.has(row.id)) changes.set(row.id, { id: row.id, before: before ?? null });
   }
   await insertContacts(writer.db, [...added.values()], origin === 'person');
-  await endAddresses(writer.db, former, writer.at);
+  await endAddresses(writer.db, former, writer);
   return [...changes.values()];
 }
 
@@ -260,7 +264,11 @@ async function insertContacts(tx: Tx, rows: readonly Row[], edited: boolean): Pr
 }
 
 /** Undoes `upsertContacts`. A contact that was deleted or erased since does not come back. */
-export async function undoContacts(tx: Tx, changes: readonly ContactChange[], at: Date): Promise<void> {
+export async function undoContacts(
+  tx: Tx,
+  changes: readonly ContactChange[],
+  { at, data }: Revocation,
+): Promise<void> {
   const added = changes.flatMap(({ id, before }) => (before ? [] : id));
   const edited = changes.flatMap(({ id, before }) => (before ? { ...before, id } : []));
   if (added.length > 0) {
@@ -268,7 +276,7 @@ export async function undoContacts(tx: Tx, changes: readonly ContactChange[], at
       delete from register.contact where ${among('id', added)} returning actor_id as "actorId", email`.execute(
       tx,
     );
-    await endAddresses(tx, rows, at);
+    await endAddresses(tx, rows, { at, data });
   }
   if (edited.length === 0) return;
   const ids = edited.map((one) => one.id);
@@ -281,7 +289,7 @@ export async function undoContacts(tx: Tx, changes: readonly ContactChange[], at
     select id as "contactId", was.actor_id as "actorId", was.email, true as "byImport"
     from restored join register.contact as was using (id)
     where was.email is not null and was.email is distinct from restored.email`.execute(tx);
-  await endAddresses(tx, rows, at);
+  await endAddresses(tx, rows, { at, data });
 }
 
 /** Removes the contacts and notes that were deleted a month ago, old requests for access, and the contacts, notes and mail history of organisations that left the directory long ago. */

@@ -3,6 +3,7 @@
 import { sql } from 'kysely';
 import { newId } from '#kit/base/ids.ts';
 import type { Tx } from '#kit/db/database.ts';
+import type { Revocation } from '#people/writes.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import type { ChangedCell } from '../fields/change.rules.ts';
 import type { FieldEdit } from '../fields/queries.ts';
@@ -12,7 +13,7 @@ import { contactKeys, isContactKey } from './cells.rules.ts';
 import { type ContactValues, firstNameAfter } from './fields.rules.ts';
 import { type Contact, readContacts } from './queries.ts';
 
-type Writer = Reader & { readonly db: Tx; readonly at: Date };
+type Writer = Reader & Revocation & { readonly db: Tx };
 
 async function contactsByActor(ctx: Reader, edits: readonly FieldEdit[]): Promise<Map<string, Contact[]>> {
   const ids = [...new Set(edits.map((one) => one.actorId))];
@@ -85,6 +86,6 @@ export async function writeContactCells(
     const about = [before?.email, after.email].filter(Boolean).join(' ');
     written.push(...possible.map((cell) => ({ ...cell, about })));
   }
-  await endAddresses(tx, former, at);
+  await endAddresses(tx, former, writer);
   return written;
 }

@@ -80,9 +80,9 @@ onPeople(
         { ...contact, jobTitle: 'PDG' },
         { ...contact, email: 'b@exemple.invalid', jobTitle: 'DAF' },
       ];
-      const changes = await upsertContacts({ db, at: ctx.now() }, given);
+      const changes = await upsertContacts({ db, at: ctx.now(), data: ctx.data }, given);
       assert.deepEqual(await jobs(), ['PDG', 'DAF']);
-      await undoContacts(db, changes, ctx.now());
+      await undoContacts(db, changes, { at: ctx.now(), data: ctx.data });
       assert.deepEqual(await jobs(), [null]);
       return ok(null);
     });

@@ -4,6 +4,7 @@ import { sql } from 'kysely';
 import { newId } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Tx } from '#kit/db/database.ts';
+import type { Revocation } from '#people/writes.ts';
 import type { ChangedCell } from '../fields/change.rules.ts';
 import { storeOwnChange } from '../fields/history.actions.ts';
 import { endAddresses, type FormerAddress } from './access.writes.ts';
@@ -58,7 +59,7 @@ export async function moveToBin(
   tx: Tx,
   kind: RecordKind,
   ids: readonly string[],
-  { deletionId, at }: { readonly deletionId: string; readonly at: Date },
+  { deletionId, at, data }: Revocation & { readonly deletionId: string },
 ): Promise<ChangedCell[]> {
   const { rows } = await sql<{ recordId: string; actorId: string }>`
     update ${sql.id('register', kind)} set deletion_id = ${deletionId}, deleted_at = ${at}
@@ -70,7 +71,7 @@ export async function moveToBin(
       select id as "contactId", actor_id as "actorId", email from register.contact where id = any(${ids}::uuid[])`.execute(
       tx,
     );
-    await endAddresses(tx, former.rows, at);
+    await endAddresses(tx, former.rows, { at, data });
   }
   return rows.map((row) => ({ ...row, key: `${kind}Deleted`, before: null, value: deletionId }));
 }
@@ -90,13 +91,17 @@ export async function takeFromBin(tx: Tx, ids: readonly string[]): Promise<strin
 }
 
 /** Undoes the cells that are about contacts and notes, and answers them, apart from those that changed again since. */
-export async function undoRecords(tx: Tx, cells: readonly ChangedCell[], at: Date): Promise<ChangedCell[]> {
+export async function undoRecords(
+  tx: Tx,
+  cells: readonly ChangedCell[],
+  { at, data }: Revocation,
+): Promise<ChangedCell[]> {
   const deleted = cells.filter((cell) => /^(contact|note)Deleted$/.test(cell.key));
   const restored = await undoDeletion(tx, deleted);
   const notes = cells.filter((cell) => /^note(Added|Edited)$/.test(cell.key));
   if (notes.length > 0) return undoNoteSaves(tx, notes, at);
   const [saved] = cells.filter((cell) => /^contact(Added|Edited)$/.test(cell.key));
-  return saved && (await undoSave(tx, saved, at))
+  return saved && (await undoSave(tx, saved, { at, data }))
     ? [saved]
     : deleted.filter((cell) => restored.has(cell.recordId ?? ''));
 }
@@ -121,12 +126,12 @@ async function undoDeletion(tx: Tx, [cell]: readonly ChangedCell[]): Promise<Set
 async function undoSave(
   tx: Tx,
   { recordId: id = '', before, value, replaced = [] }: ChangedCell,
-  at: Date,
+  { at, data }: Revocation,
 ): Promise<boolean> {
   if ((await storedValues(tx, 'contact', id)) !== value) return false;
   const earlier = sql`jsonb_populate_record(null::register.contact, ${before}::text::jsonb) as earlier`;
   const others = sql`select from register.contact where actor_id = r.actor_id and id <> r.id and deleted_at is null`;
-  if (before === null) await moveToBin(tx, 'contact', [id], { deletionId: newId(at), at });
+  if (before === null) await moveToBin(tx, 'contact', [id], { deletionId: newId(at), at, data });
   else {
     const {
       rows: [restored],
@@ -138,7 +143,7 @@ async function undoSave(
     if (!restored) return false;
     const { email } = JSON.parse(String(value)) as { email: string | null };
     if (email && email !== restored.email)
-      await endAddresses(tx, [{ ...restored, contactId: id, email }], at);
+      await endAddresses(tx, [{ ...restored, contactId: id, email }], { at, data });
   }
   await sql`update register.contact as r set main = true
     where id = any(${replaced}::uuid[]) and deleted_at is null and not exists (${others} and main)`.execute(

@@ -217,7 +217,7 @@ export async function addNamedActor(
     once: null,
     events: { event: 'contact.saved', subject: 'register/contacts' },
     work: async (tx) => {
-      await upsertContacts({ db: tx, territory: ctx.territory, at: ctx.now() }, contacts);
+      await upsertContacts({ db: tx, territory: ctx.territory, at: ctx.now(), data: ctx.data }, contacts);
       return saved;
     },
   });

@@ -1,4 +1,5 @@
 // What a visitor does. The journal is public: its entries hold neither the address nor the search.
+
 import { type RawBuilder, sql } from 'kysely';
 import { type Repeated, runAction } from '#journal/action.ts';
 import { addressIn, type Lang } from '#kit/base/i18n.ts';
@@ -10,7 +11,7 @@ import { scopedPath } from '#kit/context/scope.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { everybody, those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
-import { followedSearchRetention, isDemoAddress } from '#people/public.ts';
+import { followedSearchRetention, isDemoAddress, unsubscribeLinkKind } from '#people/public.ts';
 import {
   addMessage,
   countMailboxRequest,
@@ -21,6 +22,7 @@ import {
 } from '#people/writes.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { owned } from '../core/territory.queries.ts';
+import { followedSearchLinkKind } from './link-kind.rules.ts';
 import { followMailWords as w } from './messages.ts';
 import { confirmedSearchesOf, territoryRetryAt } from './queries.ts';
 import { type FollowedSearch, followLimits, followPath } from './rules.ts';
@@ -65,7 +67,7 @@ export function requestFollowing(
         (await territoryRetryAt(await lockSearches(tx, ctx))) ??
         (await countMailboxRequest(tx, email, at, perAddress));
       if (retryAt) return refuse({ code: 'TOO_MANY_TODAY', retryAt });
-      const link = newLink('followedSearch', at);
+      const link = newLink(followedSearchLinkKind, at);
       const path = scopedPath('territory', territory, `${followPath}/${link.secret}`);
       const mail = translatedMail((one) => {
         const ignore = w.notYou[one](followedSearchRetention.unconfirmedDays);
@@ -123,7 +125,7 @@ async function deleteSearches(tx: Tx, which: RawBuilder<unknown>, at: Date): Pro
     delete from register.followed_search where ${which} returning to_jsonb(message_ids) as ids`.execute(tx);
   const ids = sql`${rows.flatMap((row) => row.ids)}::uuid[]`;
   await eraseMessages(tx, sql`id = any(${ids})`, at);
-  await revokeLinksWhere(tx, 'unsubscribe', sql`message_id = any(${ids})`, at);
+  await revokeLinksWhere(tx, unsubscribeLinkKind, sql`message_id = any(${ids})`, at);
   return rows.length;
 }
 

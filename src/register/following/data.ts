@@ -1,5 +1,6 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 import { deleteExpiredSearches } from './actions.ts';
+import { followedSearchLinkKind } from './link-kind.rules.ts';
 
 export const followingData: DataDeclaration = {
   download: { none: 'Visitors’ subscriptions, which the team does not read' },
@@ -12,4 +13,5 @@ export const followingData: DataDeclaration = {
     },
   },
   retention: [{ name: 'followed-searches', run: (ctx) => deleteExpiredSearches(ctx) }],
+  links: [followedSearchLinkKind],
 };

@@ -1,7 +1,8 @@
 import { type RawBuilder, sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { readLink } from '#people/public.ts';
+import { readLink, unsubscribeLinkKind } from '#people/public.ts';
 import { owned } from '../core/territory.queries.ts';
+import { followedSearchLinkKind } from './link-kind.rules.ts';
 import { type FollowedSearch, followLimits } from './rules.ts';
 
 type Reader = Pick<Ctx, 'db' | 'territory' | 'now'>;
@@ -24,8 +25,8 @@ async function searchesWhere(
 
 /** The territory's search that this secret opens: that of its confirmation, or that of one of its monthly mails. */
 export async function findByLink(ctx: Reader, secret: string): Promise<FollowedSearch | null> {
-  const own = await readLink<{ id: string }>(ctx, 'followedSearch', secret);
-  const mailed = own ? null : await readLink<{ message_id: string }>(ctx, 'unsubscribe', secret);
+  const own = await readLink<{ id: string }>(ctx, followedSearchLinkKind, secret);
+  const mailed = own ? null : await readLink<{ message_id: string }>(ctx, unsubscribeLinkKind, secret);
   if (!own && !mailed) return null;
   const which = own ? sql`f.id = ${own.row.id}` : sql`${mailed?.row.message_id}::uuid = any(f.message_ids)`;
   return (await searchesWhere(ctx, sql`${owned(ctx, 'f')} and ${which}`, 1))[0] ?? null;

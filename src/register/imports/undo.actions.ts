@@ -93,7 +93,7 @@ export async function takeBack(
   };
   await step(shares.decisions, await linksOfImport(tx, held.id), (ids) => endDecisions(tx, ids, held.id, by));
   await revertChange(writer, held.id);
-  await undoImportedContacts(tx, held.id, writer.at);
+  await undoImportedContacts(tx, held.id, writer);
   percent += shares.edits;
   // First, or undoing their own values would write these actors a second time.
   const created = await actorsOfRows(tx, held.id, sql`outcome = 'created'`);

@@ -7,6 +7,7 @@ import { ok, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { newLink } from '#people/writes.ts';
+import { claimLinkKind } from '../core/link-kinds.rules.ts';
 import { insertLogo } from '../logos/actions.ts';
 import { actorLogos, type LogoProposal } from '../logos/queries.ts';
 import type { StoredLogo } from '../logos/rules.ts';
@@ -17,7 +18,7 @@ import type { CorrectionFound } from '../updates/corrections.queries.ts';
 async function copyClaim(tx: Tx, claimId: string, at: Date): Promise<string> {
   const id = newId(at);
   await sql`insert into register.claim (id, actor_id, proof, lang, at, token_hash, expires_at, reopens)
-    select ${id}, actor_id, proof, lang, at, ${newLink('claim', at).hash}, at, id from register.claim where id = ${claimId}`.execute(
+    select ${id}, actor_id, proof, lang, at, ${newLink(claimLinkKind, at).hash}, at, id from register.claim where id = ${claimId}`.execute(
     tx,
   );
   return id;

@@ -1,4 +1,5 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { introductionLinkKind } from '../core/link-kinds.rules.ts';
 import { eraseExpiredIntroductions } from './erase.actions.ts';
 
 export const introductionsData: DataDeclaration = {
@@ -33,4 +34,5 @@ export const introductionsData: DataDeclaration = {
     'register.introduction_refusal': { merge: { actor_id: 'holder' } },
   },
   retention: [{ name: 'introductions', run: (ctx) => eraseExpiredIntroductions(ctx) }],
+  links: [introductionLinkKind],
 };

@@ -1,4 +1,5 @@
 // An erasure empties the personal data of a request, and keeps its rows for the counts.
+
 import { type RawBuilder, sql } from 'kysely';
 import { runAction } from '#journal/action.ts';
 import { ok, type Result } from '#kit/base/result.ts';
@@ -7,6 +8,7 @@ import type { Tx } from '#kit/db/database.ts';
 import type { Gate } from '#kit/http/route.ts';
 import { contactRetentionYears, introductionRetention, undoDays } from '#people/public.ts';
 import { revokeLinksWhere } from '#people/writes.ts';
+import { introductionLinkKind } from '../core/link-kinds.rules.ts';
 import { owned } from '../core/territory.queries.ts';
 import { deleteSearchesOf, followSubject } from '../following/actions.ts';
 import { editors } from '../table/change.actions.ts';
@@ -22,7 +24,7 @@ async function eraseWhere(tx: Tx, which: RawBuilder<unknown>, at: Date): Promise
   const ids = rows.map((row) => row.id);
   const theirs = sql`introduction_id = any(${ids}::uuid[])`;
   await eraseMails(tx, theirs, at);
-  await revokeLinksWhere(tx, 'introduction', sql`${theirs} and side = 'visitor'`, at);
+  await revokeLinksWhere(tx, introductionLinkKind, sql`${theirs} and side = 'visitor'`, at);
   return ids;
 }
 
@@ -98,7 +100,7 @@ export async function eraseExpiredIntroductions(ctx: Ctx): Promise<void> {
       count === 0 ? [] : { event: 'introductions.erased', subject: 'register/introduction', data: { count } },
     work: async (tx) => {
       const ids = await eraseWhere(tx, sql`${holdsData} and ${isExpired}`, ctx.now());
-      await revokeLinksWhere(tx, 'introduction', sql`introduction_id = any(${ids}::uuid[])`, ctx.now());
+      await revokeLinksWhere(tx, introductionLinkKind, sql`introduction_id = any(${ids}::uuid[])`, ctx.now());
       return ok(ids.length);
     },
   });

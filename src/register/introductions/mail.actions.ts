@@ -1,4 +1,5 @@
 // Queues the mail of introductions, each with its own personal link.
+
 import { type RawBuilder, sql } from 'kysely';
 import { addressIn } from '#kit/base/i18n.ts';
 import { translatedMail } from '#kit/base/mail-text.ts';
@@ -6,6 +7,7 @@ import { scopedPath } from '#kit/context/scope.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { isDemoAddress } from '#people/public.ts';
 import { addMessages, eraseMessages, type Message, newLink, storeLinks } from '#people/writes.ts';
+import { introductionLinkKind } from '../core/link-kinds.rules.ts';
 import { requestMail, type WriteMail } from './mail.messages.ts';
 import type { Recipient } from './queries.ts';
 import { type MailSite, requestPath, type Side, type WithSender } from './rules.ts';
@@ -29,7 +31,7 @@ export function requestMails(row: WithSender, addressees: readonly Recipient[]):
 /** A visitor is written to in the language of their form; a contact in that of their account, or else in both. */
 export async function sendMails(tx: Tx, site: MailSite, mails: readonly LinkMail[], at: Date): Promise<void> {
   if (site.mail === 'none') return;
-  const linked = mails.map((mail) => ({ ...mail, link: newLink('introduction', at) }));
+  const linked = mails.map((mail) => ({ ...mail, link: newLink(introductionLinkKind, at) }));
   const ids = await addMessages(
     tx,
     linked.map(({ row, side, write, link, ...envelope }) => {

@@ -5,6 +5,7 @@ import { found } from '#kit/http/stop.ts';
 import { introductionRetention, readLink } from '#people/public.ts';
 import { generalAddressees } from '../companies/people.rules.ts';
 import { type Contact, readContacts } from '../contacts/queries.ts';
+import { introductionLinkKind } from '../core/link-kinds.rules.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { refusesAll } from '../shortlist-links/companies.queries.ts';
 import { hasSender, type Introduction, isReachable, type Side, type WithSender } from './rules.ts';
@@ -108,7 +109,7 @@ export interface OpenLink {
 
 /** Null for an unknown link, a request that was not confirmed in time, and somebody who is no longer the company's contact. */
 export async function openLink(ctx: Ctx, secret: string): Promise<OpenLink | null> {
-  const link = (await readLink<LinkRow>(ctx, 'introduction', secret))?.row;
+  const link = (await readLink<LinkRow>(ctx, introductionLinkKind, secret))?.row;
   const [row] = link ? await introductionsById(ctx, [link.introduction_id]) : [];
   if (!link || !row) return null;
   const { side, email } = link;

@@ -144,7 +144,10 @@ export function saveMembership(
         ? updateRow(tx, 'register.membership', savedId, { ...columns, change_id: null, earlier: null })
         : insertRow(tx, 'register.membership', { id: savedId, territory_id: territoryOf(ctx), ...columns }));
       if (before?.actorId && before.email !== values.email)
-        await endAddresses(tx, [{ actorId: before.actorId, email: before.email }], ctx.now());
+        await endAddresses(tx, [{ actorId: before.actorId, email: before.email }], {
+          at: ctx.now(),
+          data: ctx.data,
+        });
       return ok({ id: savedId, year });
     },
   );

@@ -1,4 +1,5 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { needLinkKind } from '../core/link-kinds.rules.ts';
 
 export const needsData: DataDeclaration = {
   download: { none: 'Means of access' },
@@ -9,4 +10,5 @@ export const needsData: DataDeclaration = {
       address: { email: 'email', id: 'md5(token_hash)::uuid' },
     },
   },
+  links: [needLinkKind],
 };

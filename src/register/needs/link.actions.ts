@@ -1,4 +1,5 @@
 // Asks a company about the needs that end soon, and takes its answer.
+
 import { sql } from 'kysely';
 import { runAction } from '#journal/action.ts';
 import { record } from '#journal/record.ts';
@@ -17,6 +18,7 @@ import { addMessages, newLink, storeLinks } from '#people/writes.ts';
 import { holdValues } from '../actors/values.queries.ts';
 import { generalAddressees } from '../companies/people.rules.ts';
 import { readContacts } from '../contacts/queries.ts';
+import { needLinkKind } from '../core/link-kinds.rules.ts';
 import { needCell, needKey, untilText } from '../need-data/cells.rules.ts';
 import {
   extendedEnd,
@@ -66,7 +68,7 @@ async function mailCompanies(
   const sent = companies.flatMap((company) =>
     generalAddressees(byCompany.get(company.id) ?? [])
       .filter(({ email }) => !refusing.has(email))
-      .map((contact) => ({ company, contact, link: newLink('need', at) })),
+      .map((contact) => ({ company, contact, link: newLink(needLinkKind, at) })),
   );
   await storeLinks(
     tx,

@@ -3,6 +3,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { Scope } from '#kit/context/scope.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { hasSecret } from '#people/public.ts';
+import { needLinkKind } from '../core/link-kinds.rules.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { type Need, type NeedKind, noticeLimit } from '../need-data/need.rules.ts';
 import { readNeeds } from '../need-data/queries.ts';
@@ -21,7 +22,7 @@ export async function findNeedLink(ctx: Reader & Pick<Ctx, 'now'>, token: string
     select a.id as "actorId", a.name as "actorName", c.id as "contactId", to_jsonb(link.kinds) as kinds
     from register.need_link as link join register.contact as c on c.id = link.contact_id and c.deleted_at is null
     join register.actor as a on a.id = register.survivor(c.actor_id)
-    where ${hasSecret('need', token)} and link.expires_at > ${ctx.now()} and c.email = link.email
+    where ${hasSecret(needLinkKind, token)} and link.expires_at > ${ctx.now()} and c.email = link.email
       and a.state = 'listed' and ${owned(ctx, 'a')}`.execute(ctx.db);
   const [row] = rows;
   if (!row) return null;

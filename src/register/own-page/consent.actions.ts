@@ -45,7 +45,7 @@ export function chooseFounders(
         where ${own} and (email = ${email} or id = any(${removed.map((one) => one.id)}::uuid[]))`.execute(tx);
       if (!isShown) return ok(null);
       const contact = { actorId: company.id, email, name: founder, jobTitle, phone: null };
-      await upsertContacts({ db: tx, territory: ctx.territory, at: ctx.now() }, [contact]);
+      await upsertContacts({ db: tx, territory: ctx.territory, at: ctx.now(), data: ctx.data }, [contact]);
       await sql`update register.contact set name = ${founder}, founder_name = ${founder}, job_title = ${jobTitle}
         where id = (select id from register.contact where ${own} and email = ${email}
           order by actor_id = ${company.id} desc limit 1)`.execute(tx);

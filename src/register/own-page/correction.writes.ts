@@ -1,4 +1,5 @@
 // A correction that a company's person sends from their account.
+
 import { sql } from 'kysely';
 import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
@@ -7,6 +8,7 @@ import { rowsAsJson } from '#kit/db/parameters.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { newLink, storeLinks } from '#people/writes.ts';
 import type { CompanyVisit } from '../companies/company.rules.ts';
+import { claimLinkKind } from '../core/link-kinds.rules.ts';
 import type { FactContent } from '../figure-data/fact.rules.ts';
 import type { AskedChange } from '../updates/corrections.rules.ts';
 import { storeCorrection } from '../updates/corrections.writes.ts';
@@ -16,7 +18,7 @@ import type { OwnCorrection } from './rules.ts';
 export async function addClaim(tx: Tx, { ctx, lang }: Visit, actorId: string): Promise<string> {
   const at = ctx.now();
   const id = newId(at);
-  const link = { ...newLink('claim', at), expiresAt: at };
+  const link = { ...newLink(claimLinkKind, at), expiresAt: at };
   await storeLinks(tx, [{ link, id, actor_id: actorId, proof: 'account', lang, at }]);
   return id;
 }

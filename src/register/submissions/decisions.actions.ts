@@ -193,7 +193,7 @@ export function undoSubmissions(
       await undoContacts(
         tx,
         decided.flatMap(({ undo }) => (undo?.contactId ? { id: undo.contactId, before: null } : [])),
-        writer.at,
+        writer,
       );
       // After the contacts: a profile that has one counts as edited, and would stay.
       const changeId = decided[0]?.undo?.changeId;

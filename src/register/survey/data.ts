@@ -1,4 +1,5 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { surveyLinkKind } from '../core/link-kinds.rules.ts';
 import { eraseExpiredAnswers } from './campaign.actions.ts';
 
 export const surveyData: DataDeclaration = {
@@ -55,4 +56,5 @@ export const surveyData: DataDeclaration = {
     },
   },
   retention: [{ name: 'survey-answers', run: (ctx) => eraseExpiredAnswers(ctx) }],
+  links: [surveyLinkKind],
 };

@@ -19,6 +19,7 @@ import { endAddresses } from '../contacts/access.writes.ts';
 import { upsertContacts } from '../contacts/actions.ts';
 import { readContacts } from '../contacts/queries.ts';
 import { recordSentMail } from '../contacts/sent-mail.actions.ts';
+import { surveyLinkKind } from '../core/link-kinds.rules.ts';
 import { editors } from '../table/change.actions.ts';
 import { lockCampaign } from './campaign.actions.ts';
 import { mailWords } from './messages.ts';
@@ -76,7 +77,7 @@ function issueLinks(
       );
       const issued = chosen.value
         .filter(({ isListed, email }) => isListed && (email === null ? !byMail : !refusing.has(email)))
-        .map((one) => ({ one, link: newLink('survey', at) }));
+        .map((one) => ({ one, link: newLink(surveyLinkKind, at) }));
       if (issued.length === 0 && !sending.isContinued) return refuse('NOBODY');
       await storeLinks(
         tx,
@@ -215,7 +216,7 @@ export function reissue(ctx: Ctx, sending: Sending, id: string, email: string | 
     if (email !== null && contactId !== null)
       await sql`update register.contact set email = ${email} where id = ${contactId}`.execute(tx);
     else if (email !== null) {
-      const writer = { db: tx, territory: ctx.territory, at: ctx.now() };
+      const writer = { db: tx, territory: ctx.territory, at: ctx.now(), data: ctx.data };
       await upsertContacts(writer, [{ actorId, email, name: null, jobTitle: null, phone: null }]);
       const contact = found((await readContacts(writer, [actorId])).find((one) => one.email === email));
       await sql`update register.survey_invitation set contact_id = ${contact.id} where id = ${id}`.execute(
@@ -223,8 +224,8 @@ export function reissue(ctx: Ctx, sending: Sending, id: string, email: string | 
       );
     }
     if (email !== null && email !== former)
-      await endAddresses(tx, [{ actorId, contactId, email: former }], ctx.now());
-    await revokeLinksWhere(tx, 'survey', sql`invitation_id = ${id}`, ctx.now());
+      await endAddresses(tx, [{ actorId, contactId, email: former }], { at: ctx.now(), data: ctx.data });
+    await revokeLinksWhere(tx, surveyLinkKind, sql`invitation_id = ${id}`, ctx.now());
     await sql`update register.survey_invitation set mailed = false where id = ${id}`.execute(tx);
     return ok([await read()]);
   });
@@ -251,7 +252,7 @@ export function revokeLinks(
       }>`update register.survey_invitation set revoked_at = ${ctx.now()}
         where campaign_id = ${campaignId} and id = any(${ids}::uuid[]) returning id`.execute(tx);
       const revoked = rows.map((row) => row.id);
-      await revokeLinksWhere(tx, 'survey', among('invitation_id', revoked), ctx.now());
+      await revokeLinksWhere(tx, surveyLinkKind, among('invitation_id', revoked), ctx.now());
       return ok(null);
     },
   });

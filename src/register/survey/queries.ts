@@ -3,6 +3,7 @@ import { isId } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Questionnaire } from '#kit/questionnaire/definition.ts';
 import { hasSecret, undoDays } from '#people/public.ts';
+import { surveyLinkKind } from '../core/link-kinds.rules.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import type { StoredLogo } from '../logos/rules.ts';
 import { type QuestionRow, questionnaireOfRows } from './own-questions.rules.ts';
@@ -176,7 +177,9 @@ export async function findLink(ctx: Reader, token: string): Promise<SurveyLink |
       (select to_jsonb(r) from (select id, answers, confidential, logo, state, at, original is not null as "isCorrected" from register.survey_answer
         where invitation_id = i.id order by rank desc limit 1) as r) as last
     from register.survey_link as l join register.survey_invitation as i on i.id = l.invitation_id ${withProfile}
-    where ${hasSecret('survey', token, 'l')} and a.state = 'listed' and ${owned(ctx, 'a')}`.execute(ctx.db);
+    where ${hasSecret(surveyLinkKind, token, 'l')} and a.state = 'listed' and ${owned(ctx, 'a')}`.execute(
+    ctx.db,
+  );
   return rows[0] ?? null;
 }
 

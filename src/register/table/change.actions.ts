@@ -35,7 +35,7 @@ export interface Requester {
 }
 
 /** A writing transaction, which also reads the territory's register. */
-export interface Writer extends TableReader, FieldAuthor {
+export interface Writer extends TableReader, FieldAuthor, Pick<Ctx, 'data'> {
   readonly db: Tx;
   /** For an import or an undo: no company is told of the memberships that it writes. */
   readonly isSilent?: boolean;
@@ -50,7 +50,7 @@ export async function openWriter(tx: Tx, requester: Requester): Promise<Writer> 
   const { ctx } = requester;
   const acting = actingOf(requester);
   await holdValues(tx);
-  return { db: tx, territory: ctx.territory, now: () => ctx.now(), at: ctx.now(), acting };
+  return { db: tx, territory: ctx.territory, now: () => ctx.now(), at: ctx.now(), acting, data: ctx.data };
 }
 
 export interface Saved<Detail> {

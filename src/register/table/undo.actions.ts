@@ -75,7 +75,7 @@ async function revertPart(writer: Writer, id: string): Promise<ChangedCell[]> {
   const change = { ...stored, cells: await withHiders(writer.db, stored.cells, stored.mandateId) };
   const undone = new Set([
     ...(await undoInBatches(writer, change)),
-    ...(await undoRecords(writer.db, change.cells, writer.at)),
+    ...(await undoRecords(writer.db, change.cells, writer)),
     ...(await undoMemberships(writer, id, change)),
   ]);
   const added = addedActors(change.cells);

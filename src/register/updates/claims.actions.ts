@@ -13,6 +13,7 @@ import { addMessage, countMailboxRequest, forgetRecipients, newLink, storeLinks 
 import { legalStandings } from '#sirene/public.ts';
 import { readShownLinks } from '../actors/links.queries.ts';
 import { type ShownActor, shownActor } from '../actors/values.queries.ts';
+import { claimLinkKind } from '../core/link-kinds.rules.ts';
 import { livingPermissions } from '../core/permissions.ts';
 import type { LivingTables } from '../model/tables.ts';
 import type { CorrectionKind } from '../model/updates.rules.ts';
@@ -143,7 +144,7 @@ async function sendLink(
   at: Date,
 ): Promise<void> {
   const db = tx.withTables<LivingTables>();
-  const [id, link] = [newId(at), newLink('claim', at)];
+  const [id, link] = [newId(at), newLink(claimLinkKind, at)];
   await storeLinks(tx, [{ link, id, actor_id: actor.id, proof, lang, at }]);
   await db.insertInto('register.claim_contact').values({ claim_id: id, email, at }).execute();
   const w = inLang(claimMailWords, lang);

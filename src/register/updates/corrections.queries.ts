@@ -3,6 +3,7 @@ import type { Lang } from '#kit/base/i18n.ts';
 import { isId } from '#kit/base/ids.ts';
 import type { ReadDb } from '#kit/db/database.ts';
 import { hasSecret, linkState } from '#people/public.ts';
+import { claimLinkKind } from '../core/link-kinds.rules.ts';
 import { owned, ownedActor, type Reader } from '../core/territory.queries.ts';
 import type { CorrectionKind } from '../model/updates.rules.ts';
 import type { ClaimDoor, ClaimProof } from './claims.rules.ts';
@@ -36,7 +37,7 @@ export async function findClaim(
       k.at as sent_at
     from register.claim as c join register.actor as a on a.id = register.survivor(c.actor_id)
     left join register.correction as k on k.claim_id = c.id
-    where ${hasSecret('claim', token, 'c')} and a.slug = ${slug}`.execute(db);
+    where ${hasSecret(claimLinkKind, token, 'c')} and a.slug = ${slug}`.execute(db);
   const [row] = rows;
   if (row === undefined) return null;
   const state = linkState(row.expires_at, now, row.sent_at && 'used');

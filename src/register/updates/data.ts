@@ -1,4 +1,5 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { claimLinkKind } from '../core/link-kinds.rules.ts';
 import { eraseClaimContacts } from './claims.actions.ts';
 
 export const updatesData: DataDeclaration = {
@@ -41,4 +42,5 @@ export const updatesData: DataDeclaration = {
     },
   },
   retention: [{ name: 'claim-contacts', run: (ctx) => eraseClaimContacts(ctx) }],
+  links: [claimLinkKind],
 };

@@ -1,4 +1,5 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { setUpLinkKind } from './link-kind.rules.ts';
 
 export const settingsData: DataDeclaration = {
   download: 'site/',
@@ -14,4 +15,5 @@ export const settingsData: DataDeclaration = {
     'site.set_up_link': { plain: 'token_hash', download: { none: 'Means of access' } },
     'site.settings': { plain: 'time_zone runs areas_off', download: { none: 'A setting of the instance' } },
   },
+  links: [setUpLinkKind],
 };

@@ -14,12 +14,13 @@ import type { Identity } from '../core/identity.rules.ts';
 import { sitePermissions } from '../core/permissions.ts';
 import { dayIn } from '../core/settings.rules.ts';
 import type { SiteTables } from '../core/tables.ts';
+import { setUpLinkKind } from './link-kind.rules.ts';
 import { grant, type SettingsChange, storeIdentity, storeSettings } from './settings.actions.ts';
 
 /** The path of a new set-up link, which replaces the previous one; null once the instance has an administrator. */
 export async function issueSetUpLink(ctx: Ctx): Promise<string | null> {
   if (await hasAdministrator(ctx)) return null;
-  const { secret, hash } = newLink('setUp', ctx.now());
+  const { secret, hash } = newLink(setUpLinkKind, ctx.now());
   const link = { token_hash: hash, created_at: ctx.now() };
   await runAction(ctx, {
     allowed: those(sitePermissions, 'settings.edit'),
@@ -60,7 +61,7 @@ export async function setUp(
     once: null,
     events: ({ events }) => events,
     work: async (tx) => {
-      if (!(await useLink(tx, 'setUp', token, at))) return refuse(tooLate);
+      if (!(await useLink(tx, setUpLinkKind, token, at))) return refuse(tooLate);
       const personId = await enterPerson(tx, { ...given.person, standing: 'user' }, at);
       const organisationId = await enterOrganisation(
         tx,

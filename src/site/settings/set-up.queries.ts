@@ -1,5 +1,6 @@
 import type { Ctx } from '#kit/context/ctx.ts';
 import { hasAdministrator, readLink } from '#people/public.ts';
+import { setUpLinkKind } from './link-kind.rules.ts';
 
 export type LinkRefusal = 'ALREADY_SET_UP' | 'LINK_UNKNOWN';
 
@@ -9,5 +10,5 @@ export async function setUpLinkFault(
   token: string,
 ): Promise<LinkRefusal | null> {
   if (await hasAdministrator(ctx)) return 'ALREADY_SET_UP';
-  return (await readLink(ctx, 'setUp', token)) ? null : 'LINK_UNKNOWN';
+  return (await readLink(ctx, setUpLinkKind, token)) ? null : 'LINK_UNKNOWN';
 }

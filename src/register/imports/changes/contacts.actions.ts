@@ -1,8 +1,10 @@
 // The private contacts that a list of organisations gives, one a row.
+
 import { sql } from 'kysely';
 import type { Tx } from '#kit/db/database.ts';
 import { among } from '#kit/db/parameters.ts';
 import { inBatches } from '#kit/formats/csv-stream.ts';
+import type { Revocation } from '#people/writes.ts';
 import { type ContactChange, undoContacts, upsertContacts } from '../../contacts/actions.ts';
 import type { RowRemark } from '../../model/import-row.rules.ts';
 import type { Writer } from '../../table/change.actions.ts';
@@ -40,7 +42,11 @@ export async function writeContacts(
   );
 }
 
-export async function undoImportedContacts(tx: Tx, importId: string, at: Date): Promise<void> {
+export async function undoImportedContacts(
+  tx: Tx,
+  importId: string,
+  { at, data }: Revocation,
+): Promise<void> {
   const { rows: all } = await sql<{ id: string }>`select contact_id as id from register.contact_undo
     where import_id = ${importId}::uuid`.execute(tx);
   for (const ids of inBatches(
@@ -50,6 +56,6 @@ export async function undoImportedContacts(tx: Tx, importId: string, at: Date): 
     const { rows } = await sql<ContactChange>`delete from register.contact_undo
       where import_id = ${importId}::uuid and ${among('contact_id', ids)}
       returning contact_id as id, earlier as before`.execute(tx);
-    await undoContacts(tx, rows, at);
+    await undoContacts(tx, rows, { at, data });
   }
 }
