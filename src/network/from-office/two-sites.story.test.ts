@@ -130,7 +130,7 @@ onEmpty(
       const decision = await office.follow(evaluation, selectionWords.decide);
       await office.send(decision.form(selectionWords.save), { decision: 'in', reason: 'Avis du jury' });
       const published = await publishCohort(office, await office.get(rules.path));
-      (await office.follow(published, 'Grande')).shows('Thau');
+      (await office.follow(published.all('table')[0], 'Grande')).shows('Thau');
       const guest = world.visitor();
       const cohort = async () => JSON.parse((await guest.get('/champions/cohortes.json')).body).cohorts[0];
       assert.partialDeepStrictEqual(await cohort(), {

@@ -8,10 +8,10 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { type PageOptions, page } from '#kit/ui/page.tsx';
 import { labelLine } from '#network/parts.tsx';
+import { callListings, nationalListing } from '#network/public.ts';
 import { PrivacyNotice } from '#people/parts.tsx';
 import { findRetention, hasAdministrator } from '#people/public.ts';
 import { homeSearch } from '#register/parts.tsx';
-import { callListings } from '../core/calls.queries.ts';
 import { type PageContent, type PageHeading, type PageName, pages } from '../core/page.rules.ts';
 import { pageVerbs } from '../core/permissions.ts';
 import { canEdit } from '../core/scope.page.ts';
@@ -149,7 +149,7 @@ export function showPage(name: PageName, layout: PageLayout = plainLayout): Scre
       heading,
       editor: edits ? editorPath(visit, name) : null,
     };
-    const calls = name === 'home' ? await listOpenCalls(visit.ctx, callListings) : [];
+    const calls = name === 'home' ? await listOpenCalls(visit.ctx, [...callListings, nationalListing]) : [];
     const drawn = await drawSections(visit, sections, <OpenCalls visit={visit} calls={calls} />);
     const about = {
       title: heading.title?.[visit.lang] ?? visit.site.identity.name,

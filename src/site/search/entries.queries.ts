@@ -14,7 +14,7 @@ import { memoize } from '#kit/base/memoize.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import { eachMandate } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import { callListings } from '../core/calls.queries.ts';
+import { callListings } from '#network/public.ts';
 import { listPosts } from '../posts/queries.ts';
 import { summaryOf } from '../posts/text.rules.ts';
 import { type Entry, inBoth, type ResultKind } from './rules.ts';

@@ -12,9 +12,9 @@ import {
   tab,
   type WorkspaceSource,
 } from '#kit/http/workspace.ts';
+import { callListings } from '#network/public.ts';
 import { holdersOf } from '#people/public.ts';
 import { countActors, everyActor, territoryAbroad, territoryPerimeter } from '#register/public.ts';
-import { callListings } from '../core/calls.queries.ts';
 import { pageNames } from '../core/editor.messages.ts';
 import { type PageName, pages } from '../core/page.rules.ts';
 import { mayEditSite, pageVerbs, type SiteVerb, sitePermissions } from '../core/permissions.ts';
