@@ -63,11 +63,11 @@ function figureOf({ ctx, lang }: Visit, { row: { before }, unit }: Asked, typed:
 }
 
 export const measureForm = fieldForm({
-  load: async (visit): Promise<Asked> => {
+  load: async (visit: Visit): Promise<Asked> => {
     const candidature = await knownCandidature(visit);
     return found(await askedFigure(visit, candidature, found(await readAudit(visit.ctx, candidature.id))));
   },
-  fields: ({ lang }, { unit, row }) => ({
+  fields: ({ lang }: Visit, { unit, row }: Asked) => ({
     ...ask.section(
       w.measure,
       {
@@ -98,7 +98,7 @@ export const measureForm = fieldForm({
       reason,
       once: key,
     }),
-  refusals: { ...measureRefusals, NO_OPEN_AUDIT: auditRefusals.NO_OPEN_AUDIT },
+  refusals: { ...auditRefusals, ...measureRefusals } as Readonly<Record<string, Said>>,
   faultFields: { NOTHING_TO_COMPARE: 'reason', DEFINITIONS_DIFFER: 'reason', MEASURED_EARLIER: 'asOf' },
   back: (_, { candidature }) => `/instruction/${candidature.slug}/audit#chiffres`,
 });

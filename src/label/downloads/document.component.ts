@@ -1,5 +1,5 @@
 import type { CitedDeliberation } from '#council/public.ts';
-import { sumAmounts } from '#evidence/public.ts';
+import { sumAmounts, targetText } from '#evidence/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
@@ -185,7 +185,7 @@ function commitmentBlocks(commitments: readonly DepositCommitment[], lang: Lang)
   const cents = ({ amountCents }: DepositCommitment): bigint | null =>
     amountCents === null ? null : BigInt(amountCents);
   const rows = commitments.map((one) => [
-    one.wording[lang] ?? one.wording.fr,
+    (one.wording[lang] ?? one.wording.fr) + (one.target ? `\n${targetText(one.target, lang)}` : ''),
     one.owner,
     amountText(one.kind, cents(one), lang),
     formatPartialDate(one.due, lang),

@@ -1,4 +1,5 @@
 import type { ComponentChildren } from 'preact';
+import { targetText } from '#evidence/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { may } from '#kit/context/viewer.ts';
@@ -171,8 +172,9 @@ export function VersionDifferences({ visit, call, difference }: VersionDifferenc
             <Both
               visit={visit}
               change={one}
-              say={({ owner, amountCents, due }) =>
-                `${owner}, ${formatAmount(amountCents === null ? null : BigInt(amountCents), lang)}, ${formatPartialDate(due, lang)}`
+              say={({ owner, amountCents, due, target }) =>
+                `${owner}, ${formatAmount(amountCents === null ? null : BigInt(amountCents), lang)}, ${formatPartialDate(due, lang)}` +
+                (target ? `. ${targetText(target, lang)}` : '')
               }
             />
           </article>

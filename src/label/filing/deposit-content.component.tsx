@@ -1,4 +1,5 @@
 import type { VNode } from 'preact';
+import { targetText } from '#evidence/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
@@ -241,7 +242,7 @@ export function FrozenSupport({ visit, slug, content, reader, letterAt }: Frozen
               <dd>
                 {one.owner}. {w.amount}{' '}
                 {formatAmount(one.amountCents === null ? null : BigInt(one.amountCents), lang)}. {w.due}{' '}
-                {formatPartialDate(one.due, lang)}.
+                {formatPartialDate(one.due, lang)}.{one.target && ` ${targetText(one.target, lang)}.`}
               </dd>
             </div>
           ))}

@@ -1,5 +1,5 @@
 import { Mark, MarksKey, SourceLine, Worded } from '#evidence/parts.tsx';
-import { type Commitment, commitmentsOf } from '#evidence/public.ts';
+import { type Commitment, commitmentsOf, targetText } from '#evidence/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { refuse } from '#kit/base/result.ts';
@@ -43,6 +43,7 @@ export function EngagementTable({ visit, commitments, caption }: Props) {
           cell: (one) => (
             <>
               <Worded wording={one.wording} lang={lang} />
+              {one.target && <p>{targetText(one.target, lang)}</p>}
               {one.source !== null && (
                 <p class="muted">
                   <small>

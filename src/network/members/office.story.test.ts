@@ -140,7 +140,7 @@ story(
     assert.equal((await auditor.post('/instruction/essai/audit', {})).status, 200);
     const [{ after }] = await sqlOn(world, 'select after from label.audit where candidature_id = $1', [id]);
     assert.partialDeepStrictEqual(after.figures, [
-      { figure: { given: { value: 731, precision: 'more_than', asOf: '2026', source: { url: page } } } },
+      { figure: { given: { value: 731, precision: 'more_than', asOf: '2026', definition: 'company_jobs' } } },
     ]);
 
     await stepOn(world, 'essai', 'not_confirmed');

@@ -1,4 +1,5 @@
 // A territory's progress on its own pages, whether its label was given on this site or on its office's.
+
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { labelStarts } from '#label/public.ts';
@@ -8,16 +9,20 @@ import { followedLabel, linesOf, liveDirectory, withBaseline } from '../progress
 import type { OwnSite } from '../summary/queries.ts';
 import { checkedLabel } from './label.queries.ts';
 import { findOffice } from './queries.ts';
+import { ownApplications } from './rules.ts';
 
 async function followedHere(ctx: Ctx, site: OwnSite, day: string): Promise<Followed | null> {
   const id = ctx.territory?.id;
   if (id === undefined) return null;
-  const checked = await checkedLabel(ctx, id);
+  const office = await findOffice(ctx, id);
+  // A label that has ended still has results for its years.
+  const given = (office ? ownApplications(office) : []).findLast(
+    (one) => one.renews === null && one.decision === 'awarded',
+  );
+  const checked = (await checkedLabel(ctx, id)) ?? (given && { slug: given.slug, since: given.decidedOn });
   if (checked) {
     const { slug, since } = checked;
-    const targets = ((await findOffice(ctx, id))?.content.parts?.targets ?? []).filter(
-      (one) => one.label === slug,
-    );
+    const targets = (office?.content.parts?.targets ?? []).filter((one) => one.label === slug);
     return withBaseline(ctx, { slug, since, targets }, await liveDirectory(ctx, site, id));
   }
   const own = (await labelStarts(ctx)).filter((one) => one.organisationId === id);

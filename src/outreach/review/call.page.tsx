@@ -27,7 +27,7 @@ import { ClosedTag } from '#register/parts.tsx';
 import { juryCallOf } from '../applications/queries.ts';
 import { decideSignUp, signUpCallOf } from '../applications/sign-up.actions.ts';
 import { managedCall, mayManage, visibleCall } from '../calls/access.page.ts';
-import { filedStates, inState, presentName } from '../calls/application.rules.ts';
+import { filedStates, inState, presentName, sirenOf } from '../calls/application.rules.ts';
 import {
   applicationsPath,
   applyPath,
@@ -155,7 +155,7 @@ async function winnersJobs(visit: Visit, call: PlaceCall): Promise<VNode | null>
   const day = civilDay(call.resultsAt);
   const winners = (await winnersOf(visit.ctx, call))
     .filter(({ state }) => state === 'chosen')
-    .map(({ id, actor, siren }) => ({ id, day, ...(actor ? { slug: actor.slug } : { siren }) }));
+    .map((one) => ({ id: one.id, day, ...(one.actor ? { slug: one.actor.slug } : { siren: sirenOf(one) }) }));
   return (await visit.site.jobsSince?.(visit, 'sinceAward', winners)) ?? null;
 }
 
