@@ -40,6 +40,9 @@ export interface DocGroup {
   readonly scoreOf?: (doc: number) => number;
 }
 
+/** More full matches than this stay in the order of names: words that so many hold tell little, and scoring them takes long. */
+const scoredMax = 50_000;
+
 /**
  * The living documents that answer a search; all of them when nothing is searched. The sets are those of `index.pool`: they hold
  * until the next search. `notes` holds more texts of the same actors, under their ranks.
@@ -55,7 +58,7 @@ export function findDocuments(index: SearchIndex, typed: string, notes: SearchIn
     return { match: 'exact', all, total: size - dead, groups: () => [{ docs: all, count: size - dead }] };
   }
   const holders = words.map((word) => wordHolders(index, word));
-  const pairs = words.slice(1).map((word, at) => pairHolders(index, `${words[at]?.text ?? ''}${word.text}`));
+  const pairs = words.slice(1).map((word, at) => pairHolders(index, words[at]?.text ?? '', word));
   const literal = withPairs(pool, holders, pairs, 'all');
   const matches = query.terms.map((term) => matchTerm(index, term, literal));
   if (notes) addNotes(index, notes, query, matches);
@@ -74,7 +77,13 @@ export function findDocuments(index: SearchIndex, typed: string, notes: SearchIn
   };
   const scoreOf = (doc: number): number => ranked().scoreOf(doc);
   const groups = (): Iterable<DocGroup> =>
-    grouped(pool, { docs: all, count: total, scoreOf }, bearers, holders, pairs);
+    grouped(
+      pool,
+      { docs: all, count: total, ...(total <= scoredMax && { scoreOf }) },
+      bearers,
+      holders,
+      pairs,
+    );
   const found: Found =
     total > 0
       ? { match: 'exact', all, total, groups }

@@ -37,13 +37,18 @@ function readLine(line: string): Wording[] {
 
 let byBeginning: ReadonlyMap<string, readonly Wording[]> | undefined;
 
-/** The wordings whose first three letters are this word's: no inflection changes those. */
-function beginningLike(word = ''): readonly Wording[] {
+/** It is read once, at the first search or before. */
+export function loadGlossary(): ReadonlyMap<string, readonly Wording[]> {
   byBeginning ??= Map.groupBy(
     glossarySubjects.flatMap((text) => text.split('\n')).flatMap(readLine),
     ({ words }) => words[0]?.slice(0, 3) ?? '',
   );
-  return byBeginning.get(word.slice(0, 3)) ?? [];
+  return byBeginning;
+}
+
+/** The wordings whose first three letters are this word's: no inflection changes those. */
+function beginningLike(word = ''): readonly Wording[] {
+  return loadGlossary().get(word.slice(0, 3)) ?? [];
 }
 
 /** The inflections of each of its words. */

@@ -5,7 +5,7 @@ import { documentOf, indexDocuments, searchItems, searchRanks } from './list-sea
 import { markMatches } from './marks.rules.ts';
 
 const companies = Object.entries({
-  'Air Alpin': 'Un réseau de gaz pour les usines',
+  'Air Alpin': 'Un réseau de biogaz pour les usines',
   Bravo: 'AI for the recycling of waste',
   Kilo: 'Collecte des déchets',
   Delta: 'Une solution de paiement',
@@ -29,6 +29,8 @@ const searches: readonly (readonly [query: string, full: string[], partial: stri
   ['intelligence artificielle', ['Bravo'], []],
   ['eau', ['Yankee'], []],
   ['paie', ['Tango'], []],
+  ['Air AL', ['Air Alpin'], []],
+  ['gaz', ['Air Alpin'], []],
   ['farm', ['Yankee'], []],
   ['immobilier', ['Foxtrot'], []],
   ['rental', ['Juliet'], []],

@@ -80,7 +80,7 @@ const generic = new Set(
 
 /** Short words that others are built from: "biotech", « webinaire ». */
 const combining = new Set(
-  'bio eco tech agri agro auto data web food nano info app gen med net lab'.split(' '),
+  'bio eco tech agri agro auto data web food nano info app gen med net lab anti pro'.split(' '),
 );
 const wholeLengthMax = 4;
 const phraseWordsMax = 4;
@@ -153,14 +153,23 @@ export function readQuery(typed: string): Query {
   });
 }
 
-/** Whether a word that contains a whole word, or differs from it by an ending, is about the same thing: "farmer", not « paiement ». */
+const prefixes = new Set('e re co no neo tele multi micro extra intra ultra'.split(' '));
+const endings = /^(?:s|x|p?(?:ers?|ed|ings?)|ez)?$/;
+/** The ends of English compounds that the glossary lacks. */
+const compoundEnds = /^(?:bot|giver|force|flow|lord|pooling|line|way|weed|back|ware|wear)s?$/;
+
+function isWordPart(letters: string): boolean {
+  return combining.has(letters) || (letters.length > 3 && isInGlossary(letters));
+}
+
+/** Whether a word is a form or a compound of a whole word: "farmer" and "biogas" are, « paiement » and « réseau » are not. */
 export function isBuiltOn({ text }: TypedWord, word: string): boolean {
-  if (word === text) return true;
-  if (text.length < 3) return false;
-  if (word === `${text}s` || word === `${text}x` || word === text.replace(/[sx]$/, '')) return true;
-  if (text.length < wholeLengthMax) return false;
-  if (word.startsWith(text) && /^(?:e?rs?|e?d|ing|tech)$/.test(word.slice(text.length))) return true;
-  const head = word.replace(/s$/, '').endsWith(text) ? word.slice(0, word.lastIndexOf(text)) : null;
-  if (head !== null) return head === 'e' || combining.has(head) || (head.length > 2 && isInGlossary(head));
-  return word.startsWith(text) && !isInGlossary(word);
+  if (text.length < 3) return word === text;
+  if (word === text.replace(/[sx]$/, '')) return true;
+  const at = word.indexOf(text);
+  if (at === -1) return false;
+  const [head, tail] = [word.slice(0, at), word.slice(at + text.length)];
+  if (head !== '' && !prefixes.has(head) && !isWordPart(head)) return false;
+  if (endings.test(tail) || compoundEnds.test(tail) || isWordPart(tail)) return true;
+  return head === '' && text.length === wholeLengthMax && (/^(?:rs?|d)$/.test(tail) || !isInGlossary(word));
 }

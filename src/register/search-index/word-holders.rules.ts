@@ -59,9 +59,12 @@ function addWhole({ lexicon, postings }: SearchIndex, word: TypedWord, holders: 
 }
 
 /** Two words typed apart that a name writes as one (« fit lab » for Fitlab), or that together begin the name of a code (« start up »). */
-export function pairHolders(index: SearchIndex, glued: string): WordHolders {
+export function pairHolders(index: SearchIndex, first: string, second: TypedWord): WordHolders {
+  const glued = first + second.text;
   const holders = emptyHolders(index);
   index.postings.collectBegun(index.lexicon.beginning(glued), holders);
+  // A name that is half typed: « Colis Pr ».
+  if (second.isWhole) addGlued(index, [first, second.text], holders);
   addCoded(index, searchWord(glued), holders.all);
   return holders;
 }

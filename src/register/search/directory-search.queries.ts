@@ -1,5 +1,7 @@
 // What a visitor's search adds to `listActors`: filters read in the words, and partial matches. Files and the API have neither.
+
 import { memoize } from '#kit/base/memoize.ts';
+import { recentResults } from '#kit/base/recent-results.ts';
 import { facetNames } from '../actors/subdomains.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import { domains, nameOf } from '../core/vocabulary.rules.ts';
@@ -20,6 +22,9 @@ import { matchedActors } from './filters.queries.ts';
 import { type ActorCards, type ActorList, cardsOf, listActors } from './list.queries.ts';
 import { stagesByRank } from './value-rows.queries.ts';
 
+/** Few writes change the towns, and there may be thousands. */
+const recentTowns = recentResults<FilterNames>(8);
+
 /** The towns and sectors in which somebody is listed. */
 const facetNamesOf = memoize(({ index, ownFields }: Awaited<ReturnType<typeof searchIndex>>) => {
   const { commune, domain } = selectActors(index, everyActor, ownFields).counts.facets;
@@ -31,7 +36,10 @@ const facetNamesOf = memoize(({ index, ownFields }: Awaited<ReturnType<typeof se
     const name = ownFields.get(code) ?? nameOf(domains, code);
     return name ? { code, name } : [];
   });
-  return { commune: townFilterNames(towns), domain: sectorFilterNames(sectors) };
+  return {
+    commune: recentTowns(towns.join(), () => townFilterNames(towns)),
+    domain: sectorFilterNames(sectors),
+  };
 });
 
 /** A filter that the address already sets is not offered. */

@@ -1,4 +1,5 @@
 // What the table loads at its first use, for loading it before then.
+
 import { sql } from 'kysely';
 import { civilDay } from '#kit/dates/instant.ts';
 import { findScope } from '#people/public.ts';
@@ -12,6 +13,7 @@ import { actorFields } from '../../fields/queries.ts';
 import { isMembershipKey } from '../../memberships/cells.rules.ts';
 import { isNeedKey } from '../../need-data/cells.rules.ts';
 import { currentNeeds } from '../../need-data/queries.ts';
+import { loadGlossary } from '../../search-index/glossary.rules.ts';
 import { searchIndex } from '../../search-index/queries.ts';
 import { cellText, isFigure, listColumn, tableFields } from '../columns.rules.ts';
 import { readActors, readTableYears, type TableReader } from '../rows.queries.ts';
@@ -89,6 +91,7 @@ export async function* loadIndexes(tables: readonly TableReader[]): AsyncGenerat
     indexed += (await listedRanks(ctx)).byName.length;
     if (indexed > indexedMax) return;
     await searchIndex(teamReader(ctx));
+    loadGlossary();
     yield;
   }
 }
