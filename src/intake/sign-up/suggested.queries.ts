@@ -6,8 +6,8 @@ import { readApplicantDetails } from '../core/applicant-details.rules.ts';
 export async function suggestedApplicant({
   ctx,
   url,
-}: Visit): Promise<{ organisation: string; siret: string }> {
-  const { organisation, siret } = readApplicantDetails(url.searchParams);
+}: Visit): Promise<{ organisation: string; siret: string; site: string }> {
+  const { organisation, siret, site } = readApplicantDetails(url.searchParams);
   const unit = siret.length === 9 ? (await findKnownUnits(ctx, [siret])).get(siret) : null;
-  return { organisation, siret: unit?.siret ?? siret };
+  return { organisation, siret: unit?.siret ?? siret, site };
 }

@@ -2,11 +2,10 @@ import { deliberationsOf, outsideVotes } from '#council/public.ts';
 import { type CitedFigure, type CommitmentKind, findFigures, findPiece } from '#evidence/public.ts';
 import { present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { scopedPath } from '#kit/context/scope.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { answerTexts } from '#kit/questionnaire/answers.ts';
-import { findScope } from '#people/public.ts';
 import { perimeterText, territoryPerimeter } from '#register/public.ts';
+import { ownAddress } from '../candidatures/own-address.queries.ts';
 import { countedFigures } from '../dossier/figures/queries.ts';
 import { findQuestionnaire } from '../dossier/questionnaire/queries.ts';
 import type { SignedLetter } from '../letters/queries.ts';
@@ -21,19 +20,19 @@ import {
 import type { PrintedDossier } from './queries.ts';
 
 /** The content of dossier.json, from the same reading as the PDF beside it. */
-export async function readDossierFile({ ctx, site }: Visit, dossier: PrintedDossier): Promise<DossierFile> {
+export async function readDossierFile(visit: Visit, dossier: PrintedDossier): Promise<DossierFile> {
+  const { ctx, site } = visit;
   const { candidature, content, call } = dossier;
   const external = present(dossier.external, 'only a dossier for an external call is exported');
   const territoryId = candidature.organisationId;
-  const territory = await findScope(ctx, 'territory', territoryId);
-  const prefix = territory ? scopedPath('territory', territory, '/').replace(/\/$/, '') : '';
+  const url = await ownAddress(visit, territoryId);
   const questions = call.content.criteria.flatMap((one) => one.questions);
   return {
     kind: 'totem-dossier',
     format: dossierFormat,
     id: candidature.id,
     exportedAt: dossier.at.toISOString(),
-    site: { url: site.publicUrl + prefix, territoryId, example: site.example },
+    site: { url, territoryId, example: site.example },
     call: { name: call.name, slug: external.call_slug, version: external.call_version, id: external.call_id },
     title: content.title,
     carrier: content.carrier,

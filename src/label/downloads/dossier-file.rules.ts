@@ -27,7 +27,10 @@ const cents = z
   .regex(/^\d{1,18}$/)
   .nullable();
 const hash = z.string().regex(/^[0-9a-f]{64}$/);
-const address = z.url({ protocol: /^https?$/ }).max(2000);
+const address = z
+  .url({ protocol: /^https?$/ })
+  .max(490)
+  .regex(/^[^\s@?#]+$/);
 const id = z.uuid().lowercase();
 const count = z.int().min(0).max(1_000_000);
 const attachment = z.object({ filename: line(200), sha256: hash });

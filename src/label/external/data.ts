@@ -4,8 +4,9 @@ export const externalData: DataDeclaration = {
   download: 'candidatures/',
   tables: {
     'label.external_call': {
-      plain: 'office_url call_slug filed_on decision decided_on label_from label_until',
-      text: 'organiser reference note',
+      plain:
+        'office_slug shared_commitments office_url call_slug filed_on decision decided_on label_from label_until',
+      text: 'organiser reference note office_record',
     },
   },
 };

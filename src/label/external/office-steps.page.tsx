@@ -1,5 +1,6 @@
 // What a dossier's page says about the office's call: how to submit, a newer version, the renewal.
 import type { VNode } from 'preact';
+import { withApplicantDetails } from '#intake/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { may } from '#kit/context/viewer.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -9,6 +10,7 @@ import { TypedText } from '#kit/ui/typed-text.tsx';
 import { answeredCall } from '../calls/queries.ts';
 import { externalCall } from '../candidatures/external.queries.ts';
 import { importPath } from '../candidatures/navigation.component.tsx';
+import { ownAddress } from '../candidatures/own-address.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { labelPermissions } from '../core/permissions.ts';
 import { figureText } from '../dossier/figures/figure.component.tsx';
@@ -26,6 +28,10 @@ export async function officeSteps(visit: Visit, candidature: Candidature): Promi
   const call = (await officeCalls(visit, candidature.organisationId)).find((one) => answers(record, one));
   const office = record.office_url ?? call?.office.url;
   if (!office) return null;
+  const callPage = withApplicantDetails(`${office}/appels/${record.call_slug}`, {
+    organisation: visit.viewer.acting?.organisationName,
+    site: await ownAddress(visit, candidature.organisationId),
+  });
   return (
     <>
       {call && call.version > (record.call_version ?? 0) && (
@@ -42,7 +48,7 @@ export async function officeSteps(visit: Visit, candidature: Candidature): Promi
             </a>
           </li>
           <li>
-            <a href={`${office}/appels/${record.call_slug}`}>{w.signUp}</a>
+            <a href={callPage}>{w.signUp}</a>
           </li>
           <li>
             <a href={`${office}${importPath}`}>{w.upload}</a>

@@ -11,8 +11,8 @@ import { dossierWords } from '../core/dossier.messages.ts';
 import { readDraft } from '../dossier/draft.queries.ts';
 import { missingFrom, type Task, tasksOf } from '../dossier/tasks.rules.ts';
 import { MissingList } from './missing-items.component.tsx';
-import { OldFigures } from './old-figures.component.tsx';
 import { oldFigureWords } from './old-figures.messages.ts';
+import { OldFigures } from './old-figures.page.tsx';
 import { oldFigures } from './old-figures.queries.ts';
 
 /** GET /candidatures/:slug/dossier/verification: everything missing at once, each with the page where it is fixed. */

@@ -23,7 +23,7 @@ import { FrozenAnswers, FrozenSupport } from './deposit-content.component.tsx';
 import { DepositList } from './deposit-list.component.tsx';
 import { filingWords } from './messages.ts';
 import { MissingList } from './missing-items.component.tsx';
-import { OldFigures } from './old-figures.component.tsx';
+import { OldFigures } from './old-figures.page.tsx';
 import { oldFigures } from './old-figures.queries.ts';
 import { filingDoor, readFiling } from './queries.ts';
 

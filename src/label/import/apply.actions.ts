@@ -1,5 +1,6 @@
 import { sql } from 'kysely';
 import { type Repeated, runAction } from '#journal/action.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -20,7 +21,7 @@ import { writeChanges } from './changes.actions.ts';
 import { type Changes, readPlan } from './changes.queries.ts';
 import type { ImportReport } from './fit.rules.ts';
 import { importWords } from './messages.ts';
-import { findImport, type Upload } from './queries.ts';
+import { appliedImports, type DossierImport, findImport, type Upload } from './queries.ts';
 import type { ImportTables } from './tables.ts';
 import { readTargets, type Target } from './target.queries.ts';
 
@@ -41,11 +42,16 @@ interface Confirmed {
   readonly summary: string | null;
 }
 
-/** Opens the application if need be, and fills its draft. Answers its slug. The lead still attests and files. */
+interface Applied {
+  readonly slug: string;
+  readonly requests: readonly JournalEvent[];
+}
+
+/** Opens the application if need be, and fills its draft. The lead still attests and files. */
 export function applyImport(
   visit: Visit,
   confirmed: Confirmed,
-): Promise<Result<string, 'PREVIEW_STALE' | Repeated>> {
+): Promise<Result<Applied, 'PREVIEW_STALE' | Repeated>> {
   const { ctx, viewer, lang } = visit;
   const { upload, target } = confirmed;
   const { record } = upload;
@@ -55,10 +61,14 @@ export function applyImport(
     subject,
     data: { call: target.call.slug, version: target.call.version },
   };
-  return runAction<string, 'PREVIEW_STALE' | Repeated>(ctx, {
+  return runAction<Applied, 'PREVIEW_STALE' | Repeated>(ctx, {
     allowed: those(labelPermissions, 'candidature.open'),
     once: null,
-    events: [...(target.kind === 'draft' ? [] : [opened]), { event: 'dossier.imported', subject }],
+    events: ({ requests }) => [
+      ...requests,
+      ...(target.kind === 'draft' ? [] : [opened]),
+      { event: 'dossier.imported', subject },
+    ],
     work: async (tx) => {
       // Two leads who import one dossier at once must not open two applications.
       await sql`select pg_advisory_xact_lock(hashtext(${`label.import/${record.organisation_id}`}))`.execute(
@@ -75,6 +85,7 @@ export function applyImport(
       const slug = await openTarget({ ...visit, ctx: held }, tx, confirmed, changes);
       const author = { candidature_id: target.id, ...signature(viewer, ctx.now()) };
       await writeChanges(tx, author, changes, importWords.reason[lang]);
+      const requests = await requestSite({ ...visit, ctx: held }, tx, record);
       await lockDraft(tx, target.id);
       await tx
         .withTables<ImportTables>()
@@ -87,7 +98,7 @@ export function applyImport(
         })
         .where('id', '=', record.id)
         .execute();
-      return ok(slug);
+      return ok({ slug, requests });
     },
     constraints: { candidature_slug: 'PREVIEW_STALE', renewal_once: 'PREVIEW_STALE' },
   });
@@ -135,4 +146,18 @@ async function openTarget(
     linkTo: (path) => site.publicUrl + path,
   });
   return slug;
+}
+
+/** A territory that was invited has named no site. Its first import asks the office to confirm the file's. */
+async function requestSite(
+  { ctx, site, viewer }: Visit,
+  tx: Tx,
+  record: DossierImport,
+): Promise<readonly JournalEvent[]> {
+  const { organisation_id: territoryId, site_url: url } = record;
+  if (new URL(url).origin === new URL(site.publicUrl).origin) return [];
+  if (await site.applicantSite?.(ctx, territoryId)) return [];
+  if ((await appliedImports(ctx, 'organisation_id', territoryId)).length > 0) return [];
+  const name = present(viewer.acting, 'a lead has a mandate').organisationName;
+  return (await site.requestOwnSite?.(tx, { territoryId, name, url }, ctx.now())) ?? [];
 }

@@ -315,3 +315,20 @@ atOffice(
   },
   { parameters: { summaryFirst: true } },
 );
+
+atOffice(
+  'a first import asks the office to confirm its site, and files from another are then refused',
+  async (world, home, sites) => {
+    const zip = await sites.lead.download(`${sites.dossier}/dossier.zip`);
+    const from = (url: string): Promise<Uint8Array> =>
+      signedAgain(home, zip, ({ site }) => ({ site: { ...site, url } }));
+    const url = 'https://armor.invalid';
+    await sites.applicant.send((await uploadZip(sites.applicant, await from(url))).form(w.confirm), place);
+    assert.partialDeepStrictEqual(await storedRow(world, 'network.member', { url }), {
+      state: 'asked',
+      public_key: null,
+    });
+    const refused = await uploadZip(sites.applicant, await from('https://iroise.invalid'));
+    assert.deepEqual(refused.refusals(fileRefusals), { files: 'OTHER_SITE' });
+  },
+);

@@ -101,7 +101,7 @@ const confirmation = fieldForm({
       aim: aim && checkedAim(aim, target.call.content),
       report: reportOf(upload.file, plan, lang),
     });
-    return done.ok ? ok(nextPath(done.value, target)) : done;
+    return done.ok ? ok(nextPath(done.value.slug, target)) : done;
   },
   refusals: { ...openingRefusals, ...previewRefusals },
   next: (path) => path,

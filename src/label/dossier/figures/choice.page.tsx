@@ -37,6 +37,7 @@ import {
   type RegisterCount,
   registerCount,
 } from './queries.ts';
+import { figureUpdate } from './update.page.ts';
 
 type Props = {
   readonly visit: Visit;
@@ -232,6 +233,7 @@ export const showFigureChoice: Screen = async (visit) =>
 /** POST of the same: keeps the choice or the blank with its reason. */
 export const postFigureChoice: Screen = byField('act', {
   enter: figureEntry.post,
+  update: figureUpdate.postOn(showFigureChoice),
   '': figureChoice.postOn(draw),
 });
 

@@ -6,6 +6,7 @@ import { DataTable } from '#kit/ui/data-table.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { figureText, saidFigure } from '../dossier/figures/figure.component.tsx';
 import type { OfferedFigure } from '../dossier/figures/queries.ts';
+import { figureUpdate } from '../dossier/figures/update.page.ts';
 import { oldFigureWords } from './old-figures.messages.ts';
 import type { OldFigure } from './old-figures.queries.ts';
 
@@ -15,25 +16,31 @@ interface Props {
   readonly figures: readonly OldFigure[];
 }
 
-/** Each old figure beside the newer ones, which lead to the page where one is chosen. */
+/** Each old figure beside the newer ones that can replace it. */
 export function OldFigures({ visit, slug, figures }: Props): VNode | null {
   if (figures.length === 0) return null;
   const { lang } = visit;
   const w = inLang(oldFigureWords, lang);
   const dated = (one: OfferedFigure): string =>
-    `${figureText(saidFigure(one), lang)} (${formatPartialDate(one.asOf, lang)})`;
+    `${figureText(saidFigure(one), lang)} (${one.perimeter[lang]}, ${formatPartialDate(one.asOf, lang)})`;
   const offers = ({ indicator, figure, newer, count }: OldFigure): VNode | VNode[] => {
     const path = `/candidatures/${slug}/dossier/chiffres/${indicator.key}`;
-    const texts = newer.map(dated);
+    const choices = newer.map((one) => ({ text: dated(one), figure: one.id, count: '' }));
     if (count) {
       const counted = { ...saidFigure(figure), value: count.value, precision: count.precision };
-      texts.push(`${figureText({ ...counted, unit: indicator.unit }, lang)} (${w.directory})`);
+      const text = `${figureText({ ...counted, unit: indicator.unit }, lang)} (${w.directory})`;
+      choices.push({ text, figure: '', count: String(count.value) });
     }
-    if (texts.length === 0) return <a href={visit.href(`${path}?saisie=nouveau`)}>{w.enter}</a>;
-    return texts.map((text) => (
-      <p key={text}>
-        <a href={visit.href(path)}>{text}</a>
-      </p>
+    if (choices.length === 0) return <a href={visit.href(`${path}?saisie=nouveau`)}>{w.enter}</a>;
+    const replaced = { slug, indicator: indicator.key, replaces: figure.id };
+    return choices.map(({ text, ...choice }) => (
+      <figureUpdate.Form
+        key={choice.figure}
+        visit={visit}
+        thing={{ ...replaced, ...choice }}
+        intro={text}
+        about={text}
+      />
     ));
   };
   return (
