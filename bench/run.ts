@@ -29,6 +29,7 @@ import { benchPages } from './pages.ts';
 import { benchPagesBaseline } from './pages-baseline.ts';
 import { benchPeer } from './peer.ts';
 import { benchRealLists } from './real-lists.ts';
+import { benchResults } from './results.ts';
 import { benchSite } from './site.ts';
 import { benchStarts } from './starts.ts';
 import { benchStockFilter } from './stock-filter.ts';
@@ -73,6 +74,7 @@ const benches = {
   calibration: benchCalibration,
   champions: benchChampions,
   network: benchNetwork,
+  results: benchResults,
   'application-list': benchApplicationList,
   instruction: benchInstructionList,
   ledger: benchLedger,

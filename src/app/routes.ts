@@ -85,9 +85,13 @@ import { registerRoutes, withActorChecks } from '#register/routes.ts';
 import { listViewRoutes } from '#register/saved-views/routes.ts';
 import { visitorGuidePath } from '#register/shortlist-links/rules.ts';
 import { reportRoutes } from '#reports/routes.ts';
+import { labelMeasures } from '#results/parts.tsx';
+import { programmeLayout } from '#results/programme/programme.page.tsx';
+import { resultRoutes } from '#results/routes.ts';
 import { sireneRoutes } from '#sirene/directory/routes.ts';
 import type { OnlineRegister } from '#sirene/public.ts';
 import { showVisitorGuide, withGuides } from '#site/guides/guides.page.tsx';
+import { programmePageRoute } from '#site/pages/routes.ts';
 import { siteRoutes } from '#site/routes.ts';
 
 /** A page whose drawing can be kept until the journal moves. */
@@ -131,7 +135,9 @@ const fixedRoutes: readonly Route[] = [
   ...outreachRoutes,
   ...placeRoutes(addNamedActor),
   ...deskRoutes(placeDesk),
-  ...reportRoutes,
+  ...reportRoutes(labelMeasures),
+  programmePageRoute(programmeLayout),
+  ...resultRoutes,
   ...proofRoutes(pinnedIssuers),
   ...networkRoutes,
   ...threadRoutes(candidatureThread),

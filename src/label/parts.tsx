@@ -3,5 +3,6 @@
 export { StandingNotice } from './candidatures/status.component.tsx';
 export { Cited } from './core/citation.component.tsx';
 export { Day } from './core/day.component.tsx';
+export { commitmentStandingName, commitmentTone } from './follow-up/standing.component.ts';
 export { DayChoice, dayAsked } from './network/day-choice.component.tsx';
 export { labelTones, standingName } from './network/label-table.component.tsx';

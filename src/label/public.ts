@@ -21,7 +21,11 @@ export { publishedLabelCalls } from './external/office-call.queries.ts';
 export { labelCallsShape } from './external/office-call.rules.ts';
 export { matchApplications } from './external/office-record.rules.ts';
 export { type ExternalApplication, externalApplications } from './external/queries.ts';
-export { publicCommitments, sharedCommitments } from './follow-up/public-commitments.queries.ts';
+export {
+  type PublicCommitment,
+  publicCommitments,
+  sharedCommitments,
+} from './follow-up/public-commitments.queries.ts';
 export type { CallContent, CallCriterion, CallIndicator, SourceRef } from './model/call-content.rules.ts';
 export type { Actor, CandidatureEvent, CandidatureState } from './model/candidature-states.rules.ts';
 export { candidatureStates } from './model/candidature-states.rules.ts';

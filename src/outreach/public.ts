@@ -3,4 +3,5 @@ export { closingPlaceDrafts } from './applications/closing-drafts.queries.ts';
 export { callsTopic, phaseOf } from './calls/call.rules.ts';
 export { placeListing } from './calls/listing.queries.ts';
 export { listCalls as listPlaceCalls, publicCallOwners } from './calls/queries.ts';
+export { countMissions } from './missions/started.queries.ts';
 export { type HeldMission, missionsHeld } from './missions/year.queries.ts';

@@ -1,3 +1,3 @@
 export { editionsNaming } from './core/naming.queries.ts';
 export { territoriesWithReports } from './core/queries.ts';
-export { editionPath, reportsTopic } from './core/rules.ts';
+export { both, editionPath, type Measure, noText, reportsTopic } from './core/rules.ts';

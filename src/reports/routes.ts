@@ -4,7 +4,7 @@ import { reportPermissions } from './core/permissions.ts';
 import { formats, publicPath, teamPath } from './core/rules.ts';
 import { reportForm } from './editing/form.page.ts';
 import { deletionForm, showTeamReports, withdrawalForm } from './editing/overview.page.tsx';
-import { downloadDraft, postPublication, showPreview } from './editing/preview.page.tsx';
+import { downloadDraft, type LabelMeasures, postPublication, showPreview } from './editing/preview.page.tsx';
 import {
   downloadReport,
   showReport,
@@ -16,20 +16,20 @@ import {
 const team = those(reportPermissions, 'annual_report.manage');
 const report = `${teamPath}/:year`;
 
-export const reportRoutes: readonly Route[] = [
+export const reportRoutes = (labelMeasures: LabelMeasures): readonly Route[] => [
   at('GET', publicPath, everybody(), showReports, { steady: true }),
   at('GET', `${publicPath}/:year`, everybody(), showReport, { steady: true }),
   at('GET', `${publicPath}/:year/logos/:hash`, everybody(), showReportLogo),
   at('GET', `${publicPath}/:year/photos/:hash`, everybody(), showReportPhoto),
   at('GET', teamPath, team, showTeamReports),
   ...form(`${teamPath}/nouveau`, team, reportForm),
-  at('GET', report, team, showPreview),
-  at('POST', report, team, postPublication, { job: true }),
+  at('GET', report, team, showPreview(labelMeasures)),
+  at('POST', report, team, postPublication(labelMeasures), { job: true }),
   ...form(`${report}/modifier`, team, reportForm),
   ...form(`${report}/suppression`, team, deletionForm),
   ...form(`${report}/retrait`, team, withdrawalForm),
   ...formats.flatMap((format) => [
     at('GET', `${publicPath}/:year/rapport.${format}`, everybody(), downloadReport(format)),
-    at('GET', `${report}/rapport.${format}`, team, downloadDraft(format)),
+    at('GET', `${report}/rapport.${format}`, team, downloadDraft(format, labelMeasures)),
   ]),
 ];

@@ -1,2 +1,5 @@
+export { type AxesWording, defaultAxes, type ProgrammeAxis, programmeAxes } from './core/axes.rules.ts';
 export { frenchTextsOn } from './core/french-texts.queries.ts';
+export type { PageContent } from './core/page.rules.ts';
 export { followTimeZone, loadTimeZone, siteFrame, siteState, withinAreas } from './core/site.queries.ts';
+export { findPage } from './pages/queries.ts';

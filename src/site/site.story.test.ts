@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { onEmpty, story } from '../../test/harness/world.ts';
+import { pageWords } from './pages/messages.ts';
 
 story(
   'a citizen reads why: three axes, the signature, figures that disagree, what is unknown',
@@ -30,7 +31,7 @@ story('the programme says who does what, and that most dates are not known', asy
   const page = await world.visitor().get('/programme');
   assert.match(page.text, /Mission French Tech pilote le programme/);
   assert.match(page.text, /Caisse des Dépôts est l’opérateur/);
-  assert.match(page.text, /début non connu/);
+  page.shows(pageWords.datesUnknown);
 });
 
 story('a post is read with its source, and follows in the feed', async (world) => {

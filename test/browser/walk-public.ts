@@ -21,8 +21,8 @@ export async function citizenReadsWhy(street: Street): Promise<void> {
   assert.match(proof, /AEPI, Grenoble-Isère.*juin 2014/);
 
   await citizen.follows('Le programme', menuOf(citizen));
-  await citizen.heading('Le programme et qui y fait quoi');
-  await citizen.reads('Mission French Tech', 'début non connu');
+  await citizen.heading('Le programme et ses résultats');
+  await citizen.reads('Mission French Tech', 'Accélération');
   await citizen.follows('Le territoire', menuOf(citizen));
   await citizen.follows('La candidature');
   await citizen.follows('Digital Grenoble, 2014');

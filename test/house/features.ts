@@ -312,6 +312,8 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'example',
   ],
 
+  results: ['core', 'territory', 'programme'],
+
   opendata: [],
 
   company: ['core', 'home', 'people', 'requests', 'example'],

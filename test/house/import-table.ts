@@ -14,6 +14,7 @@ export const floors: readonly (readonly string[])[] = [
   ['proof'],
   ['network'],
   ['site', 'opendata', 'company'],
+  ['results'],
 ];
 
 /** The files of a module that other modules may import. */

@@ -17,6 +17,7 @@ import { networkOperations } from './network.ts';
 import { proofOperations } from './proof.ts';
 import { batchAnswerShape, reconciliationOperations, serviceAnswerShape } from './reconciliation.ts';
 import { registerOperations, searchOperations } from './register.ts';
+import { resultOperations } from './results.ts';
 import { oembedOperation } from './site.ts';
 import { versionOne } from './v1/operations.ts';
 
@@ -78,6 +79,7 @@ const siteOperations: readonly ApiOperation[] = [
   ...fundingOperations,
   ...proofOperations,
   ...networkOperations,
+  ...resultOperations,
   oembedOperation,
   otherFiles,
   itself,

@@ -11,7 +11,10 @@ import { booksShown } from '../model/envelope.rules.ts';
 import { awardAsOf, type Position } from '../model/position.rules.ts';
 import type { FundingTables } from '../model/tables.ts';
 
-export async function readPosition(ctx: Pick<Ctx, 'db'>, { day, books }: Look): Promise<Position> {
+export async function readPosition(
+  ctx: Pick<Ctx, 'db'>,
+  { day, books }: Pick<Look, 'day' | 'books'>,
+): Promise<Position> {
   const all = await readEnvelopes(ctx);
   const standing = booksShown(books, all);
   const shown = all.filter((one) => one.standing === standing);

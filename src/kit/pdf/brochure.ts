@@ -1,6 +1,6 @@
 // A document made to be handed out, such as an annual report: a full cover, large figures, logos and a map.
 import type { Lang } from '../base/i18n.ts';
-import type { PdfBar, PdfBlock, PdfDocument } from './pdf-document.ts';
+import type { PdfBar, PdfBlock, PdfDocument, PdfFact } from './pdf-document.ts';
 
 /** A label with the number of its note, which a `notes` block must hold. */
 export interface Noted {
@@ -15,6 +15,19 @@ interface Caption extends Noted {
 
 export interface KeyFigure extends Caption {
   readonly value: string;
+}
+
+/** A subject with its main figure, then its other figures. `text` and a group's `note` may be blank. */
+export interface Panel {
+  readonly title: string;
+  readonly text: string;
+  readonly lead: KeyFigure | null;
+  readonly groups: readonly { readonly note: string; readonly items: readonly KeyFigure[] }[];
+}
+
+interface Step {
+  readonly title: string;
+  readonly entries: readonly { readonly name: string; readonly details: readonly string[] }[];
 }
 
 export interface Chart extends Caption {
@@ -93,6 +106,10 @@ export interface MapBlock {
 export type BrochureBlock =
   /** `large` ones open the document, on a page that they share with its contents. */
   | { readonly kind: 'keyFigures'; readonly large: boolean; readonly items: readonly KeyFigure[] }
+  /** Side by side: four at most. */
+  | { readonly kind: 'panels'; readonly items: readonly Panel[] }
+  /** Boxes in a row, with an arrow from each to the next. */
+  | { readonly kind: 'steps'; readonly items: readonly Step[] }
   /** Short ones go two to a row. */
   | { readonly kind: 'charts'; readonly charts: readonly Chart[] }
   /** Names the block that follows. */
@@ -118,6 +135,8 @@ type SharedBlock = Extract<PdfBlock, { kind: 'heading' | 'markdown' | 'table' }>
 /** A year at the end of the title is printed large on the cover. */
 export interface Brochure extends Omit<PdfDocument, 'blocks'> {
   readonly layout: 'brochure';
+  /** A few pages: the issuer and the title head the first one, in place of a cover. */
+  readonly isShort?: boolean;
   /** Takes the place of the cover's pattern. A PDF crops it to 3:2. */
   readonly coverPicture?: Picture | null;
   readonly blocks: readonly (SharedBlock | BrochureBlock)[];
@@ -149,6 +168,26 @@ function storyBlocks({ title, titleLang, paragraphs, lang, picture }: Story): (P
   ];
 }
 
+function panelBlocks({ title, text, lead, groups }: Panel): PdfBlock[] {
+  const line = (item: KeyFigure): string => `${item.value} ${captionText(item)}`;
+  const lines = [
+    text,
+    lead && line(lead),
+    ...groups.flatMap(({ note, items }) => [note, ...items.map(line)]),
+  ];
+  return [
+    { kind: 'heading', level: 1, text: title },
+    { kind: 'paragraph', text: lines.filter(Boolean).join('\n') },
+  ];
+}
+
+function stepFact({ title, entries }: Step): PdfFact {
+  return {
+    label: title,
+    value: entries.map(({ name, details }) => [name, ...details].join(' · ')).join('\n'),
+  };
+}
+
 /** A block as the usual ones, for a format that has no layout of its own for it. */
 export function plainBlocks(
   block: SharedBlock | Exclude<BrochureBlock, { kind: ImageBlock['kind'] }>,
@@ -163,6 +202,10 @@ export function plainBlocks(
       }));
       return [{ kind: 'figures', items }];
     }
+    case 'panels':
+      return block.items.flatMap(panelBlocks);
+    case 'steps':
+      return [{ kind: 'facts', rows: block.items.map(stepFact) }];
     case 'charts':
       return block.charts.map((one) => ({ kind: 'chart', caption: captionText(one), bars: one.bars }));
     case 'caption':

@@ -14,6 +14,7 @@
 #let status = data.at("status", default: none)
 #let letterhead = data.at("letterhead", default: none)
 #let cover-picture = data.at("coverPicture", default: none)
+#let is-short = data.at("isShort", default: false)
 #let margin = 2cm
 #let bottom-margin = 2.4cm
 #let ends-with-contact = data.blocks.any(it => it.kind == "contact")
@@ -47,8 +48,8 @@
 #show heading: set text(fill: deep)
 #show heading: set par(leading: 0.4em)
 #show heading: set block(sticky: true)
-#show heading.where(level: 1): set text(size: 23pt, weight: "bold", tracking: -0.2pt)
-#show heading.where(level: 1): set block(above: 1.25cm, below: 0.6cm)
+#show heading.where(level: 1): set text(size: if is-short { 17pt } else { 23pt }, weight: "bold", tracking: -0.2pt)
+#show heading.where(level: 1): set block(above: if is-short { 0.8cm } else { 1.25cm }, below: if is-short { 0.35cm } else { 0.6cm })
 #show heading.where(level: 2): set text(size: 13pt)
 
 // Small text. Its lines are paragraphs, so that a screen reader stops between them.
@@ -90,6 +91,49 @@
     small(item.details)
   })
   grid(columns: (1fr,) * columns, gutter: 0.2cm, ..items.map(card))
+}
+
+// Each panel is one cell, so that it is read whole. Their dark tops take the height of the tallest.
+#let panels(items) = layout(size => {
+  let (gutter, inset) = (0.2cm, 0.35cm)
+  let width = (size.width - gutter * (items.len() - 1)) / items.len()
+  let head(it, height) = block(width: width, height: height, fill: deep, inset: inset, below: 0pt, {
+    set text(fill: white)
+    set par(leading: 0.4em, spacing: 0.25cm)
+    par(text(size: 13pt, weight: "bold", it.title))
+    small((it.text,), fill: white)
+    if it.lead != none {
+      v(0.15cm)
+      if height != auto and it.text != "" { v(1fr) }
+      par(text(size: if it.lead.value.clusters().len() > 8 { 17pt } else { 27pt }, weight: "bold", it.lead.value))
+      par(text(size: 10pt, weight: "semibold", noted(it.lead)))
+      small(it.lead.details, size: 8pt, fill: white)
+    }
+  })
+  let body(it) = block(inset: inset, above: 0pt, for group in it.groups {
+    set par(leading: 0.4em, spacing: 0.26cm)
+    small((group.note,), size: 8.5pt, fill: alert)
+    for item in group.items {
+      let details = item.details.filter(it => it != "").map(it => " (" + it + ")").join()
+      par[#text(size: 11.5pt, weight: "bold", fill: deep, item.value) #text(size: 9pt, noted(item))#text(size: 8pt, fill: soft, details)]
+    }
+  })
+  let height = calc.max(..items.map(it => measure(head(it, auto)).height))
+  grid(columns: (width,) * items.len(), gutter: gutter, fill: wash, ..items.map(it => head(it, height) + body(it)))
+})
+
+#let steps(items) = {
+  let step(it) = grid.cell(fill: wash, inset: 0.3cm, {
+    set par(leading: 0.4em, spacing: 0.17cm)
+    par(text(size: 9pt, weight: "bold", fill: deep, upper(it.title)))
+    for entry in it.entries {
+      v(0.15cm)
+      par(text(size: 9.5pt, weight: "bold", entry.name))
+      small(entry.details, size: 8pt)
+    }
+  })
+  let arrow = grid.cell(align: center + horizon, pdf.artifact(polygon(fill: bar-colour, (0pt, 0pt), (7pt, 5pt), (0pt, 10pt))))
+  block(breakable: false, grid(columns: items.map(_ => 1fr).intersperse(0.5cm), ..items.map(step).intersperse(arrow)))
 }
 
 // The labels and values are text, so a screen reader needs no description of the bars.
@@ -164,7 +208,7 @@
 }
 
 #let map(it) = block(breakable: false, grid(
-  columns: (11cm, 1fr), column-gutter: 0.7cm,
+  columns: (if is-short { 9cm } else { 11cm }, 1fr), column-gutter: 0.7cm,
   {
     block(radius: 6pt, clip: true, image(bytes(it.svg), format: "svg", width: 100%, alt: it.alt))
     block(above: 0.2cm, small((it.credit,), size: 7.5pt))
@@ -229,7 +273,7 @@
       par[#text(weight: "bold", fill: deep, str(note.number) + ". " + note.label)#note-label(note.number) #h(2pt) #text(note.text)]
     }
     block(breakable: each.notes.len() > 4 or each.shared.len() > 900, stroke: (top: 0.6pt + line-colour), inset: (top: 0.2cm), width: 100%, spacing: 0.25cm,
-      grid(columns: (1fr, 1fr), column-gutter: 0.7cm, own, par(text(fill: soft, each.shared))))
+      grid(columns: (if is-short { 3fr } else { 1fr }, 1fr), column-gutter: 0.7cm, own, par(text(fill: soft, each.shared))))
   }
 }
 
@@ -348,7 +392,19 @@
   cover-title(38pt, 110pt)
 }
 
-#page(
+#let short-head() = {
+  show title: set text(size: 26pt, fill: deep)
+  show title: set block(above: 0.4cm, below: 0.4cm)
+  set par(leading: 0.4em)
+  let logo = if letterhead != none { letterhead.logo }
+  grid(
+    columns: (1fr, auto), column-gutter: 0.5cm,
+    { par(text(size: 13pt, weight: "bold", data.subtitle)); title(data.title); small(data.meta.map(row => row.value)) },
+    if logo != none { pdf.artifact(image(bytes(logo.bytes), format: "png", width: logo.width * 1pt)) },
+  )
+}
+
+#let cover() = page(
   margin: (x: margin, top: cover-top, bottom: 1cm),
   footer: none,
   background: place(top, block(width: 100%, height: cover-height, fill: deep, if cover-picture == none { place(bottom, pattern(3)) })),
@@ -373,6 +429,8 @@
   },
 )
 
+#if is-short { short-head() } else { cover() }
+
 #if not data.blocks.any(it => it.at("large", default: false)) { contents() }
 #for it in data.blocks {
   if it.kind == "keyFigures" and it.large {
@@ -382,6 +440,8 @@
     if it.items.len() > 4 { pagebreak(weak: true) }
   }
   if it.kind == "keyFigures" and not it.large { block(breakable: it.items.len() > 4, above: 0.5cm, figures(it.items)) }
+  if it.kind == "panels" { block(above: 0.6cm, panels(it.items)) }
+  if it.kind == "steps" { steps(it.items) }
   if it.kind == "stories" { stories(it.items) }
   if it.kind == "contact" { contact(it) }
   if it.kind == "charts" { charts(it.charts) }

@@ -39,6 +39,7 @@ export function pageData(
     subtitleLang: document.subtitleLang,
     letterhead: head === 'legacy' ? undefined : letterheadData(head, set),
     cover: document.cover,
+    isShort: isBrochure(document) ? document.isShort : undefined,
     coverPicture: coverPicture && pictureData(coverPicture, set),
     colour: document.colour,
     colours: documentColours(document.colour),

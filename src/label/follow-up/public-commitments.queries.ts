@@ -13,7 +13,7 @@ export interface PublicCommitment extends CommitmentProgress, Pick<Commitment, '
   /** The outcome is the territory's own statement, read on its site. */
   readonly isReported: boolean;
   /** What was delivered, and its page. Both are null on a territory's own site, where they are private. */
-  readonly said: string | null;
+  readonly said: Commitment['wording'] | null;
   readonly path: string | null;
 }
 
@@ -30,6 +30,7 @@ function publicCommitment(
   const followed = followedOf(commitment, deliveries);
   const standing = commitmentStanding(followed, day);
   const outcome = outcomes.find((one) => one === standing) ?? null;
+  const said = deliveries.at(-1)?.said;
   const { id, wording, owner, kind, now } = commitment;
   return {
     application,
@@ -44,7 +45,9 @@ function publicCommitment(
     outcome,
     happened: followed.outcomes.findLast((one) => one.outcome === outcome)?.happened ?? now.fulfilledAt,
     isReported: outcome !== null && !hasFinding(commitment, deliveries),
-    said: deliveries.at(-1)?.said ?? null,
+    said: said
+      ? { fr: said, en: null }
+      : (commitment.events.findLast((one) => one.kind === 'fulfilled')?.words ?? null),
     path: `/candidatures/${application}/suivi#engagement-${id}`,
   };
 }

@@ -14,30 +14,44 @@ function isCertain({ label }: Territory): boolean {
   return label === null || isMember(label.standing);
 }
 
+type Format = keyof typeof widths;
 type Layout = ReturnType<typeof franceLayout> & { readonly format: string };
 
-function layoutsIn({ territories }: Network, lang: Lang): Layout[] {
+function layoutIn({ territories }: Network, lang: Lang, format: Format): Layout {
   const places = [...new Set([...territories.filter(isCertain), ...territories])].flatMap(
     ({ name, departments: [department] }) =>
       department === undefined ? [] : [{ name: placeName(name[lang]), department }],
   );
-  return Object.entries(widths).map(([format, width]) => ({ format, ...franceLayout(places, width) }));
+  return { format, ...franceLayout(places, widths[format]) };
 }
 
-const layoutsOf = {
-  fr: memoize((network: Network) => layoutsIn(network, 'fr')),
-  en: memoize((network: Network) => layoutsIn(network, 'en')),
-};
+const layoutsOf = memoize((_network: Network) => new Map<string, Layout>());
+
+export function layoutOf(network: Network, lang: Lang, format: Format): Layout {
+  const [kept, key] = [layoutsOf(network), `${lang} ${format}`];
+  const layout = kept.get(key) ?? layoutIn(network, lang, format);
+  kept.set(key, layout);
+  return layout;
+}
+
+interface Props {
+  readonly lang: Lang;
+  readonly network: Network;
+  /** For a narrow column, whatever the screen. */
+  readonly isNarrow?: boolean;
+}
 
 /** The network on France. The table says the same in words: the drawing is one image to a screen reader. */
-export function FranceMap({ lang, network }: { lang: Lang; network: Network }): VNode {
+export function FranceMap({ lang, network, isNarrow }: Props): VNode {
+  const formats: Format[] = isNarrow ? ['narrow'] : ['wide', 'narrow'];
+  const layouts = formats.map((format) => layoutOf(network, lang, format));
   const w = inLang(mapWords, lang);
   const held = new Set(network.territories.filter(isCertain).flatMap((one) => one.departments));
   const perhaps = new Set(network.territories.flatMap((one) => one.departments));
   return (
     <figure class="network-map">
       <div class="picture-frame france-map">
-        {layoutsOf[lang](network).map(({ format, width, height, departments, captions, dots, names }) => (
+        {layouts.map(({ format, width, height, departments, captions, dots, names }) => (
           <svg
             key={format}
             class="picture"

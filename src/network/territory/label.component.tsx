@@ -7,6 +7,7 @@ import type { LabelMention, Visit } from '#kit/http/visit.ts';
 import { labelHolder } from '#label/public.ts';
 import { holderPath } from '#proof/public.ts';
 import { ownNetworkPath, siteLink } from '../model/member.rules.ts';
+import { readNetwork } from '../national/queries.ts';
 import { type CheckedLabel, checkedLabel } from './label.queries.ts';
 import { territoryWords } from './messages.ts';
 
@@ -24,18 +25,27 @@ export async function labelMention(ctx: Ctx, territoryId: string, by?: string): 
   return { text: { fr: text('fr'), en: text('en') }, url: label.url + holderPath(labelHolder(label.slug)) };
 }
 
+async function isLabelledHere(ctx: Ctx): Promise<boolean> {
+  const id = ctx.territory?.id;
+  return (
+    id !== undefined && (await readNetwork(ctx)).territories.some((one) => one.label?.organisationId === id)
+  );
+}
+
 /** For the home page. */
 export async function labelLine(visit: Visit): Promise<VNode | null> {
   const { ctx, lang } = visit;
   const label = ctx.territory && (await checkedLabel(ctx, ctx.territory.id));
-  if (!label) return null;
   const w = inLang(territoryWords, lang);
+  const results = <a href={visit.href('/territoire/resultats')}>{w.results}</a>;
+  if (!label) return (await isLabelledHere(ctx)) ? <p>{results}</p> : null;
   return (
     <p class="row">
       <span class="badge" data-tone="success">
         {w.labelChecked}
       </span>
       <span>{labelText(label, lang)}</span>
+      {results}
       <a href={siteLink(label.url, holderPath(labelHolder(label.slug)), lang)}>{w.credential}</a>
       <a href={visit.href(ownNetworkPath)}>{w.title}</a>
     </p>

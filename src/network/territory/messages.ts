@@ -19,6 +19,7 @@ export const territoryWords = {
     en: (name: string, day: string) => `Source: ${name}, read on ${day}.`,
   },
   open: { fr: 'Voir tout le réseau', en: 'See the whole network' },
+  results: { fr: 'Les résultats depuis le label', en: 'Results since the label' },
   labelChecked: { fr: 'Label vérifié', en: 'Label checked' },
   labelUnchecked: { fr: 'Label non vérifié', en: 'Label not verified' },
   checkedWith: {

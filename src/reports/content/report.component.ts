@@ -22,6 +22,7 @@ import {
 } from './assembly.rules.ts';
 import { cohortMeasures } from './cohort.component.ts';
 import { cohortShown } from './cohorts.rules.ts';
+import { withoutRepeatedCommitments } from './commitments.rules.ts';
 import { fundingMeasures } from './funding.component.ts';
 import { availableHeadlines, defaultHeadlines, withNotesInReadingOrder } from './headlines.rules.ts';
 import { introductionMeasures } from './introductions.component.ts';
@@ -36,6 +37,7 @@ export async function draftContent(
   { ctx, site }: { readonly ctx: Ctx; readonly site: Pick<SiteFrame, 'identity' | 'labelMention'> },
   draft: Draft,
   editions: readonly Edition[],
+  sinceLabel: readonly Measure[] = [],
 ): Promise<{ content: Content; omissions: Omission[] }> {
   const { year, settings } = draft;
   const territory = found(await findOrganisation(ctx, found(ctx.territory).slug));
@@ -67,7 +69,7 @@ export async function draftContent(
   const material = {
     settings,
     titleOf: sectionTitle,
-    measures: [...measuresOf(data), ...map],
+    measures: withoutRepeatedCommitments([...measuresOf(data), ...map, ...sinceLabel], settings),
     published: published.filter(
       ({ section }) => !isRepeated || (section !== 'cohort' && section !== 'goals'),
     ),

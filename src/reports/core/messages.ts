@@ -13,6 +13,7 @@ export const sectionTitles: Readonly<Record<SectionKey, Said>> = {
   missions: { fr: 'À l’international', en: 'Abroad' },
   survey: { fr: 'Enquête annuelle', en: 'Annual survey' },
   cohort: { fr: 'Les champions de l’année', en: 'Champions of the year' },
+  results: { fr: 'Depuis le label', en: 'Since the label' },
   goals: { fr: 'Objectifs et engagements', en: 'Goals and commitments' },
   outlook: { fr: 'Perspectives', en: 'Outlook' },
 };

@@ -16,6 +16,7 @@ export const dataSections = [
   'events',
   'missions',
   'survey',
+  'results',
   'goals',
 ] as const;
 export type DataSection = (typeof dataSections)[number];

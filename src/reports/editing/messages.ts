@@ -112,6 +112,7 @@ export const editWords = {
       survey: 'aucune réponse n’a été acceptée pour cette année.',
       cohort:
         'aucune promotion ne relève de cette année. Une promotion compte dans un seul rapport, en général celui de l’année de sa publication.',
+      results: 'le territoire n’a pas de label pour cette année, ou aucun résultat n’est connu.',
       goals: 'aucun résultat d’objectif n’est connu, et aucun engagement n’est à publier.',
     },
     en: {
@@ -125,6 +126,7 @@ export const editWords = {
       survey: 'no answer has been accepted for this year.',
       cohort:
         'no cohort belongs to this year. A cohort counts in one report only, usually that of the year of its publication.',
+      results: 'the territory has no label for this year, or no result is known.',
       goals: 'no goal has a known result, and there is no commitment to publish.',
     },
   },

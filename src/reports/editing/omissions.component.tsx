@@ -36,6 +36,7 @@ function remediesFor({ section, measure }: Omission, year: number): readonly Rem
     missions: [['missions', '/territoire/missions']],
     survey: [['surveys', '/territoire/enquetes']],
     cohort: [['champions', '/champions/selections']],
+    results: [],
     goals: [['champions', '/champions/selections']],
   };
   return bySection[section];

@@ -1,6 +1,7 @@
 import type { VNode } from 'preact';
 import { inLang, type Said } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
+import { memoize } from '#kit/base/memoize.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldForm } from '#kit/fields/field-form.ts';
@@ -14,7 +15,7 @@ import { logoPath } from '#register/public.ts';
 import type { Omission } from '../content/assembly.rules.ts';
 import { draftContent } from '../content/report.component.ts';
 import { reportWords } from '../core/messages.ts';
-import { type Draft, type Format, formats, type Printed, teamPath } from '../core/rules.ts';
+import { type Draft, type Format, formats, type Measure, type Printed, teamPath } from '../core/rules.ts';
 import { Cover, ReportBody } from '../reading/body.component.tsx';
 import { fileName, renderReport } from '../reading/document.component.ts';
 import { queued } from '../reading/report.page.tsx';
@@ -25,13 +26,16 @@ import { editRefusals, editWords, publishWords } from './messages.ts';
 import { Omissions } from './omissions.component.tsx';
 import { PublicParts } from './public-parts.component.tsx';
 
+/** A year's section on the label, which a higher module reads. */
+export type LabelMeasures = (visit: Visit, year: number) => Promise<readonly Measure[]>;
+
 interface Preview extends Printed, Draft {
   readonly editionsSeen: number;
   readonly omissions: readonly Omission[];
 }
 
 /** Null once the draft is published: a second click on the button then leads back to the list. */
-async function loadPreview(visit: Visit): Promise<Preview | null> {
+async function loadPreview(visit: Visit, labelMeasures: LabelMeasures): Promise<Preview | null> {
   const { editions, draft, lastEdition } = await teamReports(visit);
   if (!draft) {
     found(lastEdition);
@@ -39,7 +43,7 @@ async function loadPreview(visit: Visit): Promise<Preview | null> {
   }
   return {
     ...draft,
-    ...(await draftContent(visit, draft, editions)),
+    ...(await draftContent(visit, draft, editions, await labelMeasures(visit, draft.year))),
     number: (lastEdition?.number ?? 0) + 1,
     reason: '',
     publishedAt: null,
@@ -81,34 +85,37 @@ const publishButton: DeclaredForm<Preview | null> = fieldForm({
   back: previewPath,
 });
 
-const publicationForm: DeclaredForm<Preview | null> = fieldForm({
-  load: loadPreview,
-  fields: (_, preview) => ({
-    reason: isCorrection(preview) ? reasonField : ask.fixed(''),
-    seen: ask.hidden(),
-  }),
-  form: (visit, preview) => ({
-    path: previewPath(visit),
-    intro: (isCorrection(preview) ? editWords.correctionHint : publishWords.frozen)[visit.lang],
-    hidden: { seen: visit.url.searchParams.get(askParameter) ?? versionOf(preview) },
-    button: publishWords.confirm[visit.lang],
-    beside: <a href={visit.href(previewPath(visit))}>{publishWords.cancel[visit.lang]}</a>,
-  }),
-  act: async (visit, preview, { values: { reason, seen }, once }) => {
-    const { ctx } = visit;
-    if (!preview) return refuse('ALREADY_DONE');
-    if (preview.content.sections.length === 0) return refuse('REPORT_EMPTY');
-    if (seen !== versionOf(preview)) return refuse('REPORT_CHANGED');
-    const edition = { ...preview, reason, publishedAt: ctx.now() };
-    const render = async (format: Format): Promise<Said<Uint8Array>> => ({
-      fr: await renderReport(visit, edition, format, 'fr'),
-      en: await renderReport(visit, edition, format, 'en'),
-    });
-    return publishReport(ctx, { ...edition, pdf: await render('pdf'), docx: await render('docx') }, once);
-  },
-  refusals: editRefusals,
-  back: () => `${teamPath}?fait=publication`,
-});
+const publicationForm = memoize(
+  (labelMeasures: LabelMeasures): DeclaredForm<Preview | null> =>
+    fieldForm({
+      load: (visit) => loadPreview(visit, labelMeasures),
+      fields: (_, preview) => ({
+        reason: isCorrection(preview) ? reasonField : ask.fixed(''),
+        seen: ask.hidden(),
+      }),
+      form: (visit, preview) => ({
+        path: previewPath(visit),
+        intro: (isCorrection(preview) ? editWords.correctionHint : publishWords.frozen)[visit.lang],
+        hidden: { seen: visit.url.searchParams.get(askParameter) ?? versionOf(preview) },
+        button: publishWords.confirm[visit.lang],
+        beside: <a href={visit.href(previewPath(visit))}>{publishWords.cancel[visit.lang]}</a>,
+      }),
+      act: async (visit, preview, { values: { reason, seen }, once }) => {
+        const { ctx } = visit;
+        if (!preview) return refuse('ALREADY_DONE');
+        if (preview.content.sections.length === 0) return refuse('REPORT_EMPTY');
+        if (seen !== versionOf(preview)) return refuse('REPORT_CHANGED');
+        const edition = { ...preview, reason, publishedAt: ctx.now() };
+        const render = async (format: Format): Promise<Said<Uint8Array>> => ({
+          fr: await renderReport(visit, edition, format, 'fr'),
+          en: await renderReport(visit, edition, format, 'en'),
+        });
+        return publishReport(ctx, { ...edition, pdf: await render('pdf'), docx: await render('docx') }, once);
+      },
+      refusals: editRefusals,
+      back: () => `${teamPath}?fait=publication`,
+    }),
+);
 
 function DraftReport({ visit, preview }: { readonly visit: Visit; readonly preview: Preview }): VNode {
   return (
@@ -122,7 +129,8 @@ function DraftReport({ visit, preview }: { readonly visit: Visit; readonly previ
 }
 
 /** The question, above the report: if the report has changed meanwhile, it can be read again here. */
-function askToPublish(visit: Visit, preview: Preview | null): Response {
+function askToPublish(visit: Visit, preview: Preview | null, labelMeasures: LabelMeasures): Response {
+  const { Form } = publicationForm(labelMeasures);
   const { lang } = visit;
   if (!preview) return redirect(visit, teamPath);
   return page(visit, {
@@ -136,7 +144,7 @@ function askToPublish(visit: Visit, preview: Preview | null): Response {
       <>
         <div class="panel report-question">
           <PublicParts visit={visit} content={preview.content} settings={preview.settings} />
-          <publicationForm.Form visit={visit} thing={preview} />
+          <Form visit={visit} thing={preview} />
         </div>
         <DraftReport visit={visit} preview={preview} />
       </>
@@ -145,10 +153,11 @@ function askToPublish(visit: Visit, preview: Preview | null): Response {
 }
 
 /** GET /territoire/rapports/:year: the draft as it would be published. */
-export const showPreview: Screen = async (visit) => {
+async function previewPage(visit: Visit, labelMeasures: LabelMeasures): Promise<Response> {
   const { lang } = visit;
-  const preview = await loadPreview(visit);
-  if (!preview || visit.url.searchParams.has(askParameter)) return askToPublish(visit, preview);
+  const preview = await loadPreview(visit, labelMeasures);
+  if (!preview || visit.url.searchParams.has(askParameter))
+    return askToPublish(visit, preview, labelMeasures);
   const [w, r] = [inLang(editWords, lang), inLang(reportWords, lang)];
   const base = previewPath(visit);
   return page(visit, {
@@ -181,18 +190,26 @@ export const showPreview: Screen = async (visit) => {
       </>
     ),
   });
-};
+}
+
+export function showPreview(labelMeasures: LabelMeasures): Screen {
+  return (visit) => previewPage(visit, labelMeasures);
+}
 
 /** POST /territoire/rapports/:year */
-export const postPublication: Screen = byField('step', {
-  ask: publishButton.postOn(showPreview),
-  '': publicationForm.postOn(askToPublish),
-});
+export function postPublication(labelMeasures: LabelMeasures): Screen {
+  return byField('step', {
+    ask: publishButton.postOn(showPreview(labelMeasures)),
+    '': publicationForm(labelMeasures).postOn((visit, preview) =>
+      askToPublish(visit, preview, labelMeasures),
+    ),
+  });
+}
 
-export function downloadDraft(format: Format): Screen {
+export function downloadDraft(format: Format, labelMeasures: LabelMeasures): Screen {
   return async (visit) => {
     const { lang } = visit;
-    const preview = found(await loadPreview(visit));
+    const preview = found(await loadPreview(visit, labelMeasures));
     const name = fileName(preview, format, lang);
     return queued(async () =>
       download(await renderReport(visit, preview, format, lang), name, mediaTypes[format]),

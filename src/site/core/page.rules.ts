@@ -3,6 +3,7 @@ import type { Said } from '#kit/base/i18n.ts';
 import type { Area } from '#kit/context/areas.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { ImageFile } from '#kit/files/stored-image.ts';
+import type { AxesWording } from './axes.rules.ts';
 
 /** The editable pages: where each is read and edited. Each territory has the first two. */
 export const pages = {
@@ -122,6 +123,8 @@ export interface Section {
 export interface PageContent {
   readonly heading: PageHeading;
   readonly sections: readonly Section[];
+  /** On the programme's page, once they were reworded. */
+  readonly axes?: AxesWording;
 }
 
 /** The page with this section at `position` (from 1), in place of its earlier self if any. */

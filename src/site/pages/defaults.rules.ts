@@ -122,7 +122,7 @@ export const defaultPages: Readonly<Record<PageName, (site: SiteFacts) => PageCo
   programme: ({ name }) => ({
     heading: {
       kicker: name === null ? undefined : { fr: name, en: name },
-      title: { fr: 'Le programme et qui y fait quoi', en: 'The programme and its team' },
+      title: { fr: 'Le programme et ses résultats', en: 'The programme and its results' },
       lead: {
         fr: 'Un appel fixe les critères. Les territoires déposent un dossier, qui est instruit avant la décision de label.',
         en: 'A call sets the criteria. Territories submit an application, which is reviewed before a decision is made on the label.',

@@ -1,3 +1,4 @@
+import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatPartialDate, type PartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -11,7 +12,7 @@ interface Held {
   readonly source: FactSource;
 }
 
-/** Who holds which role, from when to when, read where. A date that is not known says so. */
+/** Who holds which role, from when to when, read where. A date that is not known is left out. */
 export function MandateEntry(props: {
   readonly visit: Visit;
   readonly holder: string;
@@ -21,40 +22,46 @@ export function MandateEntry(props: {
 }) {
   const { visit, held } = props;
   const w = inLang(pageWords, visit.lang);
-  const date = (value: PartialDate) => <time datetime={value}>{formatPartialDate(value, visit.lang)}</time>;
+  const dates = [
+    { word: w.from, day: held.starts },
+    { word: w.until, day: held.ends },
+    { word: w.attested, day: props.attested },
+  ].flatMap(({ word, day }) => (day ? [{ word, day }] : []));
   return (
     <li class="mandate">
       <p class="mandate-role">
         <strong>{props.holder}</strong> {props.role}
       </p>
       <p class="mandate-dates">
-        {held.starts ? (
-          <>
-            {w.from} {date(held.starts)}
-          </>
-        ) : (
-          <span class="unknown">{w.startUnknown}</span>
-        )}
-        {', '}
-        {held.ends ? (
-          <>
-            {w.until} {date(held.ends)}
-          </>
-        ) : (
-          <span class="unknown">{w.endUnknown}</span>
-        )}
-        {props.attested && (
-          <>
-            {', '}
-            {w.attested} {date(props.attested)}
-          </>
-        )}
-        {'. '}
+        {dates.map(({ word, day }, rank) => (
+          <span key={word}>
+            {word} <time datetime={day}>{formatPartialDate(day, visit.lang)}</time>
+            {rank === dates.length - 1 ? '. ' : ', '}
+          </span>
+        ))}
         {w.source} :{' '}
         <TextLink visit={visit} address={held.source.url}>
           {held.source.title}
         </TextLink>
       </p>
     </li>
+  );
+}
+
+/** The entries, folded, with one sentence for all their unknown dates. */
+export function MandateList({
+  visit,
+  children,
+}: {
+  readonly visit: Visit;
+  readonly children: VNode[];
+}): VNode {
+  const w = inLang(pageWords, visit.lang);
+  return (
+    <details>
+      <summary>{w.rolesAndSources(children.length)}</summary>
+      <ul class="mandates">{children}</ul>
+      <p class="muted">{w.datesUnknown}</p>
+    </details>
   );
 }

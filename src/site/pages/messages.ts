@@ -15,8 +15,11 @@ export const pageWords = {
   from: { fr: 'depuis', en: 'since' },
   until: { fr: 'jusqu’à', en: 'until' },
   attested: { fr: 'attesté', en: 'confirmed' },
-  startUnknown: { fr: 'début non connu', en: 'start date not known' },
-  endUnknown: { fr: 'fin non connue', en: 'end date not known' },
+  rolesAndSources: {
+    fr: (count: number) => `Rôles, dates et sources (${count})`,
+    en: (count: number) => `Roles, dates and sources (${count})`,
+  },
+  datesUnknown: { fr: 'Les dates qui manquent ne sont pas connues.', en: 'Missing dates are not known.' },
   nameErased: { fr: 'nom effacé', en: 'name erased' },
   byKind: { fr: 'Par type d’organisation', en: 'By type of organisation' },
   listedNote: {

@@ -25,6 +25,7 @@ import {
 } from '../core/page.rules.ts';
 import { siteRefusals } from '../core/refusals.messages.ts';
 import { savePage } from './actions.ts';
+import { axesWords } from './axes.messages.ts';
 import { loadPage, saveEdit, savingFields } from './editing.page.ts';
 import { findPage, type Page } from './queries.ts';
 
@@ -125,6 +126,7 @@ export const showEditor: Screen = async (visit) => {
     crumbs: [{ path: '/mon-espace', label: frameWords.workspace[lang] }],
     actions: [
       { path: `${editor}/en-tete`, label: w.editHeading, main: !draft },
+      ...(name === 'programme' ? [{ path: `${editor}/axes`, label: axesWords.edit[lang] }] : []),
       { path: `${editor}/images/${headingId}`, label: w.photo },
       draft ? { path: previewPath(name), label: w.preview } : { path, label: w.view },
     ],

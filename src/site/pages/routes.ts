@@ -1,10 +1,12 @@
 import type { Gate, Route } from '#kit/http/route.ts';
 import { at, everybody, form, those } from '#kit/http/route-line.ts';
 import { sitePermissions } from '../core/permissions.ts';
+import { inSite } from '../core/scope.page.ts';
+import { axesScreens } from './axes.page.ts';
 import { headingScreens, removalScreens, sectionScreens } from './editor.page.tsx';
 import { addImageScreens, editImageScreens, showPageImage } from './images.page.tsx';
 import { draftForm, moveForm, showEditor } from './outline.page.tsx';
-import { showAccessibility, showPage, showTerritories } from './public.page.tsx';
+import { type PageLayout, showAccessibility, showPage, showTerritories } from './public.page.tsx';
 
 const steady = { steady: true } as const;
 
@@ -22,9 +24,12 @@ function editorRoutes(base: string, gate: Gate): Route[] {
   ];
 }
 
+export function programmePageRoute(layout: PageLayout): Route {
+  return at('GET', '/programme', everybody(), inSite(showPage('programme', layout)), steady);
+}
+
 export const pagesRoutes: readonly Route[] = [
   at('GET', '/', everybody(), showPage('home'), { steady: 'for a minute' }),
-  at('GET', '/programme', everybody(), showPage('programme'), steady),
   at('GET', '/territoire', everybody(), showPage('territory'), steady),
   at('GET', '/mentions-legales', everybody(), showPage('legal'), steady),
   at('GET', '/confidentialite', everybody(), showPage('privacy'), steady),
@@ -32,5 +37,6 @@ export const pagesRoutes: readonly Route[] = [
   at('GET', '/territoires', everybody(), showTerritories, steady),
   at('GET', '/images/:hash', everybody(), showPageImage),
   ...editorRoutes('/territoire/pages/:page', those(sitePermissions, 'page.edit')),
+  ...form('/site/pages/programme/axes', those(sitePermissions, 'instance_page.edit'), axesScreens),
   ...editorRoutes('/site/pages/:page', those(sitePermissions, 'instance_page.edit')),
 ];

@@ -10,12 +10,12 @@ import { DataTable } from '#kit/ui/data-table.tsx';
 import { listCalls } from '#label/public.ts';
 import { functionNames, listFunctions, listOrganisations, listPublicRoles } from '#people/public.ts';
 import { listedTerms, territoryPerimeter } from '#register/public.ts';
-import type { HighlightKind, Section, SectionKind } from '../core/page.rules.ts';
+import { type HighlightKind, pages, type Section, type SectionKind } from '../core/page.rules.ts';
 import { neededOrganisations } from '../core/settings.rules.ts';
 import { siteSections, siteState } from '../core/site.queries.ts';
 import { TextLink } from '../core/text.component.tsx';
 import { itemList, LinkCards } from './items.component.tsx';
-import { MandateEntry } from './mandate.component.tsx';
+import { MandateEntry, MandateList } from './mandate.component.tsx';
 import { pageWords } from './messages.ts';
 import { Timeline } from './timeline.component.tsx';
 
@@ -94,12 +94,12 @@ const calls: Body = async (visit) => {
   return cards.length > 0 && <LinkCards visit={visit} cards={cards} />;
 };
 
-/** The functions recorded with their sources; until there is one, the programme's organisations. */
+/** The functions recorded with their sources; until there is one, the programme's organisations, which its own page already draws. */
 const functions: Body = async (visit, section) => {
   const all = await listFunctions(visit.ctx);
-  if (all.length === 0) return organisations(visit, section);
+  if (all.length === 0) return visit.path !== pages.programme.path && organisations(visit, section);
   return (
-    <ul class="mandates">
+    <MandateList visit={visit}>
       {all.map((held) => (
         <MandateEntry
           key={held.id}
@@ -109,7 +109,7 @@ const functions: Body = async (visit, section) => {
           held={held}
         />
       ))}
-    </ul>
+    </MandateList>
   );
 };
 
@@ -129,7 +129,7 @@ const roles: Body = async (visit) => {
   const all = await listPublicRoles(visit.ctx);
   return (
     all.length > 0 && (
-      <ul class="mandates">
+      <MandateList visit={visit}>
         {all.map((held) => (
           <MandateEntry
             key={held.id}
@@ -140,7 +140,7 @@ const roles: Body = async (visit) => {
             attested={held.attested}
           />
         ))}
-      </ul>
+      </MandateList>
     )
   );
 };

@@ -1,4 +1,5 @@
 export const labelSamples: Readonly<Record<string, string | null>> = {
+  '/programme/territoires/:slug': '/programme/territoires/digital-grenoble-2014',
   '/labels/anterieurs/:slug': '/labels/anterieurs/digital-grenoble-2014',
   '/labels/anterieurs/:slug/engagement': '/labels/anterieurs/digital-grenoble-2014/engagement',
   '/candidatures/:slug/dossier/deliberations':

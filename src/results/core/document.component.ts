@@ -1,0 +1,102 @@
+// What the programme's PDF and a territory's share.
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import type { Brochure, KeyFigure, Panel } from '#kit/pdf/brochure.ts';
+import { type Card, type Figure, lacksSpending, shownFigures } from './figure.rules.ts';
+import { resultWords } from './messages.ts';
+import type { Period } from './period.rules.ts';
+import {
+  coverageText,
+  definitionsOf,
+  missingText,
+  nameText,
+  splitRows,
+  valueText,
+} from './wording.component.ts';
+
+export type Block = Brochure['blocks'][number];
+
+interface Content {
+  readonly title: string;
+  readonly issuer: string;
+  /** The address of the same page. */
+  readonly url: string;
+  readonly period: Period;
+  readonly cards: readonly Card[];
+  /** They follow the cards. */
+  readonly blocks: readonly Block[];
+  /** Those that the blocks show. */
+  readonly figures: readonly Figure[];
+}
+
+export function tableBlocks(title: string, head: readonly string[], rows: readonly string[][]): Block[] {
+  if (rows.length === 0) return [];
+  const isFilled = (_: string, column: number): boolean => rows.some((row) => row[column]);
+  return [
+    { kind: 'heading', level: 1, text: title },
+    {
+      kind: 'table',
+      caption: title,
+      head: head.filter(isFilled),
+      rows: rows.map((row) => row.filter(isFilled)),
+    },
+  ];
+}
+
+export function splitBlocks(figures: readonly Figure[], lang: Lang): Block[] {
+  return tableBlocks(resultWords.split[lang], resultWords.splitHead[lang], splitRows(figures, lang));
+}
+
+function panelOf(card: Card, lang: Lang, numberOf: (figure: Figure) => number): Panel {
+  const [lead, ...others] = card.figures;
+  const itemOf = (figure: Figure): KeyFigure => ({
+    value: valueText(figure, lang),
+    label: nameText(figure, lang),
+    number: numberOf(figure),
+    details: [coverageText(figure, lang)],
+  });
+  const real = shownFigures(others.filter((one) => !one.isFictitious));
+  const fictitious = shownFigures(others.filter((one) => one.isFictitious));
+  const missing = lead?.value === null ? missingText(lead, lang) : '';
+  return {
+    title: card.name[lang],
+    text: card.aim?.[lang] ?? '',
+    lead: lead && lead.value !== null ? itemOf(lead) : null,
+    groups: [
+      { note: lacksSpending(card) ? resultWords.spendingUnknown[lang] : missing, items: real.map(itemOf) },
+      { note: fictitious.length > 0 ? resultWords.rehearsal[lang] : '', items: fictitious.map(itemOf) },
+    ],
+  };
+}
+
+export function resultsDocument({ lang, ctx, site }: Visit, content: Content): Brochure {
+  const w = inLang(resultWords, lang);
+  const { cards, period } = content;
+  const shown = [...cards.flatMap((card) => shownFigures(card.figures)), ...content.figures];
+  const definitions = definitionsOf(shown, lang);
+  const bySource = [...Map.groupBy(definitions, (one) => one.source)];
+  const order = bySource.flatMap(([, own]) => own.map((one) => one.key));
+  const numberOf = ({ key }: Pick<Figure, 'key'>): number => order.indexOf(key) + 1;
+  const groups = bySource.map(([shared, own]) => ({
+    shared,
+    notes: own.map((one) => ({ label: one.title, number: numberOf(one), text: one.text })),
+  }));
+  return {
+    layout: 'brochure',
+    isShort: true,
+    standard: 'ua-1',
+    lang,
+    title: content.title,
+    subtitle: content.issuer,
+    colour: site.identity.colour,
+    meta: [{ label: w.year, value: `${w.asOf(formatPartialDate(period.day, lang))} · ${content.url}` }],
+    blocks: [
+      { kind: 'panels', items: cards.map((card) => panelOf(card, lang, numberOf)) },
+      ...content.blocks,
+      { kind: 'notes', title: w.method, lead: `${w.noCause} ${w.publicOnly}`, groups },
+    ],
+    footer: '',
+    at: ctx.now(),
+  };
+}

@@ -1,0 +1,84 @@
+// The one description of a figure, from which the pages, the PDF, the CSV, the JSON and the annual report are drawn.
+import type { MeasureName } from '#funding/public.ts';
+import type { Said } from '#kit/base/i18n.ts';
+
+export const amountKeys = ['committed', 'paid', 'recovered', 'net'] as const;
+export type AmountKey = (typeof amountKeys)[number];
+
+const changeKeys = ['jobsChange', 'jobsSame', 'jobsFounded', 'jobsListed', 'jobsClosed'] as const;
+const moneyKeys = [...amountKeys, 'announced', 'authorised', 'privateMoney', 'raised', 'investment'] as const;
+
+export type FigureKey =
+  | MeasureName
+  | (typeof moneyKeys)[number]
+  | (typeof changeKeys)[number]
+  | `${'jobs' | 'companies'}${'Baseline' | 'Present' | 'Target'}`
+  | 'labelled'
+  | 'labelsGiven'
+  | 'members'
+  | 'listedCompanies'
+  | 'listedJobs'
+  | 'champions'
+  | `commitments${'Kept' | 'Partly' | 'Missed' | 'Open'}`
+  | 'awards'
+  | 'accelerators'
+  | 'missions';
+
+export interface Figure {
+  readonly key: FigureKey;
+  /** Money is in cents. Null is not known. */
+  readonly value: number | null;
+  /** The records behind it: a path of this site, or another site's address. */
+  readonly href: string | null;
+  /** Some headcounts count at the lower end of a bracket. */
+  readonly isFloor?: boolean;
+  readonly isFictitious?: boolean;
+  /** How many companies or awards give it, and how many could. */
+  readonly known?: number | null;
+  readonly of?: number | null;
+  /** Where they are not the page's day, and the key's usual source. */
+  readonly date?: string | null;
+  readonly source?: Said;
+}
+
+/** An axis of the programme, or one subject of a territory's page. Its first figure leads. */
+export interface Card {
+  readonly key: string;
+  readonly name: Said;
+  readonly aim: Said | null;
+  readonly figures: readonly Figure[];
+}
+
+export function isMoney(key: FigureKey): boolean {
+  return moneyKeys.some((one) => one === key);
+}
+
+export function isChange(key: FigureKey): boolean {
+  return changeKeys.some((one) => one === key);
+}
+
+export function knownFigure(figures: readonly Figure[], key: FigureKey): Figure | undefined {
+  return figures.find((one) => one.key === key && one.value !== null);
+}
+
+/** Pages and documents leave out what is unknown, and repayments while there are none. Files keep both. */
+export function shownFigures(figures: readonly Figure[]): Figure[] {
+  const hasRepayment = Boolean(knownFigure(figures, 'recovered')?.value);
+  return figures.filter(
+    ({ key, value }) => value !== null && (hasRepayment || (key !== 'recovered' && key !== 'net')),
+  );
+}
+
+/** Money was announced, and nothing says how much of it was really paid. */
+export function lacksSpending({ figures }: Card): boolean {
+  const real = figures.filter((one) => !one.isFictitious);
+  return knownFigure(real, 'announced') !== undefined && !knownFigure(real, 'paid');
+}
+
+/** Without `amounts`, no ledger is kept for them here: they are unknown. */
+export function amountFigures(
+  amounts: Readonly<Record<AmountKey, bigint | number>> | null,
+  about: Omit<Figure, 'key' | 'value'>,
+): Figure[] {
+  return amountKeys.map((key) => ({ ...about, key, value: amounts && Number(amounts[key]) }));
+}

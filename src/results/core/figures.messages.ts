@@ -1,0 +1,364 @@
+import { measures } from '#funding/public.ts';
+import type { Said } from '#kit/base/i18n.ts';
+import type { FigureKey } from './figure.rules.ts';
+
+const sources = {
+  labels: { fr: 'Registre des labels', en: 'Register of labels' },
+  directories: {
+    fr: 'Annuaires publics des territoires, ou chiffres qu’ils ont déclarés',
+    en: 'The territories’ public directories, or the figures that they declared',
+  },
+  followUp: { fr: 'Suivi des engagements', en: 'Follow-up of commitments' },
+  ledger: { fr: 'Comptes du programme', en: 'The programme’s ledger' },
+  missions: { fr: 'Pages des missions', en: 'The missions’ pages' },
+  reports: { fr: 'Dernier rapport accepté de chaque aide', en: 'Each award’s last accepted report' },
+} as const;
+
+interface FigureWords {
+  /** It follows the value: the singular, then the plural if it differs. */
+  readonly name: Said<readonly [string, string?]>;
+  readonly definition: Said;
+  readonly source: Said;
+}
+
+export const figureWords: Readonly<Record<FigureKey, FigureWords>> = {
+  labelled: {
+    name: {
+      fr: ['territoire labellisé', 'territoires labellisés'],
+      en: ['labelled territory', 'labelled territories'],
+    },
+    definition: {
+      fr: 'Labels en cours à cette date, y compris ceux qui sont suspendus.',
+      en: 'Labels in force on this date, including suspended ones.',
+    },
+    source: sources.labels,
+  },
+  labelsGiven: {
+    name: { fr: ['label décerné', 'labels décernés'], en: ['label granted', 'labels granted'] },
+    definition: {
+      fr: 'Labels enregistrés ici depuis le début du programme, en cours ou terminés. Un territoire peut en avoir reçu plusieurs.',
+      en: 'Labels recorded here since the programme began, whether in force or ended. A territory may have had several.',
+    },
+    source: sources.labels,
+  },
+  members: {
+    name: {
+      fr: ['territoire dans le réseau', 'territoires dans le réseau'],
+      en: ['territory in the network', 'territories in the network'],
+    },
+    definition: {
+      fr: 'Territoires qui partagent leurs chiffres, avec ou sans label.',
+      en: 'Territories that share their figures, with or without a label.',
+    },
+    source: sources.directories,
+  },
+  listedCompanies: {
+    name: {
+      fr: ['entreprise recensée', 'entreprises recensées'],
+      en: ['company listed', 'companies listed'],
+    },
+    definition: {
+      fr: 'Entreprises des annuaires du réseau. Un SIREN compte une fois.',
+      en: 'Companies in the network’s directories. A SIREN counts once.',
+    },
+    source: sources.directories,
+  },
+  listedJobs: {
+    name: {
+      fr: ['emploi, toutes organisations', 'emplois, toutes organisations'],
+      en: ['job, all organisations', 'jobs, all organisations'],
+    },
+    definition: {
+      fr: 'Pour un territoire sans label : derniers effectifs connus de tout son annuaire, laboratoires compris. Ils n’entrent pas dans le total.',
+      en: 'For a territory without a label: the latest known headcounts of its whole directory, laboratories included. They are not part of the total.',
+    },
+    source: sources.directories,
+  },
+  champions: {
+    name: { fr: ['champion', 'champions'], en: ['champion', 'champions'] },
+    definition: {
+      fr: 'Entreprises de la dernière promotion d’un territoire qui sont encore dans son annuaire.',
+      en: 'Companies in a territory’s latest cohort that are still in its directory.',
+    },
+    source: sources.directories,
+  },
+  commitmentsKept: {
+    name: { fr: ['engagement tenu', 'engagements tenus'], en: ['commitment kept', 'commitments kept'] },
+    definition: {
+      fr: 'Engagements publics entièrement tenus, sur tous ceux qui ne sont pas caducs, échus ou non. Le constat du programme prime sur la déclaration du territoire.',
+      en: 'Public commitments kept in full, out of all that still apply, whether due or not. The programme’s finding prevails over the territory’s own report.',
+    },
+    source: sources.followUp,
+  },
+  commitmentsPartly: {
+    name: { fr: ['tenu en partie', 'tenus en partie'], en: ['partly kept'] },
+    definition: {
+      fr: 'Engagements dont une partie seulement est réalisée.',
+      en: 'Commitments of which only a part was delivered.',
+    },
+    source: sources.followUp,
+  },
+  commitmentsMissed: {
+    name: { fr: ['en retard ou non tenu', 'en retard ou non tenus'], en: ['late or not kept'] },
+    definition: {
+      fr: 'Engagements déclarés non tenus, ou dont l’échéance est passée sans constat.',
+      en: 'Commitments recorded as not kept, or past their due date without an outcome.',
+    },
+    source: sources.followUp,
+  },
+  commitmentsOpen: {
+    name: { fr: ['en attente de constat'], en: ['awaiting an outcome'] },
+    definition: {
+      fr: 'Engagements sans constat, dont l’échéance est à venir ou non connue.',
+      en: 'Commitments without an outcome, whose due date is to come or not known.',
+    },
+    source: sources.followUp,
+  },
+  jobsBaseline: {
+    name: { fr: ['emploi au départ', 'emplois au départ'], en: ['job at the start', 'jobs at the start'] },
+    definition: {
+      fr: 'Effectifs publics des entreprises à la date du label.',
+      en: 'Companies’ public headcounts on the date of the label.',
+    },
+    source: sources.directories,
+  },
+  jobsPresent: {
+    name: { fr: ['emploi en entreprise', 'emplois en entreprise'], en: ['company job', 'company jobs'] },
+    definition: {
+      fr: 'Derniers effectifs publics des entreprises d’un territoire labellisé. Une tranche compte pour son minimum. Dans un total, un SIREN compte une fois.',
+      en: 'The latest public headcounts of a labelled territory’s companies. A bracket counts at its lower end. In a total, a SIREN counts once.',
+    },
+    source: sources.directories,
+  },
+  jobsTarget: {
+    name: { fr: ['emploi visé', 'emplois visés'], en: ['job targeted', 'jobs targeted'] },
+    definition: {
+      fr: 'Cible d’emplois fixée par un engagement du territoire.',
+      en: 'The jobs target set by one of the territory’s commitments.',
+    },
+    source: sources.followUp,
+  },
+  companiesBaseline: {
+    name: {
+      fr: ['entreprise au départ', 'entreprises au départ'],
+      en: ['company at the start', 'companies at the start'],
+    },
+    definition: {
+      fr: 'Entreprises de l’annuaire à la date du label.',
+      en: 'Companies in the directory on the date of the label.',
+    },
+    source: sources.directories,
+  },
+  companiesPresent: {
+    name: { fr: ['entreprise', 'entreprises'], en: ['company', 'companies'] },
+    definition: {
+      fr: 'Entreprises en activité dans l’annuaire d’un territoire labellisé. Dans un total, un SIREN compte une fois.',
+      en: 'Active companies in a labelled territory’s directory. In a total, a SIREN counts once.',
+    },
+    source: sources.directories,
+  },
+  companiesTarget: {
+    name: { fr: ['entreprise visée', 'entreprises visées'], en: ['company targeted', 'companies targeted'] },
+    definition: {
+      fr: 'Nombre d’entreprises fixé par un engagement du territoire.',
+      en: 'The number of companies set by one of the territory’s commitments.',
+    },
+    source: sources.followUp,
+  },
+  jobsChange: {
+    name: {
+      fr: ['emploi depuis le label, au total', 'emplois depuis le label, au total'],
+      en: ['job since the label, overall', 'jobs since the label, overall'],
+    },
+    definition: {
+      fr: 'Écart entre les emplois au départ et les derniers connus. Il comprend les ajouts à l’annuaire.',
+      en: 'The difference between jobs at the start and the latest known. It includes additions to the directory.',
+    },
+    source: sources.directories,
+  },
+  jobsSame: {
+    name: {
+      fr: ['emploi dans les mêmes entreprises', 'emplois dans les mêmes entreprises'],
+      en: ['job in the same companies', 'jobs in the same companies'],
+    },
+    definition: {
+      fr: 'Évolution depuis le label dans les entreprises dont l’effectif est connu aux deux dates. Allonger l’annuaire ne la change pas.',
+      en: 'The change since the label in companies whose headcount is known at both dates. A longer directory does not affect it.',
+    },
+    source: sources.directories,
+  },
+  jobsFounded: {
+    name: {
+      fr: ['emploi dans les entreprises créées depuis', 'emplois dans les entreprises créées depuis'],
+      en: ['job in companies founded since', 'jobs in companies founded since'],
+    },
+    definition: {
+      fr: 'Effectifs des entreprises créées après le label.',
+      en: 'Headcounts of companies founded after the label.',
+    },
+    source: sources.directories,
+  },
+  jobsListed: {
+    name: {
+      fr: ['emploi nouvellement recensé', 'emplois nouvellement recensés'],
+      en: ['newly listed job', 'newly listed jobs'],
+    },
+    definition: {
+      fr: 'Effectifs des entreprises ajoutées à l’annuaire ou mesurées pour la première fois. Ce n’est pas une croissance.',
+      en: 'Headcounts of companies added to the directory or measured for the first time. This is not growth.',
+    },
+    source: sources.directories,
+  },
+  jobsClosed: {
+    name: {
+      fr: [
+        'emploi dans les entreprises fermées ou sorties',
+        'emplois dans les entreprises fermées ou sorties',
+      ],
+      en: ['job in companies closed or gone', 'jobs in companies closed or gone'],
+    },
+    definition: {
+      fr: 'Effectifs de départ des entreprises qui ont fermé ou quitté l’annuaire.',
+      en: 'Starting headcounts of companies that closed or left the directory.',
+    },
+    source: sources.directories,
+  },
+  announced: {
+    name: { fr: ['annoncés'], en: ['announced'] },
+    definition: {
+      fr: 'Montant annoncé pour l’axe, sur toute sa durée. Ce n’est pas une dépense.',
+      en: 'The amount announced for the priority, over its whole life. It is not spending.',
+    },
+    source: sources.ledger,
+  },
+  authorised: {
+    name: { fr: ['de budget'], en: ['budgeted'] },
+    definition: {
+      fr: 'Autorisations d’engagement des enveloppes de l’axe.',
+      en: 'What the priority’s budgets are authorised to commit.',
+    },
+    source: sources.ledger,
+  },
+  committed: {
+    name: { fr: ['engagés'], en: ['committed'] },
+    definition: {
+      fr: 'Aides attribuées depuis le début, moins les annulations.',
+      en: 'Awards made since the start, less cancellations.',
+    },
+    source: sources.ledger,
+  },
+  paid: {
+    name: { fr: ['versés'], en: ['paid'] },
+    definition: {
+      fr: 'Paiements depuis le début. Une aide compte une fois : pour le territoire labellisé de son bénéficiaire, ou bien « ailleurs ».',
+      en: 'Payments since the start. An award counts once: for its beneficiary’s labelled territory, or else as “elsewhere”.',
+    },
+    source: sources.ledger,
+  },
+  recovered: {
+    name: { fr: ['remboursés'], en: ['paid back'] },
+    definition: {
+      fr: 'Part des versements qui a été rendue : subventions recouvrées, prêts et avances remboursés.',
+      en: 'The part of the payments that came back: grants recovered, loans and advances repaid.',
+    },
+    source: sources.ledger,
+  },
+  net: {
+    name: { fr: ['après remboursements'], en: ['after repayments'] },
+    definition: {
+      fr: 'Montant versé, moins le montant remboursé.',
+      en: 'The amount paid, less the amount paid back.',
+    },
+    source: sources.ledger,
+  },
+  privateMoney: {
+    name: { fr: ['des co-investisseurs'], en: ['from co-investors'] },
+    definition: {
+      fr: 'Apports des co-investisseurs nommés dans les conditions des aides.',
+      en: 'What the co-investors named in the awards’ terms bring.',
+    },
+    source: sources.ledger,
+  },
+  awards: {
+    name: { fr: ['aide attribuée', 'aides attribuées'], en: ['award', 'awards'] },
+    definition: {
+      fr: 'Aides attribuées, sans celles qui ont été annulées ou déclinées.',
+      en: 'Awards made, without those that were cancelled or declined.',
+    },
+    source: sources.ledger,
+  },
+  accelerators: {
+    name: {
+      fr: ['accélérateur financé', 'accélérateurs financés'],
+      en: ['accelerator funded', 'accelerators funded'],
+    },
+    definition: {
+      fr: 'Bénéficiaires d’un appel destiné aux accélérateurs, comptés une fois.',
+      en: 'Beneficiaries of a call for accelerators, each counted once.',
+    },
+    source: sources.ledger,
+  },
+  missions: {
+    name: {
+      fr: ['mission à l’étranger', 'missions à l’étranger'],
+      en: ['mission abroad', 'missions abroad'],
+    },
+    definition: {
+      fr: 'Missions du programme commencées à cette date, sans celles des territoires.',
+      en: 'The programme’s missions that had started by this date, without the territories’ own.',
+    },
+    source: sources.missions,
+  },
+  startups: {
+    name: {
+      fr: ['start-up accélérée', 'start-up accélérées'],
+      en: ['startup accelerated', 'startups accelerated'],
+    },
+    definition: measures.startups.definition,
+    source: sources.reports,
+  },
+  jobs: {
+    name: {
+      fr: ['emploi créé, selon les bénéficiaires', 'emplois créés, selon les bénéficiaires'],
+      en: ['job created, as reported', 'jobs created, as reported'],
+    },
+    definition: measures.jobs.definition,
+    source: sources.reports,
+  },
+  raised: {
+    name: { fr: ['levés ensuite'], en: ['raised afterwards'] },
+    definition: measures.raised.definition,
+    source: sources.reports,
+  },
+  exits: {
+    name: { fr: ['cession ou entrée en Bourse', 'cessions ou entrées en Bourse'], en: ['exit', 'exits'] },
+    definition: measures.exits.definition,
+    source: sources.reports,
+  },
+  contacts: {
+    name: {
+      fr: ['contact d’affaires', 'contacts d’affaires'],
+      en: ['business contact', 'business contacts'],
+    },
+    definition: measures.contacts.definition,
+    source: sources.reports,
+  },
+  press: {
+    name: { fr: ['article de presse', 'articles de presse'], en: ['press article', 'press articles'] },
+    definition: measures.press.definition,
+    source: sources.reports,
+  },
+  investment: {
+    name: { fr: ['d’investissements obtenus'], en: ['of investment secured'] },
+    definition: measures.investment.definition,
+    source: sources.reports,
+  },
+  settlements: {
+    name: {
+      fr: ['implantation en France', 'implantations en France'],
+      en: ['company set up in France', 'companies set up in France'],
+    },
+    definition: measures.settlements.definition,
+    source: sources.reports,
+  },
+};

@@ -1,0 +1,30 @@
+import type { LabelRow } from '#label/public.ts';
+
+export const labelStates = ['held', 'suspended', 'ended', 'uncertain'] as const;
+
+export interface LabelStatus {
+  readonly state: (typeof labelStates)[number];
+  readonly since: string | null;
+}
+
+const states: Readonly<Record<LabelRow['standing']['kind'], LabelStatus['state']>> = {
+  held: 'held',
+  suspended: 'suspended',
+  past_term: 'ended',
+  without: 'ended',
+  perhaps: 'uncertain',
+  undated: 'uncertain',
+};
+
+/** Null when no label had been given by the row's day. A renewal request is not another label. */
+export function labelStatus({ standing, ended, renewal }: LabelRow): LabelStatus | null {
+  if (renewal || (standing.kind === 'without' && !ended)) return null;
+  return {
+    state: states[standing.kind],
+    since: 'since' in standing ? standing.since : (ended?.since ?? null),
+  };
+}
+
+export function isInForce(status: LabelStatus | null): boolean {
+  return status?.state === 'held' || status?.state === 'suspended';
+}

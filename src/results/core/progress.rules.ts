@@ -1,0 +1,71 @@
+// What the other modules measured, as figures.
+import type { PublicCommitment } from '#label/public.ts';
+import type { IndicatorProgress, Total } from '#network/public.ts';
+import type { ChangePart, Level, Split } from '#register/public.ts';
+import type { Figure, FigureKey } from './figure.rules.ts';
+
+export function levelFigure(key: FigureKey, level: Level | null | undefined, href: string): Figure {
+  if (!level) return { key, value: null, href };
+  const { value, known, of, inBrackets, year } = level;
+  return {
+    key,
+    value,
+    href,
+    known,
+    of,
+    isFloor: inBrackets > 0,
+    ...(year !== null && { date: String(year) }),
+  };
+}
+
+/** A value that nobody measured since the label is no present value. */
+export function indicatorFigures(
+  name: 'jobs' | 'companies',
+  indicator: IndicatorProgress | undefined,
+  href: string,
+): Figure[] {
+  const { baseline, present, target, state } = indicator ?? {};
+  return [
+    { ...levelFigure(`${name}Baseline`, baseline, href), date: baseline?.on ?? null },
+    levelFigure(`${name}Present`, state === 'not_measured' ? null : present, href),
+    { key: `${name}Target`, value: target?.value ?? null, date: target?.due ?? null, href },
+  ];
+}
+
+const partKeys = [
+  ['same', 'jobsSame'],
+  ['founded', 'jobsFounded'],
+  ['listed', 'jobsListed'],
+  ['closed', 'jobsClosed'],
+] as const;
+
+/** The change in jobs, then its parts. That of the same companies is unknown until one of them is measured again. */
+export function splitFigures(
+  split: Split | null | undefined,
+  hrefOf: (part: ChangePart | null) => string,
+): Figure[] {
+  const measured = split?.isMeasured && split.change !== null ? split : null;
+  const parts = partKeys.map(([part, key]): Figure => {
+    const own = measured?.parts[part];
+    const isKnown = own && (part !== 'same' || measured.growth !== null || own.change !== 0);
+    return { key, value: isKnown ? own.change : null, known: own?.companies ?? null, href: hrefOf(part) };
+  });
+  return [{ key: 'jobsChange', value: measured?.change ?? null, href: hrefOf(null) }, ...parts];
+}
+
+export function keptFigure(commitments: readonly Pick<PublicCommitment, 'standing'>[], href: string): Figure {
+  const due = commitments.filter((one) => one.standing !== 'void');
+  const kept = due.filter((one) => one.standing === 'kept');
+  return { key: 'commitmentsKept', value: due.length > 0 ? kept.length : null, of: due.length || null, href };
+}
+
+/** A cohort that was published after the day does not count. */
+export function championsFigure(
+  total: Total | null | undefined,
+  siteUrl: string | null,
+  day: string,
+): Figure {
+  if (!total || (total.date && total.date > day)) return { key: 'champions', value: null, href: null };
+  const href = siteUrl === null || total.path === null ? null : siteUrl.replace(/\/$/, '') + total.path;
+  return { key: 'champions', value: total.value, date: total.date, href };
+}

@@ -1,0 +1,39 @@
+import { type Award, type Position, readPosition } from '#funding/public.ts';
+import { cached } from '#journal/public.ts';
+import { hasArea } from '#kit/context/areas.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { type LabelRow, labelsOn } from '#label/public.ts';
+import { awardTerritories } from '#network/public.ts';
+import { listOrganisations, type Organisation } from '#people/public.ts';
+import type { Period } from './period.rules.ts';
+
+export interface Ledger extends Position {
+  /** By label's slug; null for elsewhere. Each award is in one group. */
+  readonly byLabel: ReadonlyMap<string | null, readonly Award[]>;
+}
+
+const cachedPosition = cached({
+  dependsOn: ['funding', 'evidence', 'people'],
+  load: (ctx: Ctx, period: Period): Promise<Position> => readPosition(ctx, period),
+});
+
+/** One set of books at the end of the period. Empty while funding is switched off. */
+export async function readLedger(ctx: Ctx, period: Period): Promise<Ledger> {
+  const position = await cachedPosition(ctx, period);
+  if (!hasArea(ctx, 'funding'))
+    return { ...position, envelopes: [], awards: [], hasOtherBooks: false, byLabel: new Map() };
+  const territories = await awardTerritories(ctx);
+  return {
+    ...position,
+    byLabel: Map.groupBy(position.awards, (one) => territories.get(one.id)?.labelSlug ?? null),
+  };
+}
+
+export const readLabels: (ctx: Ctx, day: string) => Promise<readonly LabelRow[]> = cached({
+  dependsOn: ['label', 'evidence'],
+  load: labelsOn,
+});
+
+export async function findProgrammeOffice(ctx: Ctx): Promise<Organisation | undefined> {
+  return (await listOrganisations(ctx)).find((one) => one.kind === 'programme_office');
+}

@@ -1,0 +1,96 @@
+// A figure in words, the same on a page and in a document.
+import { isSingular } from '#kit/base/grammar.ts';
+import type { Lang } from '#kit/base/i18n.ts';
+import { formatNumber } from '#kit/base/numbers.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { signedText, sumShort } from '#register/public.ts';
+import { type Figure, type FigureKey, isChange, isMoney } from './figure.rules.ts';
+import { figureWords } from './figures.messages.ts';
+import type { LabelStatus } from './label.rules.ts';
+import { resultWords as w } from './messages.ts';
+
+export function valueText({ key, value, of, isFloor }: Figure, lang: Lang): string {
+  if (value === null) return w.unknown[lang];
+  if (isMoney(key)) return sumShort(String(value), 'money', lang).replace(/(?<=\p{L})\s€/u, '€');
+  if (isChange(key)) return signedText(value, lang);
+  const text = formatNumber(value, lang);
+  if (key === 'commitmentsKept' && of) return `${text} ${w.outOf[lang]} ${formatNumber(of, lang)}`;
+  return isFloor ? `${w.atLeast[lang]} ${text}` : text;
+}
+
+/** What follows the value. */
+export function nameText({ key, value, of }: Figure, lang: Lang): string {
+  const [one, many = one] = figureWords[key].name[lang];
+  const count = (key === 'commitmentsKept' && of) || value;
+  return count !== null && isSingular(count, lang) ? one : many;
+}
+
+export function figureText(figure: Figure, lang: Lang): string {
+  return `${valueText(figure, lang)} ${nameText(figure, lang)}`;
+}
+
+/** Figures of one set of books, on one line. */
+export function figuresText(figures: readonly Figure[], lang: Lang): string {
+  const text = figures.map((one) => figureText(one, lang)).join(' · ');
+  return figures.some((one) => one.isFictitious) ? `${text} (${w.fictitious[lang]})` : text;
+}
+
+/** The name without a value before it. */
+export function titleText(key: FigureKey, lang: Lang): string {
+  const [one, many = one] = figureWords[key].name[lang];
+  return isMoney(key) ? `Euros ${many}` : many.charAt(0).toUpperCase() + many.slice(1);
+}
+
+/** « 12 entreprises sur 30 ». Blank when it covers all that it could. */
+export function coverageText({ key, known, of }: Figure, lang: Lang): string {
+  if (!known || known === of) return '';
+  const isOfCompanies = isChange(key) || key === 'jobsBaseline' || key === 'jobsPresent';
+  const count = (isOfCompanies ? w.companiesCovered : w.awardsCovered)[lang](known);
+  return of ? `${count} ${w.outOf[lang]} ${formatNumber(of, lang)}` : count;
+}
+
+/** The parts of the change in jobs, then their sum, each with its number of companies. */
+export function splitRows(figures: readonly Figure[], lang: Lang): string[][] {
+  const [change, ...parts] = figures.filter((one) => isChange(one.key));
+  if (!change || change.value === null) return [];
+  return [...parts, change].map((one) => [
+    titleText(one.key, lang),
+    one.known ? formatNumber(one.known, lang) : '',
+    valueText(one, lang),
+  ]);
+}
+
+function sourceText({ key, source }: Figure, lang: Lang): string {
+  return (source ?? figureWords[key].source)[lang];
+}
+
+/** Stands for a card's first figure when it is unknown. */
+export function missingText({ key }: Figure, lang: Lang): string {
+  if (isMoney(key)) return w.noAmount[lang];
+  if (isChange(key)) return w.notMeasured[lang];
+  if (key === 'commitmentsKept') return w.noCommitment[lang];
+  return w.noFigure[lang];
+}
+
+export function labelText({ state, since }: LabelStatus, lang: Lang): string {
+  const start = since ? w.labelSince[lang](formatPartialDate(since, lang)) : 'Label';
+  return state === 'held' && since ? start : `${start} (${w.labelStates[lang][state]})`;
+}
+
+export interface Definition {
+  readonly key: FigureKey;
+  readonly title: string;
+  readonly text: string;
+  readonly source: string;
+}
+
+/** One for each kind of known figure, in their order. */
+export function definitionsOf(figures: readonly Figure[], lang: Lang): Definition[] {
+  const known = figures.filter((one) => one.value !== null);
+  return [...Map.groupBy(known, (one) => one.key)].map(([key, own]) => ({
+    key,
+    title: titleText(key, lang),
+    text: figureWords[key].definition[lang],
+    source: w.source[lang]([...new Set(own.map((one) => sourceText(one, lang)))].join(' ; ')),
+  }));
+}

@@ -1,0 +1,1 @@
+export { labelMeasures } from './territory/report.component.ts';

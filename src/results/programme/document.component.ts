@@ -1,0 +1,90 @@
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import type { Brochure } from '#kit/pdf/brochure.ts';
+import { documentColours } from '#kit/pdf/document-colours.ts';
+import { francePicture } from '#network/parts.tsx';
+import { outlinesCredit } from '#register/public.ts';
+import { type Block, resultsDocument, splitBlocks, tableBlocks } from '../core/document.component.ts';
+import { knownFigure, shownFigures } from '../core/figure.rules.ts';
+import { resultWords } from '../core/messages.ts';
+import { inPeriod, programmePath } from '../core/period.rules.ts';
+import { figuresText } from '../core/wording.component.ts';
+import { programmeWords } from './messages.ts';
+import { allFigures, type ProgrammeResults } from './rules.ts';
+import { closingRows, tableColumns } from './table.component.ts';
+
+const territoriesBesideMap = 8;
+
+/** The map, beside the territories that were paid the most. */
+function mapBlocks({ lang, site }: Visit, { network, territories }: ProgrammeResults): Block[] {
+  if (!network.territories.some((one) => one.departments.length > 0)) return [];
+  const w = inLang(programmeWords, lang);
+  const places = territories
+    .flatMap(({ name, figures }) => {
+      const paid = knownFigure(figures, 'paid');
+      return paid?.value ? { label: name[lang], value: paid.value, text: figuresText([paid], lang) } : [];
+    })
+    .sort((a, b) => b.value - a.value)
+    .slice(0, territoriesBesideMap);
+  const svg = francePicture(network, lang, documentColours(site.identity.colour));
+  return [
+    { kind: 'heading', level: 1, text: w.map },
+    { kind: 'map', svg, alt: w.mapAlt, credit: outlinesCredit, places },
+  ];
+}
+
+function territoryBlocks(results: ProgrammeResults, lang: Lang): Block[] {
+  if (results.territories.length === 0) return [];
+  const w = inLang(programmeWords, lang);
+  const columns = tableColumns(results, lang);
+  const { elsewhere, total } = closingRows(results);
+  const rows = [...results.territories, ...elsewhere, total].map(({ name, label, figures }) => [
+    label && label.state !== 'held'
+      ? `${name[lang]} (${resultWords.labelStates[lang][label.state]})`
+      : name[lang],
+    ...columns.map(({ key, cell }) => {
+      const known = cell(figures);
+      if (known) return known.note ? `${known.text} (${known.note})` : known.text;
+      return figures.some((one) => one.key === key) ? resultWords.unknown[lang] : '';
+    }),
+  ]);
+  const table = tableBlocks(w.territories, [w.territory, ...columns.map((one) => one.head)], rows);
+  return results.covered > 0 ? [...table, { kind: 'markdown', text: w.tableNote(results.covered) }] : table;
+}
+
+function governanceBlocks({ governance }: ProgrammeResults, lang: Lang): Block[] {
+  if (governance.length === 0) return [];
+  const w = inLang(programmeWords, lang);
+  const items = governance.map(({ role, holders }) => ({
+    title: w.roles[role],
+    entries: holders.map(({ name, details }) => ({
+      name,
+      details: [details.map((one) => one[lang]).join(', ')],
+    })),
+  }));
+  return [
+    { kind: 'heading', level: 1, text: w.governance },
+    { kind: 'steps', items },
+  ];
+}
+
+export function programmeDocument(visit: Visit, results: ProgrammeResults, issuer: string): Brochure {
+  const { lang } = visit;
+  const w = inLang(programmeWords, lang);
+  const outside = figuresText(shownFigures(results.outsideAxes), lang);
+  return resultsDocument(visit, {
+    title: w.title,
+    issuer,
+    url: visit.site.publicUrl + visit.href(inPeriod(programmePath, results.period)),
+    period: results.period,
+    cards: results.axes,
+    figures: allFigures(results),
+    blocks: [
+      ...(outside ? [{ kind: 'markdown', text: `**${w.outsideAxes}.** ${outside}` } as const] : []),
+      ...mapBlocks(visit, results),
+      ...territoryBlocks(results, lang),
+      ...splitBlocks(results.total, lang),
+      ...governanceBlocks(results, lang),
+    ],
+  });
+}

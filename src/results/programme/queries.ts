@@ -1,0 +1,45 @@
+import { listFactSheets } from '#funding/public.ts';
+import { cached } from '#journal/public.ts';
+import { hasArea } from '#kit/context/areas.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { publicCommitments } from '#label/public.ts';
+import { networkProgress, readNetwork } from '#network/public.ts';
+import { countMissions } from '#outreach/public.ts';
+import { listFunctions, listOrganisations } from '#people/public.ts';
+import { type AxesWording, defaultAxes, findPage } from '#site/public.ts';
+import type { Period } from '../core/period.rules.ts';
+import { readLabels, readLedger } from '../core/queries.ts';
+import { governanceOf } from './governance.rules.ts';
+import { type ProgrammeResults, programmeResults } from './rules.ts';
+
+async function loadResults(ctx: Ctx, period: Period, wording: AxesWording): Promise<ProgrammeResults> {
+  const { day, year, isCurrent } = period;
+  const ledger = await readLedger(ctx, period);
+  const holders = {
+    functions: await listFunctions(ctx),
+    organisations: await listOrganisations(ctx),
+    envelopes: ledger.envelopes.filter((one) => one.standing === 'real' && (one.year ?? year) <= year),
+  };
+  return programmeResults({
+    period,
+    wording,
+    ledger,
+    labels: await readLabels(ctx, day),
+    network: await readNetwork(ctx, { day, year: isCurrent ? null : year }),
+    progress: await networkProgress(ctx, year),
+    commitments: await publicCommitments(ctx, day),
+    sheets: hasArea(ctx, 'funding') ? await listFactSheets(ctx) : [],
+    missions: await countMissions(ctx, day),
+    governance: governanceOf(holders, day),
+  });
+}
+
+export const readProgrammeResults: typeof loadResults = cached({
+  dependsOn: ['funding', 'label', 'network', 'evidence', 'outreach', 'people', 'sirene'],
+  key: (ctx, period, wording) => JSON.stringify([period, wording, ctx.areasOff]),
+  load: loadResults,
+});
+
+export async function publishedAxes(ctx: Ctx): Promise<AxesWording> {
+  return (await findPage(ctx, 'programme')).content.axes ?? defaultAxes;
+}

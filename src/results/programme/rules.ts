@@ -1,0 +1,128 @@
+// The programme's results on one day. The page, the PDF, the CSV and the JSON all show this.
+import type { FactSheet } from '#funding/public.ts';
+import type { Network } from '#network/public.ts';
+import { type AxesWording, type ProgrammeAxis, programmeAxes } from '#site/public.ts';
+import type { Card, Figure, FigureKey } from '../core/figure.rules.ts';
+import { isInForce, labelStatus } from '../core/label.rules.ts';
+import { firstYearOf, type Period } from '../core/period.rules.ts';
+import type { GovernanceStep } from './governance.rules.ts';
+import { axisMoney, ledgerFigures } from './money.rules.ts';
+import {
+  elsewhereFigures,
+  type TerritoryRecords,
+  type TerritoryRow,
+  territoryRows,
+  totalFigures,
+} from './territories.rules.ts';
+
+interface Records extends TerritoryRecords {
+  readonly wording: AxesWording;
+  readonly sheets: readonly FactSheet[];
+  readonly missions: { readonly real: number; readonly rehearsal: number };
+  readonly governance: GovernanceStep[];
+}
+
+export interface ProgrammeResults {
+  readonly period: Period;
+  readonly firstYear: number;
+  readonly axes: readonly Card[];
+  readonly outsideAxes: readonly Figure[];
+  readonly territories: readonly TerritoryRow[];
+  readonly elsewhere: readonly Figure[];
+  readonly total: readonly Figure[];
+  /** How many territories the total of jobs covers. */
+  readonly covered: number;
+  readonly governance: GovernanceStep[];
+  /** For the map. */
+  readonly network: Network;
+  readonly isRehearsal: boolean;
+  readonly hasOtherBooks: boolean;
+}
+
+/** Where only past labels are recorded, nobody knows how many are in force: their number leads instead. */
+function labelFigures({ labels, period }: Records): Figure[] {
+  const given = labels.filter(labelStatus);
+  const href = `/labels?au=${period.day}`;
+  const held: Figure = { key: 'labelled', value: given.map(labelStatus).filter(isInForce).length, href };
+  const all: Figure = { key: 'labelsGiven', value: given.length, href };
+  if (held.value === all.value) return [held];
+  return held.value === 0 && given.every((one) => one.historical)
+    ? [all, { ...held, value: null }]
+    : [held, all];
+}
+
+/** The network counts today's directories only. A total that would add fictitious territories to real ones is left out. */
+function networkFigures({ network: { territories, totals }, period }: Records): Figure[] {
+  const kinds = new Set(territories.map((one) => one.member?.kind === 'example'));
+  if (!period.isCurrent || kinds.size !== 1) return [];
+  const about = { href: '/reseau', isFictitious: kinds.has(true) };
+  const champions: Figure = {
+    ...about,
+    key: 'champions',
+    value: totals.champions.value,
+    href: '/reseau/champions',
+  };
+  if (territories.every((one) => one.label)) return [champions];
+  return [
+    { ...about, key: 'members', value: territories.length },
+    { ...about, key: 'listedCompanies', value: totals.companies.value },
+    champions,
+  ];
+}
+
+function missionFigures({ missions, ledger }: Records): Figure[] {
+  const about = { key: 'missions', href: '/international' } as const;
+  const isRehearsed = ledger.standing === 'rehearsal' && missions.rehearsal > 0;
+  return [
+    { ...about, value: missions.real || null },
+    ...(isRehearsed ? [{ ...about, value: missions.rehearsal, isFictitious: true }] : []),
+  ];
+}
+
+function axisFigures(axis: ProgrammeAxis, records: Records, total: readonly Figure[]): Figure[] {
+  const { ledger, sheets, wording, period } = records;
+  const sheet = sheets.find((one) => one.kind === 'envelope' && one.slug === wording[axis].sheet);
+  const money = axisMoney(axis, ledger, sheet, period);
+  if (axis === 'acceleration') return money;
+  if (axis === 'attractiveness') return [...money, ...missionFigures(records)];
+  const keys: readonly FigureKey[] = ['jobsSame', 'jobsPresent', 'companiesPresent', 'commitmentsKept'];
+  const results = keys.flatMap((key) => total.filter((one) => one.key === key));
+  return [...labelFigures(records), ...results, ...networkFigures(records), ...money];
+}
+
+export function programmeResults(records: Records): ProgrammeResults {
+  const { period, ledger, wording, labels } = records;
+  const territories = territoryRows(records);
+  const total = totalFigures(records, territories);
+  const starts = [...labels.map(labelStatus), ...territories.map((one) => one.label)].map(
+    (one) => one?.since,
+  );
+  return {
+    period,
+    firstYear: firstYearOf([...starts, ...ledger.awards.map((one) => one.decision.day)], period),
+    axes: programmeAxes.map((key) => ({
+      key,
+      name: wording[key].name,
+      aim: wording[key].aim,
+      figures: axisFigures(key, records, total),
+    })),
+    outsideAxes: ledgerFigures('other', ledger, period),
+    territories,
+    elsewhere: elsewhereFigures(records),
+    total,
+    covered: records.progress.covered,
+    governance: records.governance,
+    network: records.network,
+    isRehearsal: ledger.standing === 'rehearsal',
+    hasOtherBooks: ledger.hasOtherBooks,
+  };
+}
+
+export function allFigures({ axes, outsideAxes, total, territories }: ProgrammeResults): Figure[] {
+  return [
+    ...axes.flatMap((one) => one.figures),
+    ...outsideAxes,
+    ...total,
+    ...territories.flatMap((one) => one.figures),
+  ];
+}

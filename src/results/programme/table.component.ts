@@ -1,0 +1,99 @@
+// The cells of the table of territories, the same on the page and in the PDF.
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { progressTowards } from '#register/public.ts';
+import { type Figure, type FigureKey, knownFigure } from '../core/figure.rules.ts';
+import { resultWords } from '../core/messages.ts';
+import { figureText, valueText } from '../core/wording.component.ts';
+import { programmeWords } from './messages.ts';
+import type { ProgrammeResults } from './rules.ts';
+import type { TerritoryRow } from './territories.rules.ts';
+
+export interface Cell {
+  readonly text: string;
+  readonly href: string | null;
+  readonly note?: string;
+  /** Of the way from the baseline to the target. */
+  readonly share?: number | null;
+}
+
+interface TableColumn {
+  readonly head: string;
+  /** A row that has this figure without a value says that it is not known. To any other, the column does not apply. */
+  readonly key: FigureKey;
+  readonly cell: (figures: readonly Figure[]) => Cell | null;
+}
+
+function plainCell(figures: readonly Figure[], key: FigureKey, lang: Lang): Cell | null {
+  const figure = knownFigure(figures, key);
+  return figure ? { text: valueText(figure, lang), href: figure.href } : null;
+}
+
+function jobsCell(figures: readonly Figure[], lang: Lang): Cell | null {
+  const w = inLang(programmeWords, lang);
+  const listed = plainCell(figures, 'listedJobs', lang);
+  if (listed) return { ...listed, note: w.allOrganisations };
+  const [baseline, present, target] = (['jobsBaseline', 'jobsPresent', 'jobsTarget'] as const).map((key) =>
+    knownFigure(figures, key),
+  );
+  const first = baseline ?? present ?? target;
+  if (!first) return null;
+  const levels = [baseline, present].flatMap((one) => (one ? valueText(one, lang) : []));
+  const notes = [
+    target && w.target(valueText(target, lang)),
+    baseline && !present && resultWords.notMeasured[lang],
+  ];
+  const isExact = baseline && present && target && !baseline.isFloor && !present.isFloor;
+  return {
+    text: levels.join(' → ') || resultWords.unknown[lang],
+    href: first.href,
+    note: notes.filter(Boolean).join('. '),
+    share: isExact
+      ? progressTowards(Number(baseline.value), Number(present.value), Number(target.value))
+      : null,
+  };
+}
+
+function paidCell(figures: readonly Figure[], lang: Lang): Cell | null {
+  const [cell, recovered] = [plainCell(figures, 'paid', lang), knownFigure(figures, 'recovered')];
+  return cell && recovered?.value
+    ? { ...cell, note: resultWords.including[lang](figureText(recovered, lang)) }
+    : cell;
+}
+
+/** Those in which something is known. */
+export function tableColumns(
+  { territories, total, isRehearsal }: ProgrammeResults,
+  lang: Lang,
+): TableColumn[] {
+  const w = inLang(programmeWords, lang);
+  const plain = (head: string, key: FigureKey): TableColumn => ({
+    head,
+    key,
+    cell: (figures) => plainCell(figures, key, lang),
+  });
+  const columns: TableColumn[] = [
+    { head: w.jobs, key: 'jobsPresent', cell: (figures) => jobsCell(figures, lang) },
+    plain(w.same, 'jobsSame'),
+    plain(w.kept, 'commitmentsKept'),
+    {
+      head: isRehearsal ? w.paidFictitious : w.paid,
+      key: 'paid',
+      cell: (figures) => paidCell(figures, lang),
+    },
+  ];
+  return columns.filter(({ cell }) => cell(total) || territories.some((row) => cell(row.figures)));
+}
+
+/** « Elsewhere », where a ledger is kept, and the total. */
+export function closingRows({ elsewhere, total }: ProgrammeResults): {
+  elsewhere: TerritoryRow[];
+  total: TerritoryRow;
+} {
+  const row = { key: '', label: null, href: null };
+  return {
+    elsewhere: knownFigure(elsewhere, 'paid')
+      ? [{ ...row, name: programmeWords.elsewhere, figures: elsewhere }]
+      : [],
+    total: { ...row, name: resultWords.total, figures: total.filter((one) => one.value !== null) },
+  };
+}

@@ -1,0 +1,99 @@
+import type { VNode } from 'preact';
+import { inLang } from '#kit/base/i18n.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { type Column, DataTable } from '#kit/ui/data-table.tsx';
+import { paged } from '#kit/ui/paged.tsx';
+import { FranceMap } from '#network/parts.tsx';
+import { outlinesCredit } from '#register/public.ts';
+import { RecordLink, ShareBar } from '../core/cards.component.tsx';
+import { resultWords } from '../core/messages.ts';
+import { labelText } from '../core/wording.component.ts';
+import { programmeWords } from './messages.ts';
+import type { ProgrammeResults } from './rules.ts';
+import { type Cell, closingRows, tableColumns } from './table.component.ts';
+import type { TerritoryRow } from './territories.rules.ts';
+
+interface Props {
+  readonly visit: Visit;
+  readonly results: ProgrammeResults;
+}
+
+function FigureCell({ visit, cell }: { readonly visit: Visit; readonly cell: Cell }): VNode {
+  return (
+    <div>
+      <RecordLink visit={visit} href={cell.href?.endsWith('#territoires') ? null : cell.href}>
+        {cell.text}
+      </RecordLink>{' '}
+      {typeof cell.share === 'number' && <ShareBar share={cell.share} />}
+      {cell.note && <small>{cell.note}</small>}
+    </div>
+  );
+}
+
+function TerritoryTable({ visit, results }: Props): VNode {
+  const { lang } = visit;
+  const w = inLang(programmeWords, lang);
+  const { rows, links } = paged(visit, results.territories, {
+    label: w.byTerritory,
+    parameter: 'page',
+    anchor: 'territoires',
+    size: 20,
+  });
+  const { elsewhere, total } = closingRows(results);
+  const nameOf = ({ key, name, label, href }: TerritoryRow): VNode => (
+    <>
+      <RecordLink visit={visit} href={href}>
+        {name[lang]}
+      </RecordLink>{' '}
+      {key !== '' && <small>{label ? labelText(label, lang) : w.noLabel}</small>}
+    </>
+  );
+  const columns = tableColumns(results, lang).map(
+    ({ head, key, cell }): Column<TerritoryRow> => ({
+      head,
+      num: key !== 'jobsPresent',
+      cell: ({ figures }) => {
+        const known = cell(figures);
+        if (known) return <FigureCell visit={visit} cell={known} />;
+        return figures.some((one) => one.key === key) && <small>{resultWords.unknown[lang]}</small>;
+      },
+    }),
+  );
+  return (
+    <div class="result-table stack" data-gap="small">
+      <DataTable<TerritoryRow>
+        caption={w.byTerritory}
+        hideCaption
+        dense
+        rows={[...rows, ...elsewhere]}
+        {...(total.figures.length > 0 && { total })}
+        columns={[{ head: w.territory, cell: nameOf }, ...columns]}
+      />
+      {links}
+      {results.covered > 0 && <small>{w.tableNote(results.covered)}</small>}
+    </div>
+  );
+}
+
+export function Territories({ visit, results }: Props): VNode {
+  const w = inLang(programmeWords, visit.lang);
+  const hasMap = results.network.territories.some((one) => one.departments.length > 0);
+  return (
+    <section aria-labelledby="territoires">
+      <h2 id="territoires">{w.territories}</h2>
+      {results.territories.length === 0 ? (
+        <p class="muted">{w.noTerritory}</p>
+      ) : (
+        <div class="result-territories" data-kind={hasMap ? 'with-map' : undefined}>
+          {hasMap && (
+            <div class="result-map">
+              <FranceMap lang={visit.lang} network={results.network} isNarrow />
+              <small lang="fr">{outlinesCredit}</small>
+            </div>
+          )}
+          <TerritoryTable visit={visit} results={results} />
+        </div>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,1 @@
+export { programmeFileShape } from './core/file.rules.ts';

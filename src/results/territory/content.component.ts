@@ -1,0 +1,92 @@
+// A territory's cards and tables in words, for its page, its PDF and its annual report.
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { formatAmount } from '#kit/base/money.ts';
+import { formatNumber } from '#kit/base/numbers.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { commitmentStandingName } from '#label/parts.tsx';
+import type { PublicCommitment } from '#label/public.ts';
+import { type Level, levelText } from '#register/public.ts';
+import type { Card, Figure, FigureKey } from '../core/figure.rules.ts';
+import { resultWords } from '../core/messages.ts';
+import { territoryWords } from './messages.ts';
+import type { LabelResults } from './rules.ts';
+
+const cardFigures = [
+  ['jobs', ['jobsSame', 'jobsBaseline', 'jobsPresent', 'jobsTarget']],
+  ['commitments', ['commitmentsKept', 'commitmentsPartly', 'commitmentsMissed', 'commitmentsOpen']],
+  ['money', ['paid', 'committed', 'recovered', 'net', 'awards']],
+  ['companies', ['companiesPresent', 'companiesBaseline', 'companiesTarget', 'champions']],
+] as const;
+
+/** A fictitious amount never leads a card. Without a change in the same companies, the present jobs do. */
+export function cardsOf({ figures }: LabelResults): Card[] {
+  const find = (key: FigureKey): Figure =>
+    figures.find((one) => one.key === key) ?? { key, value: null, href: null };
+  return cardFigures.map(([key, keys]) => {
+    const [first, jobs] = [find(keys[0]), find('jobsPresent')];
+    const real = first.isFictitious ? { key: first.key, value: null, href: null } : first;
+    const lead = key === 'jobs' && first.value === null && jobs.value !== null ? jobs : real;
+    return {
+      key,
+      name: territoryWords[key],
+      aim: null,
+      figures: [lead, ...keys.map(find).filter((one) => one !== lead)],
+    };
+  });
+}
+
+export function pledgedText({ kind, amountCents, due }: PublicCommitment, lang: Lang): string {
+  const w = inLang(territoryWords, lang);
+  const amount = amountCents === null ? kind === 'cash' && w.unquantified : formatAmount(amountCents, lang);
+  return [amount, kind === 'in_kind' && w.inKind, due && w.due(formatPartialDate(due, lang))]
+    .filter(Boolean)
+    .join(', ');
+}
+
+export function outcomeText({ standing }: PublicCommitment, lang: Lang): string {
+  return standing === 'announced' || standing === 'valued'
+    ? territoryWords.noOutcome[lang]
+    : commitmentStandingName(standing, lang);
+}
+
+/** When it was delivered, and on whose word. */
+export function outcomeDetails({ happened, isReported }: PublicCommitment, lang: Lang): string {
+  return [happened && formatPartialDate(happened, lang), isReported && territoryWords.selfReported[lang]]
+    .filter(Boolean)
+    .join(', ');
+}
+
+export interface TextTable {
+  readonly head: readonly string[];
+  readonly rows: string[][];
+}
+
+export function pledgeTable(commitments: readonly PublicCommitment[], lang: Lang): TextTable {
+  const w = inLang(territoryWords, lang);
+  return {
+    head: [w.pledge, w.owner, w.pledged, w.delivered],
+    rows: commitments.map((one) => [
+      one.wording[lang] ?? one.wording.fr,
+      one.owner,
+      pledgedText(one, lang),
+      [outcomeText(one, lang), outcomeDetails(one, lang), one.said?.[lang] ?? one.said?.fr]
+        .filter(Boolean)
+        .join(' · '),
+    ]),
+  };
+}
+
+export function indicatorTable({ progress }: LabelResults, lang: Lang): TextTable {
+  const text = (level: Level | null): string => (level ? levelText(level, lang) : resultWords.unknown[lang]);
+  return {
+    head: territoryWords.indicatorHead[lang],
+    rows: (progress?.indicators ?? [])
+      .filter((one) => one.baseline || one.present || one.target)
+      .map(({ name, baseline, present, target, state }) => [
+        name[lang],
+        text(baseline),
+        state === 'not_measured' ? resultWords.notMeasured[lang] : text(present),
+        target ? formatNumber(target.value, lang) : '',
+      ]),
+  };
+}
