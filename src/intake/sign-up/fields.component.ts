@@ -28,7 +28,7 @@ function siretField({ applicant, allowsFounders }: SignUpCall): FormField<string
   const siret = ask
     .text('SIRET', allowsFounders ? { hint: w.founderHint } : {})
     .codes({ REQUIRED: 'SIRET_REQUIRED' })
-    .map(identifierDigits)
+    .map(identifierDigits, (digits) => digits)
     .check(siretFault);
   return allowsFounders ? siret.optional() : siret;
 }
