@@ -10,7 +10,6 @@ CREATE TABLE champions.assessment (
   basis text NOT NULL,
   assessed_at timestamptz NOT NULL,
   PRIMARY KEY (seq),
-  FOREIGN KEY (actor_id) REFERENCES register.actor(id),
   FOREIGN KEY (owner_id) REFERENCES people.organisation(id)
 );
 CREATE INDEX assessment_owner ON champions.assessment (owner_id);
@@ -45,7 +44,6 @@ CREATE TABLE champions.cohort_company (
   actor_id uuid NOT NULL,
   track text NOT NULL,
   PRIMARY KEY (cohort_id, actor_id),
-  FOREIGN KEY (actor_id) REFERENCES register.actor(id),
   FOREIGN KEY (cohort_id) REFERENCES champions.cohort(id)
 );
 CREATE INDEX cohort_company_actor ON champions.cohort_company (actor_id);
@@ -57,7 +55,6 @@ CREATE TABLE champions.cohort_hand_decision (
   verdict text NOT NULL,
   reason text NOT NULL,
   PRIMARY KEY (cohort_id, actor_id),
-  FOREIGN KEY (actor_id) REFERENCES register.actor(id),
   FOREIGN KEY (cohort_id) REFERENCES champions.cohort(id),
   CHECK (verdict IN ('in', 'out'))
 );
@@ -113,7 +110,6 @@ CREATE TABLE champions.hand_decision (
   reason text NOT NULL,
   decided_at timestamptz NOT NULL,
   PRIMARY KEY (seq),
-  FOREIGN KEY (actor_id) REFERENCES register.actor(id),
   FOREIGN KEY (rule_set_id) REFERENCES champions.rule_set(id),
   CHECK (verdict IS NULL OR reason <> ''),
   CHECK (verdict IN ('in', 'out'))
@@ -164,3 +160,31 @@ CREATE TABLE champions.snapshot (
   FOREIGN KEY (cohort_id) REFERENCES champions.cohort(id)
 );
 CREATE TRIGGER snapshot_only_added BEFORE DELETE OR UPDATE OR TRUNCATE ON champions.snapshot FOR EACH STATEMENT EXECUTE FUNCTION journal.refuse_change();
+
+CREATE VIEW champions.network_listing AS
+ SELECT md5(c.siren)::uuid AS siren_id,
+    network.listing_id(c.member_id, c.slug) AS listing_id,
+    m.id AS site_id,
+    m.name AS site_name,
+    m.url AS site_url,
+    m.read_at,
+    c.slug,
+    c.name,
+    c.siren,
+    c.commune,
+    c.sectors,
+    c.closed_in,
+    c.jobs,
+    c.job_brackets,
+    c.raised,
+    c.champion,
+    c.*::network.company AS company
+   FROM network.company c
+     JOIN network.member m ON m.id = c.member_id
+  WHERE c.is_company AND m.state = 'active'::text AND m.kind = 'instance'::text;
+
+CREATE OR REPLACE FUNCTION champions.company_id(examined uuid)
+ RETURNS uuid
+ LANGUAGE sql
+ STABLE PARALLEL SAFE
+RETURN COALESCE((SELECT network_listing.siren_id FROM champions.network_listing WHERE (network_listing.listing_id = company_id.examined) LIMIT 1), register.holder(examined), examined);

@@ -970,7 +970,7 @@ CREATE TABLE council.outside_vote (
   subject text NOT NULL,
   state text NOT NULL,
   content jsonb NOT NULL,
-  piece_id uuid NOT NULL,
+  piece_id uuid,
   at timestamptz NOT NULL,
   PRIMARY KEY (id, version),
   FOREIGN KEY (piece_id) REFERENCES evidence.piece(id),

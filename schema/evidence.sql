@@ -76,6 +76,14 @@ CREATE TABLE evidence.commitment_publication (
 );
 CREATE TRIGGER commitment_publication_only_added BEFORE DELETE OR UPDATE OR TRUNCATE ON evidence.commitment_publication FOR EACH STATEMENT EXECUTE FUNCTION journal.refuse_change();
 
+CREATE TABLE evidence.commitment_report (
+  subject text NOT NULL,
+  member_id uuid NOT NULL,
+  content jsonb NOT NULL,
+  read_on date NOT NULL,
+  PRIMARY KEY (subject)
+);
+
 CREATE TABLE evidence.correction (
   kind text NOT NULL,
   record_id text NOT NULL,

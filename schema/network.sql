@@ -12,6 +12,15 @@ CREATE TABLE network.award_territory (
   CHECK (label_slug IS NOT NULL OR basis = 'office')
 );
 
+CREATE TABLE network.baseline (
+  label_slug text NOT NULL,
+  directory_id uuid NOT NULL,
+  content jsonb NOT NULL,
+  at timestamptz NOT NULL,
+  PRIMARY KEY (label_slug, directory_id)
+);
+CREATE TRIGGER baseline_only_added BEFORE DELETE OR UPDATE OR TRUNCATE ON network.baseline FOR EACH STATEMENT EXECUTE FUNCTION journal.refuse_change();
+
 CREATE TABLE network.company (
   member_id uuid NOT NULL,
   slug text NOT NULL,
@@ -28,11 +37,14 @@ CREATE TABLE network.company (
   hash text NOT NULL,
   job_brackets jsonb,
   details jsonb,
+  summary jsonb,
   PRIMARY KEY (member_id, slug),
   FOREIGN KEY (member_id) REFERENCES network.member(id)
 );
 CREATE INDEX company_champion ON network.company (member_id) WHERE champion IS NOT NULL;
+CREATE INDEX company_listing_id ON network.company (network.listing_id(member_id, slug)) WHERE is_company;
 CREATE INDEX company_siren ON network.company (siren COLLATE "C") WHERE is_company AND siren IS NOT NULL;
+CREATE INDEX company_siren_id ON network.company ((md5(siren)::uuid)) WHERE is_company;
 CREATE INDEX organisation_siren ON network.company (siren COLLATE "C") WHERE NOT is_company AND siren IS NOT NULL;
 
 CREATE TABLE network.logo (
@@ -87,3 +99,9 @@ CREATE TABLE network.office (
   PRIMARY KEY (territory_id),
   FOREIGN KEY (territory_id) REFERENCES people.organisation(id)
 );
+
+CREATE OR REPLACE FUNCTION network.listing_id(member_id uuid, slug text)
+ RETURNS uuid
+ LANGUAGE sql
+ IMMUTABLE PARALLEL SAFE
+RETURN (md5(((member_id)::text || slug)))::uuid;
