@@ -18,7 +18,7 @@ async function listingsWhere({ db }: Reader, condition: RawBuilder<unknown>): Pr
   const { rows } = await sql<Row>`
     select coalesce(siren_id, listing_id) as id, site_id as "siteId", site_name as "siteName", site_url as "siteUrl",
       read_at as "readAt", slug, name, siren, commune, sectors, closed_in as "closedIn", jobs, job_brackets as "jobBrackets", raised,
-      champion -> 'pitch' as pitch, (company).details
+      coalesce((company).summary, champion -> 'pitch') as pitch, (company).details
     from champions.network_listing where ${condition}`.execute(db);
   return rows;
 }

@@ -10,6 +10,7 @@ import {
   type FactSource,
   factTypes,
   isYearly,
+  lacksAmount,
   receivedFacts,
   type SharedFact,
   type YearBracket,
@@ -29,7 +30,7 @@ export interface Listing {
   readonly jobs: ByYear;
   readonly jobBrackets: ByYear<{ readonly low: number; readonly high: number | null }> | null;
   readonly raised: ByYear;
-  readonly pitch: Said | null;
+  readonly pitch: Said<string | null> | null;
   /** Null from a site that runs an earlier release. */
   readonly details: {
     readonly kind: string;
@@ -114,9 +115,12 @@ export function completedWith<Main extends WithBrackets>(main: Main, other: With
   };
 }
 
-const factCount = ({ facts }: Company): number => Object.values(facts).flat().length;
+const factCount = ({ facts }: Company): number =>
+  Object.values(facts)
+    .flat()
+    .filter((one) => !lacksAmount(one)).length;
 
-/** One company for each id: the listing with the most facts, or else the first, completed with the others. */
+/** One company for each id: the listing with the most figures, or else the first, completed with the others. */
 export function eachOnce(listings: readonly NetworkCompany[]): NetworkCompany[] {
   return [...Map.groupBy(listings, (one) => one.id).values()].map((own) =>
     own.sort((a, b) => factCount(b) - factCount(a)).reduce((main, other) => completedWith(main, other)),

@@ -54,15 +54,20 @@ export interface NationalAwards {
   readonly awards: readonly PublicAward[];
 }
 
-/** Those that the office counts under this territory's label. Null when they are not all known. */
+/** Those that the office counts under this territory's labels, ended or not. Null when they are not all known. */
 export async function nationalAwards(ctx: Reader, territoryId: string): Promise<NationalAwards | null> {
   const office = await followedOffice(ctx, territoryId);
-  const [slug, told] = [office?.content.label?.slug, office?.content.parts?.awards];
-  if (!office || !slug || !told || told.incompleteLabels.includes(slug)) return null;
+  if (!office) return null;
+  const { awards: told, applications = [] } = office.content.parts ?? {};
+  const given = applications.filter(
+    (one) => one.territoryId === territoryId && one.steps.some(({ event }) => event === 'labelled'),
+  );
+  const slugs = [office.content.label, ...given].flatMap((one) => one?.slug ?? []);
+  if (!told || slugs.length === 0 || slugs.some((slug) => told.incompleteLabels.includes(slug))) return null;
   return {
     officeName: office.content.name,
     officeUrl: office.url,
     readAt: office.readAt,
-    awards: officeAwards(office, (one) => one.label === slug),
+    awards: officeAwards(office, (one) => slugs.includes(one.label ?? '')),
   };
 }

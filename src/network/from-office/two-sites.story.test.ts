@@ -4,6 +4,7 @@ import { callWords } from '#funding/calls/messages.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { acceleratorWords } from '#outreach/accelerators/messages.ts';
 import { pressWords } from '#outreach/missions/messages.ts';
+import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { criteriaFields, publishCohort, writeRules } from '../../../test/harness/champions-steps.ts';
 import { companyWithManager } from '../../../test/harness/company-steps.ts';
 import { addFact } from '../../../test/harness/fact-steps.ts';
@@ -17,6 +18,7 @@ import {
   startSite,
 } from '../../../test/harness/network-site.ts';
 import { ownProgramme } from '../../../test/harness/own-programme.ts';
+import { storedRow } from '../../../test/harness/stored.ts';
 import { night, serve, withOtherSite } from '../../../test/harness/two-sites.ts';
 import { filled } from '../../../test/harness/wording.ts';
 import { onEmpty, story } from '../../../test/harness/world.ts';
@@ -100,6 +102,10 @@ story('the office’s calls and awards reach a territory’s companies, and stay
       );
     }
     assert.equal((await guest.get(acceleratorPath('x'))).status, 404);
+
+    const { rank } = await storedRow(home, 'register.actor', { name: 'Abeille' });
+    await saveForm(team, `/territoire/acteurs/selection/visibilite?ligne=${rank}`, { visibility: 'team' });
+    (await home.visitor().get('/acteurs/ruche')).lacks('Abeille');
   }),
 );
 
@@ -113,8 +119,8 @@ onEmpty(
         team,
         await judgeList(team, 'Nom;Type;SIREN\nAlpha;Start-up;732829320\nDiscrète;Start-up;\n'),
       );
-      await addFact(team, 'alpha', 'round', { date: '2025-03-10', amount: '8 M€' });
-      await addFact(team, 'discrete', 'round', { date: '2025-03-10', amount: '9 M€', confidential: 'yes' });
+      await addFact(team, 'alpha', 'round', { date: '2025-03-10', value: '8 M€' });
+      await addFact(team, 'discrete', 'round', { date: '2025-03-10', value: '9 M€', confidential: 'yes' });
       const [twice, large, small] = [
         company('Alpha', { siren: '732829320', raised: { 2025: 800_000_000 } }),
         company('Grande', { raised: { 2024: 600_000_000 }, jobs: { 2025: 40 } }),

@@ -12,7 +12,7 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { worded } from '#kit/http/objection.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { PdfBlock } from '#kit/pdf/pdf-document.ts';
-import { domains, headlineOf, headlineText, headlineTypes } from '#register/public.ts';
+import { domains, headlineOf, headlineText, headlineTypes, summaryIn } from '#register/public.ts';
 import { words } from '../core/messages.ts';
 import { pressWords } from './messages.ts';
 import { type CohortChoice, pickedMembers, portraitsMax } from './queries.ts';
@@ -44,6 +44,7 @@ export async function readNetworkPress(
 export function networkPortrait({ ctx, lang, href }: Visit, company: NetworkCompany): PdfBlock[] {
   const w = inLang({ ...words, ...pressWords }, lang);
   const { name, pitch, commune, activeUntil, facts, source, url } = company;
+  const summary = pitch && summaryIn({ summary: pitch }, lang);
   const figures = headlineTypes
     .map((type) => headlineText(headlineOf(facts, type, civilDay(ctx.now())), lang))
     .map(({ label, value, note }) => ({ label, value: value && note ? `${value} (${note})` : value }));
@@ -60,7 +61,15 @@ export function networkPortrait({ ctx, lang, href }: Visit, company: NetworkComp
   ];
   return [
     { kind: 'heading', level: 2, text: name },
-    ...(pitch ? [{ kind: 'paragraph', text: pitch[lang] } as const] : []),
+    ...(summary
+      ? [
+          {
+            kind: 'paragraph',
+            text: summary.text,
+            lang: summary.lang === lang ? undefined : summary.lang,
+          } as const,
+        ]
+      : []),
     { kind: 'facts', rows: rows.flatMap(({ label, value }) => (value ? { label, value } : [])) },
   ];
 }
