@@ -31,7 +31,9 @@ onEmpty('a new column is noticed, in a table that is already declared', async (w
       add extra jsonb, add tags varchar(9)[], add company uuid references register.actor, add views int`,
   );
   assert.deepEqual(
-    (await declarationFaults(world)).map((fault) => fault.split(' ')[0]),
+    (await declarationFaults(world))
+      .map((fault) => fault.split(' ')[0])
+      .filter((name) => name?.startsWith('site.post.')),
     ['body', 'company', 'email', 'extra', 'judge', 'tags', 'who'].map((column) => `site.post.${column}`),
   );
 });

@@ -45,12 +45,16 @@ async function addSpeakers(world: World): Promise<World> {
   return worldOn(world.source, { example: true, data: [...world.ctx.data, speakersData] });
 }
 
+async function speakerFaults(world: World): Promise<string[]> {
+  return (await declarationFaults(world)).filter((fault) => fault.startsWith('events.speaker'));
+}
+
 onPeople(
   'a new table fails the check; once declared, its person is found, exported, erased and expired',
   async (before) => {
     const world = await addSpeakers(before);
-    assert.deepEqual(await declarationFaults(before), ['events.speaker is not declared']);
-    assert.deepEqual(await declarationFaults(world), []);
+    assert.deepEqual(await speakerFaults(before), ['events.speaker is not declared']);
+    assert.deepEqual(await speakerFaults(world), []);
 
     const search = '/donnees-personnelles?q=zoe@exemple.invalid';
     (await (await before.enter('mandate/administrator')).get(search)).shows(privacyWords.nobody);

@@ -10,5 +10,7 @@ export function mentionsAny(value: RawBuilder<unknown>, terms: readonly string[]
       .replace(/['’]/g, "['’]")
       .replace(/\s+/g, '[[:space:]\u00a0\u202f]+'),
   );
-  return sql`lower((${value})::text) ~ lower(${patterns.join('|')})`;
+  // The start is left open: in JSON, a name may follow the `n` of a line break.
+  const pattern = `(?:${patterns.join('|')})(?:$|[^[:alnum:]])`;
+  return sql`lower((${value})::text) ~ lower(${pattern})`;
 }

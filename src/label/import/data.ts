@@ -4,7 +4,7 @@ export const dossierImportData: DataDeclaration = {
   download: { none: 'The territory holds the dossier on its own site' },
   tables: {
     'label.dossier_import': {
-      plain: 'state call_slug site_url public_key',
+      plain: 'territory_id home_id state call_slug site_url public_key',
       text: 'report',
       authors: { label: 'person_id mandate_id' },
     },

@@ -2,5 +2,5 @@ import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 
 export const progressData: DataDeclaration = {
   download: { none: 'A copy of public figures that the directory’s files hold' },
-  tables: { 'network.baseline': { plain: 'label_slug', text: 'content' } },
+  tables: { 'network.baseline': { plain: 'directory_id label_slug', text: 'content' } },
 };

@@ -54,7 +54,7 @@ onPeople(
       );
       await sql`insert into jury.juror (id, panel_id, name, email, at)
         select ${newId(at)}, id, 'Élise D’Anjou', ${email}, at from jury.panel`.execute(tx);
-      for (const said of ["Avis d'ÉLISE\u00a0D'ANJOU attendu", `Écrire à ${email}`, 'Voir Élise Roux'])
+      for (const said of ["Avis d'ÉLISE\u00a0D'ANJOU attendu", `Écrire à ${email}`, "Voir Élise D'Anjouan"])
         await sql`insert into intake.note (id, application_id, said, at, person_id, mandate_id)
         select ${newId(at)}, ${newId(at)}, ${said}, ${at}, person_id, id from people.mandate limit 1`.execute(
           tx,
