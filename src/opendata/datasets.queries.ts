@@ -2,7 +2,7 @@ import { listAssemblies } from '#council/public.ts';
 import { latestEntry } from '#journal/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { scopedPath, scopeKindOf } from '#kit/context/scope.ts';
-import { listOrganisations, mainOrganisation } from '#people/public.ts';
+import { listOrganisations, mainOrganisation, type Organisation, ownSites } from '#people/public.ts';
 import type { OpenDataset } from './datasets.rules.ts';
 
 /** When something last happened to one of these subjects or below them, by the journal; null when nothing did. */
@@ -22,7 +22,7 @@ export async function scopedFiles(
   datasets: readonly OpenDataset[],
 ): Promise<ScopedFile[]> {
   const [all, assemblies, ...main] = await Promise.all([
-    listOrganisations(ctx),
+    publishers(ctx),
     listAssemblies(ctx),
     mainOrganisation(ctx, 'territory'),
     mainOrganisation(ctx, 'council'),
@@ -45,4 +45,10 @@ export async function scopedFiles(
         };
       });
   });
+}
+
+/** A territory that has its own site publishes its files there. */
+async function publishers(ctx: Pick<Ctx, 'db'>): Promise<Organisation[]> {
+  const elsewhere = await ownSites(ctx);
+  return (await listOrganisations(ctx)).filter((one) => !elsewhere.has(one.id));
 }

@@ -13,7 +13,7 @@ export const sharingWords = {
   publish: { fr: 'Publier leur avancement', en: 'Publish their progress' },
   save: { fr: 'Enregistrer la sélection', en: 'Save the selection' },
   task: { fr: 'Choisir les engagements à publier', en: 'Choose the commitments to publish' },
-  finding: { fr: 'Constaté par le programme', en: 'Recorded by the programme' },
+  finding: { fr: 'Constaté sur ce site', en: 'Recorded on this site' },
   noFinding: { fr: 'Pas encore de constat', en: 'No finding yet' },
   others: {
     fr: 'Autres engagements publiés par le territoire',

@@ -12,8 +12,10 @@ import { type CheckedLabel, checkedLabel } from './label.queries.ts';
 import { territoryWords } from './messages.ts';
 
 function labelText({ office, since, until }: CheckedLabel, lang: Lang): string {
-  const dates = [since, until].map((date) => date && formatPartialDate(date, lang));
-  return territoryWords.labelledBy[lang](office, dates[0] ?? null, dates[1] ?? null);
+  const w = inLang(territoryWords, lang);
+  const start = since ? w.since(formatPartialDate(since, lang), since === earliestDay(since)) : '';
+  const end = until ? w.until(formatPartialDate(until, lang), until === earliestDay(until)) : '';
+  return `${w.labelledBy(office)}${start}${end}.`;
 }
 
 /** For the annual report and the press kit. */
@@ -38,9 +40,9 @@ export async function labelLine(visit: Visit): Promise<VNode | null> {
   const label = ctx.territory && (await checkedLabel(ctx, ctx.territory.id));
   const w = inLang(territoryWords, lang);
   const results = <a href={visit.href('/territoire/resultats')}>{w.results}</a>;
-  if (!label) return (await isLabelledHere(ctx)) ? <p>{results}</p> : null;
+  if (!label) return (await isLabelledHere(ctx)) ? <p>{results}</div> : null;
   return (
-    <p class="row">
+    <div class="row">
       <span class="badge" data-tone="success">
         {w.labelChecked}
       </span>

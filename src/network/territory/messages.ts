@@ -32,10 +32,20 @@ export const territoryWords = {
   },
   credential: { fr: 'Voir l’attestation', en: 'View the credential' },
   labelledBy: {
-    fr: (office: string, since: string | null, until: string | null) =>
-      `Territoire labellisé par ${office}${since ? ` depuis le ${since}` : ''}${until ? `, jusqu’au ${until}` : ''}.`,
-    en: (office: string, since: string | null, until: string | null) =>
-      `Label granted by ${office}${since ? ` on ${since}` : ''}${until ? `, valid until ${until}` : ''}.`,
+    fr: (office: string) => `Territoire labellisé par ${office}`,
+    en: (office: string) => `Label granted by ${office}`,
+  },
+  since: {
+    fr: (date: string, isDay: boolean) => ` depuis ${isDay ? 'le ' : ''}${date}`,
+    en: (date: string, isDay: boolean) => ` ${isDay ? 'on' : 'in'} ${date}`,
+  },
+  until: {
+    fr: (date: string, isDay: boolean) => `, jusqu’${isDay ? 'au' : 'en'} ${date}`,
+    en: (date: string, _isDay: boolean) => `, valid until ${date}`,
+  },
+  keptElsewhere: {
+    fr: 'Votre annuaire et vos chiffres sont sur votre propre site.',
+    en: 'Your directory and your figures are on your own site.',
   },
   checkedOn: { fr: (day: string) => `Label vérifié le ${day}.`, en: (day: string) => `Checked on ${day}.` },
   ownSite: { fr: 'Votre propre site', en: 'Your own site' },

@@ -63,7 +63,7 @@ onEmpty(
     const workspace = await lead.get('/mon-espace');
     workspace.shows(site.url);
     assert.doesNotMatch(workspace.body, /href="\/territoires\/brest\/acteurs/);
-    (await world.visitor().get('/territoires')).lacks('Brest');
+    for (const path of ['/territoires', '/donnees']) (await world.visitor().get(path)).lacks('Brest');
     assert.deepEqual([await answerAt(world, '/territoires/brest'), site.requests], [404, []]);
 
     site.answer = (response) => response.writeHead(500).end();

@@ -105,10 +105,11 @@ export const showOwnNetwork: Screen = async (visit) => {
   const w = inLang(territoryWords, lang);
   const office = await findOffice(ctx, ctx.territory?.id);
   const compared = await comparedOf(visit, office);
+  const hasOwnSite = !compared && (await ownSites(ctx)).has(ctx.territory?.id ?? '');
   return page(visit, {
     title: w.title,
     description: w.lead,
-    heading: { lead: compared ? w.lead : w.none },
+    heading: { lead: compared ? w.lead : hasOwnSite ? w.keptElsewhere : w.none },
     body: (
       <>
         {office && <LabelCheck visit={visit} office={office} />}

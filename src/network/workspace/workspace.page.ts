@@ -3,6 +3,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { may } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { type Task, tab, type WorkspaceSource } from '#kit/http/workspace.ts';
+import { ownSites } from '#people/public.ts';
 import { memberWords } from '../members/messages.ts';
 import { listMembers } from '../members/queries.ts';
 import { statusOf } from '../members/status.rules.ts';
@@ -23,12 +24,13 @@ async function officeTasks(ctx: Ctx): Promise<Task[]> {
 }
 
 export const networkWorkspace: WorkspaceSource = {
-  dependsOn: ['network', 'label/draft'],
-  tools: (viewer) => {
+  dependsOn: ['network', 'label/draft', 'people/organisation'],
+  tools: async (viewer, ctx) => {
     if (may(viewer, networkPermissions, 'network.manage'))
       return [tab('labels', membersPath, memberWords.title)];
-    const isLead = may(viewer, networkPermissions, 'network.join');
-    return isLead ? [tab('figures', ownNetworkPath, territoryWords.title, [ownNetworkPath])] : [];
+    if (!may(viewer, networkPermissions, 'network.join')) return [];
+    const section = (await ownSites(ctx)).has(ctx.territory?.id ?? '') ? 'ownApplications' : 'figures';
+    return [tab(section, ownNetworkPath, territoryWords.title, [ownNetworkPath])];
   },
   lines: ownSiteLines,
   tasks: async (ctx, viewer) => {
