@@ -84,7 +84,10 @@ function questionsOn(page: SeenPage): string[] {
 }
 
 /** Keeps every column and answer that is proposed. Answers the number of questions: each row set aside is one, and is accepted. */
-async function importList(lead: Visitor, { text, file, answers }: RealList): Promise<number> {
+export async function importList(
+  lead: Visitor,
+  { text, file, answers }: Pick<RealList, 'text' | 'file' | 'answers'>,
+): Promise<number> {
   const questions = new Set<string>();
   let page = await sendOwnFile(lead, text, file);
   for (let turn = 0; page.path.includes('/colonnes'); turn += 1) {

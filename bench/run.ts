@@ -1,4 +1,5 @@
 // `npm run bench`: figures as ratios taken in one run, so that they hold when the machine's speed drifts.
+
 import { availableParallelism, loadavg } from 'node:os';
 import { benchActorList } from './actor-list.ts';
 import { benchActorPage } from './actor-page.ts';
@@ -30,6 +31,7 @@ import { benchPagesBaseline } from './pages-baseline.ts';
 import { benchPeer } from './peer.ts';
 import { benchRealLists } from './real-lists.ts';
 import { benchResults } from './results.ts';
+import { benchSearchQuality } from './search-quality.ts';
 import { benchSite } from './site.ts';
 import { benchStarts } from './starts.ts';
 import { benchStockFilter } from './stock-filter.ts';
@@ -48,6 +50,7 @@ const benches = {
   import: benchImport,
   'import-peer': benchImportPeer,
   'real-lists': benchRealLists,
+  'search-quality': benchSearchQuality,
   'job-memory': benchJobMemory,
   site: benchSite,
   'contact-sheet': benchContactSheet,

@@ -41,7 +41,6 @@ async function posts({ ctx, writesPosts }: SearchReader, kind: 'news' | 'page'):
     path: post.path,
     title: post.title,
     detail: inBoth((lang) => summaryOf(post.body[lang])),
-    body: post.body,
     text: `${post.typedBody.fr}\n${post.typedBody.en}`,
     date: kind === 'page' ? null : (post.happenedOn ?? civilDay(post.publishedAt)),
     flag: post.withdrawn ? 'restricted' : null,
