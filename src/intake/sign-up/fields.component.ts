@@ -37,7 +37,10 @@ function siteField({ applicant: { site } }: SignUpCall, publicUrl: string): Form
   if (!site) return ask.fixed(null);
   return ask
     .text(site.label, { hint: site.hint, max: 490, autocomplete: 'url' })
-    .map((text) => (/^[^\s/:@]+\.[a-z]{2,}(\/|$)/i.test(text) ? `https://${text}` : text))
+    .map(
+      (text) => (/^[^\s/:@]+\.[a-z]{2,}(\/|$)/i.test(text) ? `https://${text}` : text),
+      (url) => url,
+    )
     .check((url) => {
       const fault = urlFault(url, []);
       if (fault === 'URL_INVALID' || fault === 'URL_CREDENTIALS') return 'SITE_INVALID';

@@ -18,7 +18,6 @@ import {
   startSite,
 } from '../../../test/harness/network-site.ts';
 import { ownProgramme } from '../../../test/harness/own-programme.ts';
-import { storedRow } from '../../../test/harness/stored.ts';
 import { night, serve, withOtherSite } from '../../../test/harness/two-sites.ts';
 import { filled } from '../../../test/harness/wording.ts';
 import { onEmpty, story } from '../../../test/harness/world.ts';
@@ -84,6 +83,9 @@ story('the office’s calls and awards reach a territory’s companies, and stay
       ['Brassik & Cie', '000000125', ''],
     );
 
+    for (const { path } of calls)
+      assert.equal((await guest.get(`${path}/inscription?organisation=%3Cb%3E&siret=x`)).status, 200, path);
+
     const history = await manager.get('/mon-entreprise/historique');
     history.shows(fromOfficeWords.award, filled(fromOfficeWords.recovered, formatAmount(3_000_000n, 'fr')));
     history.lacks('Un second site');
@@ -103,8 +105,7 @@ story('the office’s calls and awards reach a territory’s companies, and stay
     }
     assert.equal((await guest.get(acceleratorPath('x'))).status, 404);
 
-    const { rank } = await storedRow(home, 'register.actor', { name: 'Abeille' });
-    await saveForm(team, `/territoire/acteurs/selection/visibilite?ligne=${rank}`, { visibility: 'team' });
+    await saveForm(team, '/acteurs/abeille/modifier', { visibility: 'team' });
     (await home.visitor().get('/acteurs/ruche')).lacks('Abeille');
   }),
 );
