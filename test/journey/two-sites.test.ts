@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { reportedWords } from '#evidence/commitments/reports.messages.ts';
-import { signUpWords } from '#intake/parts.tsx';
 import { civilDay } from '#kit/dates/instant.ts';
 import { actNames } from '#label/audits/renewal.messages.ts';
+import { callWords } from '#label/calls/messages.ts';
 import { externalCallsPath } from '#label/candidatures/navigation.component.tsx';
 import { dossierWords } from '#label/core/dossier.messages.ts';
 import { originWords } from '#label/core/origin.messages.ts';
@@ -158,7 +158,7 @@ async function signUp(dossier: string): Promise<void> {
     await anna.visitor.get(`${dossier}/dossier`),
     officeCallWords.signUp,
   );
-  await fill(applicant.visitor, call.link(signUpWords.signUp), lead);
+  await fill(applicant.visitor, call.link(callWords.apply), lead);
   await fill(applicant.visitor, await office.mailedLink(lead.email, '/inscriptions'));
 }
 

@@ -1,9 +1,12 @@
 import assert from 'node:assert/strict';
 import { handOn } from '../../../test/harness/decision-steps.ts';
+import { enterFigure } from '../../../test/harness/dossier-steps.ts';
 import { addFiled, addLabelled, stepOn } from '../../../test/harness/life-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { runTask } from '../../../test/harness/scheduler.ts';
 import { story, type World } from '../../../test/harness/world.ts';
+import { updateWords } from '../dossier/figures/update.messages.ts';
+import { oldFigureWords } from '../filing/old-figures.messages.ts';
 
 const acts = '/instruction/essai/label';
 
@@ -220,4 +223,20 @@ story('a label that expires closes a request that was never filed, which stays s
   assert.ok(!(await office.get('/instruction?etat=closed')).body.includes(slug));
   for (const path of [`/candidatures/${slug}`, `/candidatures/${slug}/lettres`, `/instruction/${slug}`])
     assert.equal((await office.get(path)).status, 404, path);
+});
+
+story('a renewal flags an old figure, and offers the newest', async (world) => {
+  await backInPlay(world);
+  const renewal = `/candidatures/${(await ask(world)).slug}`;
+  const lead = await world.enter('mandate/essai-lead');
+  for (const [value, asOf] of [
+    ['100', '2021'],
+    ['150', '2023'],
+    ['190', '2025'],
+  ] as const)
+    await enterFigure(lead, renewal, 'emplois', { value, asOf });
+  const row = (await lead.get(`${renewal}/depot`)).row(oldFigureWords.title, '100');
+  row.lacks('150');
+  (await lead.send(row.form(updateWords.use))).lacks(oldFigureWords.title);
+  (await lead.get(`${renewal}/depot`)).shows('190');
 });

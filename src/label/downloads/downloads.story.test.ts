@@ -96,7 +96,7 @@ story(
     await sqlOn(
       world,
       `insert into label.deposit (id, candidature_id, number, at, person_id, mandate_id, content, sha256, pieces)
-     select gen_random_uuid(), candidature_id, 2, at, person_id, mandate_id, content, sha256, pieces from label.deposit
+     select gen_random_uuid(), candidature_id, 2, at, person_id, mandate_id, content || '{"commitments": []}', sha256, pieces from label.deposit
      where content ->> 'candidature' = 'digital-grenoble-repetition'`,
     );
     const textOf = async (path) => pdfText(await bytesOf(lead, `${rehearsalFile}${path}`));

@@ -18,6 +18,7 @@ import { standingOn } from '../candidatures/shown-state.rules.ts';
 import { StandingNotice, StateBadge } from '../candidatures/status.component.tsx';
 import { commitmentsPath } from '../commitments/forms.page.ts';
 import { followedCandidature, labelPermissions, mayFollowUp } from '../core/permissions.ts';
+import { pledgeNotice } from '../letters/pledge.component.tsx';
 import { commitmentStandings } from '../model/commitment-standing.rules.ts';
 import { isMember } from '../model/label-on.rules.ts';
 import { noteMeeting } from './actions.ts';
@@ -120,6 +121,7 @@ export async function showFollowUp(visit: Visit): Promise<Response> {
     actions: teamActions(visit, candidature),
     body: (
       <>
+        {await pledgeNotice(visit, candidature)}
         <StandingNotice visit={visit} candidature={candidature} />
         <section aria-labelledby="engagements">
           <h2 id="engagements">{w.commitments}</h2>
@@ -175,6 +177,7 @@ async function showExternalFollowUp(visit: Visit, candidature: Candidature): Pro
     actions: [{ path: `/candidatures/${candidature.slug}/dossier/engagements`, label: w.addCommitment }],
     body: (
       <>
+        {await pledgeNotice(visit, candidature)}
         <section aria-labelledby="engagements">
           <h2 id="engagements">{w.commitments}</h2>
           <Commitments visit={visit} candidature={candidature} followed={followed} writes={true} />

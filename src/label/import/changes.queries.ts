@@ -116,8 +116,24 @@ async function figureChanges(
       choice?.figureId === (values.at(-1)?.figure.id ?? null) && choice.blankReason === blankReason;
     if (isChosen && values.every((one) => byId.has(one.figure.id))) return [];
     const before = isChosen ? null : (byId.get(choice?.figureId ?? '') ?? choice?.blankReason ?? null);
-    return { key, name, blankReason, values, before, version: (choice?.version ?? 0) + 1 };
+    return {
+      key,
+      name,
+      blankReason,
+      values: replacing(values, before),
+      before,
+      version: (choice?.version ?? 0) + 1,
+    };
   });
+}
+
+/** A replaced figure of an earlier date that the file does not list was wrong: it must not become a point of the chart. */
+function replacing(values: CitedFigure[], before: CitedFigure | string | null): CitedFigure[] {
+  const last = values.at(-1);
+  if (!last || before === null || typeof before === 'string') return values;
+  const { id, asOf } = before.figure;
+  if ((asOf ?? '') >= (last.figure.asOf ?? '') || values.some((one) => one.figure.id === id)) return values;
+  return values.with(-1, { ...last, figure: { ...last.figure, replaces: id } });
 }
 
 /** An id comes from the figure's content, so a second upload finds it again. */

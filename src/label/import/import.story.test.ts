@@ -1,9 +1,14 @@
 import assert from 'node:assert/strict';
+import { generateKeyPairSync } from 'node:crypto';
 import { zipSync } from 'fflate';
 import { citedDeliberations } from '#council/public.ts';
 import { commitmentsOf } from '#evidence/public.ts';
+import { keyRingOf, withNewKey } from '#journal/checkpoints/keys.rules.ts';
+import { signDocument } from '#journal/checkpoints/signed-document.rules.ts';
 import { present } from '#kit/base/result.ts';
 import { sampleFiles } from '#kit/files/sample-files.ts';
+import { memberWords } from '#network/members/messages.ts';
+import { ownNetworkPath } from '#network/model/member.rules.ts';
 import {
   datedCall,
   enterFigure,
@@ -18,7 +23,7 @@ import {
 import { labelCall, publishLabelCall } from '../../../test/harness/label-call-steps.ts';
 import { attachFile } from '../../../test/harness/piece-steps.ts';
 import { outbox, storedRow, storedRows } from '../../../test/harness/stored.ts';
-import { night, withOtherSite } from '../../../test/harness/two-sites.ts';
+import { withOtherSite } from '../../../test/harness/two-sites.ts';
 import { filled } from '../../../test/harness/wording.ts';
 import { onEmpty, type World } from '../../../test/harness/world.ts';
 import { callTemplates } from '../call-editor/queries.ts';
@@ -40,6 +45,7 @@ import { outsideVoteWords } from '../team/outside-vote.messages.ts';
 import { fileRefusals, previewRefusals, importWords as w } from './messages.ts';
 
 const imported = '/candidatures/armor';
+const otherKey = keyRingOf(withNewKey([], generateKeyPairSync('ed25519').privateKey, new Date(0)), []);
 const place = { territory: '22' };
 const said = (text: string): object => ({ fr: text, en: text });
 const questionnaire = {
@@ -245,7 +251,7 @@ atOffice(
         await signedAgain(home, zip, ({ call }) => ({ call: { ...call, id: crypto.randomUUID() } })),
       ],
       ['EXAMPLE', await signedAgain(home, zip, ({ site }) => ({ site: { ...site, example: true } }))],
-      ['OTHER_KEY', await signedAgain(world, zip, () => ({}))],
+      ['OTHER_KEY', withJson((text) => JSON.stringify(signDocument(JSON.parse(text), otherKey, [])))],
     ];
     for (const [code, bytes] of cases)
       assert.deepEqual((await uploadZip(applicant, bytes)).refusals(fileRefusals), { files: code });
@@ -293,7 +299,7 @@ onEmpty('answers follow a newer call on both sites, and what no longer fits is l
       const { path } = await lead.send(form, { title: 'Copie', callName: 'Label', source: 'file', files });
       assert.equal((await candidatureAt(home, path)).call.closes, '2027-04-30');
 
-      await night(national, home);
+      await lead.send((await lead.get(ownNetworkPath)).form(memberWords.refresh));
       const updated = await lead.send((await lead.get(`${dossier}/dossier`)).form(officeCallWords.update));
       updated.find('region', officeCallWords.notAsked).shows('Un atelier partagé');
       assert.equal((await candidatureAt(home, dossier)).call.closes, '2027-04-30');

@@ -8,7 +8,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { CommitmentDraft } from '../commitments/commitment-form.rules.ts';
 import { homeCommitmentIds, importedKey } from '../commitments/origin.queries.ts';
 import { draftOf, isSameCommitment } from '../commitments/revision.rules.ts';
-import type { FileLetter } from '../downloads/dossier-file.rules.ts';
+import type { DossierFile, FileLetter } from '../downloads/dossier-file.rules.ts';
 import type { StoredLetter } from '../letters/letter.rules.ts';
 import { pledgeId } from '../letters/pledge.rules.ts';
 import { lettersInForce, type SignedLetter } from '../letters/queries.ts';
@@ -52,9 +52,13 @@ export async function readSupportChanges(
   target: Target,
   fit: Fit,
 ): Promise<SupportChanges & Refused> {
+  const { file } = upload;
+  const letters = await letterChanges(ctx, upload, target);
+  const refused = new Set(letters.refusedLetters.map((one) => pledgeId(homeLetter(file, one))));
+  const commitments = file.commitments.filter(({ id }) => !refused.has(id));
   return {
-    ...(await letterChanges(ctx, upload, target)),
-    commitments: await commitmentChanges(ctx, upload, target.id, fit),
+    ...letters,
+    commitments: await commitmentChanges(ctx, { ...file, commitments }, target.id, fit),
     votes: await voteChanges(ctx, upload, target.id),
   };
 }
@@ -101,7 +105,7 @@ async function letterChanges(
 
 async function commitmentChanges(
   ctx: Ctx,
-  { file }: Upload,
+  file: DossierFile,
   candidatureId: string,
   fit: Fit,
 ): Promise<CommitmentChange[]> {

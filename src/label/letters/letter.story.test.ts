@@ -1,4 +1,7 @@
 import assert from 'node:assert/strict';
+import { commitmentsOf } from '#evidence/public.ts';
+import { exampleId } from '#kit/base/ids.ts';
+import { pledgeLetter, signPledge } from '../../../test/harness/dossier-steps.ts';
 import {
   inviteLetter,
   letters,
@@ -7,7 +10,11 @@ import {
   writtenLetter,
 } from '../../../test/harness/letter-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
-import { story } from '../../../test/harness/world.ts';
+import { storedRow } from '../../../test/harness/stored.ts';
+import { story, type World } from '../../../test/harness/world.ts';
+import { letterWords } from './messages.ts';
+import { pledgeWords } from './pledge.messages.ts';
+import { letterSigningWords } from './signing.messages.ts';
 
 story('an outsider reads who asks and what becomes of the data, writes, previews, signs', async (world) => {
   const { team, link } = await inviteLetter(world);
@@ -178,4 +185,50 @@ story('a reminder gives another link; the first one still opens until its own en
   assert.equal((await outsider.get(link)).status, 410);
   const signed = await signLetter(outsider, second);
   assert.match(signed.text, /Lettre signée/);
+});
+
+async function bankAmounts({ ctx }: World): Promise<(bigint | null)[]> {
+  const all = await commitmentsOf(
+    ctx,
+    `label/candidature/${exampleId('candidature/digital-grenoble-repetition')}`,
+  );
+  return all.filter((one) => /banque du port/i.test(one.owner)).map((one) => one.now.amountCents);
+}
+
+story(
+  'a signed pledge is a commitment, which follows its letter’s correction and withdrawal',
+  async (world) => {
+    const { team, link } = await inviteLetter(world, 'Banque du Port');
+    const bank = world.visitor();
+    const signed = await signPledge(bank, await bank.get(link));
+    assert.deepEqual(await bankAmounts(world), [5_000_000n]);
+    (await world.visitor().get('/engagements')).lacks(pledgeLetter.promise_wording);
+    await signPledge(bank, await bank.follow(signed, letterSigningWords.correct), {
+      promise_amount: '60 000',
+    });
+    assert.deepEqual(await bankAmounts(world), [6_000_000n]);
+    const row = (await team.get(letters)).rows().find((one) => one.text.includes('Banque du Port'));
+    assert.ok(row);
+    await team.send(row.form(letterWords.revokeNow));
+    assert.deepEqual(await bankAmounts(world), []);
+  },
+);
+
+story('a pledge that the team may have typed already is added only when it says so', async (world) => {
+  const { team, link } = await inviteLetter(world, 'Banque du Port');
+  const path = `${rehearsal}/dossier/engagements`;
+  await team.post(path, {
+    wording: 'Un apport',
+    owner: 'BANQUE DU PORT',
+    kind: 'cash',
+    amount: '50000',
+    once: 'typed',
+  });
+  const bank = world.visitor();
+  await signPledge(bank, await bank.get(link));
+  assert.deepEqual(await bankAmounts(world), [5_000_000n]);
+  (await team.get(`${rehearsal}/suivi`)).shows(pledgeWords.uncounted);
+  const { id } = await storedRow(world, 'label.letter', { structure_name: 'Banque du Port' });
+  await team.send((await team.get(path)).form(pledgeWords.add), { letters: [String(id)] });
+  assert.deepEqual(await bankAmounts(world), [5_000_000n, 5_000_000n]);
 });
