@@ -120,10 +120,12 @@ const factCount = ({ facts }: Company): number =>
     .flat()
     .filter((one) => !lacksAmount(one)).length;
 
-/** One company for each id: the listing with the most figures, or else the first, completed with the others. */
+/** One company for each id: its most detailed listing, completed with the others. */
 export function eachOnce(listings: readonly NetworkCompany[]): NetworkCompany[] {
   return [...Map.groupBy(listings, (one) => one.id).values()].map((own) =>
-    own.sort((a, b) => factCount(b) - factCount(a)).reduce((main, other) => completedWith(main, other)),
+    own
+      .sort((a, b) => Number(a.hasTotalsOnly) - Number(b.hasTotalsOnly) || factCount(b) - factCount(a))
+      .reduce((main, other) => completedWith(main, other)),
   );
 }
 

@@ -3,8 +3,8 @@ import { counted } from '#kit/base/grammar.ts';
 export const awardWords = {
   title: { fr: 'Aides par territoire', en: 'Awards by territory' },
   lead: {
-    fr: 'Une aide compte pour le territoire labellisé dont l’annuaire public contient le SIREN du bénéficiaire, sinon pour celui de sa commune, sinon « ailleurs ». En cas de doute, vous choisissez.',
-    en: 'An award counts for the labelled territory whose public directory has the beneficiary’s SIREN, or else for the one that covers its town, or else as “elsewhere”. Where there is a doubt, you choose.',
+    fr: 'Une aide compte pour le territoire labellisé dont l’annuaire public contient le SIREN du bénéficiaire, sinon pour celui de sa commune, sinon « ailleurs ». En cas de doute, vous choisissez. Le payé net déduit les remboursements.',
+    en: 'An award counts for the labelled territory whose public directory has the beneficiary’s SIREN, or else for the one that covers its town, or else as “elsewhere”. Where there is a doubt, you choose. Net paid deducts repayments.',
   },
   count: {
     fr: (count: number) => counted(count, 'fr', 'aide'),
@@ -27,7 +27,7 @@ export const awardWords = {
   day: { fr: 'Attribuée le', en: 'Awarded on' },
   envelope: { fr: 'Enveloppe', en: 'Budget' },
   committed: { fr: 'Engagé', en: 'Committed' },
-  net: { fr: 'Payé, remboursements déduits', en: 'Paid, less repayments' },
+  net: { fr: 'Payé net', en: 'Net paid' },
   elsewhere: { fr: 'Ailleurs', en: 'Elsewhere' },
   automatic: { fr: 'Revenir au rattachement automatique', en: 'Go back to automatic matching' },
   choose: { fr: 'Choisir le territoire', en: 'Choose the territory' },

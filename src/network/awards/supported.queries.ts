@@ -67,11 +67,11 @@ export interface FundedAccelerator {
   readonly companies: number | null;
 }
 
-/** The beneficiaries of the calls for accelerators among these awards, which are of one set of books. The largest first. */
+/** In one set of books, the beneficiaries that answered a call for accelerators or supported a listed company. The largest first. */
 export async function acceleratorsOf(ctx: Reader, awards: readonly Award[]): Promise<FundedAccelerator[]> {
   const supports = await supportsByAccelerator(ctx);
   const byUnit = Map.groupBy(
-    awards.filter((one) => one.call.purpose === 'accelerator'),
+    awards.filter((one) => one.call.purpose === 'accelerator' || supports.has(sirenOf(one) ?? '')),
     legalUnitOf,
   );
   return [...byUnit.values()]

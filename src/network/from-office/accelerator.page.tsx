@@ -43,9 +43,11 @@ export function withAcceleratorPage(showNetwork: Screen): Screen {
     const siren = url.searchParams.get(acceleratorParameter);
     if (siren === null) return showNetwork(visit);
     const awards = /^\d{9}$/.test(siren) && hasArea(ctx, 'funding') ? await awardsTo(ctx, siren) : [];
-    const { beneficiary } = found(awards.findLast((one) => one.call.purpose === 'accelerator'));
-    const ledger = { office: null, day: civilDay(ctx.now()), awards: awards.map(publicAward) };
     const elsewhere = (await supportsByAccelerator(ctx)).get(siren) ?? [];
+    const { beneficiary } = found(
+      awards.findLast((one) => one.call.purpose === 'accelerator' || elsewhere.length > 0),
+    );
+    const ledger = { office: null, day: civilDay(ctx.now()), awards: awards.map(publicAward) };
     return page(visit, {
       title: beneficiary,
       crumbs: [{ path: networkPath, label: networkWords.network[lang] }],

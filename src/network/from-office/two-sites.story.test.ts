@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { selectionWords } from '#champions/selection/messages.ts';
 import { callWords } from '#funding/calls/messages.ts';
+import { signedDocument } from '#journal/public.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { acceleratorWords } from '#outreach/accelerators/messages.ts';
 import { pressWords } from '#outreach/missions/messages.ts';
@@ -25,6 +26,7 @@ import { acceleratorPath } from '../awards/published.rules.ts';
 import { ownNetworkPath } from '../model/member.rules.ts';
 import { phaseAt } from '../national/calls.rules.ts';
 import { territoryWords } from '../territory/messages.ts';
+import { findOffice } from '../territory/queries.ts';
 import { fromOfficeWords } from './messages.ts';
 
 const accelerator = '000000117';
@@ -168,4 +170,27 @@ onEmpty(
       for (const path of pages) (await guest.get(path)).lacks('Grande');
       (await office.get(rules.path)).shows('Avis du jury');
     }),
+);
+
+story('an earlier office, or one whose calls lead to another address, is followed without them', (world) =>
+  withOtherSite(world, async (home) => {
+    for (const one of [world, home]) allowLoopback(one);
+    const { calls, awards: _, signature: __, ...earlier } = await networkJson(world);
+    const files = new Map([['/reseau.json', JSON.stringify(await signedDocument(world.ctx, earlier))]]);
+    const office = await startSite(() => files);
+    const { person, ids } = await ownProgramme(home);
+    const team = await person('Léa', ['territory_lead', 'armor']);
+    await team.send((await team.get(ownNetworkPath)).form(territoryWords.follow), { url: office.url });
+    (await team.get('/appels')).lacks(calls[0].title);
+
+    const altered = { ...earlier, name: 'Renamed', calls: [{ ...calls[0], path: '@other.invalid/x' }] };
+    files.set('/reseau.json', JSON.stringify(await signedDocument(world.ctx, altered)));
+    await night(home);
+    office.close();
+    assert.partialDeepStrictEqual(await findOffice(home.ctx, ids.get('armor')), {
+      failure: null,
+      content: { name: 'Renamed' },
+    });
+    (await home.visitor().get('/appels')).lacks(calls[0].title);
+  }),
 );
