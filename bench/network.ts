@@ -118,6 +118,9 @@ async function measurePages(parts: AppParts, say: Say): Promise<void> {
       `  ${isKept ? 'from the page cache' : 'drawn each time'}, medians: /reseau ${network.toFixed(1)} ms, /acteurs ${list.toFixed(1)} ms, ratio ${(network / list).toFixed(2)} (target: 3)`,
     );
   }
+  say(
+    `  the first search, which builds the index: ${(await timed('/reseau?q=entreprise+123')).toFixed(0)} ms`,
+  );
   say(`  a search: ${(await timed('/reseau?q=entreprise+1234')).toFixed(0)} ms`);
 }
 

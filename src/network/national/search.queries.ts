@@ -1,82 +1,24 @@
 // The directory's search, on the companies of every territory.
 import { sql } from 'kysely';
-import { cached } from '#journal/public.ts';
-import { runStepsWithPauses } from '#kit/base/steps.ts';
-import { PackedList } from '#kit/cache/packed-list.ts';
-import { sharedText } from '#kit/cache/share-values.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import {
-  createSearchIndex,
-  documentOf,
-  type Matches,
-  type SearchIndex,
-  searchRanks,
-} from '#register/public.ts';
+import { type Matches, searchRanks } from '#register/public.ts';
 import type { Member } from '../model/member.rules.ts';
-import {
-  type Company,
-  type CompanyRow,
-  companiesOf,
-  type SearchedRow,
-  searchedItem,
-  searchedText,
-} from './companies.rules.ts';
-import { companyColumns, directories } from './queries.ts';
+import { type Company, type CompanyRow, companiesOf, searchedText } from './companies.rules.ts';
+import { companyColumns } from './queries.ts';
+import { type NetworkIndex, networkIndex } from './search-index.queries.ts';
 
 type Reader = Pick<Ctx, 'db'>;
-type Key = Pick<CompanyRow, 'memberId' | 'slug'>;
 
-interface NetworkIndex {
-  readonly index: SearchIndex;
-  /** Both by the number that the index gives a row. */
-  readonly memberIds: string[];
-  readonly slugs: PackedList<{ readonly slug: string }>;
-}
-
-const batchRows = 2500;
 const resultsMax = 500;
-
-async function readBatch(
-  { db }: Reader,
-  after: Key | undefined,
-): Promise<(Key & SearchedRow & Pick<CompanyRow, 'searched'>)[]> {
-  const { rows } = await sql<CompanyRow>`
-    select member_id as "memberId", slug, name, siren, commune, sectors, champion, searched, summary from network.company
-    where ${after ? sql`(member_id, slug) > (${after.memberId}::uuid, ${after.slug}::text)` : sql`true`}
-    order by member_id, slug limit ${batchRows}`.execute(db);
-  return rows;
-}
-
-const networkIndex = cached({
-  dependsOn: directories,
-  load: async (ctx: Reader): Promise<NetworkIndex> => {
-    const all: NetworkIndex = { index: createSearchIndex(), memberIds: [], slugs: new PackedList() };
-    for (
-      let rows = await readBatch(ctx, undefined);
-      rows.length > 0;
-      rows = await readBatch(ctx, rows.at(-1))
-    ) {
-      const documents = rows.map((row) => {
-        all.memberIds.push(sharedText(row.memberId));
-        // Of equal answers, champions come first.
-        const sortName = [row.champion ? 0 : 1, row.searched].join('');
-        return documentOf({ ...searchedItem([row]), sortName }, all.slugs.add({ slug: row.slug }));
-      });
-      all.index.put(documents);
-    }
-    await runStepsWithPauses(all.index.settle());
-    return all;
-  },
-});
 
 async function rowsAt(
   { db }: Reader,
-  { memberIds, slugs }: NetworkIndex,
+  { memberIds, rows: versions }: NetworkIndex,
   ranks: readonly number[],
 ): Promise<CompanyRow[]> {
   if (ranks.length === 0) return [];
   const { rows } = await sql<CompanyRow>`select ${companyColumns}
-    from unnest(${ranks.map((rank) => memberIds[rank])}::uuid[], ${ranks.map((rank) => slugs.at(rank)?.slug)}::text[])
+    from unnest(${ranks.map((rank) => memberIds[rank])}::uuid[], ${ranks.map((rank) => versions.at(rank)?.slug)}::text[])
       with ordinality as found (member_id, slug, place)
     join network.company using (member_id, slug) order by place`.execute(db);
   return rows;
