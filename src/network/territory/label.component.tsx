@@ -40,7 +40,7 @@ export async function labelLine(visit: Visit): Promise<VNode | null> {
   const label = ctx.territory && (await checkedLabel(ctx, ctx.territory.id));
   const w = inLang(territoryWords, lang);
   const results = <a href={visit.href('/territoire/resultats')}>{w.results}</a>;
-  if (!label) return (await isLabelledHere(ctx)) ? <p>{results}</div> : null;
+  if (!label) return (await isLabelledHere(ctx)) ? <p>{results}</p> : null;
   return (
     <div class="row">
       <span class="badge" data-tone="success">
@@ -50,6 +50,6 @@ export async function labelLine(visit: Visit): Promise<VNode | null> {
       {results}
       <a href={siteLink(label.url, holderPath(labelHolder(label.slug)), lang)}>{w.credential}</a>
       <a href={visit.href(ownNetworkPath)}>{w.title}</a>
-    </p>
+    </div>
   );
 }
