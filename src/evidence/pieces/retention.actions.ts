@@ -17,7 +17,7 @@ const batchSize = 5;
  * could so be under way unseen: `pause` lets it finish, and a file that is in use again is put back. The bytes go before the
  * deletion is recorded, so that the next run completes what a crash interrupted.
  */
-export async function deleteWithdrawnFiles(
+async function deleteWithdrawnFiles(
   ctx: Ctx,
   withdrawnBefore: Date,
   pause: () => Promise<void>,

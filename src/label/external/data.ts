@@ -4,9 +4,8 @@ export const externalData: DataDeclaration = {
   download: 'candidatures/',
   tables: {
     'label.external_call': {
-      plain: 'call_id',
       plain:
-        'office_slug shared_commitments office_url call_slug filed_on decision decided_on label_from label_until',
+        'call_id office_slug shared_commitments office_url call_slug filed_on decision decided_on label_from label_until',
       text: 'organiser reference note office_record',
     },
   },
