@@ -6,7 +6,6 @@ import { facetNames } from '../actors/subdomains.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import { domains, nameOf } from '../core/vocabulary.rules.ts';
 import { type ActorFilters, type ActorRequest, everyActor } from '../model/filters.rules.ts';
-import { currentNeeds } from '../need-data/queries.ts';
 import { searchIndex } from '../search-index/queries.ts';
 import { selectActors } from '../search-index/select-actors.rules.ts';
 import {
@@ -20,7 +19,6 @@ import {
 } from './filter-words.rules.ts';
 import { matchedActors } from './filters.queries.ts';
 import { type ActorCards, type ActorList, cardsOf, listActors } from './list.queries.ts';
-import { stagesByRank } from './value-rows.queries.ts';
 
 /** Few writes change the towns, and there may be thousands. */
 const recentTowns = recentResults<FilterNames>(8);
@@ -47,8 +45,8 @@ async function offeredFilters(ctx: Reader, { own = [], ...filters }: ActorFilter
   const names = facetNamesOf(await searchIndex(ctx));
   const isFree = (key: string): boolean => own.every(([name]) => name !== key);
   return [
-    ...(isFree('need') && (await currentNeeds(ctx)).length > 0 ? [needFilterNames] : []),
-    ...(isFree('stage') && (await stagesByRank(ctx)).size > 0 ? [stageFilterNames] : []),
+    ...(isFree('need') ? [needFilterNames] : []),
+    ...(isFree('stage') ? [stageFilterNames] : []),
     ...(filters.domain.length === 0 ? [names.domain] : []),
     ...(filters.commune.length === 0 ? [names.commune] : []),
   ];
