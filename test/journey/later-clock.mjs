@@ -29,7 +29,8 @@ if (CLOCK_FILE) {
     const moment = readFileSync(CLOCK_FILE, 'utf8');
     if (Number.isNaN(Date.parse(moment))) return;
     offset = Date.parse(moment) - realNow();
-    await Promise.all(everyMinute.map((run) => run()));
+    // Twice, since the first call may only join a round that began before the move.
+    for (let round = 0; round < 2; round += 1) await Promise.all(everyMinute.map((run) => run()));
     if (isMainThread) process.stdout.write(`Clock moved to ${moment}\n`);
   });
 }

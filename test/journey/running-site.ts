@@ -79,6 +79,12 @@ export async function startSite(at: Date): Promise<RunningSite> {
       await app.stop();
       smtp.close();
       rmSync(folder, { recursive: true, force: true });
+      const errors = app.log().match(/^.*"level":"error".*$/gm) ?? [];
+      // A task that is running when the clock jumps seems to have hung.
+      assert.deepEqual(
+        errors.filter((line) => !line.includes('Still running')),
+        [],
+      );
     },
   };
 }

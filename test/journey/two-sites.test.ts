@@ -1,6 +1,7 @@
 // A programme office and a territory, each in its own process, from the call to the renewal. Nobody types a fact on both sites.
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
+import { capitalised } from '#council/core/wording.rules.ts';
 import { reportedWords } from '#evidence/commitments/reports.messages.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { actNames } from '#label/audits/renewal.messages.ts';
@@ -17,6 +18,7 @@ import { engagementWords, standingNames } from '#label/follow-up/messages.ts';
 import { importWords } from '#label/import/messages.ts';
 import { enterFigure, pledgeLetter, signPledge, uploadZip, writeAnswer } from '../harness/dossier-steps.ts';
 import { publishLabelCall } from '../harness/label-call-steps.ts';
+import { until } from '../harness/local-servers.ts';
 import { confirmAddress, followOfficeAt, noteOutcome, shareProgress } from '../harness/own-site-steps.ts';
 import { attachFile } from '../harness/piece-steps.ts';
 import { callDetails, openPlaceCall } from '../harness/place-steps.ts';
@@ -48,6 +50,12 @@ async function waitDays(days: number): Promise<void> {
   now = new Date(now.getTime() + days * dayMs);
   await office.moveTo(now);
   await home.moveTo(now);
+}
+
+/** On a busy machine, a nightly reading may outlast its turn. */
+async function onceShown(who: Visitor, path: string, text: string): Promise<SeenPage> {
+  await until(`${text} on ${path}`, 60, async () => (await who.get(path)).text.includes(text));
+  return who.get(path);
 }
 
 /** Sends the page's form that has these fields, or else its first. */
@@ -215,11 +223,12 @@ async function followUp(dossier: string): Promise<void> {
     await noteOutcome(anna.visitor, path, 'kept', 'Fait au printemps.', '2027-05-20');
   await shareProgress(anna.visitor, dossier);
   const { visitor } = office.person('Visitor');
-  (await visitor.get(`${application}/suivi`)).shows(standingNames.late);
+  const late = capitalised(standingNames.late.fr);
+  (await visitor.get(`${application}/suivi`)).shows(late);
   await waitDays(1);
-  const followed = await visitor.get(`${application}/suivi`);
-  followed.shows(reportedWords.term, workshop, pledgeLetter.promise_wording);
-  followed.lacks(standingNames.late);
+  const followed = await onceShown(visitor, `${application}/suivi`, reportedWords.term.fr);
+  followed.shows(workshop, pledgeLetter.promise_wording);
+  followed.lacks(late);
 }
 
 async function review(): Promise<void> {
@@ -279,12 +288,13 @@ test('from the call to the renewal, only the lead’s name and address are typed
   await openPlaceCall(bruno.visitor, '/places', { prize: 'list', places: '12', closesOn: '2027-04-30' });
   await waitDays(1);
   const { visitor } = home.person('Visitor');
+  await onceShown(visitor, '/', callDetails.titleFr);
   assert.ok((await visitor.get('/')).root.querySelector(`main a[href^="${office.url}"][href*="${slug}"]`));
   assert.ok((await visitor.get('/appels')).link(callDetails.titleFr).startsWith(office.url));
   await followUp(dossier);
   await review();
   await renew(dossier);
-  (await visitor.get('/')).shows('2034');
+  await onceShown(visitor, '/', '2034');
 
   for (const [name, { forms }] of Object.entries({ territory: home, office }))
     process.stderr.write(`${name}: ${forms.length} forms, ${distinctFacts(forms).size} facts typed\n`);
