@@ -43,7 +43,8 @@ const details = {
 story('the office’s calls and awards reach a territory’s companies, and stay while it is down', (world) =>
   withOtherSite(world, async (home) => {
     const [office, own] = [await serve(world), await serve(home)];
-    const team = await (await ownProgramme(home)).person('Léa', ['territory_lead', 'armor']);
+    const { person } = await ownProgramme(home);
+    const team = await person('Léa', ['territory_lead', 'armor']);
     const { manager, slug } = await companyWithManager(home, {
       team,
       name: 'Brassik & Cie',
@@ -107,7 +108,9 @@ story('the office’s calls and awards reach a territory’s companies, and stay
     }
     assert.equal((await guest.get(acceleratorPath('x'))).status, 404);
 
-    await saveForm(team, '/acteurs/abeille/modifier', { visibility: 'team' });
+    await saveForm(await person('Noé', ['territory_lead', 'armor']), '/acteurs/abeille/modifier', {
+      visibility: 'team',
+    });
     (await home.visitor().get('/acteurs/ruche')).lacks('Abeille');
   }),
 );
