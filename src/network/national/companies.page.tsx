@@ -62,7 +62,12 @@ function ResultTable({ lang, query, ...table }: TableProps): VNode {
         { head: w.town, cell: ({ main }) => main.commune },
         {
           head: w.sector,
-          cell: ({ main }) => main.sectors.flatMap((one) => sectorName(one, lang) ?? []).join(', '),
+          cell: ({ main }) => (
+            <Marked
+              text={main.sectors.flatMap((one) => sectorName(one, lang) ?? []).join(', ')}
+              query={query}
+            />
+          ),
         },
         {
           head: networkWords.territory[lang],

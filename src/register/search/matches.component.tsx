@@ -45,7 +45,7 @@ export function MatchingNotes({ needs = [], query, lang }: NotesProps): VNode {
 
 export function PartialMatches({ lang, children }: { lang: Lang; children: ComponentChildren }): VNode {
   return (
-    <section class="stack" aria-labelledby="partial-matches">
+    <section class="stack partial-matches" aria-labelledby="partial-matches">
       <div>
         <h2 id="partial-matches">{matchWords.partial[lang]}</h2>
         <p class="muted">{matchWords.partialHint[lang]}</p>
