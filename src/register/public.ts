@@ -38,7 +38,14 @@ export {
   type Tally,
   tallyOf,
 } from './change/split.rules.ts';
-export { changePartNames, levelCoverage, levelText, percentDone, signedText } from './change/text.rules.ts';
+export {
+  changePartNames,
+  levelCoverage,
+  levelText,
+  newlyListedText,
+  percentDone,
+  signedText,
+} from './change/text.rules.ts';
 export { franceLayout } from './charts/france.rules.ts';
 export {
   applicantsOf,

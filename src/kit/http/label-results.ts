@@ -11,6 +11,8 @@ export interface DirectoryFigure {
   readonly note: Said;
   readonly isPartial: boolean;
   readonly hasBrackets: boolean;
+  /** How much of the change since the label comes from a longer list. */
+  readonly newlyListed?: number;
   /** A year or a day. */
   readonly asOf: string;
   readonly source: { readonly name: string; readonly url: string | null };

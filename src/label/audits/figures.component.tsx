@@ -4,7 +4,7 @@ import { formatNumber } from '#kit/base/numbers.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
-import { lowerBoundWords, percentDone, signedText } from '#register/public.ts';
+import { lowerBoundWords, newlyListedText, percentDone, signedText } from '#register/public.ts';
 import { FigureProof, figureText } from '../dossier/figures/figure.component.tsx';
 import type { AuditFigure } from '../model/audit-copy.rules.ts';
 import { figureWords } from './figures.messages.ts';
@@ -75,6 +75,9 @@ export function AuditFigures({ visit, rows, editPath }: Props): VNode {
   const changeCell = (row: ComparedFigure): VNode => (
     <div>
       <p>{changeText(row, lang)}</p>
+      {row.change.kind === 'changed' && Boolean(row.after?.newlyListed) && (
+        <p>{newlyListedText(row.after?.newlyListed, lang)}</p>
+      )}
       {row.reason && <p class="muted">{w.declared(row.reason)}</p>}
       {editPath && (
         <a href={visit.href(`${editPath}?chiffre=${encodeURIComponent(row.indicator)}#mesure`)}>
@@ -93,7 +96,7 @@ export function AuditFigures({ visit, rows, editPath }: Props): VNode {
         { head: w.figure, cell: (row) => row.name[lang] },
         { head: w.before, cell: (row) => side(visit, row.before, row.filed) },
         { head: w.after, cell: (row) => (row.change.kind === 'not_measured' ? '–' : side(visit, row.after)) },
-        { head: w.change, cell: changeCell },
+        { head: w.change, text: true, cell: changeCell },
         rows.some((row) => row.targets.length > 0) && {
           head: w.target,
           cell: (row) => targetsCell(row, lang),

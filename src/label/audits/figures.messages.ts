@@ -32,6 +32,10 @@ export const figureWords = {
   value: { fr: 'Valeur', en: 'Value' },
   asOf: { fr: 'Date de la mesure', en: 'Date of the measurement' },
   perimeter: { fr: 'Périmètre', en: 'Scope' },
+  sourceHint: {
+    fr: 'L’enquête ou le document qui donne ce chiffre.',
+    en: 'The survey or document that gives this figure.',
+  },
   reason: { fr: 'Pourquoi ces deux chiffres sont comparables', en: 'Why these two figures can be compared' },
   reasonHint: {
     fr: 'Si leur unité ou leur périmètre sont écrits différemment, mais qu’ils comptent la même chose.',

@@ -76,7 +76,7 @@ export const measureForm = fieldForm({
             value: ask.number(w.value, { hint: unit[lang] || undefined }).optional(),
             asOf: ask.date(w.asOf, { past: true }),
             perimeter: ask.text(w.perimeter, { max: 2000 }),
-            source: ask.source(),
+            source: ask.source('source', { hint: w.sourceHint }),
           })
           .onlyIf((answers) => answers('value') !== ''),
       },

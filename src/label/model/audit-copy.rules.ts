@@ -18,6 +18,8 @@ export interface CopiedCommitment extends DepositCommitment {
 export interface AuditFigure extends DepositFigure {
   /** Set on a figure that the audit took from the directory. */
   readonly hasBrackets?: boolean;
+  /** How much of the change since the label comes from a longer list. */
+  readonly newlyListed?: number;
 }
 
 /** What the office adds to an indicator: a present value, and why it can be compared with the baseline. */

@@ -21,7 +21,12 @@ async function counter({ ctx, site }: Visit, slug: string): Promise<CountInDirec
   const { name, url, readOn, declared } = followed.directory;
   const address = url === null || URL.canParse(url) ? url : site.publicUrl + url;
   return (code, places) => {
-    const { baseline, present, definition } = measurementOf(followed, code, civilDay(ctx.now()), places);
+    const { baseline, present, definition, split } = measurementOf(
+      followed,
+      code,
+      civilDay(ctx.now()),
+      places,
+    );
     const { unit, isCompany } = countedDefinition(code) ?? {};
     const query = isCompany ? `?${companyKinds.map((kind) => `kind=${kind}`).join('&')}` : '';
     const figureOf = (level: Level, day: string, origin: (lang: Lang) => string): DirectoryFigure => {
@@ -33,6 +38,7 @@ async function counter({ ctx, site }: Visit, slug: string): Promise<CountInDirec
         perimeter: definition,
         note: { fr: note('fr'), en: note('en') },
         isPartial: level.known !== level.of,
+        ...(level === split?.after && { newlyListed: split.parts.listed.change }),
         hasBrackets: level.inBrackets > 0,
         asOf: unit === 'jobs' || declared ? String(level.year ?? day) : day,
         source: { name, url: address && `${address}/acteurs${query}` },

@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict';
+import { correctionWords } from '#evidence/corrections/messages.ts';
+import { readAwards } from '#funding/public.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { figureWords, measureRefusals } from '#label/audits/figures.messages.ts';
 import { auditWords } from '#label/audits/messages.ts';
@@ -6,13 +8,17 @@ import { commitmentWords } from '#label/commitments/messages.ts';
 import { readFiling } from '#label/filing/queries.ts';
 import { depositHash, depositOf } from '#label/model/deposit-content.rules.ts';
 import { directoryIndicators, findCandidature } from '#label/public.ts';
+import { callWords } from '#outreach/calls/messages.ts';
+import { winnerWords } from '#outreach/winners/messages.ts';
 import { mainOrganisation } from '#people/public.ts';
 import { issueCredentials } from '#proof/credentials/actions.ts';
 import { changeWords } from '#register/change/messages.ts';
-import { changePartNames, type Split } from '#register/public.ts';
+import { changePartNames, levelCoverage, newlyListedText, type Split } from '#register/public.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { handOn } from '../../../test/harness/decision-steps.ts';
 import { addFact } from '../../../test/harness/fact-steps.ts';
+import { events as eventsCall } from '../../../test/harness/funding-steps.ts';
+import { sirenOf } from '../../../test/harness/grant-jury-steps.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
 import { LabelLife, labelId, moves } from '../../../test/harness/label-life.ts';
 import { addFiled, addLabelled, stepOn } from '../../../test/harness/life-steps.ts';
@@ -25,6 +31,7 @@ import {
 } from '../../../test/harness/network-site.ts';
 import { addCandidature, addTerritory, sqlOn } from '../../../test/harness/other-file.ts';
 import { ownProgramme } from '../../../test/harness/own-programme.ts';
+import { applyFor, decide, openPlaceCall } from '../../../test/harness/place-steps.ts';
 import { storedRows } from '../../../test/harness/stored.ts';
 import { night, serve, withOtherSite } from '../../../test/harness/two-sites.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
@@ -77,6 +84,7 @@ async function fileDossier(world: World) {
   for (const { key } of indicators.slice(2))
     await submit(lead, `/candidatures/essai/dossier/chiffres/${key}?saisie=nouveau`, key, {
       value: '12',
+      sourceTitleFr: 'Enquête',
       asOf: '2026',
     });
   await pledge(lead, 'emplois', '1600');
@@ -175,7 +183,7 @@ onPeople(
         'Étoile;2027;;4',
         'Fanal;1990;500;',
       ]);
-      await saveForm(lead, '/acteurs/bravo/modifier', { activeUntil: '2027-03' });
+      await saveForm(lead, '/acteurs/bravo/modifier', { active_until: '2027-03' });
       await submit(lead, '/acteurs/cargo/archiver');
       const bothSides = async () => {
         await night(world, home);
@@ -195,7 +203,11 @@ onPeople(
       });
       assert.deepEqual(partsOf(jobs.split), [10, 4, 500, -27]);
       assert.deepEqual(partsOf(companies.split), [0, 1, 1, -2]);
+      (await (await world.enter('mandate/programme-office')).post(audit, {})).shows((lang) =>
+        newlyListedText(500, lang),
+      );
 
+      lead = await programme.person('Lena', ['territory_lead', 'armor']);
       await saveForm(lead, '/acteurs/delta/modifier', { visibility: 'team' });
       assert.partialDeepStrictEqual((await bothSides()).jobs.split, {
         before: { value: 127 },
@@ -238,6 +250,70 @@ story(
     (await office.send(form, { reason: 'Recopié de l’annuaire.' }))
       .row(auditWords.figures, '98')
       .shows(filled(auditWords.by, '+32'), figureWords.missed);
-    assert.equal((await labelProgress(world.ctx, 'essai', 2027)).jobs.progress, 0.6);
+    const { progress, target } = (await labelProgress(world.ctx, 'essai', 2027)).jobs;
+    assert.equal(progress, 0.6);
+
+    const lead = await life.as('lead');
+    const corrected = async (answers) => {
+      const page = await lead.get(
+        `/candidatures/essai/dossier/engagements/${target.commitmentId}/correction`,
+      );
+      (await lead.send(page.form(correctionWords.save), { reason: 'Erreur.', ...answers })).withStatus(200);
+      return (await networkProgress(world.ctx, 2027)).territories.get('essai').jobs.target?.value;
+    };
+    assert.equal(await corrected({ target_value: '160' }), 160);
+    assert.equal(await corrected({ owner: 'Région' }), 160);
+    assert.equal(await corrected({ target_indicator: '', target_value: '' }), undefined);
   },
 );
+
+story('a cohort and a call show their companies’ public jobs since they were chosen', async (world) => {
+  let lead = await world.enter('mandate/territory-lead');
+  await importList(lead, ['Nom;SIREN;Effectif 2026', `Orvanne;${sirenOf(1)};40`, `Pelvoux;${sirenOf(2)};`]);
+  const call = await openPlaceCall(lead, '/places', { prize: 'cohort', places: '2' });
+  const [first, second] = [
+    await applyFor(world, call, 1, 'Orvanne'),
+    await applyFor(world, call, 2, 'Pelvoux'),
+  ];
+  world.at('2026-12-02T09:00:00Z');
+  lead = await world.enter('mandate/territory-lead');
+  await decide(lead, call, { [first.id]: 'chosen', [second.id]: 'chosen' });
+  await lead.send((await lead.get(call)).form(winnerWords.publish));
+  const cohort = (await world.visitor().get(call)).link(callWords.cohort);
+  const pages = () => Promise.all([call, cohort].map((path) => world.visitor().get(path)));
+  for (const page of await pages()) page.shows(filled(changeWords.notMeasuredSince, 2026));
+
+  world.at('2028-01-02T09:00:00Z');
+  lead = await world.enter('mandate/territory-lead');
+  await addFact(lead, 'orvanne', 'headcount', { date: '2027', value: '47' });
+  await addFact(lead, 'pelvoux', 'headcount', { date: '2027', value: '913', confidential: 'yes' });
+  for (const page of await pages()) {
+    page.row(changeWords.byOrigin, changePartNames.same).cell(changeWords.change).is('+7');
+    page.shows((lang) =>
+      levelCoverage({ value: 47, ceiling: 47, known: 1, of: 2, inBrackets: 0, year: 2027 }, lang),
+    );
+    page.lacks('913');
+  }
+  await saveForm(lead, '/acteurs/orvanne/modifier', { visibility: 'team' });
+  for (const page of await pages()) page.lacks(changeWords.byOrigin, '47');
+});
+
+story('a grant call finds its winner’s jobs on another site, by SIREN', async (world) => {
+  allowLoopback(world, true);
+  const { siret, decision } = (await readAwards(world.ctx)).find(
+    (one) => one.call.slug === eventsCall && one.siret,
+  );
+  const year = Number(decision.day.slice(0, 4));
+  const armor = new SimulatedTerritory('Armor', [
+    company('Alpha', { siren: siret.slice(0, 9), jobs: { [year - 1]: 10, [year + 1]: 19 } }),
+  ]);
+  const site = await startSite(() => armor.files());
+  await order(world, 'add', site.url);
+  world.at('2028-01-02T09:00:00Z');
+  const row = (await world.visitor().get(`/financements/appels/${eventsCall}`)).row(
+    changeWords.byCompany,
+    'Alpha',
+  );
+  row.cell(changeWords.change).is('+9');
+  assert.equal(row.link('Alpha'), `${site.url}/acteurs/alpha`);
+});

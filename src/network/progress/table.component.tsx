@@ -5,7 +5,14 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
-import { type Level, levelCoverage, levelText, percentDone, signedText } from '#register/public.ts';
+import {
+  type Level,
+  levelCoverage,
+  levelText,
+  newlyListedText,
+  percentDone,
+  signedText,
+} from '#register/public.ts';
 import { siteLink } from '../model/member.rules.ts';
 import { progressWords } from './messages.ts';
 import type { IndicatorProgress, TerritoryProgress } from './progress.rules.ts';
@@ -27,10 +34,13 @@ function levelCell({ code }: IndicatorProgress, level: Level | null, lang: Lang)
   ]);
 }
 
-function changeCell({ change, baseline, present }: IndicatorProgress, lang: Lang): VNode | string {
+function changeCell({ change, baseline, present, split }: IndicatorProgress, lang: Lang): VNode | string {
   if (change === null) return '–';
   const hasBrackets = Boolean(baseline?.inBrackets || present?.inBrackets);
-  return withDetails(signedText(change, lang), [hasBrackets && progressWords.betweenFloors[lang]]);
+  return withDetails(signedText(change, lang), [
+    hasBrackets && progressWords.betweenFloors[lang],
+    newlyListedText(split?.parts.listed.change, lang),
+  ]);
 }
 
 function targetCell({ target, progress }: IndicatorProgress, lang: Lang): VNode | string {

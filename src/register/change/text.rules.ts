@@ -41,3 +41,13 @@ export function levelCoverage({ known, of, inBrackets, ceiling }: Level, lang: L
 export function percentDone(progress: number): number {
   return Math.min(Math.round(progress * 100), progress < 1 ? 99 : Infinity);
 }
+
+/** Stands beside a change, so that a longer list is not read as progress. Empty for none. */
+export function newlyListedText(change: number | undefined, lang: Lang): string {
+  if (!change) return '';
+  const text = signedText(change, lang);
+  return {
+    fr: `dont ${text} par recensement ou nouvelle mesure`,
+    en: `of which ${text} newly listed or measured`,
+  }[lang];
+}
