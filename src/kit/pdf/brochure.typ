@@ -114,7 +114,7 @@
     set par(leading: 0.4em, spacing: 0.26cm)
     small((group.note,), size: 8.5pt, fill: alert)
     for item in group.items {
-      let details = item.details.filter(it => it != "").map(it => " (" + it + ")").join()
+      let details = item.details.filter(it => it != "").map(it => "\n" + it).join()
       par[#text(size: 11.5pt, weight: "bold", fill: deep, item.value) #text(size: 9pt, noted(item))#text(size: 8pt, fill: soft, details)]
     }
   })
@@ -208,7 +208,7 @@
 }
 
 #let map(it) = block(breakable: false, grid(
-  columns: (if is-short { 9cm } else { 11cm }, 1fr), column-gutter: 0.7cm,
+  columns: (if is-short { 8.5cm } else { 11cm }, 1fr), column-gutter: 0.7cm,
   {
     block(radius: 6pt, clip: true, image(bytes(it.svg), format: "svg", width: 100%, alt: it.alt))
     block(above: 0.2cm, small((it.credit,), size: 7.5pt))
@@ -278,7 +278,7 @@
 }
 
 #let draw-table(it) = {
-  set text(size: 9.5pt, hyphenate: true)
+  set text(size: if is-short { 8.5pt } else { 9.5pt }, hyphenate: not is-short)
   set par(leading: 0.5em)
   show table.cell.where(y: 0): set text(weight: "bold")
   table(
@@ -286,7 +286,7 @@
     align: (x, y) => if it.columns.at(x) == none { right + top } else { left + top },
     fill: (_, y) => if y == 0 { wash },
     stroke: (_, y) => (bottom: 0.6pt + line-colour),
-    inset: 6pt,
+    inset: if is-short { 4.5pt } else { 6pt },
     table.header(..it.head.map(text)),
     ..it.rows.flatten().map(text),
   )

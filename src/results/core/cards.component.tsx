@@ -112,6 +112,33 @@ function ResultCard({ visit, card }: { readonly visit: Visit; readonly card: Car
   );
 }
 
+/** On a phone, where the cards are one under the other: their first figures, which lead to them. */
+export function CardSummary({
+  visit: { lang },
+  cards,
+}: {
+  readonly visit: Visit;
+  readonly cards: readonly Card[];
+}): VNode | null {
+  if (!cards.some(({ figures: [lead] }) => lead?.value)) return null;
+  return (
+    <ul class="result-summary no-print">
+      {cards.map(({ key, name, figures: [lead] }) => (
+        <li key={key}>
+          <a href={`#card-${key}`}>
+            {name[lang]}{' '}
+            {lead && lead.value !== null && (
+              <span>
+                <strong>{valueText(lead, lang)}</strong> {nameText(lead, lang)}
+              </span>
+            )}
+          </a>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
 export function Cards({ visit, cards }: { readonly visit: Visit; readonly cards: readonly Card[] }): VNode {
   return (
     <div class="result-cards" data-count={cards.length}>
@@ -130,7 +157,7 @@ export function SplitFigures({ visit, figures }: Props): VNode | null {
       <h2 id="evolution">{w.split[visit.lang]}</h2>
       <ul class="result-split">
         {shownFigures(figures)
-          .filter((one) => isChange(one.key))
+          .filter((one) => isChange(one.key) && one.known !== 0)
           .map((figure) => (
             <li key={figure.key}>
               <NamedFigure visit={visit} figure={figure} />

@@ -1,5 +1,6 @@
 import { civilDay } from '#kit/dates/instant.ts';
 import { csvDownload, download, json } from '#kit/http/answers.ts';
+import { createQueue } from '#kit/http/in-turn.ts';
 import { openToAll } from '#kit/http/open-route.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Brochure } from '#kit/pdf/brochure.ts';
@@ -17,6 +18,8 @@ export interface Files {
   json(): object;
 }
 
+const queued = createQueue();
+
 /** One of a page's three files, for the year that the address asks for. */
 export async function downloadResults(
   visit: Visit,
@@ -30,9 +33,8 @@ export async function downloadResults(
   if (format === 'json') return json(files.json());
   if (format === 'csv') return openToAll(csvDownload(files.csv(), name));
   if (format !== 'pdf') return json({ code: 'FORMAT_INVALID', why: resultWords.badFormat }, 400);
-  return download(
-    await renderPdf(files.pdf(), await letterheadAt(visit.ctx, files.issuerId)),
-    name,
-    'application/pdf',
+  const letterhead = await letterheadAt(visit.ctx, files.issuerId);
+  return queued(async () => download(await renderPdf(files.pdf(), letterhead), name, 'application/pdf'))(
+    visit,
   );
 }

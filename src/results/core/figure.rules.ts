@@ -19,7 +19,7 @@ export type FigureKey =
   | 'listedCompanies'
   | 'listedJobs'
   | 'champions'
-  | `commitments${'Kept' | 'Partly' | 'Missed' | 'Open'}`
+  | `commitments${'Kept' | 'Partly' | 'Missed'}`
   | 'awards'
   | 'accelerators'
   | 'missions';
@@ -30,10 +30,10 @@ export interface Figure {
   readonly value: number | null;
   /** The records behind it: a path of this site, or another site's address. */
   readonly href: string | null;
-  /** Some headcounts count at the lower end of a bracket. */
+  /** The true value may be higher, as when headcounts are brackets. */
   readonly isFloor?: boolean;
   readonly isFictitious?: boolean;
-  /** How many companies or awards give it, and how many could. */
+  /** How many companies, awards or commitments give it, and how many could. */
   readonly known?: number | null;
   readonly of?: number | null;
   /** Where they are not the page's day, and the key's usual source. */
@@ -61,11 +61,10 @@ export function knownFigure(figures: readonly Figure[], key: FigureKey): Figure 
   return figures.find((one) => one.key === key && one.value !== null);
 }
 
-/** Pages and documents leave out what is unknown, and repayments while there are none. Files keep both. */
+/** Pages and documents leave out what is unknown, repayments while there are none, and the net amount. Files keep them. */
 export function shownFigures(figures: readonly Figure[]): Figure[] {
-  const hasRepayment = Boolean(knownFigure(figures, 'recovered')?.value);
   return figures.filter(
-    ({ key, value }) => value !== null && (hasRepayment || (key !== 'recovered' && key !== 'net')),
+    ({ key, value }) => value !== null && key !== 'net' && (key !== 'recovered' || value !== 0),
   );
 }
 

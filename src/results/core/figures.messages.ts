@@ -28,8 +28,8 @@ export const figureWords: Readonly<Record<FigureKey, FigureWords>> = {
       en: ['labelled territory', 'labelled territories'],
     },
     definition: {
-      fr: 'Labels en cours à cette date, y compris ceux qui sont suspendus.',
-      en: 'Labels in force on this date, including suspended ones.',
+      fr: 'Labels en cours à cette date, y compris ceux qui sont suspendus. Pour des labels anciens dont la suite n’est pas connue, c’est un minimum.',
+      en: 'Labels in force on this date, including suspended ones. With past labels whose later history is not known, it is a minimum.',
     },
     source: sources.labels,
   },
@@ -103,14 +103,6 @@ export const figureWords: Readonly<Record<FigureKey, FigureWords>> = {
     definition: {
       fr: 'Engagements déclarés non tenus, ou dont l’échéance est passée sans constat.',
       en: 'Commitments recorded as not kept, or past their due date without an outcome.',
-    },
-    source: sources.followUp,
-  },
-  commitmentsOpen: {
-    name: { fr: ['en attente de constat'], en: ['awaiting an outcome'] },
-    definition: {
-      fr: 'Engagements sans constat, dont l’échéance est à venir ou non connue.',
-      en: 'Commitments without an outcome, whose due date is to come or not known.',
     },
     source: sources.followUp,
   },

@@ -8,9 +8,12 @@ const figureShape = z.object({
   key: z.string(),
   value: z.number().nullable().describe('Null when it is not known'),
   unit: z.enum(['cents', 'count']),
-  atLeast: z.boolean().describe('Some headcounts count at the lower end of a bracket'),
+  atLeast: z.boolean().describe('The true value may be higher, as when headcounts are brackets'),
   fictitious: z.boolean().describe('From a rehearsal or from the example; never part of a real figure'),
-  known: z.int().nullable().describe('How many companies or awards give it'),
+  known: z
+    .int()
+    .nullable()
+    .describe('How many companies or awards give it; for commitments, how many have an outcome or are late'),
   of: z.int().nullable().describe('How many could; for commitments, how many there are'),
   date: z.string().describe('A day, a month or a year; for a target, when it is due').nullable(),
   source: said,

@@ -28,3 +28,8 @@ export function labelStatus({ standing, ended, renewal }: LabelRow): LabelStatus
 export function isInForce(status: LabelStatus | null): boolean {
   return status?.state === 'held' || status?.state === 'suspended';
 }
+
+/** The ledger may not go back to a past label's time, so the lack of an award there says nothing. */
+export function mayPredateLedger(label: LabelRow): boolean {
+  return label.historical && !isInForce(labelStatus(label));
+}

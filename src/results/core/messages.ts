@@ -36,8 +36,12 @@ export const resultWords = {
     fr: (count: number) => counted(count, 'fr', 'aide'),
     en: (count: number) => counted(count, 'en', 'award'),
   },
+  withoutOutcome: {
+    fr: (count: number) => `${count} sans constat`,
+    en: (count: number) => `${count} with no outcome yet`,
+  },
   spendingUnknown: { fr: 'Dépenses réelles non connues.', en: 'Actual spending is not known.' },
-  notMeasured: { fr: 'Pas de mesure depuis le label', en: 'Not measured since the label' },
+  notMeasured: { fr: 'non mesuré depuis le label', en: 'not measured since the label' },
   noAmount: { fr: 'Aucun montant publié', en: 'No amount published' },
   noCommitment: { fr: 'Aucun engagement publié', en: 'No commitments published' },
   noFigure: { fr: 'Aucun chiffre récent', en: 'No recent figure' },

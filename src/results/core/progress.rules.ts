@@ -56,7 +56,14 @@ export function splitFigures(
 export function keptFigure(commitments: readonly Pick<PublicCommitment, 'standing'>[], href: string): Figure {
   const due = commitments.filter((one) => one.standing !== 'void');
   const kept = due.filter((one) => one.standing === 'kept');
-  return { key: 'commitmentsKept', value: due.length > 0 ? kept.length : null, of: due.length || null, href };
+  const known = due.filter(({ standing }) => standing !== 'announced' && standing !== 'valued').length;
+  return {
+    key: 'commitmentsKept',
+    known: due.length > 0 ? known : null,
+    value: due.length > 0 ? kept.length : null,
+    of: due.length || null,
+    href,
+  };
 }
 
 /** A cohort that was published after the day does not count. */

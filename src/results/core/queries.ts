@@ -2,7 +2,7 @@ import { type Award, type Position, readPosition } from '#funding/public.ts';
 import { cached } from '#journal/public.ts';
 import { hasArea } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { type LabelRow, labelsOn } from '#label/public.ts';
+import { type LabelRow, labelsOn, publicCommitments } from '#label/public.ts';
 import { awardTerritories } from '#network/public.ts';
 import { listOrganisations, type Organisation } from '#people/public.ts';
 import type { Period } from './period.rules.ts';
@@ -17,7 +17,7 @@ const cachedPosition = cached({
   load: (ctx: Ctx, period: Period): Promise<Position> => readPosition(ctx, period),
 });
 
-/** One set of books at the end of the period. Empty while funding is switched off. */
+/** One set of books at the end of the period, without the envelopes that were opened later. Empty while funding is switched off. */
 export async function readLedger(ctx: Ctx, period: Period): Promise<Ledger> {
   const position = await cachedPosition(ctx, period);
   if (!hasArea(ctx, 'funding'))
@@ -25,6 +25,7 @@ export async function readLedger(ctx: Ctx, period: Period): Promise<Ledger> {
   const territories = await awardTerritories(ctx);
   return {
     ...position,
+    envelopes: position.envelopes.filter((one) => one.totals.authorised > 0n || one.awards.length > 0),
     byLabel: Map.groupBy(position.awards, (one) => territories.get(one.id)?.labelSlug ?? null),
   };
 }
@@ -32,6 +33,11 @@ export async function readLedger(ctx: Ctx, period: Period): Promise<Ledger> {
 export const readLabels: (ctx: Ctx, day: string) => Promise<readonly LabelRow[]> = cached({
   dependsOn: ['label', 'evidence'],
   load: labelsOn,
+});
+
+export const readCommitments: typeof publicCommitments = cached({
+  dependsOn: ['label', 'evidence', 'network'],
+  load: publicCommitments,
 });
 
 export async function findProgrammeOffice(ctx: Ctx): Promise<Organisation | undefined> {

@@ -4,7 +4,7 @@ import type { Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { signedText, sumShort } from '#register/public.ts';
-import { type Figure, type FigureKey, isChange, isMoney } from './figure.rules.ts';
+import { type Figure, type FigureKey, isChange, isMoney, shownFigures } from './figure.rules.ts';
 import { figureWords } from './figures.messages.ts';
 import type { LabelStatus } from './label.rules.ts';
 import { resultWords as w } from './messages.ts';
@@ -43,6 +43,7 @@ export function titleText(key: FigureKey, lang: Lang): string {
 
 /** « 12 entreprises sur 30 ». Blank when it covers all that it could. */
 export function coverageText({ key, known, of }: Figure, lang: Lang): string {
+  if (key === 'commitmentsKept') return of && of !== known ? w.withoutOutcome[lang](of - (known ?? 0)) : '';
   if (!known || known === of) return '';
   const isOfCompanies = isChange(key) || key === 'jobsBaseline' || key === 'jobsPresent';
   const count = (isOfCompanies ? w.companiesCovered : w.awardsCovered)[lang](known);
@@ -67,7 +68,6 @@ function sourceText({ key, source }: Figure, lang: Lang): string {
 /** Stands for a card's first figure when it is unknown. */
 export function missingText({ key }: Figure, lang: Lang): string {
   if (isMoney(key)) return w.noAmount[lang];
-  if (isChange(key)) return w.notMeasured[lang];
   if (key === 'commitmentsKept') return w.noCommitment[lang];
   return w.noFigure[lang];
 }
@@ -86,7 +86,7 @@ export interface Definition {
 
 /** One for each kind of known figure, in their order. */
 export function definitionsOf(figures: readonly Figure[], lang: Lang): Definition[] {
-  const known = figures.filter((one) => one.value !== null);
+  const known = shownFigures(figures);
   return [...Map.groupBy(known, (one) => one.key)].map(([key, own]) => ({
     key,
     title: titleText(key, lang),

@@ -44,7 +44,7 @@ function territoryBlocks(results: ProgrammeResults, lang: Lang): Block[] {
       : name[lang],
     ...columns.map(({ key, cell }) => {
       const known = cell(figures);
-      if (known) return known.note ? `${known.text} (${known.note})` : known.text;
+      if (known) return known.note ? `${known.text}\n${known.note}` : known.text;
       return figures.some((one) => one.key === key) ? resultWords.unknown[lang] : '';
     }),
   ]);

@@ -151,7 +151,7 @@ story('four years of results equal a separate calculation, at the time and after
   (await visitor.follow(row, '+164')).row(territoryWords.byCompany, 'Entreprise 101').shows('+120');
   const awards = await visitor.follow(
     page.row(programmeWords.byTerritory, programmeWords.elsewhere),
-    '798 k€',
+    '798 000 €',
   );
   awards.shows('Entreprise 901', 'Entreprise 102', '798 000 €');
   awards.lacks('Entreprise 101');
@@ -165,4 +165,6 @@ story('four years of results equal a separate calculation, at the time and after
 
   world.at('2031-01-02T09:00:00Z');
   for (const year of years) await checkYear(world, year);
+  const beforeLedger = await readJson<ProgrammeFile>(world, '/programme.json?annee=2015');
+  assert.equal(valuesOf(beforeLedger.total)['paid'], null);
 });

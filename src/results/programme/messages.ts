@@ -15,8 +15,12 @@ export const programmeWords = {
   paid: { fr: 'Aides versées', en: 'Awards paid' },
   paidFictitious: { fr: 'Aides versées (fictives)', en: 'Awards paid (fictitious)' },
   target: { fr: (value: string) => `cible ${value}`, en: (value: string) => `target ${value}` },
+  newlyListed: {
+    fr: (count: string) => `dont ${count} recensés depuis`,
+    en: (count: string) => `of which ${count} newly listed`,
+  },
   allOrganisations: { fr: 'toutes organisations', en: 'all organisations' },
-  noLabel: { fr: 'Sans label à cette date', en: 'No label on this date' },
+  noLabel: { fr: 'Sans label', en: 'No label' },
   elsewhere: { fr: 'Ailleurs', en: 'Elsewhere' },
   tableNote: {
     fr: (count: number) =>

@@ -2,7 +2,7 @@ import type { ComponentChildren, VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { defaultAxes, type PageContent } from '#site/public.ts';
-import { Cards, RecordLink, SplitFigures } from '../core/cards.component.tsx';
+import { CardSummary, Cards, RecordLink, SplitFigures } from '../core/cards.component.tsx';
 import { shownFigures } from '../core/figure.rules.ts';
 import { inPeriod, programmePath } from '../core/period.rules.ts';
 import { Definitions, pagePeriod, Tools } from '../core/tools.component.tsx';
@@ -78,6 +78,7 @@ export async function programmeLayout(
       <div class="result-head">{parts.head}</div>
       {fault}
       {!period.isCurrent && tools}
+      <CardSummary visit={visit} cards={results.axes} />
       <Cards visit={visit} cards={results.axes} />
       <OtherMoney visit={visit} results={results} />
       {period.isCurrent && tools}

@@ -2,13 +2,13 @@ import { listFactSheets } from '#funding/public.ts';
 import { cached } from '#journal/public.ts';
 import { hasArea } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { publicCommitments } from '#label/public.ts';
+import { labelStarts } from '#label/public.ts';
 import { networkProgress, readNetwork } from '#network/public.ts';
 import { countMissions } from '#outreach/public.ts';
 import { listFunctions, listOrganisations } from '#people/public.ts';
 import { type AxesWording, defaultAxes, findPage } from '#site/public.ts';
 import type { Period } from '../core/period.rules.ts';
-import { readLabels, readLedger } from '../core/queries.ts';
+import { readCommitments, readLabels, readLedger } from '../core/queries.ts';
 import { governanceOf } from './governance.rules.ts';
 import { type ProgrammeResults, programmeResults } from './rules.ts';
 
@@ -25,9 +25,10 @@ async function loadResults(ctx: Ctx, period: Period, wording: AxesWording): Prom
     wording,
     ledger,
     labels: await readLabels(ctx, day),
+    starts: new Map((await labelStarts(ctx)).map((one) => [one.slug, one.since])),
     network: await readNetwork(ctx, { day, year: isCurrent ? null : year }),
     progress: await networkProgress(ctx, year),
-    commitments: await publicCommitments(ctx, day),
+    commitments: await readCommitments(ctx, day),
     sheets: hasArea(ctx, 'funding') ? await listFactSheets(ctx) : [],
     missions: await countMissions(ctx, day),
     governance: governanceOf(holders, day),

@@ -39,16 +39,16 @@ export interface ProgrammeResults {
   readonly hasOtherBooks: boolean;
 }
 
-/** Where only past labels are recorded, nobody knows how many are in force: their number leads instead. */
+/** Where only past labels are recorded, some may have outlived their term: the number in force is a minimum, or unknown. */
 function labelFigures({ labels, period }: Records): Figure[] {
   const given = labels.filter(labelStatus);
   const href = `/labels?au=${period.day}`;
   const held: Figure = { key: 'labelled', value: given.map(labelStatus).filter(isInForce).length, href };
   const all: Figure = { key: 'labelsGiven', value: given.length, href };
   if (held.value === all.value) return [held];
-  return held.value === 0 && given.every((one) => one.historical)
-    ? [all, { ...held, value: null }]
-    : [held, all];
+  if (given.some((one) => !one.historical) || given.every((one) => one.ended || isInForce(labelStatus(one))))
+    return [held, all];
+  return held.value === 0 ? [all, { ...held, value: null }] : [{ ...held, isFloor: true }, all];
 }
 
 /** The network counts today's directories only. A total that would add fictitious territories to real ones is left out. */
@@ -87,19 +87,16 @@ function axisFigures(axis: ProgrammeAxis, records: Records, total: readonly Figu
   if (axis === 'attractiveness') return [...money, ...missionFigures(records)];
   const keys: readonly FigureKey[] = ['jobsSame', 'jobsPresent', 'companiesPresent', 'commitmentsKept'];
   const results = keys.flatMap((key) => total.filter((one) => one.key === key));
-  return [...labelFigures(records), ...results, ...networkFigures(records), ...money];
+  return [...labelFigures(records).toSpliced(1, 0, ...results), ...networkFigures(records), ...money];
 }
 
 export function programmeResults(records: Records): ProgrammeResults {
-  const { period, ledger, wording, labels } = records;
+  const { period, ledger, wording, starts } = records;
   const territories = territoryRows(records);
   const total = totalFigures(records, territories);
-  const starts = [...labels.map(labelStatus), ...territories.map((one) => one.label)].map(
-    (one) => one?.since,
-  );
   return {
     period,
-    firstYear: firstYearOf([...starts, ...ledger.awards.map((one) => one.decision.day)], period),
+    firstYear: firstYearOf([...starts.values(), ...ledger.awards.map((one) => one.decision.day)], period),
     axes: programmeAxes.map((key) => ({
       key,
       name: wording[key].name,

@@ -1,9 +1,10 @@
 // The cells of the table of territories, the same on the page and in the PDF.
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { formatAmount } from '#kit/base/money.ts';
 import { progressTowards } from '#register/public.ts';
 import { type Figure, type FigureKey, knownFigure } from '../core/figure.rules.ts';
 import { resultWords } from '../core/messages.ts';
-import { figureText, valueText } from '../core/wording.component.ts';
+import { coverageText, nameText, valueText } from '../core/wording.component.ts';
 import { programmeWords } from './messages.ts';
 import type { ProgrammeResults } from './rules.ts';
 import type { TerritoryRow } from './territories.rules.ts';
@@ -25,7 +26,12 @@ interface TableColumn {
 
 function plainCell(figures: readonly Figure[], key: FigureKey, lang: Lang): Cell | null {
   const figure = knownFigure(figures, key);
-  return figure ? { text: valueText(figure, lang), href: figure.href } : null;
+  if (!figure) return null;
+  return {
+    text: valueText(figure, lang),
+    href: figure.href,
+    note: key === 'commitmentsKept' ? coverageText(figure, lang) : '',
+  };
 }
 
 function jobsCell(figures: readonly Figure[], lang: Lang): Cell | null {
@@ -38,7 +44,9 @@ function jobsCell(figures: readonly Figure[], lang: Lang): Cell | null {
   const first = baseline ?? present ?? target;
   if (!first) return null;
   const levels = [baseline, present].flatMap((one) => (one ? valueText(one, lang) : []));
+  const added = knownFigure(figures, 'jobsListed');
   const notes = [
+    added?.value && w.newlyListed(valueText(added, lang)),
     target && w.target(valueText(target, lang)),
     baseline && !present && resultWords.notMeasured[lang],
   ];
@@ -46,18 +54,22 @@ function jobsCell(figures: readonly Figure[], lang: Lang): Cell | null {
   return {
     text: levels.join(' → ') || resultWords.unknown[lang],
     href: first.href,
-    note: notes.filter(Boolean).join('. '),
+    note: notes.filter(Boolean).join(' · '),
     share: isExact
       ? progressTowards(Number(baseline.value), Number(present.value), Number(target.value))
       : null,
   };
 }
 
+/** To the cent, so that a reader can add up the column. */
 function paidCell(figures: readonly Figure[], lang: Lang): Cell | null {
-  const [cell, recovered] = [plainCell(figures, 'paid', lang), knownFigure(figures, 'recovered')];
-  return cell && recovered?.value
-    ? { ...cell, note: resultWords.including[lang](figureText(recovered, lang)) }
-    : cell;
+  const [paid, recovered] = [knownFigure(figures, 'paid'), knownFigure(figures, 'recovered')];
+  if (!paid) return null;
+  const exact = ({ value }: Figure): string => formatAmount(value === null ? null : BigInt(value), lang);
+  const note = recovered?.value
+    ? resultWords.including[lang](`${exact(recovered)} ${nameText(recovered, lang)}`)
+    : '';
+  return { text: exact(paid), href: paid.href, note };
 }
 
 /** Those in which something is known. */

@@ -20,13 +20,13 @@ interface Props {
 
 function FigureCell({ visit, cell }: { readonly visit: Visit; readonly cell: Cell }): VNode {
   return (
-    <div>
+    <>
       <RecordLink visit={visit} href={cell.href?.endsWith('#territoires') ? null : cell.href}>
         {cell.text}
       </RecordLink>{' '}
       {typeof cell.share === 'number' && <ShareBar share={cell.share} />}
       {cell.note && <small>{cell.note}</small>}
-    </div>
+    </>
   );
 }
 
@@ -45,7 +45,11 @@ function TerritoryTable({ visit, results }: Props): VNode {
       <RecordLink visit={visit} href={href}>
         {name[lang]}
       </RecordLink>{' '}
-      {key !== '' && <small>{label ? labelText(label, lang) : w.noLabel}</small>}
+      {key !== '' && (
+        <small>
+          {label ? labelText({ ...label, since: label.since?.slice(0, 4) ?? null }, lang) : w.noLabel}
+        </small>
+      )}
     </>
   );
   const columns = tableColumns(results, lang).map(
@@ -55,7 +59,9 @@ function TerritoryTable({ visit, results }: Props): VNode {
       cell: ({ figures }) => {
         const known = cell(figures);
         if (known) return <FigureCell visit={visit} cell={known} />;
-        return figures.some((one) => one.key === key) && <small>{resultWords.unknown[lang]}</small>;
+        return (
+          figures.some((one) => one.key === key) && <span class="muted">{resultWords.unknown[lang]}</span>
+        );
       },
     }),
   );

@@ -4,7 +4,7 @@ import type { Said } from '#kit/base/i18n.ts';
 import type { LabelRow, PublicCommitment } from '#label/public.ts';
 import type { Network, NetworkProgress } from '#network/public.ts';
 import { amountFigures, type Figure } from '../core/figure.rules.ts';
-import { isInForce, type LabelStatus, labelStatus } from '../core/label.rules.ts';
+import { isInForce, type LabelStatus, labelStatus, mayPredateLedger } from '../core/label.rules.ts';
 import { awardsPath, inPeriod, labelResultsPath, type Period, programmePath } from '../core/period.rules.ts';
 import {
   championsFigure,
@@ -17,6 +17,8 @@ import {
 export interface TerritoryRecords {
   readonly period: Period;
   readonly labels: readonly LabelRow[];
+  /** By label, the day of its first decision. */
+  readonly starts: ReadonlyMap<string, string | null>;
   readonly network: Network;
   readonly progress: NetworkProgress;
   readonly commitments: ReadonlyMap<string, readonly PublicCommitment[]>;
@@ -35,10 +37,10 @@ type Territory = Network['territories'][number];
 
 function moneyOf(
   { ledger, period }: TerritoryRecords,
-  awards: readonly Award[] | undefined,
+  awards: readonly Award[] | null,
   query: Record<string, string>,
 ): Figure[] {
-  return amountFigures(ledger.envelopes.length > 0 ? sumAwards(awards ?? []) : null, {
+  return amountFigures(awards && ledger.envelopes.length > 0 ? sumAwards(awards) : null, {
     href: inPeriod(awardsPath, period, query),
     isFictitious: ledger.standing === 'rehearsal',
   });
@@ -58,7 +60,7 @@ function labelRow(
   return {
     key: slug,
     name: territory?.name ?? label.title,
-    label: status && { ...status, since: progress?.since ?? status.since },
+    label: status && { ...status, since: records.starts.get(slug) ?? status.since },
     href,
     figures: [
       ...indicatorFigures('jobs', progress?.jobs, `${href}#indicateurs`),
@@ -69,7 +71,7 @@ function labelRow(
       ...indicatorFigures('companies', progress?.companies, `${href}#indicateurs`),
       keptFigure(commitments.get(slug) ?? [], `${href}#engagements`),
       championsFigure(territory?.figures.champions, territory?.member?.url ?? null, period.day),
-      ...moneyOf(records, ledger.byLabel.get(slug), { label: slug }),
+      ...moneyOf(records, ledger.byLabel.get(slug) ?? (mayPredateLedger(label) ? null : []), { label: slug }),
     ],
   };
 }
@@ -118,7 +120,7 @@ export function territoryRows(records: TerritoryRecords): TerritoryRow[] {
 }
 
 export function elsewhereFigures(records: TerritoryRecords): Figure[] {
-  return moneyOf(records, records.ledger.byLabel.get(null), { ailleurs: 'oui' });
+  return moneyOf(records, records.ledger.byLabel.get(null) ?? [], { ailleurs: 'oui' });
 }
 
 export function totalFigures(records: TerritoryRecords, rows: readonly TerritoryRow[]): Figure[] {

@@ -13,8 +13,8 @@ import type { LabelResults } from './rules.ts';
 
 const cardFigures = [
   ['jobs', ['jobsSame', 'jobsBaseline', 'jobsPresent', 'jobsTarget']],
-  ['commitments', ['commitmentsKept', 'commitmentsPartly', 'commitmentsMissed', 'commitmentsOpen']],
-  ['money', ['paid', 'committed', 'recovered', 'net', 'awards']],
+  ['commitments', ['commitmentsKept', 'commitmentsPartly', 'commitmentsMissed']],
+  ['money', ['paid', 'committed', 'recovered', 'awards']],
   ['companies', ['companiesPresent', 'companiesBaseline', 'companiesTarget', 'champions']],
 ] as const;
 

@@ -32,7 +32,7 @@ export const territoryWords = {
   unquantified: { fr: 'non chiffré', en: 'no amount set' },
   inKind: { fr: 'en nature', en: 'in kind' },
   due: { fr: (date: string) => `échéance : ${date}`, en: (date: string) => `due ${date}` },
-  noOutcome: { fr: 'pas encore de constat', en: 'no outcome recorded' },
+  noOutcome: { fr: 'sans constat', en: 'no outcome recorded' },
   selfReported: { fr: 'selon le territoire', en: 'as reported by the territory' },
   awards: { fr: 'Les aides du programme sur le territoire', en: 'The programme’s awards in the territory' },
   byAward: { fr: 'Montants de chaque aide', en: 'Amounts of each award' },

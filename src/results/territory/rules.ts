@@ -53,7 +53,6 @@ export function isPledgeOfMeans({ kind }: PublicCommitment): boolean {
 const otherStandings = [
   ['commitmentsPartly', ['partly_kept']],
   ['commitmentsMissed', ['late', 'not_kept']],
-  ['commitmentsOpen', ['announced', 'valued']],
 ] as const;
 
 function unkeptFigures(commitments: readonly PublicCommitment[], href: string): Figure[] {

@@ -22,7 +22,7 @@ import { cardsOf, indicatorTable } from './content.component.ts';
 import { territoryDocument, territoryFile } from './files.component.ts';
 import { territoryWords } from './messages.ts';
 import { Pledges } from './pledges.component.tsx';
-import { readLabelResults, readOwnResults } from './queries.ts';
+import { readLabelResults, readOwnResults, realOnly } from './queries.ts';
 import type { LabelResults } from './rules.ts';
 
 interface Props {
@@ -158,8 +158,8 @@ export const showLabelResults: Screen = (visit) => {
   const slug = found(visit.params['slug']);
   return showResults(visit, {
     crumb: { path: programmePath, label: resultWords.programme[visit.lang] },
-    read: async (period) => found(await readLabelResults(visit.ctx, slug, period)),
-    companies: (year) => labelChangeLines(visit.ctx, slug, year, 'company_jobs'),
+    read: async (period) => found(await readLabelResults(visit.ctx, visit.site, slug, period)),
+    companies: (year) => labelChangeLines(visit.ctx, slug, year, 'company_jobs', realOnly(visit.site)),
   });
 };
 
@@ -168,5 +168,5 @@ export const showOwnResults: Screen = (visit) =>
   showResults(visit, {
     crumb: { path: '/territoire', label: territoryWords.territory[visit.lang] },
     read: (period) => readOwnResults(visit.ctx, visit.site, period),
-    companies: (year) => ownChangeLines(visit.ctx, visit.site, year, 'company_jobs'),
+    companies: (year) => ownChangeLines(visit.ctx, realOnly(visit.site), year, 'company_jobs'),
   });
