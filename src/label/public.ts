@@ -40,6 +40,7 @@ export { type PublicApplication, publicApplications } from './network/applicatio
 export { type ComparedCell, unlikeness } from './network/compare-territories.rules.ts';
 export { type ComparedRow, compareLabels } from './network/comparison.queries.ts';
 export {
+  cachedLabelsOn,
   type LabelRow,
   labelsOn,
   listNetwork,

@@ -1,5 +1,6 @@
 import { sql } from 'kysely';
 import { isWithdrawn } from '#evidence/public.ts';
+import { cached } from '#journal/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { departmentOf } from '#register/public.ts';
@@ -88,6 +89,9 @@ export async function labelsOn(ctx: Pick<Ctx, 'db'>, day: string): Promise<reado
   });
 }
 
+/** The same, shared by the cached reads that one page makes. */
+export const cachedLabelsOn: typeof labelsOn = cached({ dependsOn: ['label', 'evidence'], load: labelsOn });
+
 export async function readCandidatures(
   ctx: Pick<Ctx, 'db'>,
 ): Promise<(Row & { readonly dated: readonly DatedStep[] })[]> {
@@ -150,7 +154,7 @@ export interface NetworkRow extends LabelRow {
 
 /** Every territory that has, or may have, the label on a day: the « équipe de France » (F0.5). Public. */
 export async function listNetwork(ctx: Pick<Ctx, 'db'>, day: string): Promise<NetworkRow[]> {
-  const rows = (await labelsOn(ctx, day)).filter(mayHoldLabel);
+  const rows = (await cachedLabelsOn(ctx, day)).filter(mayHoldLabel);
   const db = ctx.db.withTables<LabelTables & LifeTables & CandidatureTables>();
   const files = await db
     .selectFrom('label.candidature')

@@ -10,7 +10,7 @@ import { civilDay } from '#kit/dates/instant.ts';
 import { labelPlaces } from '#label/public.ts';
 import { findTerritory } from '#register/public.ts';
 import { findUnits, foldDistrict } from '#sirene/public.ts';
-import { activeMembers, givenLabels } from '../members/queries.ts';
+import { cachedMembers, givenLabels } from '../members/queries.ts';
 import {
   type Attribution,
   attribute,
@@ -67,7 +67,7 @@ async function listingTeams(
   labels: readonly LabelledTerritory[],
 ): Promise<Map<string, Set<string>>> {
   const byLabel = new Map(labels.map((one) => [one.slug, one.teamId]));
-  const teams = new Map((await activeMembers(ctx)).map((one) => [one.id, byLabel.get(one.labelSlug ?? '')]));
+  const teams = new Map((await cachedMembers(ctx)).map((one) => [one.id, byLabel.get(one.labelSlug ?? '')]));
   const isAsked = sql`siren is not null and siren collate "C" = any(${sirens}::text[])`;
   const { rows } = await sql<{ siren: string; member_id: string }>`
     select siren, member_id from network.company where is_company and ${isAsked}

@@ -1,7 +1,8 @@
 import { type RawBuilder, sql } from 'kysely';
+import { cached } from '#journal/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import { applicantLabels, type LabelRow, labelsOn } from '#label/public.ts';
+import { applicantLabels, cachedLabelsOn, type LabelRow } from '#label/public.ts';
 import type { Champion, Member } from '../model/member.rules.ts';
 import { isApplicantSite, withApplicantLabels } from './applicants.rules.ts';
 
@@ -30,6 +31,12 @@ export async function activeMembers(ctx: Reader): Promise<Member[]> {
   return (await listMembers(ctx)).filter((one) => one.state === 'active');
 }
 
+/** The same, shared by the cached reads that one page makes. */
+export const cachedMembers: typeof activeMembers = cached({
+  dependsOn: ['network', 'label', 'evidence'],
+  load: activeMembers,
+});
+
 export async function lockMember(ctx: Reader, id: string): Promise<Member | undefined> {
   return (await membersWhere(ctx, sql`id = ${id} for no key update`))[0];
 }
@@ -51,7 +58,7 @@ export async function championsOfMember({ db }: Reader, id: string): Promise<Map
 
 /** The labels that a territory can be linked to: those that were given, whether or not they have ended. */
 export async function givenLabels(ctx: Pick<Ctx, 'db' | 'now'>): Promise<LabelRow[]> {
-  const labels = await labelsOn(ctx, civilDay(ctx.now()));
+  const labels = await cachedLabelsOn(ctx, civilDay(ctx.now()));
   return labels.filter(
     (one) => one.renewal === null && (one.standing.kind !== 'without' || one.ended !== null),
   );

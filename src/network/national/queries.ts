@@ -4,7 +4,7 @@ import { memoize } from '#kit/base/memoize.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { listNetwork } from '#label/public.ts';
-import { activeMembers } from '../members/queries.ts';
+import { cachedMembers } from '../members/queries.ts';
 import { type Company, type CompanyRow, companiesOf } from './companies.rules.ts';
 import { type Listing, membersIn, type Network, networkOf, type Question } from './network.rules.ts';
 
@@ -31,7 +31,7 @@ const cachedNetwork = cached({
   dependsOn: ['network', 'label', 'evidence'],
   load: async (ctx: Reader, question: Question): Promise<Network> =>
     networkOf(
-      await activeMembers(ctx),
+      await cachedMembers(ctx),
       await listNetwork(ctx, question.day),
       await sharedCompanies(ctx),
       question,

@@ -7,7 +7,7 @@ import { createCache } from '#kit/cache/cache.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { ReadDb } from '#kit/db/database.ts';
-import { isMember, labelStarts, labelsOn } from '#label/public.ts';
+import { cachedLabelsOn, isMember, labelStarts } from '#label/public.ts';
 import {
   type ComparedCompany,
   countedOnce,
@@ -16,7 +16,7 @@ import {
   type Tally,
   tallyOf,
 } from '#register/public.ts';
-import { activeMembers } from '../members/queries.ts';
+import { cachedMembers } from '../members/queries.ts';
 import { compared, type Followed, progressOf, resultDay, type TerritoryProgress } from './progress.rules.ts';
 import { frozenKeys, memberDirectory, withBaseline } from './queries.ts';
 
@@ -91,8 +91,10 @@ const sharedSirens = cached({
 const contributions = memoize((_db: ReadDb) => createCache<Contribution>(2000));
 
 async function readProgress(ctx: Reader, day: string): Promise<NetworkProgress> {
-  const held = new Set((await labelsOn(ctx, day)).flatMap((one) => (isMember(one.standing) ? one.slug : [])));
-  const members = new Map((await activeMembers(ctx)).map((one) => [one.labelSlug, one]));
+  const held = new Set(
+    (await cachedLabelsOn(ctx, day)).flatMap((one) => (isMember(one.standing) ? one.slug : [])),
+  );
+  const members = new Map((await cachedMembers(ctx)).map((one) => [one.labelSlug, one]));
   const frozen = await frozenKeys(ctx);
   const shared = await sharedSirens(ctx, frozen.size);
   const all: Contribution[] = [];

@@ -2,7 +2,7 @@ import { type Award, type Position, readPosition } from '#funding/public.ts';
 import { cached } from '#journal/public.ts';
 import { hasArea } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { type LabelRow, labelsOn, publicCommitments } from '#label/public.ts';
+import { publicCommitments } from '#label/public.ts';
 import { awardTerritories } from '#network/public.ts';
 import { listOrganisations, type Organisation } from '#people/public.ts';
 import type { Period } from './period.rules.ts';
@@ -29,11 +29,6 @@ export async function readLedger(ctx: Ctx, period: Period): Promise<Ledger> {
     byLabel: Map.groupBy(position.awards, (one) => territories.get(one.id)?.labelSlug ?? null),
   };
 }
-
-export const readLabels: (ctx: Ctx, day: string) => Promise<readonly LabelRow[]> = cached({
-  dependsOn: ['label', 'evidence'],
-  load: labelsOn,
-});
 
 export const readCommitments: typeof publicCommitments = cached({
   dependsOn: ['label', 'evidence', 'network'],

@@ -9,13 +9,14 @@ import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
+import { cachedLabelsOn } from '#label/public.ts';
 import { acceleratorsOf } from '#network/public.ts';
 import { programmeAxes } from '#site/public.ts';
 import { AwardTable } from '../core/awards.component.tsx';
 import { awardLine, standingLines } from '../core/awards.rules.ts';
 import { resultWords } from '../core/messages.ts';
 import { inPeriod, programmePath } from '../core/period.rules.ts';
-import { readLabels, readLedger } from '../core/queries.ts';
+import { readLedger } from '../core/queries.ts';
 import { pagePeriod } from '../core/tools.component.tsx';
 import { programmeWords } from './messages.ts';
 import { publishedAxes } from './queries.ts';
@@ -54,7 +55,7 @@ export const showAwards: Screen = async (visit) => {
   const w = inLang(programmeWords, lang);
   const { period, status, fault } = pagePeriod(visit);
   const [axis, slug] = [url.searchParams.get('axe'), url.searchParams.get('label') || null];
-  const label = slug && found((await readLabels(ctx, period.day)).find((one) => one.slug === slug));
+  const label = slug && found((await cachedLabelsOn(ctx, period.day)).find((one) => one.slug === slug));
   const place = label ? label.title[lang] : url.searchParams.has('ailleurs') && w.elsewhere;
   const ledger = await readLedger(ctx, period);
   const awards = (place ? (ledger.byLabel.get(slug) ?? []) : ledger.awards).filter(

@@ -2,13 +2,13 @@ import { listFactSheets } from '#funding/public.ts';
 import { cached } from '#journal/public.ts';
 import { hasArea } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { labelStarts } from '#label/public.ts';
+import { cachedLabelsOn, labelStarts } from '#label/public.ts';
 import { networkProgress, readNetwork } from '#network/public.ts';
 import { countMissions } from '#outreach/public.ts';
 import { listFunctions, listOrganisations } from '#people/public.ts';
 import { type AxesWording, defaultAxes, findPage } from '#site/public.ts';
 import type { Period } from '../core/period.rules.ts';
-import { readCommitments, readLabels, readLedger } from '../core/queries.ts';
+import { readCommitments, readLedger } from '../core/queries.ts';
 import { governanceOf } from './governance.rules.ts';
 import { type ProgrammeResults, programmeResults } from './rules.ts';
 
@@ -24,7 +24,7 @@ async function loadResults(ctx: Ctx, period: Period, wording: AxesWording): Prom
     period,
     wording,
     ledger,
-    labels: await readLabels(ctx, day),
+    labels: await cachedLabelsOn(ctx, day),
     starts: new Map((await labelStarts(ctx)).map((one) => [one.slug, one.since])),
     network: await readNetwork(ctx, { day, year: isCurrent ? null : year }),
     progress: await networkProgress(ctx, year),

@@ -3,7 +3,7 @@ import { type Scope, scopedPath } from '#kit/context/scope.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { earliestDay } from '#kit/dates/partial-date.ts';
 import type { SiteFrame } from '#kit/http/visit.ts';
-import { labelStarts, sharedCommitments } from '#label/public.ts';
+import { cachedLabelsOn, labelStarts, sharedCommitments } from '#label/public.ts';
 import {
   checkedLabel,
   findOffice,
@@ -20,7 +20,7 @@ import type { Figure } from '../core/figure.rules.ts';
 import { labelStatus, mayPredateLedger } from '../core/label.rules.ts';
 import { labelResultsPath, ownResultsPath, type Period } from '../core/period.rules.ts';
 import { championsFigure } from '../core/progress.rules.ts';
-import { readCommitments, readLabels, readLedger } from '../core/queries.ts';
+import { readCommitments, readLedger } from '../core/queries.ts';
 import { type LabelRecords, type LabelResults, labelResults, publishedLines } from './rules.ts';
 
 type OfficeRecords = Pick<LabelRecords, 'label' | 'office' | 'commitments' | 'awards' | 'isRehearsal'>;
@@ -52,7 +52,7 @@ async function recordsHere(
   period: Period,
   progress: TerritoryProgress | null,
 ): Promise<OfficeRecords> {
-  const row = (await readLabels(ctx, period.day)).find((one) => one.slug === slug);
+  const row = (await cachedLabelsOn(ctx, period.day)).find((one) => one.slug === slug);
   const status = row ? labelStatus(row) : null;
   const ledger = await readLedger(ctx, period);
   const awards = ledger.byLabel.get(slug) ?? [];
@@ -97,7 +97,7 @@ export async function readLabelResults(
   slug: string,
   period: Period,
 ): Promise<LabelResults | null> {
-  const row = (await readLabels(ctx, civilDay(ctx.now()))).find((one) => one.slug === slug);
+  const row = (await cachedLabelsOn(ctx, civilDay(ctx.now()))).find((one) => one.slug === slug);
   if (!row || !labelStatus(row)) return null;
   const { day, year, isCurrent } = period;
   const network = await readNetwork(ctx, { day, year: isCurrent ? null : year });
