@@ -230,9 +230,9 @@ story('a renewal flags an old figure, and offers the newest', async (world) => {
   const renewal = `/candidatures/${(await ask(world)).slug}`;
   const lead = await world.enter('mandate/essai-lead');
   for (const [value, asOf] of [
-    ['100', '2021'],
     ['150', '2023'],
     ['190', '2025'],
+    ['100', '2021'],
   ] as const)
     await enterFigure(lead, renewal, 'emplois', { value, asOf });
   const row = (await lead.get(`${renewal}/depot`)).row(oldFigureWords.title, '100');

@@ -1,5 +1,6 @@
 import type { VNode } from 'preact';
 import type { Lang, Said } from '#kit/base/i18n.ts';
+import { isOffered } from '#kit/context/areas.ts';
 import { conflictOfInterest } from '#kit/context/conflict.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Crumb } from '#kit/ui/page.tsx';
@@ -57,7 +58,8 @@ export const externalCallsPath = '/candidatures/externes';
 export const importPath = '/candidatures/import';
 
 /** Leads to the upload of a dossier file, for the territory that the reader acts for. */
-export function ImportLink({ visit, call }: { readonly visit: Visit; readonly call?: string }): VNode {
+export function ImportLink({ visit, call }: { readonly visit: Visit; readonly call?: string }): VNode | null {
+  if (!isOffered(visit.ctx, { path: importPath })) return null;
   const query = new URLSearchParams({
     ...(call && { appel: call }),
     pour: visit.viewer.acting?.organisationSlug ?? '',

@@ -39,9 +39,9 @@ export async function officeSteps(visit: Visit, candidature: Candidature): Promi
           <updateForm.Form visit={visit} thing={{ call: call.id, dossier: candidature.slug }} />
         </Notice>
       )}
-      <section aria-labelledby="office-filing">
+      <section class="prose" aria-labelledby="office-filing">
         <h2 id="office-filing">{w.filing}</h2>
-        <ol class="stack" data-gap="small">
+        <ol>
           <li>
             <a href={visit.href(`/candidatures/${candidature.slug}/dossier.zip`)} data-turbo="false">
               {w.download}

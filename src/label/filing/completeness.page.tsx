@@ -52,7 +52,7 @@ export const showCompleteness: Screen = async (visit) => {
           )}
         </Notice>
         <MissingList visit={visit} slug={slug} missing={missing} />
-        <OldFigures visit={visit} slug={slug} figures={old} />
+        <OldFigures visit={visit} slug={slug} figures={old} isAnnounced={missing.length === 0} />
         <Listed
           visit={visit}
           slug={slug}

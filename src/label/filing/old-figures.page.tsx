@@ -14,10 +14,12 @@ interface Props {
   readonly visit: Visit;
   readonly slug: string;
   readonly figures: readonly OldFigure[];
+  /** The page has already warned of them. */
+  readonly isAnnounced?: boolean;
 }
 
 /** Each old figure beside the newer ones that can replace it. */
-export function OldFigures({ visit, slug, figures }: Props): VNode | null {
+export function OldFigures({ visit, slug, figures, isAnnounced }: Props): VNode | null {
   if (figures.length === 0) return null;
   const { lang } = visit;
   const w = inLang(oldFigureWords, lang);
@@ -45,9 +47,10 @@ export function OldFigures({ visit, slug, figures }: Props): VNode | null {
   };
   return (
     <>
-      <Notice kind="warning" text={w.why} />
+      {!isAnnounced && <Notice kind="warning" text={w.count(figures.length)} />}
       <DataTable
         caption={w.title}
+        note={w.why}
         rows={figures}
         columns={[
           { head: w.indicator, cell: (one) => one.indicator.name[lang] },

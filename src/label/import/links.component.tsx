@@ -1,4 +1,5 @@
 import type { VNode } from 'preact';
+import { isOffered } from '#kit/context/areas.ts';
 import { may } from '#kit/context/viewer.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -14,6 +15,7 @@ export async function importLinks(
   { id, organisationId, call }: Candidature,
 ): Promise<VNode | null> {
   const { ctx, lang, viewer } = visit;
+  if (!isOffered(ctx, { path: importPath })) return null;
   if (!may(viewer, labelPermissions, 'candidature.open', organisationId)) return null;
   return (
     <>

@@ -12,6 +12,7 @@ import {
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { storedRow } from '../../../test/harness/stored.ts';
 import { story, type World } from '../../../test/harness/world.ts';
+import { commitmentWords } from '../commitments/messages.ts';
 import { letterWords } from './messages.ts';
 import { pledgeWords } from './pledge.messages.ts';
 import { letterSigningWords } from './signing.messages.ts';
@@ -48,7 +49,8 @@ story('an outsider reads who asks and what becomes of the data, writes, previews
   assert.equal(entry?.author_id, entry?.data.invitation);
   assert.doesNotMatch(JSON.stringify(entry), /Signataire|exemple\.invalid/);
   const promised = await team.get(`${rehearsal}/dossier/engagements`);
-  assert.match(promised.text, /Promis dans les lettres de soutien .*Un bureau dans nos locaux/);
+  promised.shows('Un bureau dans nos locaux');
+  promised.lacks(commitmentWords.inLetters);
 });
 
 story(
@@ -207,8 +209,7 @@ story(
       promise_amount: '60 000',
     });
     assert.deepEqual(await bankAmounts(world), [6_000_000n]);
-    const row = (await team.get(letters)).rows().find((one) => one.text.includes('Banque du Port'));
-    assert.ok(row);
+    const row = (await team.get(letters)).row(letterWords.title, 'Banque du Port');
     await team.send(row.form(letterWords.revokeNow));
     assert.deepEqual(await bankAmounts(world), []);
   },

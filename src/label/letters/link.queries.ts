@@ -21,7 +21,7 @@ export interface OpenLetterLink {
   readonly candidature: {
     readonly title: { readonly fr: string; readonly en: string };
     readonly carrier: string;
-    /** False for a call of another Totem site, which publishes letters as this one does. */
+    /** False for a call of the office that the territory follows, which publishes letters as this site does. */
     readonly isExternal: boolean;
     readonly call: { readonly fr: string; readonly en: string };
     readonly oneSignatoryPerStructure: 'yes' | 'no' | null;
@@ -47,7 +47,7 @@ export async function findLetterLink(ctx: Pick<Ctx, 'db' | 'now'>, secret: strin
     .select(['opening.at as openedAt', 'revocation.at as revokedAt'])
     .select(['candidature.title_fr', 'candidature.title_en', 'candidature.carrier', 'candidature.state'])
     .select(
-      sql<boolean>`exists (select from label.external_call where candidature_id = candidature.id and call_slug is null)`.as(
+      sql<boolean>`exists (select from label.external_call where candidature_id = candidature.id and office_url is null)`.as(
         'isExternal',
       ),
     )

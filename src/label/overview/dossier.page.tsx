@@ -213,9 +213,9 @@ async function showExternalDossier(
         </div>
         <aside class="aside">
           {await whatIsMissing(visit, candidature, missingFrom(call.content, draft).length)}
-          {await officeSteps(visit, candidature)}
           {await councilLinks(visit, candidature)}
           <DownloadLinks visit={visit} folder={`/candidatures/${slug}`} />
+          {await officeSteps(visit, candidature)}
         </aside>
       </div>
     ),
