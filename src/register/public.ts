@@ -27,7 +27,6 @@ export {
   type ChangePart,
   type ComparedCompany,
   changeLines,
-  changeParts,
   countedOnce,
   isExact,
   type Level,

@@ -29,7 +29,6 @@ interface SplitProps {
   readonly visit: Visit;
   readonly split: Split;
   readonly caption: string;
-  readonly linkOf?: (part: ChangePart) => string;
 }
 
 function splitNote({ growth, before, after, withheld }: Split, lang: Lang): string {
@@ -46,16 +45,13 @@ function splitNote({ growth, before, after, withheld }: Split, lang: Lang): stri
 }
 
 /** A change in its four parts. Nothing where it is unknown, or where nobody measured again. */
-export function ChangeSplit({ visit: { lang }, split, caption, linkOf }: SplitProps): VNode | null {
+export function ChangeSplit({ visit: { lang }, split, caption }: SplitProps): VNode | null {
   const w = inLang(changeWords, lang);
   if (split.change === null || !split.isMeasured) return null;
   type Row = Split['parts'][ChangePart] & { readonly part: ChangePart | null };
   const rows: Row[] = changeParts.map((part) => ({ part, ...split.parts[part] }));
   const companies = rows.reduce((all, row) => all + row.companies, 0);
-  const nameOf = ({ part }: Row): ComponentChildren => {
-    if (part === null) return w.total;
-    return linkOf ? <a href={linkOf(part)}>{changePartNames[part][lang]}</a> : changePartNames[part][lang];
-  };
+  const nameOf = ({ part }: Row): string => (part === null ? w.total : changePartNames[part][lang]);
   const note = splitNote(split, lang);
   return (
     <>
