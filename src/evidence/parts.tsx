@@ -1,6 +1,6 @@
 // The door of markup: what higher screens show of evidence.
 
-export { CommitmentCard, Worded } from './commitments/commitment.component.tsx';
+export { CommitmentCard, meansFirst, Worded } from './commitments/commitment.component.tsx';
 export { ReportedFact } from './commitments/reports.component.tsx';
 export { figureAddress } from './core/figure.rules.ts';
 export { correctionScreens } from './corrections/form.component.tsx';

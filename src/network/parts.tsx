@@ -5,4 +5,5 @@ export { jobsSince } from './national/jobs-since.component.tsx';
 export { networkReads } from './national/reads.component.ts';
 export { networkChampionsLink, networkResults } from './national/site-links.component.tsx';
 export { ProgressTable } from './progress/table.component.tsx';
+export { applicationCards } from './territory/application-cards.component.tsx';
 export { labelLine, labelMention } from './territory/label.component.tsx';

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { overviewWords } from '#council/overview/messages.ts';
 import { type Street, type Walker, wordsOf } from './walk.ts';
 
 // Part 6 of the journey: the rehearsal sitting, from the first arrivals to the deliberation; part 7: the journal.
@@ -121,6 +122,8 @@ export async function deliberationIsRead(street: Street): Promise<void> {
   await citizen.follows(title);
   await citizen.heading('Le résultat');
   await citizen.reads('Unanimité moins deux abstentions', 'Rapporteur 1 (fictif)');
+  await citizen.unfolds(overviewWords.procedure);
+  await citizen.unfolds(overviewWords.sources);
   const seats = await wordsOf(citizen.part('Chiffres de la séance'));
   assert.match(seats, /Membres en exercice\s?124.*Quorum requis\s?63.*Présents\s?63/);
   const extract = await citizen.fetches('Extrait (PDF)');

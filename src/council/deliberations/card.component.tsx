@@ -1,10 +1,11 @@
 import { Mark } from '#evidence/parts.tsx';
-import { inLang } from '#kit/base/i18n.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { isOffered } from '#kit/context/areas.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { capitalised } from '../core/wording.rules.ts';
-import type { CitedDeliberation, Deliberation } from '../model/deliberation.rules.ts';
+import { type CitedDeliberation, type Deliberation, hasSides } from '../model/deliberation.rules.ts';
+import { VoteCounts } from './counts.component.tsx';
 import { deliberationWords, outcomeWords, standingWords } from './messages.ts';
 
 type Dated = Pick<Deliberation, 'date' | 'bounds' | 'dateMark'>;
@@ -24,6 +25,13 @@ export function DeliberationDate({ visit, dated }: { visit: Pick<Visit, 'lang'>;
   );
 }
 
+/** Who voted, and what is known of the date: the day, or else the year if both bounds are in it. */
+export function assemblyAndDate({ assembly, date, bounds }: CitedDeliberation, lang: Lang): string {
+  const year = bounds?.after.slice(0, 4);
+  const known = date ?? (year && bounds?.before.startsWith(year) ? year : null);
+  return known ? `${assembly.name}, ${formatPartialDate(known, lang)}` : assembly.name;
+}
+
 const tones = {
   adopted: 'success',
   rejected: 'error',
@@ -37,10 +45,12 @@ interface Props {
   readonly deliberation: CitedDeliberation;
   /** Level of the heading in its page; 3 by default. */
   readonly level?: 2 | 3 | 4;
+  /** Shows the counts, and leaves an unknown day or number to the deliberation's page. */
+  readonly featured?: boolean;
 }
 
 /** One deliberation in a list: what was decided, when, in which words; a rehearsal says that it is one. */
-export function DeliberationCard({ visit, deliberation, level = 3 }: Props) {
+export function DeliberationCard({ visit, deliberation, level = 3, featured = false }: Props) {
   const w = inLang(deliberationWords, visit.lang);
   const Heading = `h${level}` as const;
   return (
@@ -60,13 +70,20 @@ export function DeliberationCard({ visit, deliberation, level = 3 }: Props) {
         </span>{' '}
         {standingWords[deliberation.standing][visit.lang]}
       </p>
-      <p>
+      <p class={featured ? 'result-verdict' : undefined}>
         <strong>{capitalised(deliberation.wording[visit.lang])}</strong>
       </p>
+      {featured && hasSides(deliberation) && <VoteCounts visit={visit} counts={deliberation.counts} />}
       <p class="card-meta">
-        {deliberation.assembly.name}, <DeliberationDate visit={visit} dated={deliberation} />
+        {featured ? (
+          assemblyAndDate(deliberation, visit.lang)
+        ) : (
+          <>
+            {deliberation.assembly.name}, <DeliberationDate visit={visit} dated={deliberation} />
+          </>
+        )}
       </p>
-      {deliberation.number === null && (
+      {!featured && deliberation.number === null && (
         <p class="card-meta">
           {w.number}
           {nonBreaking(visit)}: <span class="unknown">{w.unknown}</span>

@@ -24,6 +24,7 @@ import { debateWords } from '../sittings/debate.messages.ts';
 import { resultWords } from '../votes/messages.ts';
 import { DeliberationDate } from './card.component.tsx';
 import { changedLines } from './complete.rules.ts';
+import { VoteCounts } from './counts.component.tsx';
 import type { AmendmentResult } from './detail.queries.ts';
 import { type BlockLine, blockLinesOf, headerBlock, printedLines } from './figures.rules.ts';
 import { blockWords, deliberationWords, outcomeWords, positionWords } from './messages.ts';
@@ -139,17 +140,10 @@ export function DeliberationDebate({ visit, deliberation }: Props) {
   );
 }
 
-const senses = [
-  ['for', 'for', 'letterFor'],
-  ['against', 'against', 'letterAgainst'],
-  ['abstain', 'abstention', 'letterAbstain'],
-] as const;
-
 /** The result in words, then the voices that are known; never a count that the source does not give (GRE-02). */
 export function DeliberationResult({ visit, deliberation }: Props) {
   const w = inLang(deliberationWords, visit.lang);
   const { counts, outcome } = deliberation;
-  const labels = { for: w.countFor, against: w.countAgainst, abstain: w.countAbstain };
   const unguessed = counts.for.value === null && counts.present.value === null;
   const sided = hasSides(deliberation);
   return (
@@ -163,23 +157,7 @@ export function DeliberationResult({ visit, deliberation }: Props) {
       {outcome === 'noted' && <p>{resultWords.noVote[visit.lang]}</p>}
       {outcome === 'appointed' && !isWithoutVote(deliberation) && <p>{w.noSides}</p>}
       {outcome === 'appointed' && isWithoutVote(deliberation) && <p>{w.noBallot}</p>}
-      {sided && (
-        <ul class="counts">
-          {senses.map(([name, sense, letter]) => (
-            <li key={name} class="count" data-sense={sense}>
-              <span class="count-number">
-                {counts[name].value ?? <span class="unknown">{w.unknown}</span>}
-              </span>{' '}
-              <span class="sense-letter" aria-hidden="true">
-                {resultWords[letter][visit.lang]}
-              </span>{' '}
-              <span class="count-label">
-                {labels[name]} <Mark visit={visit} mark={counts[name].mark} />
-              </span>
-            </li>
-          ))}
-        </ul>
-      )}
+      {sided && <VoteCounts visit={visit} counts={counts} />}
       {unguessed && <p class="unknown-reason">{w.noGuess}</p>}
     </section>
   );

@@ -106,10 +106,6 @@ export const deliberationWords = {
     en: 'reason given: the use of public money',
   },
   commitments: { fr: 'Engagements de l’assemblée', en: 'The assembly’s commitments' },
-  commitmentsNone: {
-    fr: 'Aucun engagement n’est rattaché à cette délibération.',
-    en: 'No commitment is attached to this resolution.',
-  },
   unknownTitle: { fr: 'Informations manquantes', en: 'Missing information' },
   notes: { fr: 'Remarques', en: 'Remarks' },
   sources: { fr: 'Sources', en: 'Sources' },

@@ -349,10 +349,8 @@ export function listDeliberations(ctx: Pick<Ctx, 'db' | 'council'>): Promise<Del
   return readDeliberations(ctx, ctx.council ? { column: 'organisation', value: ctx.council.id } : null);
 }
 
-/** The same for a file, in batches. The rows and their order are fixed at the start: one withdrawn meanwhile is still given. */
-export async function deliberationBatches(
-  ctx: Pick<Ctx, 'db' | 'council'>,
-): Promise<AsyncGenerator<Deliberation[]>> {
+/** Newest first. */
+async function publicIds(ctx: Pick<Ctx, 'db' | 'council'>, which: 'all' | 'real'): Promise<string[]> {
   let query = ctx.db
     .withTables<DeliberationTables>()
     .selectFrom('council.deliberation as d')
@@ -365,10 +363,27 @@ export async function deliberationBatches(
     .orderBy('d.id')
     .orderBy('v.version', 'desc');
   if (ctx.council) query = query.where('a.organisation_id', '=', ctx.council.id);
-  const ids = (await query.execute())
+  if (which === 'real') query = query.where('d.standing', '<>', 'rehearsal');
+  return (await query.execute())
     .map(({ after, before, ...one }) => ({ ...one, bounds: after && before ? { after, before } : null }))
     .sort(newestFirst)
     .map((one) => one.id);
+}
+
+/** The council's last public decisions, without rehearsals. */
+export async function latestDeliberations(
+  ctx: Pick<Ctx, 'db' | 'council'>,
+  count: number,
+): Promise<Deliberation[]> {
+  const ids = (await publicIds(ctx, 'real')).slice(0, count);
+  return ids.length === 0 ? [] : readDeliberations(ctx, { column: 'id', value: ids });
+}
+
+/** Every public deliberation for a file, in batches. The rows and their order are fixed at the start: one withdrawn meanwhile is still given. */
+export async function deliberationBatches(
+  ctx: Pick<Ctx, 'db' | 'council'>,
+): Promise<AsyncGenerator<Deliberation[]>> {
+  const ids = await publicIds(ctx, 'all');
   return readAhead(ids, async (some) => {
     const read = await readDeliberations(ctx, { column: 'id', value: some, withdrawn: true });
     return read.sort((a, b) => some.indexOf(a.id) - some.indexOf(b.id));

@@ -124,8 +124,9 @@ export interface Deliberation {
 export interface CitedDeliberation
   extends Pick<
     Deliberation,
-    'id' | 'slug' | 'title' | 'number' | 'date' | 'bounds' | 'dateMark' | 'outcome' | 'wording'
+    'id' | 'slug' | 'title' | 'number' | 'date' | 'bounds' | 'dateMark' | 'outcome' | 'wording' | 'mode'
   > {
+  readonly counts: Pick<Deliberation['counts'], 'for' | 'against' | 'abstain'>;
   readonly standing: DeliberationStanding | 'outside' | 'imported';
   readonly assembly: { readonly name: string };
 }

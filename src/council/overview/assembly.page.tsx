@@ -1,8 +1,10 @@
+import type { VNode } from 'preact';
 import { Mark, MarksKey } from '#evidence/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Fold } from '#kit/ui/fold.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import {
@@ -15,11 +17,15 @@ import {
 import { assemblyWords } from '../assemblies/messages.ts';
 import { findAssembly, listAssemblies } from '../assemblies/queries.ts';
 import { deliberationPermissions } from '../core/permissions.ts';
+import { DeliberationCard } from '../deliberations/card.component.tsx';
+import { latestDeliberations } from '../deliberations/queries.ts';
 import { profileWords } from '../law/profile.messages.ts';
 import { quorumOf } from '../law/quorum.rules.ts';
 import { RuleSaid } from '../law/rule.component.tsx';
 import { memberWords } from '../members/messages.ts';
+import type { Deliberation } from '../model/deliberation.rules.ts';
 import { SourceTitle } from '../model/source.component.tsx';
+import { overviewWords } from './messages.ts';
 
 type InLang = { readonly visit: Pick<Visit, 'lang'> };
 
@@ -135,6 +141,8 @@ export const showAssembly: Screen = async (visit) => {
     },
     body: (
       <>
+        <Numbers visit={visit} assembly={assembly} />
+        <Latest visit={visit} latest={await latestDeliberations(visit.ctx, 2)} />
         <ul class="cards">
           <li class="card">
             <h2 class="card-title">
@@ -163,8 +171,10 @@ export const showAssembly: Screen = async (visit) => {
             <p>{profileWords.cardHint[visit.lang]}</p>
           </li>
         </ul>
-        <Numbers visit={visit} assembly={assembly} />
-        <Groups visit={visit} assembly={assembly} />
+        <Fold title={overviewWords.groups[visit.lang]}>
+          <Groups visit={visit} assembly={assembly} />
+        </Fold>
+        <Identifier visit={visit} assembly={assembly} />
         <MarksKey visit={visit} />
       </>
     ),
@@ -177,14 +187,8 @@ function Numbers({ visit, assembly }: Props) {
   const w = inLang(assemblyWords, visit.lang);
   const { required } = quorumOf({ inOffice: assembly.seats, present: 0, rule: assembly.quorum });
   const dated = assembly.renewedOn ?? assembly.descriptions.find((one) => one.asOf !== null)?.asOf ?? null;
-  const mayIdentify = mayWithAny(
-    visit.viewer,
-    deliberationPermissions,
-    'assembly.identify',
-    assembly.organisationId,
-  );
   return (
-    <ul class="figures">
+    <ul class="columns" data-align="stretch">
       <li class="figure">
         <p class="figure-label">{w.members}</p>
         <p class="figure-value">
@@ -201,7 +205,21 @@ function Numbers({ visit, assembly }: Props) {
           <RuleSaid visit={visit} rule={assembly.quorum} />
         </p>
       </li>
-      <li class="figure">
+    </ul>
+  );
+}
+
+function Identifier({ visit, assembly }: Props): VNode {
+  const w = inLang(assemblyWords, visit.lang);
+  const mayIdentify = mayWithAny(
+    visit.viewer,
+    deliberationPermissions,
+    'assembly.identify',
+    assembly.organisationId,
+  );
+  return (
+    <Fold title={overviewWords.identifier[visit.lang]} open={mayIdentify}>
+      <div class="figure">
         <p class="figure-label">{w.siret}</p>
         <p class="figure-value">
           {assembly.siret === null ? (
@@ -222,8 +240,22 @@ function Numbers({ visit, assembly }: Props) {
             <a href={visit.href('/conseil/siret')}>{w.enterSiret}</a>
           </p>
         )}
-      </li>
-    </ul>
+      </div>
+    </Fold>
+  );
+}
+
+function Latest({ visit, latest }: { visit: Visit; latest: readonly Deliberation[] }): VNode | null {
+  if (latest.length === 0) return null;
+  return (
+    <section aria-labelledby="latest">
+      <h2 id="latest">{overviewWords.latest[visit.lang]}</h2>
+      <div class="columns" data-align="stretch">
+        {latest.map((one) => (
+          <DeliberationCard key={one.id} visit={visit} deliberation={one} featured />
+        ))}
+      </div>
+    </section>
   );
 }
 

@@ -1,17 +1,18 @@
 import type { VNode } from 'preact';
 import { CommitmentCard, Corrections, MarksKey } from '#evidence/parts.tsx';
-import { correctionsOn, type Piece } from '#evidence/public.ts';
+import { type Commitment, correctionsOn, type Piece } from '#evidence/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { isId } from '#kit/base/ids.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
 import { redirect } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Fold } from '#kit/ui/fold.tsx';
 import { type PageOptions, page } from '#kit/ui/page.tsx';
 import { insideReader } from '../assemblies/closed-doors.rules.ts';
 import { findConvocation } from '../convocations/queries.ts';
 import { deliberationPermissions, recordPermissions } from '../core/permissions.ts';
-import { DeliberationCard, DeliberationDate } from '../deliberations/card.component.tsx';
+import { assemblyAndDate, DeliberationCard } from '../deliberations/card.component.tsx';
 import {
   DeliberationAct,
   DeliberationAmendments,
@@ -46,6 +47,7 @@ import { correctionsPath } from '../sittings/corrections.rules.ts';
 import { withPublicNames } from '../sittings/names.page.ts';
 import { findSitting } from '../sittings/sitting.queries.ts';
 import { ElectionRounds } from '../votes/round-result.component.tsx';
+import { overviewWords } from './messages.ts';
 
 /** Whether this reader may open the dossier that a deliberation is about. */
 export type MayOpenSubject = (visit: Visit, subject: string) => Promise<boolean>;
@@ -86,7 +88,21 @@ function Annexes({ visit, sitting, item, annexes }: HeldItem & { readonly visit:
   );
 }
 
-/** GET /conseil/deliberations/:slug: what was decided, who said what, and everything that is not known. */
+function Pledges({ visit, promises }: { visit: Visit; promises: readonly Commitment[] }): VNode | null {
+  if (promises.length === 0) return null;
+  return (
+    <section aria-labelledby="promises">
+      <h2 id="promises">{deliberationWords.commitments[visit.lang]}</h2>
+      <div class="columns">
+        {promises.map((one) => (
+          <CommitmentCard key={one.id} visit={visit} commitment={one} brief />
+        ))}
+      </div>
+    </section>
+  );
+}
+
+/** GET /conseil/deliberations/:slug: the vote, its pledges and who said what, then the procedure, folded. */
 export const showDeliberation =
   (mayOpen: MayOpenSubject): Screen =>
   async (visit) => {
@@ -110,6 +126,7 @@ export const showDeliberation =
     const w = inLang(deliberationWords, visit.lang);
     // A council may vote on a dossier that is not public yet: no link to it then.
     const linked = deliberation.subject !== null && (await mayOpen(visit, deliberation.subject));
+    const hasPositions = deliberation.positions.length > 0;
     const shared = { visit, deliberation: linked ? deliberation : { ...deliberation, subject: null } };
     return page(visit, {
       title: deliberation.title[visit.lang],
@@ -129,28 +146,25 @@ export const showDeliberation =
           {held && deliberation.outcome === 'appointed' && (
             <ElectionRounds visit={visit} sitting={held.sitting} item={held.item} />
           )}
+          <Pledges visit={visit} promises={promises} />
           <DeliberationAmendments visit={visit} amendments={amendments} />
-          <DeliberationAct {...shared} />
+          {hasPositions && <GroupPositions {...shared} />}
+          <DeliberationDebate {...shared} />
           {held && <Annexes visit={visit} {...held} />}
           <Publicity {...shared} publicity={publicity} file={file} />
-          <DeliberationDebate {...shared} />
-          <GroupPositions {...shared} />
-          <section aria-labelledby="promises">
-            <h2 id="promises">{w.commitments}</h2>
-            {promises.length === 0 && <p class="muted">{w.commitmentsNone}</p>}
-            <div class="columns">
-              {promises.map((one) => (
-                <CommitmentCard key={one.id} visit={visit} commitment={one} />
-              ))}
-            </div>
-          </section>
-          <DeliberationThread {...shared} promises={promises} />
-          <DeliberationAttendance {...shared} />
-          <Unknowns {...shared} />
-          <DeliberationData {...shared} scdl={deliberationScdl(deliberation, visit.site.publicUrl)} />
-          {!deliberation.corrections && <DeliberationVersions {...shared} />}
-          <Corrections visit={visit} corrections={withdrawals} mayEdit={false} />
-          <Sources {...shared} />
+          <Fold title={overviewWords.procedure[visit.lang]} open={Boolean(visit.site.menu)}>
+            <DeliberationAct {...shared} />
+            <DeliberationAttendance {...shared} />
+            {!hasPositions && <GroupPositions {...shared} />}
+            <DeliberationThread {...shared} promises={promises} />
+            <Unknowns {...shared} />
+            {!deliberation.corrections && <DeliberationVersions {...shared} />}
+            <Corrections visit={visit} corrections={withdrawals} mayEdit={false} />
+          </Fold>
+          <Fold title={overviewWords.sources[visit.lang]}>
+            <Sources {...shared} />
+            <DeliberationData {...shared} scdl={deliberationScdl(deliberation, visit.site.publicUrl)} />
+          </Fold>
           <MarksKey visit={visit} />
         </>
       ),
@@ -187,11 +201,7 @@ function headOf({ visit, deliberation }: Props): Pick<PageOptions, 'heading' | '
   return {
     heading: {
       kicker: standingWords[deliberation.standing][visit.lang],
-      lead: (
-        <>
-          {assembly.name}, <DeliberationDate visit={visit} dated={deliberation} />
-        </>
-      ),
+      lead: assemblyAndDate(deliberation, visit.lang),
     },
     actions: [
       mayNumber && { path: `${base}/numero`, label: w.numberIt, main: true },

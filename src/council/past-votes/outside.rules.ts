@@ -70,6 +70,7 @@ const countWords = {
 export function citedOutsideVote({ id, content }: OutsideVote): CitedDeliberation {
   const { assembly, date, number, object, outcome } = content;
   const page = content.origin?.page;
+  const marked = (value: number | null) => ({ value, mark: value === null ? '?' : 'S' }) as const;
   const given = outsideCounts.filter((name) => content[name] !== null);
   const result = (lang: keyof Said): string => {
     const counts = given.map((name) => `${countWords[lang][name]}${content[name]}`).join(', ');
@@ -84,6 +85,8 @@ export function citedOutsideVote({ id, content }: OutsideVote): CitedDeliberatio
     number: number === '' ? null : { text: number, source: null },
     date,
     bounds: null,
+    mode: null,
+    counts: { for: marked(content.for), against: marked(content.against), abstain: marked(content.abstain) },
     dateMark: date === null ? '?' : 'S',
     outcome,
     wording: page?.wording ?? {

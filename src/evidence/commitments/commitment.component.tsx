@@ -21,14 +21,28 @@ interface Props {
   readonly heading?: string;
   /** Replaces the badge, for a caller that follows the commitment and knows more of where it stands. */
   readonly badge?: VNode;
+  /** Folds its dates and source. An unknown amount stays in view. */
+  readonly brief?: boolean;
 }
 
 /** One commitment: what was said, by whom, for how much (unknown is said), for when, and where it stands. */
-export function CommitmentCard({ visit, commitment, level = 3, linked = true, heading, badge }: Props) {
+export function CommitmentCard({
+  visit,
+  commitment,
+  level = 3,
+  linked = true,
+  heading,
+  badge,
+  brief = false,
+}: Props) {
   const w = inLang(evidenceWords, visit.lang);
   const Heading = `h${level}` as const;
   return (
-    <article class="commitment" data-state={commitment.now.state === 'fulfilled' ? 'kept' : 'pledged'}>
+    <article
+      class="commitment"
+      data-kind={brief ? 'brief' : undefined}
+      data-state={commitment.now.state === 'fulfilled' ? 'kept' : 'pledged'}
+    >
       <div class="commitment-head">
         <Heading>{heading ?? <Title visit={visit} commitment={commitment} linked={linked} />}</Heading>
         {badge ?? (
@@ -37,37 +51,71 @@ export function CommitmentCard({ visit, commitment, level = 3, linked = true, he
           </span>
         )}
       </div>
-      <Amount visit={visit} commitment={commitment} />
+      {(!brief || !isGoal(commitment)) && <Amount visit={visit} commitment={commitment} brief={brief} />}
       {commitment.target && <p>{targetText(commitment.target, visit.lang)}</p>}
-      <dl class="facts">
-        <Fact term={w.by}>{commitment.owner}</Fact>
-        <Fact term={w.kind}>{w[commitment.kind]}</Fact>
-        <Due visit={visit} commitment={commitment} />
-        {commitment.now.fulfilledAt && (
-          <>
-            <Fact term={w.fulfilledAt}>
-              <time datetime={commitment.now.fulfilledAt}>
-                {formatPartialDate(commitment.now.fulfilledAt, visit.lang)}
-              </time>
-            </Fact>
-            <Fact term={w.slippage}>
-              {commitment.now.slippageMonths === null ? (
-                <span class="unknown">{w.unknownSlippage}</span>
-              ) : (
-                w.months(commitment.now.slippageMonths)
-              )}
-            </Fact>
-          </>
-        )}
-        <ReportedFact lang={visit.lang} reported={commitment.reported} />
-        {commitment.source && (
-          <Fact term={w.saidIn}>
-            <SourceLine visit={visit} source={commitment.source} />{' '}
-            <Mark visit={visit} mark={commitment.mark} />
-          </Fact>
-        )}
-      </dl>
+      {brief ? (
+        <Brief visit={visit} commitment={commitment} />
+      ) : (
+        <Facts visit={visit} commitment={commitment} />
+      )}
     </article>
+  );
+}
+
+function isGoal({ kind }: Commitment): boolean {
+  return kind === 'result' || kind === 'trajectory';
+}
+
+/** Money and premises come before goals. */
+export function meansFirst(a: Commitment, b: Commitment): number {
+  return Number(isGoal(a)) - Number(isGoal(b));
+}
+
+function Brief({ visit, commitment }: Props): VNode {
+  const { owner, now, amountReason } = commitment;
+  return (
+    <>
+      <p class="card-meta">{owner}</p>
+      <details class="figure-proof">
+        <summary>{evidenceWords.datesAndSource[visit.lang]}</summary>
+        {now.amountCents === null && amountReason && <p class="unknown-reason">{amountReason[visit.lang]}</p>}
+        <Facts visit={visit} commitment={commitment} />
+      </details>
+    </>
+  );
+}
+
+function Facts({ visit, commitment }: Props): VNode {
+  const w = inLang(evidenceWords, visit.lang);
+  return (
+    <dl class="facts">
+      <Fact term={w.by}>{commitment.owner}</Fact>
+      <Fact term={w.kind}>{w[commitment.kind]}</Fact>
+      <Due visit={visit} commitment={commitment} />
+      {commitment.now.fulfilledAt && (
+        <>
+          <Fact term={w.fulfilledAt}>
+            <time datetime={commitment.now.fulfilledAt}>
+              {formatPartialDate(commitment.now.fulfilledAt, visit.lang)}
+            </time>
+          </Fact>
+          <Fact term={w.slippage}>
+            {commitment.now.slippageMonths === null ? (
+              <span class="unknown">{w.unknownSlippage}</span>
+            ) : (
+              w.months(commitment.now.slippageMonths)
+            )}
+          </Fact>
+        </>
+      )}
+      <ReportedFact lang={visit.lang} reported={commitment.reported} />
+      {commitment.source && (
+        <Fact term={w.saidIn}>
+          <SourceLine visit={visit} source={commitment.source} />{' '}
+          <Mark visit={visit} mark={commitment.mark} />
+        </Fact>
+      )}
+    </dl>
   );
 }
 
@@ -80,10 +128,10 @@ function Title({ visit, commitment, linked }: Props) {
   );
 }
 
-function Amount({ visit, commitment }: Props) {
+function Amount({ visit, commitment, brief }: Props) {
   const w = inLang(evidenceWords, visit.lang);
-  const { kind, now, amountReason } = commitment;
-  if (kind === 'result' || kind === 'trajectory') {
+  const { now, amountReason } = commitment;
+  if (isGoal(commitment)) {
     return <p class="muted">{amountReason ? amountReason[visit.lang] : w.noAmount}</p>;
   }
   if (now.amountCents !== null) {
@@ -94,7 +142,7 @@ function Amount({ visit, commitment }: Props) {
       <p class="commitment-amount">
         <span class="unknown">{w.unknownAmount}</span>
       </p>
-      {amountReason && <p class="unknown-reason">{amountReason[visit.lang]}</p>}
+      {!brief && amountReason && <p class="unknown-reason">{amountReason[visit.lang]}</p>}
     </>
   );
 }

@@ -60,6 +60,7 @@ export const evidenceWords = {
   in_kind: { fr: 'en nature', en: 'in kind' },
   result: { fr: 'résultat à atteindre', en: 'target result' },
   trajectory: { fr: 'trajectoire', en: 'long-term goal' },
+  datesAndSource: { fr: 'Échéance et détails', en: 'Due date and details' },
   saidIn: { fr: 'Annoncé dans', en: 'Announced in' },
   pieceMeta: {
     fr: (size: string, date: string) => `${size}, déposée le ${date}`,

@@ -36,6 +36,7 @@ export function startFocus(): void {
     document.addEventListener(name, noteFocus);
   // A refused form is drawn without a visit.
   document.addEventListener('turbo:render', () => isVisiting || afterPage());
+  document.addEventListener('turbo:load', showFoldedAnchor);
   document.addEventListener('turbo:load', afterPage);
   document.addEventListener('turbo:frame-render', ({ target }) => {
     if (target instanceof HTMLElement) afterFrame(target);
@@ -50,11 +51,25 @@ function followsInPage(event: Event): boolean {
   (event as CustomEvent<{ originalEvent: Event }>).detail.originalEvent.preventDefault();
   history.replaceState(history.state, '', href);
   const target = anchorTarget();
-  for (let fold = target?.closest('details'); fold; fold = fold.parentElement?.closest('details'))
-    fold.open = true;
+  unfold(target);
   target?.scrollIntoView();
   moveTo(target);
   return true;
+}
+
+/** Opens the folds around an element, and tells whether one was closed. */
+function unfold(target: HTMLElement | null): boolean {
+  const fold = target?.closest<HTMLDetailsElement>('details:not([open])');
+  if (!fold) return false;
+  fold.open = true;
+  unfold(fold);
+  return true;
+}
+
+/** Turbo cannot scroll to an anchor in a closed fold. */
+function showFoldedAnchor(): void {
+  const target = anchorTarget();
+  if (unfold(target)) target?.scrollIntoView();
 }
 
 const submitters = new WeakMap<EventTarget, Element | null>();

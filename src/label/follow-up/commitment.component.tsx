@@ -1,4 +1,4 @@
-import { CommitmentCard, Mark, ReportedFact, SourceLine, Worded } from '#evidence/parts.tsx';
+import { CommitmentCard, Mark, meansFirst, ReportedFact, SourceLine, Worded } from '#evidence/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatPartialDate, type PartialDate } from '#kit/dates/partial-date.ts';
@@ -167,14 +167,17 @@ export function PublicCommitments({ visit, published }: PublicCommitmentsProps) 
       <h2 id="commitments">{w.commitments}</h2>
       {published.length === 0 && <p>{w.commitmentsNone}</p>}
       <div class="columns">
-        {published.map(({ commitment, standing }) => (
-          <CommitmentCard
-            key={commitment.id}
-            visit={visit}
-            commitment={commitment}
-            badge={<StandingOf visit={visit} standing={standing} />}
-          />
-        ))}
+        {published
+          .toSorted((a, b) => meansFirst(a.commitment, b.commitment))
+          .map(({ commitment, standing }) => (
+            <CommitmentCard
+              key={commitment.id}
+              visit={visit}
+              commitment={commitment}
+              brief
+              badge={<StandingOf visit={visit} standing={standing} />}
+            />
+          ))}
       </div>
     </section>
   );

@@ -14,10 +14,11 @@ interface Props {
   readonly candidature: Candidature;
   /** The label that it asks to renew. */
   readonly renewed: Candidature | null;
+  readonly grantedOn: string | null;
 }
 
-/** On an application's page: what the list of labels says of it today. */
-export function LabelToday({ visit, candidature, renewed }: Props): VNode | null {
+/** On an application's page: what the list of labels says of it today. The state's badge already says that it has expired. */
+export function LabelToday({ visit, candidature, renewed, grantedOn }: Props): VNode | null {
   const { lang } = visit;
   const w = inLang(labelsWords, lang);
   if (renewed !== null)
@@ -30,9 +31,16 @@ export function LabelToday({ visit, candidature, renewed }: Props): VNode | null
   if (standing.kind === 'without') return null;
   return (
     <dl class="facts">
-      <Fact term={w.today}>
-        {standingName({ standing, historical: candidature.standing === 'historical' }, lang)}
-      </Fact>
+      {grantedOn !== null && (
+        <Fact term={w.obtained}>
+          <Day visit={visit} date={grantedOn} />
+        </Fact>
+      )}
+      {standing.kind !== 'past_term' && (
+        <Fact term={w.today}>
+          {standingName({ standing, historical: candidature.standing === 'historical' }, lang)}
+        </Fact>
+      )}
       {'until' in standing && standing.until !== null && (
         <Fact term={w.lastDay}>
           <Day visit={visit} date={standing.until} />

@@ -38,6 +38,7 @@ export const labelsWords = {
   renewed: { fr: 'Label concerné', en: 'Label' },
   today: { fr: 'Situation aujourd’hui', en: 'Status today' },
   lastDay: { fr: 'Fin de validité', en: 'End of validity' },
+  obtained: { fr: 'Label obtenu', en: 'Label obtained' },
   renewalOf: { fr: 'Demande de renouvellement de', en: 'Renewal request for' },
   dayInvalid: {
     fr: 'Saisissez une date valide, par exemple au=2026-06-30.',

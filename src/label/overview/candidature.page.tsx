@@ -1,9 +1,9 @@
-import type { ComponentChildren } from 'preact';
+import type { VNode } from 'preact';
 import { DeliberationCard } from '#council/parts.tsx';
 import { type CitedDeliberation, citedDeliberations } from '#council/public.ts';
-import { Corrections, Mark } from '#evidence/parts.tsx';
+import { Corrections, Mark, MarksKey } from '#evidence/parts.tsx';
 import { correctionsOn } from '#evidence/public.ts';
-import { inLang, type Lang, untranslated } from '#kit/base/i18n.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { hasArea, offered } from '#kit/context/areas.ts';
 import { may } from '#kit/context/viewer.ts';
 import { civilDay, formatInstant } from '#kit/dates/instant.ts';
@@ -11,15 +11,15 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { redirect } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import { Fact, Unknown } from '#kit/ui/fact.tsx';
+import { Fact } from '#kit/ui/fact.tsx';
 import { Fingerprint } from '#kit/ui/fingerprint.tsx';
+import { Fold } from '#kit/ui/fold.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import type { PageAction } from '#kit/ui/page-head.tsx';
 import { auditWords, noticeWords } from '../audits/messages.ts';
 import { labelActWords, renewalWords } from '../audits/renewal.messages.ts';
 import { eyesOf, knownCandidature } from '../candidatures/access.page.ts';
-import { WhereItApplies } from '../candidatures/competitors.component.tsx';
 import { onTheMap } from '../candidatures/competitors.queries.ts';
 import { mayCorrectOpening } from '../candidatures/corrections.queries.ts';
 import { type DepositStub, listDeposits } from '../candidatures/deposits.queries.ts';
@@ -54,7 +54,7 @@ import { mayInstruct } from '../core/office.permissions.ts';
 import { pastWords } from '../core/past.messages.ts';
 import { labelPermissions, lifePermissions } from '../core/permissions.ts';
 import { recordWords } from '../corrections/messages.ts';
-import { CredentialLink, PublicDecisions } from '../decisions/decision.component.tsx';
+import { CredentialLink, notified, PublicDecisions } from '../decisions/decision.component.tsx';
 import { grantedLabels } from '../decisions/grants.queries.ts';
 import { decisionWords } from '../decisions/messages.ts';
 import { readDecisions } from '../decisions/queries.ts';
@@ -69,9 +69,9 @@ import { labelYears } from '../model/label-deadlines.rules.ts';
 import { noCallSlug } from '../model/no-call.rules.ts';
 import { pastMoves } from '../model/past-step.rules.ts';
 import { LabelToday } from '../network/label-today.component.tsx';
-import { labelsWords } from '../network/messages.ts';
-import { ownSiteLink } from '../network/own-site.component.tsx';
 import { correctionPath } from '../past/paths.rules.ts';
+import { Case, teamSection } from './case.component.tsx';
+import { caseWords } from './case.messages.ts';
 
 /** On which day the committee hears a candidature; nothing while it is not before it. */
 export function CommitteeDay({ visit, day }: { visit: Visit; day: string | null }) {
@@ -85,11 +85,11 @@ type CouncilSupportProps = { readonly visit: Visit; readonly deliberations: read
 export function CouncilSupport({ visit, deliberations }: CouncilSupportProps) {
   const w = inLang(labelWords, visit.lang);
   return (
-    <section aria-labelledby="council-support">
+    <section class="stack" data-gap="small" aria-labelledby="council-support">
       <h2 id="council-support">{w.council}</h2>
       {deliberations.length === 0 && <p>{w.councilNone}</p>}
       {deliberations.map((one) => (
-        <DeliberationCard key={one.id} visit={visit} deliberation={one} />
+        <DeliberationCard key={one.id} visit={visit} deliberation={one} featured />
       ))}
     </section>
   );
@@ -131,7 +131,7 @@ function Known({ visit, step, parameters }: Omit<HistoryProps, 'history'> & { st
   const { lang } = visit;
   const w = inLang(labelWords, lang);
   const { participants = [], quotes = [], rivalDates = [], notes = [] } = step.details;
-  const given = step.at === null ? step.knownDate : civilDay(step.at);
+  const given = dayOf(step);
   const years =
     step.event === 'labelled' && given !== null
       ? labelYears(parameters, given, step.details.until ?? null)
@@ -228,7 +228,7 @@ export function LifeLinks({
       : []),
   ];
   return (
-    <ul>
+    <ul class="row">
       {offered(visit.ctx, links).map(({ path, said }) => (
         <li key={path}>
           <a href={visit.href(path)}>{said}</a>
@@ -245,7 +245,6 @@ export const showCandidature: Screen = async (visit) => {
   const candidature = await knownCandidature(visit);
   if (candidature.isExternal) return redirect(visit, `/candidatures/${candidature.slug}/dossier`);
   const isPublic = (await findKnownCandidature(ctx, publicEyes, candidature.slug)) !== null;
-  const file = await fileNow(ctx, candidature.slug);
   const map = await onTheMap(ctx, candidature, eyesOf(visit.viewer));
   const history = await candidatureHistory(ctx, candidature.id);
   const waivers = await listWaivers(ctx, candidature.id);
@@ -254,10 +253,14 @@ export const showCandidature: Screen = async (visit) => {
   const deliberations = await citedDeliberations(ctx, subject);
   const commitments = await readFollowUp(ctx, candidature.id);
   const decisions = await readDecisions(ctx, [candidature.id]);
-  const labelled = await grantedLabels(ctx, candidature.slug);
-  const renewed = candidature.renews === null ? null : await findCandidature(ctx, candidature.renews);
+  const isLabelled = (await grantedLabels(ctx, candidature.slug)).length > 0;
   const ours = may(visit.viewer, labelPermissions, 'candidature.edit', candidature.organisationId);
   const hasSources = mayInstruct(visit.viewer) && (await pastSources(ctx, candidature)).length > 0;
+  const isPast = candidature.standing === 'historical';
+  const steps = history.flatMap((item) => (item.kind === 'known' ? item.step : []));
+  const council = <CouncilSupport visit={visit} deliberations={deliberations} />;
+  const pledges = <PublicCommitments visit={visit} published={commitments} />;
+  const decided = <PublicDecisions {...{ visit, candidature, decisions, ours }} />;
   return page(visit, {
     title: candidature.title[lang],
     description: candidature.about[lang] || candidature.title[lang],
@@ -268,60 +271,89 @@ export const showCandidature: Screen = async (visit) => {
           {candidature.call.name[lang]}
         </AreaLink>
       ),
-      lead: carrierLine(candidature, lang),
-      details: (
-        <p class="row">
-          <StateBadge visit={visit} candidature={candidature} />{' '}
-          <StandingBadge visit={visit} candidature={candidature} />
-          {await ownSiteLink(visit, candidature.organisationId)}
-        </p>
-      ),
     },
     actions: [
       await correctionAction(visit, candidature),
       ours && { path: `/candidatures/${candidature.slug}/dossier`, label: w.openDossier, main: true },
+      isLabelled && {
+        path: `/programme/territoires/${candidature.renews ?? candidature.slug}`,
+        label: caseWords.results[lang],
+        main: true,
+      },
       { path: `/candidatures/${candidature.slug}/fil`, label: dossierNavWords.thread[lang] },
     ],
     body: (
       <>
-        <StandingNotice visit={visit} candidature={candidature} />
+        {!isPast && <StandingNotice visit={visit} candidature={candidature} />}
         {!isPublic && <Notice kind="info" text={openingWords.onlyYou[lang]} />}
-        {candidature.about[lang] !== '' && (
-          <p lang={untranslated(candidature.about, lang)}>{candidature.about[lang]}</p>
-        )}
-        {(labelled.length > 0 || renewed !== null) && <LabelToday {...{ visit, candidature, renewed }} />}
-        <WhereItApplies visit={visit} map={map} />
-        {file && candidature.standing !== 'historical' && (
-          <ExpectedLine visit={visit} expected={file.expected} />
-        )}
-        <PublicDecisions {...{ visit, candidature, decisions, ours }} />
-        {labelled.length > 0 && hasArea(ctx, 'labels') && (
-          <CredentialLink visit={visit} slug={candidature.slug} />
-        )}
-        <CommitteeDay visit={visit} day={await committeeDay(ctx, candidature)} />
-        <section aria-labelledby="history">
-          <h2 id="history">{w.history}</h2>
-          <History visit={visit} history={history} parameters={candidature.call.content.parameters} />
-        </section>
-        <CouncilSupport visit={visit} deliberations={deliberations} />
-        <PublicCommitments visit={visit} published={commitments} />
+        <div class="columns">
+          <Case visit={visit} candidature={candidature} map={map} />
+          {
+            await teamSection(
+              visit,
+              candidature,
+              steps.flatMap((one) => dayOf(one) ?? []),
+            )
+          }
+        </div>
+        <div class="columns">
+          {deliberations.length > 0 && council}
+          {await standingSection(visit, candidature, steps, isLabelled)}
+        </div>
+        {commitments.length > 0 && pledges}
         <LifeLinks hasSources={hasSources} visit={visit} candidature={candidature} />
-        <p>
-          <a href={visit.href(`/candidatures/${candidature.slug}/lettres`)}>{w.letters}</a>
-        </p>
-        <Criteria visit={visit} candidature={candidature} waivers={waivers} />
-        <Deposits visit={visit} deposits={deposits} />
-        <Corrections visit={visit} corrections={await correctionsOn(ctx, visit.path)} mayEdit={false} />
+        {ours
+          ? decided
+          : notified(decisions).length > 0 && <Fold title={caseWords.decision[lang]}>{decided}</Fold>}
+        <Fold title={caseWords.procedure[lang]} open={isPast && mayInstruct(visit.viewer)}>
+          {isPast && <StandingNotice visit={visit} candidature={candidature} />}
+          <section aria-labelledby="history">
+            <h2 id="history">{w.history}</h2>
+            <History visit={visit} history={history} parameters={candidature.call.content.parameters} />
+          </section>
+          {deliberations.length === 0 && council}
+          {commitments.length === 0 && pledges}
+          <Criteria visit={visit} candidature={candidature} waivers={waivers} />
+          <Deposits visit={visit} deposits={deposits} />
+          <Corrections visit={visit} corrections={await correctionsOn(ctx, visit.path)} mayEdit={false} />
+        </Fold>
+        {deliberations.length > 0 && <MarksKey visit={visit} />}
       </>
     ),
   });
 };
 
-function carrierLine({ carrier }: Candidature, lang: Lang): ComponentChildren {
-  return carrier === '' ? (
-    <Unknown text={labelsWords.carrierUnknown[lang]} />
-  ) : (
-    `${labelWords.carriedBy[lang]} ${carrier}.`
+function dayOf(step: RecordedStep): string | null {
+  return step.at === null ? step.knownDate : civilDay(step.at);
+}
+
+/** When the label was given, where it stands today, and what is awaited. */
+async function standingSection(
+  visit: Visit,
+  candidature: Candidature,
+  steps: readonly RecordedStep[],
+  isLabelled: boolean,
+): Promise<VNode> {
+  const { ctx, lang } = visit;
+  const w = inLang(caseWords, lang);
+  const file = candidature.standing === 'historical' ? null : await fileNow(ctx, candidature.slug);
+  const renewed = candidature.renews === null ? null : await findCandidature(ctx, candidature.renews);
+  const grant = steps.find((one) => one.event === 'labelled');
+  const grantedOn = grant ? dayOf(grant) : null;
+  return (
+    <section class="stack" data-gap="small" aria-labelledby="standing">
+      <h2 id="standing">{isLabelled ? w.label : w.status}</h2>
+      <div class="panel">
+        <p class="row">
+          <StateBadge visit={visit} candidature={candidature} />{' '}
+          <StandingBadge visit={visit} candidature={candidature} />
+        </p>
+        {(isLabelled || renewed !== null) && <LabelToday {...{ visit, candidature, renewed, grantedOn }} />}
+        {file && <ExpectedLine visit={visit} expected={file.expected} />}
+        <CommitteeDay visit={visit} day={await committeeDay(ctx, candidature)} />
+        {isLabelled && hasArea(ctx, 'labels') && <CredentialLink visit={visit} slug={candidature.slug} />}
+      </div>
+    </section>
   );
 }
 

@@ -25,6 +25,31 @@ story(
   },
 );
 
+story('the case, team, vote and pledges are in view, and the procedure is folded', async ({ visitor }) => {
+  const { root } = await visitor().get('/candidatures/digital-grenoble-2014');
+  const inView = (selector: string) =>
+    root.querySelectorAll(selector).filter((one) => !one.closest('details'));
+  assert.deepEqual(
+    inView('main h2').map((one) => one.id),
+    ['case', 'team', 'council-support', 'standing', 'commitments'],
+  );
+  assert.equal(inView('.count .unknown').length, 1);
+  assert.equal(inView('.commitment-amount .unknown').length, 3);
+  assert.equal(inView('.unknown').length, 4);
+  assert.equal(inView('a[href="/programme/territoires/digital-grenoble-2014"]').length, 1);
+  assert.match(inView('[aria-labelledby="team"]')[0]?.text ?? '', /Verjus/);
+  (await visitor().get('/candidatures/digital-grenoble-repetition')).lacks('Verjus');
+});
+
+story('the territory links to its application, vote, pledges and results', async ({ visitor }) => {
+  const { root } = await visitor().get('/territoire');
+  const path = '/candidatures/digital-grenoble-2014';
+  assert.deepEqual(
+    root.querySelectorAll('main nav .card a').map((one) => one.getAttribute('href')),
+    [path, `${path}#council-support`, `${path}#commitments`, '/territoire/resultats'],
+  );
+});
+
 story('the same in English, and the list of candidatures tells fact from rehearsal', async ({ visitor }) => {
   const english = await visitor().get('/en/candidatures/digital-grenoble-2014');
   assert.match(english.text, /summer 2014/);

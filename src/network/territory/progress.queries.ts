@@ -7,19 +7,33 @@ import type { ChangeLine } from '#register/public.ts';
 import { type Followed, progressOf, resultDay, type TerritoryProgress } from '../progress/progress.rules.ts';
 import { followedLabel, linesOf, liveDirectory, withBaseline } from '../progress/queries.ts';
 import type { OwnSite } from '../summary/queries.ts';
-import { checkedLabel } from './label.queries.ts';
+import { type CheckedLabel, checkedLabel } from './label.queries.ts';
 import { findOffice } from './queries.ts';
-import { ownApplications } from './rules.ts';
+import { type Office, ownApplications } from './rules.ts';
+
+async function labelFromOffice(
+  ctx: Ctx,
+  id: string,
+  office: Office | undefined,
+): Promise<Pick<CheckedLabel, 'slug' | 'since'> | undefined> {
+  // A label that has ended still has results for its years.
+  const given = (office ? ownApplications(office) : []).findLast(
+    (one) => one.renews === null && one.decision === 'awarded',
+  );
+  return (await checkedLabel(ctx, id)) ?? (given && { slug: given.slug, since: given.decidedOn });
+}
+
+/** Whether `ownProgress` has an answer, without counting the directory. */
+export async function hasOwnProgress(ctx: Ctx, id: string): Promise<boolean> {
+  if (await labelFromOffice(ctx, id, await findOffice(ctx, id))) return true;
+  return (await labelStarts(ctx)).some((one) => one.organisationId === id);
+}
 
 async function followedHere(ctx: Ctx, site: OwnSite, day: string): Promise<Followed | null> {
   const id = ctx.territory?.id;
   if (id === undefined) return null;
   const office = await findOffice(ctx, id);
-  // A label that has ended still has results for its years.
-  const given = (office ? ownApplications(office) : []).findLast(
-    (one) => one.renews === null && one.decision === 'awarded',
-  );
-  const checked = (await checkedLabel(ctx, id)) ?? (given && { slug: given.slug, since: given.decidedOn });
+  const checked = await labelFromOffice(ctx, id, office);
   if (checked) {
     const { slug, since } = checked;
     const targets = (office?.content.parts?.targets ?? []).filter((one) => one.label === slug);

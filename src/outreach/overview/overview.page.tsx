@@ -18,6 +18,7 @@ import { civilDay } from '#kit/dates/instant.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { type Link, setting, type Task, tab, type WorkspaceSource } from '#kit/http/workspace.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { Fold } from '#kit/ui/fold.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { listCalls } from '../calls/queries.ts';
 import { competitionWords } from '../competitions/messages.ts';
@@ -42,6 +43,8 @@ import { hubWords } from '../hubs/messages.ts';
 import { missionWords, pressWords } from '../missions/messages.ts';
 import { findMission, listMissions, measuredMissions, missionTies } from '../missions/queries.ts';
 import { pressSettingsWords } from '../press/messages.ts';
+import { overviewWords } from './messages.ts';
+import { Totals } from './totals.component.tsx';
 
 /** The forms for a new mission and a new competition, where this person has something to tie one to. */
 export async function creationForms(hand: ActionContext): Promise<Link[]> {
@@ -74,6 +77,30 @@ export const showAbroad: Screen = async (visit) => {
       path: missionPath(one),
       note: whereAndWhen(one, lang),
     }));
+  const money = (
+    <>
+      <h2>{w.money}</h2>
+      {books === 'rehearsal' && <RehearsalNotice lang={lang} />}
+      {awards.length > 0 ? <Totals lang={lang} awards={awards} /> : <p class="muted">{w.noAward}</p>}
+      {calls
+        .filter((one) => one.envelope.standing === books && callState(one, ctx.now()) === 'open')
+        .map((one) => (
+          <p key={one.id}>
+            <a href={visit.href(callPath(one))}>
+              <span class="badge" data-tone="success">
+                {overviewWords.openCall[lang]}
+              </span>{' '}
+              {one.title[lang]}
+            </a>
+          </p>
+        ))}
+      {envelopes.some((one) => one.standing !== books) && (
+        <p>
+          <a href={visit.href(`${abroadPath}?livres=${other}`)}>{seeOther}</a>
+        </p>
+      )}
+    </>
+  );
   return page(visit, {
     title: w.abroad,
     heading: { lead: w.lead },
@@ -85,7 +112,8 @@ export const showAbroad: Screen = async (visit) => {
     ],
     body: (
       <>
-        <div class="columns">
+        {awards.length > 0 && money}
+        <div class="columns" data-align="stretch">
           <Listed visit={visit} said={competitionWords} rows={competitions} />
           <Listed visit={visit} said={missionWords} rows={missions} />
         </div>
@@ -99,25 +127,23 @@ export const showAbroad: Screen = async (visit) => {
             mayEdit
           />
         )}
-        <h2>{w.money}</h2>
-        {books === 'rehearsal' && <RehearsalNotice lang={lang} />}
-        {envelopes.some((one) => one.standing !== books) && (
-          <p>
-            <a href={visit.href(`${abroadPath}?livres=${other}`)}>{seeOther}</a>
-          </p>
-        )}
-        <DataTable
-          caption={w.calls}
-          empty={w.noCall}
-          rows={calls.filter((one) => one.envelope.standing === books)}
-          columns={[
-            { head: w.call, cell: (one) => <a href={visit.href(callPath(one))}>{one.title[lang]}</a> },
-            { head: w.tie, cell: (one) => one.envelope.name[lang] },
-            { head: w.state, cell: (one) => w[callState(one, hand.ctx.now())] },
-          ]}
-        />
-        <AwardTable visit={visit} awards={awards} names={measuresOf.event_abroad} />
-        <CostTable visit={visit} awards={awards} names={measuresOf.event_abroad} />
+        {awards.length === 0 && money}
+        <Fold title={<h2>{overviewWords.details[lang]}</h2>} open={mayWrite(hand)}>
+          <div class="stack" id="spending">
+            <DataTable
+              caption={w.calls}
+              empty={w.noCall}
+              rows={calls.filter((one) => one.envelope.standing === books)}
+              columns={[
+                { head: w.call, cell: (one) => <a href={visit.href(callPath(one))}>{one.title[lang]}</a> },
+                { head: w.tie, cell: (one) => one.envelope.name[lang] },
+                { head: w.state, cell: (one) => w[callState(one, hand.ctx.now())] },
+              ]}
+            />
+            <AwardTable visit={visit} awards={awards} names={measuresOf.event_abroad} />
+            <CostTable visit={visit} awards={awards} names={measuresOf.event_abroad} />
+          </div>
+        </Fold>
       </>
     ),
   });

@@ -7,7 +7,7 @@ import { scopedPath } from '#kit/context/scope.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { type PageOptions, page } from '#kit/ui/page.tsx';
-import { labelLine } from '#network/parts.tsx';
+import { applicationCards, labelLine } from '#network/parts.tsx';
 import { callListings, nationalListing } from '#network/public.ts';
 import { PrivacyNotice } from '#people/parts.tsx';
 import { findRetention, hasAdministrator } from '#people/public.ts';
@@ -164,6 +164,7 @@ export function showPage(name: PageName, layout: PageLayout = plainLayout): Scre
           <>
             {notice}
             <PageHead {...top} />
+            {name === 'territory' && (await applicationCards(visit))}
           </>
         ),
         photo: heading.images?.[0] && <PageFigure visit={visit} image={heading.images[0]} />,

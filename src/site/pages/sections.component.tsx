@@ -3,13 +3,21 @@ import { Mark, MarksKey } from '#evidence/parts.tsx';
 import { isOffered } from '#kit/context/areas.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { isHighlight, type Section, type SectionKind, sectionAreas } from '../core/page.rules.ts';
+import { Fold } from '#kit/ui/fold.tsx';
+import { isHighlight, pages, type Section, type SectionKind, sectionAreas } from '../core/page.rules.ts';
 import { langOf, PageText, TextLink } from '../core/text.component.tsx';
 import { drawHighlight } from './highlights.component.tsx';
 import { PageFigure } from './image.component.tsx';
 import { actorLinks } from './items.component.tsx';
 import { pageWords } from './messages.ts';
 import { sectionBodies } from './section-bodies.component.tsx';
+
+/** The territory's page folds dates and procedure. It folds its table of organisations once it has cards to show instead. */
+function foldedKinds({ path }: Visit, sections: readonly Section[]): SectionKind[] {
+  if (path !== pages.territory.path) return [];
+  const hasCards = sections.some(({ kind }) => kind === 'cards' || kind === 'highlights');
+  return hasCards ? ['timeline', 'steps', 'actors'] : ['timeline', 'steps'];
+}
 
 const columnGroups: Partial<Record<SectionKind, string>> = { column: 'text', rounds: 'rows', events: 'rows' };
 
@@ -22,7 +30,8 @@ export async function drawSections(
   sections: readonly Section[],
   first?: VNode,
 ): Promise<ComponentChildren> {
-  const drawn = await Promise.all(sections.map((section) => drawSection(visit, section)));
+  const folded = foldedKinds(visit, sections);
+  const drawn = await Promise.all(sections.map((section) => drawSection(visit, section, folded)));
   const rows: ComponentChildren[][] = [];
   let group: string | undefined;
   for (const [at, section] of sections.entries()) {
@@ -54,7 +63,11 @@ function showsMarks({ kind, sources = [], items = [] }: Section): boolean {
   return kind === 'figures' || sources.some((one) => one.mark) || items.some((one) => one.indicator);
 }
 
-async function drawSection(visit: Visit, section: Section): Promise<VNode | null> {
+async function drawSection(
+  visit: Visit,
+  section: Section,
+  folded: readonly SectionKind[],
+): Promise<VNode | null> {
   const { id, kind, title, text } = section;
   const { lang } = visit;
   if (!isOffered(visit.ctx, { area: sectionAreas[kind] })) return null;
@@ -62,13 +75,13 @@ async function drawSection(visit: Visit, section: Section): Promise<VNode | null
   if (isHighlight(kind)) return drawHighlight(visit, kind, section, sources);
   const body = await sectionBodies[kind]?.(visit, section);
   if (body === false) return null;
-  return (
-    <section class="stack page-section" aria-labelledby={title && id}>
-      {title && (
-        <h2 id={id} lang={langOf(title, visit)}>
-          {title[lang]}
-        </h2>
-      )}
+  const heading = title && (
+    <h2 id={id} lang={langOf(title, visit)}>
+      {title[lang]}
+    </h2>
+  );
+  const content = (
+    <>
       {text && <PageText visit={visit} text={text} topHeading={title ? 3 : 2} />}
       {body}
       {section.images?.map((image) => (
@@ -85,8 +98,16 @@ async function drawSection(visit: Visit, section: Section): Promise<VNode | null
           </p>
         ))}
       {sources}
+    </>
+  );
+  const isFolded = heading && folded.includes(kind);
+  const drawn = (
+    <section class="stack page-section" aria-labelledby={title && id}>
+      {!isFolded && heading}
+      {content}
     </section>
   );
+  return isFolded ? <Fold title={heading}>{drawn}</Fold> : drawn;
 }
 
 function Sources({ visit, section }: { readonly visit: Visit; readonly section: Section }): VNode {
@@ -100,7 +121,8 @@ function Sources({ visit, section }: { readonly visit: Visit; readonly section: 
             <TextLink visit={visit} address={url}>
               {publisher}
             </TextLink>
-            , {formatPartialDate(published ?? null, lang)} {mark && <Mark visit={visit} mark={mark} />}
+            {published && `, ${formatPartialDate(published, lang)}`}{' '}
+            {mark && <Mark visit={visit} mark={mark} />}
           </small>
         </p>
       ))}

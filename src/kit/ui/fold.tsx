@@ -1,0 +1,18 @@
+import type { ComponentChildren, VNode } from 'preact';
+
+interface Props {
+  /** A text when the content has its own headings, or else the heading. */
+  readonly title: ComponentChildren;
+  readonly open?: boolean;
+  readonly children: ComponentChildren;
+}
+
+/** The part of a public page that few readers need. It opens for a link to an anchor inside it, and in print. */
+export function Fold({ title, open = false, children }: Props): VNode {
+  return (
+    <details class="fold" open={open}>
+      <summary>{title}</summary>
+      <div class="stack">{children}</div>
+    </details>
+  );
+}
