@@ -1,6 +1,7 @@
 import { journalHead } from '#journal/public.ts';
 import type { RecurringTask } from '#kit/jobs/recurring-task.ts';
 import { readNetwork } from '../national/queries.ts';
+import { networkProgress } from '../progress/national.queries.ts';
 import type { Reach } from '../reading/site-client.queries.ts';
 import { readWhatIsDue } from './nightly.actions.ts';
 
@@ -17,7 +18,7 @@ export function networkTask(reach: Reach): RecurringTask {
       await readWhatIsDue(ctx, { ...reach, stopped: signal }, head !== lastHead);
       lastHead = head;
       // The national totals are computed now, so that the next visitor does not wait for them.
-      if (!signal.aborted) await readNetwork(ctx);
+      if (!signal.aborted) await networkProgress(ctx, (await readNetwork(ctx)).years.latest);
     },
   };
 }

@@ -71,7 +71,7 @@ function governanceBlocks({ governance }: ProgrammeResults, lang: Lang): Block[]
 export function programmeDocument(visit: Visit, results: ProgrammeResults, issuer: string): Brochure {
   const { lang } = visit;
   const w = inLang(programmeWords, lang);
-  const outside = figuresText(shownFigures(results.outsideAxes), lang);
+  const outside = results.outsideAxes[0]?.value && figuresText(shownFigures(results.outsideAxes), lang);
   return resultsDocument(visit, {
     title: w.title,
     issuer,

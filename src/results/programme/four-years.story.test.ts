@@ -31,7 +31,8 @@ function headcount(firm: Firm, year: number): number {
   return isThere(firm, year) ? (latest?.[1] ?? 0) : 0;
 }
 
-function expectedProgress(held: Territories, year: number): Values {
+/** A company that was listed after `year`, and by `readIn`, counts if it already existed. */
+function expectedProgress(held: Territories, year: number, readIn = year): Values {
   const rows = firms.flatMap((firm) => {
     const since = held.find(({ slug }) => firm.listedBy.includes(slug))?.since;
     return since && !firm.isLaboratory
@@ -49,7 +50,10 @@ function expectedProgress(held: Territories, year: number): Values {
     jobsFounded: change(({ before, firm }) => before === 0 && firm.founded !== undefined),
     jobsListed: change(({ before, firm }) => before === 0 && firm.founded === undefined),
     jobsClosed: change(({ after }) => after === 0),
-    companiesPresent: rows.filter(({ firm }) => isThere(firm, year)).length,
+    companiesPresent: rows.filter(
+      ({ firm: { listed = 0, founded = 0, closed = 9999 } }) =>
+        listed <= readIn && founded <= year && year < closed,
+    ).length,
   };
 }
 
@@ -94,6 +98,7 @@ function checkAxes({ axes, outsideAxes, year }: ProgrammeFile): void {
 
 async function checkYear(world: World, year: number): Promise<void> {
   const file = programmeFileShape.parse(await readJson(world, `/programme.json?annee=${year}`));
+  const readIn = world.ctx.now().getFullYear();
   const held = territories.filter((one) => one.since <= year);
   const made = grants.filter((one) => one.year <= year);
   const moneyOf = (slug: string | null): Values =>
@@ -104,7 +109,7 @@ async function checkYear(world: World, year: number): Promise<void> {
   for (const territory of held) {
     const { slug, since } = territory;
     const expected = {
-      ...expectedProgress([territory], year),
+      ...expectedProgress([territory], year, readIn),
       ...moneyOf(slug),
       commitmentsKept: expectedKept([territory], year),
       jobsTarget: pledges[slug]?.find((one) => one.jobs)?.jobs ?? null,
@@ -124,7 +129,7 @@ async function checkYear(world: World, year: number): Promise<void> {
   }
   // The example's Grenoble kept one commitment, its building.
   const commitmentsKept = (expectedKept(held, year) ?? 0) + 1;
-  const progress = expectedProgress(held, year);
+  const progress = expectedProgress(held, year, readIn);
   assert.deepEqual(valuesOf(file.total), { ...progress, ...expectedMoney(made, year), commitmentsKept });
   assert.deepEqual(valuesOf(file.elsewhere), moneyOf(null));
   assert.partialDeepStrictEqual(valuesOf(file.axes[0]?.figures), {

@@ -41,7 +41,7 @@ function Governance({ visit: { lang }, results: { governance } }: Props): VNode 
 
 function OtherMoney({ visit, results: { outsideAxes } }: Props): VNode | null {
   const [first] = outsideAxes;
-  if (!first) return null;
+  if (!first?.value) return null;
   return (
     <p>
       <strong>{programmeWords.outsideAxes[visit.lang]}.</strong>{' '}

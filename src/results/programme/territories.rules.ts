@@ -57,18 +57,21 @@ function labelRow(
   const path = labelResultsPath(slug);
   const href = inPeriod(path, period);
   const status = labelStatus(label);
+  const measured = [
+    ...indicatorFigures('jobs', progress?.jobs, `${href}#indicateurs`),
+    ...splitFigures(
+      progress?.jobs.split,
+      (part) => `${inPeriod(path, period, { part: part ?? 'all' })}#ecarts`,
+    ),
+    ...indicatorFigures('companies', progress?.companies, `${href}#indicateurs`),
+  ];
   return {
     key: slug,
     name: territory?.name ?? label.title,
     label: status && { ...status, since: records.starts.get(slug) ?? status.since },
     href,
     figures: [
-      ...indicatorFigures('jobs', progress?.jobs, `${href}#indicateurs`),
-      ...splitFigures(
-        progress?.jobs.split,
-        (part) => `${inPeriod(path, period, { part: part ?? 'all' })}#ecarts`,
-      ),
-      ...indicatorFigures('companies', progress?.companies, `${href}#indicateurs`),
+      ...(isInForce(status) ? measured : []),
       keptFigure(commitments.get(slug) ?? [], `${href}#engagements`),
       championsFigure(territory?.figures.champions, territory?.member?.url ?? null, period.day),
       ...moneyOf(records, ledger.byLabel.get(slug) ?? (mayPredateLedger(label) ? null : []), { label: slug }),

@@ -23,6 +23,8 @@ import type { FileFigure } from '../core/file.rules.ts';
 import { ownResultsPath } from '../core/period.rules.ts';
 import { territoryWords as w } from './messages.ts';
 
+const alpha = 99_000_101;
+
 async function valuesAt(world: World, path: string, year: number): Promise<Record<string, number | null>> {
   const answer = await world.visitor().raw(`${path}?annee=${year}&format=json`);
   const { figures } = (await answer.json()) as { figures: FileFigure[] };
@@ -35,7 +37,7 @@ story('both sites give the same results, and a published report keeps them', (wo
     let lead = await programme.person('Anne', ['territory_lead', 'armor']);
     await confirmImport(
       lead,
-      await judgeList(lead, `Nom;SIREN;Effectif 2026\nAlpha;${sirenOfCompany(101)};100\nBravo;;20`),
+      await judgeList(lead, `Nom;SIREN;Effectif 2026\nAlpha;${sirenOfCompany(alpha)};100\nBravo;;20`),
     );
     (await home.visitor().get(ownResultsPath)).shows(w.noLabel);
     const onBothSites = async (year: number): ReturnType<typeof valuesAt> => {
@@ -56,11 +58,14 @@ story('both sites give the same results, and a published report keeps them', (wo
     await addFact(lead, 'alpha', 'headcount', { date: '2027', value: '113' });
     await addFact(lead, 'bravo', 'headcount', { date: '2027', value: '999', confidential: 'yes' });
     await openFunds(world);
-    const award = await payGrant(world, { company: 101, axis: 'acceleration', tranches: [80_000, 20_000] });
+    const award = await payGrant(world, { company: alpha, axis: 'acceleration', tranches: [80_000, 20_000] });
     const expected = { jobsSame: 13, jobsPresent: 133, committed: 100_000_00, paid: 80_000_00, recovered: 0 };
     assert.partialDeepStrictEqual(await onBothSites(2027), expected);
     const visitor = home.visitor();
-    (await visitor.follow(await visitor.get('/'), networkWords.results)).row(w.byAward, 'Entreprise 101');
+    (await visitor.follow(await visitor.get('/'), networkWords.results)).row(
+      w.byAward,
+      `Entreprise ${alpha}`,
+    );
     lead = await programme.person('Maud', ['territory_lead', 'armor']);
     await publishReport(lead, await draftReport(lead, 2027));
     const pdf = await visitor.download('/rapports-annuels/2027/rapport.pdf');

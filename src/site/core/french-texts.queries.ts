@@ -114,6 +114,15 @@ export const textGroups: readonly TextGroup[] = [
   },
   {
     dependsOn: ['funding'],
+    paths: /^\/programme$/,
+    tables: [
+      { table: 'funding.envelope', json: 'name' },
+      { table: 'funding.fact_sheet', json: 'facts' },
+      { table: 'funding.fact_sheet_revision', json: 'facts' },
+    ],
+  },
+  {
+    dependsOn: ['funding'],
     paths: /^\/(financements|candidatures|donnees|engagements|international|recherche|sources|$)/,
     tables: [
       { table: 'funding.application', french: 'title description', where: `id ${awarded}` },
