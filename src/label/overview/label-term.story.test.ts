@@ -140,7 +140,9 @@ for (const monthlyMeetings of [true, null])
       (await followUp()).lacks(...duties);
       (await workspaceOf(life, 'lead')).lacks(labelTaskWords.addCommitments, labelTaskWords.trackCommitments);
       const page = await world.visitor().get(labelPage);
-      page.shows(shownStateNames.expired, '23 novembre 2027');
+      page.shows('23 novembre 2027');
+      const badge = page.root.querySelector('[aria-labelledby="standing"] .badge');
+      assert.equal(badge?.text.toLowerCase(), shownStateNames.expired.fr);
       assert.doesNotMatch(page.text, /tient ses engagements/);
     },
   );
