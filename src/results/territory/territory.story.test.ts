@@ -35,10 +35,8 @@ story('both sites give the same results, and a published report keeps them', (wo
   withOtherSite(world, async (home) => {
     const programme = await ownProgramme(home);
     let lead = await programme.person('Anne', ['territory_lead', 'armor']);
-    await confirmImport(
-      lead,
-      await judgeList(lead, `Nom;SIREN;Effectif 2026\nAlpha;${sirenOfCompany(alpha)};100\nBravo;;20`),
-    );
+    const list = `Nom;Type;SIREN;Effectif 2026\nAlpha;PME;${sirenOfCompany(alpha)};100\nBravo;PME;${sirenOfCompany(alpha + 1)};20`;
+    await confirmImport(lead, await judgeList(lead, list));
     (await home.visitor().get(ownResultsPath)).shows(w.noLabel);
     const onBothSites = async (year: number): ReturnType<typeof valuesAt> => {
       await night(world, home);
