@@ -11,9 +11,9 @@ import { letterSigningWords } from '#label/letters/signing.messages.ts';
 import { membersPath, ownNetworkPath } from '#network/model/member.rules.ts';
 import { territoryWords } from '#network/territory/messages.ts';
 import { publishLabelCall } from './label-call-steps.ts';
+import { addTerritory } from './other-file.ts';
 import { ownProgramme } from './own-programme.ts';
 import type { Answers } from './seen-form.ts';
-import { leadOfNewTerritory } from './site-steps.ts';
 import { storedMail } from './stored.ts';
 import { serve } from './two-sites.ts';
 import type { SeenPage, Visitor } from './visitor.ts';
@@ -47,7 +47,8 @@ export async function withStartedDossier(
   const applicant = await person('Anna', ['territory_lead', 'armor']);
   const rival = await person('Erwan', ['territory_lead', 'iroise']);
   await publishLabelCall(office, 1, parameters, { ...datedCall, ...call });
-  const lead = await leadOfNewTerritory(home, 'Armor');
+  await addTerritory(home, 'armor');
+  const lead = await home.enter('mandate/armor-lead');
   const [officeSite, homeSite] = [await serve(national), await serve(home)];
   try {
     (await office.post(membersPath, { act: 'add', url: homeSite.url, once: 'add-site' })).withStatus(200);

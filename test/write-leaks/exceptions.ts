@@ -71,6 +71,9 @@ export const sharedReferences: ReadonlySet<string> = new Set([
   'funding.draft.call_id',
   'outreach.application.call_id',
   'label.candidature.edition_id',
+  // Ids on another site, copied from the uploaded file. They name no record here.
+  'label.dossier_import.home_id',
+  'label.dossier_import.territory_id',
   // Any expert may keep themself away from a candidature.
   'label.conflict.candidature_id',
   // Two teams that describe a document in the same words cite one source.

@@ -44,7 +44,7 @@ import { frozenPart } from '../model/deposit-content.rules.ts';
 import { outsideVoteWords } from '../team/outside-vote.messages.ts';
 import { fileRefusals, previewRefusals, importWords as w } from './messages.ts';
 
-const imported = '/candidatures/armor';
+const imported = '/candidatures/armor-territoire-armor-fictif';
 const otherKey = keyRingOf(withNewKey([], generateKeyPairSync('ed25519').privateKey, new Date(0)), []);
 const place = { territory: '22' };
 const said = (text: string): object => ({ fr: text, en: text });
