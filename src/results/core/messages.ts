@@ -18,7 +18,7 @@ export const resultWords = {
     en: `Choose a year between ${earliestYear} and this year.`,
   },
   badFormat: { fr: 'Choisissez le format pdf, csv ou json.', en: 'Choose the format pdf, csv or json.' },
-  method: { fr: 'Définitions et sources', en: 'Definitions and sources' },
+  method: { fr: 'Méthode et sources', en: 'Method and sources' },
   noCause: {
     fr: 'Ces chiffres montrent ce qui a changé et ce qui a été dépensé. Ils ne disent pas que l’un a causé l’autre.',
     en: 'These figures show what changed and what was spent. They do not say that one caused the other.',

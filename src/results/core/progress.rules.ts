@@ -66,13 +66,13 @@ export function keptFigure(commitments: readonly Pick<PublicCommitment, 'standin
   };
 }
 
-/** A cohort that was published after the day does not count. */
+/** A cohort that was published after the day does not count, nor does one of which no member can be shown. */
 export function championsFigure(
   total: Total | null | undefined,
   siteUrl: string | null,
   day: string,
 ): Figure {
-  if (!total || (total.date && total.date > day)) return { key: 'champions', value: null, href: null };
+  if (!total?.value || (total.date && total.date > day)) return { key: 'champions', value: null, href: null };
   const href = siteUrl === null || total.path === null ? null : siteUrl.replace(/\/$/, '') + total.path;
   return { key: 'champions', value: total.value, date: total.date, href };
 }

@@ -99,6 +99,6 @@ story('a hosted territory’s pledges stand beside their delivery, once in its r
 story('the example’s past label has one set of results, and a rehearsal has none', async (world) => {
   const own = await valuesAt(world, ownResultsPath, 2026);
   assert.deepEqual(own, await valuesAt(world, '/programme/territoires/digital-grenoble-2014', 2026));
-  assert.partialDeepStrictEqual(own, { commitmentsKept: 1, paid: null });
+  assert.partialDeepStrictEqual(own, { commitmentsKept: 1, paid: null, jobsPresent: null, champions: null });
   assert.equal((await world.visitor().raw('/programme/territoires/digital-grenoble-repetition')).status, 404);
 });
