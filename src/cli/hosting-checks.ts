@@ -1,7 +1,7 @@
 // What is wrong with the way this instance is hosted. The log, the administrator's first page and /readyz?strict all ask here.
 import type { Settings } from '#app/settings.ts';
 import { keyWords } from '#journal/checkpoints/keys.messages.ts';
-import { acceptedLoss, isSampleStored, keyRing, missingFileTables } from '#journal/public.ts';
+import { acceptedLoss, isSampleStored, keyRing, lostFileTables } from '#journal/public.ts';
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { createCache } from '#kit/cache/cache.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -93,7 +93,7 @@ async function fileProblems(
     await probe?.();
     const other = settings.databaseUrl === null ? null : await withinLimit(otherStore(ctx));
     if (other === null && (await withinLimit(isSampleStored(ctx)))) return [];
-    const tables = await missingFileTables(ctx);
+    const tables = await lostFileTables(ctx, acceptedMissing);
     if (other === null && tables.length <= acceptedMissing) return [];
     return [missingFilesProblem(ctx, tables, other, settings)];
   } catch (error) {

@@ -32,6 +32,7 @@ export {
   deletionMs,
   filesSubject,
   isSampleStored,
+  lostFileTables,
   missingFileTables,
   namedInRecords,
 } from './stored-files.queries.ts';

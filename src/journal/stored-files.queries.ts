@@ -49,9 +49,34 @@ export const filesSubject = 'journal/files';
 
 /** For each file that records own and the store lacks, the table of one of its owners. Reads no file. */
 export async function missingFileTables(ctx: Pick<Ctx, 'db' | 'files' | 'data'>): Promise<string[]> {
-  const missing = new Map((await ownedFiles(ctx)).map((file) => [file.hash, file.table]));
+  return tablesOf(await missingFiles(ctx));
+}
+
+/**
+ * The same on a running site, where the retention job may have removed a withdrawn file and not recorded it yet. It waits for that
+ * record only when such files decide whether more than `accepted` are missing.
+ */
+export async function lostFileTables(
+  ctx: Pick<Ctx, 'db' | 'files' | 'data'>,
+  accepted: number,
+  pause: () => Promise<unknown> = () => sleep(deletionMs),
+): Promise<string[]> {
+  const missing = await missingFiles(ctx);
+  const inUse = [...missing.values()].filter((owners) => owners.some((file) => !file.isWithdrawn));
+  if (missing.size <= accepted || inUse.length > accepted) return tablesOf(missing);
+  await pause();
+  return tablesOf(new Map([...(await missingFiles(ctx))].filter(([hash]) => missing.has(hash))));
+}
+
+/** The owners of each missing file, by its hash. */
+async function missingFiles(ctx: Pick<Ctx, 'db' | 'files' | 'data'>): Promise<Map<string, OwnedFile[]>> {
+  const missing = Map.groupBy(await ownedFiles(ctx), (file) => file.hash);
   for await (const hash of ctx.files.list()) missing.delete(hash);
-  return [...missing.values()];
+  return missing;
+}
+
+function tablesOf(files: ReadonlyMap<string, readonly OwnedFile[]>): string[] {
+  return [...files.values()].flatMap((owners) => owners.at(-1)?.table ?? []);
 }
 
 /** Quick on any number of files: it finds a lost disk, and may overlook a single lost file. */

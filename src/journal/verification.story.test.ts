@@ -13,7 +13,7 @@ import { verifyJournal } from './chain.queries.ts';
 import { record } from './record.ts';
 import { declaredSeals, forgedSeals, verifyBatches, verifyTable } from './seals.queries.ts';
 import { type RecordFault, sealsIn } from './seals.rules.ts';
-import { verifyFiles } from './stored-files.queries.ts';
+import { lostFileTables, verifyFiles } from './stored-files.queries.ts';
 
 async function run({ source }: World, statements: string): Promise<void> {
   const connection = await source.acquire();
@@ -255,6 +255,9 @@ onEmpty('a file that is altered or missing is named, unless its deletion is reco
   const deletion = `insert into evidence.piece_deletion values ('${id}', now())`;
   await run(world, `savepoint withdrawn; ${deletion}`);
   assert.deepEqual(await faultsOf(world, 'evidence.piece_deletion'), [`ADDED evidence.piece_deletion ${id}`]);
+  await run(world, 'rollback to withdrawn');
+  assert.deepEqual(await lostFileTables(ctx, 0, async () => {}), ['evidence.piece']);
+  assert.deepEqual(await lostFileTables(ctx, 0, () => run(world, deletion)), []);
   await run(world, 'rollback to withdrawn');
   // The retention job has removed the bytes, and records it while the verification waits.
   assert.deepEqual((await verifyFiles(ctx, () => act(world, deletion))).faults, []);
