@@ -9,6 +9,7 @@ import { ownAddress } from '../candidatures/own-address.queries.ts';
 import { countedFigures } from '../dossier/figures/queries.ts';
 import { findQuestionnaire } from '../dossier/questionnaire/queries.ts';
 import type { SignedLetter } from '../letters/queries.ts';
+import { slotName } from '../model/completeness.rules.ts';
 import type { Filled } from '../model/deposit-content.rules.ts';
 import {
   type DossierFile,
@@ -49,7 +50,7 @@ export async function readDossierFile(visit: Visit, dossier: PrintedDossier): Pr
     figures: await readFigures(ctx, dossier),
     documents: content.pieces.map(({ slot: key, piece }) => ({
       key,
-      name: call.content.pieces.find((one) => one.slot === key)?.name ?? { fr: key, en: key },
+      name: slotName(call.content, key),
       blankReason: reasonOf(piece),
       files: 'given' in piece ? piece.given.map(({ filename, sha256 }) => ({ filename, sha256 })) : [],
     })),

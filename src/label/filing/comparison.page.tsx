@@ -20,6 +20,7 @@ import { examinerPermissions, labelPermissions } from '../core/permissions.ts';
 import { FigureProof, figureText } from '../dossier/figures/figure.component.tsx';
 import { GovernanceSeats } from '../dossier/governance/governance.component.tsx';
 import type { CallContent } from '../model/call-content.rules.ts';
+import { slotName } from '../model/completeness.rules.ts';
 import { type Filled, type Frozen, frozenPart } from '../model/deposit-content.rules.ts';
 import {
   type Changed,
@@ -136,7 +137,7 @@ export function VersionDifferences({ visit, call, difference }: VersionDifferenc
       <Kind name={w.pieces} id="pieces" count={pieces.length}>
         {pieces.map((one) => (
           <article key={one.key}>
-            <h3>{call.pieces.find(({ slot }) => slot === one.key)?.name[lang] ?? one.key}</h3>
+            <h3>{slotName(call, one.key)[lang]}</h3>
             <Both
               visit={visit}
               change={one}

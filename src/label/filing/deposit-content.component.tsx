@@ -14,6 +14,7 @@ import { dossierWords } from '../core/dossier.messages.ts';
 import { FigureProof, figureText } from '../dossier/figures/figure.component.tsx';
 import { letterAddress, pieceAddress } from '../dossier/pieces/slots.component.tsx';
 import type { CallContent, CallCriterion, CallIndicator } from '../model/call-content.rules.ts';
+import { slotName } from '../model/completeness.rules.ts';
 import type { DepositContent, DepositFigure, Filled } from '../model/deposit-content.rules.ts';
 import { filingWords } from './messages.ts';
 
@@ -142,7 +143,7 @@ export function FrozenPieces({ visit, slug, call, content, reader, pieceAt }: Fr
       <h2 id="frozen-pieces">{w.files}</h2>
       <dl class="facts">
         {content.pieces.map(({ slot, piece }) => (
-          <Fact key={slot} term={call.pieces.find((one) => one.slot === slot)?.name[lang] ?? slot}>
+          <Fact key={slot} term={slotName(call, slot)[lang]}>
             {'given' in piece &&
               piece.given.map((one) => (
                 <p key={one.id}>

@@ -10,7 +10,11 @@ import { centsOf } from './signed-file.rules.ts';
 /** What a file holds, each part folded under its count. */
 export function FileContents({ file, lang }: { readonly file: DossierFile; readonly lang: Lang }): VNode {
   const w = inLang(importWords, lang);
-  const answers = file.answers.map((one) => ({ name: one.name[lang], text: one.blankReason ?? one.text }));
+  const answers = file.answers.map((one) => ({
+    name: one.name[lang],
+    text: one.blankReason ?? one.text,
+    isMarkdown: !one.blankReason,
+  }));
   const parts: Record<string, readonly ReportLine[]> = {
     [w.answers]: [...answers, ...typedLines(file.questionnaire)],
     [w.figures]: file.figures.map((one) => ({ name: one.name[lang], text: fileFigureText(one, lang) })),

@@ -2,11 +2,12 @@
 import type { Said } from '#kit/base/i18n.ts';
 import type { DossierFile, FileItem } from '../downloads/dossier-file.rules.ts';
 import type { CallContent, CallIndicator } from '../model/call-content.rules.ts';
-import { annexSlot } from '../model/completeness.rules.ts';
+import { annexName, annexSlot } from '../model/completeness.rules.ts';
 
 export interface ReportLine {
   readonly name: string;
   readonly text: string;
+  readonly isMarkdown?: boolean;
 }
 
 /** Shown before an import, and kept after it, in the language of whoever imported. */
@@ -64,7 +65,7 @@ export function fitToCall(file: DossierFile, call: CallContent): Fit {
   const sharesKeys = file.call.slug !== null;
   const questions = call.criteria.flatMap((one) => one.questions).map(({ key, ask }) => ({ key, name: ask }));
   const slots = call.pieces.map(({ slot, name }) => ({ key: slot, name }));
-  const annexes = { key: annexSlot, name: { fr: annexSlot, en: annexSlot } };
+  const annexes = { key: annexSlot, name: annexName };
   const answers = file.answers.filter((one) => one.text.trim() !== '' || one.blankReason);
   const figures = file.figures.filter((one) => one.values.length > 0 || one.blankReason);
   const documents = file.documents.filter((one) => one.files.length > 0 || one.blankReason);

@@ -1,9 +1,12 @@
 // What an import replaces or leaves out, in words.
+
 import type { VNode } from 'preact';
 import { citedOutsideVote } from '#council/public.ts';
+import { targetText } from '#evidence/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { markdownHtml } from '#kit/formats/markdown.ts';
 import { emptyQuestionnaire, type Questionnaire } from '#kit/questionnaire/definition.ts';
 import { followVersion, formerKeys, formerName } from '#kit/questionnaire/versions.ts';
 import { Fact } from '#kit/ui/fact.tsx';
@@ -38,13 +41,18 @@ export function fileFigureText({ values, blankReason }: DossierFile['figures'][n
 }
 
 export function commitmentLine(
-  { owner, wording, amountCents, due }: CommitmentDraft,
+  { owner, wording, amountCents, due, target }: CommitmentDraft,
   lang: Lang,
 ): ReportLine {
   const amount = amountCents !== null && formatAmount(amountCents, lang);
   return {
     name: owner,
-    text: joined(wording[lang] ?? wording.fr, amount, due && formatPartialDate(due, lang)),
+    text: joined(
+      wording[lang] ?? wording.fr,
+      amount,
+      due && formatPartialDate(due, lang),
+      target && targetText(target, lang),
+    ),
   };
 }
 
@@ -123,9 +131,13 @@ export function reportOf(file: DossierFile, plan: Plan, lang: Lang): ImportRepor
 export function Lines({ lines }: { readonly lines: readonly ReportLine[] }): VNode {
   return (
     <dl class="facts">
-      {lines.map(({ name, text }) => (
+      {lines.map(({ name, text, isMarkdown }) => (
         <Fact key={name + text} term={name}>
-          <TypedText text={text} />
+          {isMarkdown ? (
+            <div class="prose" dangerouslySetInnerHTML={{ __html: markdownHtml(text, { topHeading: 3 }) }} />
+          ) : (
+            <TypedText text={text} />
+          )}
         </Fact>
       ))}
     </dl>

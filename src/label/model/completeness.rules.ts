@@ -104,3 +104,11 @@ export function pieceState(slot: string, draft: Pick<Draft, 'pieces' | 'blanks'>
   const blank = draft.blanks.findLast((one) => one.slot === slot) ?? null;
   return ({ provided: 'done', explained: 'blank', missing: 'to-do' } as const)[slotState(count, blank)];
 }
+
+export const annexName: Said = { fr: 'Autres annexes', en: 'Other attachments' };
+
+/** A slot that the call no longer has is named by its key. */
+export function slotName(call: Pick<CallContent, 'pieces'>, slot: string): Said {
+  const asked = call.pieces.find((one) => one.slot === slot);
+  return asked?.name ?? (slot === annexSlot ? annexName : { fr: slot, en: slot });
+}
