@@ -7,6 +7,7 @@ import { runTask } from '../../../test/harness/scheduler.ts';
 import { story, type World } from '../../../test/harness/world.ts';
 import { updateWords } from '../dossier/figures/update.messages.ts';
 import { oldFigureWords } from '../filing/old-figures.messages.ts';
+import { publicApplications } from '../network/applications.queries.ts';
 
 const acts = '/instruction/essai/label';
 
@@ -239,4 +240,18 @@ story('a renewal flags an old figure, and offers the newest', async (world) => {
   row.lacks('150');
   (await lead.send(row.form(updateWords.use))).lacks(oldFigureWords.title);
   (await lead.get(`${renewal}/depot`)).shows('190');
+});
+
+story('a territory’s site reads its label’s state on a granted renewal', async (world) => {
+  await backInPlay(world);
+  const id = await askAndFile(world);
+  await renew(world);
+  for (const [event, state] of [
+    ['suspended', 'suspended'],
+    ['revoked', 'not_confirmed'],
+  ] as const) {
+    await stepOn(world, 'essai', event);
+    const request = (await publicApplications(world.ctx, '2026-11-24')).find((one) => one.id === id);
+    assert.partialDeepStrictEqual(request?.application, { decision: 'awarded', state });
+  }
 });

@@ -43,6 +43,7 @@ export const instructionWords = {
   audit: { fr: 'Bilan du label', en: 'Label audit' },
   label: { fr: 'Renouvellement du label', en: 'Label renewal' },
   publicPage: { fr: 'Page publique', en: 'Public page' },
+  toDecide: { fr: 'Passer à la décision', en: 'Go to the decision' },
   youMay: { fr: 'Ce que vous pouvez faire maintenant', en: 'What you can do now' },
   toCheck: { fr: 'Vérifier la complétude', en: 'Check that the application is complete' },
   toAsk: { fr: 'Adresser une demande', en: 'Send a request' },

@@ -1,6 +1,7 @@
 // Starting a dossier or a renewal from the office's call, and following its versions.
+
 import type { ComponentChildren, VNode } from 'preact';
-import { inLang } from '#kit/base/i18n.ts';
+import { addressIn, inLang } from '#kit/base/i18n.ts';
 import { refuse } from '#kit/base/result.ts';
 import { may } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -20,6 +21,7 @@ import { followNewerCall } from './office-call.actions.ts';
 import { officeCallRefusals, officeCallWords } from './office-call.messages.ts';
 import { officeCalls } from './office-call.queries.ts';
 import type { OfficeCall } from './office-call.rules.ts';
+import { endAtOffice } from './office-record.rules.ts';
 import { type ExternalApplication, externalApplications } from './queries.ts';
 
 /** The hidden fields: the id of the office's call, and the slug of one of the team's dossiers. Either may be empty. */
@@ -122,11 +124,14 @@ export const updateForm = fieldForm({
   back: (_, { dossier }) => `/candidatures/${dossier}/dossier`,
 });
 
-/** The successful dossiers that no other dossier renews yet. */
+/** The successful dossiers that no other dossier renews yet, unless the office has ended their label. */
 export function renewable(all: readonly ExternalApplication[]): ExternalApplication[] {
   const live = all.filter((one) => !one.isDeleted && (one.decision ?? 'awarded') === 'awarded');
   return live.filter(
-    (one) => one.decision === 'awarded' && !live.some(({ renews }) => renews === one.candidature_id),
+    (one) =>
+      one.decision === 'awarded' &&
+      !endAtOffice(one) &&
+      !live.some(({ renews }) => renews === one.candidature_id),
   );
 }
 
@@ -161,7 +166,9 @@ export async function officeCallTable(visit: Visit): Promise<VNode | null> {
       columns={[
         {
           head: names.callName,
-          cell: (one) => <a href={`${one.office.url}/appels/${one.slug}`}>{one.name[lang]}</a>,
+          cell: (one) => (
+            <a href={one.office.url + addressIn(lang, `/appels/${one.slug}`)}>{one.name[lang]}</a>
+          ),
         },
         { head: names.organiser, text: true, cell: (one) => one.office.name },
         { head: names.closes, text: true, cell: (one) => doorSaid(callDoor(one, ctx.now()), lang) },

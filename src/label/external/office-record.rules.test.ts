@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { OfficeApplication } from '../model/office-application.rules.ts';
-import { type HomeDossier, matchApplications } from './office-record.rules.ts';
+import { type HomeDossier, latestDossier, matchApplications } from './office-record.rules.ts';
 
 const name = { fr: 'Capitales', en: 'Capitals' };
 
@@ -61,4 +61,17 @@ test('a label and its renewal each get their dossier', () => {
 test('a dossier that is deleted, unlinked or for another call is left alone', () => {
   for (const more of [{ isDeleted: true }, { office_slug: '' }, { call_slug: 'autre' }])
     assert.deepEqual(pairs([dossier('a', more)], [application('label')]), []);
+});
+
+test('a label’s latest dossier is its last renewal that was neither deleted nor refused', () => {
+  const label = dossier('a', { decision: 'awarded' });
+  const latest = (more: Partial<HomeDossier>): string =>
+    latestDossier(label, [
+      dossier('c', { renews: 'b', ...more }),
+      dossier('b', { renews: 'a', decision: 'awarded' }),
+    ]).candidature_id;
+  assert.deepEqual(
+    [latest({}), latest({ isDeleted: true }), latest({ decision: 'refused' })],
+    ['c', 'b', 'b'],
+  );
 });

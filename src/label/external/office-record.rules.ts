@@ -73,3 +73,17 @@ export function endAtOffice({
   if (state === 'closed') return decision === null ? state : null;
   return state === 'not_confirmed' || state === 'expired' ? state : null;
 }
+
+/** The last renewal of a label that is under way or was granted, or else the label's own dossier. */
+export function latestDossier<Dossier extends HomeDossier>(label: Dossier, all: readonly Dossier[]): Dossier {
+  const renewal = all.find(
+    (one) =>
+      one.renews === label.candidature_id && !one.isDeleted && (one.decision ?? 'awarded') === 'awarded',
+  );
+  return renewal ? latestDossier(renewal, all) : label;
+}
+
+/** The first period ends with the office's audit, and needs no new application. */
+export function awaitsAudit({ office_record: record }: Pick<HomeDossier, 'office_record'>): boolean {
+  return record?.application.state === 'labelled_trial' || record?.application.state === 'in_audit';
+}

@@ -1,7 +1,7 @@
 // What a dossier's page says about the office's call: how to submit, a newer version, the renewal.
 import type { VNode } from 'preact';
 import { withApplicantDetails } from '#intake/public.ts';
-import { inLang } from '#kit/base/i18n.ts';
+import { addressIn, inLang } from '#kit/base/i18n.ts';
 import { may } from '#kit/context/viewer.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
@@ -28,7 +28,7 @@ export async function officeSteps(visit: Visit, candidature: Candidature): Promi
   const call = (await officeCalls(visit, candidature.organisationId)).find((one) => answers(record, one));
   const office = record.office_url ?? call?.office.url;
   if (!office) return null;
-  const callPage = withApplicantDetails(`${office}/appels/${record.call_slug}`, {
+  const callPage = withApplicantDetails(office + addressIn(lang, `/appels/${record.call_slug}`), {
     organisation: visit.viewer.acting?.organisationName,
     site: await ownAddress(visit, candidature.organisationId),
   });
@@ -51,7 +51,7 @@ export async function officeSteps(visit: Visit, candidature: Candidature): Promi
             <a href={callPage}>{w.signUp}</a>
           </li>
           <li>
-            <a href={`${office}${importPath}`}>{w.upload}</a>
+            <a href={office + addressIn(lang, importPath)}>{w.upload}</a>
           </li>
         </ol>
       </section>

@@ -205,21 +205,23 @@ export async function showOutcome(visit: Visit): Promise<Response> {
   const { candidature, record, path } = external;
   const isLead = may(visit.viewer, labelPermissions, 'candidature.file', candidature.organisationId);
   const [isFiled, isDecided] = [record.filed_on !== null, record.decision !== null];
+  const isAtOffice = isFiledAtOffice(record);
   const versions = (await listDeposits(ctx, candidature.id)).map((one) => one.number);
   return page(visit, {
     title: dossierNavWords.outcome[lang],
     ...dossierFrame(lang, candidature),
     heading: {
       kicker: candidature.title[lang],
-      lead: w.outcomeLead,
+      ...(!isAtOffice && { lead: w.outcomeLead }),
       details: <ExternalStatus visit={visit} record={record} closes={candidature.call.closes} />,
     },
     actions: [
-      isLead && {
-        path: `${path}/depot`,
-        label: isFiled ? w.editFiling : w.recordFiling,
-        main: !isFiled && !isDecided && !record.office_record,
-      },
+      isLead &&
+        (isFiled || !isAtOffice) && {
+          path: `${path}/depot`,
+          label: isFiled ? w.editFiling : w.recordFiling,
+          main: !isFiled && !isDecided && !record.office_record,
+        },
       isLead && {
         path: `${path}/decision`,
         label: isDecided ? w.editDecision : w.recordDecision,
@@ -243,7 +245,7 @@ export async function showOutcome(visit: Visit): Promise<Response> {
           <DecisionFacts visit={visit} external={external} />
           {isLead && isDecided && <decisionRemoval.Form visit={visit} thing={external} />}
         </section>
-        {isLead && !isFiled && !isDecided && (
+        {isLead && !isFiled && !isAtOffice && !isDecided && (
           <deletion.Form visit={visit} thing={{ ...record, slug: candidature.slug }} />
         )}
       </>

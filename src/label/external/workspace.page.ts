@@ -8,7 +8,8 @@ import { externalCallsPath } from '../candidatures/navigation.component.tsx';
 import { readFollowUp } from '../follow-up/queries.ts';
 import { sharingWords } from '../follow-up/sharing.messages.ts';
 import { externalWords } from './messages.ts';
-import { endAtOffice, isFiledAtOffice } from './office-record.rules.ts';
+import { officeRecordWords } from './office-record.messages.ts';
+import { awaitsAudit, endAtOffice, isFiledAtOffice, latestDossier } from './office-record.rules.ts';
 import { externalApplications } from './queries.ts';
 
 const renewalNoticeMonths = 6;
@@ -24,11 +25,18 @@ export function externalTools(role: Role): Tool[] {
 export async function externalTasks(ctx: Ctx, organisationId: string): Promise<Task[]> {
   const today = civilDay(ctx.now());
   const tasks: Task[] = [];
-  for (const one of await externalApplications(ctx, [organisationId])) {
+  const all = await externalApplications(ctx, [organisationId]);
+  for (const one of all) {
     if (one.isDeleted) continue;
-    const add = (what: Said, about: Said, path: string, due: string | null): number =>
+    const add = (
+      what: Said,
+      about: Said,
+      path: string,
+      due: string | null,
+      slug: string = one.slug,
+    ): number =>
       tasks.push({
-        path: `/candidatures/${one.slug}/${path}`,
+        path: `/candidatures/${slug}/${path}`,
         label: { fr: `${what.fr} : ${about.fr}`, en: `${what.en}: ${about.en}` },
         due: due && lastDay(due),
       });
@@ -45,8 +53,10 @@ export async function externalTasks(ctx: Ctx, organisationId: string): Promise<T
     }
     // A renewal has the dates of its label, which gives the reminder.
     const until = one.office_record?.application.renews ? null : one.label_until;
-    if (until !== null && today <= until && until <= addMonths(today, renewalNoticeMonths))
-      add(externalWords.renew, one.title, 'externe', until);
+    if (until === null || until < today || until > addMonths(today, renewalNoticeMonths)) continue;
+    const latest = latestDossier(one, all);
+    if (awaitsAudit(one)) add(officeRecordWords.prepareAudit, one.title, 'suivi', until);
+    else if (latest.label_until === until) add(externalWords.renew, one.title, 'externe', until, latest.slug);
   }
   return tasks;
 }

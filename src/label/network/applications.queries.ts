@@ -12,22 +12,25 @@ export interface PublicApplication {
 }
 
 type Row = Awaited<ReturnType<typeof readCandidatures>>[number];
-type Decided = Pick<OfficeApplication, 'decision' | 'decidedOn' | 'until'>;
+type Decided = Pick<OfficeApplication, 'state' | 'decision' | 'decidedOn' | 'until'>;
 
 function lastDayOf({ dated, parameters }: Row, day: string): OfficeApplication['until'] {
   const standing = labelOn(dated, day, parameters);
   return 'until' in standing ? standing.until : (endedPeriod(dated, day, parameters)?.until ?? null);
 }
 
-/** `label` is the application itself, or the one that it asks to renew. */
+/** `label` is the application itself, or the one that it asks to renew: a granted request has its label's state and end. */
 function decisionOf(row: Row, label: Row, day: string): Decided {
   const steps = row.dated.filter((step) => hadHappened(effectOf(step), day));
   const award = steps.find(({ event }) => event === (row.granted ? 'closed' : 'labelled'));
-  if (award) return { decision: 'awarded', decidedOn: effectOf(award), until: lastDayOf(label, day) };
+  const { dated, parameters } = award ? label : row;
+  const { state } = labelOn(dated, day, parameters);
+  if (award) return { state, decision: 'awarded', decidedOn: effectOf(award), until: lastDayOf(label, day) };
   const last = steps.at(-1);
   if (last?.to !== 'refused' && last?.to !== 'abandoned')
-    return { decision: null, decidedOn: null, until: null };
+    return { state, decision: null, decidedOn: null, until: null };
   return {
+    state,
     decision: last.to === 'refused' ? 'refused' : 'withdrawn',
     decidedOn: effectOf(last),
     until: null,
@@ -51,7 +54,6 @@ export async function publicApplications(ctx: Pick<Ctx, 'db'>, day: string): Pro
       call: { slug: row.call_slug, name: { fr: row.name_fr, en: row.name_en } },
       renews: row.renews,
       homeId: homeIds.get(row.id) ?? null,
-      state: labelOn(row.dated, day, row.parameters).state,
       ...decisionOf(row, bySlug.get(row.renews ?? '') ?? row, day),
       steps: row.dated.flatMap((step) => {
         const [event, on] = [announcedEvents.find((one) => one === step.event), effectOf(step)];

@@ -80,6 +80,13 @@ export const showDesk: Screen = async (visit) => {
             </a>
           </p>
         )}
+        {file.state === 'advised' && (
+          <p>
+            <a class="button" href={visit.href(`/decisions/${file.slug}`)}>
+              {instructionWords.toDecide[lang]}
+            </a>
+          </p>
+        )}
         <Facts visit={visit} file={file} contact={names.get(file.contactId ?? '') ?? null} />
         {mayInstruct(viewer) && file.contactId !== null && (
           <contactChange.Form visit={visit} thing={{ slug: file.slug, people: office }} />

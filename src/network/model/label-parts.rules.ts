@@ -33,7 +33,7 @@ export const applicationsShape = z
       call: z.object({ slug: slugShape, name: saidShape }),
       renews: slugShape.nullable().describe('For a renewal request, the slug of its label'),
       homeId: z.guid().nullable().describe('The id of the uploaded dossier on the territory’s site'),
-      state: z.enum(candidatureStates).nullable(),
+      state: z.enum(candidatureStates).nullable().describe('For a granted renewal, that of its label'),
       decision: z.enum(['awarded', 'refused', 'withdrawn']).nullable(),
       decidedOn: dateShape,
       until: dateShape.describe('The label’s last day, after every confirmation, renewal or withdrawal'),

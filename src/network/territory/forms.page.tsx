@@ -178,7 +178,7 @@ export async function connectionSection(visit: Visit): Promise<VNode> {
     <section class="stack no-print" aria-labelledby="lien">
       <h2 id="lien">{w.settings}</h2>
       {office?.failure && (
-        <Notice kind="warning" text={failureTexts[office.failure][lang]}>
+        <Notice kind="warning" role="status" text={failureTexts[office.failure][lang]}>
           {office.offeredKey && <p>{memberWords.newKey[lang](keyIdOf(office.offeredKey))}</p>}
           {office.offeredKey && <keyForm.Form visit={visit} thing={thing} />}
         </Notice>

@@ -1,7 +1,11 @@
 import assert from 'node:assert/strict';
 import { reportedWords } from '#evidence/commitments/reports.messages.ts';
+import { frameWords } from '#kit/http/messages.ts';
 import { commitmentWords } from '#label/commitments/messages.ts';
 import { externalWords } from '#label/external/messages.ts';
+import { officeCallWords } from '#label/external/office-call.messages.ts';
+import { officeRecordWords } from '#label/external/office-record.messages.ts';
+import { externalTasks } from '#label/external/workspace.page.ts';
 import { sharingWords } from '#label/follow-up/sharing.messages.ts';
 import { publicCommitments } from '#label/public.ts';
 import { issueCredentials } from '#proof/credentials/actions.ts';
@@ -15,11 +19,14 @@ import { night, serve, withOtherSite } from '../../../test/harness/two-sites.ts'
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import type { Receiver } from '../../../test/harness/webhook-receiver.ts';
 import { story, type World } from '../../../test/harness/world.ts';
+import { memberWords } from '../members/messages.ts';
 import { ownNetworkPath } from '../model/member.rules.ts';
+import { failureTexts } from '../model/messages.ts';
 import { summaryPath } from '../model/summary.rules.ts';
 import { taskWords } from '../workspace/messages.ts';
 import { checkedLabel } from './label.queries.ts';
 import { territoryWords } from './messages.ts';
+import { readWhatIsDue } from './nightly.actions.ts';
 
 interface Sites {
   readonly lead: Visitor;
@@ -31,7 +38,12 @@ interface Sites {
 }
 
 /** Armor has a dossier at home, and the label `essai` at the office that it follows. */
-async function twoSites(world: World, home: World, callName?: string): Promise<Sites> {
+async function twoSites(
+  world: World,
+  home: World,
+  callName?: string,
+  isIssued: boolean = true,
+): Promise<Sites> {
   const label = await addLabelled(world, 'essai');
   const { person, ids } = await ownProgramme(home);
   const [lead, editor] = [
@@ -47,7 +59,7 @@ async function twoSites(world: World, home: World, callName?: string): Promise<S
   });
   const officeSite = await serve(world);
   await order(world, 'add', (await serve(home)).url, { label: 'essai' });
-  await issueCredentials(world.ctx, world.parts.publicUrl);
+  if (isIssued) await issueCredentials(world.ctx, world.parts.publicUrl);
   await followOfficeAt(lead, officeSite.url);
   return {
     lead,
@@ -106,6 +118,7 @@ story('each decision reaches the territory’s record and its public pages', (wo
     await night(world, home);
     assert.deepEqual(await record(), ['awarded', '2026-11-23', '2026-11-26']);
     assert.deepEqual([await isShown('/'), await isShown('/territoire/presse')], [false, false]);
+    (await lead.get(`${dossier}/externe`)).lacks(officeCallWords.renew);
     assert.equal((await home.visitor().get('/journal/verification?format=json')).status, 200);
   }),
 );
@@ -181,3 +194,27 @@ story('progress on another’s label, or in a wrong form, is ignored and stops n
   (await world.visitor().get('/candidatures/essai/suivi')).shows('<b>Lieu</b>');
   assert.equal(await reportsAfter({ ...kept, happened: '2026-02-31' }, 'essai'), 0);
 });
+
+story(
+  'a label read before its credential shows the same day, and a failed reading is not confirmed',
+  (world) =>
+    withOtherSite(world, async (home) => {
+      const { lead, territoryId, officeSite } = await twoSites(world, home, undefined, false);
+      const waiting = await lead.get(ownNetworkPath);
+      waiting.shows(territoryWords.credentialToCome);
+      await issueCredentials(world.ctx, world.parts.publicUrl);
+      await readWhatIsDue(home.ctx, home.parts);
+      assert.equal((await checkedLabel(home.ctx, territoryId))?.slug, 'essai');
+
+      officeSite.answer = (response) => response.writeHead(500).end();
+      const failed = await lead.send(waiting.form(memberWords.refresh), {});
+      failed.shows(failureTexts.HTTP_ERROR);
+      failed.lacks(frameWords.recorded);
+
+      const tasks = await externalTasks({ ...home.ctx, now: () => new Date('2027-10-01') }, territoryId);
+      assert.deepEqual(
+        tasks.map((one) => one.label.en),
+        [`${officeRecordWords.prepareAudit.en}: Armor`],
+      );
+    }),
+);

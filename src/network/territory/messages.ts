@@ -26,6 +26,10 @@ export const territoryWords = {
     fr: (name: string, day: string) => `Son attestation, signée par ${name}, était en vigueur le ${day}.`,
     en: (name: string, day: string) => `Its credential, signed by ${name}, was in force on ${day}.`,
   },
+  credentialToCome: {
+    fr: 'La décision est arrivée, mais pas encore son attestation. Totem la redemande toutes les dix minutes aujourd’hui, et affichera alors le label.',
+    en: 'The decision has arrived, but its credential has not yet. Totem asks again every ten minutes today, and will then show the label.',
+  },
   notInForce: {
     fr: 'Aucune attestation en vigueur n’a pu être vérifiée pour ce label.',
     en: 'No credential in force could be verified for this label.',

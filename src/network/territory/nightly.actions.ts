@@ -8,6 +8,7 @@ import type { Reach } from '../reading/site-client.queries.ts';
 import { refreshOffice } from './actions.ts';
 import { freezeBaselines } from './baselines.actions.ts';
 import { listOffices } from './queries.ts';
+import { awaitsCredential } from './rules.ts';
 
 /** The last time that it was this hour, in the instance's time zone. */
 function last(hour: string, now: Date): Date {
@@ -34,6 +35,7 @@ export async function readWhatIsDue(ctx: Ctx, reach: Reach, hasWrites = true): P
     outcomes.filter((one) => due.has(one.id)),
   );
   for (const office of await listOffices(ctx))
-    if (office.triedAt < last('05:00', ctx.now())) await refreshOffice(ctx, reach, office);
+    if (office.triedAt < last('05:00', ctx.now()) || awaitsCredential(office))
+      await refreshOffice(ctx, reach, office);
   await freezeBaselines(ctx, reach);
 }

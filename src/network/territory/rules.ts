@@ -1,4 +1,5 @@
 import type { Said } from '#kit/base/i18n.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import type { OfficeApplication } from '#label/public.ts';
 import type { Failure, Issuer } from '../model/member.rules.ts';
 import type { NetworkFile } from '../national/network-file.rules.ts';
@@ -43,4 +44,22 @@ export function ownApplications({
   content,
 }: Pick<Office, 'territoryId' | 'content'>): OfficeApplication[] {
   return content.parts?.applications?.filter((one) => one.territoryId === territoryId) ?? [];
+}
+
+const stepsWithCredential: readonly OfficeApplication['steps'][number]['event'][] = [
+  'labelled',
+  'audit_opened',
+  'confirmed',
+  'put_back_in_play',
+  'renewed',
+];
+
+/** An office signs a credential shortly after its decision, and the last reading came between the two. */
+export function awaitsCredential(office: Office): boolean {
+  const { label } = office.content;
+  if (!label || label.isValid || office.failure) return false;
+  const last = ownApplications(office)
+    .find((one) => one.slug === label.slug)
+    ?.steps.at(-1);
+  return last?.on === civilDay(office.readAt) && stepsWithCredential.includes(last.event);
 }

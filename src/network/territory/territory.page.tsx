@@ -21,12 +21,13 @@ import { ownSummary } from '../summary/queries.ts';
 import { connectionSection, mayConnect } from './forms.page.tsx';
 import { territoryWords } from './messages.ts';
 import { findOffice } from './queries.ts';
-import type { Medians, Office } from './rules.ts';
+import { awaitsCredential, type Medians, type Office } from './rules.ts';
 
 function LabelCheck({ visit: { lang }, office }: { visit: Visit; office: Office }): VNode | null {
   const w = inLang(territoryWords, lang);
   const { label, name } = office.content;
   if (!label) return null;
+  if (awaitsCredential(office)) return <Notice kind="info" text={w.credentialToCome} />;
   return (
     <Notice
       kind={label.isValid ? 'info' : 'warning'}
