@@ -135,13 +135,14 @@ export async function addCommitment(tx: Tx, made: NewCommitment): Promise<void> 
 /** Makes the commitments of a subject everybody's: /engagements shows them from now on. Those already published stay as they were. */
 export async function publishCommitments(
   tx: Tx,
-  act: { subject: string; at: Date; by: string },
+  act: { subject: string; at: Date; by: string; only?: string },
 ): Promise<void> {
   const db = tx.withTables<EvidenceTables>();
   const made = await db
     .selectFrom('evidence.commitment')
     .select('id')
     .where('subject', '=', act.subject)
+    .where((eb) => (act.only === undefined ? eb.lit(true) : eb('id', '=', act.only)))
     .where(
       sql<boolean>`id::text not in (select record_id from evidence.latest_correction
         where kind = 'evidence/commitment' and action = 'withdrawn')`,

@@ -17,7 +17,7 @@ export { type NetworkProgress, networkProgress } from './progress/national.queri
 export type { IndicatorProgress, TerritoryProgress } from './progress/progress.rules.ts';
 export { labelChangeLines, labelProgress } from './progress/queries.ts';
 export { ownSummary } from './summary/queries.ts';
-export { checkedLabel } from './territory/label.queries.ts';
+export { type GivenLabel, givenLabel } from './territory/label.queries.ts';
 export { officeLabelCalls } from './territory/label-calls.queries.ts';
 export { ownChangeLines, ownProgress } from './territory/progress.queries.ts';
 export { findOffice, pinnedIssuers } from './territory/queries.ts';

@@ -5,7 +5,7 @@ export const figureWords = {
     en: (date: string) => `not measured since ${date}`,
   },
   DEFINITION: { fr: 'définitions différentes', en: 'different definitions' },
-  betweenFloors: { fr: 'entre deux minimums', en: 'between two minimums' },
+  betweenFloors: { fr: 'avec les tranches à leur minimum', en: 'with brackets at their lower end' },
   declared: {
     fr: (reason: string) => `Déclarés comparables : ${reason}`,
     en: (reason: string) => `Declared comparable: ${reason}`,

@@ -8,6 +8,8 @@ import type { InstructionTables } from '../model/examination.tables.ts';
 import type { JuryTables } from '../model/jury.tables.ts';
 import type { CandidatureRow, LabelTables, SupportTables } from '../model/tables.ts';
 import { type FileNow, fileNow } from './progress.queries.ts';
+import { type Candidature, candidatureOf, selectCandidatures } from './queries.ts';
+import { withValidity } from './shown-state.rules.ts';
 
 /** A candidature held for the time of a transaction, with the content of the call it answers. */
 export type CandidatureHeld = Pick<
@@ -35,6 +37,19 @@ export async function holdCandidature(tx: Tx, candidatureId: string): Promise<Ca
     .where('id', '=', edition_id)
     .executeTakeFirstOrThrow();
   return { ...row, content };
+}
+
+/** The same lock, and whether the label is in force. */
+export async function holdWithValidity(
+  tx: Tx,
+  candidatureId: string,
+  at: Date,
+): Promise<Candidature & { readonly isInForce: boolean }> {
+  await holdCandidature(tx, candidatureId);
+  const row = await selectCandidatures({ db: readOnly(tx) })
+    .where('candidature.id', '=', candidatureId)
+    .executeTakeFirstOrThrow();
+  return withValidity(candidatureOf(row), at);
 }
 
 /** Where an invitation stands, held until the end of this transaction: null when it is not this candidature's. */

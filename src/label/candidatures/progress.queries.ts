@@ -1,4 +1,5 @@
 import { type RawBuilder, sql } from 'kysely';
+import { isWithdrawn } from '#evidence/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -119,5 +120,13 @@ export async function filesInProgress(
     where c.standing <> 'historical' and c.known_from <> 'never' and c.state not in ('abandoned', 'closed') and ${whose} order by c.slug`.execute(
     ctx.db,
   );
+  return rows.map((row) => fileOf(row, ctx.now()));
+}
+
+/** A team's applications that the office recorded from sources. */
+export async function pastFiles(ctx: Pick<Ctx, 'db' | 'now'>, organisationId: string): Promise<FileNow[]> {
+  const { rows } = await sql<Row>`${withEditions} select ${filesNow}
+    where c.standing = 'historical' and c.organisation_id = ${organisationId} and not ${isWithdrawn('label/candidature', 'c.id')}
+    order by c.slug`.execute(ctx.db);
   return rows.map((row) => fileOf(row, ctx.now()));
 }

@@ -1,5 +1,12 @@
+import { civilDay } from '#kit/dates/instant.ts';
 import type { CandidatureState } from '../model/candidature-states.rules.ts';
-import { type DatedStep, type LabelStanding, labelOn, type TermParameters } from '../model/label-on.rules.ts';
+import {
+  type DatedStep,
+  isMember,
+  type LabelStanding,
+  labelOn,
+  type TermParameters,
+} from '../model/label-on.rules.ts';
 
 /** What the stored state does not tell. `steps` is empty unless the application is a label that no step has ended. */
 export interface LabelFacts {
@@ -33,4 +40,12 @@ export function shownState(application: Application, day: string): ShownState {
   if (standingOn(application, day).kind !== 'past_term') return state;
   if (standing === 'historical') return 'expired_historical';
   return state === 'in_audit' ? 'expired_in_audit' : 'expired';
+}
+
+/** Adds whether its label is in force: a past label keeps its stored state after its term. */
+export function withValidity<One extends Application>(
+  application: One,
+  at: Date,
+): One & { readonly isInForce: boolean } {
+  return { ...application, isInForce: isMember(standingOn(application, civilDay(at))) };
 }

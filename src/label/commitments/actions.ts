@@ -9,7 +9,7 @@ import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
-import { holdCandidature } from '../candidatures/locks.queries.ts';
+import { holdCandidature, holdWithValidity } from '../candidatures/locks.queries.ts';
 import { pastSources } from '../candidatures/queries.ts';
 import { candidatureFor, signature, supportPermissions } from '../core/permissions.ts';
 import { mayAddCommitment, mayAmendCommitment } from '../model/support-window.rules.ts';
@@ -38,7 +38,7 @@ export async function takeCommitment(
     once: input.once,
     events: event,
     work: async (tx) => {
-      const held = await holdCandidature(tx, candidature.id);
+      const held = await holdWithValidity(tx, candidature.id, at);
       if (!mayAddCommitment(held)) return refuse('FILE_CLOSED');
       await addCommitment(tx, {
         id: commitmentId,

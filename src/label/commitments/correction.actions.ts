@@ -30,7 +30,7 @@ export function correctCommitment(
       allowed: those(supportPermissions, 'commitment.manage'),
       subject: `label/${stage === 'published' ? 'candidature' : 'draft'}/${candidatureId}`,
       apply: async (tx) => {
-        if (!mayCorrectCommitment(await holdCandidature(tx, candidatureId)))
+        if (!mayCorrectCommitment(await holdCandidature(tx, candidatureId), commitment))
           return { field: null, code: 'CORRECTION_CLOSED' };
         // The stage decides who reads the reason, and it may have changed since the request was read.
         const reader = { db: readOnly(tx) };

@@ -43,7 +43,7 @@ export const commitmentCorrection: ActScreens = correctionScreens({
       saved: { wording, owner, kind, amountCents: now.amountCents, due: now.due, target },
       isPrivate: stage !== 'published',
       isDraft: stage === 'draft',
-      closed: mayCorrectCommitment(candidature) ? null : commitmentCorrectionWords.closed[lang],
+      closed: mayCorrectCommitment(candidature, commitment) ? null : commitmentCorrectionWords.closed[lang],
     };
   },
   act: ({ ctx }, corrected, request) => correctCommitment(ctx, corrected, request),

@@ -7,9 +7,12 @@ export type CommitmentStage = 'draft' | 'filed' | 'published';
 
 export const commitmentRecordKind = 'evidence/commitment';
 
-/** The office corrects the commitments of a past label, from their sources. */
-export function mayCorrectCommitment(file: Parameters<typeof mayAmendCommitment>[0]): boolean {
-  return file.standing !== 'historical' && mayAmendCommitment(file);
+/** The office corrects the commitments that it recorded for a past label from a source. */
+export function mayCorrectCommitment(
+  file: Parameters<typeof mayAmendCommitment>[0],
+  { source }: Pick<Commitment, 'source'>,
+): boolean {
+  return (file.standing !== 'historical' || source === null) && mayAmendCommitment(file);
 }
 
 /** The key under which a correction is listed. Only the last is a public page. */

@@ -19,6 +19,7 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { dossierFrame } from '../candidatures/navigation.component.tsx';
 import { findCandidature, pastSources } from '../candidatures/queries.ts';
+import { withValidity } from '../candidatures/shown-state.rules.ts';
 import { commitmentCorrections } from '../commitments/correction.queries.ts';
 import { mayCorrectCommitment } from '../commitments/correction.rules.ts';
 import { commitmentsPath, newAmendment, newCommitment } from '../commitments/forms.page.ts';
@@ -35,12 +36,12 @@ export function CommitmentList({
   visit,
   commitments,
   path,
-  mayCorrect = false,
+  mayCorrect,
 }: {
   visit: Visit;
   commitments: readonly Commitment[];
   path: string | null;
-  mayCorrect?: boolean;
+  mayCorrect?: (commitment: Commitment) => boolean;
 }) {
   const w = inLang(commitmentWords, visit.lang);
   return (
@@ -54,7 +55,7 @@ export function CommitmentList({
                 {w.open}
                 <span class="visually-hidden">{w.named(commitment.wording.fr)}</span>
               </a>
-              {mayCorrect && (
+              {mayCorrect?.(commitment) && (
                 <CorrectionLink
                   visit={visit}
                   path={`${path}/${commitment.id}/correction`}
@@ -129,7 +130,9 @@ export async function showTeamCommitments(visit: Visit): Promise<Response> {
   const commitments = await commitmentsOf(ctx, `label/candidature/${own.id}`);
   const promising = await uncountedPledges(ctx, own.id);
   const path = commitmentsPath(slug);
-  const mayCorrect = mayCorrectCommitment(candidature);
+  const mayCorrect = (one: Commitment): boolean => mayCorrectCommitment(candidature, one);
+  const mayAdd = mayAddCommitment(withValidity(candidature, ctx.now()));
+  const mayRestore = candidature.standing === 'historical' ? mayAdd : mayAmendCommitment(candidature);
   const corrections = await commitmentCorrections(ctx, slug, ['draft', 'filed', 'published']);
   return page(visit, {
     title: w.title,
@@ -151,7 +154,7 @@ export async function showTeamCommitments(visit: Visit): Promise<Response> {
         {promising.length > 0 && mayAddCommitment(candidature) && (
           <pledgesForm.Form visit={visit} thing={{ id: own.id, slug, letters: promising }} />
         )}
-        {mayAddCommitment(candidature) ? (
+        {mayAdd ? (
           <section aria-labelledby="add-title">
             <h2 id="add-title">{w.addTitle}</h2>
             <newCommitment.Form visit={visit} thing={candidature} />
@@ -159,7 +162,7 @@ export async function showTeamCommitments(visit: Visit): Promise<Response> {
         ) : (
           <Notice kind="info" text={w.closed} />
         )}
-        <Corrections visit={visit} corrections={corrections} mayEdit={mayCorrect} />
+        <Corrections visit={visit} corrections={corrections} mayEdit={mayRestore} />
       </>
     ),
   });
@@ -200,7 +203,7 @@ export async function showTeamCommitment(visit: Visit): Promise<Response> {
     body: (
       <>
         <CommitmentCard visit={visit} commitment={commitment} level={2} linked={false} />
-        {mayCorrectCommitment(candidature) && (
+        {mayCorrectCommitment(candidature, commitment) && (
           <p>
             <CorrectionLink
               visit={visit}

@@ -12,7 +12,7 @@ import { readOnly, type Tx } from '#kit/db/database.ts';
 import type { IncomingFile } from '#kit/files/incoming-file.ts';
 import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
-import { holdCandidature } from '../candidatures/locks.queries.ts';
+import { holdWithValidity } from '../candidatures/locks.queries.ts';
 import { takeStep } from '../candidatures/steps.actions.ts';
 import {
   followedCandidature,
@@ -62,7 +62,7 @@ export async function followCommitment(
     once: input.once,
     events: event,
     work: async (tx) => {
-      if (!isFollowed({ ...(await holdCandidature(tx, id)), isExternal })) return refuse('NOT_FOLLOWED');
+      if (!isFollowed(await holdWithValidity(tx, id, ctx.now()))) return refuse('NOT_FOLLOWED');
       await write(ctx, tx, viewer, { ...input, candidatureId: id });
       return ok(null);
     },
@@ -123,7 +123,7 @@ export async function noteMeeting(
     once: input.once,
     events: event,
     work: async (tx) => {
-      if (!isFollowed(await holdCandidature(tx, id))) return refuse('NOT_FOLLOWED');
+      if (!isFollowed(await holdWithValidity(tx, id, at))) return refuse('NOT_FOLLOWED');
       await tx
         .withTables<LifeTables>()
         .insertInto('label.meeting')
@@ -156,12 +156,15 @@ export async function publishEngagements(
     once: input.once,
     events: ({ published }) => ({ event: 'commitments.published', subject, data: { published } }),
     work: async (tx) => {
-      const { state } = await holdCandidature(tx, own.id);
+      const { state, standing, isInForce } = await holdWithValidity(tx, own.id, at);
       const commitments = await commitmentsOf({ db: readOnly(tx) }, subject);
       const refusals = publicationRefusals(state, commitments);
       if (refusals.length > 0) return refuse(...refusals);
+      if (standing === 'historical' && !isInForce) return refuse({ code: 'NOT_FROM_THIS_STATE' });
       const published = commitments.filter((one) => one.publishedAt === null).length;
       await publishCommitments(tx, { subject, at, by: `person/${viewer.personId}` });
+      // A past label's history holds only the steps that the office records from sources.
+      if (standing === 'historical') return ok({ published });
       const { fr, en } = engagementWords.basis;
       const basis = { fr: fr(published), en: en(published) };
       const step = { candidatureId: own.id, event: 'commitments_published', basis } as const;

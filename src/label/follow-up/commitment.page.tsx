@@ -5,6 +5,7 @@ import { found } from '#kit/http/stop.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import { knownCandidature } from '../candidatures/access.page.ts';
 import { dossierFrame, publicCrumbs } from '../candidatures/navigation.component.tsx';
+import { withValidity } from '../candidatures/shown-state.rules.ts';
 import { followedCandidature } from '../core/permissions.ts';
 import { pieceWords } from '../dossier/pieces/messages.ts';
 import { shownPiece } from '../dossier/pieces/queries.ts';
@@ -49,7 +50,7 @@ export const followCommitmentScreens = fieldScreens({
         { path: followUpPath(slug), label: w.title },
       ],
       before: <FollowedCard visit={visit} slug={slug} followed={followed} notePath={null} level={2} />,
-      closed: isFollowed(candidature) ? null : w.closed,
+      closed: isFollowed(withValidity(candidature, visit.ctx.now())) ? null : w.closed,
       data: { turbo: 'false' },
       button: w.add,
     };

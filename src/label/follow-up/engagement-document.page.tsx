@@ -15,6 +15,7 @@ import { knownCandidature } from '../candidatures/access.page.ts';
 import { candidatureHistory } from '../candidatures/history.queries.ts';
 import { publicCrumbs } from '../candidatures/navigation.component.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
+import { withValidity } from '../candidatures/shown-state.rules.ts';
 import { StandingNotice } from '../candidatures/status.component.tsx';
 import { labelPermissions } from '../core/permissions.ts';
 import { pledgeNotice } from '../letters/pledge.component.tsx';
@@ -132,7 +133,7 @@ export async function showEngagementDocument(visit: Visit): Promise<Response> {
             <h2 id="engagements">{w.list}</h2>
             <p>
               {candidature.standing === 'historical'
-                ? w.past
+                ? pastLabelNote(published, lang)
                 : w.publishedOn(await daysOf(visit, candidature))}
             </p>
             <EngagementTable visit={visit} commitments={published} caption={w.list} />
@@ -147,6 +148,14 @@ export async function showEngagementDocument(visit: Visit): Promise<Response> {
       </>
     ),
   });
+}
+
+function pastLabelNote(published: readonly Commitment[], lang: Visit['lang']): string {
+  const w = inLang(engagementWords, lang);
+  const days = published.flatMap(({ source, publishedAt }) =>
+    source === null && publishedAt ? formatDay(publishedAt, lang) : [],
+  );
+  return days.length === 0 ? w.past : w.publishedOn([...new Set(days)]);
 }
 
 async function daysOf({ ctx, lang }: Visit, candidature: Candidature): Promise<string[]> {
@@ -178,7 +187,7 @@ function Preview({
       <a href={visit.href(`/candidatures/${candidature.slug}/dossier/engagements`)}>{w.write}</a>
     </p>
   );
-  if (waiting.length === 0) return isFollowed(candidature) ? write : null;
+  if (waiting.length === 0) return isFollowed(withValidity(candidature, visit.ctx.now())) ? write : null;
   return (
     <section class="stack no-print">
       <h2 id="apercu">{w.preview}</h2>

@@ -4,14 +4,15 @@ import type { CandidatureState } from '../model/candidature-states.rules.ts';
 import type { Outcome } from '../model/commitment-standing.rules.ts';
 import { labelStates } from '../model/label-on.rules.ts';
 
-/** Is there a follow-up to write? While the label lasts, suspended or not; the past is told by its sources, not by us. */
+/** Is there a follow-up to write? While the label lasts, suspended or not. One recorded from sources must be in force. */
 export function isFollowed(file: {
   readonly state: CandidatureState;
   readonly standing: 'historical' | 'rehearsal' | 'real';
   readonly isExternal?: boolean;
+  readonly isInForce?: boolean;
 }): boolean {
   if (file.isExternal) return true;
-  return file.standing !== 'historical' && labelStates.includes(file.state);
+  return (file.standing !== 'historical' || file.isInForce === true) && labelStates.includes(file.state);
 }
 
 export interface Meeting {

@@ -14,7 +14,7 @@ import { knownCandidature } from '../candidatures/access.page.ts';
 import { candidatureHistory } from '../candidatures/history.queries.ts';
 import { dossierFrame, publicCrumbs } from '../candidatures/navigation.component.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
-import { standingOn } from '../candidatures/shown-state.rules.ts';
+import { standingOn, withValidity } from '../candidatures/shown-state.rules.ts';
 import { StandingNotice, StateBadge } from '../candidatures/status.component.tsx';
 import { commitmentsPath } from '../commitments/forms.page.ts';
 import { followedCandidature, labelPermissions, mayFollowUp } from '../core/permissions.ts';
@@ -104,7 +104,7 @@ export async function showFollowUp(visit: Visit): Promise<Response> {
     ? meetingOverdue([...labelled, ...meetings.map((one) => one.heldOn)], today)
     : null;
   const mayEdit = mayFollowUp(visit.viewer, candidature.organisationId);
-  const writes = isFollowed(candidature) && mayEdit;
+  const writes = isFollowed(withValidity(candidature, ctx.now())) && mayEdit;
   return page(visit, {
     title: w.title,
     description: w.lead,
@@ -156,9 +156,12 @@ export async function showFollowUp(visit: Visit): Promise<Response> {
   });
 }
 
-function teamActions({ viewer, lang }: Visit, candidature: Candidature): PageAction[] {
+function teamActions({ ctx, viewer, lang }: Visit, candidature: Candidature): PageAction[] {
   const { slug, organisationId } = candidature;
-  if (!isFollowed(candidature) || !may(viewer, labelPermissions, 'candidature.edit', organisationId))
+  if (
+    !isFollowed(withValidity(candidature, ctx.now())) ||
+    !may(viewer, labelPermissions, 'candidature.edit', organisationId)
+  )
     return [];
   return [
     { path: commitmentsPath(slug), label: followUpWords.addCommitment[lang] },

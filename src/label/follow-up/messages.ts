@@ -96,8 +96,8 @@ export const followUpWords = {
   },
   meetingsNone: { fr: 'Aucune réunion enregistrée.', en: 'No meetings recorded.' },
   meetingsPast: {
-    fr: 'Des réunions mensuelles ont eu lieu, mais leurs comptes rendus ne sont pas disponibles.',
-    en: 'Monthly meetings took place, but their minutes are not available.',
+    fr: 'Aucun compte rendu de réunion n’est disponible pour ce label.',
+    en: 'No meeting minutes are available for this label.',
   },
   presentAt: { fr: 'Présents :', en: 'Present:' },
   addMeeting: { fr: 'Nouvelle réunion', en: 'New meeting' },

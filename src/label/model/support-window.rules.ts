@@ -34,14 +34,15 @@ export const publicStates: readonly CandidatureState[] = candidatureStates.filte
 interface File {
   readonly state: CandidatureState;
   readonly standing: 'historical' | 'rehearsal' | 'real';
+  readonly isInForce?: boolean;
 }
 
 /**
  * May the team add a commitment? While the file can still be filed, and during the label: the « document d'engagement »
- * comes after the award (F1.14). Nobody adds a commitment to the past: a historical candidature has those its sources say.
+ * comes after the award (F1.14). A label that was recorded from sources takes new ones only while it is in force.
  */
 export function mayAddCommitment(file: File): boolean {
-  if (file.standing === 'historical') return false;
+  if (file.standing === 'historical' && !file.isInForce) return false;
   return mayStillChange(file.state) || labelStates.includes(file.state);
 }
 

@@ -26,7 +26,7 @@ import { lastEdition, listCalls } from '../calls/queries.ts';
 import type { ExpectedAct } from '../candidatures/expected-now.rules.ts';
 import { candidatureConflicts, isTeamRole } from '../candidatures/membership.queries.ts';
 import { openingWords } from '../candidatures/messages.ts';
-import { type FileNow, fileNow, filesInProgress } from '../candidatures/progress.queries.ts';
+import { type FileNow, fileNow, filesInProgress, pastFiles } from '../candidatures/progress.queries.ts';
 import { findCandidature } from '../candidatures/queries.ts';
 import { renewalDeadline } from '../candidatures/renewal.queries.ts';
 import { officePermissions } from '../core/office.permissions.ts';
@@ -209,7 +209,8 @@ export const workspace: WorkspaceSource = {
     for (const file of files) tasks.push(...(await fileTasks(ctx, role, file)));
     for (const line of await listDecisionFiles(ctx))
       if (slugs.has(line.candidature.slug)) tasks.push(...decisionTasks(viewer, line));
-    for (const { what, file, path, due } of await labelTasks(ctx, role, files))
+    const past = inTeam ? await pastFiles(ctx, acting.organisationId) : [];
+    for (const { what, file, path, due } of await labelTasks(ctx, role, [...files, ...past]))
       tasks.push(task(what, file, path, due));
     return tasks;
   },

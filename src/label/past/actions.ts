@@ -306,7 +306,7 @@ export async function recordPastCommitment(
     },
     work: async (tx) => {
       await addCommitment(tx, commitment);
-      await publishCommitments(tx, { subject, at, by: commitment.addedBy });
+      await publishCommitments(tx, { subject, at, by: commitment.addedBy, only: commitment.id });
       return ok(slug);
     },
     constraints,

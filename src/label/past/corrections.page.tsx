@@ -29,7 +29,7 @@ export const pastLabelCorrection = correctionScreens({
       choices: await identityChoices(ctx),
       departments: await departmentsOf(ctx, past.id),
       steps: await readSteps(ctx, past.id),
-      commitments: await commitmentsOf(ctx, `label/candidature/${past.id}`),
+      commitments: (await commitmentsOf(ctx, `label/candidature/${past.id}`)).filter((one) => one.source),
       ofParts: (await correctionsOn(ctx, `/candidatures/${past.slug}`)).filter((one) => one.id !== past.id),
     };
   },
@@ -144,7 +144,10 @@ export const pastCommitmentCorrection = correctionScreens({
   load: async ({ ctx, viewer, params }) => {
     const past = await pastCandidature(ctx, viewer, params['slug'] ?? '');
     const commitment = await findCommitment(ctx, params['id'] ?? '', { withdrawn: true });
-    const made = found(commitment?.subject === `label/candidature/${past.id}` ? commitment : null);
+    // One without a source is its team's own.
+    const made = found(
+      commitment?.source && commitment.subject === `label/candidature/${past.id}` ? commitment : null,
+    );
     return { past, made, sources: await pastSources(ctx, past) };
   },
   fields: (_, { sources }) => commitmentFields(sources),

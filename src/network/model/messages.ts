@@ -43,8 +43,8 @@ export const definitionTexts: Readonly<Record<Definition, Said>> = {
     en: 'The organisations in the territory’s public directory.',
   },
   listed_companies: {
-    fr: 'Les start-up, PME et grandes entreprises de l’annuaire public du territoire.',
-    en: 'The startups, small, medium and large companies in the territory’s public directory.',
+    fr: 'Les start-up, PME et grandes entreprises de l’annuaire public du territoire, y compris celles qui ont fermé.',
+    en: 'The startups, small, medium and large companies in the territory’s public directory, including those that have closed.',
   },
   headcount: {
     fr: 'Le dernier effectif public de chaque organisation de l’annuaire, tous sites confondus.',

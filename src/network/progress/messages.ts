@@ -11,7 +11,7 @@ export const progressWords = {
     fr: (year: string) => `non mesuré depuis ${year}`,
     en: (year: string) => `not measured since ${year}`,
   },
-  betweenFloors: { fr: 'entre deux minimums', en: 'between two minimums' },
+  betweenFloors: { fr: 'avec les tranches à leur minimum', en: 'with brackets at their lower end' },
   due: { fr: (day: string) => `échéance : ${day}`, en: (day: string) => `due ${day}` },
   progress: {
     fr: (percent: number) => `avancement : ${percent} %`,

@@ -56,7 +56,7 @@ function contributionOf(followed: Followed, day: string, sirens: ReadonlySet<str
   return {
     progress,
     jobs: progress.jobs.split && shareOf('company_jobs'),
-    companies: progress.companies.split && shareOf('companies'),
+    companies: progress.source === 'directory' ? shareOf('companies') : null,
   };
 }
 

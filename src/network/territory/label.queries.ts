@@ -47,3 +47,33 @@ export async function checkedLabel(
   const label = await lastChecked(ctx, territoryId);
   return label?.until && lastDay(label.until) < civilDay(ctx.now()) ? null : label;
 }
+
+export interface GivenLabel extends CheckedLabel {
+  /** At the last reading. */
+  readonly isSuspended: boolean;
+}
+
+/** The checked label, or else the last that the office gave: one that has ended still has results. */
+export async function givenLabel(
+  ctx: Pick<Ctx, 'db' | 'now'>,
+  territoryId: string,
+): Promise<GivenLabel | null> {
+  const checked = await checkedLabel(ctx, territoryId);
+  if (checked) return { ...checked, isSuspended: false };
+  const office = await findOffice(ctx, territoryId);
+  const given =
+    office && ownApplications(office).findLast((one) => one.renews === null && one.decision === 'awarded');
+  if (!office || !given) return null;
+  const { slug, title, decidedOn: since, until } = given;
+  const { url, readAt, content } = office;
+  return {
+    office: content.name,
+    url,
+    slug,
+    title,
+    since,
+    until,
+    readAt,
+    isSuspended: given.state === 'suspended',
+  };
+}

@@ -7,25 +7,12 @@ import type { ChangeLine } from '#register/public.ts';
 import { type Followed, progressOf, resultDay, type TerritoryProgress } from '../progress/progress.rules.ts';
 import { followedLabel, linesOf, liveDirectory, withBaseline } from '../progress/queries.ts';
 import type { OwnSite } from '../summary/queries.ts';
-import { type CheckedLabel, checkedLabel } from './label.queries.ts';
+import { givenLabel } from './label.queries.ts';
 import { findOffice } from './queries.ts';
-import { type Office, ownApplications } from './rules.ts';
-
-async function labelFromOffice(
-  ctx: Ctx,
-  id: string,
-  office: Office | undefined,
-): Promise<Pick<CheckedLabel, 'slug' | 'since'> | undefined> {
-  // A label that has ended still has results for its years.
-  const given = (office ? ownApplications(office) : []).findLast(
-    (one) => one.renews === null && one.decision === 'awarded',
-  );
-  return (await checkedLabel(ctx, id)) ?? (given && { slug: given.slug, since: given.decidedOn });
-}
 
 /** Whether `ownProgress` has an answer, without counting the directory. */
 export async function hasOwnProgress(ctx: Ctx, id: string): Promise<boolean> {
-  if (await labelFromOffice(ctx, id, await findOffice(ctx, id))) return true;
+  if (await givenLabel(ctx, id)) return true;
   return (await labelStarts(ctx)).some((one) => one.organisationId === id);
 }
 
@@ -33,9 +20,9 @@ async function followedHere(ctx: Ctx, site: OwnSite, day: string): Promise<Follo
   const id = ctx.territory?.id;
   if (id === undefined) return null;
   const office = await findOffice(ctx, id);
-  const checked = await labelFromOffice(ctx, id, office);
-  if (checked) {
-    const { slug, since } = checked;
+  const given = await givenLabel(ctx, id);
+  if (given) {
+    const { slug, since } = given;
     const targets = (office?.content.parts?.targets ?? []).filter((one) => one.label === slug);
     return withBaseline(ctx, { slug, since, targets }, await liveDirectory(ctx, site, id));
   }

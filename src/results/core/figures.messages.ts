@@ -174,8 +174,8 @@ export const figureWords: Readonly<Record<FigureKey, FigureWords>> = {
       en: ['job in the same companies', 'jobs in the same companies'],
     },
     definition: {
-      fr: 'Évolution depuis le label dans les entreprises dont l’effectif est connu aux deux dates. Allonger l’annuaire ne la change pas.',
-      en: 'The change since the label in companies whose headcount is known at both dates. A longer directory does not affect it.',
+      fr: 'Évolution depuis le label dans les entreprises dont l’effectif exact a été mesuré aux deux dates. Allonger l’annuaire ne la change pas.',
+      en: 'The change since the label in companies whose exact headcount was measured at both dates. A longer directory does not affect it.',
     },
     source: sources.directories,
   },
@@ -192,12 +192,12 @@ export const figureWords: Readonly<Record<FigureKey, FigureWords>> = {
   },
   jobsListed: {
     name: {
-      fr: ['emploi nouvellement recensé', 'emplois nouvellement recensés'],
-      en: ['newly listed job', 'newly listed jobs'],
+      fr: ['emploi nouvellement recensé ou mesuré', 'emplois nouvellement recensés ou mesurés'],
+      en: ['newly listed or measured job', 'newly listed or measured jobs'],
     },
     definition: {
-      fr: 'Effectifs des entreprises ajoutées à l’annuaire ou mesurées pour la première fois. Ce n’est pas une croissance.',
-      en: 'Headcounts of companies added to the directory or measured for the first time. This is not growth.',
+      fr: 'Effectifs des entreprises ajoutées à l’annuaire ou mesurées pour la première fois, et écarts dus à une tranche ou à une correction. Ils ne comptent pas comme une croissance.',
+      en: 'Headcounts of companies added to the directory or measured for the first time, and differences that involve a bracket or a correction. They do not count as growth.',
     },
     source: sources.directories,
   },
@@ -234,16 +234,16 @@ export const figureWords: Readonly<Record<FigureKey, FigureWords>> = {
   committed: {
     name: { fr: ['engagés'], en: ['committed'] },
     definition: {
-      fr: 'Aides attribuées depuis le début, moins les annulations.',
-      en: 'Awards made since the start, less cancellations.',
+      fr: 'Aides attribuées depuis le début du programme, moins les annulations.',
+      en: 'Awards made since the programme began, less cancellations.',
     },
     source: sources.ledger,
   },
   paid: {
     name: { fr: ['versés'], en: ['paid'] },
     definition: {
-      fr: 'Paiements depuis le début. Une aide compte une fois : pour le territoire labellisé de son bénéficiaire, ou bien « ailleurs ».',
-      en: 'Payments since the start. An award counts once: for its beneficiary’s labelled territory, or else as “elsewhere”.',
+      fr: 'Paiements depuis le début du programme, même avant un label. Une aide compte une fois : pour le territoire labellisé de son bénéficiaire, ou bien « ailleurs ».',
+      en: 'Payments since the programme began, including those before a label. An award counts once: for its beneficiary’s labelled territory, or else as “elsewhere”.',
     },
     source: sources.ledger,
   },

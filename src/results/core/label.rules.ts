@@ -1,4 +1,8 @@
+import { lastDay } from '#kit/dates/calendar.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { earliestDay } from '#kit/dates/partial-date.ts';
 import type { LabelRow } from '#label/public.ts';
+import type { GivenLabel } from '#network/public.ts';
 
 export const labelStates = ['held', 'suspended', 'ended', 'uncertain'] as const;
 
@@ -23,6 +27,16 @@ export function labelStatus({ standing, ended, renewal }: LabelRow): LabelStatus
     state: states[standing.kind],
     since: 'since' in standing ? standing.since : (ended?.since ?? null),
   };
+}
+
+/** The same for a label that was read on the office's site. */
+export function statusFromOffice(
+  { since, until, isSuspended, readAt }: GivenLabel,
+  day: string,
+): LabelStatus | null {
+  if (since && earliestDay(since) > day) return null;
+  if (until && lastDay(until) < day) return { state: 'ended', since };
+  return { state: isSuspended && day >= civilDay(readAt) ? 'suspended' : 'held', since };
 }
 
 export function isInForce(status: LabelStatus | null): boolean {

@@ -48,7 +48,8 @@ export function splitFigures(
   const parts = partKeys.map(([part, key]): Figure => {
     const own = measured?.parts[part];
     const isKnown = own && (part !== 'same' || measured.growth !== null || own.change !== 0);
-    return { key, value: isKnown ? own.change : null, known: own?.companies ?? null, href: hrefOf(part) };
+    const covered = part === 'same' ? measured?.growth : own;
+    return { key, value: isKnown ? own.change : null, known: covered?.companies ?? null, href: hrefOf(part) };
   });
   return [{ key: 'jobsChange', value: measured?.change ?? null, href: hrefOf(null) }, ...parts];
 }

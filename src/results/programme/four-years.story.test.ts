@@ -134,6 +134,8 @@ async function checkYear(world: World, year: number): Promise<void> {
   assert.deepEqual(valuesOf(file.elsewhere), moneyOf(null));
   assert.partialDeepStrictEqual(valuesOf(file.axes[0]?.figures), {
     labelled: held.length,
+    // Company 102 is a champion in two territories.
+    champions: 2,
     jobsSame: progress['jobsSame'],
     commitmentsKept,
   });

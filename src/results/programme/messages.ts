@@ -16,8 +16,8 @@ export const programmeWords = {
   paidFictitious: { fr: 'Aides versées (fictives)', en: 'Awards paid (fictitious)' },
   target: { fr: (value: string) => `cible ${value}`, en: (value: string) => `target ${value}` },
   newlyListed: {
-    fr: (count: string) => `dont ${count} recensés depuis`,
-    en: (count: string) => `of which ${count} newly listed`,
+    fr: (count: string) => `dont ${count} recensés ou mesurés depuis`,
+    en: (count: string) => `of which ${count} newly listed or measured`,
   },
   allOrganisations: { fr: 'toutes organisations', en: 'all organisations' },
   noLabel: { fr: 'Sans label', en: 'No label' },

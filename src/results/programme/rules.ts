@@ -4,7 +4,7 @@ import type { Network } from '#network/public.ts';
 import { type AxesWording, type ProgrammeAxis, programmeAxes } from '#site/public.ts';
 import type { Card, Figure, FigureKey } from '../core/figure.rules.ts';
 import { isInForce, labelStatus } from '../core/label.rules.ts';
-import { firstYearOf, type Period } from '../core/period.rules.ts';
+import { firstYearOf, inPeriod, type Period, programmePath } from '../core/period.rules.ts';
 import type { GovernanceStep } from './governance.rules.ts';
 import { axisMoney, ledgerFigures } from './money.rules.ts';
 import {
@@ -54,7 +54,7 @@ function labelFigures({ labels, period }: Records): Figure[] {
 /** The network counts today's directories only. A total that would add fictitious territories to real ones is left out. */
 function networkFigures({ network: { territories, totals }, period }: Records): Figure[] {
   const kinds = new Set(territories.map((one) => one.member?.kind === 'example'));
-  if (!period.isCurrent || kinds.size !== 1) return [];
+  if (kinds.size !== 1) return [];
   const about = { href: '/reseau', isFictitious: kinds.has(true) };
   const champions: Figure = {
     ...about,
@@ -62,6 +62,11 @@ function networkFigures({ network: { territories, totals }, period }: Records): 
     value: totals.champions.value,
     href: '/reseau/champions',
   };
+  if (!period.isCurrent) {
+    // Only each territory's latest cohort is read, so one later cohort makes that year's total unknown.
+    const hasLater = territories.some(({ figures }) => (figures.champions?.date ?? '') > period.day);
+    return hasLater ? [] : [{ ...champions, href: `${inPeriod(programmePath, period)}#territoires` }];
+  }
   if (territories.every((one) => one.label)) return [champions];
   return [
     { ...about, key: 'members', value: territories.length },

@@ -1,12 +1,11 @@
 import type { Ctx } from '#kit/context/ctx.ts';
 import { type Scope, scopedPath } from '#kit/context/scope.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import { earliestDay } from '#kit/dates/partial-date.ts';
 import type { SiteFrame } from '#kit/http/visit.ts';
 import { cachedLabelsOn, labelStarts, sharedCommitments } from '#label/public.ts';
 import {
-  checkedLabel,
   findOffice,
+  givenLabel,
   labelProgress,
   nationalAwards,
   ownProgress,
@@ -17,7 +16,7 @@ import {
 import { findScope } from '#people/public.ts';
 import { awardLine } from '../core/awards.rules.ts';
 import type { Figure } from '../core/figure.rules.ts';
-import { labelStatus, mayPredateLedger } from '../core/label.rules.ts';
+import { labelStatus, mayPredateLedger, statusFromOffice } from '../core/label.rules.ts';
 import { labelResultsPath, ownResultsPath, type Period } from '../core/period.rules.ts';
 import { championsFigure } from '../core/progress.rules.ts';
 import { readCommitments, readLedger } from '../core/queries.ts';
@@ -69,20 +68,20 @@ async function recordsHere(
   };
 }
 
-/** From the last reading of the office. Null unless the territory's label was checked there. */
+/** From the last reading of the office. Null unless the territory's label was given there. */
 async function recordsRead(
   ctx: Ctx,
   territoryId: string,
   { day, year }: Period,
 ): Promise<OfficeRecords | null> {
-  const label = await checkedLabel(ctx, territoryId);
+  const label = await givenLabel(ctx, territoryId);
   if (!label) return null;
   // An office that has published no real award may keep its accounts elsewhere.
   const everyAward = (await findOffice(ctx, territoryId))?.content.parts?.awards?.list ?? [];
   const hasLedger = everyAward.some((one) => one.standing === 'real' && one.day <= day);
   const published = hasLedger ? await nationalAwards(ctx, territoryId) : null;
   return {
-    label: label.since && earliestDay(label.since) > day ? null : { state: 'held', since: label.since },
+    label: statusFromOffice(label, day),
     office: { name: label.office, url: label.url, readOn: civilDay(label.readAt) },
     commitments: await sharedCommitments(ctx, territoryId, day),
     awards: published && publishedLines(published.awards, year),

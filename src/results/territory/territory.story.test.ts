@@ -1,11 +1,17 @@
 import assert from 'node:assert/strict';
+import { commitmentRefusals } from '#label/commitments/messages.ts';
+import { engagementWords } from '#label/follow-up/messages.ts';
+import { labelTaskWords } from '#label/overview/label-tasks.page.ts';
 import { ownNetworkPath } from '#network/public.ts';
 import { territoryWords as networkWords } from '#network/territory/messages.ts';
 import { issueCredentials } from '#proof/credentials/actions.ts';
 import { sectionTitles } from '#reports/core/messages.ts';
 import { addFact } from '../../../test/harness/fact-steps.ts';
+import { fills } from '../../../test/harness/funding-steps.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
+import { postWithFile } from '../../../test/harness/life-steps.ts';
 import { order } from '../../../test/harness/network-site.ts';
+import { sqlOn } from '../../../test/harness/other-file.ts';
 import { ownProgramme } from '../../../test/harness/own-programme.ts';
 import { pdfText } from '../../../test/harness/pdf-text.ts';
 import { draftReport, publishReport } from '../../../test/harness/report-steps.ts';
@@ -17,9 +23,10 @@ import {
   recoverGrant,
   sirenOfCompany,
 } from '../../../test/harness/results-steps.ts';
+import { storedRow } from '../../../test/harness/stored.ts';
 import { night, serve, withOtherSite } from '../../../test/harness/two-sites.ts';
-import { story, type World } from '../../../test/harness/world.ts';
-import type { FileFigure } from '../core/file.rules.ts';
+import { onEmpty, story, type World } from '../../../test/harness/world.ts';
+import type { FileFigure, ProgrammeFile } from '../core/file.rules.ts';
 import { ownResultsPath } from '../core/period.rules.ts';
 import { territoryWords as w } from './messages.ts';
 
@@ -72,6 +79,9 @@ story('both sites give the same results, and a published report keeps them', (wo
     await recoverGrant(world, award, 30_000);
     assert.partialDeepStrictEqual(await onBothSites(2028), { recovered: 30_000_00, net: 50_000_00 });
     assert.partialDeepStrictEqual(await onBothSites(2027), expected);
+    for (const one of [world, home]) one.at('2037-01-02T09:00:00Z');
+    assert.partialDeepStrictEqual(await onBothSites(2027), expected, 'after the label has ended');
+    (await visitor.get(ownResultsPath)).lacks(w.notYet);
     for (const server of [site, office]) server.close();
     (await visitor.get('/rapports-annuels/2027')).shows(sectionTitles.results, '+13', '80 k€');
     assert.deepEqual(await visitor.download('/rapports-annuels/2027/rapport.pdf'), pdf);
@@ -101,4 +111,74 @@ story('the example’s past label has one set of results, and a rehearsal has no
   assert.deepEqual(own, await valuesAt(world, '/programme/territoires/digital-grenoble-2014', 2026));
   assert.partialDeepStrictEqual(own, { commitmentsKept: 1, paid: null, jobsPresent: null, champions: null });
   assert.equal((await world.visitor().raw('/programme/territoires/digital-grenoble-repetition')).status, 404);
+});
+
+onEmpty('an earlier label takes a target and its follow-up until it ends', async (world) => {
+  const programme = await ownProgramme(world);
+  const office = await programme.person('Bruno', ['programme_office', 'office']);
+  const lead = await programme.person('Anne', ['territory_lead', 'armor']);
+  await confirmImport(
+    lead,
+    await judgeList(lead, 'Nom;Commune;Effectif 2024;Effectif 2026\nAlpha;Brest;10;30\nBravo;Brest;20;'),
+  );
+  const territory = String((await storedRow(world, 'people.organisation', { slug: 'armor' }))['id']);
+  const source = crypto.randomUUID();
+  await sqlOn(
+    world,
+    `insert into evidence.source (id, key, publisher, title_fr, title_en, owner_id)
+     values ($1, 'vote', 'Ville', 'Vote', 'Vote', $2)`,
+    [source, territory],
+  );
+  await fills(office, '/labels/anterieurs', {
+    titleFr: 'Armor',
+    territory,
+    date: '2025-03-01',
+    until: '2029-03-01',
+    basisFr: 'Accordé.',
+    'source-1-name': 'Communiqué fictif',
+    'source-1-mark': 'S',
+  });
+  const path = '/candidatures/armor/dossier/engagements';
+  (await lead.get('/mon-espace')).shows(labelTaskWords.addCommitments);
+  const pledge = { wording: 'Doubler les emplois', owner: 'Métropole', kind: 'result' };
+  await fills(lead, path, { ...pledge, target_indicator: 'directory:company_jobs', target_value: '600' });
+  const { id } = await storedRow(world, 'evidence.commitment');
+  await fills(lead, `${path}/${id}/correction`, { target_value: '60' });
+
+  (await office.get('/labels/anterieurs/armor/correction')).lacks(pledge.wording);
+  assert.equal((await office.get(`/labels/anterieurs/armor/engagements/${id}`)).status, 404);
+  await fills(office, '/labels/anterieurs/armor/engagement', {
+    wordingFr: 'Ouvrir un lieu',
+    owner: 'Ville',
+    kind: 'in_kind',
+    mark: 'S',
+    source,
+  });
+  const document = await world.visitor().get('/candidatures/armor/engagements');
+  document.shows('Ouvrir un lieu');
+  document.lacks(pledge.wording);
+
+  await lead.send((await lead.get(document.path)).form(engagementWords.publish), {});
+  const followed = await postWithFile(lead, `/candidatures/armor/suivi/${id}`, {
+    once: crypto.randomUUID(),
+    what: 'not_kept',
+    said: 'Reporté.',
+    happened: '2026-01',
+  });
+  assert.equal(followed.status, 200, followed.text);
+  assert.partialDeepStrictEqual(await valuesAt(world, ownResultsPath, 2026), {
+    jobsTarget: 60,
+    commitmentsMissed: 1,
+  });
+  await night(world);
+  const { total } = (await (await world.visitor().raw('/programme.json')).json()) as ProgrammeFile;
+  assert.partialDeepStrictEqual(total, [
+    { key: 'jobsSame', value: 20, known: 1 },
+    { key: 'companiesPresent', value: 2 },
+  ]);
+
+  world.at('2029-03-02T09:00:00Z');
+  const later = await programme.person('Yann', ['territory_lead', 'armor']);
+  const refused = await later.post(path, { ...pledge, once: crypto.randomUUID() });
+  assert.deepEqual(refused.refusals(commitmentRefusals), { _form: 'FILE_CLOSED' });
 });
