@@ -48,6 +48,7 @@ const companies = anyOf(
   'compan(?:y|ies), business(?:es)?, firms?, entreprises?, societes?, boites?, acteurs?',
 );
 const relative = anyOf('that, which, who, qui');
+const can = anyOf('can, could, peut, peuvent, pourrai(?:t|ent)');
 const makes =
   anyOf(`makes?, making, builds?, do(?:es)?, doing, develops?, developing, offers?, offering, provides?,
   providing, sells?, produces?, works? on, working on, speciali[sz](?:es?|ed|ing) in, fait, font, fabriquen?t?,
@@ -60,7 +61,8 @@ const asks =
 const framing = new RegExp(
   [
     `^${asks}(?: ${companies}(?: ${makes})?)? `,
-    `\\b(?:${companies} )?${relative} (?:${makes} )?`,
+    `\\b(?:${companies} )?${relative} (?:${can} )?(?:${makes} )?`,
+    '(?<= )(?:my|our|mon|ma|mes|notre|nos) ',
     `\\b${companies} ${makes} `,
     `(?<=\\bstart-?ups? )${makes} `,
     '^(?:les |des )?(?:companies|entreprises|societes) ',
