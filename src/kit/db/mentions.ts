@@ -1,16 +1,51 @@
 import { type RawBuilder, sql } from 'kysely';
 
+export function withoutAccents(text: string): string {
+  return text
+    .normalize('NFD')
+    .replace(/[\u0300-\u036f]/g, '')
+    .normalize('NFC');
+}
+
+function characters(first: number, last: number): string[] {
+  return Array.from({ length: last - first + 1 }, (_, at) => String.fromCodePoint(first + at));
+}
+
+/** Unicode's accented Latin letters, by plain letter. */
+const accented = Map.groupBy([...characters(0xc0, 0x24f), ...characters(0x1e00, 0x1eff)], withoutAccents);
+
+const spaces = '[:space:]\u00a0\u202f';
+
+function escaped(text: string): string {
+  return text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&').replace(/['’]/g, "['’]");
+}
+
+/** A PostgreSQL pattern for this name in lower-case text, with or without accents and hyphens. */
+export function namePattern(name: string): string {
+  const letterPattern = (letter: string): string => {
+    const plain = withoutAccents(letter);
+    return /\p{L}/u.test(letter)
+      ? `[${letter}${plain}${accented.get(plain)?.join('') ?? ''}]`
+      : escaped(letter);
+  };
+  return name
+    .normalize('NFC')
+    .toLowerCase()
+    .split(/[\s-]+/)
+    .map((word) => [...word].map(letterPattern).join(''))
+    .join(`[${spaces}-]+`);
+}
+
 /** SQL condition: this text or JSON holds one of these names or addresses. Case, and kinds of space or apostrophe, make no difference. */
 export function mentionsAny(value: RawBuilder<unknown>, terms: readonly string[]): RawBuilder<boolean> {
   if (terms.length === 0) return sql`false`;
   const spellings = terms.flatMap((term) => [term, JSON.stringify(term).slice(1, -1)]);
-  const patterns = [...new Set(spellings)].map((term) =>
-    term
-      .replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')
-      .replace(/['’]/g, "['’]")
-      .replace(/\s+/g, '[[:space:]\u00a0\u202f]+'),
-  );
-  // The start is left open: in JSON, a name may follow the `n` of a line break.
-  const pattern = `(?:${patterns.join('|')})(?:$|[^[:alnum:]])`;
+  const patterns = [...new Set(spellings)].flatMap((term) => [
+    escaped(term).replace(/\s+/g, `[${spaces}]+`),
+    // Only a full name is also read without its accents: « Côme » is not "come".
+    ...(/\s/.test(term) ? [namePattern(term)] : []),
+  ]);
+  // In JSON, a name may follow the `n` of a line break.
+  const pattern = `(?:^|[^[:alnum:]]|\\\\[nrt])(?:${patterns.join('|')})(?:$|[^[:alnum:]])`;
   return sql`lower((${value})::text) ~ lower(${pattern})`;
 }

@@ -16,12 +16,12 @@ export const kindNames: Readonly<Record<ErasedKind | KeptKind, Said>> = {
   },
   public_role: { fr: 'Les rôles publics cités sur le site', en: 'Public roles listed on the site' },
   outside: {
-    fr: 'Le nom et l’adresse fournis pour signer une lettre de soutien, relire un dossier ou corriger la page d’une organisation, ainsi que les liens personnels reçus',
-    en: 'The name and address provided to sign a letter of support, read a draft application or correct an organisation’s page, and the personal links received',
+    fr: 'Le nom et l’adresse fournis pour siéger dans un jury, signer une lettre de soutien, relire un dossier ou corriger la page d’une organisation, ainsi que les liens personnels reçus',
+    en: 'The name and address provided to sit on a jury, sign a letter of support, read a draft application or correct an organisation’s page, and the personal links received',
   },
   contact: {
-    fr: 'Les coordonnées et les notes enregistrées par l’équipe d’un territoire ; les contacts presse ; les demandes d’ajout à l’annuaire ou de mise en relation ; le nom sur les réponses aux enquêtes ; le nom et l’adresse sur les adhésions et les inscriptions aux événements',
-    en: 'Contact details and notes kept by a territory’s team; press contact details; requests to join the directory; introduction requests; names on survey answers; names and addresses on memberships and event registrations',
+    fr: 'Les coordonnées enregistrées par l’équipe d’un territoire et les notes liées à ce contact ; les contacts presse ; les demandes d’ajout à l’annuaire ou de mise en relation ; le nom sur les réponses aux enquêtes ; le nom et l’adresse sur les adhésions et les inscriptions aux événements (la place reste réservée)',
+    en: 'Contact details kept by a territory’s team, and the notes linked to that contact; press contact details; requests to join the directory; introduction requests; names on survey answers; names and addresses on memberships and event registrations (the seat stays booked)',
   },
   mandates: { fr: 'Rôles', en: 'Roles' },
   council: {
@@ -93,7 +93,7 @@ export const moduleNames: Readonly<Record<string, Said>> = {
   council: { fr: 'Assemblées', en: 'Councils' },
   label: { fr: 'Candidatures et label', en: 'Applications and label' },
   funding: { fr: 'Financements', en: 'Funding' },
-  register: { fr: 'Annuaire', en: 'Directory' },
+  register: { fr: 'Annuaire et notes de l’équipe', en: 'Directory and the team’s notes' },
   evidence: { fr: 'Chiffres, engagements et pièces', en: 'Figures, commitments and documents' },
   champions: { fr: 'Sélection des champions', en: 'Champion selection' },
   events: { fr: 'Événements', en: 'Events' },
@@ -107,7 +107,10 @@ export const moduleNames: Readonly<Record<string, Said>> = {
   proof: { fr: 'Attestations', en: 'Credentials' },
   network: { fr: 'Réseau', en: 'Network' },
   totem: { fr: 'Choix d’import', en: 'Import choices' },
-  outreach: { fr: 'International', en: 'International' },
+  outreach: {
+    fr: 'Appels aux entreprises et international',
+    en: 'Calls for companies and international work',
+  },
   site: { fr: 'Pages et actualités', en: 'Pages and news' },
   journal: { fr: 'Journal', en: 'Audit log' },
 };

@@ -4,7 +4,7 @@ import { declaredTables } from '#kit/context/declared-tables.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { eraseMessages } from '../outbox/writes.ts';
 import { knownAddresses } from './addresses.queries.ts';
-import { folded, mentionFinder } from './mentions.rules.ts';
+import { mentionFinder, plainName } from './mentions.rules.ts';
 
 interface Candidate {
   readonly id: string;
@@ -62,5 +62,6 @@ async function namesakesAmong(
   const { rows } = await sql<{ email: string; name: string }>`
     select email, name from ${knownAddresses(ctx)}
     where name is not null and email = any(${messages.map((one) => one.recipient)}::text[])`.execute(tx);
-  return new Set(rows.filter((row) => names.includes(folded(row.name))).map((row) => row.email));
+  const plainNames = names.map(plainName);
+  return new Set(rows.filter((row) => plainNames.includes(plainName(row.name))).map((row) => row.email));
 }

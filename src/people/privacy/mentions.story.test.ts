@@ -54,18 +54,28 @@ onPeople(
       );
       await sql`insert into jury.juror (id, panel_id, name, email, at)
         select ${newId(at)}, id, 'Élise D’Anjou', ${email}, at from jury.panel`.execute(tx);
-      for (const said of ["Avis d'ÉLISE\u00a0D'ANJOU attendu", `Écrire à ${email}`, "Voir Élise D'Anjouan"])
+      for (const said of [
+        "Avis d'ÉLISE\u00a0D'ANJOU attendu",
+        `Écrire à ${email}`,
+        "Vu Elise d'Anjou",
+        "Voir Élise D'Anjouan",
+        "Voir Annelise D'Anjou",
+      ])
         await sql`insert into intake.note (id, application_id, said, at, person_id, mandate_id)
         select ${newId(at)}, ${newId(at)}, ${said}, ${at}, person_id, id from people.mandate limit 1`.execute(
           tx,
         );
       await sql`insert into people.outbox_message (id, recipient, subject, body, state, created_at, next_attempt_at)
-      values (${newId(at)}, 'team@exemple.invalid', 'Jury', 'Élise D’Anjou se déporte.', 'waiting', ${at}, ${at})`.execute(
+      values (${newId(at)}, 'team@exemple.invalid', 'Jury', 'Elise D’Anjou se déporte.', 'waiting', ${at}, ${at})`.execute(
         tx,
       );
     });
     const [subject = assert.fail()] = await searchSubjects(world.ctx, email, false);
-    assert.deepEqual(await countMentions(world.ctx, subject), [{ module: 'intake', count: 2 }]);
+    assert.deepEqual(await countMentions(world.ctx, subject), [{ module: 'intake', count: 3 }]);
+    for (const typed of ["elise  d'anjou", 'D’ANJOU Élise'])
+      assert.deepEqual(await searchSubjects(world.ctx, typed, false), [subject], typed);
+    for (const typed of ['Élise', '.*', '[(\\', 'é a'.repeat(85)])
+      assert.deepEqual(await searchSubjects(world.ctx, typed, false), [], typed);
     const administrator = await realAdministrator(world);
     (await administrator.get(`/donnees-personnelles/${subject.id}/effacement`)).shows(
       moduleNames['intake'] ?? assert.fail(),

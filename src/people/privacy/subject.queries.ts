@@ -3,6 +3,7 @@ import { isId, sha256 } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { type NameGround, nameGrounds } from '#kit/context/declaration-shape.ts';
 import { declaredTables } from '#kit/context/declared-tables.ts';
+import { namePattern } from '#kit/db/mentions.ts';
 import { demoAccount } from '../core/demo.queries.ts';
 import { isDemoAddress } from '../core/demo.rules.ts';
 import { mailboxOf } from '../outbox/mailbox.rules.ts';
@@ -52,15 +53,27 @@ async function withoutAccount(
 
 export const foundMax = 50;
 
+/** The name as typed, and with its first name at the other end. */
+function eitherOrder(typed: string): string {
+  const orders = [
+    typed,
+    typed.replace(/^(\S+)\s+(.+)$/, '$2 $1'),
+    typed.replace(/^(.*\S)\s+(\S+)$/, '$2 $1'),
+  ];
+  return [...new Set(orders)].map(namePattern).join('|');
+}
+
 /** People by a part of their name or address. Somebody without an account is found only when either is typed in full. */
 export async function searchSubjects(ctx: Reader, typed: string, demoOnly: boolean): Promise<Subject[]> {
+  const name = eitherOrder(typed);
   const { rows } = await sql<Subject>`
     select ${personColumns} from people.person as person
-    where (strpos(lower(name), lower(${typed})) > 0 or strpos(email, ${typed.toLowerCase()}) > 0) and ${visible(demoOnly)}
+    where (strpos(lower(name), lower(${typed})) > 0 or lower(name) ~ ${name}
+      or strpos(email, ${typed.toLowerCase()}) > 0) and ${visible(demoOnly)}
     order by name, id limit ${foundMax}`.execute(ctx.db);
   const which = typed.includes('@')
     ? sql`email = ${typed.toLowerCase()}`
-    : sql`lower(name) = lower(${typed})`;
+    : sql`(lower(name) = lower(${typed}) or lower(name) ~ ${`^(?:${name})$`})`;
   return [...(await withoutAccount(ctx, which, demoOnly)), ...rows];
 }
 

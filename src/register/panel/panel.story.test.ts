@@ -177,7 +177,7 @@ onPeople(
 
     await eraseAddress(world, email);
     assert.deepEqual(await tablesWith(world, 'zqmark'), []);
-    (await lead.get('/acteurs/algolab')).shows(reminder, historyWords.erasedMail);
+    (await lead.get('/acteurs/algolab')).shows(historyWords.failedMail, historyWords.erasedMail);
     assert.equal(JSON.parse((await lead.get('/journal/verification?format=json')).body).intact, true);
   },
 );

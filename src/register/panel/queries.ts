@@ -56,17 +56,17 @@ export async function readSentMail(
   const { rows } = await sql<SentMail>`
     select at, nullif(subject, '') as subject, array_remove(array_agg(distinct recipient), '') as recipients,
       mandate_id as "mandateId", list, view, is_reminder as "isReminder",
-      bool_and(state = 'given_up' and erased_at is null) as "hasFailed",
+      bool_and(state = 'given_up') as "hasFailed",
       coalesce(jsonb_agg(distinct jsonb_build_object('recipient', recipient, 'at', coalesce(sent_at, at), 'text', kept_text,
         'state', case state when 'sent' then 'sent' when 'given_up' then 'failed' else 'waiting' end))
         filter (where recipient <> ''), '[]') as copies
     from (
-      select s.at, m.subject, m.recipient, m.state, m.erased_at, m.sent_at, m.kept_text, s.mandate_id, s.list, s.is_reminder,
+      select s.at, m.subject, m.recipient, m.state, m.sent_at, m.kept_text, s.mandate_id, s.list, s.is_reminder,
         (select name_fr from register.saved_view where id = s.view_id) as view
       from register.sent_mail as s join people.outbox_message as m on m.id = s.message_id
       where s.actor_id = any(${ids}::uuid[])
       union all
-      select m.created_at, m.subject, m.recipient, m.state, m.erased_at, m.sent_at, m.kept_text, m.mandate_id, null, false, null
+      select m.created_at, m.subject, m.recipient, m.state, m.sent_at, m.kept_text, m.mandate_id, null, false, null
       from people.outbox_message as m
       where m.erased_at is null and lower(m.recipient) = any(${addresses}::text[])
         and not exists (select from register.sent_mail where message_id = m.id)
