@@ -55,6 +55,7 @@ export {
 } from './letters/rules.ts';
 export type { TemplateTables } from './letters/tables.ts';
 export { letterWords } from './letters/words.rules.ts';
+export { listNotes } from './notes/queries.ts';
 export type { NotedApplication, NoteStore } from './notes/rules.ts';
 export { messageMails } from './requests/mail.rules.ts';
 export { listRequests, requestRows } from './requests/queries.ts';

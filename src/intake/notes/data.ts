@@ -1,7 +1,7 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 
 export const notesData: DataDeclaration = {
-  download: { none: 'Internal to a call’s desk' },
+  download: 'appels/',
   tables: {
     'intake.note': {
       plain: 'application_id completeness',

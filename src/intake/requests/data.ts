@@ -1,7 +1,7 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 
 export const requestsData: DataDeclaration = {
-  download: { none: 'Internal to a call’s desk' },
+  download: 'appels/',
   tables: {
     'intake.request': {
       plain: 'application_id reason clock state resolution',

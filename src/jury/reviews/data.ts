@@ -7,6 +7,7 @@ export const reviewsData: DataDeclaration = {
   download: { none: 'Confidential to a call’s jury' },
   tables: {
     'jury.review': {
+      download: 'appels/',
       plain: 'criterion stance',
       text: 'reason',
       people: {

@@ -14,13 +14,11 @@ export const applicationsData: DataDeclaration = {
       plain: 'reason clock state resolution',
       text: 'item about',
       authors: { label: 'person_id mandate_id' },
-      download: { none: 'Internal to a call’s desk' },
     },
     'outreach.request_turn': {
       plain: 'kind',
       text: 'said',
       authors: { label: 'person_id mandate_id' },
-      download: { none: 'Internal to a call’s desk' },
     },
   },
 };

@@ -6,11 +6,9 @@ import { figuresOf, ownApplicant, rankingOf } from '#jury/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import type { ZipEntry } from '#kit/files/zip-stream.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import { exportList } from '#kit/lists/export.ts';
 import { exportedColumns } from '#kit/lists/exported-columns.ts';
 import { foldedText } from '#kit/lists/filters.ts';
 import { type DataColumn, dataColumns, type List, valueSeparator } from '#kit/lists/list.ts';
@@ -43,12 +41,11 @@ import {
   applyPath,
   type CallWithQuestions,
   callsPath,
-  manages,
   questionsOf,
 } from '../calls/call.rules.ts';
 import { toApplicants } from '../calls/mailed.component.ts';
 import { callWords, stateNames, stateTones } from '../calls/messages.ts';
-import { filedApplications, listCalls } from '../calls/queries.ts';
+import { filedApplications } from '../calls/queries.ts';
 import { outreachPermissions } from '../core/access.rules.ts';
 import { doubtsAbout, type Matcher } from '../winners/links.rules.ts';
 import { readMatcher } from '../winners/queries.ts';
@@ -232,12 +229,3 @@ export const placeDesk: DeskKind<Row> = {
     askApplicant(actionContextOf(visit), { call: row.call, application: row }, values, key),
   refusals: applicationRefusals,
 };
-
-/** The applications to each of the territory's calls, for its team's download of all its data. */
-export async function* placeFiles(visit: Visit): AsyncGenerator<ZipEntry> {
-  for (const call of await listCalls(visit.ctx)) {
-    if (call.state === 'draft' || !manages(visit.viewer, call)) continue;
-    const list = await applicationList({ ...visit, params: { slug: call.slug } });
-    yield { path: ['appels', `${call.slug}.xlsx`], content: (await exportList(visit, list, 'xlsx')).body };
-  }
-}

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { unzipSync } from 'fflate';
 import { record } from '#journal/record.ts';
+import { juryWords } from '#jury/panels/messages.ts';
 import { languages } from '#kit/base/i18n.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
@@ -8,13 +9,23 @@ import { publishEvent } from '../../../test/harness/community-steps.ts';
 import { addFact } from '../../../test/harness/fact-steps.ts';
 import { fileRehearsal } from '../../../test/harness/filed-candidature.ts';
 import { anotherFile, fills } from '../../../test/harness/funding-steps.ts';
+import { criteria, promised } from '../../../test/harness/grant-jury-steps.ts';
 import { rowsIn } from '../../../test/harness/list-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
+import {
+  announceMission,
+  applyFor,
+  callDetails,
+  decide,
+  missionPlan,
+  openPlaceCall,
+} from '../../../test/harness/place-steps.ts';
 import { tablesWith } from '../../../test/harness/tables-with.ts';
 import { territoryLead } from '../../../test/harness/territories.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { story, worldOn } from '../../../test/harness/world.ts';
 import { createColumn } from '../fields/create.actions.ts';
+import { needWords } from '../needs/messages.ts';
 import { declaredFiles } from './declared.page.ts';
 
 async function archive(lead: Visitor) {
@@ -169,3 +180,43 @@ story(
     assert.match(files['evenements.xlsx'] ?? '', /Café des start-up/);
   },
 );
+
+story('the download has the news, needs, missions and calls as they were entered', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  const needs = await lead.get('/territoire/acteurs/selection/besoins?selection=tout&q=soitec');
+  await lead.send(needs.form(needWords.save), {
+    kinds: ['investors'],
+    audience: 'team',
+    note: 'Deux millions',
+    endsOn: '2027-03-01',
+  });
+  await lead.post('/actualites/nouvelle', { titleFr: 'Rentrée', bodyFr: 'Un "mot", deux', draft: 'yes' });
+  await saveForm(lead, '/territoire/presse/modifier', {
+    introFr: 'Notre territoire',
+    name: 'Zoé',
+    email: 'zoe@armor.invalid',
+  });
+  await announceMission(lead, '/territoire/missions');
+  const call = await openPlaceCall(lead, '/places', { prize: 'list', places: '1' });
+  const { id } = await applyFor(world, call, 1);
+  await lead.post(`${call}/dossiers/${id}/notes`, { note: 'À revoir en mars' });
+  const jurors = 'Noé Roux <noe@jury.invalid>';
+  await lead.send((await lead.get(`/jurys${call}`)).form(juryWords.invite), { ...criteria, jurors });
+  const juror = await promised(world, 'noe@jury.invalid');
+  await juror.score(id, { 'score-C1': '2', 'score-C2': '4', 'reason-whole': 'Trop tôt' });
+  await decide(lead, call, { [id]: 'refused' });
+
+  const files = await archive(lead);
+  const folder = call.replace('/places', 'appels');
+  const expected = {
+    'besoins.csv': /soitec,Soitec,investors,false,2027-03-01,Deux millions/,
+    'actualites.csv': /rentree,draft,.*Rentrée,.*"Un ""mot"", deux"/,
+    'presse.json': /Notre territoire.*zoe@armor.invalid/s,
+    'missions.json': new RegExp(missionPlan.nameFr),
+    'appels.json': new RegExp(`${callDetails.titleFr}.*Vos objectifs`, 's'),
+    [`${folder}.xlsx`]: /Société 01.*Objectif 1/,
+    [`${folder}/classement.xlsx`]: /Société 01.*2\.5.*\[Noé Roux\] Trop tôt/,
+    [`${folder}/suivi.json`]: /refused.*Trop peu de places.*Responsable.*À revoir en mars/s,
+  };
+  for (const [name, pattern] of Object.entries(expected)) assert.match(files[name] ?? '', pattern, name);
+});
