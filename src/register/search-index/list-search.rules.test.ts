@@ -14,6 +14,8 @@ const companies = Object.entries({
   Sierra: 'A real wine estate',
   Zulu: 'Indoor location of tools',
   Juliet: 'Location de bateaux',
+  Oscar: 'Mobile games',
+  Victor: 'Mobilisation des bénévoles',
   Yankee: 'Clean water for farmers',
 });
 const documents = companies.map(([name, text], at) =>
@@ -36,6 +38,9 @@ const searches: readonly (readonly [query: string, full: string[], partial: stri
   ['rental', ['Juliet'], []],
   ['companies that make drones', ['Foxtrot'], []],
   ['je cherche une entreprise qui fabrique des drones', ['Foxtrot'], []],
+  ['who can recycle my waste?', ['Bravo'], ['Kilo']],
+  ['je cherche la paie pour mon restaurant', ['Tango'], []],
+  ['mobilisation', ['Victor'], []],
   ['drones Brest', ['Foxtrot'], []],
   ['foxtrto', [], ['Foxtrot']],
   ['solution zqxw', [], []],

@@ -7,7 +7,7 @@ import { formsOf, isFalseFriend, isInGlossary, rootOfWording, type Wording } fro
 import { type Lexicon, numbersOf } from './lexicon.rules.ts';
 import type { Term } from './query.rules.ts';
 import type { SearchIndex } from './search-index.rules.ts';
-import { rootOf } from './word-forms.rules.ts';
+import { losesVerbSuffix, rootOf } from './word-forms.rules.ts';
 import { addCoded } from './word-holders.rules.ts';
 import { beginningCode } from './word-order.rules.ts';
 import { sectorsNamed } from './words.rules.ts';
@@ -79,8 +79,13 @@ export function matchTerm(index: SearchIndex, term: Term, literal: readonly DocS
   const same = wordingHolders(index, term.same);
   unite(same, typed);
   const derived = pool.take();
-  for (const one of term.same)
-    if (!isFalseFriend(one)) addHolders(index, wordsWithRoot(lexicon, rootOfWording(one), one.lang), derived);
+  for (const one of term.same) {
+    if (isFalseFriend(one)) continue;
+    const forms = wordsWithRoot(lexicon, rootOfWording(one), one.lang).filter(
+      (number) => !losesVerbSuffix(one.words[0] ?? '', lexicon.wordAt(number)),
+    );
+    addHolders(index, forms, derived);
+  }
   const domains = [...(word?.domains ?? []), ...term.same.flatMap((one) => sectorsNamed(one.words))];
   addCoded(index, { kinds: [], layers: [], domains }, derived);
   // The words of « série A » mean nothing apart.

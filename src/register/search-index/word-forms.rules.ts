@@ -52,3 +52,10 @@ export function rootOf(word: string, lang: Lang): string | null {
       : frenchStem(word.replace(/ees?$|(?<=.{5})ages?$/, 'é'));
   return root.length < rootLengthMin ? null : root;
 }
+
+const verbSuffix = /...i[sz](?:at|ant|e|ing)/;
+
+/** Stems drop "-ise", which changes the meaning: "mobile" is not a form of « mobilisation ». */
+export function losesVerbSuffix(sought: string, word: string): boolean {
+  return verbSuffix.test(sought) && !/...i[sz]/.test(word);
+}
