@@ -20,7 +20,7 @@ export {
   rankingDefinition,
   scoreColumns,
 } from './ranking/columns.component.tsx';
-export { rankingFiles } from './ranking/files.page.ts';
+export { rankingFiles } from './ranking/files.component.ts';
 export { passMarkColumn } from './ranking/pass-mark.component.tsx';
 export { publicGridSections } from './ranking/public-grid.component.tsx';
 export { ReviewFacts, scoreText } from './ranking/reviews.component.tsx';

@@ -1,11 +1,5 @@
 import { type RawBuilder, sql } from 'kysely';
-
-export function withoutAccents(text: string): string {
-  return text
-    .normalize('NFD')
-    .replace(/[\u0300-\u036f]/g, '')
-    .normalize('NFC');
-}
+import { withoutAccents } from '../base/accents.ts';
 
 function characters(first: number, last: number): string[] {
   return Array.from({ length: last - first + 1 }, (_, at) => String.fromCodePoint(first + at));

@@ -1,4 +1,4 @@
-import { withoutAccents } from '#kit/db/mentions.ts';
+import { withoutAccents } from '#kit/base/accents.ts';
 
 /** Case, composed accents, kinds of space and of apostrophe make no difference. */
 export function folded(text: string): string {

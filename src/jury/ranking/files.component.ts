@@ -6,7 +6,7 @@ import type { JuryCall } from '../model/call.rules.ts';
 import { ownApplicant } from '../panels/interest.queries.ts';
 import { readJury } from '../panels/queries.ts';
 import { withSecondRounds } from '../panels/second-round.queries.ts';
-import { rankingList } from './ranking.page.tsx';
+import { listOf } from './list.component.tsx';
 
 /** Each round's ranking and comments, for the call's manager. One who is or was in an applicant's team gets none. */
 export async function* rankingFiles(
@@ -20,7 +20,7 @@ export async function* rankingFiles(
   for (const round of withSecondRounds([call])) {
     const jury = await readJury(ctx, round);
     if (!jury) continue;
-    const file = await exportList(visit, rankingList(visit, jury), 'xlsx');
+    const file = await exportList(visit, listOf(visit, jury).list, 'xlsx');
     const name = round.firstRound ? 'classement-second-tour.xlsx' : 'classement.xlsx';
     yield { path: [...folder, name], content: file.body };
   }
