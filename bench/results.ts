@@ -1,4 +1,4 @@
-// /programme against the actor list, on the example's office with labelled territories. Options: TERRITORIES (120), COMPANIES (2000).
+// /programme against the actor list, on the example's office with labelled territories. Options: TERRITORIES (120), COMPANIES (200).
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -7,6 +7,7 @@ import { loadExample } from '#app/example.ts';
 import { present } from '#kit/base/result.ts';
 import { nobody } from '#kit/context/viewer.ts';
 import { openDatabase } from '#kit/db/database.ts';
+import { maintain } from '#kit/db/pglite-maintenance.ts';
 import { openPglite } from '#kit/db/pglite-source.ts';
 import { createDiskStore } from '#kit/files/disk-store.ts';
 import { gatherAssets } from '#kit/http/assets.ts';
@@ -24,7 +25,7 @@ import { addActors } from './many-actors.ts';
 type Say = (line: string) => void;
 
 const territories = Number(process.env['TERRITORIES'] ?? 120);
-const companies = Number(process.env['COMPANIES'] ?? 2000);
+const companies = Number(process.env['COMPANIES'] ?? 200);
 const year = new Date().getFullYear();
 const pledge = { wording: 'Financer l’animation', kind: 'cash', euros: 100_000, due: `${year}` } as const;
 
@@ -80,41 +81,64 @@ async function fill(
     await addPledges(world, `t${rank}`, [{ ...pledge, keptOn: `${year}` }, pledge, target]);
     await order(world, 'add', publish(rank, 0), { label: `t${rank}` });
     await grantTo(world, rank);
+    // A running site does this every minute.
+    if (rank % 30 === 10) await maintain(world.source);
   }
   await freezeMemberBaselines(world.ctx);
   for (const rank of simulated.keys()) await report(rank, 1);
+  await maintain(world.source);
   return report;
+}
+
+/** In milliseconds. The processor's time includes the database's thread. */
+interface Timing {
+  readonly elapsed: number;
+  readonly processor: number;
+}
+
+function timingText({ elapsed, processor }: Timing): string {
+  return `${elapsed.toFixed(0)} ms (processor: ${processor.toFixed(0)})`;
+}
+
+function medianTiming(timings: readonly Timing[]): Timing {
+  return {
+    elapsed: median(timings.map((one) => one.elapsed)),
+    processor: median(timings.map((one) => one.processor)),
+  };
 }
 
 async function measure(world: World, report: Awaited<ReturnType<typeof fill>>, say: Say): Promise<void> {
   const app = createApp(world.parts);
-  const timed = async (path: string): Promise<number> => {
-    const started = performance.now();
+  const timed = async (path: string): Promise<Timing> => {
+    const [started, used] = [performance.now(), process.cpuUsage()];
     const response = await app(new Request(`http://localhost${path}`));
     await response.arrayBuffer();
     if (response.status !== 200) throw new Error(`${path}: ${response.status}`);
-    return performance.now() - started;
+    const { user, system } = process.cpuUsage(used);
+    return { elapsed: performance.now() - started, processor: (user + system) / 1000 };
   };
-  // The pages take turns to come first, since the first after a write also reloads what both use.
+  // The first page after a write also reloads what both use, so only that one counts. They take turns to be first.
   const compare = async (
     what: string,
     rounds: number,
     write: ((round: number) => Promise<unknown>) | null,
   ): Promise<void> => {
-    const times = { '/acteurs': [] as number[], '/programme': [] as number[] };
+    const times = { '/acteurs': [] as Timing[], '/programme': [] as Timing[] };
     for (let round = 0; round < rounds; round += 1) {
       await write?.(round);
-      const pages = Object.entries(times);
-      for (const [path, list] of round % 2 ? pages.reverse() : pages)
-        list.push(await timed(`${path}?n=${round}`));
+      const [first, second] =
+        round % 2 ? (['/programme', '/acteurs'] as const) : (['/acteurs', '/programme'] as const);
+      times[first].push(await timed(`${first}?n=${round}`));
+      await timed(`${second}?n=${round}`);
     }
-    const [list, results] = [median(times['/acteurs']), median(times['/programme'])];
+    const [list, results] = [medianTiming(times['/acteurs']), medianTiming(times['/programme'])];
+    const ratio = (of: keyof Timing): string => (results[of] / list[of]).toFixed(2);
     say(
-      `  ${what}, medians: /programme ${results.toFixed(1)} ms, /acteurs ${list.toFixed(1)} ms, ratio ${(results / list).toFixed(2)} (target: 3)`,
+      `  ${what}, medians: /programme ${timingText(results)}, /acteurs ${timingText(list)}, ratio ${ratio('elapsed')} (processor: ${ratio('processor')}; target: 3)`,
     );
   };
   say(
-    `  first after a start: /acteurs ${(await timed('/acteurs')).toFixed(0)} ms, /programme ${(await timed('/programme')).toFixed(0)} ms`,
+    `  first read: /acteurs ${timingText(await timed('/acteurs'))}, then /programme ${timingText(await timed('/programme'))}`,
   );
   const file = programmeFileShape.parse(
     await (await app(new Request('http://localhost/programme.json'))).json(),
@@ -124,13 +148,13 @@ async function measure(world: World, report: Awaited<ReturnType<typeof fill>>, s
   );
   if (complete.length !== territories) throw new Error(`${complete.length} territories have jobs and money`);
   await compare('warm, drawn each time', 40, null);
-  await compare('first after a payment', 8, (round) => grantTo(world, territories + round));
-  await compare('first after a commitment', 8, (round) =>
+  await compare('first after a payment', 14, (round) => grantTo(world, territories + round));
+  await compare('first after a commitment', 14, (round) =>
     addPledges(world, `t${round % territories}`, [pledge]),
   );
-  await compare('first after a changed directory', 8, (round) => report(0, round + 2));
+  await compare('first after a changed directory', 14, (round) => report(0, round + 2));
   say(
-    `  a territory: ${(await timed('/programme/territoires/t1')).toFixed(0)} ms; the PDF: ${(await timed('/programme.pdf')).toFixed(0)} ms`,
+    `  a territory: ${timingText(await timed('/programme/territoires/t1'))}; the PDF: ${timingText(await timed('/programme.pdf'))}`,
   );
 }
 

@@ -13,7 +13,13 @@ export { type FactSheet, factsAbout } from './facts/rules.ts';
 export { publishedCalls as readCalls, readEnvelopes } from './ledger/envelopes.queries.ts';
 export { type Application, type Award, isAward, presentName } from './model/application.rules.ts';
 export { awardTotals, lastResult, stateOf } from './model/application-state.rules.ts';
-export { type Amounts, type AwardSums, amountsByYear, sumAwards } from './model/award-sums.rules.ts';
+export {
+  type Amounts,
+  type AwardSums,
+  amountsByYear,
+  sumAmounts,
+  sumAwards,
+} from './model/award-sums.rules.ts';
 export { legalUnitOf, sirenOf } from './model/beneficiary.rules.ts';
 export { type Call, callState, instruments } from './model/call.rules.ts';
 export {

@@ -1,12 +1,14 @@
 import { memoize } from '#kit/base/memoize.ts';
-import { createCache, createPinnedCache } from '#kit/cache/cache.ts';
+import { createCache, createPinnedCache, type Outdated } from '#kit/cache/cache.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { ReadDb } from '#kit/db/database.ts';
-import { isInTransaction, journalState, latestIn } from './changes.queries.ts';
+import { hasOnlyEventsAfter, isInTransaction, journalState, latestIn } from './changes.queries.ts';
 
 interface CachedRead<Context, Args extends readonly unknown[], Value> {
   /** The subjects (`module` or `module/kind`) whose journal rows can change the value. Without it, any row can. */
   readonly dependsOn?: readonly string[];
+  /** Events of those subjects that cannot change it. */
+  readonly ignoredEvents?: readonly string[];
   /** All that the value depends on besides the stored data. By default, the arguments as JSON. */
   readonly key?: (ctx: Context, ...args: Args) => string;
   /** How many keys are kept; 8 by default. */
@@ -30,7 +32,7 @@ interface CachedRead<Context, Args extends readonly unknown[], Value> {
 export function cached<Context extends Pick<Ctx, 'db'>, Args extends readonly unknown[], Value>(
   read: CachedRead<Context, Args, Value>,
 ): (ctx: Context, ...args: Args) => Promise<Value> {
-  const { dependsOn, update, limit = 8 } = read;
+  const { dependsOn, ignoredEvents, update, limit = 8 } = read;
   const cacheOf = memoize((_db: ReadDb) =>
     (read.isPinned ? createPinnedCache : createCache)<Value>(limit, read.sizeOf),
   );
@@ -39,15 +41,18 @@ export function cached<Context extends Pick<Ctx, 'db'>, Args extends readonly un
     if (isInTransaction(ctx)) return load();
     const state = await journalState(ctx);
     const seq = dependsOn ? (latestIn(state, dependsOn)?.seq ?? 0n) : state.position.seq;
+    const refresh = async ({ value, version }: Outdated<Value>): Promise<Value> => {
+      const [series, since = '0'] = version.split(' ');
+      if (series !== state.series) return load();
+      if (ignoredEvents && (await hasOnlyEventsAfter(ctx, BigInt(since), ignoredEvents, dependsOn)))
+        return value;
+      return update ? update(value, BigInt(since), ctx, ...args) : load();
+    };
     return cacheOf(ctx.db).get(
       read.key?.(ctx, ...args) ?? JSON.stringify(args),
       `${state.series} ${seq}`,
       load,
-      update &&
-        (({ value, version }) => {
-          const [series, since = '0'] = version.split(' ');
-          return series === state.series ? update(value, BigInt(since), ctx, ...args) : load();
-        }),
+      update || ignoredEvents ? refresh : undefined,
     );
   };
 }

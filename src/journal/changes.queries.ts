@@ -24,6 +24,21 @@ export async function subjectsAfter({ db }: Pick<Ctx, 'db'>, seq: bigint): Promi
   return rows.map((row) => row.subject);
 }
 
+/** Whether every row after that one, under these subjects or under any, has one of these events. */
+export async function hasOnlyEventsAfter(
+  { db }: Pick<Ctx, 'db'>,
+  seq: bigint,
+  events: readonly string[],
+  subjects?: readonly string[],
+): Promise<boolean> {
+  const prefixes = subjects?.map((one) => `${one}/`) ?? [''];
+  const { rows } = await sql`
+    select seq from journal.entry
+    where seq > ${seq} and event <> all(${events}::text[]) and (subject || '/') ^@ any(${prefixes}::text[])
+    order by seq limit 1`.execute(db);
+  return rows.length === 0;
+}
+
 /** About 100,000 rows. */
 const sealBytesMax = 10_000_000;
 

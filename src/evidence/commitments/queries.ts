@@ -1,4 +1,5 @@
 import { sql } from 'kysely';
+import { cached } from '#journal/public.ts';
 import { isId } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import {
@@ -25,6 +26,12 @@ export function commitmentsOf(ctx: Pick<Ctx, 'db'>, subject: string): Promise<Co
 export async function listCommitments(ctx: Pick<Ctx, 'db'>): Promise<Commitment[]> {
   return (await read(ctx, null)).filter((one) => one.publishedAt !== null);
 }
+
+/** The same, shared by the cached reads that one page makes. */
+export const cachedCommitments: typeof listCommitments = cached({
+  dependsOn: ['label', 'evidence'],
+  load: listCommitments,
+});
 
 /** One commitment, published or not, or null: the caller checks `publishedAt`, or its own right to read the subject. */
 export async function findCommitment(
@@ -79,12 +86,11 @@ async function read(
     ctx,
     rows.filter((row) => row.has_report),
   );
+  const eventsById = Map.groupBy(events, (event) => event.commitment_id);
   return rows.map((row) => {
     const reported = reports.get(row.id);
     const made = madeOf(row, sources);
-    const own = events
-      .filter((event) => event.commitment_id === row.id)
-      .map((event) => eventOf(event, sources));
+    const own = (eventsById.get(row.id) ?? []).map((event) => eventOf(event, sources));
     const { overridden_amounts = [], overridden_dues = [] }: CommitmentRow = row;
     const counted = own.filter(({ id }) => !overridden_amounts.includes(id) && !overridden_dues.includes(id));
     return { ...made, events: own, now: commitmentNow(made, counted), ...(reported && { reported }) };

@@ -1,4 +1,5 @@
 // What several awards add up to. All of it is public.
+import { memoize } from '#kit/base/memoize.ts';
 import { type Cents, sumCents } from '#kit/base/money.ts';
 import { totalsOf } from './accounts.rules.ts';
 import type { Award } from './application.rules.ts';
@@ -37,6 +38,20 @@ function amountsOf(entries: readonly Entry[]): Amounts {
   return { committed, paid, recovered: balances.repaid, net: paid - balances.repaid };
 }
 
+const keptAmounts = memoize(amountsOf);
+
+/** Of all their entries. */
+export function sumAmounts(awards: readonly Award[]): Amounts {
+  const amounts = awards.map((one) => keptAmounts(one.entries));
+  const total = (key: keyof Amounts): Cents => sumCents(amounts.map((one) => one[key]));
+  return {
+    committed: total('committed'),
+    paid: total('paid'),
+    recovered: total('recovered'),
+    net: total('net'),
+  };
+}
+
 /** The entries of each year, oldest first. A year's amount is negative when it undoes more than it adds. */
 export function amountsByYear({ entries }: Pick<Award, 'entries'>): (Amounts & { readonly year: number })[] {
   return [...Map.groupBy(entries, (one) => Number(one.day.slice(0, 4)))]
@@ -64,7 +79,9 @@ export function sumAwards(awards: readonly Award[], year?: number): AwardSums {
     .map((one) => one.proposal.partners.flatMap((partner) => partner.cents ?? []))
     .filter((amounts) => amounts.length > 0);
   return {
-    ...amountsOf(year === undefined ? entries : entries.filter((one) => one.day.startsWith(`${year}-`))),
+    ...(year === undefined
+      ? sumAmounts(awards)
+      : amountsOf(entries.filter((one) => one.day.startsWith(`${year}-`)))),
     count: kept.length,
     beneficiaries: new Set(kept.map(legalUnitOf)).size,
     privateMoney: {

@@ -1,6 +1,12 @@
 // Since when each label is measured, and against which targets.
 import { sql } from 'kysely';
-import { type Commitment, isWithdrawn, listCommitments, type Target } from '#evidence/public.ts';
+import {
+  type Commitment,
+  cachedCommitments,
+  commitmentOnlyEvents,
+  isWithdrawn,
+  type Target,
+} from '#evidence/public.ts';
 import { cached } from '#journal/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -67,10 +73,9 @@ function targetsOf(commitments: readonly Commitment[], row: Row): LabelTarget[] 
   );
 }
 
-async function readStarts(ctx: Pick<Ctx, 'db'>): Promise<LabelStart[]> {
-  const withTarget = (await listCommitments(ctx)).filter((one) => one.target);
-  const commitments = Map.groupBy(withTarget, (one) => one.subject);
-  const hasTarget = sql`'label/candidature/' || c.id = any(${[...commitments.keys()]}::text[])`;
+/** `targeted` are the subjects of the commitments that set a target. */
+async function readRows(ctx: Pick<Ctx, 'db'>, targeted: readonly string[]): Promise<Row[]> {
+  const hasTarget = sql`'label/candidature/' || c.id = any(${targeted}::text[])`;
   const { rows } = await sql<Row>`
     select distinct on (c.id) c.id, c.slug, c.organisation_id as "organisationId", t.at, t.known_date as "knownDate",
       (select content -> 'indicators' from label.edition where id = c.edition_id and ${hasTarget}) as indicators,
@@ -84,7 +89,20 @@ async function readStarts(ctx: Pick<Ctx, 'db'>): Promise<LabelStart[]> {
     from label.candidature as c join label.corrected_transition as t on t.candidature_id = c.id and t.event = 'labelled'
     where c.standing <> 'rehearsal' and not ${isWithdrawn('label/candidature', 'c.id')}
     order by c.id, t.number`.execute(ctx.db);
-  return rows
+  return rows;
+}
+
+const cachedRows = cached({
+  dependsOn: ['label', 'evidence'],
+  ignoredEvents: commitmentOnlyEvents,
+  limit: 1,
+  load: readRows,
+});
+
+async function readStarts(ctx: Pick<Ctx, 'db'>): Promise<LabelStart[]> {
+  const withTarget = (await cachedCommitments(ctx)).filter((one) => one.target);
+  const commitments = Map.groupBy(withTarget, (one) => one.subject);
+  return (await cachedRows(ctx, [...commitments.keys()]))
     .map((row) => ({
       slug: row.slug,
       organisationId: row.organisationId,

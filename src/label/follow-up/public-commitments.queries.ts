@@ -1,5 +1,5 @@
 import { sql } from 'kysely';
-import { type Commitment, type CommitmentProgress, listCommitments } from '#evidence/public.ts';
+import { type Commitment, type CommitmentProgress, cachedCommitments } from '#evidence/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { type CommitmentStanding, commitmentStanding, outcomes } from '../model/commitment-standing.rules.ts';
 import type { Delivery } from './commitment-facts.rules.ts';
@@ -67,7 +67,7 @@ export async function publicCommitments(
     ctx.db,
   );
   const deliveries = Map.groupBy(rows, (one) => one.commitmentId);
-  const commitments = (await listCommitments(ctx)).flatMap((one) => {
+  const commitments = (await cachedCommitments(ctx)).flatMap((one) => {
     const slug = slugs.get(one.subject);
     return slug && hadHappened(one.asOf, day)
       ? publicCommitment(slug, one, deliveries.get(one.id) ?? [], day)

@@ -1,5 +1,5 @@
 import { sql } from 'kysely';
-import { isWithdrawn } from '#evidence/public.ts';
+import { commitmentOnlyEvents, isWithdrawn } from '#evidence/public.ts';
 import { cached } from '#journal/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -90,7 +90,11 @@ export async function labelsOn(ctx: Pick<Ctx, 'db'>, day: string): Promise<reado
 }
 
 /** The same, shared by the cached reads that one page makes. */
-export const cachedLabelsOn: typeof labelsOn = cached({ dependsOn: ['label', 'evidence'], load: labelsOn });
+export const cachedLabelsOn: typeof labelsOn = cached({
+  dependsOn: ['label', 'evidence'],
+  ignoredEvents: commitmentOnlyEvents,
+  load: labelsOn,
+});
 
 export async function readCandidatures(
   ctx: Pick<Ctx, 'db'>,

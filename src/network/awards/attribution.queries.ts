@@ -1,5 +1,6 @@
 // Attributions are made from public data alone: awards, labels, Sirene and the directories that the territories publish.
 import { sql } from 'kysely';
+import { commitmentOnlyEvents } from '#evidence/public.ts';
 import { type Award, awardAsOf, legalUnitOf, readAwards, type Standing, sirenOf } from '#funding/public.ts';
 import { cached } from '#journal/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
@@ -36,7 +37,8 @@ export interface AttributedAward extends AwardTerritory {
 const today = (ctx: Reader): string => civilDay(ctx.now());
 
 const labelledTerritories = cached({
-  dependsOn: ['label', 'evidence', 'network'],
+  dependsOn: ['label', 'evidence'],
+  ignoredEvents: commitmentOnlyEvents,
   key: today,
   limit: 1,
   load: async (ctx: Reader): Promise<LabelledTerritory[]> => {
@@ -134,6 +136,7 @@ async function loadTerritories(ctx: Reader): Promise<Map<string, AwardTerritory>
 /** By award's id. What is not stored yet is worked out here, so a page never waits for the task that stores it. */
 export const awardTerritories: (ctx: Reader) => Promise<ReadonlyMap<string, AwardTerritory>> = cached({
   dependsOn: ['network', 'funding', 'label', 'evidence', 'sirene'],
+  ignoredEvents: commitmentOnlyEvents,
   key: today,
   limit: 1,
   load: loadTerritories,

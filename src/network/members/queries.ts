@@ -1,4 +1,5 @@
 import { type RawBuilder, sql } from 'kysely';
+import { commitmentOnlyEvents } from '#evidence/public.ts';
 import { cached } from '#journal/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -34,6 +35,7 @@ export async function activeMembers(ctx: Reader): Promise<Member[]> {
 /** The same, shared by the cached reads that one page makes. */
 export const cachedMembers: typeof activeMembers = cached({
   dependsOn: ['network', 'label', 'evidence'],
+  ignoredEvents: commitmentOnlyEvents,
   load: activeMembers,
 });
 

@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
-import { memoize } from '#kit/base/memoize.ts';
+import { recentResults } from '#kit/base/recent-results.ts';
 import { isMember } from '#label/public.ts';
 import { franceLayout } from '#register/public.ts';
 import { placeName } from '../model/member.rules.ts';
@@ -17,21 +17,17 @@ function isCertain({ label }: Territory): boolean {
 type Format = keyof typeof widths;
 type Layout = ReturnType<typeof franceLayout> & { readonly format: string };
 
-function layoutIn({ territories }: Network, lang: Lang, format: Format): Layout {
+const recentLayouts = recentResults<Layout>(8);
+
+export function layoutOf({ territories }: Network, lang: Lang, format: Format): Layout {
   const places = [...new Set([...territories.filter(isCertain), ...territories])].flatMap(
     ({ name, departments: [department] }) =>
       department === undefined ? [] : [{ name: placeName(name[lang]), department }],
   );
-  return { format, ...franceLayout(places, widths[format]) };
-}
-
-const layoutsOf = memoize((_network: Network) => new Map<string, Layout>());
-
-export function layoutOf(network: Network, lang: Lang, format: Format): Layout {
-  const [kept, key] = [layoutsOf(network), `${lang} ${format}`];
-  const layout = kept.get(key) ?? layoutIn(network, lang, format);
-  kept.set(key, layout);
-  return layout;
+  return recentLayouts(JSON.stringify([format, places]), () => ({
+    format,
+    ...franceLayout(places, widths[format]),
+  }));
 }
 
 interface Props {

@@ -1,4 +1,5 @@
 import { sql } from 'kysely';
+import { commitmentOnlyEvents } from '#evidence/public.ts';
 import { cached } from '#journal/public.ts';
 import { memoize } from '#kit/base/memoize.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -6,34 +7,19 @@ import { civilDay } from '#kit/dates/instant.ts';
 import { listNetwork } from '#label/public.ts';
 import { cachedMembers } from '../members/queries.ts';
 import { type Company, type CompanyRow, companiesOf } from './companies.rules.ts';
-import { type Listing, membersIn, type Network, networkOf, type Question } from './network.rules.ts';
+import { membersIn, type Network, networkOf, type Question } from './network.rules.ts';
+import { directories, sharedCompanies } from './shared.queries.ts';
 
 type Reader = Pick<Ctx, 'db'>;
 
-export const directories = ['network/directory'];
-
-/** A total is its territories' sum less what they repeat, so only these companies are ever read together. */
-const sharedCompanies = cached({
-  dependsOn: directories,
-  load: async ({ db }: Reader): Promise<Listing[][]> => {
-    const { rows } = await sql<{ listings: Listing[] }>`
-      select jsonb_agg(jsonb_build_object('memberId', member_id, 'jobs', jobs, 'raised', raised, 'closedIn', closed_in,
-        'jobBrackets', job_brackets, 'isChampion', champion is not null)) as listings
-      from network.company
-      where is_company and siren collate "C" in (
-        select siren collate "C" from network.company where is_company and siren is not null group by 1 having count(*) > 1)
-      group by siren`.execute(db);
-    return rows.map((row) => row.listings);
-  },
-});
-
 const cachedNetwork = cached({
   dependsOn: ['network', 'label', 'evidence'],
+  ignoredEvents: commitmentOnlyEvents,
   load: async (ctx: Reader, question: Question): Promise<Network> =>
     networkOf(
       await cachedMembers(ctx),
       await listNetwork(ctx, question.day),
-      await sharedCompanies(ctx),
+      [...(await sharedCompanies(ctx)).values()],
       question,
     ),
 });

@@ -6,7 +6,7 @@ import { PackedList } from '#kit/cache/packed-list.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { createSearchIndex, documentOf, type SearchIndex } from '#register/public.ts';
 import { type SearchedRow, searchedItem } from './companies.rules.ts';
-import { directories } from './queries.ts';
+import { directories } from './shared.queries.ts';
 
 type Reader = Pick<Ctx, 'db'>;
 

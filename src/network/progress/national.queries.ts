@@ -1,5 +1,4 @@
 // Every label's progress, and the national split. A directory is read again only when it has changed.
-import { sql } from 'kysely';
 import { cached } from '#journal/public.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { memoize } from '#kit/base/memoize.ts';
@@ -17,8 +16,10 @@ import {
   tallyOf,
 } from '#register/public.ts';
 import { cachedMembers } from '../members/queries.ts';
+import type { Member } from '../model/member.rules.ts';
 import { compared, type Followed, progressOf, resultDay, type TerritoryProgress } from './progress.rules.ts';
 import { frozenKeys, memberDirectory, withBaseline } from './queries.ts';
+import { sharedSirens } from './shared-sirens.queries.ts';
 
 type Reader = Pick<Ctx, 'db'>;
 
@@ -71,24 +72,12 @@ function nationalSplit(shares: readonly Share[]): { split: Split; duplicates: nu
   };
 }
 
-/** By directory, the SIRENs that another one lists or had in its baseline. The argument is the number of baselines. */
-const sharedSirens = cached({
-  dependsOn: ['network/directory'],
-  limit: 1,
-  load: async ({ db }: Reader, _baselines: number): Promise<Map<string, string[]>> => {
-    const { rows } = await sql<{ id: string; sirens: string[] }>`
-      with listed as (
-        select coalesce(m.remote_id, m.id) as id, c.siren collate "C" as siren
-        from network.company as c join network.member as m on m.id = c.member_id where c.is_company
-        union select directory_id, one ->> 'siren' from network.baseline, jsonb_array_elements(content -> 'organisations') as one)
-      select id, array_agg(siren order by siren) as sirens
-      from (select *, count(*) over (partition by siren) as listings from listed where siren is not null) as counted
-      where listings > 1 group by id`.execute(db);
-    return new Map(rows.map((row) => [row.id, row.sirens]));
-  },
-});
-
 const contributions = memoize((_db: ReadDb) => createCache<Contribution>(2000));
+
+/** Without its last attempt, which changes no figure when it fails. */
+const memberVersion = memoize((member: Member) =>
+  sha256(JSON.stringify({ ...member, triedAt: null, failure: null })),
+);
 
 async function readProgress(ctx: Reader, day: string): Promise<NetworkProgress> {
   const held = new Set(
@@ -102,7 +91,15 @@ async function readProgress(ctx: Reader, day: string): Promise<NetworkProgress> 
     const member = members.get(label.slug);
     const id = member?.remoteId ?? member?.id ?? '';
     const sirens = shared.get(id) ?? [];
-    const version = sha256(JSON.stringify([day, label, member, sirens, frozen.has(`${label.slug} ${id}`)]));
+    const version = sha256(
+      JSON.stringify([
+        day,
+        label,
+        member && memberVersion(member),
+        sirens,
+        frozen.has(`${label.slug} ${id}`),
+      ]),
+    );
     const load = async (): Promise<Contribution> =>
       contributionOf(
         await withBaseline(ctx, label, await memberDirectory(ctx, member)),

@@ -39,6 +39,7 @@ import { takeWay, waysOn } from '../../../test/harness/ways-forward.ts';
 import { filled } from '../../../test/harness/wording.ts';
 import { onPeople, story, type World } from '../../../test/harness/world.ts';
 import { ownNetworkPath } from '../model/member.rules.ts';
+import { readNetwork } from '../national/queries.ts';
 import { territoryWords } from '../territory/messages.ts';
 import { ownProgress } from '../territory/progress.queries.ts';
 import { progressWords } from './messages.ts';
@@ -264,6 +265,21 @@ story(
     assert.equal(await corrected({ target_value: '160' }), 160);
     assert.equal(await corrected({ owner: 'Région' }), 160);
     assert.equal(await corrected({ target_indicator: '', target_value: '' }), undefined);
+
+    // Further listings of one SIREN: in the split, which includes the baselines, then in today's directories.
+    const duplicatesWith = async (inArmor, inIroise) => {
+      [armor.entries, iroise.entries] = [inArmor, [...inIroise, company('Bravo', { jobs: { 2026: 5 } })]];
+      await order(world, 'refresh');
+      return [
+        (await networkProgress(world.ctx, 2027)).duplicates,
+        (await readNetwork(world.ctx)).totals.companies.duplicates,
+      ];
+    };
+    const delta = company('Delta', { siren: '552100554', jobs: { 2027: 7 } });
+    assert.deepEqual(await duplicatesWith([shared, delta], [shared]), [1, 1]);
+    assert.deepEqual(await duplicatesWith([shared, delta], [shared, delta]), [2, 2]);
+    assert.deepEqual(await duplicatesWith([shared, delta], [delta]), [2, 1]);
+    assert.deepEqual(await duplicatesWith([shared], [delta]), [1, 0]);
   },
 );
 

@@ -84,15 +84,17 @@ function partOf({ before, after, isFoundedSince, isCorrected }: ComparedCompany)
   return isSubtractable && !isCorrected ? 'same' : 'listed';
 }
 
+function hasFigure({ before, after }: ComparedCompany): boolean {
+  return before !== null || after !== null;
+}
+
+function changeOf({ before, after }: ComparedCompany): number {
+  return sum([after?.value ?? 0, -(before?.value ?? 0)], Number);
+}
+
 /** The companies that have a figure at either date, each with its part. */
 export function changeLines(companies: readonly ComparedCompany[]): ChangeLine[] {
-  return companies
-    .filter((one) => one.before !== null || one.after !== null)
-    .map((one) => ({
-      ...one,
-      part: partOf(one),
-      change: sum([one.after?.value ?? 0, -(one.before?.value ?? 0)], Number),
-    }));
+  return companies.filter(hasFigure).map((one) => ({ ...one, part: partOf(one), change: changeOf(one) }));
 }
 
 function addLevels(levels: readonly Level[], of: number): Level {
@@ -132,7 +134,7 @@ function byPart(of: (part: ChangePart) => Split['parts'][ChangePart]): Split['pa
 }
 
 export function tallyOf(companies: readonly ComparedCompany[], withheld = 0): Tally {
-  const lines = Object.groupBy(changeLines(companies), (one) => one.part);
+  const lines = Object.groupBy(companies.filter(hasFigure), partOf);
   const grown = (lines.same ?? []).filter(
     (one) => one.before && one.after && isExact(one.before) && isExact(one.after) && isMeasuredAgain(one),
   );
@@ -140,7 +142,7 @@ export function tallyOf(companies: readonly ComparedCompany[], withheld = 0): Ta
     before: levelOf(companies.filter((one) => one.wasThere).map((one) => one.before)),
     after: levelOf(companies.filter((one) => one.isThere).map((one) => one.after)),
     parts: byPart((part) => ({
-      change: sum(lines[part] ?? [], (one) => one.change),
+      change: sum(lines[part] ?? [], changeOf),
       companies: lines[part]?.length ?? 0,
     })),
     growth: {

@@ -31,7 +31,7 @@ export async function readLedger(ctx: Ctx, period: Period): Promise<Ledger> {
 }
 
 export const readCommitments: typeof publicCommitments = cached({
-  dependsOn: ['label', 'evidence', 'network'],
+  dependsOn: ['label', 'evidence'],
   load: publicCommitments,
 });
 

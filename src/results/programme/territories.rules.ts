@@ -1,5 +1,5 @@
 // The table of territories. With « elsewhere », its money adds up to the ledger's.
-import { type Award, type Position, sumAwards } from '#funding/public.ts';
+import { type Award, type Position, sumAmounts } from '#funding/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { LabelRow, PublicCommitment } from '#label/public.ts';
 import type { Network, NetworkProgress } from '#network/public.ts';
@@ -40,7 +40,7 @@ function moneyOf(
   awards: readonly Award[] | null,
   query: Record<string, string>,
 ): Figure[] {
-  return amountFigures(awards && ledger.envelopes.length > 0 ? sumAwards(awards) : null, {
+  return amountFigures(awards && ledger.envelopes.length > 0 ? sumAmounts(awards) : null, {
     href: inPeriod(awardsPath, period, query),
     isFictitious: ledger.standing === 'rehearsal',
   });
