@@ -4,8 +4,9 @@ import type { Said } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { isMember, type NetworkRow } from '#label/public.ts';
 import { isHeadline, type PlaceAbroad } from '#register/public.ts';
+import type { Listing } from '../model/listing.rules.ts';
 import { isStale, type Member, yearOf } from '../model/member.rules.ts';
-import { type Definition, type Entry, type Measure, measures, type Total } from '../model/summary.rules.ts';
+import { type Definition, type Measure, measures, type Total } from '../model/summary.rules.ts';
 import {
   type Figures,
   figuresFor,
@@ -30,12 +31,6 @@ export interface Territory {
   /** Without headcount brackets, as files give it under `jobs`. */
   readonly exactJobs: Total | null;
   readonly isStale: boolean;
-}
-
-/** One listing of a company whose SIREN is listed more than once. */
-export interface Listing extends Pick<Entry, 'jobs' | 'jobBrackets' | 'raised' | 'closedIn'> {
-  readonly memberId: string;
-  readonly isChampion: boolean;
 }
 
 export interface NationalTotal {

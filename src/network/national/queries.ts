@@ -6,9 +6,9 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { listNetwork } from '#label/public.ts';
 import { cachedMembers } from '../members/queries.ts';
+import { directories, sharedCompanies } from '../members/shared.queries.ts';
 import { type Company, type CompanyRow, companiesOf } from './companies.rules.ts';
 import { membersIn, type Network, networkOf, type Question } from './network.rules.ts';
-import { directories, sharedCompanies } from './shared.queries.ts';
 
 type Reader = Pick<Ctx, 'db'>;
 

@@ -5,8 +5,8 @@ import { runStepsWithPauses } from '#kit/base/steps.ts';
 import { PackedList } from '#kit/cache/packed-list.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { createSearchIndex, documentOf, type SearchIndex } from '#register/public.ts';
+import { directories } from '../members/shared.queries.ts';
 import { type SearchedRow, searchedItem } from './companies.rules.ts';
-import { directories } from './shared.queries.ts';
 
 type Reader = Pick<Ctx, 'db'>;
 

@@ -2,7 +2,7 @@
 import { sql } from 'kysely';
 import { cached } from '#journal/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { changedMembers, directories, sharedCompanies } from '../national/shared.queries.ts';
+import { changedMembers, directories, sharedCompanies } from '../members/shared.queries.ts';
 
 type Reader = Pick<Ctx, 'db'>;
 

@@ -2,7 +2,7 @@
 import { type RawBuilder, sql } from 'kysely';
 import { cached, subjectsAfter } from '#journal/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import type { Listing } from './network.rules.ts';
+import type { Listing } from '../model/listing.rules.ts';
 
 type Reader = Pick<Ctx, 'db'>;
 type ListingsBySiren = ReadonlyMap<string, readonly Listing[]>;
