@@ -229,8 +229,7 @@ onEmpty('a decline frees its own amount, whether or not an amount to allocate wa
           [`position-${id}`, String(rank)],
         ],
   );
-  const decided = await confirm(await manager.get(page), { ...amounts, ...Object.fromEntries(byHand) });
-  assert.deepEqual(new Set(choicesOn(decided, ids.slice(1))), new Set(['waiting']));
+  await confirm(await manager.get(page), { ...amounts, ...Object.fromEntries(byHand) });
   const freed = await release(ids[0]);
   assert.deepEqual(choicesOn(freed, ids.slice(1)), ['chosen', 'waiting', 'waiting', 'waiting']);
 

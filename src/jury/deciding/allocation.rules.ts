@@ -32,18 +32,19 @@ export function leftToAllocate(
     const left = allocation - heldByWinners(state, deciding);
     return left < 0n ? 0n : left;
   }
-  // Earlier releases stored no total.
+  // Without a total, a decline frees its own amount, or at least one place.
   const firstId = open.find((row) => row.position === 1)?.id;
   const first = waiting.find((one) => one.applicationId === firstId);
-  const freed = deciding.limit && wasHeldBack(first) ? deciding.limit.left - first.remainder : 0n;
-  return freed > 0n ? freed : null;
+  if (!deciding.limit || !wasHeldBack(first)) return null;
+  const [freed, next] = [deciding.limit.left - first.remainder, first.cents ?? 1n];
+  if (freed <= 0n) return null;
+  return freed > next ? freed : next;
 }
 
 interface Given {
   /** From the line's settings. */
   readonly target: bigint | null;
   readonly chosen: bigint;
-  readonly waiting: readonly Waiting[];
 }
 
 /** The total to store after a round. */
@@ -51,11 +52,10 @@ export function allocationAfter(
   state: CallState,
   open: readonly OpenRow[],
   deciding: Decisions,
-  { target, chosen, waiting }: Given,
+  { target, chosen }: Given,
 ): bigint | null {
   const held = heldByWinners(state, deciding);
   if (target !== null) return held + (chosen > target ? chosen : target);
-  if (chosen > 0n && wasHeldBack(waiting[0])) return held + chosen;
   const wasAsked = open.some((row) => row.order !== null);
   return wasAsked ? null : (state.allocation ?? null);
 }

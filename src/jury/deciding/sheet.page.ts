@@ -193,7 +193,7 @@ export async function submitSheet(
   const hash = previewHash(sheet, round, [waiting, previewed.value.version], visit.lang);
   if (confirmed !== hash)
     return ok({ ...sheet, preview: { ...previewed.value, hash, waiting, isOutdated: confirmed !== '' } });
-  const given = { target: sheet.answers.settings.target, chosen: totalOf(rows), waiting };
+  const given = { target: sheet.answers.settings.target, chosen: totalOf(rows) };
   const allocation = allocationAfter(sheet.state, rows, deciding, given);
   const done = await decideRound(visit, {
     call,
