@@ -28,11 +28,13 @@ export async function askToJoin(ctx: Ctx, request: SiteRequest, once: string): D
 
 /** Withdraws that request, and opens the territory's pages here. */
 export function hostHere(ctx: Ctx, territoryId: string, once: string): Done {
-  return runAction<JournalEvent[], Refusal>(ctx, {
+  return runAction<JournalEvent[], Refusal | Repeated>(ctx, {
     allowed: territoryLead,
     once,
     work: async (tx) => {
-      if ((await ownSites({ db: readOnly(tx) })).get(territoryId)) return refuse('SITE_CONFIRMED');
+      const url = (await ownSites({ db: readOnly(tx) })).get(territoryId);
+      if (url === undefined) return refuse({ field: null, code: 'ALREADY_DONE' });
+      if (url) return refuse('SITE_CONFIRMED');
       return ok([...(await dropRequest(tx, territoryId)), await removeOwnSite(tx, territoryId)]);
     },
     events: (events) => events,
