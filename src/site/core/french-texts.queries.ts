@@ -104,7 +104,7 @@ export const textGroups: readonly TextGroup[] = [
   { dependsOn: ['people'], tables: [{ table: 'people.public_role', pairs: 'title' }] },
   {
     dependsOn: ['council'],
-    paths: /^\/(conseil|candidatures|donnees|recherche|sources|$)/,
+    paths: /^\/(conseil|candidatures|donnees|recherche|sources|territoire$|$)/,
     tables: [
       { table: 'council.deliberation_version', pairs: 'title capacity wording note', french: 'object' },
       { table: 'council.group_description', pairs: 'note' },
