@@ -279,7 +279,7 @@ onPeople('neither an import nor a silent API call mails anybody', async (world) 
     `Nom;Email;Statut\nana;${address('ana')};Annulé\n`,
   );
   const question = asked.root.querySelector('input[value="update"]')?.getAttribute('name') ?? '';
-  const preview = await lead.submit(asked, choiceWords.check.fr, { [question]: 'update' });
+  const preview = await lead.send(asked.form(choiceWords.check), { [question]: 'update' });
   await lead.submit(preview, attendanceWords.importCount.fr(1));
   assert.deepEqual(await states(), ['cancelled', 'waiting']);
   await api.done('PATCH', `/events/${id}`, { place: 'Salle B', notify: false });

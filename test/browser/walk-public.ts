@@ -24,8 +24,7 @@ export async function citizenReadsWhy(street: Street): Promise<void> {
   await citizen.heading('Le programme et ses résultats');
   await citizen.reads('Mission French Tech', 'Accélération');
   await citizen.follows('Le territoire', menuOf(citizen));
-  await citizen.follows('La candidature');
-  await citizen.follows('Digital Grenoble, 2014');
+  await citizen.follows('La candidature', citizen.page.getByRole('main'));
   await citizen.heading('Le soutien du conseil');
   await citizen.follows('Soutien à la candidature Digital Grenoble');
   await citizen.heading('Le résultat');

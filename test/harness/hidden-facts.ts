@@ -209,6 +209,10 @@ const ofTheTeam: readonly string[] = [
   `insert into label.reply_notice select ID(reply), ID(decision), 1, 15, '2026-12-20', AT, BY from FILED`,
   `insert into label.reply select ID(reply), M, AT, BY from FILED`,
   `insert into label.audit select ID(audit), c.id, null, MJ, AT, BY, null, null from FILED`,
+  `insert into label.audit_measure (id, audit_id, indicator, reason, at, person_id, mandate_id)
+     select ID(measure), ID(audit), 'emplois', M, AT, BY from FILED`,
+  `insert into label.dossier_import select ID(import), c.organisation_id, 'uploaded', M, ID(import), ID(import), M, M, false,
+     AT, null, null, null, AT, BY from FOREIGN`,
   `insert into label.audit_finding select ID(finding), ID(audit), ID(commitment), M, null, null, AT, BY from FILED`,
   `insert into label.notice select ID(notice), c.id, 'audit_report', ID(audit), 1, M, '2026-12-20', AT, BY from FILED`,
   `insert into label.notice_reply select ID(notice), M, AT, BY from FILED`,

@@ -143,6 +143,8 @@ async function sendBadRequests(check: ApiCheck, token: string | null): Promise<v
     '/reseau.csv?au=hier',
     '/.well-known/totem.json?page=999',
     '/financements/tableau.json?au=hier',
+    '/programme.json?annee=hier',
+    '/programme.csv?annee=hier',
     '/financements/exports/360giving.json?annee=hier',
     '/financements/exports/360giving.json?annee=1999',
     '/oembed?format=xml',

@@ -21,8 +21,12 @@ import { upgraded } from './upgraded.ts';
 
 const totem = fileURLToPath(new URL('../../bin/totem.mjs', import.meta.url));
 
-/** That release did not store its home page, so it gets today's, whose history is on the territory's page. */
-const movedTo: Readonly<Record<string, string>> = { '/': '/territoire', '/en': '/en/territoire' };
+/** That release did not store its pages, so it gets today's. The history is on the territory's page, and definitions with the figures. */
+const movedTo: Readonly<Record<string, string>> = {
+  '/': '/territoire',
+  '/en': '/en/territoire',
+  '/programme': '/chiffres',
+};
 
 /** The press page added one year's turnovers, and now adds each company's latest: here, one of 8.3 M€ from the year before. */
 const corrected: Readonly<Record<string, string>> = { '/territoire/presse 380 300 000 €': '388 600 000 €' };

@@ -74,6 +74,8 @@ export const sharedReferences: ReadonlySet<string> = new Set([
   // Ids on another site, copied from the uploaded file. They name no record here.
   'label.dossier_import.home_id',
   'label.dossier_import.territory_id',
+  // Two territories may follow one office, whose public file holds its own ids.
+  'network.office.content',
   // Any expert may keep themself away from a candidature.
   'label.conflict.candidature_id',
   // Two teams that describe a document in the same words cite one source.

@@ -338,3 +338,16 @@ atOffice(
     assert.deepEqual(refused.refusals(fileRefusals), { files: 'OTHER_SITE' });
   },
 );
+
+// The territory's site is the story's own, so that the write-leak tests replay its form.
+onEmpty('a dossier started from the office’s call is tied to that call', (home) =>
+  withOtherSite(home, (national) =>
+    withStartedDossier({ national, home }, async () => {
+      const { id } = await storedRow(national, 'label.edition');
+      assert.partialDeepStrictEqual(await storedRow(home, 'label.external_call'), {
+        call_id: id,
+        call_version: 1,
+      });
+    }),
+  ),
+);
