@@ -4,6 +4,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { after, type TestContext, test } from 'node:test';
+import { dataDeclarations } from '#app/data.ts';
 import { hostingWords, sayFileKinds } from '#cli/hosting.messages.ts';
 import { createLog } from '#cli/log.ts';
 import { commandWords } from '#cli/messages.ts';
@@ -190,7 +191,7 @@ test('a lost disk is shown to the administrator and in the log, and each way out
       hostingWords.setKeyVariable.fr,
       hostingWords.keySoughtAt.fr(keyFile),
       hostingWords.replaceKey.fr(hostingWords.run.fr('totem keys replace-lost')),
-      sayFileKinds(['site.identity'], 'fr'),
+      sayFileKinds(dataDeclarations, ['site.identity'], 'fr'),
       hostingWords.missingTitle.fr(1),
       hostingWords.otherStore.fr(files, join(lost.dataFolder, 'files')),
       hostingWords.keepFiles.fr,
