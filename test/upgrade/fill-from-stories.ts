@@ -92,7 +92,11 @@ async function keepIfUseful(base: World, story: Story, empty: readonly string[])
     });
     await noteStep().catch(() => {});
     await connection.exec('rollback to savepoint best');
-    const reader = { db: readOnly(openDatabase(source, { sandbox: true })), files: base.parts.files };
+    const reader = {
+      db: readOnly(openDatabase(source, { sandbox: true })),
+      files: base.parts.files,
+      data: base.ctx.data,
+    };
     isKept = best.length > 0 && (await verifyRecords(reader)).intact;
   } finally {
     await connection.exec(isKept ? 'commit' : 'rollback');
