@@ -28,7 +28,7 @@ export async function citizenReadsWhy(street: Street): Promise<void> {
   await citizen.heading('Le soutien du conseil');
   await citizen.follows('Soutien à la candidature Digital Grenoble');
   await citizen.heading('Le résultat');
-  await citizen.reads('Unanimité moins deux abstentions.', 'jour non connu');
+  await citizen.reads('Unanimité moins deux abstentions.', 'non connu');
   await citizen.follows('Actualités', menuOf(citizen));
   await citizen.heading('Grenoble parmi les neuf premières métropoles labellisées');
   const feed = await citizen.fetches('S’abonner (Atom)');
