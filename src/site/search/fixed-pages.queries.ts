@@ -1,6 +1,7 @@
 import type { Said } from '#kit/base/i18n.ts';
 import { hasArea, isOffered } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { defaultAxes } from '../core/axes.rules.ts';
 import { type PageName, pages, type Section, sectionAreas } from '../core/page.rules.ts';
 import { siteSections, siteState } from '../core/site.queries.ts';
 import { findPage } from '../pages/queries.ts';
@@ -23,9 +24,10 @@ export async function fixedPages(ctx: Ctx): Promise<Entry[]> {
     const { path } = pages[name];
     const inMenu = entries.get(path);
     if (!inMenu && name !== 'legal' && name !== 'privacy') continue;
-    const { heading, sections } = (await findPage(ctx, name)).content;
+    const { heading, sections, axes = defaultAxes } = (await findPage(ctx, name)).content;
     const title = heading.title ?? inMenu?.title;
     const texts = [inMenu?.title, heading.kicker, ...sections.flatMap((section) => textsOf(ctx, section))];
+    if (name === 'programme') texts.push(...Object.values(axes).flatMap((axis) => [axis.name, axis.aim]));
     const body = inBoth((lang) => texts.flatMap((one) => one?.[lang] ?? []).join('\n'));
     if (title)
       entries.set(path, {

@@ -29,7 +29,8 @@ story('one box finds each kind, whatever the accents and case, and each result o
     "evenements a l'etranger": '/financements/appels/evenements-a-l-etranger-repetition',
     'soutien candidature': '/conseil/deliberations/soutien-digital-grenoble-2014',
     'premiers tickets': '/financements/dossiers/',
-    mobilisation: '/territoire',
+    mobiliser: '/territoire',
+    mobilisation: '/programme',
     'appel 2014': '/appels/',
   };
   for (const [query, start] of Object.entries(expected)) {
