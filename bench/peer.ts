@@ -186,7 +186,7 @@ async function readWholeJson({ side, companies }: Checked): Promise<void> {
 }
 
 const works: readonly (readonly [name: string, work: Work, target: number])[] = [
-  ['Search', search, 1],
+  ['Search', search, 0.2],
   ['List with facets', list, 1],
   ['First page as JSON', firstPage, 0.5],
   ['One record as JSON', record, 0.5],
