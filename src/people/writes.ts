@@ -4,6 +4,7 @@ import type { Lang } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { type MailText, type TranslatedMail, withGreeting } from '#kit/base/mail-text.ts';
 import { present } from '#kit/base/result.ts';
+import type { MailAbout } from '#kit/context/mail-topic.ts';
 import type { Role } from '#kit/context/viewer.ts';
 import { prepared } from '#kit/db/connection.ts';
 import type { Tx } from '#kit/db/database.ts';
@@ -17,7 +18,7 @@ import { keptText } from './outbox/kept-text.rules.ts';
 import type { OutboxTables } from './outbox/tables.ts';
 
 export { removeOwnSite, setOwnSite } from './core/own-sites.writes.ts';
-export { newLink } from './links/rules.ts';
+export { aboutLink, newLink } from './links/rules.ts';
 export { type Revocation, revokeLinksOf, revokeLinksWhere, storeLinks, useLink } from './links/writes.ts';
 export { endRolesIn, grantCompanyRoles } from './mandates/company.writes.ts';
 export { postponeHolders, replaceHolders } from './mandates/holders.writes.ts';
@@ -60,6 +61,10 @@ export interface Message extends TranslatedMail {
   /** The address for replies, when it is not the sender's. */
   readonly replyTo?: string;
   readonly usefulUntil?: Date;
+  /** It is dropped if this no longer holds when it leaves. Of several, each topic must hold for one of its records. */
+  readonly about?: MailAbout | readonly MailAbout[] | undefined;
+  /** Set when a person wrote it to a selection. They can stop it while it waits. */
+  readonly format?: 'plain' | 'markdown' | undefined;
   /** Kept out of the demo's visible outbox, whoever the recipient is. */
   readonly confidential?: boolean;
   /** Its text stays readable in the organisation's history, without its personal links. That of bulk mail always does. */
@@ -84,23 +89,25 @@ export async function addMessages(
     ...one,
     ...(from !== 'site' && from),
     id: newId(one.at),
+    about: one.about && [one.about].flat(),
     namesSite: one.namesSite ?? from === 'site',
     body: withGreeting(one.body, lang),
     ...((one.keepsText || one.bulk) && keptTexts({ ...one, body: withGreeting(one.body, lang) })),
   }));
   await sql`
     ${prepared} insert into people.outbox_message (id, recipient, subject, body, state, created_at, next_attempt_at, useful_until,
-      attempts, confidential, bulk, mandate_id, office_role, organisation_id, reply_to, attachment, kept_text, company_id)
+      attempts, confidential, bulk, mandate_id, office_role, organisation_id, reply_to, attachment, kept_text, company_id,
+      about, format)
     select given.id, recipient,
       case when "namesSite" then replace(coalesce(own ->> 'subject', subject), '{site}', people.site_name())
         else coalesce(own ->> 'subject', subject) end,
       coalesce(own ->> 'body', body), 'waiting', at, at, "usefulUntil",
       0, confidential is true, bulk is true, "mandateId", role, "organisationId", "replyTo", attachment,
-      coalesce(own ->> 'kept', kept), "companyId"
+      coalesce(own ->> 'kept', kept), "companyId", nullif(about, '[]'), format
     from jsonb_to_recordset(${rowsAsJson(rows)}::jsonb)
       as given (id uuid, recipient text, subject text, body text, versions jsonb, at timestamptz, "usefulUntil" timestamptz,
         confidential boolean, bulk boolean, "mandateId" uuid, role text, "organisationId" uuid, "replyTo" text, attachment jsonb,
-        "namesSite" boolean, kept text, "companyId" uuid)
+        "namesSite" boolean, kept text, "companyId" uuid, about jsonb, format text)
     left join lateral (select versions -> coalesce(mail_lang, sign_in_lang) as own
       from people.person where versions is not null and email = lower(recipient)) as reader on true`.execute(
     tx,

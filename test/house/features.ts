@@ -28,6 +28,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'core',
     'links',
     'letterhead',
+    'waiting-mail',
     'outbox',
     'mandates',
     'handover',

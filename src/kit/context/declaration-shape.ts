@@ -5,6 +5,7 @@ import type { Clock } from '../dates/clock.ts';
 import type { ReadDb, Tx } from '../db/database.ts';
 import type { ColumnPath } from '../db/refers-to.ts';
 import type { LinkKind } from './link-kind.ts';
+import type { MailTopic } from './mail-topic.ts';
 
 /** What an erasure removes. */
 export const erasedKinds = ['account', 'sign_in', 'mail', 'public_role', 'outside', 'contact'] as const;
@@ -158,6 +159,8 @@ export interface Declaration<Ctx> {
   readonly download?: DownloadPlace;
   /** The personal links that its tables hold. An erasure revokes them. */
   readonly links?: readonly LinkKind[];
+  /** The kinds of its mail that are checked again when they leave. */
+  readonly mail?: readonly MailTopic[];
   /** What a table's `expires` cannot say. */
   readonly retention?: readonly Step<Ctx>[];
   /** What `people` cannot say. It runs in the erasure's transaction, after the declared rows are erased. */

@@ -3,6 +3,7 @@ import type { ChoiceColour } from '../base/colours.ts';
 import type { Lang } from '../base/i18n.ts';
 import type { Cents } from '../base/money.ts';
 import type { Area } from '../context/areas.ts';
+import type { MailAbout } from '../context/mail-topic.ts';
 import type { PartialDate } from '../dates/partial-date.ts';
 import type { ExportNames } from '../fields/export-names.ts';
 import type { ExportName } from '../fields/field.ts';
@@ -188,6 +189,8 @@ export interface Recipient {
   readonly mergeValues?: Readonly<Record<string, string | null>>;
   /** A message whose recipients all owe dues is a reminder, from which nobody can unsubscribe. */
   readonly owesDues?: boolean;
+  /** If every selected row has one, the mailing is about it: a row's message is dropped once it no longer holds. */
+  readonly about?: MailAbout | undefined;
   /** Their language, if the row knows it. That of an account comes first. */
   readonly lang?: Lang;
   /** Why the sender may not write to this row. */

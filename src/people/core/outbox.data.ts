@@ -8,7 +8,7 @@ export const outboxData: DataDeclaration = {
       people: { mailbox_hash: { kind: 'mail', erase: 'delete', exported: 'rows' } },
     },
     'people.outbox_message': {
-      plain: 'state failure office_role company_id',
+      plain: 'state failure office_role company_id about format',
       text: 'attachment',
       erasedText: 'subject body kept_text',
       personal: 'last_error',
@@ -18,10 +18,10 @@ export const outboxData: DataDeclaration = {
           erase: 'action',
           exported: 'own_rows',
           through: ['people.email_change', 'message_id', 'person_id'],
-          omit: 'body',
+          omit: 'body about',
         },
         // The text of a message may hold a link that still opens.
-        recipient: { kind: 'mail', erase: 'action', exported: 'own_rows', omit: 'body' },
+        recipient: { kind: 'mail', erase: 'action', exported: 'own_rows', omit: 'body about' },
         reply_to: { kind: 'mail', erase: 'action', exported: 'count' },
       },
       authors: { mandates: 'mandate_id' },

@@ -1,5 +1,6 @@
 import { newSecret, sha256 } from '#kit/base/ids.ts';
 import type { Lifetime, LinkKind } from '#kit/context/link-kind.ts';
+import { type MailAbout, mailAbout } from '#kit/context/mail-topic.ts';
 
 export interface NewLink<Kind extends LinkKind = LinkKind> {
   readonly kind: Kind;
@@ -50,4 +51,13 @@ export function linkState<Ended extends string>(
   ended: Ended | null,
 ): NoInfer<Ended> | 'open' | 'expired' {
   return ended ?? (expiresAt !== null && expiresAt <= now ? 'expired' : 'open');
+}
+
+export function linkTopicName(kind: LinkKind): string {
+  return `link.${kind.name}`;
+}
+
+/** The `about` of a message that is useless once this link no longer opens. */
+export function aboutLink({ kind, hash }: Pick<NewLink, 'kind' | 'hash'>): MailAbout {
+  return mailAbout({ name: linkTopicName(kind) }, hash);
 }

@@ -3,9 +3,12 @@ import { record } from '#journal/record.ts';
 import { ok } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { MailError, type Mailer } from '#kit/context/mail.ts';
+import type { MailAbout } from '#kit/context/mail-topic.ts';
 import { readOnly } from '#kit/db/database.ts';
 import type { RecurringTask } from '#kit/jobs/recurring-task.ts';
 import type { Log } from '#kit/ui/handle.ts';
+import { stillHolds } from '../waiting-mail/queries.ts';
+import { dropMessages } from '../waiting-mail/writes.ts';
 import { attachmentPdf } from './attachment.queries.ts';
 import type { MailAttachment } from './attachment.rules.ts';
 import { unsubscribeUrlIn } from './bulk.rules.ts';
@@ -29,6 +32,8 @@ interface Claimed {
   readonly attempts: number;
   readonly createdAt: Date;
   readonly bulk: boolean;
+  readonly about: readonly MailAbout[] | null;
+  readonly format: 'plain' | 'markdown' | null;
   readonly refusedAt: Date | null;
   readonly replyTo: string | null;
   readonly senderName: string;
@@ -48,18 +53,18 @@ export interface DeliveryCount {
 interface Channel<Item> {
   /** Takes the next item that is due, and commits so that no other process takes it. */
   claim(): Promise<Item | null>;
-  /** Sends it outside any transaction, and stores the outcome. False when it failed. */
-  send(item: Item): Promise<boolean>;
+  /** Sends it outside any transaction, and stores the outcome. False when it failed, null when it was dropped. */
+  send(item: Item): Promise<boolean | null>;
 }
 
 /** One round of a channel. */
 export async function deliverDue<Item>(channel: Channel<Item>): Promise<DeliveryCount> {
   const count = { sent: 0, failed: 0 };
-  for (let round = 0; round < perRoundMax; round += 1) {
+  while (count.sent + count.failed < perRoundMax) {
     const item = await channel.claim();
     if (item === null) break;
-    if (await channel.send(item)) count.sent += 1;
-    else count.failed += 1;
+    const isSent = await channel.send(item);
+    if (isSent !== null) count[isSent ? 'sent' : 'failed'] += 1;
   }
   return count;
 }
@@ -87,6 +92,7 @@ export function deliverOutbox(
       !stopped?.aborted && (await somethingDue(signed)) ? claim(signed, isInDoubt, log, findLook) : null,
     send: async (message) => {
       const error = await hand(ctx, mailer, message);
+      if (error === 'outdated') return markOutdated(signed, message);
       const blamesSender = error !== null && isSendersFault(error.failure);
       const pauses = error?.affectsAll || (blamesSender && (isInDoubt || message.refusedAt === null));
       isInDoubt = blamesSender && !pauses;
@@ -163,7 +169,7 @@ async function claim(
       .whereRef('message.id', '=', 'due.id')
       .returning(['message.id', 'message.recipient', 'message.subject', 'message.body', 'message.attempts'])
       .returning(['message.created_at as createdAt', 'message.bulk', 'message.refused_at as refusedAt'])
-      .returning('message.attachment')
+      .returning(['message.attachment', 'message.about', 'message.format'])
       .executeTakeFirst();
     if (!message) return ok(null);
     const reader = { db: readOnly(tx), now: ctx.now };
@@ -176,10 +182,11 @@ async function claim(
   return claimed.ok ? claimed.value : null;
 }
 
-/** Null when the mail server took the message. */
-async function hand(ctx: Ctx, mailer: Mailer, message: Claimed): Promise<MailError | null> {
+/** Null when the mail server took the message. A check that throws delays this message alone. */
+async function hand(ctx: Ctx, mailer: Mailer, message: Claimed): Promise<MailError | 'outdated' | null> {
   const { attachment, look } = message;
   try {
+    if (!(await stillHolds(ctx, message))) return 'outdated';
     await mailer.send({
       id: message.id,
       to: message.recipient,
@@ -198,6 +205,14 @@ async function hand(ctx: Ctx, mailer: Mailer, message: Claimed): Promise<MailErr
     if (error instanceof MailError) return error;
     return new MailError(error instanceof Error ? error.message : String(error), 'temporary');
   }
+}
+
+async function markOutdated(ctx: Ctx, { id }: Claimed): Promise<null> {
+  const event = { event: 'message.discarded', subject: `people/message/${id}` };
+  await record<string[], never>(ctx, event, async (tx) =>
+    ok(await dropMessages(tx, sql`id = ${id}`, 'outdated')),
+  );
+  return null;
 }
 
 export async function markSent(ctx: Ctx, { id, attempts }: Pick<Claimed, 'id' | 'attempts'>): Promise<void> {

@@ -1,6 +1,8 @@
 // What a message that invites to an event needs of that event, which is in a higher module.
+
 import type { Lang } from '#kit/base/i18n.ts';
 import type { MailText } from '#kit/base/mail-text.ts';
+import type { MailAbout } from '#kit/context/mail-topic.ts';
 import type { Tx } from '#kit/db/database.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { MergeField } from '#kit/lists/list.ts';
@@ -23,6 +25,8 @@ export interface InvitedEvent extends OfferedEvent {
   readonly isOpen: boolean;
   /** The page that lists who was invited. */
   readonly guestsPath: string;
+  /** An invitation that waits is dropped once this no longer holds. */
+  readonly about?: MailAbout;
   /** The ready message. */
   readonly text: MailText;
   readonly fields: readonly MergeField[];

@@ -79,12 +79,14 @@ async function queueMessages(
   at: Date,
 ): Promise<number> {
   const { recipients, back } = audience;
+  const isAboutRows = !event && recipients.every((one) => one.about);
   const messages = merged.messages.map(({ recipient, subject, body, lang, ranks }) => ({
     ranks,
     recipient,
     subject,
     body,
     lang,
+    about: isAboutRows ? ranks.flatMap((rank) => recipients[rank]?.about ?? []) : event?.about,
     keepsText: bulk !== null,
     at,
   }));

@@ -147,6 +147,15 @@ export const failureWords: Readonly<Record<Failure, Said>> = {
     fr: 'La réception par le serveur de courriel n’a pas été confirmée. Le message est peut-être arrivé : le renvoyer peut créer un doublon.',
     en: 'The mail server did not confirm receipt. The message may have arrived, so sending it again may create a duplicate.',
   },
+  outdated: {
+    fr: 'Non envoyé : le message n’était plus d’actualité.',
+    en: 'Not sent: the message was out of date.',
+  },
+  stopped: { fr: 'Non envoyé : l’envoi a été arrêté.', en: 'Not sent: the mailing was stopped.' },
+  refused: {
+    fr: 'Non envoyé : cette adresse ne reçoit plus les envois groupés.',
+    en: 'Not sent: this address no longer receives mailings.',
+  },
   expired: {
     fr: 'Le lien du message a expiré avant son envoi. Il faut en demander un nouveau.',
     en: 'The link in this message expired before it could be sent. The recipient needs to request a new one.',

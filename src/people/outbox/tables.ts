@@ -1,3 +1,4 @@
+import type { MailAbout } from '#kit/context/mail-topic.ts';
 import type { PeopleTables } from '../core/tables.ts';
 import type { MailAttachment } from './attachment.rules.ts';
 import type { Failure } from './delivery.rules.ts';
@@ -7,6 +8,8 @@ export type OutboxTables = {
     failure: Failure | null;
     erased_at: Date | null;
     bulk: boolean;
+    about: MailAbout[] | null;
+    format: 'plain' | 'markdown' | null;
     kept_text: string | null;
     reply_to: string | null;
     refused_at: Date | null;
