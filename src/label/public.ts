@@ -41,6 +41,7 @@ export { type ComparedCell, unlikeness } from './network/compare-territories.rul
 export { type ComparedRow, compareLabels } from './network/comparison.queries.ts';
 export {
   cachedLabelsOn,
+  hasEnded,
   type LabelRow,
   labelsOn,
   listNetwork,

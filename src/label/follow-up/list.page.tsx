@@ -17,6 +17,8 @@ import type { Candidature } from '../candidatures/queries.ts';
 import { standingOn, withValidity } from '../candidatures/shown-state.rules.ts';
 import { StandingNotice, StateBadge } from '../candidatures/status.component.tsx';
 import { commitmentsPath } from '../commitments/forms.page.ts';
+import { officePermissions } from '../core/office.permissions.ts';
+import { pastWords } from '../core/past.messages.ts';
 import { followedCandidature, labelPermissions, mayFollowUp } from '../core/permissions.ts';
 import { pledgeNotice } from '../letters/pledge.component.tsx';
 import { commitmentStandings } from '../model/commitment-standing.rules.ts';
@@ -118,7 +120,7 @@ export async function showFollowUp(visit: Visit): Promise<Response> {
         </p>
       ),
     },
-    actions: teamActions(visit, candidature),
+    actions: [...teamActions(visit, candidature), ...officeActions(visit, candidature)],
     body: (
       <>
         {await pledgeNotice(visit, candidature)}
@@ -154,6 +156,11 @@ export async function showFollowUp(visit: Visit): Promise<Response> {
       </>
     ),
   });
+}
+
+function officeActions({ viewer, lang }: Visit, { slug, standing }: Candidature): PageAction[] {
+  if (standing !== 'historical' || !may(viewer, officePermissions, 'instruction.keep')) return [];
+  return [{ path: `/labels/anterieurs/${slug}`, label: pastWords.addStep[lang] }];
 }
 
 function teamActions({ ctx, viewer, lang }: Visit, candidature: Candidature): PageAction[] {

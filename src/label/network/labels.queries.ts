@@ -148,6 +148,11 @@ export function mayHoldLabel({ standing, historical }: LabelRow): boolean {
   return standing.kind !== 'without' && (standing.kind !== 'past_term' || historical);
 }
 
+/** Whether it had a label, which a step or its term had ended by that day. */
+export function hasEnded({ standing, ended }: LabelRow): boolean {
+  return ended !== null || standing.kind === 'past_term';
+}
+
 /** A territory of the network on a day, and where it is: unknown when neither a record nor its carrier's name says it. */
 export interface NetworkRow extends LabelRow {
   /** The organisation that applied. */
@@ -157,8 +162,14 @@ export interface NetworkRow extends LabelRow {
 }
 
 /** Every territory that has, or may have, the label on a day: the « équipe de France » (F0.5). Public. */
-export async function listNetwork(ctx: Pick<Ctx, 'db'>, day: string): Promise<NetworkRow[]> {
-  const rows = (await cachedLabelsOn(ctx, day)).filter(mayHoldLabel);
+export async function listNetwork(
+  ctx: Pick<Ctx, 'db'>,
+  day: string,
+  { withEnded = false } = {},
+): Promise<NetworkRow[]> {
+  const rows = (await cachedLabelsOn(ctx, day)).filter(
+    (one) => mayHoldLabel(one) || (withEnded && hasEnded(one)),
+  );
   const db = ctx.db.withTables<LabelTables & LifeTables & CandidatureTables>();
   const files = await db
     .selectFrom('label.candidature')

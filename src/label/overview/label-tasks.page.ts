@@ -17,18 +17,23 @@ import { deadlineNames } from '../deadlines/messages.ts';
 import { listDeadlines, type OpenDeadline } from '../deadlines/queries.ts';
 import { reportsOf } from '../decisions/queries.ts';
 import { type Audience, deadlinePages, isDeadlineNear } from '../model/label-deadlines.rules.ts';
+import { cachedLabelsOn } from '../network/labels.queries.ts';
 
 export const labelTaskWords = {
   addCommitments: { fr: 'Ajouter les engagements', en: 'Add the commitments' },
   publishCommitments: { fr: 'Publier les engagements', en: 'Publish the commitments' },
   trackCommitments: { fr: 'Suivre les engagements', en: 'Track the commitments' },
   report: { fr: 'Envoyer le rapport du bilan', en: 'Send the audit report' },
+  reviewPast: {
+    fr: 'Examiner les résultats avant la fin du label',
+    en: 'Review the results before the label ends',
+  },
   prepareCall: { fr: 'Prévoir un appel pour le renouvellement', en: 'Plan a call for the renewal' },
 } as const;
 
 export interface LabelTask {
   readonly what: Said;
-  readonly file: FileNow;
+  readonly file: Pick<FileNow, 'slug' | 'title'>;
   /** With `:slug` for the label's. */
   readonly path: string;
   readonly due: string | null;
@@ -63,6 +68,8 @@ export async function labelTasks(ctx: Ctx, role: Role, files: readonly FileNow[]
   const audience = audiences[role];
   if (audience === undefined) return tasks;
   const bySlug = new Map(files.map((one) => [one.slug, one]));
+  for (const task of await pastLabelReviews(ctx, today))
+    if (audience === 'office' || bySlug.has(task.file.slug)) tasks.push(task);
   // An open renewal is a task at once, however far its deadline.
   const near = (await listDeadlines(ctx)).filter(
     (one) => bySlug.has(one.slug) && (one.kind === 'renewal_end' || isDeadlineNear(one.due, today)),
@@ -75,6 +82,17 @@ export async function labelTasks(ctx: Ctx, role: Role, files: readonly FileNow[]
     if (what !== null) tasks.push({ what, file, path, due: deadline.due });
   }
   return tasks;
+}
+
+/** A label that was recorded from sources has no audit or stored deadline: its follow-up page is its review. */
+async function pastLabelReviews(ctx: Ctx, today: string): Promise<LabelTask[]> {
+  return (await cachedLabelsOn(ctx, today)).flatMap((file) => {
+    const { historical, standing } = file;
+    if (!historical || standing.kind !== 'held' || standing.until === null) return [];
+    const due = lastDay(standing.until);
+    const task = { what: labelTaskWords.reviewPast, file, path: '/candidatures/:slug/suivi', due };
+    return isDeadlineNear(due, today) ? task : [];
+  });
 }
 
 async function commitmentTasks(ctx: Ctx, role: Role, file: FileNow): Promise<LabelTask[]> {

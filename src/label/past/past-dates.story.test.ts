@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { story } from '../../../test/harness/world.ts';
 import { candidatureHistory } from '../candidatures/history.queries.ts';
 import { findCandidature } from '../candidatures/queries.ts';
+import { labelTasks } from '../overview/label-tasks.page.ts';
 
 const label = {
   titleFr: 'Label fictif 2021',
@@ -12,7 +13,7 @@ const label = {
   'source-1-mark': 'S',
 };
 
-story('a past label takes its dates as people type them', async ({ enter, ctx }) => {
+story('a past label takes its dates as people type them', async ({ enter, ctx, at }) => {
   const office = await enter('mandate/programme-office');
   const refused = await office.post('/labels/anterieurs', { ...label, date: '31/02/2021' });
   assert.equal(refused.status, 422);
@@ -27,4 +28,9 @@ story('a past label takes its dates as people type them', async ({ enter, ctx })
     steps.map((one) => [one.knownDate, one.details.until]),
     [['2021-04-03', '2026-12-31']],
   );
+  for (const [day, due] of [['2026-05-01'], ['2026-08-01', '2026-12-31'], ['2027-01-02']]) {
+    at(`${day}T09:00:00Z`);
+    const tasks = await labelTasks(ctx, 'programme_office', []);
+    assert.equal(tasks.find((one) => one.file.slug === past.slug)?.due, due);
+  }
 });

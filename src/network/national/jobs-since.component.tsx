@@ -34,7 +34,8 @@ export async function jobsSince(
     const remote = slug ? undefined : elsewhere.get(siren ?? url ?? '');
     const listings = [...(local ?? []), ...(remote ?? [])];
     const key = listings[0]?.siren ?? siren ?? local?.[0]?.slug ?? id;
-    if (companies.has(key)) continue;
+    const isCompany = listings.length === 0 || listings.some((one) => one.isCompany);
+    if (companies.has(key) || !isCompany) continue;
     const [own, other] = [local?.find((one) => one.isListed), remote?.[0]];
     if (own) links.set(key, visit.href(`/acteurs/${own.slug}`));
     else if (other?.site) links.set(key, siteLink(other.site, `/acteurs/${other.slug}`, lang));

@@ -67,8 +67,11 @@ export interface Question {
   readonly today: string;
   /** The year of the figures, if one was asked for. */
   readonly year: number | null;
-  /** `labels`: every label that may have been held that day, even past its term, and no territory without one. */
-  readonly scope: 'network' | 'labels';
+  /**
+   * `labels`: every label that may have been held that day, even past its term, and no territory without one.
+   * `results`: the network, and the members whose label has ended.
+   */
+  readonly scope: 'network' | 'labels' | 'results';
 }
 
 /** Of the funds raised. As on a dashboard: the latest year known for at least half as many organisations as the best of the last three. Years under a tenth of the best of all are passed over. */
@@ -162,11 +165,12 @@ function pairsOf(
     .map((label) => ({ label, member: byLabel.get(label.slug) ?? null }))
     .filter(
       ({ label: { standing }, member }) =>
-        scope === 'labels' || (member ? standing.kind !== 'past_term' : isMember(standing)),
+        scope === 'labels' ||
+        (member ? scope === 'results' || standing.kind !== 'past_term' : isMember(standing)),
     );
   const others = members.filter(
     (one) =>
-      scope === 'network' &&
+      scope !== 'labels' &&
       one.labelSlug === null &&
       !one.needsLabel &&
       (one.kind === 'example' || civilDay(one.addedAt) <= day),

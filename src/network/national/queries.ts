@@ -18,7 +18,7 @@ const cachedNetwork = cached({
   load: async (ctx: Reader, question: Question): Promise<Network> =>
     networkOf(
       await cachedMembers(ctx),
-      await listNetwork(ctx, question.day),
+      await listNetwork(ctx, question.day, { withEnded: question.scope === 'results' }),
       [...(await sharedCompanies(ctx)).values()],
       question,
     ),

@@ -163,9 +163,14 @@ export function compareWith(
   const before = (then: Counted): Measured | null => (unit === 'jobs' ? then.jobs : first);
   const after = (now: Organisation): Measured | null =>
     unit === 'jobs' ? headcountIn(now.headcounts, last.year) : last;
+  // A later import does not change a past year, unless there was no directory then.
+  const isListedLater = ({ listedOn }: Organisation): boolean =>
+    listedOn !== null && yearOf(listedOn) > last.year;
+  const existed = !directory.organisations.every(isListedLater);
   const companies: ComparedCompany[] = [];
   let withheld = 0;
   for (const [then, now] of paired(organisations, directory.organisations)) {
+    if (existed && !then && now && isListedLater(now)) continue;
     const wasThere = then !== undefined && includes(then);
     const isThere = now !== undefined && includes(now) && isActiveOn(now, day);
     if (!wasThere && !isThere) continue;

@@ -6,7 +6,7 @@ import { createCache } from '#kit/cache/cache.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { ReadDb } from '#kit/db/database.ts';
-import { cachedLabelsOn, isMember, labelStarts } from '#label/public.ts';
+import { cachedLabelsOn, hasEnded, isMember, labelStarts } from '#label/public.ts';
 import {
   type ComparedCompany,
   countedOnce,
@@ -80,14 +80,16 @@ const memberVersion = memoize((member: Member) =>
 );
 
 async function readProgress(ctx: Reader, day: string): Promise<NetworkProgress> {
-  const held = new Set(
-    (await cachedLabelsOn(ctx, day)).flatMap((one) => (isMember(one.standing) ? one.slug : [])),
-  );
   const members = new Map((await cachedMembers(ctx)).map((one) => [one.labelSlug, one]));
+  const counted = new Set(
+    (await cachedLabelsOn(ctx, day))
+      .filter((one) => isMember(one.standing) || (hasEnded(one) && members.has(one.slug)))
+      .map((one) => one.slug),
+  );
   const frozen = await frozenKeys(ctx);
   const shared = await sharedSirens(ctx, frozen.size);
   const all: Contribution[] = [];
-  for (const label of (await labelStarts(ctx)).filter((one) => held.has(one.slug))) {
+  for (const label of (await labelStarts(ctx)).filter((one) => counted.has(one.slug))) {
     const member = members.get(label.slug);
     const id = member?.remoteId ?? member?.id ?? '';
     const sirens = shared.get(id) ?? [];
@@ -121,7 +123,7 @@ async function readProgress(ctx: Reader, day: string): Promise<NetworkProgress> 
 
 const cachedProgress = cached({ dependsOn: ['network', 'label', 'evidence'], load: readProgress });
 
-/** Of the labels held at the end of this year, or today. */
+/** At the end of this year, or today: of the labels held, and of ended ones whose territory is still followed. */
 export function networkProgress(ctx: Pick<Ctx, 'db' | 'now'>, year: number): Promise<NetworkProgress> {
   return cachedProgress(ctx, resultDay(year, civilDay(ctx.now())));
 }

@@ -18,7 +18,8 @@ export function networkTask(reach: Reach): RecurringTask {
       await readWhatIsDue(ctx, { ...reach, stopped: signal }, head !== lastHead);
       lastHead = head;
       // The national totals are computed now, so that the next visitor does not wait for them.
-      if (!signal.aborted) await networkProgress(ctx, (await readNetwork(ctx)).years.latest);
+      if (!signal.aborted)
+        await networkProgress(ctx, (await readNetwork(ctx, { scope: 'results' })).years.latest);
     },
   };
 }

@@ -67,6 +67,7 @@ export function isActiveOn({ foundedOn, closedOn }: Employer, day: string): bool
 }
 
 export interface ListedEmployer extends Employer {
+  readonly isCompany: boolean;
   /** False once it is archived. */
   readonly isListed: boolean;
 }

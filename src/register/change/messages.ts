@@ -36,7 +36,7 @@ export const changeWords = {
   byOrigin: { fr: 'Écart d’emplois, par origine', en: 'Change in jobs, by source' },
   byCompany: { fr: 'Détail par entreprise', en: 'Company by company' },
   method: {
-    fr: 'Derniers effectifs publics de l’annuaire ; la page de chaque entreprise en donne la source. Ces chiffres disent ce qui a changé, pas pourquoi.',
-    en: 'Latest public headcounts in the directory; each company’s page gives their source. These figures show what changed, not why.',
+    fr: 'Derniers effectifs publics des entreprises de l’annuaire, sans les laboratoires ni les autres organisations ; la page de chaque entreprise en donne la source. Ces chiffres disent ce qui a changé, pas pourquoi.',
+    en: 'Latest public headcounts of the directory’s companies, without laboratories or other organisations; each company’s page gives their source. These figures show what changed, not why.',
   },
 } as const;

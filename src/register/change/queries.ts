@@ -1,5 +1,6 @@
 import { sql } from 'kysely';
 import { owned, type Reader } from '../core/territory.queries.ts';
+import { companyKinds } from '../figure-data/fact.rules.ts';
 import { readFiguresAs } from '../figure-data/figures.queries.ts';
 import { headcountsIn, type ListedEmployer } from './headcounts.rules.ts';
 
@@ -28,7 +29,7 @@ export async function publicEmployers(
 ): Promise<Record<'bySlug' | 'bySiren', ReadonlyMap<string | null, readonly ListedEmployer[]>>> {
   const { rows } = await sql<Omit<ListedEmployer, 'headcounts'> & { id: string; askedSlug: string }>`
     select a.id, asked.slug as "askedSlug", a.slug, a.name, a.siren, a.active_from as "foundedOn",
-      a.active_until as "closedOn", a.state = 'listed' as "isListed"
+      a.active_until as "closedOn", a.state = 'listed' as "isListed", a.kind = any(${companyKinds}::text[]) as "isCompany"
     from register.actor as asked join register.actor as a on a.id = coalesce(asked.survivor_id, asked.id)
     where (asked.slug = any(${slugs}::text[]) or asked.siren = any(${sirens}::text[])) and a.visibility = 'public'
       and (asked.id = a.id or register.holder(asked.id) = a.id)

@@ -9,10 +9,8 @@ import { shortBracket } from '../figure-data/bracket.rules.ts';
 import { changeWords } from './messages.ts';
 import {
   type ChangeLine,
-  type ChangePart,
   type ComparedCompany,
   changeLines,
-  changeParts,
   isExact,
   isMeasuredAgain,
   type Level,
@@ -21,7 +19,14 @@ import {
   splitOf,
   tallyOf,
 } from './split.rules.ts';
-import { changePartNames, levelCoverage, levelText, signedText } from './text.rules.ts';
+import {
+  changePartNames,
+  levelCoverage,
+  levelText,
+  type SplitRow,
+  signedText,
+  splitRows,
+} from './text.rules.ts';
 
 const linesId = 'ecarts';
 
@@ -48,25 +53,22 @@ function splitNote({ growth, before, after, withheld }: Split, lang: Lang): stri
 export function ChangeSplit({ visit: { lang }, split, caption }: SplitProps): VNode | null {
   const w = inLang(changeWords, lang);
   if (split.change === null || !split.isMeasured) return null;
-  type Row = Split['parts'][ChangePart] & { readonly part: ChangePart | null };
-  const rows: Row[] = changeParts.map((part) => ({ part, ...split.parts[part] }));
+  const rows = splitRows(split, lang);
   const companies = rows.reduce((all, row) => all + row.companies, 0);
-  const nameOf = ({ part }: Row): string => (part === null ? w.total : changePartNames[part][lang]);
   const note = splitNote(split, lang);
   return (
     <>
-      <DataTable<Row>
+      <DataTable<SplitRow>
         caption={caption}
-        rows={rows.filter((row) => row.companies > 0)}
-        total={{ part: null, change: split.change, companies }}
+        rows={rows}
+        total={{ name: w.total, change: split.change, companies }}
         columns={[
-          { head: w.part, cell: nameOf },
+          { head: w.part, cell: (row) => row.name },
           { head: w.companies, num: true, cell: (row) => formatNumber(row.companies, lang) },
           {
             head: w.change,
             num: true,
-            cell: (row) =>
-              row.part === 'same' && !split.growth ? w.notMeasured : signedText(row.change, lang),
+            cell: (row) => (row.change === null ? w.unknown : signedText(row.change, lang)),
           },
         ]}
       />

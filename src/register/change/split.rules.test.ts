@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { comparedSince, type Headcount, type ListedEmployer } from './headcounts.rules.ts';
 import { type ComparedCompany, countedOnce, splitOf, tallyOf } from './split.rules.ts';
-import { percentDone } from './text.rules.ts';
+import { percentDone, splitRows } from './text.rules.ts';
 
 const jobs = (year: number, value: number, high: number | null = value): Headcount => ({
   year,
@@ -40,6 +40,14 @@ test('each company is in one part, and only exact figures measured twice give th
     },
     growth: { companies: 1, rate: 0.2 },
   });
+  const rows = splitRows(splitOf([tallyOf(companies)]), 'fr');
+  assert.partialDeepStrictEqual(
+    [rows[0], rows.at(-1)],
+    [
+      { companies: 1, change: 20 },
+      { companies: 1, change: null },
+    ],
+  );
 });
 
 test('the parts of any group add up to its change, and two groups to their whole', () => {

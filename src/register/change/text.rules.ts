@@ -2,7 +2,7 @@ import { counted } from '#kit/base/grammar.ts';
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { lowerBoundWords } from '../figures/lower-bounds.rules.ts';
-import type { ChangePart, Level } from './split.rules.ts';
+import { type ChangePart, changeParts, type Level, type Split } from './split.rules.ts';
 
 export const changePartNames: Readonly<Record<ChangePart, Said>> = {
   same: { fr: 'Mêmes entreprises', en: 'Same companies' },
@@ -10,6 +10,27 @@ export const changePartNames: Readonly<Record<ChangePart, Said>> = {
   listed: { fr: 'Nouvellement recensées ou mesurées', en: 'Newly listed or measured' },
   closed: { fr: 'Fermées ou sorties de l’annuaire', en: 'Closed or no longer listed' },
 };
+
+const notMeasuredAgain: Said = { fr: 'Sans nouvelle mesure exacte', en: 'No new exact measurement' };
+
+export interface SplitRow {
+  readonly name: string;
+  readonly companies: number;
+  readonly change: number | null;
+}
+
+/** The parts that have a company. Those whose change nobody knows are not counted among the same companies. */
+export function splitRows({ parts, growth }: Split, lang: Lang): SplitRow[] {
+  const measured = growth?.companies ?? 0;
+  return [
+    ...changeParts.map((part) => ({
+      name: changePartNames[part][lang],
+      companies: part === 'same' ? measured : parts[part].companies,
+      change: parts[part].change,
+    })),
+    { name: notMeasuredAgain[lang], companies: parts.same.companies - measured, change: null },
+  ].filter((row) => row.companies > 0);
+}
 
 export function signedText(value: number, lang: Lang): string {
   return (value > 0 ? '+' : value < 0 ? '−' : '') + formatNumber(Math.abs(value), lang);

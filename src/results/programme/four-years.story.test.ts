@@ -31,8 +31,7 @@ function headcount(firm: Firm, year: number): number {
   return isThere(firm, year) ? (latest?.[1] ?? 0) : 0;
 }
 
-/** A company that was listed after `year`, and by `readIn`, counts if it already existed. */
-function expectedProgress(held: Territories, year: number, readIn = year): Values {
+function expectedProgress(held: Territories, year: number): Values {
   const rows = firms.flatMap((firm) => {
     const since = held.find(({ slug }) => firm.listedBy.includes(slug))?.since;
     return since && !firm.isLaboratory
@@ -52,7 +51,7 @@ function expectedProgress(held: Territories, year: number, readIn = year): Value
     jobsClosed: change(({ after }) => after === 0),
     companiesPresent: rows.filter(
       ({ firm: { listed = 0, founded = 0, closed = 9999 } }) =>
-        listed <= readIn && founded <= year && year < closed,
+        listed <= year && founded <= year && year < closed,
     ).length,
   };
 }
@@ -98,7 +97,6 @@ function checkAxes({ axes, outsideAxes, year }: ProgrammeFile): void {
 
 async function checkYear(world: World, year: number): Promise<void> {
   const file = programmeFileShape.parse(await readJson(world, `/programme.json?annee=${year}`));
-  const readIn = world.ctx.now().getFullYear();
   const held = territories.filter((one) => one.since <= year);
   const made = grants.filter((one) => one.year <= year);
   const moneyOf = (slug: string | null): Values =>
@@ -109,7 +107,7 @@ async function checkYear(world: World, year: number): Promise<void> {
   for (const territory of held) {
     const { slug, since } = territory;
     const expected = {
-      ...expectedProgress([territory], year, readIn),
+      ...expectedProgress([territory], year),
       ...moneyOf(slug),
       commitmentsKept: expectedKept([territory], year),
       jobsTarget: pledges[slug]?.find((one) => one.jobs)?.jobs ?? null,
@@ -129,7 +127,7 @@ async function checkYear(world: World, year: number): Promise<void> {
   }
   // The example's Grenoble kept one commitment, its building.
   const commitmentsKept = (expectedKept(held, year) ?? 0) + 1;
-  const progress = expectedProgress(held, year, readIn);
+  const progress = expectedProgress(held, year);
   assert.deepEqual(valuesOf(file.total), { ...progress, ...expectedMoney(made, year), commitmentsKept });
   assert.deepEqual(valuesOf(file.elsewhere), moneyOf(null));
   assert.partialDeepStrictEqual(valuesOf(file.axes[0]?.figures), {
@@ -174,4 +172,16 @@ story('four years of results equal a separate calculation, at the time and after
   for (const year of years) await checkYear(world, year);
   const beforeLedger = await readJson<ProgrammeFile>(world, '/programme.json?annee=2015');
   assert.equal(valuesOf(beforeLedger.total)['paid'], null);
+
+  // What was achieved stays once every label has ended.
+  const held = await readJson<ProgrammeFile>(world, '/programme.json');
+  world.at('2060-01-02T09:00:00Z');
+  const ended = await readJson<ProgrammeFile>(world, '/programme.json');
+  assert.deepEqual(valuesOf(ended.total), valuesOf(held.total));
+  assert.equal(valuesOf(ended.axes[0]?.figures)['champions'], 2);
+  for (const { slug } of territories) {
+    const [before, after] = [held, ended].map((file) => file.territories.find((one) => one.key === slug));
+    assert.equal(after.label.state, 'ended');
+    assert.deepEqual(valuesOf(after.figures), valuesOf(before.figures));
+  }
 });

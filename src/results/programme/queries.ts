@@ -26,7 +26,7 @@ async function loadResults(ctx: Ctx, period: Period, wording: AxesWording): Prom
     ledger,
     labels: await cachedLabelsOn(ctx, day),
     starts: new Map((await labelStarts(ctx)).map((one) => [one.slug, one.since])),
-    network: await readNetwork(ctx, { day, year: isCurrent ? null : year }),
+    network: await readNetwork(ctx, { day, year: isCurrent ? null : year, scope: 'results' }),
     progress: await networkProgress(ctx, year),
     commitments: await readCommitments(ctx, day),
     sheets: hasArea(ctx, 'funding') ? await listFactSheets(ctx) : [],

@@ -1,5 +1,6 @@
 // The programme's results on one day. The page, the PDF, the CSV and the JSON all show this.
 import type { FactSheet } from '#funding/public.ts';
+import { hasEnded } from '#label/public.ts';
 import type { Network } from '#network/public.ts';
 import { type AxesWording, type ProgrammeAxis, programmeAxes } from '#site/public.ts';
 import type { Card, Figure, FigureKey } from '../core/figure.rules.ts';
@@ -55,17 +56,20 @@ function labelFigures({ labels, period }: Records): Figure[] {
 function networkFigures({ network: { territories, totals }, period }: Records): Figure[] {
   const kinds = new Set(territories.map((one) => one.member?.kind === 'example'));
   if (kinds.size !== 1) return [];
-  const about = { href: '/reseau', isFictitious: kinds.has(true) };
+  const table = `${inPeriod(programmePath, period)}#territoires`;
+  // The network's pages leave out a territory whose label has ended.
+  const hasFormer = territories.some(({ label }) => label && hasEnded(label));
+  const about = { href: hasFormer ? table : '/reseau', isFictitious: kinds.has(true) };
   const champions: Figure = {
     ...about,
     key: 'champions',
     value: totals.champions.value,
-    href: '/reseau/champions',
+    href: hasFormer ? table : '/reseau/champions',
   };
   if (!period.isCurrent) {
     // Only each territory's latest cohort is read, so one later cohort makes that year's total unknown.
     const hasLater = territories.some(({ figures }) => (figures.champions?.date ?? '') > period.day);
-    return hasLater ? [] : [{ ...champions, href: `${inPeriod(programmePath, period)}#territoires` }];
+    return hasLater ? [] : [{ ...champions, href: table }];
   }
   if (territories.every((one) => one.label)) return [champions];
   return [

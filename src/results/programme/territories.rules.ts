@@ -71,7 +71,7 @@ function labelRow(
     label: status && { ...status, since: records.starts.get(slug) ?? status.since },
     href,
     figures: [
-      ...(isInForce(status) ? measured : []),
+      ...(progress || isInForce(status) ? measured : []),
       keptFigure(commitments.get(slug) ?? [], `${href}#engagements`),
       championsFigure(territory?.figures.champions, territory?.member?.url ?? null, period.day),
       ...moneyOf(records, ledger.byLabel.get(slug) ?? (mayPredateLedger(label) ? null : []), { label: slug }),
@@ -101,7 +101,7 @@ function memberRow(
 
 const collator = new Intl.Collator('fr', { numeric: true });
 
-/** Labels in force, then any other that has an award or a commitment, then the network's members without a label. */
+/** Labels in force, then any other that has a directory, an award or a commitment, then the network's members without a label. */
 export function territoryRows(records: TerritoryRecords): TerritoryRow[] {
   const { network, ledger, commitments, period } = records;
   const territories = new Map(network.territories.map((one) => [one.key, one]));

@@ -99,7 +99,7 @@ export async function readLabelResults(
   const row = (await cachedLabelsOn(ctx, civilDay(ctx.now()))).find((one) => one.slug === slug);
   if (!row || !labelStatus(row)) return null;
   const { day, year, isCurrent } = period;
-  const network = await readNetwork(ctx, { day, year: isCurrent ? null : year });
+  const network = await readNetwork(ctx, { day, year: isCurrent ? null : year, scope: 'results' });
   const territory = network.territories.find((one) => one.key === slug);
   const progress = await labelProgress(ctx, slug, year, realOnly(site));
   const hosted = await hostedTerritory(ctx, progress);
