@@ -13,6 +13,7 @@ import { applicationPath } from '../model/paths.rules.ts';
 import { mayTake, oversees, withAnyMandate } from '../model/rights.rules.ts';
 import { countNotice } from './count.component.tsx';
 import { differenceWords } from './messages.ts';
+import { scopeNotice } from './scope.component.tsx';
 
 /** Warns those who oversee an application that its legal unit declared more de minimis aid in another one. */
 export async function deMinimisNotice({
@@ -75,12 +76,23 @@ export async function deMinimisNotices(reading: Omit<Reading, 'pieces'>): Promis
     <>
       {await deMinimisNotice(reading)}
       {await countNotice(reading)}
+      {reading.reader === 'overseer' && (await scopeNotice(reading.visit, [reading.application]))}
     </>
   );
 }
 
-/** The same warning before a bulk award: the applications whose difference nobody has explained. */
-export async function selectionNotice(visit: Visit, selected: readonly Application[]): Promise<VNode | null> {
+/** The same warnings before a bulk award. */
+export async function selectionNotice(visit: Visit, selected: readonly Application[]): Promise<VNode> {
+  return (
+    <>
+      {await differencesNotice(visit, selected)}
+      {await scopeNotice(visit, selected)}
+    </>
+  );
+}
+
+/** The applications whose difference nobody has explained. */
+async function differencesNotice(visit: Visit, selected: readonly Application[]): Promise<VNode | null> {
   const { today } = actionContextOf(visit);
   const declaring = selected.filter((one) => one.deMinimisCents !== null);
   const counted = countedTogether(visit.ctx.db, declaring);

@@ -16,6 +16,7 @@ import { findEnvelope } from '../ledger/envelopes.queries.ts';
 import { deMinimisPath } from '../model/paths.rules.ts';
 import { taskWords } from '../overview/workspace.messages.ts';
 import { aidStateNames, countWords, deMinimisRefusals, registerWords } from './messages.ts';
+import { scopeWords } from './scope.messages.ts';
 
 /** Those of the applicants 1 to 4. */
 const sirens = ['', '000000117', '000000125', '000000133', '000000141'];
@@ -64,7 +65,7 @@ onPeople('the ceiling counts the companies that the directory or an applicant li
   const sister = await file(3, 150_000, 'proposed');
   await addSisters(world);
   assert.deepEqual((await award(sister)).refusals(deMinimisRefusals), isOver);
-  (await manager.get(sister)).shows(filled(countWords.linked, { amount: 20_000_000n }));
+  (await manager.get(sister)).shows(filled(countWords.linked, { amount: 20_000_000n }), scopeWords.others);
 
   const wrong = await count(sister, { added: '123' });
   assert.deepEqual(wrong.refusals(deMinimisRefusals), { added: 'LINKED_SIREN_INVALID' });
