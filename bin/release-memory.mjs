@@ -2,8 +2,7 @@
 // thresholds make it give that memory back, but it reads them only when a program starts.
 import { getHeapStatistics } from 'node:v8';
 
-/** Node gives the heap half of a container, so a limit below this means less than 1 GB. */
-const smallHeapBytes = 500 * 2 ** 20;
+const smallMemoryBytes = 1000 * 2 ** 20;
 
 /**
  * Starts this program again in the same process, with those thresholds, before it serves or imports, on the embedded database
@@ -15,7 +14,9 @@ export function releaseFreedMemory() {
   const { env, argv } = process;
   if (process.platform !== 'linux' || process.send || !(argv.includes('start') || argv.includes('import')))
     return;
-  const hasRoom = env.DATABASE_URL && getHeapStatistics().heap_size_limit >= smallHeapBytes;
+  // Where the container's limit is hidden, the heap is set to half of it.
+  const memory = Math.min(process.constrainedMemory() || Infinity, 2 * getHeapStatistics().heap_size_limit);
+  const hasRoom = env.DATABASE_URL && memory >= smallMemoryBytes;
   if (hasRoom || env.MALLOC_TRIM_THRESHOLD_) return;
   process.execve?.(process.execPath, [process.execPath, ...process.execArgv, ...argv.slice(1)], {
     MALLOC_MMAP_THRESHOLD_: String(2 ** 20),

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { createCache } from '#kit/cache/cache.ts';
-import { heapLimit, idleLimit, shrinkTo } from './memory-watch.ts';
+import { heapLimit, idleLimit, memoryLimit, shrinkTo } from './memory-watch.ts';
 
 const mebibyte = 2 ** 20;
 
@@ -10,6 +10,14 @@ test('the heap’s limit is the last one given, or else V8’s', () => {
   assert.equal(limit(' --expose-gc'), 448);
   assert.equal(limit('--max-old-space-size=300 --max_old_space_size=256'), 256);
   assert.equal(limit('--max-old-space-size=0'), 448);
+});
+
+test('memory is the container’s limit, whatever the heap, or else twice the heap', () => {
+  assert.deepEqual(
+    [512, 2048, 0, null, 2 ** 64].map((container) => memoryLimit(400, container, 8192)),
+    [512, 2048, 800, 800, 800],
+  );
+  assert.equal(memoryLimit(400, 0, 600), 600);
 });
 
 test('the fuller the heap or its buffers, the sooner unused values are dropped', () => {

@@ -1,4 +1,5 @@
 // Keeps the process within a small host's memory: caches give way as the heap fills.
+import { totalmem } from 'node:os';
 import { constants, type NodeGCPerformanceDetail, PerformanceObserver } from 'node:perf_hooks';
 import { setImmediate } from 'node:timers/promises';
 import { getHeapStatistics } from 'node:v8';
@@ -7,8 +8,8 @@ import { dropUnusedValues } from '#kit/cache/cache.ts';
 
 const mebibyte = 2 ** 20;
 
-/** Node gives the heap half of a container, so a limit below this means a container of less than 1 GB. */
-const smallHeapBytes = 400 * mebibyte;
+/** Below this, child processes run one at a time. */
+const smallMemoryBytes = 800 * mebibyte;
 
 /** From each share of the limit, how long a cached value may stay unused. */
 const idleLimits = [
@@ -28,6 +29,18 @@ const withBuffersFactor = 1.4;
 export function heapLimit(options: string, reported = getHeapStatistics().heap_size_limit): number {
   const given = [...options.matchAll(/--max[-_]old[-_]space[-_]size=(\d+)/g)].at(-1)?.[1];
   return Math.min(reported, Number(given) * mebibyte || reported);
+}
+
+/**
+ * The bytes that the process and its children may take: the container's limit. Without one, Node answers nothing, 0 or a huge
+ * number. The heap, which a host that hides its limit is told to set, is then taken to be half.
+ */
+export function memoryLimit(
+  heap: number,
+  container = process.constrainedMemory(),
+  machine = totalmem(),
+): number {
+  return container > 0 && container < machine ? container : Math.min(2 * heap, machine);
 }
 
 /** How long a cached value may stay unused with so many bytes in use after a collection; null for ever. */
@@ -55,9 +68,12 @@ export async function shrinkTo(bytes: number, collect: () => Promise<void> = col
   }
 }
 
-export function watchMemory(limit: number): void {
-  runOneProcessAtATime(limit < smallHeapBytes);
-  beforeEachProcess((megabytes) => shrinkTo(2 * limit - megabytes * mebibyte));
+export function watchMemory(heap: number): void {
+  const memory = memoryLimit(heap);
+  // A heap that was set too large for its container must not be filled.
+  const limit = Math.min(heap, memory / 2);
+  runOneProcessAtATime(memory < smallMemoryBytes);
+  beforeEachProcess((megabytes) => shrinkTo(memory - megabytes * mebibyte));
   new PerformanceObserver((list) => {
     const kinds = list
       .getEntries()
