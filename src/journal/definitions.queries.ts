@@ -9,6 +9,7 @@ import { openPgliteApart } from '#kit/db/pglite-source.ts';
 import { schemasOf } from '#kit/db/table-load.ts';
 import { catalogQuery, readDefinitions } from './catalog.queries.ts';
 import { type Definition, type DefinitionsVerdict, definitionFaults } from './definitions.rules.ts';
+import { violatedKeys } from './orphans.queries.ts';
 import { faultsNamed } from './seals.rules.ts';
 
 type Reader = Pick<Ctx, 'db'>;
@@ -34,6 +35,8 @@ export async function verifyDefinitions(ctx: Reader): Promise<DefinitionsVerdict
   });
   const { schemas, definitions } = await expected;
   const faults = definitionFaults(definitions, await readDefinitions(ctx, schemas));
+  // The keys are read from the triggers, so those must be the program's.
+  if (faults.length === 0) faults.push(...(await violatedKeys(ctx)));
   return {
     intact: faults.length === 0,
     checked: definitions.length,

@@ -22,7 +22,7 @@ export interface Definition {
 
 /** What differs from the migrations. It is public: it holds names, never definitions. */
 export interface DefinitionFault extends Pick<Definition, 'kind' | 'name'> {
-  readonly fault: 'CHANGED' | 'ADDED' | 'REMOVED' | 'DISABLED';
+  readonly fault: 'CHANGED' | 'ADDED' | 'REMOVED' | 'DISABLED' | 'VIOLATED';
 }
 
 export interface DefinitionsVerdict {

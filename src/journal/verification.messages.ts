@@ -84,6 +84,7 @@ const definitionWords = {
   ADDED: { fr: 'ajout', en: 'added' },
   REMOVED: { fr: 'suppression', en: 'removed' },
   DISABLED: { fr: 'désactivation', en: 'disabled' },
+  VIOLATED: { fr: 'une ligne renvoie à une ligne absente', en: 'a row refers to a missing row' },
   view: { fr: 'vue', en: 'view' },
   function: { fr: 'fonction', en: 'function' },
   trigger: { fr: 'déclencheur', en: 'trigger' },

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
+import { verifyAll } from '#journal/public.ts';
 import { onEmpty, type World } from '../../../test/harness/world.ts';
 import type { Connection } from './connection.ts';
 import { checkStatementKeys, statementKeys } from './statement-keys.ts';
@@ -65,6 +66,21 @@ onEmpty('an orphan is refused when it is copied in, and found when triggers were
   await assert.rejects(checkStatementKeys(connection), broken);
   await connection.exec('rollback to empty');
 });
+
+onEmpty(
+  'verification finds an orphan that was loaded before the triggers, as pg_restore does',
+  async (world) => {
+    const connection = await connectionOf(world);
+    await connection.exec(`savepoint empty; alter table register.import_row disable trigger user;
+    insert into register.import_row (import_id, line, cells, outcome, remarks, changes)
+    values ('${randomUUID()}', 1, '[]', 'created', '[]', '[]');
+    alter table register.import_row enable trigger user`);
+    assert.deepEqual((await verifyAll(world.ctx)).definitions.faults, [
+      { fault: 'VIOLATED', kind: 'trigger', name: 'register.import_row import_row_import_id_fkey' },
+    ]);
+    await connection.exec('rollback to empty');
+  },
+);
 
 onEmpty('a key with a cascade cannot be checked by statement', async (world) => {
   const connection = await connectionOf(world);

@@ -11,16 +11,15 @@ export interface StatementKey {
   readonly parentColumns: string[];
 }
 
-/** The keys that `totem.check_keys_by_statement` took out of `pg_constraint`. A database from before it has none. */
-export function statementKeys(connection: Connection): Promise<StatementKey[]> {
-  return select<StatementKey>(
-    connection,
-    `select distinct on (2, 1) argument[1] as name, argument[2] as "table", to_json(string_to_array(argument[3], ', ')) as columns,
+export const statementKeysQuery = `select distinct on (2, 1) argument[1] as name, argument[2] as "table", to_json(string_to_array(argument[3], ', ')) as columns,
        format('%s.%I', relnamespace::regnamespace, relname) as parent,
        to_json(string_to_array(argument[4], ', ')) as "parentColumns"
      from pg_trigger join pg_class as c on c.oid = tgrelid, string_to_array(encode(tgargs, 'escape'), chr(92) || '000') as argument
-     where tgfoid = to_regproc('totem.refuse_orphans') order by 2, 1`,
-  );
+     where tgfoid = to_regproc('totem.refuse_orphans') order by 2, 1`;
+
+/** The keys that `totem.check_keys_by_statement` took out of `pg_constraint`. A database from before it has none. */
+export function statementKeys(connection: Connection): Promise<StatementKey[]> {
+  return select<StatementKey>(connection, statementKeysQuery);
 }
 
 /** Fails as a foreign key does if a row that was written with triggers off has no parent. */
