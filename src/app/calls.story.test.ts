@@ -17,6 +17,7 @@ import { placeCallPages } from '#outreach/review/call-kind.page.tsx';
 import { winnerWords } from '#outreach/winners/messages.ts';
 import { checklistWords, settingsWords } from '#site/settings/messages.ts';
 import { issueSetUpLink } from '#site/settings/set-up.actions.ts';
+import { saveForm } from '../../test/harness/actor-steps.ts';
 import { call as grant, openCall } from '../../test/harness/applying-steps.ts';
 import { apply, criteria, jury, promised, setUp } from '../../test/harness/grant-jury-steps.ts';
 import { callDetails, openPlaceCall } from '../../test/harness/place-steps.ts';
@@ -99,6 +100,15 @@ onEmpty(
       [grant, label, place, far, draft.path].includes(path),
     );
     assert.deepEqual([found.slice(0, 3).sort(), found.slice(3)], [[label, grant, far], [place]]);
+
+    const updated = async () =>
+      new RegExp(`${place}".*?<updated>(.*?)<`, 's').exec((await citizen.get('/appels.atom')).body)[1];
+    assert.equal(await updated(), '2026-11-30T11:00:00.000Z');
+    world.at('2026-11-30T12:00:00Z');
+    await saveForm(await person('Tina', ['territory_lead', 'armor']), `${place}/edition`, {
+      closesOn: '2026-12-30',
+    });
+    assert.equal(await updated(), '2026-11-30T12:00:00.000Z');
   },
 );
 

@@ -18,6 +18,7 @@ export function listedCall(call: Call, now: Date): ListedCall {
     text: rules.description ?? null,
     keywords: envelope.name,
     publishedAt: versions[0]?.publishedAt ?? call.publishedAt,
+    updatedAt: versions.at(-1)?.publishedAt,
     isRehearsal: envelope.standing === 'rehearsal',
   };
 }

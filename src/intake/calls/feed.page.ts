@@ -2,6 +2,7 @@ import { addressIn } from '#kit/base/i18n.ts';
 import { atomFeed, type FeedEntry } from '#kit/formats/atom-feed.ts';
 import { firstParagraph } from '#kit/formats/markdown.ts';
 import type { Screen } from '#kit/http/visit.ts';
+import { lastChangeOf } from './last-change.rules.ts';
 import { callPageWords } from './messages.ts';
 import { listPublishedCalls } from './queries.ts';
 import { keyDate } from './rows.component.tsx';
@@ -34,7 +35,7 @@ export function showCallsFeed(kinds: readonly CallListing[]): Screen {
         title: call.title[lang],
         text: `${facts.filter(Boolean).join(' · ')}\n${firstParagraph(call.text?.[lang] ?? '')}`.trim(),
         published,
-        updated: published,
+        updated: lastChangeOf(call, ctx.now()),
       };
     });
     const body = atomFeed({

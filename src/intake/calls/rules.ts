@@ -45,6 +45,8 @@ export interface ListedCall {
   readonly keywords?: Said;
   /** Null for a draft. */
   readonly publishedAt: Date | null;
+  /** When what the public reads of it was last edited. */
+  readonly updatedAt?: Date | undefined;
   readonly isRehearsal: boolean;
 }
 

@@ -1,3 +1,4 @@
+import { hasVersion } from './entity-tags.ts';
 import { found } from './stop.ts';
 import type { Visit } from './visit.ts';
 
@@ -9,8 +10,7 @@ export async function imageResponse(
   format: 'webp' | 'jpeg' = 'webp',
 ): Promise<Response> {
   const headers = { etag: `"${sha256}"`, 'cache-control': caching };
-  if (request.headers.get('if-none-match') === headers.etag)
-    return new Response(null, { status: 304, headers });
+  if (hasVersion(request, headers.etag)) return new Response(null, { status: 304, headers });
   return new Response(found(await ctx.files.get(sha256)), {
     headers: { ...headers, 'content-type': `image/${format}` },
   });

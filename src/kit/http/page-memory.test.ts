@@ -32,7 +32,8 @@ test('a page kept is answered again, with the same bytes and validator', async (
   assert.equal(await again.text(), await first.text());
   assert.equal(again.headers.get('content-type'), 'text/html');
   const etag = first.headers.get('etag') ?? '';
-  assert.equal((await memory.answer('a', 'v1', request({ 'if-none-match': etag }), draw)).status, 304);
+  for (const asked of [etag, `W/${etag}`, `"other", ${etag}`, '*'])
+    assert.equal((await memory.answer('a', 'v1', request({ 'if-none-match': asked }), draw)).status, 304);
   assert.equal(painted.times, 1);
 });
 

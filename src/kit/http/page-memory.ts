@@ -4,6 +4,7 @@ import { sha256 } from '../base/ids.ts';
 import { within } from '../base/within.ts';
 import { createCache } from '../cache/cache.ts';
 import { civilDay } from '../dates/instant.ts';
+import { hasVersion } from './entity-tags.ts';
 import { streamOf } from './stream-of.ts';
 
 interface Kept {
@@ -47,8 +48,9 @@ export function createPageMemory(maxBytes: number): PageMemory {
       // A file that is too long to keep is validated by its version.
       const asked = request.headers.get('if-none-match');
       const longEtag = (): string => `W/"${sha256(`${key} ${version} ${startId}`).slice(0, 27)}"`;
-      if (asked?.startsWith('W/') && asked === longEtag())
-        return new Response(null, { status: 304, headers: { etag: asked, ...revalidated } });
+      // `*` is answered once the page is known to exist.
+      if (asked && !asked.includes('*') && hasVersion(request, longEtag()))
+        return new Response(null, { status: 304, headers: { etag: longEtag(), ...revalidated } });
       let own: Promise<Kept | Response> | undefined;
       const drawing = pages.get(key, version, async () => {
         own = draw().then((response) => keptOf(response, request, longEtag));
@@ -132,7 +134,7 @@ function answer(kept: Kept, request: Request): Response {
   const packed = packedFor(kept, request);
   const etag = packed ? `"${kept.etag}-gzip"` : `"${kept.etag}"`;
   const headers: Record<string, string> = { ...kept.headers, etag, ...revalidated };
-  if (request.headers.get('if-none-match') === etag) return new Response(null, { status: 304, headers });
+  if (hasVersion(request, etag)) return new Response(null, { status: 304, headers });
   if (packed) headers['content-encoding'] = 'gzip';
   return new Response(packed ?? kept.body, { headers });
 }

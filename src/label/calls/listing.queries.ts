@@ -39,10 +39,13 @@ export function listedCall(call: Call, now: Date): ListedCall {
 async function published(ctx: Ctx): Promise<ListedCall[]> {
   const calls = await listCalls(ctx);
   if (calls.length === 0) return [];
-  const { rows } = await sql<{ slug: string; id: string; at: Date }>`
-    select distinct on (slug) slug, id, added_at as at from label.edition where organisation_id is null
+  const { rows } = await sql<{ slug: string; id: string; at: Date; last: Date }>`
+    select distinct on (slug) slug, id, added_at as at, max(added_at) over (partition by slug) as last
+    from label.edition where organisation_id is null
     order by slug, version`.execute(ctx.db);
-  const firsts = new Map(rows.map(({ slug, id, at }) => [slug, { id, publishedAt: at }]));
+  const firsts = new Map(
+    rows.map(({ slug, id, at, last }) => [slug, { id, publishedAt: at, updatedAt: last }]),
+  );
   return calls.map((call) => ({ ...listedCall(call, ctx.now()), ...firsts.get(call.slug) }));
 }
 

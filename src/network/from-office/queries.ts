@@ -29,6 +29,7 @@ export async function nationalCalls(ctx: Ctx): Promise<(ListedCall & { readonly 
       phase: phaseAt(call, ctx.now()),
       text: null,
       publishedAt: call.publishedAt ? new Date(call.publishedAt) : office.readAt,
+      updatedAt: call.updatedAt ? new Date(call.updatedAt) : undefined,
     }))
     .filter((one) => one.phase !== 'closed');
 }

@@ -12,17 +12,32 @@ export async function programmeCalls(ctx: Ctx): Promise<NationalCall[]> {
   return (await listPublishedCalls(ctx, callListings))
     .filter(({ territoryId, phase }) => territoryId === null && (phase === 'open' || phase === 'to_come'))
     .slice(0, nationalCallsMax)
-    .map(({ id, kind, path, title, organiser, opensOn, closesOn, closesAt, publishedAt, isRehearsal }) => ({
-      id,
-      kind: kind.key,
-      kindName: kind.name,
-      path,
-      title,
-      organiser,
-      opensOn,
-      closesOn,
-      closesAt: closesAt || null,
-      publishedAt: publishedAt?.toISOString() ?? null,
-      isRehearsal,
-    }));
+    .map(
+      ({
+        id,
+        kind,
+        path,
+        title,
+        organiser,
+        opensOn,
+        closesOn,
+        closesAt,
+        publishedAt,
+        isRehearsal,
+        updatedAt,
+      }) => ({
+        id,
+        kind: kind.key,
+        kindName: kind.name,
+        path,
+        title,
+        organiser,
+        opensOn,
+        closesOn,
+        closesAt: closesAt || null,
+        publishedAt: publishedAt?.toISOString() ?? null,
+        isRehearsal,
+        ...(updatedAt && { updatedAt: updatedAt.toISOString() }),
+      }),
+    );
 }

@@ -24,6 +24,7 @@ const callShape = z.object({
   closesAt: z.iso.time({ precision: -1 }).nullable(),
   publishedAt: z.iso.datetime().nullable(),
   isRehearsal: z.boolean(),
+  updatedAt: z.iso.datetime().optional(),
 });
 export type NationalCall = z.output<typeof callShape>;
 

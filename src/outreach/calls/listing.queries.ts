@@ -1,5 +1,7 @@
+import { sql } from 'kysely';
 import type { CallListing, ListedCall } from '#intake/public.ts';
-import { callPath, juryKind, type PlaceCall, phaseOf } from './call.rules.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { callPath, callSubject, juryKind, type PlaceCall, phaseOf } from './call.rules.ts';
 import { listCalls } from './queries.ts';
 
 export function listedCall(call: PlaceCall, now: Date): ListedCall {
@@ -20,10 +22,30 @@ export function listedCall(call: PlaceCall, now: Date): ListedCall {
   };
 }
 
+const publicChanges = [
+  'edited',
+  'questionnaire_published',
+  'cancelled',
+  'restored',
+  'winners_published',
+  'winners_unpublished',
+].map((what) => `place_call.${what}`);
+
+async function published(ctx: Ctx): Promise<ListedCall[]> {
+  const calls = (await listCalls(ctx)).filter((one) => one.state !== 'draft');
+  if (calls.length === 0) return [];
+  const { rows } = await sql<{ subject: string; at: Date }>`
+    select subject, max(at) as at from journal.entry
+    where subject = any(${calls.map(callSubject)}::text[]) and event = any(${publicChanges}::text[]) group by subject`.execute(
+    ctx.db,
+  );
+  const changes = new Map(rows.map(({ subject, at }) => [subject, at]));
+  return calls.map((one) => ({ ...listedCall(one, ctx.now()), updatedAt: changes.get(callSubject(one)) }));
+}
+
 export const placeListing: CallListing = {
   key: juryKind,
   area: 'places',
   name: { fr: 'Place ou prix', en: 'Place or prize' },
-  published: async (ctx) =>
-    (await listCalls(ctx)).filter((one) => one.state !== 'draft').map((one) => listedCall(one, ctx.now())),
+  published,
 };

@@ -84,11 +84,3 @@ export function addressOf({ parts, resource }: Call, record: ApiRecord): string 
 export function entityTag(body: string): string {
   return `"${sha256(body).slice(0, 32)}"`;
 }
-
-/** Whether an If-Match or If-None-Match header names this tag. A weak tag counts only in the weak comparison (RFC 9110, 8.8.3.2). */
-export function namesTag(header: string, tag: string, comparison: 'strong' | 'weak'): boolean {
-  return header
-    .split(',')
-    .map((one) => one.trim())
-    .some((one) => one === '*' || one === tag || (comparison === 'weak' && one === `W/${tag}`));
-}

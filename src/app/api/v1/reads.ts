@@ -4,13 +4,13 @@ import { apiFault, Problem } from '#kit/api/problem.ts';
 import type { ApiRecord, ApiRequest, Filter, Resource } from '#kit/api/resource.ts';
 import { memoize } from '#kit/base/memoize.ts';
 import type { Scope } from '#kit/context/scope.ts';
+import { namesTag } from '#kit/http/entity-tags.ts';
 import {
   type Answer,
   addressOf,
   apiRoot,
   type Call,
   entityTag,
-  namesTag,
   parametersOf,
   territoryOf,
   territoryParameter,

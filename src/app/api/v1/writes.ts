@@ -10,6 +10,7 @@ import { present } from '#kit/base/result.ts';
 import type { Scope } from '#kit/context/scope.ts';
 import { eachMandate, type Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { namesTag } from '#kit/http/entity-tags.ts';
 import { admits } from '#kit/http/route.ts';
 import { Stop } from '#kit/http/stop.ts';
 import {
@@ -24,7 +25,6 @@ import {
   addressOf,
   type Call,
   entityTag,
-  namesTag,
   parametersOf,
   territoryOf,
   territoryParameter,
