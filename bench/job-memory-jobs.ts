@@ -18,7 +18,7 @@ import type { SeenPage, Visitor } from '../test/harness/visitor.ts';
 import { filled, type Wording } from '../test/harness/wording.ts';
 import { companiesFile } from './import-file.ts';
 import { awardsFile, type BoundariesFile, boundariesFile, factsFile } from './job-memory-files.ts';
-import { imageJob, pageJobs, reportJob, selectionJob } from './job-memory-pages.ts';
+import { imageJob, pageJobs, reportJob, selectionJob, visitorJobs } from './job-memory-pages.ts';
 import type { MeasuredJob } from './job-memory-site.ts';
 
 /** From docs/FORMATS.md. */
@@ -37,6 +37,8 @@ export function chosenJobs(share: number, names?: readonly string[]): MeasuredJo
     reportJob(directory),
     imageJob(directory, share),
     selectionJob(directory, companies),
+    // They restart the program, which would lower the next jobs' peaks, so they run only by name.
+    ...(names ? visitorJobs(directory) : []),
     ...undoJobs(pages, companies, facts),
     boundariesJob(share),
     ...awardJobs(pages, share),

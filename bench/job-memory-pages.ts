@@ -1,8 +1,10 @@
 // What the memory benchmark does between its imports and their undoing: first pages, a whole selection, an image and a PDF.
 import assert from 'node:assert/strict';
+import { setTimeout as sleep } from 'node:timers/promises';
 import sharp from 'sharp';
 import { tableWords } from '#register/table/messages.ts';
 import { editWords } from '#reports/editing/messages.ts';
+import { browserHeaders } from '../test/harness/visitor.ts';
 import { nameOf } from './import-file.ts';
 import type { MeasuredJob } from './job-memory-site.ts';
 
@@ -27,6 +29,29 @@ export function pageJobs(common: Common): MeasuredJob[] {
     run: async ({ lead }) => {
       const page = await lead.navigate(path);
       return () => assert.deepEqual([page.status, page.path], [200, path]);
+    },
+  }));
+}
+
+const visitorPages = {
+  home: '/',
+  directory: '/acteurs',
+  search: '/recherche?q=salon',
+  dashboard: '/acteurs/tableau',
+  map: '/acteurs/carte',
+} as const;
+
+/** The first visitor after a start, who follows the waiting page as a browser does. */
+export function visitorJobs(common: Common): MeasuredJob[] {
+  return Object.entries(visitorPages).map(([name, path]) => ({
+    ...common,
+    name: `visitor-${name}`,
+    isCold: true,
+    run: async ({ stranger }) => {
+      const ask = (): Promise<Response> => stranger.raw(path, { headers: browserHeaders });
+      let response = await ask();
+      while (response.headers.has('refresh')) response = await sleep(1000).then(ask);
+      return () => assert.equal(response.status, 200);
     },
   }));
 }

@@ -25,6 +25,8 @@ export interface MeasuredJob {
   readonly size: string;
   /** The jobs that must have succeeded before it. */
   readonly needs: readonly string[];
+  /** It runs in a process that has just started. */
+  readonly isCold?: true;
   /** Not measured. */
   prepare?(browsers: Browsers): Promise<void> | void;
   /** Answers the check of its result, which is not measured either. */
@@ -88,6 +90,7 @@ export class MeasuredSite {
 
   /** Its measures, or what went wrong. After a crash, the next job starts the program again. */
   async measure(job: MeasuredJob): Promise<Measures | string> {
+    if (job.isCold) await this.stop();
     this.#program ??= await this.#start();
     const program = this.#program;
     try {

@@ -30,6 +30,7 @@ import type { Route } from '#kit/http/route.ts';
 import type { StopReason } from '#kit/http/stop.ts';
 import { defaultIdentity, type SiteFrame, type Visit } from '#kit/http/visit.ts';
 import { answerAsJob, type JobDelays, mayBeJob } from '#kit/jobs/run-job.ts';
+import { createSlowPages, mayShowWaiting, type SlowPages } from '#kit/jobs/slow-pages.ts';
 import type { Live } from '#kit/live/live.ts';
 import { answerFailure, type Log, refuseVisit, visitOf } from '#kit/ui/handle.ts';
 import { rateLimitAnswer } from '#kit/ui/rate-limit-page.tsx';
@@ -84,6 +85,8 @@ export interface AppParts {
   readonly publicUrl: string;
   /** Requests a minute for one API token, where it is not the default. */
   readonly tokenRateLimit?: number | undefined;
+  /** How long a visitor waits for a page before a waiting page. Never, if absent or 0. */
+  readonly visitorWaitMs?: number;
   /** Set by tests. */
   readonly jobDelays?: JobDelays;
 }
@@ -103,6 +106,7 @@ export function createServedApp(parts: AppParts): App {
   const shared: Shared = {
     parts,
     memory: createPageMemory(pageMemoryBytes),
+    slowPages: createSlowPages(parts.visitorWaitMs ?? 0),
     allowance: createRateLimits(),
     head: shareNext(() => journalHead(read)),
     viewer: readTogether((tokens) => findViewers(read, tokens, false)),
@@ -180,7 +184,8 @@ function createRouter(routes: readonly Route[]): Router {
         c.res.headers.set('cross-origin-resource-policy', 'cross-origin');
       });
   // Other sites load the embed script, and a frame in a sandbox has no origin of its own.
-  for (const path of ['/assets/*', '/logos/acteurs/*'])
+  const mapLayers = languages.map((lang) => addressIn(lang, '/acteurs/carte/couches'));
+  for (const path of ['/assets/*', '/logos/acteurs/*', '/fond-de-carte/*', ...mapLayers])
     app.use(path, async (c, next) => {
       await next();
       openToAll(c.res).headers.set('cross-origin-resource-policy', 'cross-origin');
@@ -193,7 +198,8 @@ function createRouter(routes: readonly Route[]): Router {
     strictTransportSecurity: false,
   });
   const lent = secureHeaders({
-    contentSecurityPolicy: { ...policy, frameAncestors: ['*'] },
+    // In a sandbox, the map can start its worker only from a `data:` address.
+    contentSecurityPolicy: { ...policy, frameAncestors: ['*'], workerSrc: ["'self'", 'data:'] },
     strictTransportSecurity: false,
     referrerPolicy,
     xFrameOptions: false,
@@ -247,6 +253,7 @@ interface Shared {
   readonly parts: AppParts;
   readonly dispatching: DispatchParts;
   readonly memory: PageMemory;
+  readonly slowPages: SlowPages;
   readonly pushedPages: PushedPages;
   readonly allowance: ReturnType<typeof createRateLimits>;
   /** Absent when the application is called without a socket. */
@@ -287,7 +294,18 @@ function respond(
 }
 
 async function answer(
-  { parts, dispatching, memory, pushedPages, head, viewer: realViewer, demoViewer, allowance, info }: Shared,
+  {
+    parts,
+    dispatching,
+    memory,
+    slowPages,
+    pushedPages,
+    head,
+    viewer: realViewer,
+    demoViewer,
+    allowance,
+    info,
+  }: Shared,
   route: Route,
   lang: Lang,
   request: Request,
@@ -316,15 +334,18 @@ async function answer(
   const wait = await (steady ? allowed.wait() : allowed.spend());
   if (wait > 0) return rateLimitAnswer(route, { ...visit, site: await dispatching.frame(visit) }, wait);
   if (route.open) return openToAll(await dispatch(route, visit, dispatching));
-  if (steady) {
+  const draw = async (): Promise<Response> => {
+    if (!steady) return dispatch(route, visit, dispatching);
     const version = memory.versionOf(steady, await head(), parts.now());
-    const draw = (): Promise<Response> => allowed.spend().then(() => dispatch(route, visit, dispatching));
+    const drawAnew = (): Promise<Response> => allowed.spend().then(() => dispatch(route, visit, dispatching));
     // A streamed file is read here, after its screen has returned.
     return memory
-      .answer(`${demo} ${request.url}`, version, request, draw)
+      .answer(`${demo} ${request.url}`, version, request, drawAnew)
       .catch((error: unknown) => answerFailure(route, visit, error, dispatching.log));
-  }
-  const response = await dispatch(route, visit, dispatching);
+  };
+  if (info && viewer.personId === null && mayShowWaiting(route, visit))
+    return slowPages(visit, info.client, draw);
+  const response = await draw();
   if (viewer.personId !== null && !response.headers.has('cache-control')) {
     response.headers.set('cache-control', 'private, no-store');
   }

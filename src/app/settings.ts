@@ -21,6 +21,7 @@ export interface Settings {
   readonly logLevel: LogLevel;
   /** Requests a minute for one API token, where it is not the default. */
   readonly tokenRateLimit?: number | undefined;
+  readonly visitorWaitMs?: number;
   /** Where the embedded database, the files and the control file live. */
   readonly dataFolder: string;
   /** The path of the signing key's file. */

@@ -234,7 +234,7 @@ Variables : DATABASE_URL (PostgreSQL 15 ou plus récent au lieu de la base embar
   TOTEM_NETWORK_ALLOW, TOTEM_EXAMPLE_YEAR,
   SMTP_URL, SMTP_OAUTH_*, MAIL_FROM, S3_ENDPOINT, S3_BUCKET, S3_REGION, S3_ACCESS_KEY_ID, S3_SECRET_ACCESS_KEY,
   DATABASE_LISTEN_URL, TRUSTED_PROXIES, METRICS_PORT, METRICS_HOST, TOTEM_LOG (error, warn ou info),
-  TOTEM_API_RATE_LIMIT, TOTEM_BASEMAP (archive PMTiles posée sous les cartes),
+  TOTEM_API_RATE_LIMIT, TOTEM_VISITOR_WAIT_MS, TOTEM_BASEMAP (archive PMTiles posée sous les cartes),
   TOTEM_GEO_API_URL, TOTEM_GEOPLATEFORME_URL (autres adresses des services de la carte),
   TOTEM_BODACC_URL, TOTEM_RATIOS_URL (autres adresses du BODACC et des ratios financiers, ou off),
   TOTEM_RECHERCHE_ENTREPRISES (on, ou une adresse ; rien : aucun appel au dehors)
@@ -302,7 +302,7 @@ Variables: DATABASE_URL (PostgreSQL 15 or newer instead of the embedded database
   TOTEM_NETWORK_ALLOW, TOTEM_EXAMPLE_YEAR,
   SMTP_URL, SMTP_OAUTH_*, MAIL_FROM, S3_ENDPOINT, S3_BUCKET, S3_REGION, S3_ACCESS_KEY_ID, S3_SECRET_ACCESS_KEY,
   DATABASE_LISTEN_URL, TRUSTED_PROXIES, METRICS_PORT, METRICS_HOST, TOTEM_LOG (error, warn or info),
-  TOTEM_API_RATE_LIMIT, TOTEM_BASEMAP (a PMTiles archive laid under the maps),
+  TOTEM_API_RATE_LIMIT, TOTEM_VISITOR_WAIT_MS, TOTEM_BASEMAP (a PMTiles archive laid under the maps),
   TOTEM_GEO_API_URL, TOTEM_GEOPLATEFORME_URL (other addresses for the map services),
   TOTEM_BODACC_URL, TOTEM_RATIOS_URL (other addresses for BODACC and the financial ratios, or off),
   TOTEM_RECHERCHE_ENTREPRISES (on, or an address; nothing: no call outside)

@@ -273,6 +273,7 @@ function operationOf(
   | 'onlineMaps'
   | 'onlineDatasets'
   | 'tokenRateLimit'
+  | 'visitorWaitMs'
 > {
   const trustedProxies = (env['TRUSTED_PROXIES'] ?? '').split(/[\s,]+/).filter(Boolean);
   for (const range of trustedProxies) if (!isProxyRange(range)) faults.push(`TRUSTED_PROXIES ${range}`);
@@ -288,9 +289,12 @@ function operationOf(
   const timestampUrl = env['TOTEM_TIMESTAMP_URL'] || null;
   if (timestampUrl && !(/^https?:/.test(timestampUrl) && URL.canParse(timestampUrl)))
     faults.push('TOTEM_TIMESTAMP_URL');
+  const wait = env['TOTEM_VISITOR_WAIT_MS'] || null;
+  if (wait !== null && !/^\d{1,6}$/.test(wait)) faults.push(`TOTEM_VISITOR_WAIT_MS ${wait}`);
   const rate = env['TOTEM_API_RATE_LIMIT'] || null;
   if (rate !== null && !/^[1-9]\d{0,8}$/.test(rate)) faults.push(`TOTEM_API_RATE_LIMIT ${rate}`);
   return {
+    ...(wait !== null && { visitorWaitMs: Number(wait) }),
     tokenRateLimit: rate === null ? undefined : Number(rate),
     timestampUrl,
     trustedProxies,

@@ -14,6 +14,7 @@ import { databaseAnswers as isAnswering } from '#kit/db/database.ts';
 import { gatherAssets } from '#kit/http/assets.ts';
 import type { Basemap } from '#kit/http/basemap.ts';
 import { jobsOf } from '#kit/jobs/job-list.ts';
+import { usualVisitorWaitMs } from '#kit/jobs/slow-pages.ts';
 import { connectLive } from '#kit/live/relay.ts';
 import { type NetworkOrder, runNetworkOrder } from '#network/members/orders.actions.ts';
 import { createIdentityProvider } from '#people/oidc/provider.gateway.ts';
@@ -85,6 +86,7 @@ export async function serve(
     networkAllow: settings.networkAllow,
     hostingProblems,
     example: content === 'example',
+    visitorWaitMs: settings.visitorWaitMs ?? usualVisitorWaitMs,
     tokenRateLimit: settings.tokenRateLimit,
     publicUrl: settings.publicUrl ?? `http://localhost:${settings.port}`,
   };

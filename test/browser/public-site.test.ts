@@ -49,9 +49,13 @@ test('the first champion is on a phone’s first screen, and the home page passe
 /** What WordPress does with an oEmbed answer from a site that it does not know, and with the frame's messages. */
 function asWordPress(html: string): string {
   const frame = /<iframe.*<\/iframe>/.exec(html)?.[0] ?? '';
-  const sandboxed = frame.replace(/src="([^"]+)"/, 'sandbox="allow-scripts" src="$1#?secret=a1b2"');
+  const sandboxed = frame.replace(
+    /src="([^"]+)"/,
+    'sandbox="allow-scripts" style="position:absolute;clip:rect(1px,1px,1px,1px);visibility:hidden" src="$1#?secret=a1b2"',
+  );
   return `${sandboxed}<script>addEventListener('message', ({ data }) => {
     if (data.secret !== 'a1b2') return;
+    document.querySelector('iframe').removeAttribute('style');
     if (data.message === 'height') document.querySelector('iframe').height = data.value;
     if (data.message === 'link') location.href = data.value;
   })</script>`;
@@ -65,12 +69,20 @@ for (const host of ['any site', 'WordPress'])
       response.setHeader('content-type', 'text/html; charset=utf-8').end(`<!doctype html>${body}`);
     });
     await new Promise<void>((listening) => server.listen(0, '127.0.0.1', listening));
-    const page = await browser.newPage();
+    const page = await browser.newPage({ colorScheme: 'dark' });
     try {
       await page.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`);
       const frame = page.frameLocator('iframe');
       await page.waitForFunction(() => Number(document.querySelector('iframe')?.height) > 1000);
       assert.equal(await frame.locator('.cards').evaluate((one) => getComputedStyle(one).display), 'grid');
+      assert.equal(
+        await frame.locator('body').evaluate((one) => getComputedStyle(one).color),
+        'rgb(18, 35, 43)',
+      );
+      const layers = frame
+        .locator('body')
+        .evaluate(() => fetch('/acteurs/carte/couches').then((one) => one.status));
+      assert.equal(await layers, 200);
       await frame.locator('#q').fill('lumivane');
       await frame.locator('#q').press('Enter');
       await page.waitForFunction(() => Number(document.querySelector('iframe')?.height) < 1000);

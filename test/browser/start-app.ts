@@ -64,6 +64,9 @@ const surroundings =
 /** Tests count on the example's team having no member, event, survey or report. Pass `true` in `env` for what users get. */
 export const withoutExampleYear = { TOTEM_EXAMPLE_YEAR: 'false' } as const;
 
+/** What a test sees must not depend on how busy the machine is. */
+const withoutWaitingPage = { TOTEM_VISITOR_WAIT_MS: '0' } as const;
+
 /** This process's environment without the program's own variables. */
 export function cleanEnvironment(): NodeJS.ProcessEnv {
   return Object.fromEntries(Object.entries(process.env).filter(([name]) => !surroundings.test(name)));
@@ -94,7 +97,13 @@ export async function startApp(
     [...program, 'start', '--port', '0', '--data', dataFolder, ...(options.args ?? [])],
     {
       cwd: options.cwd ?? root,
-      env: { ...cleanEnvironment(), ...withoutExampleYear, ...own?.env, ...options.env },
+      env: {
+        ...cleanEnvironment(),
+        ...withoutExampleYear,
+        ...withoutWaitingPage,
+        ...own?.env,
+        ...options.env,
+      },
       stdio: ['ignore', 'pipe', 'pipe'],
     },
   );

@@ -63,7 +63,7 @@ export function asksForProgress(form: Form): boolean {
 }
 
 /** Whether a browser will show the answer as a page. Over plain HTTP, browsers send no `Sec-Fetch-Dest`. */
-function isNavigation({ headers }: Request): boolean {
+export function isNavigation({ headers }: Request): boolean {
   if (headers.has('x-turbo-request-id')) return true;
   const destination = headers.get('sec-fetch-dest');
   return destination === null ? headers.has('upgrade-insecure-requests') : destination === 'document';

@@ -13,6 +13,10 @@ export const jobWords = {
     fr: 'Le site termine un long traitement, un import par exemple. Votre demande est bien reçue et passera ensuite : gardez cette page ouverte, sans la renvoyer.',
     en: 'The site is finishing a long task, such as an import. Your request has been received and will go through next: keep this page open, and do not send it again.',
   },
+  preparing: {
+    fr: 'Cette page est en préparation. Cela peut prendre une minute la première fois.',
+    en: 'This page is being prepared. The first time, that may take a minute.',
+  },
   inProgress: { fr: 'En cours :', en: 'In progress:' },
   percent: { fr: (percent: number) => `${percent} %`, en: (percent: number) => `${percent}%` },
   rows: { fr: (count: string) => `ligne ${count}`, en: (count: string) => `row ${count}` },

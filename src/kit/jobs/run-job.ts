@@ -44,7 +44,7 @@ export function mayBeJob(route: Route, live: Visit['ctx']['live'], database: Dat
 /** The request's own answer if it comes soon, or if its sender cannot follow a job. Otherwise a redirect, and the work goes on. */
 export async function answerAsJob(parts: JobParts): Promise<Response> {
   const { route, visit, database } = parts;
-  // A visitor only waits for a page.
+  // A visitor gets the waiting page of `slow-pages.ts`.
   if (route.job === 'when slow' && cookiesOf(visit).session === null) return parts.work();
   const jobs = jobsOf(visit.ctx.live);
   const known = route.method === 'GET' ? knownAnswer(jobs, route, visit) : null;

@@ -11,6 +11,9 @@ function sendHeight(): void {
   send('height', Math.ceil(document.body.getBoundingClientRect().height));
 }
 
+// WordPress hides the frame until its first message, and a hidden frame is told of no resizing.
+sendHeight();
+addEventListener('load', sendHeight);
 new ResizeObserver(sendHeight).observe(document.body);
 addEventListener('message', ({ source, data }: MessageEvent<{ message?: string } | null>) => {
   if (source === parent && data?.message === 'ready') sendHeight();

@@ -153,7 +153,7 @@ function Document({ visit, options }: { visit: Visit; options: DrawnOptions }) {
     </a>
   );
   return (
-    <html lang={lang}>
+    <html lang={lang} data-light={options.frame === 'lent' || undefined}>
       <head>
         <meta charset="utf-8" />
         <meta name="viewport" content="width=device-width, initial-scale=1" />

@@ -6,6 +6,7 @@ import { json } from '../http/answers.ts';
 import type { Form } from '../http/form.ts';
 import type { Route } from '../http/route.ts';
 import type { Visit } from '../http/visit.ts';
+import { BareDocument } from './bare-document.tsx';
 import { ResendForm } from './resend-form.tsx';
 
 const retryAfterSeconds = 5;
@@ -76,7 +77,6 @@ export async function unavailableAnswer(
   });
 }
 
-/** Without the site's header, whose name, menu and signed-in person come from the database. */
 function UnavailablePage(props: {
   visit: Visit;
   isForm: boolean;
@@ -87,31 +87,19 @@ function UnavailablePage(props: {
   const w = inLang(props.texts, visit.lang);
   const here = visit.url.pathname + visit.url.search;
   return (
-    <html lang={visit.lang}>
-      <head>
-        <meta charset="utf-8" />
-        <meta name="viewport" content="width=device-width, initial-scale=1" />
-        <title>{w.title}</title>
-        <meta name="color-scheme" content="light dark" />
-        <link rel="stylesheet" href={visit.site.styleHref} />
-        <link rel="icon" href="/assets/mark.svg" />
-      </head>
-      <body data-turbo="false">
-        <main class="page" id="main">
-          <div class="notice" data-kind="error" role="alert">
-            <h1>{w.title}</h1>
-            <p id="unavailable">{isForm ? w.unconfirmed : w.cause}</p>
-            {isForm && !form && <p>{w.reload}</p>}
-            {form && <p>{form.text('once') ? `${w.kept} ${w.onlyOnce}` : w.kept}</p>}
-          </div>
-          {form && <ResendForm form={form} action={here} label={w.sendAgain} />}
-          {visit.request.method !== 'POST' && (
-            <a class="button" href={here}>
-              {w.retry}
-            </a>
-          )}
-        </main>
-      </body>
-    </html>
+    <BareDocument visit={visit} title={w.title}>
+      <div class="notice" data-kind="error" role="alert">
+        <h1>{w.title}</h1>
+        <p id="unavailable">{isForm ? w.unconfirmed : w.cause}</p>
+        {isForm && !form && <p>{w.reload}</p>}
+        {form && <p>{form.text('once') ? `${w.kept} ${w.onlyOnce}` : w.kept}</p>}
+      </div>
+      {form && <ResendForm form={form} action={here} label={w.sendAgain} />}
+      {visit.request.method !== 'POST' && (
+        <a class="button" href={here}>
+          {w.retry}
+        </a>
+      )}
+    </BareDocument>
   );
 }

@@ -1,0 +1,34 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { createSlowPages, mayShowWaiting } from './slow-pages.ts';
+
+function visitTo(address, headers = { 'sec-fetch-dest': 'document' }) {
+  const url = new URL(address, 'https://exemple.invalid');
+  return { url, path: url.pathname, lang: 'fr', site: {}, request: new Request(url, { headers }) };
+}
+
+test('a slow page is drawn once, and goes to the browser that waited for it', async () => {
+  const answer = createSlowPages(1);
+  const drawings = [];
+  const draw = () => drawings[drawings.push(Promise.withResolvers()) - 1].promise;
+  const ask = (client, query = '') => answer(visitTo(`/acteurs/carte${query}`), client, draw);
+  for (const waiting of [await ask('a'), await ask('a')])
+    assert.deepEqual([waiting.status, waiting.headers.get('refresh')], [202, '1']);
+  assert.equal((await ask('a', '?_pause=1')).headers.get('refresh'), null);
+  assert.equal(drawings.length, 1);
+  drawings[0].resolve(new Response('carte'));
+  assert.equal((await ask('b')).status, 202);
+  assert.equal(await (await ask('a')).text(), 'carte');
+  drawings[1].reject(new RangeError());
+  await assert.rejects(ask('b'), RangeError);
+  assert.equal((await ask('a')).status, 202);
+});
+
+test('a program, a download and a personal link get no waiting page', () => {
+  const page = { method: 'GET', steady: true };
+  assert.ok(mayShowWaiting(page, visitTo('/acteurs/carte')));
+  assert.ok(mayShowWaiting(page, visitTo('/integrer/carte', { 'sec-fetch-dest': 'iframe' })));
+  assert.ok(!mayShowWaiting(page, visitTo('/acteurs/carte', {})));
+  assert.ok(!mayShowWaiting(page, visitTo('/programme.pdf')));
+  assert.ok(!mayShowWaiting({ method: 'GET' }, visitTo('/connexion/abc')));
+});
