@@ -41,6 +41,22 @@ export { letterheadPath } from './letterhead/rules.ts';
 export { signInLinkKind, unsubscribeLinkKind } from './links/kinds.rules.ts';
 export { hasSecret, isClosedLink, readLink } from './links/queries.ts';
 export { isLinkSecret, lifetimeMs, linkState } from './links/rules.ts';
+export { mailboxOf } from './mail-status/mailbox.rules.ts';
+export {
+  mailStatusesOf,
+  readMailRefusals,
+  unrecordedRefusals,
+  unsubscribedAmong,
+  withMailStatus,
+} from './mail-status/queries.ts';
+export {
+  type HashedAddress,
+  type HashedRefusal,
+  hashedAddress,
+  type MailStatus,
+  mailStatuses,
+  mailStatusSources,
+} from './mail-status/rules.ts';
 export type { HandoverFile } from './mandates/handover.rules.ts';
 export { countHolders } from './mandates/holder-count.queries.ts';
 export {
@@ -61,11 +77,9 @@ export { isSlugOfName, organisationSlug } from './mandates/rules.ts';
 export type { EventSource, InvitedEvent, OfferedEvent } from './outbox/invitation.rules.ts';
 export { hiddenLink } from './outbox/kept-text.rules.ts';
 export type { SenderLook } from './outbox/look.queries.ts';
-export { mailboxOf } from './outbox/mailbox.rules.ts';
 export type { SentMailing } from './outbox/mailing.rules.ts';
 export { type MessageState, messageStates } from './outbox/queries.ts';
 export type { MessageTemplate, TemplateRefusal, TemplateStore } from './outbox/templates.rules.ts';
-export { unsubscribedAmong } from './outbox/unsubscribe.queries.ts';
 export { takenAddresses, withCorrectableAddress } from './privacy/correction.queries.ts';
 export { findRetention } from './privacy/retention.queries.ts';
 export {

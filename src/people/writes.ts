@@ -12,14 +12,22 @@ import { rowsAsJson } from '#kit/db/parameters.ts';
 import { unsubscribeLinkKind } from './links/kinds.rules.ts';
 import { newLink } from './links/rules.ts';
 import { storeLinks } from './links/writes.ts';
+import { hashedAddress } from './mail-status/rules.ts';
+import { refusedAddresses } from './mail-status/writes.ts';
 import type { MailAttachment } from './outbox/attachment.rules.ts';
-import { type BulkOrigin, mailboxHash, withUnsubscribeUrl } from './outbox/bulk.rules.ts';
+import { type BulkOrigin, withUnsubscribeUrl } from './outbox/bulk.rules.ts';
 import { keptText } from './outbox/kept-text.rules.ts';
 import type { OutboxTables } from './outbox/tables.ts';
 
 export { removeOwnSite, setOwnSite } from './core/own-sites.writes.ts';
 export { aboutLink, newLink } from './links/rules.ts';
 export { type Revocation, revokeLinksOf, revokeLinksWhere, storeLinks, useLink } from './links/writes.ts';
+export {
+  removeMailRefusals,
+  storeImportedRefusals,
+  storeMailRefusals,
+  undoImportedRefusals,
+} from './mail-status/writes.ts';
 export { endRolesIn, grantCompanyRoles } from './mandates/company.writes.ts';
 export { postponeHolders, replaceHolders } from './mandates/holders.writes.ts';
 export { changeOrganisationKind } from './mandates/kind.writes.ts';
@@ -131,7 +139,7 @@ function defaultSender(tx: Tx): NonNullable<Message['from']> {
 
 /**
  * Queues mail that its recipients did not ask for, each with its own link to unsubscribe. Answers the id of each message;
- * one whose recipient has unsubscribed is not queued, and is absent. That does not apply to a subscription, which they did ask for.
+ * one whose recipient gets no mailings is not queued, and is absent. That does not apply to a subscription, which they did ask for.
  */
 export async function addBulkMessages<Bulk extends Omit<Message, 'versions'>>(
   tx: Tx,
@@ -140,13 +148,18 @@ export async function addBulkMessages<Bulk extends Omit<Message, 'versions'>>(
 ): Promise<Map<Bulk, string>> {
   const all = messages.map((message) => ({
     message,
-    mailbox: mailboxHash(message.recipient),
+    hashes: hashedAddress(message.recipient),
     link: newLink(unsubscribeLinkKind, origin.at),
   }));
-  const { rows } = await sql<{ mailbox: string }>`select mailbox_hash as mailbox from people.unsubscription
-    where mailbox_hash = any(${all.map((one) => one.mailbox)}::text[])`.execute(tx);
-  const refusing = new Set(rows.map((row) => row.mailbox));
-  const sent = all.filter((one) => origin.subscriptionPath !== undefined || !refusing.has(one.mailbox));
+  const from = messages[0]?.from ?? defaultSender(tx);
+  const refusing = await refusedAddresses(
+    tx,
+    from === 'site' ? {} : from,
+    all.map((one) => one.hashes),
+  );
+  const sent = all.filter(
+    (one) => origin.subscriptionPath !== undefined || !refusing.has(one.hashes.addressHash),
+  );
   const ids = await addMessages(
     tx,
     sent.map(({ message, link }) => ({
@@ -159,7 +172,11 @@ export async function addBulkMessages<Bulk extends Omit<Message, 'versions'>>(
   );
   await storeLinks(
     tx,
-    sent.map(({ link, mailbox }, index) => ({ link, mailbox_hash: mailbox, message_id: ids[index] })),
+    sent.map(({ link, hashes }, index) => ({
+      link,
+      mailbox_hash: hashes.mailboxHash,
+      message_id: ids[index],
+    })),
   );
   return new Map(sent.map(({ message }, index) => [message, present(ids[index], 'a message has an id')]));
 }

@@ -29,6 +29,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'links',
     'letterhead',
     'waiting-mail',
+    'mail-status',
     'outbox',
     'mandates',
     'handover',

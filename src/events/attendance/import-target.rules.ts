@@ -1,5 +1,7 @@
 // The columns of a list of attendees. Only whole cells that are certain are known: the page asks about the others.
+
 import { mostly, samplesOf } from '#kit/imports/column-values.ts';
+import { mailRefusalField } from '#kit/imports/mail-refusals/columns.ts';
 import {
   isDescriptive,
   personFields,
@@ -143,6 +145,7 @@ export const attendeesTarget: ImportTarget = {
   fillers: personFillers,
   fields: [
     ...personFields,
+    mailRefusalField,
     {
       name: 'status',
       label: { fr: 'Statut de l’inscription', en: 'Registration status' },

@@ -1,4 +1,5 @@
 // Asks about the columns themselves: one that is missing, one that is not read but may matter, and how dates and numbers are written.
+
 import {
   firstDistinct,
   mapWithPauses,
@@ -18,6 +19,7 @@ import {
 import type { StoredRows } from '../tables/stored-rows.ts';
 import { columnName } from './answers.ts';
 import { holdsFewWords, mostly, testedMax } from './column-values.ts';
+import { mailRefusalField } from './mail-refusals/columns.ts';
 import { questionWords } from './messages.ts';
 import { type Ask, questionName, type ValueOption } from './questions.ts';
 import { type ColumnChoice, fieldOf, type ImportTarget, type TargetField } from './target.ts';
@@ -100,10 +102,12 @@ export function askUnreadColumns(
   );
   const open = free.filter((field) => field.decides);
   const options: ValueOption[] = [
-    ...[...open, ...free.filter((field) => !field.decides)].map(({ name, label }) => ({
-      value: name,
-      label,
-    })),
+    ...[...open, ...free.filter((field) => !field.decides && field !== mailRefusalField)].map(
+      ({ name, label }) => ({
+        value: name,
+        label,
+      }),
+    ),
     { value: ignored, label: questionWords.ignoreColumn },
   ];
   return mapWithPauses(columns, async (column) => {

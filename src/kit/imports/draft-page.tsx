@@ -8,6 +8,7 @@ import { Notice } from '../ui/notice.tsx';
 import type { ChoiceFault } from './answers.ts';
 import { choicesPage } from './choices-page.tsx';
 import { type Draft, planDraft, planHash, type ReadDraft } from './draft.ts';
+import { refusalWords } from './mail-refusals/messages.ts';
 import { importRefusals, previewWords } from './messages.ts';
 import { ImportPreview } from './preview-rows.tsx';
 import { hasColumns, openFaults } from './review.ts';
@@ -67,6 +68,7 @@ export async function draftPage<Place, Open extends { readonly place: Place }, I
     ...(hasColumns(sent) ? openFaults(review) : review.faults),
     ...(plan?.blocked ? [{ field: null, sentence: plan.blocked }] : []),
   ];
+  const onlyRefuses = plan?.mailRefusals !== undefined && plan.items.length === 0;
   return choicesPage(visit, {
     title: plan ? w.title : undefined,
     kicker: fileName || upload.title,
@@ -84,7 +86,12 @@ export async function draftPage<Place, Open extends { readonly place: Place }, I
     ),
     confirm:
       plan && !plan.blocked
-        ? { label: spec.words.apply[lang](plan.items.length, plan.items), isEmpty: plan.items.length === 0 }
+        ? {
+            label: onlyRefuses
+              ? refusalWords.record[lang]
+              : spec.words.apply[lang](plan.items.length, plan.items),
+            isEmpty: plan.items.length === 0 && !onlyRefuses,
+          }
         : null,
     after,
   });

@@ -1,7 +1,8 @@
 // A file between its upload and its import: reading it, planning it, and applying the plan that was previewed.
+
 import type { Lang } from '../base/i18n.ts';
 import { sha256 } from '../base/ids.ts';
-import { present, refuse } from '../base/result.ts';
+import { ok, present, refuse } from '../base/result.ts';
 import { plainWords } from '../base/text.ts';
 import { type ActionContext, actionContextOf } from '../context/action-context.ts';
 import { readOnly, type Tx } from '../db/database.ts';
@@ -12,6 +13,8 @@ import { isSummaryRow } from '../tables/layout.ts';
 import { type SheetHead, storeSheets } from '../tables/read-sheets.ts';
 import { isAboutHeader, sentColumns } from './answers.ts';
 import { importRows, whyUnread } from './cells.ts';
+import { refusalWords } from './mail-refusals/messages.ts';
+import { type MailRefusal, refusalsOfRow } from './mail-refusals/rows.ts';
 import { rememberChoices, rememberedChoices } from './memory.ts';
 import { unreadRowWords } from './messages.ts';
 import type { PreviewRow } from './preview-rows.tsx';
@@ -93,14 +96,23 @@ function whySetAside(row: ChosenRow, { columns }: Choices): keyof typeof unreadR
 }
 
 /** What the import would do with every row. The plan's own questions join the review's. */
-export function planDraft<Place, Open extends { readonly place: Place }, Item, Event>(
+export async function planDraft<Place, Open extends { readonly place: Place }, Item, Event>(
   spec: ImportSpec<Place, Open, Item, Event>,
   { hand, lang }: { readonly hand: ActionContext; readonly lang: Lang },
   open: Open,
   review: Review,
 ): Promise<ImportPlan<Item>> {
   reportProgress(hand.ctx, 'checking');
-  return planRows(review, lang, (file) => spec.plan(hand, open, file));
+  const plan = await planRows(review, lang, (file) => spec.plan(hand, open, file));
+  const mailRefusals = (await spec.mailRefusals?.unrecorded(hand.ctx, refusalsOfFile(review))) ?? [];
+  if (mailRefusals.length === 0 || plan.blocked) return plan;
+  const note = refusalWords.note[lang](new Set(mailRefusals.map((one) => one.email)).size);
+  return { ...plan, mailRefusals, notes: [...(plan.notes ?? []), note] };
+}
+
+/** A row that the plan leaves out still says that its address refuses mail. */
+function refusalsOfFile({ rows, choices }: Review): MailRefusal[] {
+  return [...rows].flatMap((row) => (row.ragged ? [] : refusalsOfRow(row.cells, choices.columns)));
 }
 
 /** Gives the readable rows to `planFile`, and accounts for the others. */
@@ -141,8 +153,9 @@ export async function planRows<Item>(
 }
 
 /** Sent with the button, so that what is imported is what was previewed. */
-export function planHash({ items }: ImportPlan<unknown>): string {
-  return sha256(JSON.stringify(items, (_, value) => (typeof value === 'bigint' ? `${value}` : value)));
+export function planHash({ items, mailRefusals = [] }: ImportPlan<unknown>): string {
+  const written = [...items, ...mailRefusals];
+  return sha256(JSON.stringify(written, (_, value) => (typeof value === 'bigint' ? `${value}` : value)));
 }
 
 /** Plans again under the lock, and applies the plan if it is the one that was `seen`. */
@@ -156,9 +169,10 @@ export async function applyDraft<Place, Open extends { readonly place: Place }, 
   await spec.lock?.(tx, open.place, hand);
   const reader = { hand: { ...hand, ctx: { ...hand.ctx, db: readOnly(tx) } }, lang: visit.lang };
   const plan = await planDraft(spec, reader, open, review);
-  if (plan.items.length === 0 || openFaults(review).length > 0 || planHash(plan) !== seen)
-    return refuse('IMPORT_CHANGED');
+  const isEmpty = plan.items.length === 0 && !plan.mailRefusals;
+  if (isEmpty || openFaults(review).length > 0 || planHash(plan) !== seen) return refuse('IMPORT_CHANGED');
   await rememberChoices(tx, id, spec.owner(hand, open.place), review);
   reportProgress(visit.ctx, 'writing');
-  return spec.apply(tx, hand, open, plan.items);
+  await spec.mailRefusals?.store(tx, hand.ctx, refusalsOfFile(review), id);
+  return plan.items.length === 0 ? ok({ added: [], events: [] }) : spec.apply(tx, hand, open, plan.items);
 }

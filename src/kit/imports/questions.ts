@@ -47,6 +47,8 @@ type Answers = Readonly<Record<string, string>>;
 export const asksField = 'asks';
 /** Sent by the forms that ask about running totals, a title's year and the new companies of a list of rounds. */
 export const asksAmountsField = 'asksAmounts';
+/** Sent by the forms that ask who refuses mail. */
+export const asksRefusalsField = 'asksRefusals';
 /** The option of a list that is not answered yet. */
 export const unanswered = '?';
 

@@ -10,11 +10,12 @@ import { storeSheetRows } from '../tables/stored-rows.ts';
 import { type ChoiceFault, choiceFaults, questionFault, valueField } from './answers.ts';
 import { askMissingColumns, askNotation, askUnreadColumns } from './doubts.ts';
 import { guessFields } from './guess.ts';
+import { withMailRefusals } from './mail-refusals/columns.ts';
 import { choiceFaultWords } from './messages.ts';
 import { markPacificFrancs } from './pacific-francs.ts';
 import { askRunningTotals, requiredFields, withStatedYears } from './periods.ts';
 import { likeness, sampleRows, withUnit } from './propose.ts';
-import { isFromProgram, Questions } from './questions.ts';
+import { asksRefusalsField, isFromProgram, Questions } from './questions.ts';
 import { type ChosenRows, rowFilter } from './rows.ts';
 import { withSuggestions } from './suggestions.ts';
 import { type Choices, type ColumnChoice, fieldOf, type ImportTarget } from './target.ts';
@@ -69,6 +70,7 @@ async function settledFields(
   { target, sheet, choices, rows }: Pick<Review, 'target' | 'sheet' | 'choices' | 'rows'>,
   { ask }: Questions,
   form: Form | undefined,
+  answers: Choices['answers'],
 ): Promise<readonly ColumnChoice[]> {
   const { headerLine } = choices;
   const headings = choices.columns.map((one) => one.heading);
@@ -89,7 +91,11 @@ async function settledFields(
     ask,
     rows,
   );
-  const named = await askUnreadColumns(target, complete, rows, { ask, removed });
+  const withRefusals = await withMailRefusals(target, complete, rows, {
+    ask: form?.text(asksRefusalsField) === '' || isFromProgram(form) ? null : ask,
+    isSuggested: (question) => !hasColumns(form) && answers[question] === undefined,
+  });
+  const named = await askUnreadColumns(target, withRefusals, rows, { ask, removed });
   const columns = askRunningTotals(target, named, { titles, ask, guessed }).map((column) =>
     column.field === choices.columns[column.index]?.field
       ? column
@@ -157,7 +163,13 @@ export async function reviewChoices(
   const data = await rows.where(
     (row) => !row.hidden && !row.ragged && !row.isTitle && !isSummaryRow(row.cells),
   );
-  const fields = await settledFields({ target, sheet, choices: chosen, rows: data }, questions, form);
+  const answers = { ...sameList?.answers, ...made?.answers };
+  const fields = await settledFields(
+    { target, sheet, choices: chosen, rows: data },
+    questions,
+    form,
+    answers,
+  );
   const settled = target.settle?.(fields, data, questions.ask) ?? fields;
   const columns = await askNotation(target, settled, all, questions.ask);
   const answered = { ...chosen, columns, answers: { ...chosen.answers, ...questions.answers() } };

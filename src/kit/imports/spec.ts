@@ -1,13 +1,16 @@
 // What a feature supplies to be imported into. See docs/reference/imports.md.
+
 import type { VNode } from 'preact';
 import type { Lang, Said } from '../base/i18n.ts';
 import type { Result } from '../base/result.ts';
 import type { ActionContext } from '../context/action-context.ts';
+import type { Ctx } from '../context/ctx.ts';
 import type { Tx } from '../db/database.ts';
 import type { ActPage } from '../forms/act-screens.tsx';
 import type { FormRefusal } from '../forms/faults.ts';
 import type { Visit } from '../http/visit.ts';
 import type { ImportRow } from './cells.ts';
+import type { MailRefusal } from './mail-refusals/rows.ts';
 import type { PreviewRow } from './preview-rows.tsx';
 import type { PreviewTotal } from './preview-totals.tsx';
 import type { Ask } from './questions.ts';
@@ -41,6 +44,8 @@ export interface ImportFile {
 export interface ImportPlan<Item> {
   /** What `apply` writes. The same file and data must give the same items: no new id, no time. */
   readonly items: readonly Item[];
+  /** The refusals of mail that are not recorded yet. `planDraft` adds them. */
+  readonly mailRefusals?: readonly MailRefusal[];
   /** What becomes of each row. A row may have several. */
   readonly rows: readonly PreviewRow[];
   /** What the preview says of the whole file, above its rows. */
@@ -62,6 +67,11 @@ export interface ImportSpec<Place, Open extends { readonly place: Place }, Item,
   readonly refusals: Readonly<Record<string, Said>>;
   readonly words: {
     readonly apply: Readonly<Record<Lang, (count: number, items: readonly Item[]) => string>>;
+  };
+  /** For a target that has `mailRefusalField`. */
+  readonly mailRefusals?: {
+    unrecorded(ctx: Ctx, refusals: readonly MailRefusal[]): Promise<MailRefusal[]>;
+    store(tx: Tx, ctx: Ctx, refusals: readonly MailRefusal[], importId: string): Promise<void>;
   };
   /** Throws `Stop` for whoever may not. */
   load(visit: Visit): Place | Promise<Place>;

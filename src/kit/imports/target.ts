@@ -8,6 +8,7 @@ import type { DayOrder } from '../tables/notation.ts';
 import type { SheetRow } from '../tables/sheet.ts';
 import type { StoredRows } from '../tables/stored-rows.ts';
 import type { ValueKind } from './column-values.ts';
+import type { RefusalReading } from './mail-refusals/rows.ts';
 import type { Ask, ValueOption } from './questions.ts';
 
 export type { ValueOption };
@@ -138,6 +139,8 @@ export interface ColumnChoice {
   readonly dateOrder?: DateOrder;
   /** How its ambiguous dates or numbers are read, as the file shows or as was answered. */
   readonly notation?: { readonly order?: DayOrder; readonly mark?: DecimalMark };
+  /** Set where it says who refuses mail. */
+  readonly refusals?: RefusalReading;
   /** The year of its values, where it was asked for. */
   readonly year?: string;
   /** It had values and was left out, where unknown columns are kept by default. */

@@ -20,7 +20,7 @@ import { tableExtensions, tableUpload } from '../tables/upload.ts';
 import { applyDraft, type Draft, planHash, type ReadDraft, readDraft } from './draft.ts';
 import { draftPage, withPlan } from './draft-page.tsx';
 import { importRefusals, uploadWords } from './messages.ts';
-import { asksAmountsField, asksField, isFromProgram } from './questions.ts';
+import { asksAmountsField, asksField, asksRefusalsField, isFromProgram } from './questions.ts';
 import { openFaults, type Review } from './review.ts';
 import type { ImportResult, ImportSpec } from './spec.ts';
 import { readTableBytes, readTableUpload } from './upload.ts';
@@ -110,7 +110,7 @@ function uploadForm<Place, Item, Event>(spec: UnstoredImportSpec<Place, Item, Ev
           { kind: 'files', name: field, label: w.file, hint: w.notKept, accept: tableExtensions },
           ...(shown.questions ?? []),
         ],
-        hidden: { [asksField]: 'yes', [asksAmountsField]: 'yes' },
+        hidden: { [asksField]: 'yes', [asksAmountsField]: 'yes', [asksRefusalsField]: 'yes' },
         button: w.next,
         data: { turbo: 'false' },
       };

@@ -3,6 +3,11 @@ import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 export const outboxData: DataDeclaration = {
   download: { none: 'Accounts and their mail: each person exports their own' },
   tables: {
+    'people.mail_refusal': {
+      plain: 'status source import_id',
+      personal: 'address_hash',
+      people: { mailbox_hash: { kind: 'unsubscription', erase: 'keep', exported: 'rows' } },
+    },
     'people.mailbox_request': {
       plain: 'form',
       people: { mailbox_hash: { kind: 'mail', erase: 'delete', exported: 'rows' } },

@@ -1,6 +1,6 @@
 import { addressIn, type Lang, type Said } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
-import { mailboxOf } from './mailbox.rules.ts';
+import { mailboxOf } from '../mail-status/mailbox.rules.ts';
 
 const footer: Said = {
   fr: 'Pour ne plus recevoir ces envois groupés :',

@@ -7,6 +7,8 @@ import type { MailAbout } from '#kit/context/mail-topic.ts';
 import { readOnly } from '#kit/db/database.ts';
 import type { RecurringTask } from '#kit/jobs/recurring-task.ts';
 import type { Log } from '#kit/ui/handle.ts';
+import { isDeadAddress } from '../mail-status/rules.ts';
+import { forgetDeadAddress, noteDeadAddress } from '../mail-status/writes.ts';
 import { stillHolds } from '../waiting-mail/queries.ts';
 import { dropMessages } from '../waiting-mail/writes.ts';
 import { attachmentPdf } from './attachment.queries.ts';
@@ -219,13 +221,15 @@ export async function markSent(ctx: Ctx, { id, attempts }: Pick<Claimed, 'id' | 
   const event = { event: 'message.sent', subject: `people/message/${id}`, data: { attempts } };
   await record<null, never>(ctx, event, async (tx) => {
     // Once sent, the words go: they may hold a link that still opens, and nobody needs them here.
-    await tx
+    const sent = await tx
       .withTables<OutboxTables>()
       .updateTable('people.outbox_message')
       .set({ state: 'sent', sent_at: ctx.now(), attempts, failure: null, last_error: null })
       .set({ body: '', attachment: null, reply_to: null })
       .where('id', '=', id)
-      .execute();
+      .returning(['recipient', 'refused_at'])
+      .executeTakeFirst();
+    if (sent?.refused_at) await forgetDeadAddress(tx, sent.recipient);
     return ok(null);
   });
 }
@@ -277,6 +281,7 @@ async function markFailed(ctx: Ctx, message: Claimed, { error, pauses }: Refusal
         .where('id', '=', id)
         .where('state', '=', 'sending')
         .execute();
+      if (failure === 'permanent' && isDeadAddress(answer)) await noteDeadAddress(tx, id, at);
       // One refused login, not one for each message: a provider would lock the account.
       if (pauses && retryAt !== null)
         await update

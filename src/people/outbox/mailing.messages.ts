@@ -208,6 +208,8 @@ export const unsubscribeWords = {
     en: 'This link is no longer valid. Use the one in the latest email you received.',
   },
   excluded: { fr: 'adresse désabonnée', en: 'unsubscribed' },
+  objected: { fr: 'opposition enregistrée', en: 'objection recorded' },
+  dead: { fr: 'adresse invalide', en: 'invalid address' },
 } as const;
 
 export const closedWords = {

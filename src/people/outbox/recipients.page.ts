@@ -4,6 +4,8 @@ import { postedForm } from '#kit/forms/uploaded-form.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Recipient } from '#kit/lists/list.ts';
 import { addressesHiddenFromDemo } from '../core/demo.queries.ts';
+import { mailStatusesOf } from '../mail-status/queries.ts';
+import { mailStatuses } from '../mail-status/rules.ts';
 import { skipsClosed } from './closed.component.ts';
 import { closedWords, unsubscribeWords } from './mailing.messages.ts';
 import {
@@ -13,7 +15,6 @@ import {
   mailingTo,
   withoutAddresses,
 } from './mailing.rules.ts';
-import { unsubscribedAmong } from './unsubscribe.queries.ts';
 
 /** By id, the names of those of these organisations that have closed or were archived. */
 export type ClosedAmong = (ctx: Ctx, actorIds: readonly string[]) => Promise<ReadonlyMap<string, string>>;
@@ -55,9 +56,15 @@ export async function withoutUnsubscribed(
   { ctx, lang }: Visit,
   recipients: readonly Recipient[],
 ): Promise<Recipient[]> {
-  const refusing = await unsubscribedAmong(
+  const statuses = await mailStatusesOf(
     ctx,
     recipients.flatMap((one) => one.addresses),
   );
-  return withoutAddresses(recipients, refusing, unsubscribeWords.excluded[lang]);
+  let kept = [...recipients];
+  for (const status of mailStatuses) {
+    const refusing = [...statuses].flatMap(([address, one]) => (one.status === status ? address : []));
+    const reason = unsubscribeWords[status === 'unsubscribed' ? 'excluded' : status][lang];
+    kept = withoutAddresses(kept, new Set(refusing), reason);
+  }
+  return kept;
 }

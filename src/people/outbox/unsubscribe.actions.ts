@@ -3,9 +3,10 @@ import { type Repeated, runAction } from '#journal/action.ts';
 import { ok, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { everybody } from '#kit/http/route-line.ts';
-import type { UnsubscribeLink } from './unsubscribe.queries.ts';
+import { dropMessages } from '../waiting-mail/writes.ts';
+import { objectsToSenderOf, type UnsubscribeLink } from './unsubscribe.queries.ts';
 
-/** Unsubscribing also cancels the bulk mail that still waits for this address. */
+/** Unsubscribing also cancels the bulk mail that has not left for this address. Subscribing again also lifts an objection. */
 export function setSubscription(
   ctx: Ctx,
   { mailboxHash, messageId }: UnsubscribeLink,
@@ -25,11 +26,13 @@ export function setSubscription(
         ? sql`delete from people.unsubscription where mailbox_hash = ${mailboxHash}`
         : sql`insert into people.unsubscription values (${mailboxHash}, ${ctx.now()}) on conflict do nothing`
       ).execute(tx);
-      if (!subscribed)
-        await sql`update people.outbox_message set state = 'given_up', body = '', reply_to = null, last_error = null
-          where state = 'waiting' and id in (select message_id from people.unsubscribe_link where mailbox_hash = ${mailboxHash})`.execute(
-          tx,
-        );
+      if (subscribed) {
+        const lifted = await sql`delete from people.mail_refusal
+          where mailbox_hash = ${mailboxHash} and ${objectsToSenderOf(sql`${messageId}`)}`.execute(tx);
+        return ok(Boolean(numAffectedRows || lifted.numAffectedRows));
+      }
+      const theirs = sql`select message_id from people.unsubscribe_link where mailbox_hash = ${mailboxHash}`;
+      await dropMessages(tx, sql`body <> '' and id in (${theirs})`, 'refused');
       return ok(Boolean(numAffectedRows));
     },
   });

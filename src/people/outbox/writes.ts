@@ -7,7 +7,7 @@ import {
   mailboxOf,
   mailboxRetryAt,
   mailboxWindowMs,
-} from './mailbox.rules.ts';
+} from '../mail-status/mailbox.rules.ts';
 
 /**
  * Counts an anonymous request for mail to this address. Answers null when it may be sent, else when the mailbox accepts one again;

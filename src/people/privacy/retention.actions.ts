@@ -3,7 +3,7 @@ import { type Repeated, runAction } from '#journal/action.ts';
 import { ok, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { those } from '#kit/http/route-line.ts';
-import { mailboxWindowMs } from '../outbox/mailbox.rules.ts';
+import { mailboxWindowMs } from '../mail-status/mailbox.rules.ts';
 import { eraseMessages } from '../outbox/writes.ts';
 import { privacyPermissions } from './permissions.ts';
 import { findRetention } from './retention.queries.ts';

@@ -6,7 +6,7 @@ import { declaredTables } from '#kit/context/declared-tables.ts';
 import { namePattern } from '#kit/db/mentions.ts';
 import { demoAccount } from '../core/demo.queries.ts';
 import { isDemoAddress } from '../core/demo.rules.ts';
-import { mailboxOf } from '../outbox/mailbox.rules.ts';
+import { mailboxOf } from '../mail-status/mailbox.rules.ts';
 import { knownAddresses } from './addresses.queries.ts';
 
 type Reader = Pick<Ctx, 'db' | 'data'>;

@@ -3,6 +3,7 @@ import type { Said } from '#kit/base/i18n.ts';
 import { withFewerRepeats } from '#kit/base/sequence.ts';
 import { mostly, samplesOf } from '#kit/imports/column-values.ts';
 import { reducedField } from '#kit/imports/guess.ts';
+import { mailRefusalField } from '#kit/imports/mail-refusals/columns.ts';
 import { yearsOfHeading } from '#kit/imports/periods.ts';
 import type { Ask } from '#kit/imports/questions.ts';
 import {
@@ -258,6 +259,7 @@ export function actorsTarget(terms: TerritoryTerms): ImportTarget {
     label: { fr: 'Une liste d’organisations', en: 'A list of organisations' },
     fields: [
       ...shipped.toSpliced(importFields.indexOf('summary_en') + 1, 0, bilingualSummary),
+      mailRefusalField,
       ...figures,
       raisedTarget,
       unit,
@@ -311,23 +313,26 @@ function indicatorOfHeading(heading: string, indicators: readonly Indicator[]): 
 
 /** The chosen columns, as the planner reads them and as an import keeps them. */
 export function mappedColumns({ columns }: { readonly columns: readonly PlacedColumn[] }): MappedColumn[] {
-  return columns.map(({ index, heading, field, power, keep, dateOrder, values, placeRole, year: asked }) => {
-    const code = /^figure:(.+)/.exec(field ?? '')?.[1];
-    const year = asked ?? yearsOfHeading(heading)[0] ?? '';
-    const figure = code === undefined ? undefined : { code, year, power: power ?? 0 };
-    return {
-      index,
-      heading,
-      field: field === keptAddress ? 'address' : (importFields.find((one) => one === field) ?? null),
-      figure,
-      keep,
-      dateOrder,
-      values,
-      placeRole,
-      isBilingual: field === bilingualSummary.name || undefined,
-      own: ownOf(field === keptAddress ? 'column:text:new' : field),
-    };
-  });
+  return columns.map(
+    ({ index, heading, field, power, keep, dateOrder, values, placeRole, refusals, year: asked }) => {
+      const code = /^figure:(.+)/.exec(field ?? '')?.[1];
+      const year = asked ?? yearsOfHeading(heading)[0] ?? '';
+      const figure = code === undefined ? undefined : { code, year, power: power ?? 0 };
+      return {
+        index,
+        heading,
+        field: field === keptAddress ? 'address' : (importFields.find((one) => one === field) ?? null),
+        figure,
+        keep,
+        dateOrder,
+        values,
+        placeRole,
+        refusals,
+        isBilingual: field === bilingualSummary.name || undefined,
+        own: ownOf(field === keptAddress ? 'column:text:new' : field),
+      };
+    },
+  );
 }
 
 export interface ActorsChoiceFault {

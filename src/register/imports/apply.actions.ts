@@ -21,6 +21,7 @@ import { writePlan } from './batches/write-plan.actions.ts';
 import { storeKeptApart } from './identity/kept-apart.actions.ts';
 import { createOwn } from './own.actions.ts';
 import { type ImportPlan, planOfImport } from './plan.queries.ts';
+import type { PlannedRow } from './plan-import.rules.ts';
 import { storeJudged } from './preview.actions.ts';
 import { holdImport, type ImportNow } from './queries.ts';
 import { discardFile } from './upload.actions.ts';
@@ -66,7 +67,10 @@ export async function applyImport(
       const judged = await judgedAgain({ ...ctx, db: tx }, held, given, acting.id);
       if (!judged.ok) return judged;
       const plan = judged.value;
-      if (plan.counts.created + plan.counts.updated === 0) return refuse('NOTHING_TO_IMPORT');
+      const refusesMail = ({ remarks }: PlannedRow): boolean =>
+        remarks.some(({ code }) => code === 'MAIL_REFUSED');
+      if (plan.counts.created + plan.counts.updated === 0 && !plan.rows.some(refusesMail))
+        return refuse('NOTHING_TO_IMPORT');
       const chosen = present(held.judged, 'a plan comes from chosen columns');
       const columns = await createOwn(tx, ctx, chosen.columns, plan.rows, { acting, at });
       const writer = { ...(await openWriter(tx, { ctx, viewer })), isSilent: true };

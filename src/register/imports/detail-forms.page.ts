@@ -6,6 +6,7 @@ import { declareForm } from '#kit/forms/declare-form.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { rowsInSight } from '#kit/imports/folded-rows.tsx';
+import { refusalWords } from '#kit/imports/mail-refusals/messages.ts';
 import { progressField } from '#kit/jobs/job-request.ts';
 import { redirectProgramsTo } from '#kit/jobs/progress.ts';
 import { isAcceptable, isAlert } from '../model/import-row.rules.ts';
@@ -37,7 +38,7 @@ export interface Preview {
   /** The values typed in Totem that the file would replace, and the rows that name several profiles. */
   readonly asked: readonly DoubtfulRow[];
   /** Drawn inside the form, before and after its questions, so that its button stays in sight. */
-  readonly content?: { readonly summary: VNode; readonly rows: VNode };
+  readonly content?: { readonly refusesMail: boolean; readonly summary: VNode; readonly rows: VNode };
 }
 
 export function unseenRows(remarks: readonly RemarkCount[]): number {
@@ -125,6 +126,7 @@ export const confirmForm = declareForm({
     const { id, judged } = preview.draft;
     const { created = 0, updated = 0 } = judged?.counts ?? {};
     const { content } = preview;
+    const withoutChanges = content?.refusesMail ? refusalWords.record[lang] : w.confirmTicked;
     return {
       path: `${importsPath}/${id}/application`,
       hidden: { ...progressField, difference: judged?.difference ?? '' },
@@ -143,7 +145,7 @@ export const confirmForm = declareForm({
       ],
       button:
         created + updated === 0
-          ? w.confirmTicked
+          ? withoutChanges
           : w.confirm(created, updated, [formatNumber(created, lang), formatNumber(updated, lang)]),
     };
   },

@@ -7,6 +7,7 @@ import { found } from '#kit/http/stop.ts';
 import { streamOf } from '#kit/http/stream-of.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { FoldedRows, rowsInSight } from '#kit/imports/folded-rows.tsx';
+import { refusalWords } from '#kit/imports/mail-refusals/messages.ts';
 import { PreviewTotals } from '#kit/imports/preview-totals.tsx';
 import type { JobOnRecord } from '#kit/jobs/progress.ts';
 import { Notice, type NoticeProps } from '#kit/ui/notice.tsx';
@@ -101,7 +102,7 @@ async function drawImport(visit: Visit, one: ImportNow): Promise<Response> {
 function Confirmation({ visit, judged, preview }: { visit: Visit; judged: Judged; preview: Preview }): VNode {
   const w = inLang(importStepsWords, visit.lang);
   const { created, updated, unchanged } = judged.counts;
-  const nothing = created + updated === 0;
+  const nothing = created + updated === 0 && !preview.content?.refusesMail;
   const why = isExport(preview.draft, judged.columns) ? summaryWords.unedited[visit.lang] : w.nothing;
   const hasForm = !nothing || preview.acceptable.length + preview.asked.length > 0;
   return (
@@ -124,7 +125,8 @@ async function drawJudged(visit: Visit, one: ImportNow, judged: Judged): Promise
   const rows = await drawRows(visit, one, judged, remarks);
   const left = one.state !== 'undone' && <Left visit={visit} left={await departures(visit.ctx, one)} />;
   if (one.state !== 'draft') return <>{[summary, left, rows]}</>;
-  const preview = { ...(await previewOf(visit, one)), content: { summary, rows } };
+  const refusesMail = remarks.some(({ code }) => code === 'MAIL_REFUSED');
+  const preview = { ...(await previewOf(visit, one)), content: { summary, rows, refusesMail } };
   return (
     <>
       <Confirmation visit={visit} judged={judged} preview={preview} />
@@ -192,6 +194,7 @@ async function drawSummary(
     isExport(one, judged.columns) && /_|^(?:mark|profile|source|Fonds levés|Funds raised)$/.test(heading);
   const applied = isExport(one, judged.columns) ? await appliedHeadings(visit.ctx, judged.columns) : [];
   const made = await draftChoices(visit.ctx.db, one);
+  const refusing = remarks.find(({ code }) => code === 'MAIL_REFUSED');
   const choices = made && {
     ...made,
     columns: made.columns.filter(
@@ -222,6 +225,7 @@ async function drawSummary(
           totals={await amountTotals(visit.ctx.db, one.id, made, visit.lang)}
         />
       )}
+      {refusing && <Notice kind="info" text={refusalWords.note[visit.lang](refusing.rows)} />}
       <Changes visit={visit} one={one} path={path} judged={judged} rows={updated} />
       <ChangeCounts visit={visit} counts={counts} />
       <Dropped lang={visit.lang} remarks={remarks} named={named} hidden={counts.get('beside') ?? 0} />

@@ -187,6 +187,7 @@ export const remarkWords: Readonly<Record<RowCode, Said>> = {
   },
   MAY_BE_KNOWN: { fr: 'ressemble à une organisation existante', en: 'resembles an existing organisation' },
   NOTHING_SHOWN: { fr: 'aucun changement visible sur la page', en: 'no visible change on the page' },
+  MAIL_REFUSED: { fr: 'adresse exclue des envois groupés', en: 'address excluded from mailings' },
   CONTACT: { fr: 'contact privé', en: 'private contact' },
   EMAIL_UNREAD: { fr: 'adresse e-mail non valide, laissée de côté', en: 'invalid e-mail address, ignored' },
   OWN_VALUE: { fr: 'valeur enregistrée', en: 'value saved' },

@@ -1,7 +1,9 @@
 // The columns of a list of members, and how they are recognised.
+
 import type { Sequence } from '#kit/base/sequence.ts';
 import { mostly, samplesOf } from '#kit/imports/column-values.ts';
 import { targetField } from '#kit/imports/field-target.ts';
+import { mailRefusalField } from '#kit/imports/mail-refusals/columns.ts';
 import {
   isDescriptive,
   personFields,
@@ -151,6 +153,7 @@ export const membersTarget: ImportTarget = {
   fillers: [...personFillers, 'adhésion', 'membership'],
   fields: [
     ...personFields,
+    mailRefusalField,
     { name: 'siren', label: { fr: 'SIREN', en: 'SIREN' }, headings: ['siren', 'siret'], holds: 'siren' },
     {
       name: 'website',

@@ -377,6 +377,7 @@ export interface MappedColumn {
   /** The order of day and month that a program gave for this column. */
   readonly dateOrder?: DateOrder;
   readonly values?: ColumnChoice['values'];
+  readonly refusals?: ColumnChoice['refusals'];
   /**
    * How it helps to place a row, besides filling its field: its towns are in several countries, it names the row's region or country,
    * or it gives the town where no other column does.

@@ -103,6 +103,7 @@ export type RowNoteCode =
   | 'KEPT_APART'
   | 'NOTHING_SHOWN'
   | 'CONTACT'
+  | 'MAIL_REFUSED'
   | 'EMAIL_UNREAD'
   | 'OWN_VALUE'
   | 'OWN_VALUE_UNREAD'

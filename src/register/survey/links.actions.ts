@@ -72,7 +72,7 @@ function issueLinks(
       const chosen = await choose(tx);
       if (!chosen.ok) return chosen;
       const refusing = await unsubscribedAmong(
-        { db: tx },
+        { db: tx, territory: ctx.territory },
         chosen.value.flatMap((one) => one.email ?? []),
       );
       const issued = chosen.value
@@ -211,7 +211,7 @@ export function reissue(ctx: Ctx, sending: Sending, id: string, email: string | 
     const read = async (): Promise<Invitation> =>
       found((await readInvitations({ db: tx }, sending.campaignId)).find((one) => one.id === id));
     const { actorId, contactId, email: former } = await read();
-    if (email !== null && (await unsubscribedAmong({ db: tx }, [email])).size > 0)
+    if (email !== null && (await unsubscribedAmong({ db: tx, territory: ctx.territory }, [email])).size > 0)
       return refuse('UNSUBSCRIBED');
     if (email !== null && contactId !== null)
       await sql`update register.contact set email = ${email} where id = ${contactId}`.execute(tx);

@@ -1,4 +1,5 @@
 // The second half of a plan: what a batch of identified rows would change. Only its own actors are read.
+
 import { setImmediate } from 'node:timers/promises';
 import { sql } from 'kysely';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
@@ -29,6 +30,7 @@ import {
   withFinalOutcomes,
   withOwnNews,
 } from '../changes/edits.queries.ts';
+import { withRefusalRemarks } from '../changes/mail-refusals.queries.ts';
 import { raisedColumns, withRaisedEdits } from '../changes/raised.rules.ts';
 import { removedFigures } from '../changes/removed.queries.ts';
 import { withConfidentialKept } from '../changes/removed.rules.ts';
@@ -114,6 +116,7 @@ async function planBatch(
   const exported = new Set(matched.flatMap(({ row }) => (row.exportEdits ? row.line : [])));
   const isGuarded = ({ line }: PlannedRow): boolean => !exported.has(line) && !ticked.replaced?.has(line);
   rows = await keepTyped(ctx, planning, rows, { isGuarded, standing });
+  rows = await withRefusalRemarks(ctx, rows, columns);
   await setImmediate();
   return withFinalOutcomes(ctx, rows);
 }

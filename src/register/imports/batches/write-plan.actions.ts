@@ -1,10 +1,14 @@
 // Writes a plan a batch at a time. What needs the actors of later rows, or another order, is set aside and written after them.
+
 import { newId } from '#kit/base/ids.ts';
 import { lazy, withPauses } from '#kit/base/sequence.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { CompactList } from '#kit/files/compact-list.ts';
 import { GroupedList } from '#kit/files/grouped-list.ts';
 import { TemporaryFile } from '#kit/files/temporary-file.ts';
+import { refusalsOfRow } from '#kit/imports/mail-refusals/rows.ts';
+import { hashedAddress } from '#people/public.ts';
+import { storeMailRefusals } from '#people/writes.ts';
 import { takenSlugs } from '../../actors/lookup.queries.ts';
 import { listAgain, showValues, storeActors, storeValues } from '../../actors/values.actions.ts';
 import { visibilityKey } from '../../core/visibility.rules.ts';
@@ -136,6 +140,10 @@ async function writeRows(run: Run, placed: PlacedRows): Promise<void> {
   await storeSites(tx, placed.sites, origin);
   await showValues(tx, placed.touched);
   await writeOwnValues(tx, ownEdits(columns, placed.rows), author);
+  const refusals = placed.rows
+    .flatMap((row) => refusalsOfRow(row.cells, columns))
+    .map(({ email, ...one }) => ({ ...one, ...hashedAddress(email) }));
+  await storeMailRefusals(tx, refusals, { ...origin, organisationId: held.territoryId, source: 'import' });
   if (!run.storesAgain) await nameCreatedActors(tx, held.id, placed.rowsOfCreated);
 }
 

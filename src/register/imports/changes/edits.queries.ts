@@ -262,7 +262,10 @@ export async function withFinalOutcomes(
       row.site !== null ||
       remarks.some(
         (one) =>
-          one.edit ?? one.own ?? one.contact ?? ['FIGURE_ADDED', 'FIGURE_CONFIDENTIAL'].includes(one.code),
+          one.edit ??
+          one.own ??
+          one.contact ??
+          ['FIGURE_ADDED', 'FIGURE_CONFIDENTIAL', 'MAIL_REFUSED'].includes(one.code),
       );
     if (shows) return { ...row, remarks, outcome: 'updated' };
     if (row.changes.length === 0 && !row.figures?.length) return { ...row, remarks, outcome: 'unchanged' };

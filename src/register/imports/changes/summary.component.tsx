@@ -5,6 +5,7 @@ import { counted } from '#kit/base/grammar.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { FoldedRows, rowsInSight } from '#kit/imports/folded-rows.tsx';
+import { refusalWords } from '#kit/imports/mail-refusals/messages.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { actorFieldNames } from '../../actors/fields.messages.ts';
 import { contentText } from '../../actors/values.component.tsx';
@@ -29,6 +30,7 @@ function visibleChanges({ changes, remarks }: ImportRow, lang: Lang): (readonly 
     ]);
   const others = remarks.flatMap(({ code, edit, stored, replaced, text = '' }) => {
     if (edit) return [[...edit.shown[lang]]];
+    if (code === 'MAIL_REFUSED') return [[summaryWords.contact[lang], '', refusalWords.field[lang]]];
     if (code === 'CONTACT') return [[summaryWords.contact[lang], '', text || summaryWords.onProfile[lang]]];
     if (code !== 'OWN_VALUE' && code !== 'FIGURE_ADDED') return [];
     const [, column = '', before = '', after = ''] = /^(.*?) : (?:(.*?) → )?(.*)$/s.exec(text) ?? [];

@@ -1,8 +1,10 @@
 // Asks what a file makes public: its organisations, and its accounts.
+
 import { counted } from '#kit/base/grammar.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { mapWithPauses, withFewerRepeats } from '#kit/base/sequence.ts';
 import { columnName } from '#kit/imports/answers.ts';
+import { mailRefusalField } from '#kit/imports/mail-refusals/columns.ts';
 import { type Ask, questionName } from '#kit/imports/questions.ts';
 import type { Review } from '#kit/imports/review.ts';
 import { type ColumnChoice, fieldOf, type ImportTarget } from '#kit/imports/target.ts';
@@ -73,6 +75,7 @@ const describedFields = /^(?:name|other_names|slug|version|commune|address|conta
 async function statusColumns({ choices, rows }: Review): Promise<StatusColumn[]> {
   const data = await dataRows(choices, rows);
   const found = await mapWithPauses(choices.columns, ({ index, heading, field }) => {
+    if (field === mailRefusalField.name) return [];
     if (describedFields.test(field ?? '') || field?.startsWith('summary_')) return [];
     return statusColumn(index, heading, data.column(index)) ?? [];
   });

@@ -1,0 +1,177 @@
+// Finds the columns that say who refuses mail, and asks about what is not certain.
+import { firstDistinct, mapWithPauses, withFewerRepeats, withPauses } from '../../base/sequence.ts';
+import { plainWords } from '../../base/text.ts';
+import type { StoredRows } from '../../tables/stored-rows.ts';
+import { columnName } from '../answers.ts';
+import { mostly } from '../column-values.ts';
+import { questionWords } from '../messages.ts';
+import { type Ask, questionName } from '../questions.ts';
+import { type ColumnChoice, fieldOf, type ImportTarget, type TargetField } from '../target.ts';
+import { refusalWords as w } from './messages.ts';
+import { otherKinds } from './rows.ts';
+import {
+  cellKind,
+  type HeadingSense,
+  type Meaning,
+  mayRefuse,
+  meaningOf,
+  ownMeaning,
+  readHeading,
+} from './words.ts';
+
+/** A target that has this field gets its refusals read. */
+export const mailRefusalField: TargetField = { name: 'mail_refusal', label: w.field, repeats: true };
+
+interface Asking {
+  /** Null for a form of an earlier release: what is certain is applied, and nothing is asked. */
+  readonly ask: Ask | null;
+  /** Whether this column's field is only a suggestion so far. */
+  isSuggested(question: string): boolean;
+}
+
+/** More different values than this are free text. */
+const kindsMax = 15;
+
+/** One cell of each kind. */
+type Examples = ReadonlyMap<string, string>;
+
+async function examplesOf(cells: Iterable<string>): Promise<Examples> {
+  const examples = new Map<string, string>();
+  for await (const cell of withPauses(withFewerRepeats(cells))) {
+    const own = cellKind(cell);
+    if (examples.has(own)) continue;
+    const isTelling = own === '' || own.startsWith('#') || mayRefuse(own);
+    const kind = examples.size < (isTelling ? 4 : 1) * kindsMax ? own : otherKinds;
+    if (!examples.has(kind)) examples.set(kind, kind === '' ? '' : cell.slice(0, 40).toWellFormed());
+  }
+  return examples;
+}
+
+function certaintyOf(sense: HeadingSense, examples: Examples): 'sure' | 'maybe' | null {
+  const filled = [...examples.keys()].filter(Boolean);
+  const isOptOut = sense.yes === 'objected' || sense.yes === 'dead';
+  // The day of an opt-in is often not known, and « Abonnés » may be a count.
+  if (filled.every((kind) => !isOptOut && (kind === '#date' || kind === '#number'))) return null;
+  if (sense.subject === 'mail') return examples.has(otherKinds) || examples.has('#number') ? 'maybe' : 'sure';
+  const telling = filled.filter(ownMeaning);
+  const known = filled.filter((kind) => meaningOf(kind, sense, new Set()));
+  const isSubscription = telling.includes('subscribed') || filled.some(mayRefuse);
+  if (sense.subject !== null && isSubscription && telling.length > 0 && known.length * 2 > filled.length)
+    return 'sure';
+  const isDoubtful = sense.subject === 'maybe' && !examples.has(otherKinds);
+  return isDoubtful || filled.some(mayRefuse) || (telling.length > 0 && known.length < filled.length)
+    ? 'maybe'
+    : null;
+}
+
+const meaningOptions = (['objected', 'dead', 'allowed'] as const).map((value) => ({
+  value,
+  label: w[value],
+}));
+
+function meaningsOf(column: ColumnChoice, examples: Examples, ask: Ask | null): Record<string, Meaning> {
+  const [sense, kinds, name] = [readHeading(column.heading), new Set(examples.keys()), columnName(column)];
+  const asked = (kind: string, text: string): Meaning => {
+    const answer = ask?.({
+      name: questionName('refusal-value', plainWords(column.heading) || column.index, kind),
+      label: kind === otherKinds ? w.otherValues(name) : w.value(name, text),
+      options: meaningOptions,
+      remembered: true,
+    });
+    return meaningOptions.find((one) => one.value === answer)?.value ?? 'allowed';
+  };
+  return Object.fromEntries(
+    [...examples].map(([kind, text]) => [kind, meaningOf(kind, sense, kinds) ?? asked(kind, text)]),
+  );
+}
+
+function addressesOf(column: ColumnChoice, emails: readonly ColumnChoice[], ask: Ask | null): number[] {
+  if (emails.length === 1 || !ask) return emails.slice(0, 1).map((one) => one.index);
+  const answer = ask({
+    name: questionName('refusal-address', plainWords(column.heading) || column.index),
+    label: w.address(columnName(column)),
+    options: [
+      ...emails.map((one) => ({
+        value: `${one.index} ${plainWords(one.heading)}`.trim(),
+        label: { fr: columnName(one), en: columnName(one) },
+      })),
+      { value: 'all', label: w.everyAddress },
+    ],
+    remembered: true,
+  });
+  return emails
+    .map((one) => one.index)
+    .filter((index) => answer === 'all' || index === Number.parseInt(answer ?? '', 10));
+}
+
+/** Spares most columns of a long file a full reading. */
+function isWorthReading(
+  { subject }: HeadingSense,
+  field: TargetField | undefined,
+  cells: Iterable<string>,
+): boolean {
+  const first = firstDistinct(cells, kindsMax + 1);
+  if (subject === 'other' || mostly('email', first) || mostly('website', first)) return false;
+  return (
+    subject !== null || (field?.holds === undefined && field?.type === undefined && first.length <= kindsMax)
+  );
+}
+
+/** The column's field if it does say who refuses mail; else null. */
+function confirmedField(
+  target: ImportTarget,
+  column: ColumnChoice,
+  examples: Examples,
+  { ask, isSuggested }: Asking,
+): string | null {
+  if (column.field === mailRefusalField.name) return column.field;
+  const certainty = certaintyOf(readHeading(column.heading), examples);
+  const field = fieldOf(target, column);
+  // Under a registration's status, « Désinscrit » is about the event.
+  const isExplained =
+    field?.vocabulary?.read && [...examples.values()].every((text) => !text || field.vocabulary?.knows(text));
+  if (certainty === null || (certainty === 'maybe' && isExplained)) return null;
+  const kept = column.field ?? mailRefusalField.name;
+  if (!ask) return certainty === 'sure' ? kept : null;
+  const name = questionName('refusal', plainWords(column.heading) || column.index);
+  const isFree = !field || field.creates || field.decides;
+  if (certainty === 'sure' && isFree && isSuggested(name)) return mailRefusalField.name;
+  const answer = ask({
+    name,
+    label: w.column(columnName(column)),
+    hint: questionWords.valuesSeen([...examples.values()].filter(Boolean).slice(0, 5)),
+    options: [
+      { value: 'yes', label: w.yes },
+      { value: 'no', label: w.no },
+    ],
+    remembered: true,
+  });
+  return answer === 'yes' ? kept : null;
+}
+
+/** Gives `refusals` to each such column. One that also fills another field, such as a column of the team's, keeps it. */
+export async function withMailRefusals(
+  target: ImportTarget,
+  columns: readonly ColumnChoice[],
+  rows: StoredRows,
+  asking: Asking,
+): Promise<readonly ColumnChoice[]> {
+  if (!target.fields.includes(mailRefusalField)) return columns;
+  const emails = columns.filter(
+    (one) => fieldOf(target, one)?.holds === 'email' || one.field === 'payerEmail',
+  );
+  if (emails.length === 0) return columns;
+  return mapWithPauses(columns, async ({ refusals: _earlier, ...column }): Promise<ColumnChoice> => {
+    const { index, heading } = column;
+    const field = fieldOf(target, column);
+    if (field !== mailRefusalField && !isWorthReading(readHeading(heading), field, rows.filled(index)))
+      return column;
+    const examples = await examplesOf(rows.column(index));
+    const confirmed = confirmedField(target, column, examples, asking);
+    if (confirmed === null) return column;
+    const meanings = meaningsOf(column, examples, asking.ask);
+    const refusesSome = Object.values(meanings).some((one) => one !== 'allowed');
+    const addresses = refusesSome ? addressesOf(column, emails, asking.ask) : [];
+    return { ...column, field: confirmed, refusals: { meanings, addresses } };
+  });
+}

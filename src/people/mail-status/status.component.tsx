@@ -1,0 +1,54 @@
+import type { VNode } from 'preact';
+import type { Lang } from '#kit/base/i18n.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import type { DataColumn } from '#kit/lists/list.ts';
+import { mailSourceNames, mailStatusNames, mailStatusTitle } from './messages.ts';
+import { mailStatusesOf } from './queries.ts';
+import { type MailStatus, mailStatusExportName } from './rules.ts';
+
+/** For a list of people, so that its export keeps their refusals. */
+export async function mailStatusColumn<Row extends { readonly email: string | null }>(
+  { ctx, lang }: Visit,
+  rows: readonly Row[],
+): Promise<DataColumn<Row>> {
+  const statuses = await mailStatusesOf(
+    ctx,
+    rows.map((row) => row.email),
+  );
+  return {
+    id: 'envois',
+    head: mailStatusTitle[lang],
+    exportName: mailStatusExportName,
+    type: 'choice',
+    choices: Object.entries(mailStatusNames).map(([value, label]) => ({
+      value,
+      label: label[lang],
+      plain: value === 'allowed',
+    })),
+    value: ({ email }) => (email === null ? null : (statuses.get(email)?.status ?? 'allowed')),
+    searchable: false,
+    exportOnly: statuses.size === 0,
+  };
+}
+
+/** Nothing for an address that gets mailings. */
+export function MailStatusNote({
+  lang,
+  status,
+}: {
+  lang: Lang;
+  status: MailStatus | undefined;
+}): VNode | null {
+  if (!status) return null;
+  return (
+    <p>
+      <span class="badge" data-tone="warning">
+        {mailStatusNames[status.status][lang]}
+      </span>{' '}
+      <span class="muted">
+        {mailSourceNames[status.source][lang]}, {formatPartialDate(status.since, lang)}
+      </span>
+    </p>
+  );
+}
