@@ -1,6 +1,9 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import { ask } from '#kit/fields/ask.ts';
+import { formContent } from '#kit/fields/field-form.ts';
+import type { FormContent } from '#kit/forms/form-spec.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { signatureOf } from '#people/parts.tsx';
 import { nameKey } from '../actors/identity-names.rules.ts';
@@ -23,11 +26,27 @@ import type { Decided, Done } from './actions.ts';
 import { inboxWords } from './messages.ts';
 import { type Choice, keptCells, type Origin, unlessRepeated } from './origin.page.ts';
 
+const invitation = ask.group({
+  invitesAuthor: ask.tick(submissionWords.invites, { hint: submissionWords.invitesHint }),
+});
+
+/** Anybody may send a request under a listed company's name: the box then starts unticked. */
+async function withInvitation(
+  { ctx, lang }: Visit,
+  rows: readonly Submission[],
+  form: FormContent = {},
+): Promise<FormContent> {
+  const [only] = rows.length === 1 ? rows : [];
+  const mayBeListed = only ? (await attachableActors(ctx, only)).length > 0 : rows.some((one) => one.actor);
+  const { questions, values } = formContent(invitation, { values: { invitesAuthor: !mayBeListed } }, lang);
+  return { questions: [...(form.questions ?? []), ...questions], values: { ...form.values, ...values } };
+}
+
 async function decide(
   visit: Visit,
   rows: readonly Submission[],
   verdict: 'accepted' | 'refused',
-  { reason, once }: Choice,
+  { reason, once, form }: Choice,
 ): Done<Decided<string>> {
   const done = await decideSubmissions(visit, {
     verdict,
@@ -36,6 +55,7 @@ async function decide(
     message: reason,
     signature: await signatureOf(visit),
     territoryUrl: territoryUrl(visit),
+    invites: verdict === 'accepted' && form.text('invitesAuthor') !== '',
     once,
   });
   return done.ok ? ok({ receipt: done.value.id, leftIds: done.value.skippedIds }) : done;
@@ -110,22 +130,25 @@ export const submissions: Origin<Submission, string> = {
       ],
     };
   },
-  ask: async ({ ctx, lang }, row) => {
+  options: (visit, rows) => withInvitation(visit, rows),
+  ask: async (visit, row) => {
+    const { ctx, lang } = visit;
     const w = inLang(submissionWords, lang);
     const known = (await attachableActors(ctx, row)).map(({ id, name }) => ({
       value: id,
       label: w.attachTo(name),
     }));
-    if (known.length === 0) return null;
+    if (known.length === 0) return withInvitation(visit, [row]);
     const choices = [...known, { value: notAttached, label: w.newProfile }];
-    return {
+    return withInvitation(visit, [row], {
       questions: [{ kind: 'radio', name: 'attach', label: w.isKnown, choices }],
       values: { attach: row.actor?.id ?? notAttached },
-    };
+    });
   },
-  amend: async (visit, { id }) => {
+  amend: async (visit, row) => {
+    const { id } = row;
     const { questions, saved } = correction.page(visit, await correction.load({ ...visit, params: { id } }));
-    return { questions, values: saved };
+    return withInvitation(visit, [row], { questions, values: saved });
   },
   accept: async (visit, rows, choice) => {
     const { amended: form, once } = choice;

@@ -4,6 +4,7 @@ import { inLang, type Said } from '#kit/base/i18n.ts';
 import { newId, sha256 } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import type { Visit } from '#kit/http/visit.ts';
 import { addMessages, type Message } from '#people/writes.ts';
 import { undoContacts, upsertContacts } from '../contacts/actions.ts';
 import { readContacts } from '../contacts/queries.ts';
@@ -17,6 +18,7 @@ import { teamSource } from '../sources/rules.ts';
 import { addActors, type NewRow, newRowFaults } from '../table/add.actions.ts';
 import { editors, openWriter, type Requester, type Writer } from '../table/change.actions.ts';
 import { revertChange } from '../table/undo.actions.ts';
+import { inviteAuthors, withdrawInvitations } from './invitations.actions.ts';
 import { enrolMembers } from './memberships.actions.ts';
 import { replyWords } from './messages.ts';
 import { readSubmissions, type Submission } from './queries.ts';
@@ -45,6 +47,8 @@ interface Verdict {
   readonly signature: Said;
   /** The public address of the territory's pages. */
   readonly territoryUrl: string;
+  /** The authors of accepted requests are invited to their company's pages. */
+  readonly invites?: boolean;
   readonly once: string;
 }
 
@@ -134,7 +138,7 @@ interface Decided {
 }
 
 export function decideSubmissions(
-  requester: Requester,
+  requester: Visit,
   given: Verdict,
 ): Promise<Result<Decided, Refusal | Repeated>> {
   const { verdict, ids, seen, once } = given;
@@ -155,10 +159,11 @@ export function decideSubmissions(
           ? await accept(writer, waiting)
           : waiting.map((submission) => ({ submission, actor: null, changeId: null, contactId: null }));
       if (outcomes.length === 0) return refuse('ALL_KNOWN');
+      const invited = given.invites ? await inviteAuthors(writer, requester, outcomes) : null;
       const rows = outcomes.map(({ submission, actor, changeId, contactId }) => ({
         id: submission.id,
         actor: actor?.id,
-        undo: { decision: id, changeId, contactId },
+        undo: { decision: id, changeId, contactId, invitedId: invited?.get(submission.id) },
       }));
       await sql`update register.submission as s set state = ${verdict}, decided_at = ${writer.at}, actor_id = one.actor, undo = one.undo
         from jsonb_to_recordset(${JSON.stringify(rows)}::jsonb) as one (id uuid, actor uuid, undo jsonb) where s.id = one.id`.execute(
@@ -190,6 +195,7 @@ export function undoSubmissions(
       if (decided.length === 0) return refuse('ALREADY_DONE');
       await lockMemberships(tx, writer);
       await revertMemberships(tx, writer, id);
+      await withdrawInvitations(writer, decided);
       await undoContacts(
         tx,
         decided.flatMap(({ undo }) => (undo?.contactId ? { id: undo.contactId, before: null } : [])),

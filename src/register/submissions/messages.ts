@@ -1,6 +1,14 @@
 import { counted } from '#kit/base/grammar.ts';
 
 export const submissionWords = {
+  invites: {
+    fr: 'Inviter l’auteur dans l’espace de l’entreprise',
+    en: 'Invite the sender to the company’s pages',
+  },
+  invitesHint: {
+    fr: 'Si vous acceptez, il reçoit un lien de connexion, et devient responsable s’il n’y en a aucun. Pour une fiche qui existe déjà, vérifiez d’abord qu’il fait partie de l’entreprise.',
+    en: 'If you accept, they get a sign-in link, and become a manager if there is none. For a profile that already exists, first check that they belong to the company.',
+  },
   lead: {
     fr: 'Votre entreprise n’est pas dans l’annuaire ? Décrivez-la : l’équipe examinera votre demande.',
     en: 'Is your company missing from the directory? Describe it, and the team will review your request.',

@@ -39,6 +39,8 @@ export interface Submission {
     readonly decision: string;
     readonly changeId: string | null;
     readonly contactId: string | null;
+    /** The person who was given access. */
+    readonly invitedId?: string | null;
   } | null;
 }
 

@@ -1,9 +1,11 @@
 import assert from 'node:assert/strict';
 import { listedNames } from '../../../test/harness/actor-steps.ts';
+import { companyWithManager, followSignInLink } from '../../../test/harness/company-steps.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
 import { decide, decideAll, openItem, undo } from '../../../test/harness/inbox-steps.ts';
 import { mailedTo, rowsIn } from '../../../test/harness/list-steps.ts';
 import { runTask } from '../../../test/harness/scheduler.ts';
+import { storedRows } from '../../../test/harness/stored.ts';
 import { askToBeListed, respondent } from '../../../test/harness/survey-steps.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { readContacts } from '../contacts/queries.ts';
@@ -72,3 +74,31 @@ onPeople(
     assert.equal((await readSubmissions(world.ctx)).length, 5);
   },
 );
+
+onPeople('accepting a request invites its author, and undoing it ends the access', async (world) => {
+  const { id, name, team } = await companyWithManager(world);
+  const email = 'ann@bioxa.invalid';
+  const roles = async () =>
+    (await storedRows(world, 'people.mandate'))
+      .filter((one) => String(one['role']).startsWith('company') && one['ends_on'] === null)
+      .map((one) => one['role'])
+      .sort();
+  await askToBeListed(world.visitor(), { name: 'Bioxa', email });
+  for (const act of ['accept', 'amend'] as const) {
+    const accepted = await decide(team, await openItem(team, 'ajouts'), act);
+    const { visitor, home } = await followSignInLink(world, email);
+    home.shows('Bioxa');
+    assert.deepEqual(await roles(), ['company_manager', 'company_manager']);
+    await undo(team, accepted);
+    assert.equal((await visitor.get('/mon-entreprise/equipe')).status, 404);
+  }
+  await decideAll(team, 'origine=ajouts', 'accept', { invitesAuthor: false });
+  assert.deepEqual(await roles(), ['company_manager']);
+
+  await askToBeListed(world.visitor(), { name, email });
+  const attached = await decide(team, await openItem(team, 'ajouts'), 'accept', { attach: id });
+  assert.deepEqual(await roles(), ['company_manager'], 'a listed company is not opened by default');
+  await undo(team, attached);
+  await decide(team, await openItem(team, 'ajouts'), 'accept', { attach: id, invitesAuthor: true });
+  assert.deepEqual(await roles(), ['company_manager', 'company_member']);
+});
