@@ -29,7 +29,13 @@ const server = createServer();
 await new Promise<void>((listening) => server.listen(0, '127.0.0.1', listening));
 const url = `http://localhost:${(server.address() as AddressInfo).port}`;
 const world = worldOn(source, { example: true, sandbox: false });
-server.on('request', getRequestListener(createApp({ ...world.parts, publicUrl: url })));
+const app = createApp({ ...world.parts, publicUrl: url });
+/** Each takes the place of the application for one post, as a slow line would. */
+const nextPosts: ((request: Request) => Promise<Response>)[] = [];
+server.on(
+  'request',
+  getRequestListener((request) => ((request.method === 'POST' && nextPosts.shift()) || app)(request)),
+);
 const browser = await launchChromium();
 const errors: string[] = [];
 afterEach(async () => {
@@ -68,6 +74,22 @@ const status = (page: Page, state: string, text = '') =>
 async function types(page: Page, name: string, text: string): Promise<void> {
   await field(page, name).fill(text);
   await page.clock.fastForward(30_000);
+}
+
+/** Resolves once the next post has arrived. Its answer never comes. */
+function nextPost(fate: 'stored' | 'lost'): Promise<void> {
+  return new Promise((arrived) => {
+    nextPosts.push(async (request) => {
+      if (fate === 'stored') await app(request);
+      arrived();
+      return new Promise(() => {});
+    });
+  });
+}
+
+async function typesAndCloses(page: Page, name: string, text: string): Promise<void> {
+  await field(page, name).fill(text);
+  await Promise.all([nextPost('stored'), page.close()]);
 }
 
 /** Chooses to stay each time the page asks, and lists the kinds of dialog. */
@@ -114,9 +136,37 @@ test('each kind of draft is still there after its tab was closed', async () => {
     const page = await opens(who, path);
     await types(page, name, 'À moitié écr');
     await status(page, 'saved', autosaveWords.savedAt.fr(''));
-    await page.context().close();
     assert.deepEqual((await who.get(path)).field(name).values, ['À moitié écr'], path);
+    await Promise.all([nextPost('stored'), types(page, name, 'À moitié écrit')]);
+    await typesAndCloses(page, name, 'Écrit à 100 % & relu');
+    await page.context().close();
+    assert.deepEqual((await who.get(path)).field(name).values, ['Écrit à 100 % & relu'], path);
   }
+});
+
+test('the last words of a form over 64 kB outlive its tab', { timeout: 120_000 }, async () => {
+  for (const fate of [null, 'stored', 'lost'] as const) {
+    const long = `${fate} ${'L’été à Sète. '.repeat(5000)}`;
+    const page = await opens(lea, form);
+    await types(page, 'description', long);
+    await status(page, 'saved');
+    if (fate) await Promise.all([nextPost(fate), types(page, 'description', `${long}Derniers`)]);
+    await typesAndCloses(page, 'description', `${long}Derniers mots`);
+    assert.ok((await lea.get(form)).field('description').values[0] === `${long}Derniers mots`, String(fate));
+  }
+});
+
+test('a screen reader is told of the first save, of a failure and of its end only', async () => {
+  const page = await opens(lea, form);
+  const spoken: boolean[] = [];
+  for (const [rank, state] of ['saved', 'saved', 'failed', 'saved', 'saved'].entries()) {
+    await page.unrouteAll();
+    if (state === 'failed') await page.route('**/*', (route) => route.abort());
+    await types(page, 'title', `Titre ${rank}`);
+    await status(page, state);
+    spoken.push((await page.locator('.saved [role=status]').textContent()) !== '');
+  }
+  assert.deepEqual(spoken, [true, false, true, true, false]);
 });
 
 test('steady typing makes few entries in the journal, and leaving saves the rest without asking', async () => {

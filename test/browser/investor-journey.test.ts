@@ -143,7 +143,10 @@ async function asksForIntroductions(who: Walker): Promise<number> {
     assert.equal((await toggle(who, 'remove', name).boundingBox())?.y, before?.y, 'the page did not move');
   }
   complaints.push(...(await axeViolations(page)).map((one) => JSON.stringify(one)));
-  await who.find('link', shortlistWords.view).tap();
+  await page.locator('[data-shortlist-remove]').first().press('Tab');
+  const inBar = who.find('link', shortlistWords.view, page.locator('.shortlist-bar'));
+  assert.equal(await page.locator(':focus').getAttribute('href'), await inBar.getAttribute('href'));
+  await inBar.tap();
   await settles(who, who.find('link', shortlistPageWords.request));
   complaints.push(...(await axeViolations(page)).map((one) => JSON.stringify(one)));
   await who.find('link', shortlistPageWords.request).tap();
@@ -240,7 +243,7 @@ test('a shortlist survives the Back button and the home page, and needs no scrip
   await toggle(plain, 'add', 'Fermentis').tap();
   const box = await toggle(plain, 'remove', 'Fermentis').boundingBox();
   assert.ok(box && box.y > 0 && box.y < phone.viewport.height, `the card is at ${box?.y}`);
-  await plain.follows(shortlistWords.view);
+  await plain.find('link', shortlistWords.view, plain.page.locator('.shortlist-bar')).tap();
   await plain.heading('Fermentis');
   assert.deepEqual(complaints, []);
 });

@@ -145,7 +145,11 @@ function reviewForms(load: (visit: Visit) => Promise<ReviewFile>): ReviewForms {
     load,
     fields: gridFields,
     // A review that was given counts in the ranking: only its button changes it.
-    autosave: { isOn: ({ assignment }) => assignment.givenAt === null, save: autosave },
+    autosave: {
+      isOn: ({ assignment }) => assignment.givenAt === null,
+      save: autosave,
+      versions: ({ desk, assignment }) => gridVersions(keysOf(desk.jury.panel), assignment.lines),
+    },
     form: ({ lang }, { desk: { jury }, path, assignment: { lines, givenAt } }) => ({
       path,
       hidden: { act: 'score', scale: scaleField(jury), ...gridVersions(keysOf(jury.panel), lines) },

@@ -10,7 +10,7 @@ interface Props {
   readonly note?: string | undefined;
 }
 
-/** The line at the top of a draft, which `autosave.island.ts` keeps up to date. */
+/** The line at the top of a draft, which `autosave.island.ts` keeps up to date. A screen reader announces only its second part. */
 export function AutosaveStatus({ lang, state, note }: Props): VNode {
   const texts = {
     saved: note ?? autosaveWords.automatic[lang],
@@ -19,8 +19,9 @@ export function AutosaveStatus({ lang, state, note }: Props): VNode {
   };
   const look = state !== 'saved' ? 'unsaved' : note ? 'saved' : 'ready';
   return (
-    <p class="saved" data-state={look} role="status">
-      {texts[state]}
+    <p class="saved" data-state={look}>
+      <span>{texts[state]}</span>
+      <span role="status" />
     </p>
   );
 }

@@ -4,6 +4,7 @@ import { inLang } from '../base/i18n.ts';
 import { autosaveWords } from './autosave.messages.ts';
 import { explanation, type Failure, holdButtons, pageLang, postInBackground } from './background.island.ts';
 import { type AutosaveAnswer, autosaveField } from './background.ts';
+import { compactBody, keepaliveBytesMax, lastSaveBody } from './last-save.ts';
 import {
   formOf,
   hasChangedSince,
@@ -12,6 +13,7 @@ import {
   markSaved,
   type Snapshot,
   snapshotOf,
+  storedLongTexts,
 } from './unsaved.island.ts';
 
 const pauseMs = 2_000;
@@ -19,12 +21,12 @@ const pauseMs = 2_000;
 const longestGapMs = 30_000;
 const retryMs = 10_000;
 const timeoutMs = 20_000;
-/** Browsers refuse a larger request that must outlive its page. */
-const keepaliveBytesMax = 60_000;
 
 interface Attempt {
   readonly body: URLSearchParams;
   readonly snapshot: Snapshot;
+  /** It must outlive the page. */
+  readonly isLast: boolean;
 }
 
 interface Saving {
@@ -34,8 +36,8 @@ interface Saving {
   lastSaveAt: number;
   /** When the oldest change that waits was made. */
   waitingSince?: number | undefined;
-  /** It may have been stored. It is sent again first, or the next text would conflict with it. */
-  unanswered?: Attempt | undefined;
+  /** Those sent since the last answer, which may have been stored. The next save names them, or it would conflict with them. */
+  unanswered: Attempt[];
 }
 
 const savings = new WeakMap<HTMLFormElement, Saving>();
@@ -58,8 +60,9 @@ export function startAutosave(): void {
   document.addEventListener('turbo:fetch-request-error', ({ target }) => {
     if (target instanceof HTMLFormElement && isDraft(target)) schedule(target);
   });
-  document.addEventListener('visibilitychange', saveDrafts);
-  for (const name of ['pagehide', 'online']) addEventListener(name, saveDrafts);
+  document.addEventListener('visibilitychange', () => (document.hidden ? saveBeforeClosing() : saveDrafts()));
+  addEventListener('pagehide', saveBeforeClosing);
+  addEventListener('online', saveDrafts);
 }
 
 export function isDraft(form: HTMLFormElement): boolean {
@@ -71,8 +74,18 @@ export async function saveDrafts(): Promise<void> {
   await Promise.all([...document.forms].filter(isUnsaved).map((form) => saveNow(form)));
 }
 
+/** A hidden tab may be closed without another event, so this does not wait for a save that is under way. */
+function saveBeforeClosing(): void {
+  for (const form of [...document.forms].filter((one) => isDraft(one) && !isReleased(one))) {
+    const saving = savingOf(form);
+    const latest = saving.unanswered.at(-1);
+    const isSent = saving.running && latest?.isLast && !hasChangedSince(latest.snapshot);
+    if (!isSent && (latest || isUnsaved(form))) void startSave(form, saving, true);
+  }
+}
+
 function savingOf(form: HTMLFormElement): Saving {
-  const saving = savings.get(form) ?? { gapMs: pauseMs, lastSaveAt: -Infinity };
+  const saving = savings.get(form) ?? { gapMs: pauseMs, lastSaveAt: -Infinity, unanswered: [] };
   savings.set(form, saving);
   return saving;
 }
@@ -107,40 +120,52 @@ export async function saveNow(form: HTMLFormElement, evenUnchanged = false): Pro
   if (!form.isConnected || !isDraft(form) || (isReleased(form) && !evenUnchanged)) return;
   if (form.ariaBusy) return saveIn(form, pauseMs);
   saving.waitingSince = undefined;
-  if (!evenUnchanged && !saving.unanswered && !isUnsaved(form)) return showUndone(form);
-  saving.running = save(form, saving).finally(() => {
-    saving.running = undefined;
+  if (!evenUnchanged && saving.unanswered.length === 0 && !isUnsaved(form)) return showUndone(form);
+  await startSave(form, saving, false);
+}
+
+function startSave(form: HTMLFormElement, saving: Saving, isLast: boolean): Promise<void> {
+  const running = save(form, saving, isLast).finally(() => {
+    if (saving.running === running) saving.running = undefined;
   });
+  saving.running = running;
   holdButtons(
     form,
-    saving.running.then(() => true),
+    running.then(() => true),
   );
-  await saving.running;
+  return running;
 }
 
-async function save(form: HTMLFormElement, saving: Saving): Promise<void> {
-  const { unanswered } = saving;
-  if (unanswered && !((await send(form, saving, unanswered)) && isUnsaved(form))) return;
+async function save(form: HTMLFormElement, saving: Saving, isLast: boolean): Promise<void> {
   const body = new URLSearchParams({ [autosaveField]: 'yes' });
   for (const [name, value] of new FormData(form)) if (typeof value === 'string') body.append(name, value);
-  await send(form, saving, { body, snapshot: snapshotOf(form) });
-}
-
-async function send(form: HTMLFormElement, saving: Saving, attempt: Attempt): Promise<boolean> {
-  const outcome = await postInBackground<AutosaveAnswer>(form.getAttribute('action') ?? '', attempt.body, {
-    keepalive: String(attempt.body).length < keepaliveBytesMax,
+  const attempt = { body, snapshot: snapshotOf(form), isLast };
+  const earlier = saving.unanswered;
+  const sent = compactBody(
+    lastSaveBody(
+      body,
+      isLast ? storedLongTexts(form) : {},
+      earlier.map((one) => one.body),
+    ),
+  );
+  saving.unanswered = [...earlier.filter((one) => String(one.body) !== String(body)), attempt];
+  const outcome = await postInBackground<AutosaveAnswer>(form.getAttribute('action') ?? '', sent, {
+    // The limit is shared by all such requests, so the other saves leave it to the last.
+    keepalive: isLast && sent.size < keepaliveBytesMax,
     signal: AbortSignal.timeout(timeoutMs),
   });
-  saving.unanswered = !outcome.ok && outcome.cause === 'offline' ? attempt : undefined;
+  // A later save has replaced this one.
+  if (saving.unanswered.at(-1) !== attempt) return;
   if (!outcome.ok) {
-    showFailure(form, outcome);
-    return false;
+    if (outcome.cause !== 'offline') saving.unanswered = earlier;
+    // The page is still there, and can send its texts whole.
+    return isLast ? save(form, saving, false) : showFailure(form, outcome);
   }
+  saving.unanswered = [];
   saving.lastSaveAt = performance.now();
   saving.gapMs = Math.min(2 * saving.gapMs, longestGapMs);
   cache.clear();
   if (form.isConnected) showSaved(form, attempt.snapshot, outcome.answer);
-  return true;
 }
 
 /** What was typed has been taken back, so the form is as it is stored. */
@@ -165,7 +190,7 @@ function showSaved(form: HTMLFormElement, snapshot: Snapshot, answer: AutosaveAn
   if (progress) showProgress(progress);
   const [isWhole, isLatest] = [markSaved(form, snapshot, answer.unsaved), !hasChangedSince(snapshot)];
   if (!isWhole) showStatus(form, 'failed', [`${w.notSaved} ${warning ?? w.useButton}`]);
-  else if (warning) showStatus(form, 'warning', [`${w.savedAt(answer.hour)}. ${warning}`]);
+  else if (warning) showStatus(form, 'warning', [`${w.savedAt(answer.hour)}. ${warning}`], warning);
   else showStatus(form, isLatest ? 'saved' : 'unsaved', [isLatest ? w.savedAt(answer.hour) : w.pending]);
   if (!isLatest) schedule(form);
 }
@@ -189,11 +214,25 @@ function statusOf(form: HTMLFormElement): HTMLElement | null {
 
 type Look = 'saved' | 'unsaved' | 'warning' | 'failed';
 
-function showStatus(form: HTMLFormElement, look: Look, content: readonly (string | Node)[]): void {
+/** What each line last had a screen reader say: a failure, a warning, or that all is saved. */
+const announced = new WeakMap<HTMLElement, string>();
+
+/** Announces the first save, each new problem, and the save that ends it. `news` stands for a text that changes with the hour. */
+function showStatus(
+  form: HTMLFormElement,
+  look: Look,
+  content: readonly (string | Node)[],
+  news?: string,
+): void {
   const status = statusOf(form);
   const text = content.map((one) => (typeof one === 'string' ? one : one.textContent)).join('');
   // A screen reader would say the same text again.
   if (!status || status.textContent === text) return;
   status.dataset['state'] = look;
-  status.replaceChildren(...content);
+  const subject = news ?? (look === 'saved' ? look : text);
+  const isNews = look !== 'unsaved' && announced.get(status) !== subject;
+  if (isNews) announced.set(status, subject);
+  const [silent, spoken] = status.children;
+  silent?.replaceChildren(...(isNews ? [] : content));
+  spoken?.replaceChildren(...(isNews ? content : []));
 }

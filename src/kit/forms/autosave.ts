@@ -13,6 +13,7 @@ import { codeOf, type FormRefusal, faultsOf } from './faults.ts';
 import { beginEdit, EditedMeanwhile } from './form-edits.ts';
 import { asTexts, type FormSpec } from './form-spec.ts';
 import { conflictOf, versionField, versionOf } from './form-version.ts';
+import { ownUnanswered, unansweredField, wholeTexts } from './last-save.ts';
 import { fieldsOf, type Question } from './questions.tsx';
 import { typedTexts } from './typed-answers.ts';
 
@@ -26,6 +27,8 @@ export interface Autosaved extends Partial<Omit<AutosaveAnswer, 'hour' | 'unsave
 export interface Autosave<Thing> {
   /** False once the record is no draft. The form then only warns before it is left. */
   isOn?(thing: Thing): boolean;
+  /** For a record with its own version numbers: their hidden fields, as they are stored now. */
+  versions?(thing: Thing): Texts;
   /**
    * Stores the posted texts, which nothing has checked. It must not file, submit or mail. An action with its own version number
    * refuses with `STALE`, and gives the next number in `hidden`.
@@ -81,8 +84,13 @@ export async function answerAutosave<Thing>(
 ): Promise<Response> {
   const { autosave } = draft;
   if (!autosave) throw new Stop('BODY_UNREADABLE');
-  if (posted.text(versionField) === '' && !draft.form(visit, loaded).saved)
-    return save(draft, autosave, visit, loaded, posted);
+  if (posted.text(versionField) === '' && !draft.form(visit, loaded).saved) {
+    const answer = await save(draft, autosave, visit, loaded, posted);
+    if (posted.text(unansweredField) === '') return answer;
+    // The page's earlier save may have been stored between the reading and the writing.
+    const { unsaved }: Partial<AutosaveAnswer> = await answer.clone().json();
+    return unsaved?.length === 0 ? answer : save(draft, autosave, visit, await draft.load(visit), posted);
+  }
   // With a key of its own: a duplicated tab has the form's key, and would skip the version check.
   const { ctx } = await beginEdit(visit, newId(visit.ctx.now()));
   try {
@@ -105,9 +113,16 @@ async function save<Thing>(
   const spec = draft.form(visit, thing);
   const fields = fieldsOf(spec.questions, lang);
   const names = fields.map((one) => one.name);
-  const [typed, saved] = [typedTexts(posted, fields), asTexts(spec.saved)];
+  const saved = asTexts(spec.saved);
+  const held = spec.saved ? saved : asTexts(spec.values);
+  const whole = wholeTexts(typedTexts(posted, fields), held);
+  if (!whole) return autosaveConflict(visit);
+  const own = ownUnanswered(names, whole, held);
+  const followsOwnSave = own.length > 0 && names.every((name) => own.includes(name) || !held[name]);
+  const typed = { ...whole, ...(followsOwnSave && autosave.versions?.(thing)) };
   const version = posted.text(versionField) || (spec.saved ? versionOf(names, {}) : '');
-  const conflict = spec.saved && conflictOf(names, { version, saved, typed });
+  const conflict =
+    spec.saved && conflictOf(names, { version: `${version}.${versionOf(own, saved)}`, saved, typed });
   const taken = new Set(conflict?.taken);
   // Answers that are gone may mean that the draft was filed or deleted: it is not started again unasked.
   if (conflict && (conflict.disputed.length > 0 || conflict.taken.some((name) => !saved[name])))

@@ -16,7 +16,7 @@ export function pageLang(): Lang {
 
 export async function postInBackground<Answer>(
   address: string,
-  body: URLSearchParams | FormData,
+  body: URLSearchParams | FormData | Blob,
   options: Pick<RequestInit, 'keepalive' | 'signal'> = {},
 ): Promise<{ readonly ok: true; readonly answer: Answer } | Failure> {
   const failure = (cause: Failure['cause'], text: keyof typeof backgroundWords): Failure => ({

@@ -78,8 +78,18 @@ export function hasChangedSince(snapshot: Snapshot): boolean {
   return [...snapshot].some(([control, value]) => currentValue(control) !== value);
 }
 
+/** By name, what the server holds of the form's text areas. */
+export function storedLongTexts(form: HTMLFormElement): Record<string, string> {
+  const areas = controlsOf(form).filter((one) => one.type === 'textarea');
+  return Object.fromEntries(areas.map((one) => [one.name, storedValue(one)]));
+}
+
+function storedValue(control: Control): string {
+  return control.dataset['stored'] ?? drawnValue(control);
+}
+
 function isChanged(control: Control): boolean {
-  return currentValue(control) !== (control.dataset['stored'] ?? drawnValue(control));
+  return currentValue(control) !== storedValue(control);
 }
 
 function isBox(control: Control): control is HTMLInputElement {

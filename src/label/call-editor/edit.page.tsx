@@ -4,6 +4,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import { autosaveConflict, autosaveDone, isAutosave } from '#kit/forms/autosave.ts';
 import { AutosaveStatus } from '#kit/forms/autosave-status.tsx';
+import { unansweredField, wholeTexts } from '#kit/forms/last-save.ts';
 import { withStandardDates } from '#kit/forms/typed-answers.ts';
 import { json, redirect } from '#kit/http/answers.ts';
 import { found, Stop } from '#kit/http/stop.ts';
@@ -71,6 +72,13 @@ export const postDraftPage: Screen = async (visit) => {
   const fields = found(pageFields(draft.file, at) ?? (isCriterion(at) ? criterionFields : null));
   const posted = await visit.form();
   if (announcesTooManyRows(posted)) throw new Stop('BODY_TOO_LARGE');
+  // This form cannot complete a shortened text.
+  if (!wholeTexts(posted.values, {})) return autosaveConflict(visit);
+  const seen = Number(posted.text('version')) || 0;
+  const followsOwnSave =
+    posted.text(unansweredField) !== '' &&
+    draft.version === seen + 1 &&
+    draft.editedBy === visit.viewer.personId;
   const dates = Object.keys(posted.values)
     .filter(isDateField)
     .map((name) => ({ kind: 'date', name, label: name }) as const);
@@ -79,7 +87,7 @@ export const postDraftPage: Screen = async (visit) => {
   const part = act ? actOnPart(draft.file, at, typed, act) : typed;
   const done = await saveEditionDraft(visit.ctx, visit.viewer, {
     slug: draft.slug,
-    version: Number(posted.text('version')) || 0,
+    version: followsOwnSave ? draft.version : seen,
     looksAt: (file) => partOf(file, at),
     write: (file) => withPart(file, at, part),
   });

@@ -58,7 +58,10 @@ export function reviewForm(load: (visit: Visit) => Promise<ReviewedFile>): Decla
     refusals: reviewRefusals,
     refusesInJson: true,
     reloads: true,
-    autosave: { save: autosave },
+    autosave: {
+      save: autosave,
+      versions: (file: ReviewedFile) => gridVersions(criteriaOf(file), everyLine(file.review)),
+    },
     form: ({ lang }, file) => {
       const lines = everyLine(file.review);
       return {

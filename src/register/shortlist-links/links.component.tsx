@@ -60,17 +60,28 @@ export function ShortlistToggle({ visit, slug, name }: ToggleProps): VNode | nul
   const undo = isListed && visit.path === shortlistPath;
   const address = undo ? `${addressIn(lang, visit.address)}?removed=${slug}` : `${here}#${id}`;
   return (
-    <a
-      {...common}
-      href={withCompanies(address, slugs)}
-      data-shortlist-add={isListed ? undefined : slug}
-      data-shortlist-remove={isListed ? slug : undefined}
-      data-turbo-action="replace"
-      data-keep-focus={undo ? undefined : ''}
-    >
-      {isListed ? w.remove : w.add}
-      <span class="visually-hidden">, {name}</span>
-    </a>
+    <>
+      <a
+        {...common}
+        href={withCompanies(address, slugs)}
+        data-shortlist-add={isListed ? undefined : slug}
+        data-shortlist-remove={isListed ? slug : undefined}
+        data-turbo-action="replace"
+        data-keep-focus={undo ? undefined : ''}
+      >
+        {isListed ? w.remove : w.add}
+        <span class="visually-hidden">, {name}</span>
+      </a>
+      {isListed && !undo && (
+        <a
+          class="shortlist-shortcut visually-hidden no-print"
+          href={visit.href(withCompanies(shortlistPath, shortlist))}
+          rel="nofollow"
+        >
+          {w.view}
+        </a>
+      )}
+    </>
   );
 }
 

@@ -128,7 +128,10 @@ const answerForm = fieldForm({
   fields: answerFields,
   refusals: { ACT_UNKNOWN, DRAFT_CLOSED, REASON_REQUIRED, REASON_TOO_LONG, TEXT_TOO_LONG, VERSION_REQUIRED },
   refusesInJson: true,
-  autosave: { save: autosave },
+  autosave: {
+    save: autosave,
+    versions: ({ saved }: Answering) => ({ version: String(saved?.version ?? 0) }),
+  },
   form: ({ lang }, { path, saved, version }) => ({
     path,
     hidden: { version },
