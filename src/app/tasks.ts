@@ -22,6 +22,7 @@ import { membershipsTask } from '#register/memberships/tasks.ts';
 import { needsTask } from '#register/needs/tasks.ts';
 import { claimContactsTask } from '#register/updates/tasks.ts';
 import { senderLookOf } from '#site/core/mail-look.queries.ts';
+import { followedListsTask } from './api/v1/followed-lists.ts';
 import type { AppParts } from './app.ts';
 import { dataDeclarations } from './data.ts';
 import { retentionTasks } from './retention-tasks.ts';
@@ -40,6 +41,7 @@ export function recurringTasks(parts: TaskParts): RecurringTask[] {
   const tasks: RecurringTask[] = [
     ...(mailer ? [mailTask(mailer, senderLookOf), claimContactsTask] : []),
     webhooksTask(webhookSources, parts),
+    followedListsTask,
     ...(onlineRegister ? [discoveryTask(onlineRegister)] : []),
     deadlinesTask,
     conflictsTask,

@@ -1,6 +1,6 @@
 // The records whose changes webhooks announce: those that /api/v1 gives to the endpoint's mandate.
 import { resources } from '#app/api/v1/resources.ts';
-import { sha256 } from '#kit/base/ids.ts';
+import { versionBatches } from '#kit/api/versions.ts';
 import { present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
@@ -32,7 +32,7 @@ function ofRegister(read: (ctx: Ctx) => Promise<readonly WatchedRecord[]>): Webh
 }
 
 /** A version is the hash of the API's own answer, so a change that this viewer cannot see gives no event. */
-function ofApi(name: string, dependsOn: readonly string[]): WebhookSource {
+function ofApi(name: string, dependsOn: readonly string[], filters: object = {}): WebhookSource {
   return {
     dependsOn,
     read: async (ctx, viewer) => {
@@ -42,8 +42,9 @@ function ofApi(name: string, dependsOn: readonly string[]): WebhookSource {
       );
       const own = resource.byTerritory ? await scoped(ctx, viewer) : ctx;
       const request = { ctx: own, viewer, lang: 'fr', publicUrl: '' } as const;
-      const { items } = await resource.list(request, {}, { after: null, limit: Number.MAX_SAFE_INTEGER });
-      return items.map((item) => ({ id: item.id, version: sha256(JSON.stringify(item)).slice(0, 16) }));
+      const versions: WatchedRecord[] = [];
+      for await (const batch of versionBatches(resource, request, filters)) versions.push(...batch);
+      return versions;
     },
   };
 }

@@ -143,6 +143,11 @@ async function checkReads(api: ApiClient, who: string, name: string, { secrets }
       `${who} reads some ${name}`,
     );
     for (const item of first.body.items) resource.record.parse(item);
+    const changed = await api.done('GET', `${list}&changedSince=1970-01-01T00:00:00Z`);
+    assert.deepEqual(changed.items, first.body.items, `${who} ${name}: everything changed since 1970`);
+    const later = await api.done('GET', `${list}&changedSince=${changed.asOf}`);
+    assert.deepEqual([later.items, later.total, later.removed], [[], 0, []], `${who} ${name}: nothing since`);
+    lists.push({ ...first, body: changed });
     for (const item of first.body.items.slice(0, 1))
       assert.deepEqual((await api.get(`/${name}/${item.id}`)).body, item);
   }

@@ -55,6 +55,11 @@ export const problems = {
     'This token is unknown, expired or revoked, or its owner no longer has a role.',
   ),
   READ_ONLY_TOKEN: problem(403, 'Ce jeton ne permet que la lecture.', 'This token only allows reading.'),
+  LIMITED_TOKEN: problem(
+    403,
+    'Ce jeton a été créé avant l’ajout de ces données à l’API. Créez-en un nouveau pour y accéder.',
+    'This token was created before this data was added to the API. Create a new one to access it.',
+  ),
   FORBIDDEN: problem(
     403,
     'Les rôles du titulaire de ce jeton ne le permettent pas, ou pas dans ce territoire.',

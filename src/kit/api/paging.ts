@@ -6,6 +6,8 @@ export interface PageRequest {
   /** The key of the last item of the page before. A key never changes, so writes move no item from one page to another. */
   readonly after: string | null;
   readonly limit: number;
+  /** The list keeps only these ids, in its total too. Set for `changedSince`. */
+  readonly only?: ReadonlySet<string> | undefined;
 }
 
 export interface Page<Item> {
@@ -22,10 +24,11 @@ export function byId(a: { readonly id: string }, b: { readonly id: string }): nu
 
 /** One page of these rows, in the order of their ids. */
 export function pageOf<Row extends { readonly id: string }, Item>(
-  rows: readonly Row[],
-  { after, limit }: PageRequest,
+  all: readonly Row[],
+  { after, limit, only }: PageRequest,
   itemOf: (row: Row) => Item,
 ): Page<Item> {
+  const rows = only ? all.filter((row) => only.has(row.id)) : all;
   const rest = rows.filter((row) => after === null || row.id > after).sort(byId);
   const last = rest.length > limit ? (rest[limit - 1]?.id ?? null) : null;
   return { items: rest.slice(0, limit).map(itemOf), total: rows.length, last };

@@ -16,6 +16,8 @@ export interface ApiRequest {
   readonly viewer: Viewer;
   readonly lang: Lang;
   readonly publicUrl: string;
+  /** The token is older than the resources that set `needsFullToken`, and must not get their private data another way. */
+  readonly hasLimitedToken?: boolean;
 }
 
 /** Runs under one mandate, in its territory. `ctx.db` is the request's transaction, which every action joins. */
@@ -30,6 +32,11 @@ export interface ApiRecord {
   readonly slug?: string;
   /** The slug of the territory whose team may write it. */
   readonly territory?: string | null;
+}
+
+export interface RecordVersion {
+  readonly id: string;
+  readonly version: string;
 }
 
 export interface Filter<Value = unknown> {
@@ -70,8 +77,14 @@ export interface Resource<Item extends ApiRecord = ApiRecord, Filters = object, 
   /** Whether `find` also takes a slug. */
   readonly hasSlugAddress?: true;
   readonly readers: Gate;
+  /** For a resource added after tokens were issued: a limited token reads only what is public of it, and writes nothing. */
+  readonly needsFullToken?: true;
   readonly record: z.ZodType<Item>;
   readonly filters: { readonly [Name in keyof Filters]: Filter<Filters[Name]> };
+  /** The filters that give records which the list otherwise leaves out, such as `{ archived: true }`. */
+  readonly otherLists?: readonly Partial<NoInfer<Filters>>[];
+  /** The `versionOf` each record of the unfiltered list, where reading it whole takes too long. */
+  versions?(request: ApiRequest): Promise<readonly RecordVersion[]>;
   list(request: ApiRequest, filters: Partial<Filters>, page: PageRequest): Promise<Page<Item>>;
   /** In any territory. Null also when the viewer may not see it. */
   find(request: ApiRequest, id: string): Promise<Item | null>;

@@ -42,8 +42,8 @@ export function createToken(
       await sql`select from people.person where id = ${personId} for share`.execute(tx);
       if ((await mandatesInForce({ db: readOnly(tx), now: ctx.now }, personId)).length === 0)
         return refuse('NO_ROLE');
-      await sql`insert into people.api_token (id, person_id, token_hash, name, scope, demo, created_at, expires_at)
-        values (${id}, ${personId}, ${sha256(token)}, ${name}, ${scope}, ${demo}, ${at}, ${expiresAt})`.execute(
+      await sql`insert into people.api_token (id, person_id, token_hash, name, scope, demo, created_at, expires_at, limited)
+        values (${id}, ${personId}, ${sha256(token)}, ${name}, ${scope}, ${demo}, ${at}, ${expiresAt}, false)`.execute(
         tx,
       );
       return ok({ id, token, expiresAt });

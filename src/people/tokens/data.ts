@@ -1,6 +1,7 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 import { eraseKeptAnswers } from './erasure.writes.ts';
 import { deleteExpiredAnswers } from './requests.actions.ts';
+import { deleteUnusedVersions } from './versions.actions.ts';
 
 export const tokensData: DataDeclaration = {
   download: { none: 'Accounts and their mail: each person exports their own' },
@@ -10,6 +11,7 @@ export const tokensData: DataDeclaration = {
       erasedText: 'body',
       people: { person_id: { kind: 'sign_in', erase: 'delete', exported: 'count' } },
     },
+    'people.api_version': { plain: 'list record_id version' },
     'people.api_token': {
       plain: 'token_hash scope',
       personal: 'name',
@@ -17,5 +19,13 @@ export const tokensData: DataDeclaration = {
     },
   },
   erase: eraseKeptAnswers,
-  retention: [{ name: 'api-answers', run: (ctx) => deleteExpiredAnswers(ctx) }],
+  retention: [
+    {
+      name: 'api-answers',
+      run: async (ctx) => {
+        await deleteExpiredAnswers(ctx);
+        await deleteUnusedVersions(ctx);
+      },
+    },
+  ],
 };

@@ -21,6 +21,10 @@ export const tokenWords = {
   scope: { fr: 'Accès', en: 'Access' },
   read: { fr: 'Lecture seule', en: 'Read only' },
   write: { fr: 'Lecture et écriture', en: 'Read and write' },
+  limited: {
+    fr: 'Ancien jeton : sans les notes, inscriptions, réponses et autres données ajoutées depuis à l’API.',
+    en: 'Older token: without notes, registrations, answers and other data added to the API since.',
+  },
   duration: { fr: 'Durée de validité', en: 'Valid for' },
   days: {
     fr: (count: number): string => counted(count, 'fr', 'jour'),

@@ -17,6 +17,8 @@ export interface ApiToken {
   readonly email: string | null;
   readonly name: string;
   readonly scope: TokenScope;
+  /** See `needsFullToken` in `Resource`. */
+  readonly limited: boolean;
   readonly createdAt: Date;
   readonly expiresAt: Date;
   readonly lastUsedAt: Date | null;
@@ -34,7 +36,7 @@ interface TokenRow extends Omit<ApiToken, 'active'> {
 
 async function readTokens({ db }: Reader, which: RawBuilder<unknown>): Promise<TokenRow[]> {
   const { rows } = await sql<TokenRow>`${prepared}
-    select t.id, t.person_id as "personId", t.name, t.scope, t.demo, t.created_at as "createdAt", t.expires_at as "expiresAt",
+    select t.id, t.person_id as "personId", t.name, t.scope, t.limited, t.demo, t.created_at as "createdAt", t.expires_at as "expiresAt",
       t.last_used_at as "lastUsedAt", p.email, p.name as "personName", p.standing, ${headHash} as head,
       (select coalesce(json_agg(json_build_object('id', mandate.id, 'role', mandate.role, 'organisationId', o.id,
           'organisationSlug', o.slug, 'organisationName', o.name, 'startsOn', mandate.starts_on, 'endsOn', mandate.ends_on)
@@ -68,7 +70,7 @@ export async function listTokens(ctx: Reader, personId: string | null): Promise<
   });
 }
 
-export interface Bearer extends Pick<ApiToken, 'id' | 'scope' | 'lastUsedAt'> {
+export interface Bearer extends Pick<ApiToken, 'id' | 'scope' | 'limited' | 'lastUsedAt'> {
   readonly viewer: Viewer;
   /** The hash of the journal's last row, which saves the caches a statement. */
   readonly head: string;
@@ -87,6 +89,7 @@ export async function findBearer(ctx: Reader, secret: string, demoMode: boolean)
   return {
     id,
     scope,
+    limited: row.limited,
     lastUsedAt,
     head: row.head,
     viewer: { personId, name: personName, acting: mandates[0] ?? null, mandates },

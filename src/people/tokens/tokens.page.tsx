@@ -70,7 +70,7 @@ function TokenTable({ visit, tokens }: { visit: Visit; tokens: readonly ApiToken
       rows={tokens}
       columns={[
         { head: w.name, cell: (one) => <bdi>{one.name}</bdi> },
-        { head: w.scope, cell: (one) => w[one.scope] },
+        { head: w.scope, cell: (one) => (one.limited ? `${w[one.scope]}. ${w.limited}` : w[one.scope]) },
         { head: w.expires, cell: (one) => (one.active ? formatInstant(one.expiresAt, lang) : w.ended) },
         { head: w.lastUse, cell: (one) => (one.lastUsedAt ? formatInstant(one.lastUsedAt, lang) : w.never) },
         { head: w.action, cell: (one) => <revokeForm.Form visit={visit} thing={one.id} about={one.name} /> },

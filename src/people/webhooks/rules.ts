@@ -100,9 +100,15 @@ export interface WebhookEvent {
   readonly createdAt: Date;
 }
 
+/** `survey_answer` is read at `survey-answers`, and `place_call` among the other `calls`. */
+function apiNameOf(resource: Resource): string {
+  const name = resource.replace(/^place_/, '').replaceAll('_', '-');
+  return name.endsWith('s') ? `${name}es` : `${name}s`;
+}
+
 export function bodyOf(event: WebhookEvent, publicUrl: string): string {
   const { type, resource, recordId } = event;
-  const url = resource === null ? undefined : `${publicUrl}/api/v1/${resource}s/${recordId}`;
+  const url = resource === null ? undefined : `${publicUrl}/api/v1/${apiNameOf(resource)}/${recordId}`;
   return JSON.stringify({
     type,
     timestamp: event.createdAt.toISOString(),

@@ -3,6 +3,7 @@ import { apiFaults } from '#kit/api/messages.ts';
 import { type Page, type PageRequest, pageOf } from '#kit/api/paging.ts';
 import { type ApiFault, apiFault, faultsFrom, Problem } from '#kit/api/problem.ts';
 import { type ApiRequest, declareResource, type Resource, type Written } from '#kit/api/resource.ts';
+import { versionOf } from '#kit/api/versions.ts';
 import { parseCountry } from '#kit/base/countries.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import type { Scope } from '#kit/context/scope.ts';
@@ -13,7 +14,9 @@ import { found } from '#kit/http/stop.ts';
 import { readSource } from '../actors/actor.queries.ts';
 import { nameKey } from '../actors/identity-names.rules.ts';
 import { holdValues } from '../actors/values.queries.ts';
+import { cachedRows, type Those } from '../core/cache.queries.ts';
 import { registerPermissions } from '../core/permissions.ts';
+import type { Reader } from '../core/territory.queries.ts';
 import { teamReader } from '../core/visibility.queries.ts';
 import type { Visibility } from '../core/visibility.rules.ts';
 import { saveActor, setArchived } from '../editing/actions.ts';
@@ -31,7 +34,9 @@ import {
   type ActorRow,
   actorNamed,
   actorsAt,
+  listedActorsAmong,
   matchingRanks,
+  ranksOfIds,
   ranksWhere,
   territoryFields,
 } from './actors.queries.ts';
@@ -53,18 +58,44 @@ import {
   visibilityShape,
 } from './shapes.rules.ts';
 
-/** The records of rows of one territory. */
-async function recordsOf(request: ApiRequest, rows: readonly ActorRow[]): Promise<ActorRecord[]> {
+/** All that a record depends on, besides what is stored. */
+interface View {
+  readonly isTeam: boolean;
+  readonly day: string;
+  readonly publicUrl: string;
+}
+
+function viewOf(request: ApiRequest, territoryId: string): View {
+  return {
+    isTeam: isTeamOf(request, territoryId),
+    day: civilDay(request.ctx.now()),
+    publicUrl: request.publicUrl,
+  };
+}
+
+async function recordsIn(
+  ctx: Reader,
+  rows: readonly ActorRow[],
+  { isTeam, day, publicUrl }: View,
+): Promise<ActorRecord[]> {
   const [first] = rows;
-  if (!first) return [];
-  const isTeam = isTeamOf(request, first.territoryId);
-  const fields = first.hasOwnFields ? await territoryFields(request.ctx, first.territoryId) : [];
+  const fields = first?.hasOwnFields ? await territoryFields(ctx, first.territoryId) : [];
   const shown = fields.filter((field) => isTeam || field.public);
-  const day = civilDay(request.ctx.now());
   return rows
     .filter((row) => isTeam || (!row.archived && row.visibility === 'public'))
-    .map((row) => recordOf(row, shown, request.publicUrl, needRecords(row, day, isTeam)));
+    .map((row) => recordOf(row, shown, publicUrl, needRecords(row, day, isTeam)));
 }
+
+/** The records of rows of one territory. */
+async function recordsOf(request: ApiRequest, rows: readonly ActorRow[]): Promise<ActorRecord[]> {
+  return rows[0] ? recordsIn(request.ctx, rows, viewOf(request, rows[0].territoryId)) : [];
+}
+
+const recordVersions = cachedRows(
+  async (ctx: Reader, those: Those, view: View) =>
+    (await recordsIn(ctx, await listedActorsAmong(ctx, those), view)).map(versionOf),
+  { reloadOn: ['own_column', 'own_kind', 'subdomain', 'subdomain_withdrawal'], limit: 2 },
+);
 
 function needRecords(row: ActorRow, day: string, isTeam: boolean): ActorRecord['needs'] {
   const actor = {
@@ -164,11 +195,13 @@ async function ranksOf(request: ApiRequest, given: Partial<Filters>): Promise<Ui
 async function listActors(
   request: ApiRequest,
   filters: Partial<Filters>,
-  { after, limit }: PageRequest,
+  { after, limit, only }: PageRequest,
 ): Promise<Page<ActorRecord>> {
   if (after !== null && !/^\d+$/.test(after))
     throw new Problem('BAD_PARAMETERS', { errors: [apiFault('cursor', 'BAD_CURSOR', request.lang)] });
-  const ranks = await ranksOf(request, filters);
+  const matching = await ranksOf(request, filters);
+  const changed = only && (await ranksOfIds(request.ctx, only));
+  const ranks = changed ? matching.filter((rank) => changed.has(rank)) : matching;
   const last = Number(after ?? -1);
   const first = ranks.findIndex((rank) => rank > last);
   const rest = ranks.subarray(first === -1 ? ranks.length : first);
@@ -242,6 +275,8 @@ export const actorResource: Resource = declareResource<ActorRecord, Filters, Act
     archived: { shape: z.stringbool(), said: actorWords.archived },
     visibility: { shape: visibilityShape, said: actorWords.visibility },
   },
+  otherLists: [{ archived: true }],
+  versions: (request) => recordVersions(request.ctx, viewOf(request, found(request.ctx.territory).id)),
   list: listActors,
   find: async (request, name) => {
     const row = await actorNamed(request.ctx, name);

@@ -8,6 +8,7 @@ import { idList } from '#kit/db/parameters.ts';
 import type { CellValue } from '#kit/fields/field.ts';
 import type { SourceJson } from '../actors/actor.queries.ts';
 import { otherLinks } from '../actors/links.queries.ts';
+import type { Those } from '../core/cache.queries.ts';
 import { owned, type Reader, territoriesCached } from '../core/territory.queries.ts';
 import { visibleTo } from '../core/visibility.queries.ts';
 import type { Visibility } from '../core/visibility.rules.ts';
@@ -102,6 +103,16 @@ async function readRows({ db }: Reader, which: RawBuilder<unknown>): Promise<Act
 /** The listed or archived actors with these ranks, in that order. */
 export function actorsAt(ctx: Reader, ranks: readonly number[]): Promise<ActorRow[]> {
   return readRows(ctx, sql`a.rank = any(${ranks}::int[])`);
+}
+
+export function listedActorsAmong(ctx: Reader, those: Those): Promise<ActorRow[]> {
+  return readRows(ctx, sql`${owned(ctx, 'a')} and a.state = 'listed' and ${those('a.id')}`);
+}
+
+export async function ranksOfIds({ db }: Reader, ids: Iterable<string>): Promise<Set<number>> {
+  const { rows } = await sql<{ ranks: number[] | null }>`select json_agg(rank) as ranks from register.actor
+    where id = any(string_to_array(${[...ids].join()}, ',')::uuid[])`.execute(db);
+  return new Set(rows[0]?.ranks);
 }
 
 /** The listed or archived actor with this id or slug, in any territory. A merged one leads to the profile that was kept. */

@@ -37,6 +37,7 @@ export interface Call {
   readonly lang: Lang;
   readonly viewer: Viewer;
   readonly resource: Resource;
+  readonly hasLimitedToken: boolean;
   /** The hash of the journal's last row when the token was checked. */
   readonly head: string | undefined;
 }

@@ -92,13 +92,14 @@ type Particulars = Pick<ApiOperation, 'parameters' | 'answers' | 'body' | 'descr
 
 function operation(resource: Resource, verb: Verb, own: Particulars): ApiOperation {
   const key = resource.hasSlugAddress ? 'slug' : 'id';
+  const plural = `${resource.singular}${resource.singular.endsWith('s') ? 'es' : 's'}`;
   const isOne = verb === 'get' || verb === 'update' || verb === 'delete';
   const path = `${apiRoot}/${resource.name}${isOne ? `/{${key}}` : verb === 'batch' ? '/batch' : ''}`;
   const inPath = isOne ? [parameter(key, 'path', { said: words[key], shape: z.string() })] : [];
   return {
     ...own,
     // `batchActors` is the name of a reconciliation operation.
-    id: `${verb === 'batch' ? 'batchWrite' : verb}${resource.singular}${verb === 'list' || verb === 'batch' ? 's' : ''}`,
+    id: `${verb === 'batch' ? 'batchWrite' : verb}${verb === 'list' || verb === 'batch' ? plural : resource.singular}`,
     tag: 'v1',
     method: methods[verb],
     route: path,
@@ -115,7 +116,16 @@ function operation(resource: Resource, verb: Verb, own: Particulars): ApiOperati
 
 function describeReads(resource: Resource): PublicApi {
   const { singular, record } = resource;
-  const page = z.object({ items: z.array(record), total: z.int().min(0), next: z.string().nullable() });
+  const page = z.object({
+    items: z.array(record),
+    total: z.int().min(0),
+    next: z.string().nullable(),
+    asOf: z.iso.datetime().optional().describe('On the first page of changes: the next changedSince'),
+    removed: z
+      .array(z.string())
+      .optional()
+      .describe('On the first page of changes: the ids that left the unfiltered list'),
+  });
   const refused: ProblemCode[] = resource.readers.kind === 'public' ? [] : ['FORBIDDEN'];
   const operations = [
     operation(resource, 'list', {

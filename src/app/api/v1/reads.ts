@@ -1,10 +1,11 @@
 import { z } from 'zod';
-import { cursorOf, type Page, pageLimits, readCursor } from '#kit/api/paging.ts';
+import { cursorOf, type Page, type PageRequest, pageLimits, readCursor } from '#kit/api/paging.ts';
 import { apiFault, Problem } from '#kit/api/problem.ts';
 import type { ApiRecord, ApiRequest, Filter, Resource } from '#kit/api/resource.ts';
 import { memoize } from '#kit/base/memoize.ts';
 import type { Scope } from '#kit/context/scope.ts';
 import { namesTag } from '#kit/http/entity-tags.ts';
+import { recordsChangedAfter } from '#people/tokens/versions.queries.ts';
 import {
   type Answer,
   addressOf,
@@ -15,6 +16,8 @@ import {
   territoryOf,
   territoryParameter,
 } from './call.ts';
+import { compareList, wholeList } from './compare-list.ts';
+import { followList } from './followed-lists.ts';
 
 const pageParameters: Readonly<Record<string, Filter>> = {
   limit: {
@@ -28,6 +31,13 @@ const pageParameters: Readonly<Record<string, Filter>> = {
     shape: z.string(),
     said: { fr: 'Fourni par l’adresse « next »', en: 'Provided in the “next” URL' },
   },
+  changedSince: {
+    shape: z.iso.datetime({ offset: true }),
+    said: {
+      fr: 'Seulement ce qui a été ajouté ou modifié après cet instant, comme 2027-01-15T17:00:00Z. La première page donne aussi « removed », et « asOf » à envoyer la fois suivante',
+      en: 'Only what was added or changed after this time, such as 2027-01-15T17:00:00Z. The first page also gives “removed”, and “asOf” to send next time',
+    },
+  },
 };
 
 export const listParameters = memoize(
@@ -38,10 +48,36 @@ export const listParameters = memoize(
   }),
 );
 
-export function readRequest({ parts, viewer, lang, head }: Call, territory?: Scope): ApiRequest {
+export function readRequest(
+  { parts, viewer, lang, head, hasLimitedToken }: Call,
+  territory?: Scope,
+): ApiRequest {
   // With `pageRead`, the caches ask once whether the journal has moved.
   const ctx = { ...parts.contextOf(viewer), pageRead: { isOver: false, head }, territory };
-  return { ctx, viewer, lang, publicUrl: parts.publicUrl };
+  return { ctx, viewer, lang, publicUrl: parts.publicUrl, hasLimitedToken };
+}
+
+interface ListPage extends Page<ApiRecord> {
+  readonly changes?: { readonly asOf: Date; readonly removed: readonly string[] } | undefined;
+}
+
+/** A change that only the clock makes shows after this long at most. */
+const comparisonAgeMs = 60_000;
+
+async function readPage(
+  resource: Resource,
+  request: ApiRequest,
+  { changedSince, ...filters }: Readonly<Record<string, unknown>>,
+  page: PageRequest,
+): Promise<ListPage> {
+  const list = wholeList(resource, request, filters);
+  await followList(list);
+  if (typeof changedSince !== 'string') return resource.list(request, filters, page);
+  const asOf = page.after === null ? await compareList(list, comparisonAgeMs) : undefined;
+  const since = new Date(Math.max(0, Math.min(Date.parse(changedSince), Date.UTC(9999, 0))));
+  const { changed, removed } = await recordsChangedAfter(request.ctx, list.key, since);
+  const found = await resource.list(list.request, filters, { ...page, only: new Set(changed) });
+  return { ...found, changes: asOf && { asOf, removed } };
 }
 
 export async function answerList(call: Call): Promise<Answer> {
@@ -52,16 +88,17 @@ export async function answerList(call: Call): Promise<Answer> {
     throw new Problem('BAD_PARAMETERS', { errors: [apiFault('cursor', 'BAD_CURSOR', call.lang)] });
   const territory = resource.byTerritory ? await territoryOf(call) : undefined;
   const page = { after, limit: Number(limit ?? pageLimits.usual) };
-  const { items, total, last }: Page<ApiRecord> =
+  const { items, total, last, changes }: ListPage =
     territory === null
       ? { items: [], total: 0, last: null }
-      : await resource.list(readRequest(call, territory), filters, page);
-  if (last === null) return { status: 200, headers: {}, body: JSON.stringify({ items, total, next: null }) };
+      : await readPage(resource, readRequest(call, territory), filters, page);
+  if (last === null)
+    return { status: 200, headers: {}, body: JSON.stringify({ items, total, next: null, ...changes }) };
   const query = new URLSearchParams(url.searchParams);
   query.set('cursor', cursorOf(resource.name, last));
   const next = `${call.parts.publicUrl}${apiRoot}/${resource.name}?${query}`;
   const headers = { link: `<${next}>; rel="next"` };
-  return { status: 200, headers, body: JSON.stringify({ items, total, next }) };
+  return { status: 200, headers, body: JSON.stringify({ items, total, next, ...changes }) };
 }
 
 export async function answerRecord(call: Call, id: string): Promise<Answer> {

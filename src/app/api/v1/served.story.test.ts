@@ -1,28 +1,18 @@
 // The API through a real HTTP server, as other people's programs meet it.
+
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { createServedApp } from '#app/app.ts';
-import { startHttpServer } from '#cli/http-server.ts';
 import { DatabaseUnavailable } from '#kit/db/database-error.ts';
 import { apiAs } from '../../../../test/harness/api-client.ts';
-import { onPeople, type World } from '../../../../test/harness/world.ts';
+import { serving } from '../../../../test/harness/api-recipes.ts';
+import { onPeople } from '../../../../test/harness/world.ts';
 
 const root = fileURLToPath(new URL('../../../../', import.meta.url));
 const run = promisify(execFile);
-
-async function serving(world: World, tokenRateLimit: number, work: (url: string) => Promise<void>) {
-  const log = () => {};
-  const appAt = (port: number) =>
-    createServedApp({ ...world.parts, log, tokenRateLimit, publicUrl: `http://127.0.0.1:${port}` });
-  const server = await startHttpServer(
-    { port: 0, host: '127.0.0.1', trustedProxies: [] },
-    { appAt, log, databaseAnswers: async () => true },
-  );
-  await work(`http://127.0.0.1:${server.port}`).finally(server.close);
-}
 
 /** Compiled with the generated client, so that its types are checked too. */
 const program = `import * as api from './client.ts';

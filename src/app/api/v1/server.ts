@@ -82,15 +82,18 @@ async function answer(parts: ApiParts, limits: ApiRateLimits, incoming: Incoming
   const bearer = await authenticate(parts, limits, incoming);
   const { resource, id, isWrite } = routeOf(request.method, url.pathname);
   if (info) info.route = `${apiRoot}/${resource.name}${id === null ? '' : '/:id'}`;
-  const viewer = bearer?.viewer ?? nobody;
+  const hasLimitedToken = bearer?.limited ?? false;
+  const isBeyondToken = hasLimitedToken && resource.needsFullToken;
+  const viewer = bearer && !isBeyondToken ? bearer.viewer : nobody;
   const gate = isWrite && resource.writes ? resource.writes.writers : resource.readers;
   if (gate.kind !== 'public') {
     if (bearer === null) throw new Problem('TOKEN_REQUIRED', { headers: challenge() });
+    if (isBeyondToken) throw new Problem('LIMITED_TOKEN', { headers: challenge('insufficient_scope') });
     if (isWrite && bearer.scope !== 'write')
       throw new Problem('READ_ONLY_TOKEN', { headers: challenge('insufficient_scope') });
     if (!eachMandate(viewer).some((one) => admits(gate, one))) throw new Problem('FORBIDDEN');
   }
-  const call: Call = { parts, request, url, lang, viewer, resource, head: bearer?.head };
+  const call: Call = { parts, request, url, lang, viewer, resource, hasLimitedToken, head: bearer?.head };
   if (isWrite && resource.writes) return answerWrite(call, resource.writes, id);
   return id === null ? answerList(call) : answerRecord(call, id);
 }

@@ -1,4 +1,5 @@
 // POST, PATCH, DELETE and batches. Each request is one transaction, which the forms' actions join.
+
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { recordAsOne } from '#journal/record.ts';
@@ -29,6 +30,8 @@ import {
   territoryOf,
   territoryParameter,
 } from './call.ts';
+import { noteWritten, wholeList } from './compare-list.ts';
+import { followList } from './followed-lists.ts';
 import { readRequest } from './reads.ts';
 
 /** One item of a batch, with these shapes for its data. */
@@ -62,7 +65,7 @@ interface Writer {
 }
 
 export async function answerWrite(call: Call, writes: Writes, id: string | null): Promise<Answer> {
-  const { parts, request, lang } = call;
+  const { parts, request, lang, hasLimitedToken } = call;
   const isPost = request.method === 'POST';
   parametersOf(call, isPost ? { territory: territoryParameter } : {});
   const { viewer, territory } = await chooseMandate(call, writes, isPost ? null : id);
@@ -71,12 +74,18 @@ export async function answerWrite(call: Call, writes: Writes, id: string | null)
   const keyed = keyedRequest(call, content);
   const site = writes.sendsMail ? await parts.siteOf(request, territory) : null;
   const outer = { ...parts.contextOf(viewer), territory, requester: viewer };
+  await followList(wholeList(call.resource, readRequest(call, territory), {}));
   const isBatch = isPost && id !== null;
   const answer = await recordAsOne(outer, async (ctx, tx): Promise<StoredAnswer> => {
     const first = keyed && (await claimRequest(tx, keyed, ctx.now()));
     if (first === 'KEY_REUSED') throw new Problem(first);
     if (first) return first;
-    const writer = { call, writes, tx, request: { ctx, viewer, lang, site, publicUrl: parts.publicUrl } };
+    const writer = {
+      call,
+      writes,
+      tx,
+      request: { ctx, viewer, lang, site, publicUrl: parts.publicUrl, hasLimitedToken },
+    };
     const done = await (isBatch ? writeBatch(writer, body?.value) : writeOne(writer, id, body?.value));
     if (keyed) await storeAnswer(tx, keyed, done, ctx.now());
     return done;
@@ -189,7 +198,9 @@ async function applyChange(
   );
   const written = await (current ? writes.update(request, current, values) : writes.create(request, values));
   const id = accepted(written, faults);
-  return { id, record: present(await call.resource.find(request, id), 'a writer reads what they wrote') };
+  const record = present(await call.resource.find(request, id), 'a writer reads what they wrote');
+  noteWritten(call.parts.contextOf(call.viewer), record);
+  return { id, record };
 }
 
 async function lockRecord(
