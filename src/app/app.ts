@@ -344,7 +344,7 @@ async function answer(
       .catch((error: unknown) => answerFailure(route, visit, error, dispatching.log));
   };
   if (info && viewer.personId === null && mayShowWaiting(route, visit))
-    return slowPages(visit, info.client, draw);
+    return slowPages(visit, info.client.key, draw);
   const response = await draw();
   if (viewer.personId !== null && !response.headers.has('cache-control')) {
     response.headers.set('cache-control', 'private, no-store');
