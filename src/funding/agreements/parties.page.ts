@@ -6,6 +6,7 @@ import { formOf } from '#kit/http/form.ts';
 import { worded } from '#kit/http/objection.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { applyingCompany, representativeOf } from '#register/public.ts';
 import { findApplication, readAwards } from '../applications/queries.ts';
 import { callCrumbs } from '../calls/call.component.tsx';
 import { toSides } from '../core/mailed.component.ts';
@@ -27,6 +28,18 @@ interface Loaded {
   readonly agreement: Agreement | null;
   /** For a manager: the funder's other unsigned agreements that lack its details. */
   readonly others: readonly Application[];
+  /** For one of a company's people: its manager, as the form's fields. */
+  readonly suggested: Readonly<Record<string, string>>;
+}
+
+async function suggestedRepresentative(
+  visit: Visit,
+  { organisationId }: Application,
+): Promise<Loaded['suggested']> {
+  const own = await applyingCompany(visit, organisationId);
+  const manager = own && (await representativeOf(own));
+  const { representative, capacity } = partyFields('beneficiary');
+  return manager ? { [representative]: manager.name, [capacity]: manager.jobTitle ?? '' } : {};
 }
 
 async function load(visit: Visit): Promise<Loaded> {
@@ -49,6 +62,7 @@ async function load(visit: Visit): Promise<Loaded> {
     application: await withOwnDetails(ctx, seen),
     side,
     agreement: await lastAgreement(ctx, seen.id),
+    suggested: await suggestedRepresentative(visit, seen),
     others: sameFunder.filter((one) => lacking.has(one.id)),
   };
 }
@@ -110,7 +124,11 @@ export const partiesForm: ActScreens = actScreens({
         { path: applicationPath(application.id), label: application.title },
       ],
       closed: agreement && takesParties(application, agreement) ? null : partyWords.closed[lang],
-      values: { ...valuesOf(parties, side === 'funder' ? sides : [side]), others: 'yes' },
+      values: {
+        ...valuesOf(parties, side === 'funder' ? sides : [side]),
+        ...(!parties.beneficiary.representative && loaded.suggested),
+        others: 'yes',
+      },
       questions: questionsOf(loaded, lang),
       button: selectionWords.save[lang],
     };

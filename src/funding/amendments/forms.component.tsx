@@ -1,6 +1,7 @@
 import { countryName } from '#kit/base/countries.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatShare } from '#kit/base/numbers.ts';
+import { countriesAbroad } from '#kit/base/registration.ts';
 import type { ActPage } from '#kit/forms/act-screens.tsx';
 import type { FormContent } from '#kit/forms/form-spec.ts';
 import type { Question } from '#kit/forms/questions.tsx';
@@ -15,7 +16,7 @@ import { fundingWords } from '../core/messages.ts';
 import { typedAmount } from '../core/typed-amount.component.ts';
 import { pendingAmendment } from '../model/amendment.rules.ts';
 import { isAward } from '../model/application.rules.ts';
-import { countriesAbroad, isKnownByName, legalUnitOf } from '../model/beneficiary.rules.ts';
+import { isKnownByName, legalUnitOf } from '../model/beneficiary.rules.ts';
 import { amendmentWords } from './messages.ts';
 import type { PossibleHolder } from './queries.ts';
 import { unchanged } from './rules.ts';

@@ -3,6 +3,7 @@
 import type { Applicant, Invitee, MailSite, SignUpAnswer, SignUpCall, SignUpKind } from '#intake/public.ts';
 import { answerSignUp, enterApplicant, requestSignUp } from '#intake/writes.ts';
 import { newId } from '#kit/base/ids.ts';
+import { registrationOf } from '#kit/base/registration.ts';
 import { ok, present, type Result } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -68,11 +69,15 @@ export function signUpCallOf(call: Call, at: Date): SignUpCall {
     allowsFounders: call.rules.allowsFounders === true,
     formPath: (organisationId) => applyPath(call, organisationId),
     linksPath: signUpLinksPath,
-    createOrganisation: async (tx, { organisation, siret }, id, at) => {
+    createOrganisation: async (tx, signUp, id, at) => {
+      const { organisation, siret } = signUp;
       await openApplicant(
         tx,
         call.id,
-        { beneficiary: organisation, ...(siret ? { siret } : { noCompany: 'yes' }) },
+        {
+          beneficiary: organisation,
+          ...(siret ? { siret } : (registrationOf(signUp) ?? { noCompany: 'yes' })),
+        },
         at,
         id,
       );

@@ -1,43 +1,24 @@
 // The questions and the table that a beneficiary abroad, or one that spends abroad, needs.
 import type { VNode } from 'preact';
-import { countryName } from '#kit/base/countries.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { registrationWords } from '#kit/fields/registration.messages.ts';
+import { registrationQuestion } from '#kit/fields/registration-field.ts';
 import type { Question } from '#kit/forms/questions.tsx';
 import { worded } from '#kit/http/objection.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { fundingWords } from '../core/messages.ts';
 import { entryQuestions } from '../ledger/entries.component.tsx';
 import type { Application } from '../model/application.rules.ts';
-import { countriesAbroad } from '../model/beneficiary.rules.ts';
 import type { ForeignReceipt } from '../model/receipt.rules.ts';
 import { abroadWords } from './abroad.messages.ts';
 
 /** What `identityOf` reads. */
 export function identityQuestions(lang: Lang): Question[] {
-  const w = inLang(abroadWords, lang);
-  const { compare } = new Intl.Collator(lang);
-  const choices = countriesAbroad()
-    .map((value) => ({ value, label: countryName(value, lang) }))
-    .sort((a, b) => compare(a.label, b.label));
   return [
-    { ...entryQuestions(lang).siret, hint: w.siretHint },
-    {
-      kind: 'group',
-      name: 'abroad',
-      label: w.abroad,
-      folded: true,
-      questions: [
-        { kind: 'picker', name: 'country', label: fundingWords.country[lang], choices },
-        {
-          kind: 'text',
-          name: 'registration',
-          label: fundingWords.registration[lang],
-          hint: w.registrationHint,
-        },
-      ],
-    },
+    { ...entryQuestions(lang).siret, hint: registrationWords.siretHint[lang] },
+    registrationQuestion(lang),
   ];
 }
 

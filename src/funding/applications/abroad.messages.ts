@@ -1,13 +1,4 @@
 export const abroadWords = {
-  siretHint: {
-    fr: 'Laissez ce champ vide si l’organisation est établie à l’étranger.',
-    en: 'Leave this blank if the organisation is established outside France.',
-  },
-  abroad: { fr: 'Organisation établie à l’étranger', en: 'Organisation established outside France' },
-  registrationHint: {
-    fr: 'Le numéro du registre des entreprises ou des associations de ce pays, ou à défaut le numéro fiscal.',
-    en: 'The organisation’s number in that country’s register of companies or associations. If it has none, enter its tax number.',
-  },
   holderHint: {
     fr: 'Recopiez le nom exactement comme il figure sur le relevé d’identité bancaire : la banque vérifie qu’il correspond à l’IBAN. Par défaut : {text}.',
     en: 'Enter the name exactly as it appears on your bank details, as the bank checks it against the IBAN. If left blank: {text}.',

@@ -101,7 +101,7 @@ function identityTexts(last: Statements | undefined, known: KnownIdentity, fallb
   if (last && !isKnownByName(last)) {
     const { beneficiary, siret, country, registration } = last;
     return {
-      beneficiary,
+      beneficiary: known.presentName(beneficiary),
       siret: siret ?? '',
       country: country ?? '',
       registration: registration ?? '',
@@ -109,9 +109,10 @@ function identityTexts(last: Statements | undefined, known: KnownIdentity, fallb
     };
   }
   return {
-    beneficiary: known.name ?? last?.beneficiary ?? fallbackName,
+    beneficiary: known.name ?? known.presentName(last?.beneficiary ?? fallbackName),
+    ...known.abroad,
     siret: known.siret ?? '',
-    noCompany: last && awaitsSiret(last) && !known.siret ? 'yes' : '',
+    noCompany: last && awaitsSiret(last) && !known.siret && !known.abroad ? 'yes' : '',
     territory,
   };
 }

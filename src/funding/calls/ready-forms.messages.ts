@@ -28,6 +28,7 @@ export const readyQuestionnaire: Questionnaire = {
       required: true,
       label: { fr: 'Qui mène le projet ?', en: 'Who is running the project?' },
       hint: { fr: 'Le rôle et l’expérience de chacun.', en: 'Each person’s role and experience.' },
+      companyField: 'representative',
     },
     {
       key: '104',

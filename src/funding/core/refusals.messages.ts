@@ -1,5 +1,6 @@
 import { closingRefusals } from '#intake/public.ts';
 import type { Result } from '#kit/base/result.ts';
+import { registrationRefusals } from '#kit/fields/registration.messages.ts';
 import type { FieldRefusal } from '#kit/forms/form-reader.ts';
 import { siretRefusals } from '#kit/forms/read-siret.ts';
 import type { Objection } from '#kit/http/objection.ts';
@@ -103,14 +104,7 @@ export const fundingRefusals = {
     fr: 'Vous avez saisi un SIRET ou une immatriculation. Décochez cette case, ou effacez-les.',
     en: 'You have entered a SIRET or a registration number. Untick this box, or clear them.',
   },
-  SIRET_AND_COUNTRY: {
-    fr: 'Saisissez soit un SIRET, soit un pays et un numéro d’immatriculation.',
-    en: 'Enter either a SIRET, or a country and a registration number.',
-  },
-  REGISTRATION_INVALID: {
-    fr: 'Saisissez ce numéro en chiffres ou en lettres latines.',
-    en: 'Enter this number in digits or Latin letters.',
-  },
+  ...registrationRefusals,
   IBAN_AND_NUMBER: {
     fr: 'Saisissez soit un IBAN, soit un numéro de compte et sa banque.',
     en: 'Enter either an IBAN, or an account number and its bank.',

@@ -1,6 +1,6 @@
-import { countryCodes, countryName } from '#kit/base/countries.ts';
 import type { Lang } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
+import { formatRegistration, registrationFaults, registrationKey } from '#kit/base/registration.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { formatSiren, formatSiret, identifierDigits } from '#kit/base/siren.ts';
 import { plainWords } from '#kit/base/text.ts';
@@ -13,17 +13,10 @@ import type { IdentifierRefusal } from './identifiers.rules.ts';
 export type Identity = Pick<Request, 'siret' | 'country' | 'registration'>;
 export type IdentityRefusal = IdentifierRefusal | 'SIRET_AND_COUNTRY' | 'REGISTRATION_INVALID';
 
-/** Organisations established there have a SIRET. */
-const sireneArea = ['FR', 'GP', 'MQ', 'GF', 'RE', 'YT', 'BL', 'MF', 'PM'];
-
-export function countriesAbroad(): string[] {
-  return countryCodes().filter((code) => !sireneArea.includes(code));
-}
-
 /** What ceilings and totals count as one beneficiary: a SIREN, or a country and a registration number, as in `US-123456789`. */
 export function legalUnitOf(identity: Identity): string {
   const { country, registration } = identity;
-  return sirenOf(identity) ?? `${country}-${registration?.replace(/[^A-Za-z0-9]/g, '').toUpperCase()}`;
+  return sirenOf(identity) ?? registrationKey({ country: country ?? '', registration: registration ?? '' });
 }
 
 export function sirenOf({ siret, country, registration }: Identity): string | null {
@@ -61,7 +54,7 @@ export function formatIdentity({ siret, country, registration }: Identity, lang:
   if (siret === null && siren !== null) return `SIREN ${formatSiren(siren)}`;
   if (isKnownByName({ country })) return lang === 'fr' ? 'SIRET non connu' : 'SIRET not known';
   return siret === null
-    ? `${countryName(country ?? '', lang)}, ${registration}`
+    ? formatRegistration({ country: country ?? '', registration: registration ?? '' }, lang)
     : `SIRET ${formatSiret(siret)}`;
 }
 
@@ -77,14 +70,7 @@ export function identityOf(
     const code = typed.siret === '' ? 'SIRET_REQUIRED' : siretFault(siret);
     return code ? refuse({ field: 'siret', code }) : ok({ siret, country: null, registration: null });
   }
-  const faults: Objection<IdentityRefusal | FieldRefusal>[] = [];
-  if (typed.siret !== '') faults.push({ field: 'siret', code: 'SIRET_AND_COUNTRY' });
-  if (!countriesAbroad().includes(country))
-    faults.push({ field: 'country', code: country === '' ? 'REQUIRED' : 'NOT_OFFERED' });
-  if (registration === '') faults.push({ field: 'registration', code: 'REQUIRED' });
-  else if (registration.length > 40) faults.push({ field: 'registration', code: 'TOO_LONG', text: '40' });
-  else if (!/[A-Za-z0-9]/.test(registration))
-    faults.push({ field: 'registration', code: 'REGISTRATION_INVALID' });
+  const faults = registrationFaults(typed);
   return faults.length > 0 ? refuse(...faults) : ok({ siret: null, country, registration });
 }
 

@@ -2,6 +2,7 @@ import { sql } from 'kysely';
 import { runAction } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
+import { type Registration, registrationKey, registrationOf } from '#kit/base/registration.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -30,6 +31,21 @@ export interface Admission {
   readonly hasRole: boolean;
 }
 
+async function recognise(
+  ctx: Pick<Ctx, 'db'>,
+  call: SignUpCall,
+  signUp: SignUp,
+  ownIds: readonly string[],
+): Promise<string | null> {
+  const typed = registrationOf(signUp);
+  if (!typed) return call.applicant.recognise(ctx, signUp, ownIds);
+  const { rows } = await sql<
+    Registration & { id: string }
+  >`select organisation_id as id, country, registration
+    from intake.given_registrations(${ownIds}::uuid[]) order by 1`.execute(ctx.db);
+  return rows.find((one) => registrationKey(one) === registrationKey(typed))?.id ?? null;
+}
+
 /** A typed name or SIRET finds an organisation only among those in which the person already has a role, so it opens nothing. */
 export async function planAdmission(
   ctx: Pick<Ctx, 'db' | 'now'>,
@@ -45,8 +61,7 @@ export async function planAdmission(
     where person.email = ${signUp.email} order by mandate.id`.execute(ctx.db);
   const ownIds = rows.flatMap((one) => one.organisationId ?? []);
   const known =
-    signUp.organisation_id ??
-    (ownIds.length > 0 ? await call.applicant.recognise(ctx, signUp, ownIds) : null);
+    signUp.organisation_id ?? (ownIds.length > 0 ? await recognise(ctx, call, signUp, ownIds) : null);
   const held = rows.find((one) => known !== null && one.organisationId === known);
   const at = ctx.now();
   return {

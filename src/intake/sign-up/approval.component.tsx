@@ -86,8 +86,8 @@ export function signUpApproval(owner: Owner): SignUpApproval {
               { head: w.email, cell: (one) => one.email },
               {
                 head: w.organisation,
-                cell: ({ organisation, organisation_id, siret }) => {
-                  const detail = organisation_id === null ? siret : w.joins;
+                cell: ({ organisation, organisation_id, siret, registration }) => {
+                  const detail = organisation_id === null ? (registration ?? siret) : w.joins;
                   return detail === null ? organisation : `${organisation} (${detail})`;
                 },
               },

@@ -6,8 +6,8 @@ export const signUpData: DataDeclaration = {
   download: { none: 'Means of access' },
   tables: {
     'intake.sign_up': {
-      text: 'site',
-      plain: 'token_hash siret call',
+      text: 'site registration',
+      plain: 'token_hash siret country call',
       personal: 'name organisation',
       people: { email: { kind: 'outside', erase: 'delete', exported: 'rows' } },
       address: { email: 'email', name: 'case when confirmed_at is null then name end' },

@@ -3,6 +3,8 @@ import { identifierDigits } from '#kit/base/siren.ts';
 import { ask } from '#kit/fields/ask.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
 import type { FormFields } from '#kit/fields/grouped-fields.ts';
+import { registrationWords } from '#kit/fields/registration.messages.ts';
+import { lacksRegistration, registrationField } from '#kit/fields/registration-field.ts';
 import { siretFault } from '#kit/forms/read-siret.ts';
 import { urlFault } from '#kit/http/outside-address.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -26,11 +28,11 @@ export function organisationField(
 function siretField({ applicant, allowsFounders }: SignUpCall): FormField<string | null> {
   if (!applicant.asksSiret) return ask.fixed(null);
   const siret = ask
-    .text('SIRET', allowsFounders ? { hint: w.founderHint } : {})
+    .text('SIRET', { hint: allowsFounders ? w.founderHint : registrationWords.siretHint })
     .codes({ REQUIRED: 'SIRET_REQUIRED' })
     .map(identifierDigits, (digits) => digits)
     .check(siretFault);
-  return allowsFounders ? siret.optional() : siret;
+  return (allowsFounders ? siret.optional() : siret).onlyIf(lacksRegistration);
 }
 
 function siteField({ applicant: { site } }: SignUpCall, publicUrl: string): FormField<string | null> {
@@ -59,6 +61,7 @@ export function signUpFields({ ctx, site }: Visit, call: SignUpCall): FormField<
         async (name) => (await applicant.isNameTaken?.(ctx, name)) && 'NAME_TAKEN',
       ),
       siret: siretField(call),
+      abroad: applicant.asksSiret ? registrationField() : ask.fixed(null),
       site: siteField(call, site.publicUrl),
     })
     .check(() => closed && 'CALL_NOT_OPEN');

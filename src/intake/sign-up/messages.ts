@@ -1,3 +1,4 @@
+import { registrationRefusals } from '#kit/fields/registration.messages.ts';
 import { siretRefusals } from '#kit/forms/read-siret.ts';
 
 export const signUpWords = {
@@ -73,6 +74,7 @@ export const signUpMail = {
 
 export const signUpRefusals = {
   ...siretRefusals,
+  ...registrationRefusals,
   CALL_NOT_OPEN: { fr: 'Cet appel n’est pas ouvert aujourd’hui.', en: 'This call is not open today.' },
   EMAIL_INVALID: {
     fr: 'Saisissez une adresse de la forme nom@exemple.fr.',

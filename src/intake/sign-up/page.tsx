@@ -4,6 +4,7 @@ import { actionContextOf } from '#kit/context/action-context.ts';
 import { isOffered } from '#kit/context/areas.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
+import { registrationWords } from '#kit/fields/registration.messages.ts';
 import { toOne } from '#kit/forms/mailed.ts';
 import type { ActScreens } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
@@ -137,6 +138,9 @@ export function confirmationScreens(kinds: readonly SignUpKind[]): ActScreens {
             <Fact term={w.call}>{call.title[lang]}</Fact>
             <Fact term={w.organisation}>{signUp.organisation}</Fact>
             {signUp.siret && <Fact term="SIRET">{formatSiret(signUp.siret)}</Fact>}
+            {signUp.registration && (
+              <Fact term={registrationWords.registration[lang]}>{signUp.registration}</Fact>
+            )}
             <Fact term={w.email}>{signUp.email}</Fact>
           </dl>
         ),

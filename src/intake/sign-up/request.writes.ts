@@ -50,6 +50,7 @@ export async function requestSignUp(
     name,
     organisation,
     siret,
+    ...sent.values.abroad,
     site: sent.values.site ?? null,
     organisation_id: team?.organisationId ?? null,
     needs_approval: site.mail !== 'smtp' && !isPlayed,

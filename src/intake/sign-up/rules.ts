@@ -1,5 +1,6 @@
 import type { JournalEvent } from '#journal/record.ts';
 import type { Said } from '#kit/base/i18n.ts';
+import type { Registration } from '#kit/base/registration.ts';
 import type { Result } from '#kit/base/result.ts';
 import type { Area } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -17,6 +18,9 @@ export interface SignUp {
   /** The name and the SIRET are only what somebody typed. */
   readonly organisation: string;
   readonly siret: string | null;
+  /** In place of a SIRET. */
+  readonly country?: string | null;
+  readonly registration?: string | null;
   /** The address of a territory's own site. */
   readonly site?: string | null;
   /** Set when a member invites a colleague. */
@@ -26,7 +30,9 @@ export interface SignUp {
 }
 
 export type Invitee = Pick<SignUp, 'name' | 'email'>;
-export type NewSignUp = Pick<SignUp, 'name' | 'email' | 'organisation' | 'siret' | 'site'>;
+export type NewSignUp = Pick<SignUp, 'name' | 'email' | 'organisation' | 'siret' | 'site'> & {
+  readonly abroad?: Registration | null;
+};
 
 /** The manager's answer to a sign-up that needs approval. */
 export interface SignUpAnswer {

@@ -4,7 +4,6 @@ import { formValue } from '../fields/form.ts';
 import { type Answers, answerName, cellAnswer, type Texts } from './answers.ts';
 import {
   type AnswerType,
-  type CompanyField,
   type CompanyFigure,
   fieldOf,
   isCompanyFigure,
@@ -14,7 +13,7 @@ import {
 } from './definition.ts';
 import { textFor } from './prefill.ts';
 
-type CompanyKey = CompanyField | `${CompanyFigure} ${number}`;
+type CompanyKey = Exclude<TiedField, CompanyFigure> | `${CompanyFigure} ${number}`;
 
 /** What is not known is left out. A date is in standard form, and a turnover in cents. */
 export type CompanyTexts = Readonly<Partial<Record<CompanyKey, string>>>;
@@ -29,6 +28,8 @@ export const companyFieldTypes: Readonly<Record<TiedField, readonly AnswerType[]
   summary_en: ['long'],
   headcount: ['integer'],
   turnover: ['amount'],
+  current_headcount: ['integer'],
+  representative: ['text', 'long'],
 };
 
 export interface YearFigure {
@@ -46,6 +47,18 @@ export function figuresIn(texts: CompanyTexts): (YearFigure & { readonly value: 
     const [type, year] = key.split(' ');
     return isCompanyFigure(type) && text ? [{ type, year: Number(year), value: BigInt(text) }] : [];
   });
+}
+
+/** The current headcount is this year's, or else last year's. */
+export function withCurrentHeadcount(texts: CompanyTexts, year: number): CompanyTexts {
+  const latest = texts[`headcount ${year}`] ?? texts[`headcount ${year - 1}`];
+  return latest === undefined ? texts : { ...texts, current_headcount: latest };
+}
+
+/** A current headcount that was typed or changed is this year's. */
+export function withDatedHeadcount(answers: CompanyTexts, held: CompanyTexts, year: number): CompanyTexts {
+  const { current_headcount: typed } = answers;
+  return typed && typed !== held.current_headcount ? { [`headcount ${year}`]: typed, ...answers } : answers;
 }
 
 function tiedQuestions({ items }: Questionnaire): [CompanyKey, QuestionItem][] {

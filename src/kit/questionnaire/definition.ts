@@ -59,13 +59,17 @@ export const companyFields = [
   'summary_fr',
   'summary_en',
 ] as const;
-export type CompanyField = (typeof companyFields)[number];
 
 /** The same for its figures. Such a question also has a `companyYear`. */
 export const companyFigures = ['headcount', 'turnover'] as const;
 export type CompanyFigure = (typeof companyFigures)[number];
 
-export const tiedFields = [...companyFields, ...companyFigures] as const;
+export const tiedFields = [
+  ...companyFields,
+  ...companyFigures,
+  'current_headcount',
+  'representative',
+] as const;
 export type TiedField = (typeof tiedFields)[number];
 
 export const companyYears = { min: 1990, max: 2100 } as const;

@@ -282,9 +282,16 @@ function ItemView(props: ItemProps<Item>): VNode {
           {suggested && suggested === state.values[name] && <p class="field-hint">{w.prefilled}</p>}
         </div>
       )}
-      {item.kind === 'question' && item.companyField && filling.company && (
-        <p class="field-hint">{isCompanyFigure(item.companyField) ? w.tiedToFigure : w.tiedToCompany}</p>
-      )}
+      {item.kind === 'question' &&
+        item.companyField &&
+        item.companyField !== 'representative' &&
+        filling.company && (
+          <p class="field-hint">
+            {isCompanyFigure(item.companyField) || item.companyField === 'current_headcount'
+              ? w.tiedToFigure
+              : w.tiedToCompany}
+          </p>
+        )}
       {filling.sources.some((one) => one.name === name) && (
         <SiretNote filling={filling} name={name} texts={state.values} />
       )}

@@ -38,6 +38,8 @@ export const companyFieldNames = {
   summary_en: { fr: 'Présentation en anglais', en: 'Pitch in English' },
   headcount: { fr: 'Effectif', en: 'Headcount' },
   turnover: { fr: 'Chiffre d’affaires', en: 'Turnover' },
+  current_headcount: { fr: 'Effectif actuel', en: 'Current headcount' },
+  representative: { fr: 'Nom et fonction du responsable', en: 'Manager’s name and job title' },
 } as const satisfies Record<TiedField, Said>;
 
 export const factNames = {

@@ -4,8 +4,10 @@ import type { VNode } from 'preact';
 import type { Piece } from '#evidence/public.ts';
 import { DifferenceTable } from '#intake/parts.tsx';
 import type { NotedApplication } from '#intake/public.ts';
+import { formatRegistration } from '#kit/base/registration.ts';
 import { formatSiret } from '#kit/base/siren.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { registrationWords } from '#kit/fields/registration.messages.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Questionnaire } from '#kit/questionnaire/definition.ts';
 import { documentSlots, filesIn, slotOf } from '#kit/questionnaire/files.ts';
@@ -36,7 +38,13 @@ interface Props {
   readonly pathOf: (fileId: string) => string;
 }
 
-function Answers({ visit, questionnaire, application: { siret, answers }, files, pathOf }: Props): VNode {
+function Answers({
+  visit,
+  questionnaire,
+  application: { siret, abroad, answers },
+  files,
+  pathOf,
+}: Props): VNode {
   const links = (slot: string): VNode | null => {
     const own = filesIn(files, slot);
     if (own.length === 0) return null;
@@ -55,9 +63,14 @@ function Answers({ visit, questionnaire, application: { siret, answers }, files,
   const others = documentSlots(questionnaire, files).filter(({ key, slot }) => key === null && links(slot));
   return (
     <>
-      {(siret || others.length > 0) && (
+      {(siret || abroad || others.length > 0) && (
         <dl class="facts">
           {siret && <Fact term="SIRET">{formatSiret(siret)}</Fact>}
+          {abroad && (
+            <Fact term={registrationWords.registration[visit.lang]}>
+              {formatRegistration(abroad, visit.lang)}
+            </Fact>
+          )}
           {others.map(({ slot, text }) => (
             <Fact key={slot} term={text[visit.lang]}>
               {links(slot)}
@@ -124,9 +137,11 @@ export async function lastCorrection(
   const before = await previousFiling(visit.ctx, application.id);
   if (!before) return null;
   const same = (text: string | null) => (text === null ? null : { fr: text, en: text });
+  const number = ({ abroad }: Filing) => same(abroad ? formatRegistration(abroad, visit.lang) : null);
   const own = [
     { where: callWords.companyName, was: same(before.name), now: same(application.name) },
     { where: { fr: 'SIRET', en: 'SIRET' }, was: same(before.siret), now: same(application.siret) },
+    { where: registrationWords.registration, was: number(before), now: number(application) },
   ].filter(({ was, now }) => was?.fr !== now?.fr);
   const questions = reader ? jurorQuestions(call, application) : questionsOf(call, application.version);
   const read = ({ answers }: Filing): Filing['answers'] =>

@@ -66,6 +66,7 @@ export function fillingSetup(
         : {
             name: application.name,
             siret: application.siret ?? '',
+            ...application.abroad,
             ...answerTexts(under, application.answers, visit.lang),
           }),
       ...(application.organisationId === null && {
@@ -75,7 +76,7 @@ export function fillingSetup(
   return {
     questionnaire: questionsOf(call, versionToFill(call, application)),
     ownFields,
-    isFounder: ({ siret }) => mayLackSiret(call, application) && !siret?.trim(),
+    isFounder: ({ siret, country }) => mayLackSiret(call, application) && !siret?.trim() && !country,
     ...(stored && under && { stored, storedUnder: under, isFiled }),
     ...(isFiled && application?.filedAt && { filedOn: civilDay(application.filedAt) }),
     lookUp: (siret) => siretFacts(visit, siret),
@@ -159,7 +160,11 @@ async function load(visit: Visit): Promise<Applying> {
     path: applyPath(call),
     postedUnder: call.versions[posted - 1] ?? questionsOf(call, version),
     ...(known && {
-      suggested: { name: known.name ?? viewer.acting?.organisationName ?? '', siret: known.siret ?? '' },
+      suggested: {
+        name: known.name ?? viewer.acting?.organisationName ?? '',
+        siret: known.siret ?? '',
+        ...known.abroad,
+      },
       company: known.company,
     }),
   });

@@ -4,8 +4,8 @@ export const applicationsData: DataDeclaration = {
   download: 'appels/',
   tables: {
     'outreach.application': {
-      plain: 'state siret seat',
-      text: 'name draft answers earlier reason',
+      plain: 'state siret country seat',
+      text: 'name registration draft answers earlier reason',
       people: { contact_email: { kind: 'contact', erase: { clear: 'contact_email' }, exported: 'count' } },
       merge: { actor_id: 'holder' },
       address: { email: 'contact_email' },

@@ -1,5 +1,6 @@
 import { pieceStream } from '#evidence/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
+import { formatRegistration } from '#kit/base/registration.ts';
 import { formatSiret } from '#kit/base/siren.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import { download } from '#kit/http/answers.ts';
@@ -27,12 +28,13 @@ export async function downloadFile(
 
 export async function downloadReceipt({ ctx, lang }: Visit, { call, application }: Held): Promise<Response> {
   const w = inLang(receiptWords, lang);
-  const { name, siret, number, version, answers, filedAt } = application;
+  const { name, siret, abroad, number, version, answers, filedAt } = application;
   const files = (await filedFilesOf(ctx, call, application)).map(
     (one) => `${one.filename} (SHA-256 ${one.sha256})`,
   );
   const section = (text: string, blocks: PdfBlock[]): PdfBlock[] =>
     blocks.length > 0 ? [{ kind: 'heading', level: 1, text }, ...blocks] : [];
+  const identifier = abroad ? formatRegistration(abroad, lang) : siret && `SIRET ${formatSiret(siret)}`;
   const at = found(filedAt);
   const document: PdfDocument = {
     standard: 'ua-1',
@@ -43,7 +45,7 @@ export async function downloadReceipt({ ctx, lang }: Visit, { call, application 
     meta: [
       { label: w.number, value: String(number) },
       { label: w.filedAt, value: formatInstant(at, lang) },
-      { label: w.company, value: siret ? `${name}, SIRET ${formatSiret(siret)}` : name },
+      { label: w.company, value: identifier ? `${name}, ${identifier}` : name },
       { label: w.state, value: receiptStates[application.state][lang] },
     ],
     blocks: [

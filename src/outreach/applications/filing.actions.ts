@@ -6,6 +6,7 @@ import { attachChosenFiles, storeFiles } from '#intake/writes.ts';
 import { runAction } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
+import type { Registration } from '#kit/base/registration.ts';
 import { ok, present, refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -51,6 +52,7 @@ export interface Entry {
 export interface Identity {
   readonly name: string;
   readonly siret: string | null;
+  readonly abroad?: Registration | null;
   readonly actor_id: string | null;
   readonly contact_email: string | null;
 }
@@ -141,7 +143,9 @@ export async function saveDraft(
     const standing = { state: 'draft', isByTeam: entry.organisationId === null } as const;
     const frozen = files.size > 0 && whyNotFiled(call, standing, [], hand.ctx.now());
     if (frozen) return refuse({ field: null, code: frozen });
-    const columns = { ...identity, state: 'draft', draft: JSON.stringify(texts) };
+    // Until it is filed, a registration number is among its texts.
+    const { abroad: _, ...named } = identity;
+    const columns = { ...named, state: 'draft', draft: JSON.stringify(texts) };
     const id = await store(tx, hand.ctx.now(), entry, held, columns);
     await attachChosenFiles(tx, hand, applicationSubject(id), files);
     const added = files.size > 0 ? [applicationEvent({ id }, 'file_added')] : [];
@@ -149,7 +153,13 @@ export async function saveDraft(
   });
 }
 
-const filingOf = ({ name, siret, version, answers }: Filing): Filing => ({ name, siret, version, answers });
+const filingOf = ({ name, siret, abroad, version, answers }: Filing): Filing => ({
+  name,
+  siret,
+  ...(abroad && { abroad }),
+  version,
+  answers,
+});
 
 /** Whether a first SIRET comes with nothing but the company's name and creation date. Jurors have nothing to score again. */
 function onlyNamesCompany(
@@ -168,7 +178,7 @@ export function fileApplication(
   { values, key }: Submitted<Identity & Pick<Filing, 'answers'>>,
   correction: OwnCorrection | null,
 ): Done<Saved> {
-  const { answers, ...identity } = values;
+  const { answers, abroad, ...identity } = values;
   // Waiting for the call's lock does not make it late.
   const received = hand.ctx.now();
   return save(hand, entry, key, async (tx, call, held) => {
@@ -196,6 +206,7 @@ export function fileApplication(
     }
     const id = await store(tx, at, entry, held, {
       ...identity,
+      ...(abroad ?? { country: null, registration: null }),
       ...(!isCorrection && {
         state: 'filed',
         filed_at: at,

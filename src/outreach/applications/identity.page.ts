@@ -4,6 +4,8 @@ import { isEmail } from '#kit/base/email.ts';
 import { parseSiret } from '#kit/base/siren.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { type FormField, showing } from '#kit/fields/form-field.ts';
+import { registrationWords } from '#kit/fields/registration.messages.ts';
+import { lacksRegistration, registrationField } from '#kit/fields/registration-field.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Texts } from '#kit/questionnaire/answers.ts';
 import { draftTexts } from '#kit/questionnaire/filling.ts';
@@ -17,7 +19,7 @@ import { type DraftContent, type Entry, type Identity, linkedActorId } from './f
 import { applicationWords } from './messages.ts';
 import { mayLackSiret } from './rules.ts';
 
-const siret = ask.siret('SIRET', { width: 'medium' });
+const siret = ask.siret('SIRET', { width: 'medium', hint: registrationWords.siretHint });
 const foundersSiret = ask.siret('SIRET', { width: 'medium', hint: signUpWords.founderHint }).optional();
 
 export function identityField(visit: Visit, entry: Entry): FormField<Identity> {
@@ -33,13 +35,15 @@ function ownIdentity({ ctx }: Visit, entry: Entry): FormField<Identity> {
       );
   return ask
     .group({
-      siret: number,
+      siret: number.onlyIf(lacksRegistration),
       note: showing(siretNote(entry.filling, 'siret')),
+      abroad: registrationField(),
       name: ask.text(callWords.companyName, { max: 140 }),
     })
     .map(async (typed) => ({
       name: typed.name,
       siret: typed.siret,
+      abroad: typed.abroad,
       actor_id: await linkedActorId(ctx, entry, typed.name, typed.siret),
       contact_email: null,
     }));
@@ -68,8 +72,9 @@ function teamIdentity(visit: Visit, entry: Entry): FormField<Identity> {
         .email(w.contact, { hint: w.contactHint })
         .codes({ ADDRESS_INVALID: 'EMAIL_INVALID' })
         .optional(),
-      siret: siret.optional(),
+      siret: siret.optional().onlyIf(lacksRegistration),
       note: showing(siretNote(filling, 'siret')),
+      abroad: registrationField(),
     })
     .check(async (typed) => {
       if (!typed.actor || !typed.siret) return null;
@@ -82,6 +87,7 @@ function teamIdentity(visit: Visit, entry: Entry): FormField<Identity> {
     .map((typed) => ({
       name: typed.actor?.name ?? application?.name ?? '',
       siret: typed.siret,
+      abroad: typed.abroad,
       actor_id: typed.actor?.id ?? null,
       contact_email: typed.contact,
     }));
@@ -90,7 +96,13 @@ function teamIdentity(visit: Visit, entry: Entry): FormField<Identity> {
 /** The draft of a form that nothing has checked. */
 export function uncheckedDraft({ viewer }: Visit, entry: Entry, typed: Texts): DraftContent {
   const text = (name: string): string => (typed[name] ?? '').trim().slice(0, 256).toWellFormed();
-  const texts = { name: text('name'), siret: text('siret'), ...draftTexts(entry.filling, typed) };
+  const texts = {
+    name: text('name'),
+    siret: text('siret'),
+    country: text('country'),
+    registration: text('registration'),
+    ...draftTexts(entry.filling, typed),
+  };
   const [fallback, number] = [viewer.acting?.organisationName ?? '', parseSiret(texts.siret)];
   if (entry.organisationId) return { identity: { name: texts.name || fallback, siret: number }, texts };
   const contact = text('contact').toLowerCase();

@@ -1,5 +1,6 @@
 import type { ThreadWording } from '#intake/parts.tsx';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { registrationRefusals } from '#kit/fields/registration.messages.ts';
 import { refusals } from '../core/messages.ts';
 import { winnerRefusals } from '../winners/messages.ts';
 
@@ -127,6 +128,7 @@ export const signUpHelp = {
 
 export const applicationRefusals = {
   ...winnerRefusals,
+  ...registrationRefusals,
   NAMESAKES: refusals.NAMESAKES,
   ACTOR_UNKNOWN: {
     fr: 'Aucune organisation de l’annuaire ne s’appelle « {text} ». Saisissez son nom complet, ou collez le lien vers sa page.',

@@ -72,7 +72,8 @@ export function versionToFill({ versions }: CallWithQuestions, application: Appl
 
 /** An application that was filed without a SIRET can be corrected without one, even if the call no longer accepts founders. */
 export function mayLackSiret(call: PlaceCall, application: Application | null): boolean {
-  const isFiledWithout = application !== null && isInPlay(application) && application.siret === null;
+  const isFiledWithout =
+    application !== null && isInPlay(application) && application.siret === null && !application.abroad;
   return call.allowsFounders === true || (isFiledWithout && application.organisationId !== null);
 }
 

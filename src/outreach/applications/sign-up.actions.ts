@@ -2,6 +2,7 @@
 import type { Applicant, SignUpAnswer, SignUpCall, SignUpKind } from '#intake/public.ts';
 import { answerSignUp, enterApplicant } from '#intake/writes.ts';
 import { isId, newId } from '#kit/base/ids.ts';
+import { registrationOf } from '#kit/base/registration.ts';
 import { ok } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import { insertRow } from '#kit/fields/sql.ts';
@@ -44,10 +45,11 @@ export function signUpCallOf(call: CallWithQuestions, at: Date): SignUpCall {
     contact: { name: call.owner.name, organisationId: call.owner.id, details: null },
     applicant,
     allowsFounders: call.allowsFounders === true,
-    createOrganisation: async (tx, { organisation: name, siret }, id, at) => {
+    createOrganisation: async (tx, signUp, id, at) => {
+      const { organisation: name, siret } = signUp;
       await enterApplicant(tx, name, at, id);
       const own = { id: newId(at), call_id: call.id, organisation_id: id, version: call.versions.length };
-      const draft = JSON.stringify({ name, siret: siret ?? '' });
+      const draft = JSON.stringify({ name, siret: siret ?? '', ...registrationOf(signUp) });
       await insertRow(tx, 'outreach.application', {
         ...own,
         state: 'draft',

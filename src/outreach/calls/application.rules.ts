@@ -1,3 +1,4 @@
+import type { Registration } from '#kit/base/registration.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import type { Answers, Texts } from '#kit/questionnaire/answers.ts';
 import { outreachPermissions } from '../core/access.rules.ts';
@@ -10,6 +11,8 @@ export type ApplicationState = 'draft' | (typeof filedStates)[number];
 export interface Filing {
   readonly name: string;
   readonly siret: string | null;
+  /** In place of a SIRET. */
+  readonly abroad?: Registration | null;
   /** Of the call's questionnaire. */
   readonly version: number;
   readonly answers: Answers;

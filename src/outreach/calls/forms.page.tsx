@@ -44,7 +44,7 @@ import { earlierCalls } from './earlier.component.tsx';
 import { toApplicantsIn } from './mailed.component.ts';
 import { callRefusals, callWords, ownFields } from './messages.ts';
 import { copySources, findCall, listCalls } from './queries.ts';
-import { readyQuestionnaire } from './ready-forms.messages.ts';
+import { readyQuestionnaireOn } from './ready-forms.messages.ts';
 import { readyCriteria } from './ready-grid.rules.ts';
 
 const refusals: Readonly<Record<string, Said>> = { ...callRefusals, ...closingRefusals };
@@ -165,7 +165,10 @@ async function startingForms(
       startingGrid: (await gridToCopy(visit.ctx, callSubject(model))) ?? model.startingGrid,
     };
   if (!(await hiddenField(visit, 'ready', 'modele'))) return null;
-  return { questionnaire: readyQuestionnaire, startingGrid: readyGrid(readyCriteria, visit.lang) };
+  return {
+    questionnaire: readyQuestionnaireOn(actionContextOf(visit).today),
+    startingGrid: readyGrid(readyCriteria, visit.lang),
+  };
 }
 
 /**

@@ -73,6 +73,7 @@ async function applicationsWhere({ db }: Reader, condition: RawBuilder<boolean>)
     select a.id, a.call_id as "callId", a.organisation_id as "organisationId", a.contact_email as "contactEmail",
       a.is_outside as "isOutside", ${stateNow} as state, a.number, a.name, a.siret, a.version, a.answers, a.draft, a.filed_at as "filedAt",
       a.changed_at as "changedAt", a.reason, a.seat, (a.earlier -> -1 ->> 'replacedAt')::timestamptz as "correctedAt",
+      case when a.country is not null then jsonb_build_object('country', a.country, 'registration', a.registration) end as abroad,
       (select max((filing ->> 'replacedAt')::timestamptz) from jsonb_array_elements(a.earlier) as filing
         where filing -> 'namesCompany' is null) as "revisedAt",
       (select jsonb_build_object('id', r.id, 'slug', r.slug, 'name', r.name, 'siren', r.siren,

@@ -18,8 +18,8 @@ export const readyQuestionnaire: Questionnaire = {
       required: true,
       label: { fr: 'Quels résultats avez-vous obtenus ?', en: 'What have you achieved so far?' },
       hint: {
-        fr: 'Clients, chiffre d’affaires, effectif, levées de fonds.',
-        en: 'Customers, turnover, headcount, funding raised.',
+        fr: 'Clients, produits lancés, partenariats, prix.',
+        en: 'Customers, products launched, partnerships, prizes.',
       },
     },
     {
@@ -51,3 +51,32 @@ export const readyQuestionnaire: Questionnaire = {
   rules: [],
   lastKey: 5,
 };
+
+/** The same with two figures that the company's page fills in. The turnover is that of the year before `today`. */
+export function readyQuestionnaireOn(today: string): Questionnaire {
+  const year = Number(today.slice(0, 4)) - 1;
+  const optional = { kind: 'question', required: false } as const;
+  return {
+    ...readyQuestionnaire,
+    items: [
+      ...readyQuestionnaire.items,
+      {
+        ...optional,
+        key: '6',
+        type: 'integer',
+        min: '0',
+        label: { fr: 'Effectif actuel', en: 'Current headcount' },
+        companyField: 'current_headcount',
+      },
+      {
+        ...optional,
+        key: '7',
+        type: 'amount',
+        label: { fr: `Chiffre d’affaires ${year}`, en: `Turnover in ${year}` },
+        companyField: 'turnover',
+        companyYear: year,
+      },
+    ],
+    lastKey: 7,
+  };
+}

@@ -31,3 +31,8 @@ export const applicationExportNames = {
 } as const satisfies ExportNames;
 
 export const contactExportName = { fr: 'Courriel du contact', en: 'Contact email' } as const;
+
+export const registrationExportNames = {
+  country: { fr: 'Pays', en: 'Country' },
+  registration: { fr: 'Numéro d’immatriculation', en: 'Registration number' },
+} as const;

@@ -3,7 +3,7 @@
 import { callTabs, deskList, deskPanel } from '#intake/parts.tsx';
 import { type DeskKind, type DeskList, type JuryResult, storedCompleteness } from '#intake/public.ts';
 import { figuresOf, ownApplicant, rankingOf } from '#jury/public.ts';
-import { inLang } from '#kit/base/i18n.ts';
+import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { those } from '#kit/http/route-line.ts';
@@ -50,7 +50,7 @@ import { outreachPermissions } from '../core/access.rules.ts';
 import { doubtsAbout, type Matcher } from '../winners/links.rules.ts';
 import { readMatcher } from '../winners/queries.ts';
 import { managerTabPaths } from './call.page.tsx';
-import { applicationExportNames, contactExportName } from './export-names.rules.ts';
+import { applicationExportNames, contactExportName, registrationExportNames } from './export-names.rules.ts';
 import { reviewWords } from './messages.ts';
 
 const all = { ...callWords, ...applicationWords, ...reviewWords };
@@ -109,26 +109,50 @@ function ownColumns(visit: Visit, rows: readonly Row[], match: Matcher): DataCol
 }
 
 /** It follows all the others, and a question with the same wording keeps its heading: programs read those. */
-async function contactColumn(visit: Visit, list: List<Row>, rows: readonly Row[]): Promise<DataColumn<Row>> {
+function lastColumn(
+  list: List<Row>,
+  id: string,
+  name: Said,
+  lang: Lang,
+  value: (row: Row) => string | null,
+): DataColumn<Row> {
+  const taken = exportedColumns(dataColumns(list), list.exportNames, lang).map((one) => one.head);
+  const head = distinct([...taken, name[lang]]).at(-1) ?? name[lang];
+  return {
+    type: 'text',
+    id,
+    head,
+    exportName: { fr: head, en: head },
+    exportOnly: true,
+    searchable: false,
+    value,
+  };
+}
+
+/** The contact's address, then the country and the number if an applicant gave them. */
+async function lastColumns(visit: Visit, list: List<Row>, rows: readonly Row[]): Promise<DataColumn<Row>[]> {
   const { ctx, lang } = visit;
   const [addressesOf, hidden] = [
     await addressesOfApplicants(ctx, rows),
     await addressesHiddenFromDemo(visit),
   ];
-  const taken = exportedColumns(dataColumns(list), list.exportNames, lang).map((one) => one.head);
-  const head = distinct([...taken, contactExportName[lang]]).at(-1) ?? contactExportName[lang];
-  return {
-    type: 'text',
-    id: 'courriel-contact',
-    head,
-    exportName: { fr: head, en: head },
-    exportOnly: true,
-    searchable: false,
-    value: (row) =>
+  const contact = lastColumn(
+    list,
+    'courriel-contact',
+    contactExportName,
+    lang,
+    (row) =>
       addressesOf(row)
         .filter((one) => !hidden.has(one))
         .join(valueSeparator) || null,
-  };
+  );
+  if (!rows.some((row) => row.abroad)) return [contact];
+  const { country, registration } = registrationExportNames;
+  return [
+    contact,
+    lastColumn(list, 'pays', country, lang, (row) => row.abroad?.country ?? (row.siret && 'FR')),
+    lastColumn(list, 'immatriculation', registration, lang, (row) => row.abroad?.registration ?? null),
+  ];
 }
 
 /** Null without a jury, and for somebody who is or was in an applicant's team. */
@@ -189,7 +213,7 @@ export async function applicationList(visit: Visit): Promise<DeskList<Row> & { c
     completeness,
     openRequests: (row) => asked.get(row.id)?.length ?? 0,
   });
-  return { ...desk, columns: [...desk.columns, await contactColumn(visit, desk, rows)], call };
+  return { ...desk, columns: [...desk.columns, ...(await lastColumns(visit, desk, rows))], call };
 }
 
 /** GET /places/:slug/dossiers */

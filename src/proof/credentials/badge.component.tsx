@@ -21,10 +21,15 @@ function shortened(text: string, letters: number): string {
   return all.length > letters ? `${all.slice(0, letters - 1).join('')}…` : all.join('');
 }
 
-export function badgeSvg({ credentialSubject: subject }: Credential, state: BadgeState, lang: Lang): string {
+export function badgeSvg(
+  { credentialSubject: subject }: Credential,
+  state: BadgeState,
+  lang: Lang,
+  presentName: string | null = null,
+): string {
   const { width, height } = badgeSize;
   const [name, what] = [
-    textIn(subject.name, lang),
+    presentName ?? textIn(subject.name, lang),
     textIn('cohort' in subject ? subject.cohort : subject.call, lang),
   ];
   return renderSvg(

@@ -10,6 +10,7 @@ import { type BadgeState, badgeSvg } from './badge.component.tsx';
 import { issuerAt } from './content.rules.ts';
 import { askedHolder } from './holder.page.tsx';
 import { words } from './messages.ts';
+import { presentHolderName } from './present-name.queries.ts';
 import {
   bundleOf,
   credentialsOf,
@@ -65,7 +66,8 @@ export const showBundle: Screen = async (visit) => {
 /** Drawn from the status alone: other sites' pages ask for it often, and it proves nothing. */
 export const showBadge: Screen = async (visit) => {
   const { ctx, lang } = visit;
-  const issued = found((await credentialsOf(ctx, await askedHolder(visit))).at(-1));
+  const holder = await askedHolder(visit);
+  const issued = found((await credentialsOf(ctx, holder)).at(-1));
   const { revocation, suspension } = await statusBits(ctx, issued.status_list, issued);
   const { reason } = checkDates(issued.credential, ctx.now());
   const states: [BadgeState, boolean][] = [
@@ -75,7 +77,12 @@ export const showBadge: Screen = async (visit) => {
     ['NOT_YET', reason === 'NOT_YET'],
   ];
   return new Response(
-    badgeSvg(issued.credential, states.find(([, holds]) => holds)?.[0] ?? 'IN_FORCE', lang),
+    badgeSvg(
+      issued.credential,
+      states.find(([, holds]) => holds)?.[0] ?? 'IN_FORCE',
+      lang,
+      await presentHolderName(ctx, holder),
+    ),
     {
       headers: { 'content-type': 'image/svg+xml; charset=utf-8', 'cache-control': 'public, max-age=300' },
     },

@@ -18,6 +18,7 @@ import { phaseNames } from '../verifier/messages.ts';
 import { checkPath, cohortHolder, filePath, holderPath, readHolder } from './addresses.rules.ts';
 import { badgeSize } from './badge.component.tsx';
 import { words } from './messages.ts';
+import { presentHolderName } from './present-name.queries.ts';
 import { checkHere, credentialsOf, type Issued } from './queries.ts';
 import { ReportView } from './report.component.tsx';
 
@@ -61,7 +62,7 @@ export const showHolder: Screen = async (visit) => {
             </p>
             {all.length > 1 && <History visit={visit} all={all} />}
             <Files visit={visit} issued={shown} />
-            <BadgeCode visit={visit} holder={holder} name={title} />
+            <BadgeCode visit={visit} holder={holder} name={(await presentHolderName(ctx, holder)) ?? title} />
           </>
         )}
       </>

@@ -6,6 +6,7 @@ import { companyFields } from '#kit/questionnaire/definition.ts';
 import { shownActor } from '../actors/values.queries.ts';
 import type { CompanyVisit } from '../companies/company.rules.ts';
 import { companyVisits } from '../companies/reader.queries.ts';
+import { representativeOf } from '../companies/representative.queries.ts';
 import { isDenial, sameContent } from '../model/actor-fields.rules.ts';
 import { perimeterCodes } from '../places/perimeter.queries.ts';
 import { readCorrection } from '../updates/corrections.rules.ts';
@@ -15,7 +16,12 @@ import type { OwnCorrection } from './rules.ts';
 
 /** What the page shows, or what the company has asked it to show, with the figures that this reader may read. */
 export async function companyTexts(visit: CompanyVisit): Promise<CompanyTexts> {
-  return { ...(await pageTexts(visit)), ...(await figureTexts(visit)) };
+  const manager = await representativeOf(visit);
+  return {
+    ...(await pageTexts(visit)),
+    ...(await figureTexts(visit)),
+    ...(manager && { representative: [manager.name, manager.jobTitle].filter(Boolean).join(', ') }),
+  };
 }
 
 async function pageTexts({ ctx, company }: CompanyVisit): Promise<CompanyTexts> {

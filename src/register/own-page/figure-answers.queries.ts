@@ -1,6 +1,12 @@
 // A company's headcounts and turnovers, as the tied questions of an application read and correct them.
 import { civilDay } from '#kit/dates/instant.ts';
-import { type CompanyTexts, figureKey, figuresIn } from '#kit/questionnaire/company-fields.ts';
+import {
+  type CompanyTexts,
+  figureKey,
+  figuresIn,
+  withCurrentHeadcount,
+  withDatedHeadcount,
+} from '#kit/questionnaire/company-fields.ts';
 import { companyFigures, isCompanyFigure } from '#kit/questionnaire/definition.ts';
 import type { CompanyVisit } from '../companies/company.rules.ts';
 import { factAsGiven, readFact } from '../company-facts/read-fact.rules.ts';
@@ -10,6 +16,10 @@ import { readFigureChoices } from '../figure-data/choices.queries.ts';
 import type { FactContent } from '../figure-data/fact.rules.ts';
 import { type Audience, readFacts } from '../figure-data/figures.queries.ts';
 import { storedFigures } from '../publishing/queries.ts';
+
+function thisYear({ ctx }: CompanyVisit): number {
+  return Number(civilDay(ctx.now()).slice(0, 4));
+}
 
 /** What the register shows, then what the company has proposed and the team has not answered. */
 async function readYearly(
@@ -30,13 +40,14 @@ export async function figureTexts(visit: CompanyVisit): Promise<CompanyTexts> {
   const stored = await storedFigures(visit.ctx, [visit.company.id]);
   const hiddenByTeam = new Set(stored.filter((one) => one.hiddenBy === 'team').map((one) => one.id));
   const facts = await readYearly(visit, visit.company.reader.isManager ? 'team' : 'public', hiddenByTeam);
-  return Object.fromEntries(
+  const texts = Object.fromEntries(
     facts.flatMap(({ type, date, number, euroCents }) => {
       const value = number ?? euroCents;
       if (!isCompanyFigure(type) || value === null) return [];
       return [[figureKey({ type, year: Number(date.slice(0, 4)) }), String(value)]];
     }),
   );
+  return withCurrentHeadcount(texts, thisYear(visit));
 }
 
 /**
@@ -49,7 +60,9 @@ export async function changedFigures(
   answers: CompanyTexts,
 ): Promise<FactContent[]> {
   const { ctx, company } = visit;
-  const changed = figuresIn(answers).filter((one) => String(one.value) !== held[figureKey(one)]);
+  const changed = figuresIn(withDatedHeadcount(answers, held, thisYear(visit))).filter(
+    (one) => String(one.value) !== held[figureKey(one)],
+  );
   if (changed.length === 0) return [];
   const known = await readYearly(visit, 'team');
   const choices = (await readFigureChoices(ctx.db, [company.id])).get(company.id);
