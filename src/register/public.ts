@@ -6,7 +6,7 @@ export { type ActorProfile, findActor, findActors } from './actors/actor.queries
 export { actorAddresses, countActorAddresses } from './actors/addresses.queries.ts';
 export { kindOf, sectorsOf, summaryIn } from './actors/display.rules.ts';
 export { type ActorFinder, actorFinder, namedActors, publicActorFinder } from './actors/finder.queries.ts';
-export { formerNames, formerNames } from './actors/former-names.queries.ts';
+export { formerNames } from './actors/former-names.queries.ts';
 export { nameKey } from './actors/identity-names.rules.ts';
 export { actorNames, actorSirens, holderOf, survivorOf } from './actors/lookup.queries.ts';
 export { slugInLink } from './actors/name-index.rules.ts';
