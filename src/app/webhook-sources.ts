@@ -20,10 +20,13 @@ async function scoped(ctx: Ctx, { acting }: Viewer): Promise<Ctx> {
   return { ...ctx, territory: territory ?? undefined };
 }
 
-/** These lists are too long to read through the API after each write. Erasures are journalled under `people`. */
+/** Erasures are journalled under `people`. */
+const registerSubjects = ['register', 'people/person', 'people/address', 'people/retention'];
+
+/** These lists are too long to read through the API after each write. */
 function ofRegister(read: (ctx: Ctx) => Promise<readonly WatchedRecord[]>): WebhookSource {
   return {
-    dependsOn: ['register', 'people/person', 'people/address', 'people/retention'],
+    dependsOn: registerSubjects,
     read: async (ctx, viewer) => {
       const own = await scoped(ctx, viewer);
       return own.territory ? read(own) : [];
@@ -54,6 +57,13 @@ export const webhookSources: WebhookSources = {
   fact: ofRegister(factVersions),
   contact: ofRegister(contactVersions),
   membership: ofRegister(membershipVersions),
+  note: ofApi('notes', registerSubjects),
+  need: ofApi('needs', ['register']),
+  introduction: ofApi('introductions', registerSubjects),
+  survey_answer: ofApi('survey-answers', registerSubjects),
+  post: ofApi('posts', ['site']),
+  place_call: ofApi('calls', ['outreach', 'people/organisation'], { kind: 'place' }),
+  place_application: ofApi('applications', ['outreach', 'jury', ...registerSubjects], { kind: 'place' }),
   event: ofApi('events', ['events']),
   cohort: ofApi('cohorts', ['champions', 'register']),
   call: ofApi('calls', ['label', 'funding']),

@@ -1,4 +1,5 @@
 // One record of each kind that the API publishes, with its required fields and nothing else.
+
 import assert from 'node:assert/strict';
 import { correctionWords } from '#council/corrections/messages.ts';
 import { rollCallWords } from '#council/votes/roll-call.messages.ts';
@@ -8,6 +9,7 @@ import { exampleId } from '#kit/base/ids.ts';
 import { choiceWords, uploadWords } from '#kit/imports/messages.ts';
 import { apiAs } from './api-client.ts';
 import { arrive } from './convocation-steps.ts';
+import { addDailyRecords } from './daily-records.ts';
 import { fills, says } from './funding-steps.ts';
 import { importStockText } from './import-stock-text.ts';
 import { sqlOn } from './other-file.ts';
@@ -25,12 +27,19 @@ export const sparseBodies: Readonly<Record<string, (rank: number) => object>> = 
   facts: (rank) => ({ actorId: 'acme-0', type: 'round', date: String(2020 + rank) }),
   contacts: (rank) => ({ actorId: 'acme-0', name: `Contact ${rank} (fictif)` }),
   memberships: (rank) => ({ organisation: `Membre ${rank}`, year: 2026 }),
+  notes: (rank) => ({ actorId: 'acme-0', body: `Note ${rank}` }),
+  needs: (rank) => ({
+    actorId: rank < 3 ? 'acme-0' : 'acme-3',
+    kind: ['investors', 'customers', 'hiring'][rank % 3],
+  }),
+  posts: (rank) => ({ title: { fr: `Titre ${rank}` }, body: { fr: 'Texte' } }),
   events: (rank) => ({ title: `Atelier ${rank}`, startsAt: '2027-03-04T09:00:00Z', venue: 'online' }),
 };
 
 /** Needs the example's people. Answers the address of the council's meeting. */
 export async function addSparseRecords(world: World): Promise<string> {
   await addToRegister(world);
+  await addDailyRecords(world);
   await addLabel(world);
   await addAward(world);
   return addResolutions(world);

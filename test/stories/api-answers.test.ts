@@ -1,4 +1,5 @@
 // Every operation of the OpenAPI document is called, and its answers are validated against that document.
+
 import assert from 'node:assert/strict';
 import { createServedApp } from '#app/app.ts';
 import { openDatabase } from '#kit/db/database.ts';
@@ -10,6 +11,7 @@ import { ApiCheck } from '../harness/api-check.ts';
 import { apiAs } from '../harness/api-client.ts';
 import type { Operation } from '../harness/api-description.ts';
 import { convene, draftSitting } from '../harness/convocation-steps.ts';
+import { addDailyRecords } from '../harness/daily-records.ts';
 import { fills } from '../harness/funding-steps.ts';
 import { memoryKeyFile } from '../harness/key-file.ts';
 import { mergeProfiles } from '../harness/merge-steps.ts';
@@ -42,6 +44,7 @@ async function readResources(check: ApiCheck, token: string | null): Promise<str
   )) {
     const [first] = (await check.get(`${path}?limit=1000`, { token })).body.items ?? [];
     await check.get(`${path}?limit=1`, { token });
+    await check.get(`${path}?limit=1&changedSince=2020-01-01T00:00:00Z`, { token });
     const { headers } = await check.get(`${path}/${first?.id ?? 999}`, { token });
     if (!first) empty.push(path);
     else
@@ -206,6 +209,7 @@ async function completeExample(world: World): Promise<void> {
 }
 
 story('each declared answer is given on the example, and is valid', async (world) => {
+  await addDailyRecords(world);
   await completeExample(world);
   const check = await ApiCheck.open(world.parts);
   const { token } = await apiAs(world, 'territory-lead');

@@ -1,4 +1,5 @@
 // Every operation of /api/v1, called without a token, with a token of each role and scope, and by another territory's team.
+
 import assert from 'node:assert/strict';
 import { versionOne } from '#app/api/v1/operations.ts';
 import { resources } from '#app/api/v1/resources.ts';
@@ -7,6 +8,7 @@ import { record } from '#journal/record.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { createColumn } from '#register/fields/create.actions.ts';
 import { ApiClient, apiAs } from '../harness/api-client.ts';
+import { addDailyRecords } from '../harness/daily-records.ts';
 import { addForeignFiles, addHiddenFacts, hiddenCall, secretFile } from '../harness/hidden-facts.ts';
 import { sqlOn } from '../harness/other-file.ts';
 import { roleMandates } from '../harness/role-mandates.ts';
@@ -122,10 +124,35 @@ async function readCases(world: World): Promise<Record<string, Case>> {
   );
   const draft = await firstId(world, `select id from label.candidature where slug = '${secretFile}'`);
   await addCohort(world, ['kalray']);
+  const { actorId, ...daily } = await addDailyRecords(world);
   return {
+    notes: {
+      secrets: [hiddenRecord(daily.note, team)],
+      write: { data: { actorId, body: 'Visite' }, patch: { dueOn: '2027-01-04' }, id: daily.note },
+    },
+    needs: {
+      secrets: [hiddenRecord(daily.need, team)],
+      write: { data: { actorId, kind: 'customers' }, patch: { note: 'Amorçage' }, id: daily.need },
+    },
+    posts: {
+      secrets: [hiddenRecord(daily.post, team)],
+      write: {
+        data: { title: { fr: 'Titre' }, body: { fr: 'Texte' } },
+        patch: { state: 'published' },
+        id: daily.post,
+      },
+    },
+    introductions: { secrets: [hiddenRecord(daily.introduction, team), hiddenRecord(daily.unconfirmed, [])] },
+    'survey-answers': { secrets: [hiddenRecord(daily.answer, team)] },
     cohorts: { secrets: [] },
     calls: { secrets: [{ text: hiddenCall, id: hiddenCall, readers: [] }] },
-    applications: { secrets: [hiddenRecord(filed, overseers), hiddenRecord(draft, ['ailleurs-lead'])] },
+    applications: {
+      secrets: [
+        hiddenRecord(filed, overseers),
+        hiddenRecord(draft, ['ailleurs-lead']),
+        hiddenRecord(daily.application, team),
+      ],
+    },
     awards: { secrets: [hiddenRecord(filed, [])] },
     deliberations: { secrets: [hiddenRecord(deliberation, members)] },
   };
@@ -134,7 +161,12 @@ async function readCases(world: World): Promise<Record<string, Case>> {
 async function checkReads(api: ApiClient, who: string, name: string, { secrets }: Case): Promise<void> {
   const resource = resources.find((one) => one.name === name) ?? assert.fail(name);
   const list = `/${name}?limit=1000${resource.byTerritory ? '&territory=digital-grenoble' : ''}`;
-  const lists = [await api.get(list), ...(name === 'actors' ? [await api.get(`${list}&archived=true`)] : [])];
+  const lists = [await api.get(list)];
+  for (const filters of resource.otherLists ?? []) {
+    const other = await api.get(`${list}&${new URLSearchParams(Object.entries(filters))}`);
+    for (const item of other.body.items ?? []) resource.record.parse(item);
+    lists.push(other);
+  }
   const [first] = lists;
   assert.ok(first && [200, 401, 403].includes(first.status), `${who} ${list}`);
   if (first.status === 200) {

@@ -1,6 +1,6 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { present, refuse } from '#kit/base/result.ts';
-import { isOffered } from '#kit/context/areas.ts';
+import { hasArea, isOffered } from '#kit/context/areas.ts';
 import { eachMandate, type Mandate, may } from '#kit/context/viewer.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
@@ -22,7 +22,7 @@ import { askedEndpoint, contextUnder, followed, mandateName } from './endpoints.
 import { resourceNames, webhookRefusals, webhookWords } from './messages.ts';
 import { webhookPermissions } from './permissions.ts';
 import type { Endpoint, WebhookSources } from './queries.ts';
-import { endpointPath, resources, resourcesOf, webhooksPath } from './rules.ts';
+import { apiNameOf, endpointPath, resources, resourcesOf, webhooksPath } from './rules.ts';
 
 type Reader = FormReader<keyof typeof webhookRefusals>;
 
@@ -39,7 +39,8 @@ function endpointQuestions(
   const w = inLang(webhookWords, lang);
   const choices = resources
     .filter((one) => mandates.some(({ role }) => resourcesOf(role).includes(one)))
-    .filter((one) => isOffered(ctx, { path: `/api/v1/${one}s` }))
+    .filter((one) => isOffered(ctx, { path: `/api/v1/${apiNameOf(one)}` }))
+    .filter((one) => !one.startsWith('place_') || hasArea(ctx, 'places'))
     .map((value) => ({ value, label: resourceNames[value][lang] }));
   return [
     { kind: 'url', name: 'url', label: w.url, hint: w.urlHint, maxlength: urlLengthMax },

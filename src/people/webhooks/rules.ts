@@ -23,6 +23,13 @@ export const resources = [
   'fact',
   'contact',
   'membership',
+  'note',
+  'need',
+  'introduction',
+  'survey_answer',
+  'post',
+  'place_call',
+  'place_application',
   'event',
   'cohort',
   'call',
@@ -36,7 +43,7 @@ const funding: readonly Resource[] = ['call', 'application', 'award'];
 
 const offered: Readonly<Partial<Record<Role, readonly Resource[]>>> = {
   territory_lead: resources,
-  programme_office: ['cohort', ...funding, 'deliberation'],
+  programme_office: ['place_call', 'place_application', 'cohort', ...funding, 'deliberation'],
   council_secretariat: ['deliberation'],
   fund_manager: funding,
   operator: funding,
@@ -48,7 +55,7 @@ export function resourcesOf(role: Role): readonly Resource[] {
 
 /** False where a record leaves the list because its reader lost the right to it: nothing more is then sent about it. */
 export function announcesDeletion(resource: Resource): boolean {
-  return resource !== 'application' && resource !== 'deliberation';
+  return resource !== 'application' && resource !== 'place_application' && resource !== 'deliberation';
 }
 
 export const testType = 'webhook.test';
@@ -101,7 +108,7 @@ export interface WebhookEvent {
 }
 
 /** `survey_answer` is read at `survey-answers`, and `place_call` among the other `calls`. */
-function apiNameOf(resource: Resource): string {
+export function apiNameOf(resource: Resource): string {
   const name = resource.replace(/^place_/, '').replaceAll('_', '-');
   return name.endsWith('s') ? `${name}es` : `${name}s`;
 }

@@ -8,6 +8,7 @@ import { exampleId } from '#kit/base/ids.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { apiAs } from '../../../test/harness/api-client.ts';
 import { eraseAddress, publishEvent } from '../../../test/harness/community-steps.ts';
+import { addDailyRecords } from '../../../test/harness/daily-records.ts';
 import { addFact } from '../../../test/harness/fact-steps.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
 import { rowNames } from '../../../test/harness/list-steps.ts';
@@ -289,6 +290,7 @@ story(
     await saveForm(lead, '/territoire/adherents/nouvelle', { organisation: 'Soitec' });
     await addFact(lead, 'soitec', 'headcount', { date: '2025', value: '12', confidential: 'yes' });
     await addCohort(world, ['soitec']);
+    await addDailyRecords(world);
     const roles = ['territory_lead', 'programme_office', 'council_secretariat', 'fund_manager'] as const;
     for (const role of roles)
       await addEndpoint(

@@ -10,7 +10,7 @@ type Db = Pick<Ctx, 'db'>;
 /** The territory of a row that has one; null if there is no such row. */
 export async function territoryOfRow(
   ctx: Db,
-  table: 'own_column' | 'membership',
+  table: 'own_column' | 'membership' | 'introduction',
   id: string,
 ): Promise<Scope | null> {
   if (!isId(id)) return null;
@@ -27,7 +27,7 @@ export interface OwningActor {
   readonly territory: Scope;
 }
 
-/** The profile that shows the contact, the fact or the figure with this id. */
+/** The profile that shows the contact, note, survey answer, fact or figure with this id. */
 export async function actorOfRow(ctx: Db, id: string): Promise<OwningActor | null> {
   if (!isId(id)) return null;
   const { rows } = await sql<Omit<OwningActor, 'territory'> & { territoryId: string }>`
@@ -35,6 +35,8 @@ export async function actorOfRow(ctx: Db, id: string): Promise<OwningActor | nul
     from register.actor
     where id = (select register.survivor(actor_id) from (
       select actor_id from register.contact where id = ${id}
+      union all select actor_id from register.note where id = ${id}
+      union all select actor_id from register.survey_invitation where id = (select invitation_id from register.survey_answer where id = ${id})
       union all select actor_id from register.company_fact where id = ${id}
       union all select actor_id from register.actor_figure where id = ${id}) as one limit 1)`.execute(ctx.db);
   const [row] = rows;

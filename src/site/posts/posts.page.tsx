@@ -216,6 +216,12 @@ export const textFields: Readonly<Record<keyof Texts, FormField<string>>> = {
   bodyEn: ask.markdown(siteWords.bodyEn, { lines: 6, max: Infinity }).or(''),
 };
 
+export const newsFields = {
+  ...textFields,
+  happenedOn: dateField(siteWords.happenedOn).or(undefined),
+  source: sourceFields.optional(),
+};
+
 export function savedTexts({ title, body }: Post): Texts {
   // English that only repeats the French stays blank, so it keeps following it.
   const english = ({ fr, en }: Said): string => (en === fr ? '' : en);
@@ -227,9 +233,7 @@ export const postScreens: ActScreens = fieldScreens({
   load: loadPost,
   checksVersion: true,
   fields: (_, post) => ({
-    ...textFields,
-    happenedOn: dateField(siteWords.happenedOn).or(undefined),
-    source: sourceFields.optional(),
+    ...newsFields,
     keepAsDraft: ask.tick(siteWords.keepAsDraft, { hint: siteWords.draftHint }).named('draft').askedIf(!post),
     version: versionField(post?.number ?? 0),
     ownKey: ask.hidden().named('once'),

@@ -5,7 +5,12 @@ import type { Resource } from '#kit/api/resource.ts';
 import { actorResource, columnResource } from '#register/api/actors.page.ts';
 import { contactResource } from '#register/api/contacts.page.ts';
 import { factResource } from '#register/api/facts.page.ts';
+import { introductionResource } from '#register/api/introductions.page.ts';
 import { membershipResource } from '#register/api/memberships.page.ts';
+import { needResource } from '#register/api/needs.page.ts';
+import { noteResource } from '#register/api/notes.page.ts';
+import { surveyAnswerResource } from '#register/api/survey-answers.page.ts';
+import { postResource } from '#site/api/posts.page.ts';
 import { applicationResource, callResource } from './calls.ts';
 import { deliberationResource } from './deliberations.ts';
 
@@ -16,6 +21,11 @@ export const resources: readonly Resource[] = [
   factResource,
   contactResource,
   membershipResource,
+  noteResource,
+  needResource,
+  introductionResource,
+  surveyAnswerResource,
+  postResource,
   eventResource,
   cohortResource,
   callResource,
