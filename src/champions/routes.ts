@@ -1,8 +1,9 @@
 import { createQueue } from '#kit/http/in-turn.ts';
 import type { Route } from '#kit/http/route.ts';
-import { at, everybody, form, those } from '#kit/http/route-line.ts';
+import { at, everybody, form, hidden, those } from '#kit/http/route-line.ts';
+import { companyPermissions } from '#register/public.ts';
 import { showCohort, showCohortsCsv, showCohortsJson, showRecomputation } from './cohorts/cohort.page.tsx';
-import { showCompany, showOwnResult } from './cohorts/company.page.tsx';
+import { showAccountResult, showCompany, showOwnResult } from './cohorts/company.page.tsx';
 import { publicationForm, withdrawalForm } from './cohorts/forms.page.tsx';
 import { toolPaths } from './core/paths.rules.ts';
 import { championsPermissions } from './core/permissions.ts';
@@ -32,6 +33,7 @@ export const championsRoutes: readonly Route[] = [
   at('GET', '/champions/cohortes/:slug', everybody(), showCohort, steady),
   at('GET', '/champions/cohortes/:slug/verification', everybody(), createQueue()(showRecomputation)),
   at('GET', '/acteurs/:slug/correction/:token/selection', everybody(), showOwnResult),
+  at('GET', '/mon-entreprise/selection', hidden(companyPermissions, 'company.read'), showAccountResult),
   ...(['territory', 'programme'] as const).flatMap((kind) => {
     const gate = those(championsPermissions, `champions.${kind}`);
     return [

@@ -26,7 +26,7 @@ import { duesWarnings } from './memberships/merges.page.ts';
 import { membershipRoutes } from './memberships/routes.ts';
 import { needRoutes } from './needs/routes.ts';
 import { openDataRoutes } from './open-data/routes.ts';
-import { leadingToOwnPage } from './own-page/public.page.tsx';
+import { leadingToOwnPage, skippingClaim } from './own-page/public.page.tsx';
 import { ownPageTeamRoutes } from './own-page/routes.ts';
 import type { HistorySources } from './panel/panel.page.tsx';
 import { panelRoutes } from './panel/routes.ts';
@@ -84,7 +84,7 @@ export function registerRoutes(
     ...savedViewsRoutes,
     ...tableRoutes,
     ...registerMergeRoutes(duesWarnings),
-    ...registerLivingRoutes,
+    ...registerLivingRoutes.map(skippingClaim),
     ...reconciliationRoutes,
     ...registerMatchRoutes(online),
   ]);

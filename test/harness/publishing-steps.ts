@@ -1,6 +1,8 @@
-// The forms that hide and publish. They use no field that release d53429cc lacks.
+// The forms that hide and publish. But for `proposeFigure`, they use no field that release d53429cc lacks.
+
 import assert from 'node:assert/strict';
 import { needWords } from '#register/needs/messages.ts';
+import { ownFigureWords } from '#register/own-page/figures.messages.ts';
 import { ownPageWords } from '#register/own-page/messages.ts';
 import { answerWords } from '#register/survey/messages.ts';
 import { selectedFigureWords } from '#register/table/visibility/figures.messages.ts';
@@ -14,6 +16,7 @@ import type { SeenPage } from './visitor.ts';
 import type { World } from './world.ts';
 
 export const ownPage = '/mon-entreprise/page';
+export const ownFigures = '/mon-entreprise/chiffres';
 export const ownNeeds = '/mon-entreprise/besoins';
 /** For `addFact`: a source that only the team has. */
 export const privateSource = (title: string): Record<string, string> => ({ title, url: '', licence: '' });
@@ -59,6 +62,14 @@ export async function saveOwnNeeds({ manager }: TestCompany, answers: Answers): 
 
 export async function savePitch({ manager }: TestCompany, text: string): Promise<SeenPage> {
   return manager.send((await manager.get(ownPage)).form(ownPageWords.publish), { summary_fr: text });
+}
+
+export async function proposeFigure(
+  { manager }: Pick<TestCompany, 'manager'>,
+  type: string,
+  answers: Answers,
+): Promise<SeenPage> {
+  return manager.send((await manager.get(`${ownFigures}?type=${type}`)).form(ownFigureWords.send), answers);
 }
 
 export function openSelection(

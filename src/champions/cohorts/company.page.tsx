@@ -5,7 +5,14 @@ import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { actorNames, actorOwner, findClaim, isClaimConfirmed } from '#register/public.ts';
+import {
+  actorNames,
+  actorOwner,
+  companyPath,
+  companyVisit,
+  findClaim,
+  isClaimConfirmed,
+} from '#register/public.ts';
 import { type Cohort, cohortPath } from '../core/cohort.rules.ts';
 import { handDecisionPath } from '../core/paths.rules.ts';
 import { ruleSetCrumbs } from '../rule-sets/forms.page.ts';
@@ -54,18 +61,33 @@ export const showCompany: Screen = async (visit) => {
  * not confirmed reads only what the cohort's public page says.
  */
 export const showOwnResult: Screen = async (visit) => {
-  const { ctx, lang } = visit;
-  const w = inLang(cohortWords, lang);
+  const { ctx } = visit;
   const { slug = '', token = '' } = visit.params;
   const claim = found(/^[a-z0-9-]+$/.test(slug) ? await findClaim(ctx.db, slug, token, ctx.now()) : null);
   const claimPath = `/acteurs/${slug}/correction/${token}`;
   if (claim.door !== 'open') return redirect(visit, claimPath);
+  return resultPage(visit, slug, claimPath, await isClaimConfirmed(ctx.db, claim.id));
+};
+
+/** GET /mon-entreprise/selection?promotion=…: the same from the company's account. */
+export const showAccountResult: Screen = async (request) => {
+  const visit = await companyVisit(request);
+  return resultPage(visit, visit.company.slug, companyPath(visit.company, '/page'), true);
+};
+
+async function resultPage(
+  visit: Visit,
+  slug: string,
+  backPath: string,
+  isConfirmed: boolean,
+): Promise<Response> {
+  const { ctx, lang } = visit;
+  const w = inLang(cohortWords, lang);
   const territory = await actorOwner(ctx, slug);
   const cohorts = (await listCohorts({ db: ctx.db })).filter(
     ({ owner }) => owner.kind === 'programme' || owner.id === territory?.id,
   );
   const cohort = cohorts.find((one) => one.slug === visit.url.searchParams.get('promotion')) ?? cohorts[0];
-  const isConfirmed = await isClaimConfirmed(ctx.db, claim.id);
   const result =
     cohort && (await (isConfirmed && !cohort.callPath ? ownTrace : publicResult)(visit, cohort, slug));
   return page(visit, {
@@ -74,7 +96,7 @@ export const showOwnResult: Screen = async (visit) => {
       kicker: (await actorNames(ctx, [slug])).get(slug) ?? slug,
       lead: cohort ? w[isConfirmed ? 'yourResultLead' : 'publicResultLead'] : w.noCohort,
     },
-    actions: [{ path: claimPath, label: w.backToProfile, main: true }],
+    actions: [{ path: backPath, label: w.backToProfile, main: true }],
     headers: { 'cache-control': 'private, no-store', 'x-robots-tag': 'noindex' },
     body: cohort && (
       <>
@@ -87,7 +109,7 @@ export const showOwnResult: Screen = async (visit) => {
       </>
     ),
   });
-};
+}
 
 async function ownTrace({ ctx, lang }: Visit, cohort: Cohort, slug: string): Promise<VNode> {
   const trace = await frozenTrace(ctx, cohort, slug);
@@ -114,6 +136,7 @@ function CohortLinks({
   cohorts: readonly Cohort[];
   shown: Cohort | undefined;
 }): VNode {
+  const query = Object.fromEntries(visit.url.searchParams);
   return (
     <section>
       <h2>{cohortWords.resultIn[visit.lang]}</h2>
@@ -121,7 +144,7 @@ function CohortLinks({
         {cohorts.map((one) => (
           <li key={one.id}>
             <a
-              href={visit.href(`${visit.path}?promotion=${one.slug}`)}
+              href={visit.href(`${visit.path}?${new URLSearchParams({ ...query, promotion: one.slug })}`)}
               aria-current={one === shown ? 'page' : undefined}
             >
               {one.title[visit.lang]}

@@ -12,6 +12,7 @@ import { companyWords } from './messages.ts';
 const tabs: readonly (readonly [page: string, label: Said])[] = [
   ['', companyWords.home],
   ['/page', companyWords.page],
+  ['/chiffres', companyWords.figures],
   ['/besoins', companyWords.needs],
   ['/adhesion', companyWords.membership],
   ['/equipe', companyWords.people],

@@ -1,6 +1,7 @@
 export const companyWords = {
   title: { fr: 'Mon entreprise', en: 'My company' },
   page: { fr: 'Notre page', en: 'Our page' },
+  figures: { fr: 'Nos chiffres', en: 'Our figures' },
   needs: { fr: 'Nos besoins', en: 'Our needs' },
   membership: { fr: 'Adhésion', en: 'Membership' },
   home: { fr: 'Accueil', en: 'Home' },

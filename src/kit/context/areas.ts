@@ -120,7 +120,15 @@ export const areas: Readonly<Record<Area, AreaDeclaration>> = {
     ],
   },
   events: { paths: ['/territoire/evenements', '/agenda', '/integrer/agenda', '/api/v1/events'] },
-  champions: { paths: ['/champions', '/integrer/champions', '/api/v1/cohorts', '/attestations'] },
+  champions: {
+    paths: [
+      '/champions',
+      '/integrer/champions',
+      '/api/v1/cohorts',
+      '/attestations',
+      '/mon-entreprise/selection',
+    ],
+  },
   places: {
     paths: [
       ...callList,

@@ -33,7 +33,7 @@ export function TypeLinks({
 }): VNode {
   const { lang } = visit;
   const tabs = codesOf(factTypes).map((type) => ({
-    path: `${path}?type=${type}`,
+    path: `${path}${path.includes('?') ? '&' : '?'}type=${type}`,
     label: factTypes[type][lang],
     current: type === current,
   }));

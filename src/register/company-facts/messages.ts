@@ -80,10 +80,6 @@ export const overviewWords = {
     en: 'The entries behind the table’s figures, with their sources. This page is for the team only, and includes confidential entries.',
   },
   requests: { fr: 'Demandes des entreprises', en: 'Requests from companies' },
-  task: {
-    fr: 'Répondre aux données proposées ou contestées',
-    en: 'Respond to suggested or disputed entries',
-  },
   duplicates: { fr: 'Doublons à vérifier', en: 'Duplicates to check' },
   separate: { fr: 'Compter séparément', en: 'Count separately' },
   duplicatesNote: {

@@ -14,7 +14,7 @@ import { found, Stop } from '#kit/http/stop.ts';
 import { addMessage } from '#people/writes.ts';
 import { holdValues } from '../actors/values.queries.ts';
 import { figurePermissions } from '../core/permissions.ts';
-import { allReports, type FactType, factTypes } from '../figure-data/fact.rules.ts';
+import { allReports, type FactReport, type FactType, factTypes } from '../figure-data/fact.rules.ts';
 import { storeSource } from '../sources/actions.ts';
 import { eraseContacts } from '../updates/claims.actions.ts';
 import { claimMailWords } from '../updates/claims.messages.ts';
@@ -29,19 +29,24 @@ import { hiderOfRequest } from './visibility.queries.ts';
 
 const requestsPerLink = 50;
 
-export interface GivenRequest {
-  readonly slug: string;
-  readonly token: string;
+export interface TypedRequest {
   readonly type: FactType;
   /** Null to ask for the disputed fact's removal. */
   readonly given: GivenFact | null;
-  /** The id of a public fact, or empty. */
+  /** The id of a fact that the sender may read, or empty. */
   readonly disputes: string;
   readonly reason: string;
+}
+
+export interface GivenRequest extends TypedRequest {
+  readonly slug: string;
+  readonly token: string;
   readonly once: string;
 }
 
-type SendRefusal = Objection<
+export type RequestContent = Pick<FactRequest, 'disputes' | 'proposed' | 'reason'>;
+
+export type SendRefusal = Objection<
   | FactFaultCode
   | 'REQUIRED'
   | 'TOO_LONG'
@@ -51,12 +56,12 @@ type SendRefusal = Objection<
   | 'TOO_MANY_REQUESTS'
 >;
 
-/** A company proposes a fact or disputes one. No value changes until the team answers; a dispute is shown meanwhile. */
-export async function sendFactRequest(ctx: Ctx, sent: GivenRequest): Promise<Result<null, SendRefusal>> {
-  const at = ctx.now();
-  const claim = found(await findClaim(ctx.db, sent.slug, sent.token, at));
-  if (claim.door !== 'open') throw new Stop('NOT_FOUND');
-  const shown = allReports((await publicFacts(ctx, [sent.slug])).get(sent.slug));
+/** `shown` has the facts that the sender may dispute. */
+export function readRequest(
+  sent: TypedRequest,
+  shown: readonly FactReport[],
+  at: Date,
+): Result<RequestContent, SendRefusal> {
   const disputed = shown.find((one) => one.id === sent.disputes && !one.fromFigures);
   if (disputed === undefined && (sent.disputes !== '' || sent.given === null))
     return refuse({ field: null, code: 'CHANGED_SINCE' });
@@ -69,6 +74,18 @@ export async function sendFactRequest(ctx: Ctx, sent: GivenRequest): Promise<Res
   const proposed = read.value;
   if (disputed && proposed && factsJson(factAsGiven(disputed)) === factsJson(factAsGiven(proposed)))
     return refuse({ field: null, code: 'NOTHING_CHANGED' });
+  return ok({ disputes: disputed?.id ?? null, proposed, reason: sent.reason });
+}
+
+/** A company proposes a fact or disputes one. No value changes until the team answers; a dispute is shown meanwhile. */
+export async function sendFactRequest(ctx: Ctx, sent: GivenRequest): Promise<Result<null, SendRefusal>> {
+  const at = ctx.now();
+  const claim = found(await findClaim(ctx.db, sent.slug, sent.token, at));
+  if (claim.door !== 'open') throw new Stop('NOT_FOUND');
+  const shown = allReports((await publicFacts(ctx, [sent.slug])).get(sent.slug));
+  const read = readRequest(sent, shown, at);
+  if (!read.ok) return read;
+  const { disputes, proposed } = read.value;
   const id = newId(at);
   return runAction<null, SendRefusal>(
     { ...ctx, author: { kind: 'link', id: claim.id, mandateId: null } },
@@ -81,7 +98,7 @@ export async function sendFactRequest(ctx: Ctx, sent: GivenRequest): Promise<Res
         await sql`select 1 from register.claim where id = ${claim.id}::uuid for update`.execute(tx);
         const { numAffectedRows } = await sql`
         insert into register.company_fact_request (id, claim_id, actor_id, disputes, proposed, reason, at)
-        select ${id}::uuid, ${claim.id}::uuid, ${claim.actorId}::uuid, ${disputed?.id ?? null}::uuid,
+        select ${id}::uuid, ${claim.id}::uuid, ${claim.actorId}::uuid, ${disputes}::uuid,
           ${proposed && factsJson(proposed)}::jsonb, ${sent.reason}, ${at}::timestamptz
         where (select count(*) from register.company_fact_request where claim_id = ${claim.id}::uuid) < ${requestsPerLink}`.execute(
           tx,
@@ -100,6 +117,12 @@ export interface GivenAnswer {
   readonly profileUrl: string;
 }
 
+/** The ids of the facts that an answer added and withdrew. */
+export interface AnswerEffect {
+  readonly added: string | null;
+  readonly withdrawn: string | null;
+}
+
 type AnswerRefusal = Objection<'ANSWERED_SINCE'>;
 
 /** Accepting withdraws the disputed fact and adds the proposed one, with the company's declaration as its source. */
@@ -107,27 +130,28 @@ export async function answerFactRequest(
   ctx: Ctx,
   viewer: Viewer,
   given: GivenAnswer,
-): Promise<Result<null, AnswerRefusal>> {
+): Promise<Result<AnswerEffect, AnswerRefusal>> {
   const mandateId = found(viewer.acting).id;
   const request = found(await findRequest(ctx, given.id));
   const content = request.proposed && (await withListedParties(ctx, request.proposed));
   const at = ctx.now();
-  const accept = async (tx: Tx): Promise<void> => {
+  const accept = async (tx: Tx): Promise<AnswerEffect> => {
     await holdValues(tx);
     // The team may have withdrawn or corrected the disputed fact meanwhile.
     const { numAffectedRows } =
       await sql`insert into register.company_fact_withdrawal (fact_id, at, mandate_id)
       select id, ${at}::timestamptz, ${mandateId}::uuid from register.company_fact where id = ${request.disputes}::uuid
       on conflict do nothing`.execute(tx);
-    if (content === null) return;
+    const replaces = numAffectedRows ? request.disputes : null;
+    if (content === null) return { added: null, withdrawn: replaces };
     const source = declarationSource(request.name, given.profileUrl, civilDay(request.at));
     const cited = { sourceId: await storeSource(tx, source, at), mark: source.mark, readOn: source.readOn };
-    const replaces = numAffectedRows ? request.disputes : null;
     const hiddenBy = await hiderOfRequest(tx, request);
     const fact = { id: newId(at), actorId: request.actorId, content, hiddenBy, replaces, ...cited };
     await storeFacts(tx, [fact], { importId: null, mandateId, at });
+    return { added: fact.id, withdrawn: replaces };
   };
-  return runAction<null, AnswerRefusal>(ctx, {
+  return runAction<AnswerEffect, AnswerRefusal>(ctx, {
     allowed: those(figurePermissions, 'figure.enter'),
     once: null,
     events: {
@@ -140,10 +164,10 @@ export async function answerFactRequest(
         values (${request.id}::uuid, ${given.answer}, ${given.reason}, ${at}::timestamptz, ${mandateId}::uuid)`.execute(
         tx,
       );
-      if (given.answer === 'accepted') await accept(tx);
+      const effect = given.answer === 'accepted' ? await accept(tx) : { added: null, withdrawn: null };
       await mailAnswer(tx, request, given, at);
       await eraseContacts(tx, at);
-      return ok(null);
+      return ok(effect);
     },
     constraints: { company_fact_answered_once: { field: null, code: 'ANSWERED_SINCE' } },
   });
@@ -159,7 +183,11 @@ async function mailAnswer(tx: Tx, request: FactRequest, given: GivenAnswer, at: 
     : requestWords.removal[lang];
   const line = given.answer === 'accepted' ? w.accepted(what) : w.refused(what, given.reason);
   const body = [w.hello, w.answerIntro(name), line, given.profileUrl].join('\n\n');
-  const messageId = await addMessage(tx, { recipient: email, subject: w.answerSubject(name), body }, at);
+  const messageId = await addMessage(
+    tx,
+    { recipient: email, subject: w.answerSubject(name), body, lang },
+    at,
+  );
   await sql`insert into register.claim_message (message_id, claim_id)
     values (${messageId}::uuid, ${request.claimId}::uuid)`.execute(tx);
 }

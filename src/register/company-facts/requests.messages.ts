@@ -26,11 +26,25 @@ export const requestWords = {
   waiting: { fr: 'En attente', en: 'Pending' },
   accepted: { fr: 'Acceptée', en: 'Accepted' },
   refused: { fr: 'Refusée', en: 'Refused' },
+  withdrawn: { fr: 'Annulée', en: 'Cancelled' },
   sentOn: { fr: 'Envoyée le', en: 'Sent on' },
   answerTitle: { fr: 'Répondre à la demande', en: 'Answer the request' },
   answerLead: {
     fr: 'Si vous acceptez, la donnée contestée est retirée et la donnée proposée est ajoutée. Sa source est la déclaration de l’entreprise.',
     en: 'If you accept, the disputed entry is withdrawn and the suggested one is added. Its source is the company’s declaration.',
+  },
+  becomesPublic: {
+    fr: 'Une fois acceptée, la donnée proposée sera publique.',
+    en: 'Once accepted, the suggested entry will be public.',
+  },
+  staysConfidential: {
+    fr: 'La donnée proposée restera confidentielle.',
+    en: 'The suggested entry will stay confidential.',
+  },
+  disputedIsRemoved: { fr: 'La donnée contestée sera retirée.', en: 'The disputed entry will be removed.' },
+  newerEntry: {
+    fr: 'Une donnée de la même année a été enregistrée depuis cette demande. Elle sera conservée.',
+    en: 'An entry for the same year was recorded after this request. It will be kept.',
   },
   disputedFact: { fr: 'Donnée contestée', en: 'Disputed entry' },
   gone: { fr: 'Corrigée ou retirée depuis', en: 'Since corrected or withdrawn' },

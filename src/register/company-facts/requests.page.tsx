@@ -1,11 +1,13 @@
 import type { VNode } from 'preact';
-import { inLang } from '#kit/base/i18n.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { ok } from '#kit/base/result.ts';
 import { formatDay } from '#kit/dates/instant.ts';
+import { FormField } from '#kit/fields/form-field.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import { toOne } from '#kit/forms/mailed.ts';
 import { choicesOf, type Question } from '#kit/forms/questions.tsx';
+import type { Form } from '#kit/http/form.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
@@ -14,7 +16,7 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { listedActor } from '../actors/lookup.queries.ts';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { noFacts } from '../figure-data/count-once.rules.ts';
-import { allReports, type FactReport, type FactsByType } from '../figure-data/fact.rules.ts';
+import { allReports, type FactReport, type FactsByType, type FactType } from '../figure-data/fact.rules.ts';
 import { publishingWords } from '../publishing/messages.ts';
 import { behindOpenLink, claimOf, claimPath } from '../updates/claim-link.page.ts';
 import { reasonMax } from '../updates/corrections.rules.ts';
@@ -25,7 +27,7 @@ import { factFields } from './fields.rules.ts';
 import { askedType, factQuestions, formParameter, TypeLinks } from './form.component.tsx';
 import { factDefinitions, factFaultWords, factWords, overviewWords } from './messages.ts';
 import { factAsGiven, givenFact } from './read-fact.rules.ts';
-import { answerFactRequest, sendFactRequest } from './requests.actions.ts';
+import { answerFactRequest, sendFactRequest, type TypedRequest } from './requests.actions.ts';
 import { requestFaultWords, requestWords } from './requests.messages.ts';
 import { type FactRequest, findRequest, requestsOfClaim } from './requests.queries.ts';
 import { hiderOfRequest } from './visibility.queries.ts';
@@ -68,6 +70,39 @@ function SoFar({
   );
 }
 
+function requestQuestions(type: FactType, disputed: FactReport | undefined, lang: Lang): Question[] {
+  const w = inLang(requestWords, lang);
+  const remove: Question[] = disputed ? [{ kind: 'tick', name: 'remove', label: w.remove }] : [];
+  return [
+    { kind: 'note', name: 'about', label: disputed ? factText(disputed, lang) : factDefinitions[type][lang] },
+    ...remove,
+    ...factQuestions(type, lang),
+    {
+      kind: 'long',
+      name: 'reason',
+      label: w.reason,
+      hint: w.reasonHint,
+      optional: !disputed,
+      maxlength: reasonMax,
+      lines: 2,
+    },
+  ];
+}
+
+function typedRequest(type: FactType, form: Form): TypedRequest {
+  const given = form.text('remove') === '' ? givenFact(form.text) : null;
+  return { type, given, disputes: form.text('conteste'), reason: form.text('reason') };
+}
+
+/** The same questions for the company's own tab. `readRequest` checks the answers. */
+export function requestField(type: FactType, disputed: FactReport | undefined): FormField<TypedRequest> {
+  return new FormField<TypedRequest>({
+    questions: (_, lang) => requestQuestions(type, disputed, lang),
+    read: (_, { form }) => typedRequest(type, form),
+    texts: (_, { given }) => given ?? {},
+  });
+}
+
 // A link does not prove who holds it, so the page shows public facts only, and what this link sent.
 const proposal = actScreens({
   load: async (visit: Visit) => {
@@ -84,7 +119,6 @@ const proposal = actScreens({
   page: (visit, { name, facts, disputes, disputed, type, sent }) => {
     const { lang } = visit;
     const w = inLang(requestWords, lang);
-    const remove: Question[] = disputed ? [{ kind: 'tick', name: 'remove', label: w.remove }] : [];
     return {
       kicker: name,
       title: disputed ? w.disputeTitle : w.propose,
@@ -99,40 +133,15 @@ const proposal = actScreens({
           <TypeLinks visit={visit} path={visit.path} current={type} />
         </>
       ),
-      questions: [
-        {
-          kind: 'note',
-          name: 'about',
-          label: disputed ? factText(disputed, lang) : factDefinitions[type][lang],
-        },
-        ...remove,
-        ...factQuestions(type, lang),
-        {
-          kind: 'long',
-          name: 'reason',
-          label: w.reason,
-          hint: w.reasonHint,
-          optional: !disputed,
-          maxlength: reasonMax,
-        },
-      ],
+      questions: requestQuestions(type, disputed, lang),
       values: disputed ? factAsGiven(disputed) : {},
       hidden: { type, conteste: disputes },
       button: w.send,
     };
   },
-  act: async (visit, { slug, type, disputes }, { form, once }) => {
-    const given = form.text('remove') === '' ? givenFact(form.text) : null;
+  act: async (visit, { slug, type }, { form, once }) => {
     const token = visit.params['token'] ?? '';
-    const done = await sendFactRequest(visit.ctx, {
-      slug,
-      token,
-      type,
-      given,
-      disputes,
-      reason: form.text('reason'),
-      once,
-    });
+    const done = await sendFactRequest(visit.ctx, { slug, token, once, ...typedRequest(type, form) });
     return done.ok ? ok(`${visit.path}?type=${type}`) : done;
   },
   refusals: { ...factFaultWords, ...requestFaultWords },

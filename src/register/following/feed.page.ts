@@ -9,7 +9,7 @@ import { describeSearch, readNews } from './news.queries.ts';
 import { newsLines, newsTitle } from './news.rules.ts';
 import { feedPath, followLimits } from './rules.ts';
 
-/** GET /acteurs.atom, with the directory's filters: the latest organisations and public needs that match. */
+/** GET /acteurs.atom, with the directory's filters: the latest organisations, public needs and rounds that match. */
 export const showSearchFeed: Screen = async (visit) => {
   const { ctx, lang, site } = visit;
   const { filters } = readFilters(visit.url.searchParams).request;
@@ -24,7 +24,9 @@ export const showSearchFeed: Screen = async (visit) => {
     updated: new Date(`${civilDay(ctx.now())}T00:00:00Z`),
     entries: items.map((item) => ({
       // A need that comes back after it ended is another entry. An edit or an extension is not.
-      id: nameBasedId(`${item.actor.slug}/${item.need?.kind ?? 'listed'}/${item.at.toISOString()}`),
+      id: nameBasedId(
+        `${item.actor.slug}/${item.need?.kind ?? item.round?.firstId ?? 'listed'}/${item.at.toISOString()}`,
+      ),
       address: absolute(`/acteurs/${item.actor.slug}`),
       title: newsTitle(item, lang),
       text: newsLines(item, lang).join('\n'),

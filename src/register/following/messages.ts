@@ -4,8 +4,8 @@ import { followLimits } from './rules.ts';
 export const followWords = {
   title: { fr: 'Suivre cette recherche', en: 'Follow this search' },
   lead: {
-    fr: 'Recevez les nouvelles organisations et les nouveaux besoins qui y répondent. Un courriel par mois au plus, et aucun s’il n’y a rien de nouveau.',
-    en: 'Get the new organisations and new needs that match it. One email a month at most, and none when nothing is new.',
+    fr: 'Recevez les nouvelles organisations qui y répondent, leurs besoins et leurs levées de fonds. Un courriel par mois au plus, et aucun s’il n’y a rien de nouveau.',
+    en: 'Get the new organisations that match it, their needs and their funding rounds. One email a month at most, and none when nothing is new.',
   },
   search: { fr: 'Recherche :', en: 'Search:' },
   wholeDirectory: { fr: 'Tout l’annuaire', en: 'The whole directory' },

@@ -1,8 +1,10 @@
 // What is new for a search: the one read of the feed and of the monthly mail. It is the same for every reader.
+
 import { type RawBuilder, sql } from 'kysely';
 import type { Lang } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import { publicFacts } from '../company-facts/facts.queries.ts';
 import { listedFor, publicReader } from '../core/visibility.queries.ts';
 import { filtersSaid, namesIn } from '../model/facet-label.rules.ts';
 import { type ActorFilters, facets } from '../model/filters.rules.ts';
@@ -11,6 +13,7 @@ import { currentNeeds, publicNeeds } from '../need-data/queries.ts';
 import { countActors, countOwnFacets, matchedActors } from '../search/filters.queries.ts';
 import { listedActors } from '../search/list.queries.ts';
 import { appliedOwnFilters } from '../search/own-filters.queries.ts';
+import { announcedRounds, firstReported } from './rounds.queries.ts';
 import { isNeedAsked, type News } from './rules.ts';
 
 type Reader = Pick<Ctx, 'db' | 'territory' | 'now'>;
@@ -48,6 +51,8 @@ const publicSince: RawBuilder<Date> = sql`coalesce(a.public_since, case when sub
 interface NewsRow {
   readonly slug: string;
   readonly kind: Need['kind'] | null;
+  readonly roundId: string | null;
+  readonly firstId: string;
   readonly at: Date;
   readonly total: number;
 }
@@ -77,25 +82,33 @@ export async function readNews(
       join register.actor as a on a.rank = given.rank
       where ${listedFor(ctx, 'a')} and (a.active_until is null or a.active_until > ${civilDay(now)})
     ), news as (
-      select slug, null::text as kind, at from matching
+      select slug, null::text as kind, at, null::uuid as round_id, null::uuid as first_id from matching
       union all
-      select matching.slug, shown.kind, coalesce(stored.public_since, stored.at)
+      select matching.slug, shown.kind, coalesce(stored.public_since, stored.at), null, null
       from jsonb_to_recordset(${JSON.stringify(open)}::jsonb) as asked (id uuid, kind text)
       join matching on matching.id = asked.id
       join register.standing_need as shown on shown.actor_id = asked.id and shown.kind = asked.kind
       join register.need as stored on stored.id = shown.id
       where coalesce(stored.public_since, stored.at) > matching.at
+      union all
+      select matching.slug, null, round.at, round.id, round.first_id from (${announcedRounds}) as round
+      join matching on matching.id = round.actor_id
+      where round.at > matching.at or (round.at = matching.at and round.import_id is null)
     )
-    select slug, kind, at, count(*) over ()::int as total from news
+    select slug, kind, at, round_id as "roundId", first_id as "firstId", count(*) over ()::int as total from news
     where at > coalesce(${from}::timestamptz, '-infinity') and at <= ${now}::timestamptz
-    order by at desc, slug, kind limit ${limit}`.execute(ctx.db);
+    order by at desc, slug, kind, round_id limit ${limit}`.execute(ctx.db);
   const slugs = [...new Set(rows.map((row) => row.slug))];
   const actors = new Map((await listedActors(ctx, slugs)).map((one) => [one.slug, one]));
   const needsBySlug = await publicNeeds(ctx, slugs, civilDay(now));
-  const items = rows.flatMap(({ slug, kind, at }) => {
+  const funded = rows.filter((row) => row.roundId !== null).map((row) => row.slug);
+  const facts = funded.length > 0 ? await publicFacts(ctx, funded) : undefined;
+  const items = rows.flatMap(({ slug, kind, at, roundId, firstId }) => {
     const [actor, needs = []] = [actors.get(slug), needsBySlug.get(slug)];
     const need = kind === null ? null : needs.find((one) => one.kind === kind);
-    return actor && need !== undefined ? { at, actor, need, needs } : [];
+    const fact = roundId === null ? null : firstReported(facts?.get(slug), roundId);
+    if (!actor || need === undefined || fact === undefined) return [];
+    return { at, actor, need, needs, round: fact && { firstId, fact } };
   });
-  return { items, total: rows[0]?.total ?? 0 };
+  return { items, total: (rows[0]?.total ?? 0) - (rows.length - items.length) };
 }

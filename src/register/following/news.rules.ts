@@ -2,6 +2,7 @@
 
 import type { Lang } from '#kit/base/i18n.ts';
 import { kindOf, sectorsOf, summaryIn } from '../actors/display.rules.ts';
+import { factText, typeText, valueText } from '../company-facts/display.rules.ts';
 import { placeText } from '../core/country.rules.ts';
 import { untilText } from '../need-data/cells.rules.ts';
 import { type Need, needText } from '../need-data/need.rules.ts';
@@ -13,7 +14,9 @@ function colon(lang: Lang): string {
   return lang === 'fr' ? '\u00a0: ' : ': ';
 }
 
-export function newsTitle({ actor, need }: NewsItem, lang: Lang): string {
+export function newsTitle({ actor, need, round }: NewsItem, lang: Lang): string {
+  if (round)
+    return `${typeText(round.fact, lang)}, ${valueText(round.fact, lang)}${colon(lang)}${actor.name}`;
   return (need ? needText(need, lang) : isNew[lang]) + colon(lang) + actor.name;
 }
 
@@ -21,7 +24,7 @@ function needLine(need: Need, lang: Lang): string {
   return `${needText(need, lang)}, ${untilText(need, lang)}${need.note ? colon(lang) + need.note : ''}`;
 }
 
-export function newsLines({ actor, need, needs }: NewsItem, lang: Lang): string[] {
+export function newsLines({ actor, need, needs, round }: NewsItem, lang: Lang): string[] {
   const about = [
     kindOf(actor).name[lang],
     placeText(actor, lang),
@@ -30,7 +33,7 @@ export function newsLines({ actor, need, needs }: NewsItem, lang: Lang): string[
   return [
     about.filter(Boolean).join(' · '),
     summaryIn(actor, lang)?.text ?? '',
-    ...(need ? [need] : needs).map((one) => needLine(one, lang)),
+    ...(round ? [factText(round.fact, lang)] : (need ? [need] : needs).map((one) => needLine(one, lang))),
   ]
     .map((line) => line.replace(/\s*\n\s*/g, ' '))
     .filter(Boolean);
@@ -38,6 +41,6 @@ export function newsLines({ actor, need, needs }: NewsItem, lang: Lang): string[
 
 /** Where a new organisation is among the items, its new needs are already in its own lines. */
 export function withoutRepeats(items: readonly NewsItem[]): NewsItem[] {
-  const listed = new Set(items.flatMap(({ actor, need }) => (need ? [] : actor.slug)));
+  const listed = new Set(items.flatMap(({ actor, need, round }) => (need || round ? [] : actor.slug)));
   return items.filter(({ actor, need }) => !need || !listed.has(actor.slug));
 }

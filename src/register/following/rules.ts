@@ -1,7 +1,9 @@
 // See docs/reference/register-shortlist.md.
+
 import type { Lang } from '#kit/base/i18n.ts';
 import type { Scope } from '#kit/context/scope.ts';
 import type { Actor } from '../core/actor.rules.ts';
+import type { CompanyFact } from '../figure-data/fact.rules.ts';
 import { type ActorFilters, filterParameters } from '../model/filters.rules.ts';
 import type { OwnFacet } from '../model/own-filters.rules.ts';
 import type { Need } from '../need-data/need.rules.ts';
@@ -57,12 +59,13 @@ export function isNeedAsked({ own = [] }: ActorFilters, need: Need): boolean {
   return isInCountry || (kinds.includes(need.kind) && (countries.length === 0 || need.kind !== 'partners'));
 }
 
-/** An organisation that came into the public directory, or a need that one made public later. */
+/** An organisation that came into the public directory, a need that one made public later, or a recent funding round. */
 export interface NewsItem {
   readonly at: Date;
   readonly actor: Actor;
-  /** Null for a new organisation. */
+  /** Both are null for a new organisation. */
   readonly need: Need | null;
+  readonly round: { readonly firstId: string; readonly fact: CompanyFact } | null;
   /** All of the organisation's public needs. */
   readonly needs: readonly Need[];
 }

@@ -5,6 +5,7 @@ export const inboxPath = '/territoire/a-traiter';
 /** In the inbox's order: people who wait for an answer come before what a program found. */
 export const originIds = [
   'corrections',
+  'chiffres',
   'personnes',
   'acces',
   'ajouts',

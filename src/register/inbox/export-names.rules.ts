@@ -8,6 +8,7 @@ export const inboxExportNames = {
     en: 'Origin',
     values: {
       corrections: { fr: 'Correction', en: 'Correction' },
+      chiffres: { fr: 'Chiffre proposé', en: 'Proposed figure' },
       personnes: { fr: 'Personne à confirmer', en: 'Person to confirm' },
       acces: { fr: 'Accès d’une entreprise', en: 'Company access' },
       ajouts: { fr: 'Demande d’ajout', en: 'Request to be listed' },

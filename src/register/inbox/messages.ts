@@ -4,6 +4,7 @@ import type { OriginId, Verdict } from './decision.rules.ts';
 
 export const originNames: Readonly<Record<OriginId, Said>> = {
   corrections: { fr: 'Correction', en: 'Correction' },
+  chiffres: { fr: 'Chiffre proposé', en: 'Proposed figure' },
   personnes: { fr: 'Personne à confirmer', en: 'Person to confirm' },
   acces: { fr: 'Accès d’une entreprise', en: 'Company access' },
   ajouts: { fr: 'Demande d’ajout', en: 'Request to be listed' },
@@ -17,6 +18,7 @@ export const originNames: Readonly<Record<OriginId, Said>> = {
 
 export const originTasks: Readonly<Record<OriginId, Said>> = {
   corrections: { fr: 'Répondre aux corrections demandées', en: 'Reply to correction requests' },
+  chiffres: { fr: 'Examiner les levées et les chiffres proposés', en: 'Review proposed rounds and figures' },
   personnes: { fr: 'Personnes à confirmer', en: 'People to confirm' },
   acces: { fr: 'Examiner les demandes d’accès des entreprises', en: 'Review companies’ requests for access' },
   ajouts: { fr: 'Examiner les demandes d’ajout à l’annuaire', en: 'Review requests to be listed' },

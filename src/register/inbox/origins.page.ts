@@ -8,6 +8,7 @@ import { claimants } from './claimants.page.tsx';
 import { corrections } from './corrections.page.tsx';
 import { itemKey, type OriginId, originIds, originPath } from './decision.rules.ts';
 import { duplicates } from './duplicates.page.tsx';
+import { figures } from './figures.page.ts';
 import { findings } from './findings.page.tsx';
 import { introductions } from './introductions.page.tsx';
 import { logos } from './logos.page.tsx';
@@ -19,6 +20,7 @@ import { submissions } from './submissions.page.tsx';
 
 export const origins: Readonly<Record<OriginId, Origin>> = {
   corrections,
+  chiffres: figures,
   personnes: claimants,
   acces: access,
   ajouts: submissions,

@@ -8,8 +8,8 @@ import { rowsAsJson } from '#kit/db/parameters.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { newLink, storeLinks } from '#people/writes.ts';
 import type { CompanyVisit } from '../companies/company.rules.ts';
+import type { RequestContent } from '../company-facts/requests.actions.ts';
 import { claimLinkKind } from '../core/link-kinds.rules.ts';
-import type { FactContent } from '../figure-data/fact.rules.ts';
 import type { AskedChange } from '../updates/corrections.rules.ts';
 import { storeCorrection } from '../updates/corrections.writes.ts';
 import type { OwnCorrection } from './rules.ts';
@@ -49,23 +49,25 @@ export async function addWaitingCorrection(
   await addSender(tx, visit, claimId);
 }
 
-async function addSender(tx: Tx, { ctx, company }: CompanyVisit, claimId: string): Promise<void> {
+export async function addSender(tx: Tx, { ctx, company }: CompanyVisit, claimId: string): Promise<void> {
   await sql`insert into register.claim_contact (claim_id, email, at)
     values (${claimId}, ${company.reader.email}, ${ctx.now()})`.execute(tx);
 }
 
-/** They wait among the companies' requests about their figures, and the sender is mailed each answer. */
-async function addWaitingFigures(
+/** They wait in the inbox, and the sender is mailed each answer. */
+export async function addWaitingFigures(
   tx: Tx,
   visit: CompanyVisit,
-  figures: readonly FactContent[],
+  requests: readonly RequestContent[],
 ): Promise<void> {
   const { ctx, company } = visit;
   const claimId = await addClaim(tx, visit, company.id);
-  const rows = figures.map((proposed) => ({ id: newId(ctx.now()), proposed }));
-  await sql`insert into register.company_fact_request (id, claim_id, actor_id, proposed, reason, at)
-    select id, ${claimId}::uuid, ${company.id}::uuid, proposed, '', ${ctx.now()}::timestamptz
-    from jsonb_to_recordset(${rowsAsJson(rows)}::jsonb) as one (id uuid, proposed jsonb)`.execute(tx);
+  const rows = requests.map((one) => ({ id: newId(ctx.now()), ...one }));
+  await sql`insert into register.company_fact_request (id, claim_id, actor_id, disputes, proposed, reason, at)
+    select id, ${claimId}::uuid, ${company.id}::uuid, disputes, proposed, reason, ${ctx.now()}::timestamptz
+    from jsonb_to_recordset(${rowsAsJson(rows)}::jsonb) as one (id uuid, disputes uuid, proposed jsonb, reason text)`.execute(
+    tx,
+  );
   await addSender(tx, visit, claimId);
 }
 
@@ -78,6 +80,7 @@ export async function proposeOwnCorrection(
   if (!correction) return [];
   const { visit, changes, figures } = correction;
   if (changes.length > 0) await addWaitingCorrection(tx, visit, changes);
-  if (figures.length > 0) await addWaitingFigures(tx, visit, figures);
+  const requests = figures.map((proposed) => ({ proposed, disputes: null, reason: '' }));
+  if (requests.length > 0) await addWaitingFigures(tx, visit, requests);
   return [{ event: 'correction.sent', subject: `register/applicant/${newId(at)}` }];
 }

@@ -19,22 +19,27 @@ import { contentKey } from '../model/actor-fields.rules.ts';
 import { perimeterCodes } from '../places/perimeter.queries.ts';
 import { personFaults, type SendFault } from '../updates/claims.actions.ts';
 import { applyAnswers } from '../updates/corrections.actions.ts';
-import { answerName, findCorrection } from '../updates/corrections.queries.ts';
+import { answerable, answerName, findCorrection } from '../updates/corrections.queries.ts';
 import type { AskedChange } from '../updates/corrections.rules.ts';
 import { type PageAnswers, readPageEdit } from '../updates/page-answers.rules.ts';
 import { addClaim, addCorrection, addWaitingCorrection } from './correction.writes.ts';
 import { ownPageWords } from './messages.ts';
 import { sentLogos, waitingChanges } from './queries.ts';
-import { mustWait } from './rules.ts';
+import { mustWait, sentAnswers } from './rules.ts';
 
 const ownPeople = hidden(companyPermissions, 'company.read');
 
 /** Answers a whole correction under the visitor's own mandate. */
-async function settle(tx: Tx, visit: Visit, id: string, answer: 'accepted' | 'refused'): Promise<void> {
+export async function settle(
+  tx: Tx,
+  visit: Visit,
+  id: string,
+  answer: 'accepted' | 'refused',
+): Promise<void> {
   const { ctx, viewer, site } = visit;
   const asked = found(await findCorrection({ db: tx, territory: ctx.territory }, id));
   const reason = answer === 'refused' ? ownPageWords.replaced.fr : '';
-  const answers = asked.fields.map((of) => ({ of, field: answerName(of), answer, reason }));
+  const answers = answerable(asked).map((of) => ({ of, field: answerName(of), answer, reason }));
   const profileHref = (slug: string): string => `${site.publicUrl}/acteurs/${slug}`;
   const author = { mandateId: found(viewer.acting).id, at: ctx.now() };
   await applyAnswers(tx, asked, answers, { shown: 'chosen', profileHref }, author);
@@ -62,7 +67,11 @@ export async function editOwnPage(
     work: async (tx) => {
       await holdValues(tx);
       const { facts } = found(await shownActor(tx, company.slug));
-      const read = readPageEdit(values, { facts, links: await readShownLinks(tx, company.id) }, perimeter);
+      const read = readPageEdit(
+        sentAnswers(values),
+        { facts, links: await readShownLinks(tx, company.id) },
+        perimeter,
+      );
       const faults = [...read.faults, ...(await personFaults({ ...ctx, db: readOnly(tx) }, read.changes))];
       if (faults.length > 0) return refuse(...faults);
       const earlier = await waitingChanges(tx, company);

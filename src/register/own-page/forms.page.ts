@@ -34,6 +34,7 @@ import { changeOwnLogo, editOwnPage } from './edit.actions.ts';
 import { figureStates, ownPageRefusals, ownPageWords as w } from './messages.ts';
 import {
   type Founder,
+  type ListingRequest,
   type OwnFigures,
   readOwnAdditions,
   readOwnFigures,
@@ -41,13 +42,15 @@ import {
   sentLogos,
   type WaitingChange,
   waitingChanges,
+  waitingListingRequests,
 } from './queries.ts';
-import { type FigureState, ownPageTab } from './rules.ts';
+import { type FigureState, ownPageTab, waitingListAnswers, wholeForm } from './rules.ts';
 
 export interface OwnPage {
   readonly visit: CompanyVisit;
   readonly published: PageContent;
   readonly waiting: readonly WaitingChange[];
+  readonly listingRequests: readonly ListingRequest[];
   readonly reviewsEdits: boolean;
   readonly logo: StoredLogo | undefined;
   readonly sentLogo: SentLogo | undefined;
@@ -71,6 +74,7 @@ export async function loadOwnPage(request: Visit): Promise<OwnPage> {
     visit,
     published: { facts: found(await shownActor(ctx.db, company.slug)).facts, links },
     waiting: await waitingChanges(ctx.db, company),
+    listingRequests: await waitingListingRequests(ctx.db, company),
     reviewsEdits: (await readCompanySettings(ctx)).reviewsEdits,
     logo: (await actorLogos(ctx, [company.slug])).get(company.slug),
     sentLogo: (await sentLogos(ctx.db, company))[0],
@@ -97,8 +101,11 @@ export const textsForm: DeclaredForm<OwnPage> = fieldForm<
   form: ({ lang }, page) => ({
     path: pathOf(page),
     intro: (page.reviewsEdits ? w.reviewed : w.direct)[lang],
-    saved: pageAnswersOf(withChanges(page.published, page.waiting)),
-    hidden: { act: 'texts', ...filledForm },
+    saved: {
+      ...pageAnswersOf(withChanges(page.published, page.waiting)),
+      ...waitingListAnswers(page.waiting),
+    },
+    hidden: { act: 'texts', ...filledForm, ...wholeForm },
     button: [
       { label: (page.reviewsEdits ? w.send : w.publish)[lang] },
       { label: w.showPreview[lang], kind: 'secondary', name: 'preview', value: 'yes' },

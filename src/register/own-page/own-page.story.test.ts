@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
-import { companyWithManager } from '../../../test/harness/company-steps.ts';
+import { addColleague, companyWithManager, followSignInLink } from '../../../test/harness/company-steps.ts';
 import { addFact, importFacts } from '../../../test/harness/fact-steps.ts';
 import { someSource } from '../../../test/harness/import-steps.ts';
-import { decide, itemKeys, openItem } from '../../../test/harness/inbox-steps.ts';
+import { decide, itemKeys, openItem, undo } from '../../../test/harness/inbox-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
+import { ownFigures, proposeFigure, waitAMinute } from '../../../test/harness/publishing-steps.ts';
 import { lastEntry, storedRow } from '../../../test/harness/stored.ts';
 import { answerSurvey, createSurvey, downloadLinks } from '../../../test/harness/survey-steps.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
@@ -15,7 +16,9 @@ import { readFigures } from '../figure-data/figures.queries.ts';
 import { inboxPath } from '../inbox/decision.rules.ts';
 import { storedFigures } from '../publishing/queries.ts';
 import { answerWords, questionnaireWords } from '../survey/messages.ts';
+import { claimWords } from '../updates/claims.messages.ts';
 import { actorVersions } from '../workspace/versions.queries.ts';
+import { ownFigureWords as figureWords, ownFigureRefusals } from './figures.messages.ts';
 import { ownPageRefusals, ownPageWords as w } from './messages.ts';
 
 const tab = '/mon-entreprise/page';
@@ -183,3 +186,101 @@ onPeople('accepted links are in the files, the API and the webhooks’ versions'
   await team.send((await team.get(`/acteurs/${slug}`)).form(w.removeLinks));
   assert.deepEqual([await answers(), await version()], [none, versionBefore]);
 });
+
+onPeople(
+  'an announced round goes through the inbox to the home page and the feed, and can be corrected',
+  async (world) => {
+    world.at('2026-11-23T09:00:00Z');
+    const company = await companyWithManager(world);
+    const { manager, team, id } = company;
+    const feed = async () =>
+      [
+        ...(await world.visitor().get('/en/acteurs.atom')).body.matchAll(
+          /<id>(.*?)<\/id>\s*<title>.*?(\d,000,000)/g,
+        ),
+      ].map(([, entry, amount]) => [entry, amount]);
+    const refused = await proposeFigure(company, 'round', { date: '2031', value: '4 M€' });
+    assert.deepEqual(refused.refusals(ownFigureRefusals), { date: 'DATE_TO_COME' });
+    await manager.send(refused.form(figureWords.send), { date: '11/2026' });
+    (await manager.get('/mon-entreprise')).shows(figureWords.waiting);
+    assert.deepEqual(await feed(), []);
+    waitAMinute(world);
+    await decide(team, await openItem(team, 'chiffres'), 'accept');
+    const [[entry, amount]] = await feed();
+    assert.equal(amount, '4,000,000');
+    (await world.visitor().get('/')).shows('4 M€');
+
+    const page = await manager.get(ownFigures);
+    page.shows(figureWords.published);
+    const correction = await manager.follow(page, figureWords.correct);
+    await manager.send(correction.form(figureWords.send), { value: '5 M€', reason: 'Extension' });
+    waitAMinute(world);
+    const decided = await decide(team, await openItem(team, 'chiffres'), 'accept');
+    assert.deepEqual(await feed(), [[entry, '5,000,000']]);
+    await undo(team, decided);
+    const rounds = async () =>
+      (await storedFigures(world.ctx, [id])).filter((one) => one.stands).map((one) => one.subject);
+    assert.deepEqual(await rounds(), ['round 2026 400000000']);
+    await decide(team, await openItem(team, 'chiffres'), 'accept');
+    assert.deepEqual(await rounds(), ['round 2026 500000000']);
+    await addFact(team, company.slug, 'round', { date: '2019', value: '1 M€' });
+    assert.equal((await feed()).length, 1, 'an old round is no news');
+  },
+);
+
+onPeople(
+  'a waiting figure is replaced, refused or cancelled, and a member reads no confidential one',
+  async (world) => {
+    const company = await companyWithManager(world);
+    const { manager, team } = company;
+    await addColleague(manager, { name: 'Sam', email: 'sam@brassik.invalid' });
+    const { visitor: member } = await followSignInLink(world, 'sam@brassik.invalid');
+    await proposeFigure(company, 'headcount', { value: '731' });
+    const sent = await proposeFigure(company, 'headcount', { value: '732', confidential: true });
+    sent.shows('732');
+    assert.equal(itemKeys(await team.get(inboxPath)).length, 1);
+    (await member.get(ownFigures)).lacks('732', figureWords.cancel);
+    const cancellation = sent.form(figureWords.cancel);
+    assert.equal((await member.post(cancellation.action, cancellation.fields)).status, 404);
+    await manager.send(cancellation);
+    assert.deepEqual(itemKeys(await team.get(inboxPath)), []);
+    await proposeFigure({ manager: member }, 'headcount', { value: '733' });
+    await decide(team, await openItem(team, 'chiffres'), 'refuse', { reason: 'Sans les stagiaires' });
+    (await manager.get(ownFigures)).shows(figureWords.refused, 'Sans les stagiaires');
+  },
+);
+
+onPeople(
+  'the account changes a sector, confirms the page and asks to leave, without a claim link',
+  async (world) => {
+    const fields = { website: 'https://brassik.example', domains: 'food' };
+    const { id, slug, manager, team, email } = await companyWithManager(world, { fields });
+    const claim = `/acteurs/${slug}/revendication`;
+    assert.match((await manager.post(claim, { email })).path, /^\/mon-entreprise\/page/);
+    const changed = await manager.send((await manager.get(claim)).form(w.send), {
+      domains: 'energy',
+      'remove-domains': ['food'],
+    });
+    await manager.send(changed.form(w.send), { summary_fr: 'Du biogaz.' });
+    await decide(team, await openItem(team, 'corrections'), 'accept');
+    assert.deepEqual((await storedRow(world, 'register.actor', { id }))['domains'], ['energy']);
+    const earlier = await manager.post(tab, {
+      act: 'texts',
+      filled: 'yes',
+      name: 'Brassik',
+      website: fields.website,
+      summary_fr: 'Du biogaz.',
+    });
+    earlier.shows(w.waiting.fr('Nom'));
+    await decide(team, await openItem(team, 'corrections'), 'accept');
+
+    await manager.send((await manager.get(tab)).form(claimWords.exact));
+    await decide(team, await openItem(team, 'corrections'), 'accept');
+    await storedRow(world, 'register.actor_confirmation', { actor_id: id });
+    const leaving = await manager.send((await manager.get(tab)).form(claimWords.withdraw));
+    assert.equal(itemKeys(await team.get(inboxPath)).length, 1);
+    await manager.send(leaving.form(w.cancelLeaving));
+    assert.deepEqual(itemKeys(await team.get(inboxPath)), []);
+    assert.equal((await manager.follow(await manager.get(ownFigures), claimWords.seeSelection)).status, 200);
+  },
+);

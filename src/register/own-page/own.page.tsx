@@ -9,12 +9,13 @@ import { Logo } from '../logos/logo.component.tsx';
 import { logoBytes } from '../logos/queries.ts';
 import { pngAddress } from '../logos/rules.ts';
 import { perimeterCodes } from '../places/perimeter.queries.ts';
-import { correctedFieldNames } from '../updates/claims.messages.ts';
+import { claimWords, correctedFieldNames } from '../updates/claims.messages.ts';
 import { type PageContent, pageAnswersOf, readPageEdit, withChanges } from '../updates/page-answers.rules.ts';
 import { pageFields } from '../updates/page-fields.component.ts';
 import { figuresForm, foundersForm, logoForm, type OwnPage, textsForm } from './forms.page.ts';
+import { confirmationForm, leavingForm } from './listing.page.ts';
 import { ownPageWords } from './messages.ts';
-import { refusedChanges } from './queries.ts';
+import { type RefusedChange, refusedChanges } from './queries.ts';
 import { hostOf } from './rules.ts';
 
 /** The page with what was just typed, or else with what waits. */
@@ -72,8 +73,10 @@ async function notices({ visit, waiting, sentLogo, previewed }: OwnPage): Promis
     ...new Set(waiting.map(({ field }) => correctedFieldNames[field][lang])),
     ...(sentLogo?.state === 'waiting' ? [w.logo] : []),
   ];
+  const nameOf = ({ field }: RefusedChange): string =>
+    field === 'confirms' || field === 'withdraws' ? w[field] : correctedFieldNames[field][lang];
   const refusals = [...Map.groupBy(await refusedChanges(ctx.db, company), (one) => one.reason)].map(
-    ([reason, own]) => w.refused(own.map(({ field }) => correctedFieldNames[field][lang]).join(', '), reason),
+    ([reason, own]) => w.refused(own.map(nameOf).join(', '), reason),
   );
   if (previewed) return <Notice kind="info" text={w.previewTyped} />;
   return (
@@ -113,6 +116,7 @@ export async function drawOwnPage(frame: CompanyFrame, page: OwnPage): Promise<R
         {await notices(page)}
         <Part name="preview" lang={lang}>
           {await preview(page)}
+          {page.waiting.length === 0 && !page.previewed && <confirmationForm.Form {...props} />}
         </Part>
         <Part name="texts" lang={lang}>
           <textsForm.Form {...props} />
@@ -135,6 +139,12 @@ export async function drawOwnPage(frame: CompanyFrame, page: OwnPage): Promise<R
             </a>
           </p>
         </Part>
+        {company.reader.isManager && (
+          <details open={page.listingRequests.some((one) => one.kind === 'withdraws')}>
+            <summary>{claimWords.withdrawTitle[lang]}</summary>
+            <leavingForm.Form {...props} />
+          </details>
+        )}
       </>
     ),
   });

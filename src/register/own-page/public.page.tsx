@@ -41,6 +41,18 @@ export function leadingToOwnPage(route: Route): Route {
   return { ...route, gate: those(teamOrCompany, 'actor.edit'), screen };
 }
 
+/** The company's own people need no claim link. A post that can send one still does. */
+export function skippingClaim(route: Route): Route {
+  if (route.path !== '/acteurs/:slug/revendication') return route;
+  const screen: Screen = async (visit) => {
+    const path = await ownPagePath(visit, visit.params['slug'] ?? '');
+    if (path === null) return route.screen(visit);
+    const answer = route.method === 'POST' ? await route.screen(visit) : null;
+    return answer && answer.status !== 422 ? answer : redirect(visit, path);
+  };
+  return { ...route, screen };
+}
+
 /** POST /acteurs/:slug/autres-liens/retrait */
 export const linksRemoval: DeclaredForm<{ readonly slug: string }> = fieldForm({
   load: (visit: Visit) => {

@@ -53,15 +53,33 @@ export async function waitingChanges(db: ReadDb, company: Company): Promise<Wait
   return rows;
 }
 
+/** A confirmation that the page is right, or a request to leave the directory. */
+export interface ListingRequest {
+  readonly id: string;
+  readonly kind: 'confirms' | 'withdraws';
+}
+
+export async function waitingListingRequests(db: ReadDb, company: Company): Promise<ListingRequest[]> {
+  const { rows } = await sql<ListingRequest>`select k.id, k.kind
+    from register.claim as c join register.correction as k on k.claim_id = c.id
+    where ${fromAccounts(company)} and k.kind <> 'corrects'
+      and not exists (select from register.correction_answer where correction_id = k.id) order by k.rank`.execute(
+    db,
+  );
+  return rows;
+}
+
 export interface RefusedChange {
-  readonly field: CorrectedField;
+  readonly field: CorrectedField | ListingRequest['kind'];
   readonly reason: string;
 }
 
 /** What the team refused of the company's last edit. */
 export async function refusedChanges(db: ReadDb, company: Company): Promise<RefusedChange[]> {
-  const { rows } = await sql<RefusedChange>`select n.field, n.reason
+  const { rows } =
+    await sql<RefusedChange>`select case when asked.kind = 'corrects' then n.field else asked.kind end as field, n.reason
     from register.correction_answer as n join people.mandate as m on m.id = n.mandate_id
+    join register.correction as asked on asked.id = n.correction_id
     where n.answer = 'refused' and m.organisation_id <> all(${company.ids}::uuid[]) and n.correction_id = (
       select k.id from register.claim as c join register.correction as k on k.claim_id = c.id
       where ${fromAccounts(company)} order by k.rank desc limit 1)

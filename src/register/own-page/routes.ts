@@ -7,10 +7,12 @@ import { companyHomePath, companyPermissions } from '../companies/company.rules.
 import type { CompanyFrame } from '../companies/frame.page.ts';
 import { companySettingsPath } from '../companies/settings.rules.ts';
 import { registerPermissions } from '../core/permissions.ts';
+import { ownFigureScreens } from './figures.page.tsx';
 import { figuresForm, foundersForm, loadOwnPage, logoForm, type OwnPage, textsForm } from './forms.page.ts';
+import { confirmationForm, leavingForm } from './listing.page.ts';
 import { drawOwnPage } from './own.page.tsx';
 import { linksRemoval } from './public.page.tsx';
-import { ownPageTab } from './rules.ts';
+import { ownFiguresTab, ownPageTab } from './rules.ts';
 import { companySettingsForm } from './settings.page.ts';
 
 const own = hidden(companyPermissions, 'company.read');
@@ -32,10 +34,13 @@ export function ownPageRoutes(frame: CompanyFrame): Route[] {
     texts: textsForm.postOn(draw),
     founders: foundersForm.postOn(draw),
     figures: figuresForm.postOn(draw),
+    confirms: confirmationForm.postOn(draw),
+    withdraws: leavingForm.postOn(draw),
   };
   return [
     at('GET', path, own, async (visit) => draw(visit, await loadOwnPage(visit))),
     at('POST', path, own, byField('act', forms)),
     at('POST', `${path}/logo`, own, logoForm.postOn(draw), { upload: true }),
+    ...form(companyHomePath + ownFiguresTab, own, ownFigureScreens(frame)),
   ];
 }

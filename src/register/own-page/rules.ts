@@ -1,16 +1,63 @@
+import { addsUp } from '../actors/values.rules.ts';
 import type { CompanyVisit } from '../companies/company.rules.ts';
 import type { FactContent } from '../figure-data/fact.rules.ts';
+import { isDenial } from '../model/actor-fields.rules.ts';
 import type { StoredFigure } from '../publishing/rules.ts';
 import type { AskedChange, CorrectedField } from '../updates/corrections.rules.ts';
+import type { PageAnswers } from '../updates/page-answers.rules.ts';
 
 /** Under /mon-entreprise. */
 export const ownPageTab = '/page';
 
-/** These say which company it is, so the team always reviews them. */
-const identityFields: readonly CorrectedField[] = ['name', 'siren', 'active_from'];
+export const ownFiguresTab = '/chiffres';
+
+/** The others say which company it is, or whether it counts in the territory's totals, so the team always reviews them. */
+const directFields: readonly CorrectedField[] = [
+  'summary_fr',
+  'summary_en',
+  'website',
+  'links',
+  'commune',
+  'domains',
+];
 
 export function mustWait({ field }: AskedChange, reviewsEdits: boolean): boolean {
-  return reviewsEdits || identityFields.includes(field);
+  return reviewsEdits || !directFields.includes(field);
+}
+
+/** The hidden field of the form that has every field. */
+export const wholeForm = { fields: 'all' } as const;
+
+const earlierFields: readonly string[] = [
+  'name',
+  'summary_fr',
+  'summary_en',
+  'website',
+  'links',
+  'commune',
+  'siren',
+  'active_from',
+];
+
+/** A post of an earlier release lacks the other fields, which must not be read as emptied. */
+export function sentAnswers(answers: PageAnswers): PageAnswers {
+  if (answers['fields'] === wholeForm.fields) return answers;
+  return Object.fromEntries(
+    Object.entries(answers).filter(([name, value]) => value !== '' || earlierFields.includes(name)),
+  );
+}
+
+/** What the form holds for the waiting changes of fields that have several values. */
+export function waitingListAnswers(waiting: readonly AskedChange[]): PageAnswers {
+  const added: Record<string, string> = {};
+  const removed: Record<string, string[]> = {};
+  for (const { field, after } of waiting) {
+    if (field === 'links' || !addsUp(field)) continue;
+    const name = `remove-${field}`;
+    if (typeof after === 'string') added[field] = after;
+    else if (isDenial(after) && after.not !== null) removed[name] = [...(removed[name] ?? []), after.not];
+  }
+  return { ...added, ...removed };
 }
 
 /** `mixed`: some figures are confidential, but not the whole group with its later figures. */

@@ -55,6 +55,8 @@ export async function readLaterEdits(db: ReadDb, waiting: RawBuilder<unknown>): 
     join register.source as s on s.id = f.source_id
     where f.entered_at > w.at and f.import_id is null and (f.type in ('headcount', 'turnover') or f.kind = 'year_total')
       and s.title not in (select title from register.campaign)
+      and not exists (select from register.company_fact_request as r join register.company_fact_answer as n on n.request_id = r.id
+        where r.actor_id = f.actor_id and r.at < w.at and n.at = f.entered_at and n.answer = 'accepted')
       and (select bool_and(c.rank >= f.rank) and bool_or(gone.fact_id is null) from register.company_fact as c
         left join register.company_fact_withdrawal as gone on gone.fact_id = c.id
         where c.actor_id = f.actor_id and (c.type, c.date, c.cents, c.number) is not distinct from (f.type, f.date, f.cents, f.number))

@@ -199,13 +199,15 @@ export function answerFaults(given: readonly GivenAnswer[]): AnswerFault[] {
   });
 }
 
+export const declarationTitle = 'Déclaration de l’acteur';
+
 /**
  * What an actor declares of itself as a source: read first hand (S), the day it was sent. Published nowhere but here, so its address
  * is that of the profile.
  */
 export function declarationSource(name: string, profileUrl: string, day: string): ImportSource {
   return {
-    title: 'Déclaration de l’acteur',
+    title: declarationTitle,
     publisher: name,
     url: profileUrl,
     published: day,

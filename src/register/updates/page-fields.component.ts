@@ -40,7 +40,10 @@ function removalBoxes(field: CorrectableField, shown: ShownFacts): FormField<rea
     .optional()
     .askedIf(contents.length > 0)
     .asText()
-    .map<readonly string[]>((text) => (addsUp(field) ? text.split('\n') : [text]));
+    .map<readonly string[]>(
+      (text) => (addsUp(field) ? text.split('\n') : [text]),
+      (ticked) => ticked.join('\n'),
+    );
 }
 
 function otherField(field: CorrectableField, shown: ShownFacts, lang: Lang): Fields {
@@ -49,11 +52,9 @@ function otherField(field: CorrectableField, shown: ShownFacts, lang: Lang): Fie
   return { [field]: valueQuestion(field, hint), [`remove-${field}`]: removalBoxes(field, shown) };
 }
 
-/** A claim link also has the rarer fields, folded, and a reason. */
+/** The rarer fields are folded. A claim link also asks for a reason. */
 export function pageFields(shown: ShownFacts, lang: Lang, use: 'claim' | 'company'): FormField<PageAnswers> {
-  const rare = correctableFields.filter((field) => !mainFields.includes(field));
-  const others =
-    use === 'claim' ? rare : rare.filter((field) => field === 'siren' || field === 'active_from');
+  const others = correctableFields.filter((field) => field !== 'domains' && !mainFields.includes(field));
   const folded: Fields = Object.assign(
     {
       postcode: ask
@@ -70,10 +71,12 @@ export function pageFields(shown: ShownFacts, lang: Lang, use: 'claim' | 'compan
     website: valueQuestion('website'),
     links: ask.long(claimWords.links, { hint: claimWords.linksHint, lines: 2 }).optional().asText(),
     commune: valueQuestion('commune'),
+    ...otherField('domains', shown, lang),
     ...ask.section(claimWords.more, folded, { kind: 'group', folded: 'always' }),
     ...Object.fromEntries(mainFields.map((field) => [`remove-${field}`, removalBoxes(field, shown)])),
     ...(use === 'claim' && { reason: reasonField(claimWords.reason) }),
     filled: ask.hidden(),
+    fields: ask.hidden(),
   };
   return ask.group<PageAnswers>(fields);
 }

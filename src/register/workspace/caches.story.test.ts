@@ -14,6 +14,7 @@ import {
   companiesWithPublicFacts,
   portraitFacts,
 } from '../company-facts/facts.queries.ts';
+import { countFactRequests } from '../company-facts/requests.queries.ts';
 import { thoseInBatches } from '../core/cache.queries.ts';
 import { listedRows } from '../core/listed.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
@@ -45,7 +46,6 @@ import type { GridRow } from '../table/grid.rules.ts';
 import { inNameOrder } from '../table/values/listed-ranks.queries.ts';
 import { columnValues } from '../table/values/queries.ts';
 import { listStale } from '../updates/review.queries.ts';
-import { countFactRequests } from './queries.ts';
 
 const now = () => new Date('2026-11-27');
 

@@ -45,7 +45,7 @@ import { untranslatedNames } from '../settings/translations.queries.ts';
 import { campaignWords } from '../survey/messages.ts';
 import { countStale } from '../updates/review.queries.ts';
 import { unpaidDues } from './dues.page.ts';
-import { countFactRequests, countListed, draftImports, hasActors, listedName } from './queries.ts';
+import { countListed, draftImports, hasActors, listedName } from './queries.ts';
 
 const tools: readonly Tool[] = [
   shortcut('/acteurs/nouveau', editWords.add),
@@ -183,17 +183,15 @@ export const workspace: SourceWithCards = {
   tasks: async (ctx, viewer) => {
     if (!ctx.territory || !may(viewer, registerPermissions, 'actor.edit')) return [];
     // Asked at once, so that the caches share one look at the journal.
-    const [drafts, facts, staleByKind, matches, inbox, introductions, untranslated, exposures] =
-      await Promise.all([
-        draftImports(ctx, ctx.territory.id),
-        countFactRequests(ctx),
-        countStale(ctx, civilDay(ctx.now())),
-        countMatchStates(ctx),
-        inboxTasks(ctx),
-        introductionTasks(ctx),
-        untranslatedNames(ctx),
-        countExposures(ctx, ctx.territory.id),
-      ]);
+    const [drafts, staleByKind, matches, inbox, introductions, untranslated, exposures] = await Promise.all([
+      draftImports(ctx, ctx.territory.id),
+      countStale(ctx, civilDay(ctx.now())),
+      countMatchStates(ctx),
+      inboxTasks(ctx),
+      introductionTasks(ctx),
+      untranslatedNames(ctx),
+      countExposures(ctx, ctx.territory.id),
+    ]);
     const stale = [...staleByKind.values()].reduce((a, b) => a + b, 0);
     return [
       ...queue(exposuresPath, exposures, exposureWords.title),
@@ -204,7 +202,6 @@ export const workspace: SourceWithCards = {
       })),
       ...introductions,
       ...inbox.map((task) => ({ ...task, card: inboxWords.title })),
-      ...queue('/acteurs/faits-entreprises', facts, overviewWords.task),
       ...queue('/acteurs/rapprochements', matches.get('to_review') ?? 0, {
         fr: 'Vérifier les SIREN proposés',
         en: 'Check proposed SIRENs',

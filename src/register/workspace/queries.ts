@@ -1,8 +1,5 @@
-import { sql } from 'kysely';
 import { cached } from '#journal/public.ts';
-import { waitingRequests } from '../company-facts/requests.queries.ts';
 import type { ActorName } from '../core/actor.rules.ts';
-import { cachedForActors } from '../core/cache.queries.ts';
 import { listedRows } from '../core/listed.queries.ts';
 import { type Reader, territoriesCached } from '../core/territory.queries.ts';
 import { teamReader } from '../core/visibility.queries.ts';
@@ -22,12 +19,6 @@ export async function countListed(ctx: Reader): Promise<Listed> {
 export async function hasActors(ctx: Reader): Promise<boolean> {
   return (await listedRows(teamReader(ctx))).length > 0;
 }
-
-/** How many of the figures that organisations sent wait for an answer. */
-export const countFactRequests = cachedForActors({
-  actors: () => sql`select actor_id from register.company_fact_request`,
-  load: async (ctx): Promise<number> => (await waitingRequests(ctx)).length,
-});
 
 export const draftImports = cached({
   dependsOn: ['register/import', 'register/company-fact-import', 'register/memberships'],

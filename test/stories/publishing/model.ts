@@ -2,8 +2,8 @@
 
 export type Side = 'team' | 'company';
 export type Profile = 'a' | 'b';
-export type FigureType = 'turnover' | 'headcount' | 'valuation';
-export type Group = 'accounts' | 'headcount';
+export type FigureType = 'turnover' | 'headcount' | 'valuation' | 'round';
+export type Group = 'accounts' | 'headcount' | 'funding';
 
 export const surveyYear = 2025;
 
@@ -41,15 +41,18 @@ const groups: Partial<Record<Marker['kind'], Group>> = {
   turnover: 'accounts',
   valuation: 'accounts',
   headcount: 'headcount',
+  round: 'funding',
 };
 
-const subjectOf = ({ kind, year }: Marker): string => `${kind} ${year}`;
+const subjectOf = ({ kind, year, text }: Marker): string => `${kind} ${kind === 'round' ? text : year}`;
 
 export class Model {
   /** The one whose visibility was set last comes last. */
   readonly markers = new Set<Marker>();
   readonly edits: Edit[] = [];
   readonly waiting = new Map<Profile, Answer>();
+  /** The figure that each company sent from its account, while it waits. */
+  readonly proposed = new Map<Profile, { readonly figure: Marker; readonly isSecret: boolean }>();
   /** `b` is then read in `a`. */
   isMerged = false;
   /** The groups and the subjects that each company keeps confidential. */
@@ -76,6 +79,7 @@ export class Model {
   mayRead(reader: 'public' | 'team' | Profile, marker: Marker): boolean {
     if (reader === 'team' || (marker.stands && marker.hider === null)) return true;
     if (reader === 'public' || !this.family(reader).includes(marker.profile)) return false;
+    if (this.proposed.get(marker.profile)?.figure === marker) return true;
     return marker.kind === 'need' || this.sideOf(marker) === 'company';
   }
 
@@ -99,6 +103,12 @@ export class Model {
   hiderAmong(markers: readonly Marker[]): Side | null {
     return (
       (['team', 'company'] as const).find((side) => markers.some((one) => this.sideOf(one) === side)) ?? null
+    );
+  }
+
+  hiderOfSubject(profile: Profile, marker: Marker): Side | null {
+    return this.hiderAmong(
+      this.current(profile, marker.kind, marker.year).filter((one) => subjectOf(one) === subjectOf(marker)),
     );
   }
 
@@ -193,7 +203,7 @@ export class Model {
     const open = [...this.markers].filter((one) => one.stands && one.hider === null && groups[one.kind]);
     const hidings = open.map((marker) => {
       const other: Profile = marker.profile === 'a' ? 'b' : 'a';
-      const hider = this.hiderAmong(this.current(other, marker.kind, marker.year));
+      const hider = this.hiderOfSubject(other, marker);
       return { marker, other, side: hider ?? (this.keeps(other, marker) ? 'company' : null) };
     });
     for (const { marker, other, side } of hidings) if (side) this.set(marker, side, other);

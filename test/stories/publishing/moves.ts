@@ -1,17 +1,22 @@
 // To add a writer, add a move: it sends a form, and tells the model what was meant.
+
 import assert from 'node:assert/strict';
+import { ownFigureWords } from '#register/own-page/figures.messages.ts';
 import { editWords } from '#reports/editing/messages.ts';
 import { saveForm } from '../../harness/actor-steps.ts';
 import { apiAs } from '../../harness/api-client.ts';
 import { followSignInLink, inviteCompany } from '../../harness/company-steps.ts';
 import { addFact, importFacts } from '../../harness/fact-steps.ts';
+import { decide, openItem, undo as undoDecision } from '../../harness/inbox-steps.ts';
 import { mergeProfiles, separateProfile } from '../../harness/merge-steps.ts';
 import {
   acceptAnswer,
   chooseOwnFigures,
   chooseSelectedFigures,
   lastChange,
+  ownFigures,
   privateSource,
+  proposeFigure,
   type SurveyedCompany,
   saveOwnNeeds,
   savePitch,
@@ -51,6 +56,7 @@ interface Move {
 
 const needKinds = { a: 'investors', b: 'hiring' } as const;
 const areApart = ({ model }: Turn): boolean => !model.isMerged;
+const hasProposal = (turn: Turn): boolean => areApart(turn) && turn.model.proposed.has(turn.profile);
 
 function needAnswers({ profile, text }: Marker, audience: string): Record<string, string> {
   const kind = needKinds[profile];
@@ -61,7 +67,7 @@ function chooseFigures(side: Side): Move {
   return {
     weight: side === 'company' ? 3 : 2,
     play: async ({ model, profile, company, pick }) => {
-      const group = pick('accounts', 'accounts', 'headcount');
+      const group = pick('accounts', 'accounts', 'headcount', 'funding');
       const state = pick('public', 'confidential');
       await (side === 'company' ? chooseOwnFigures : chooseSelectedFigures)(company, group, state);
       model.chooseGroup(profile, group, side, state === 'public');
@@ -116,6 +122,52 @@ export const moves = {
       await savePitch(company, pitch.text);
       model.replace(pitch, null);
       model.edited(pitch, 'company');
+    },
+  },
+  'the company proposes a figure': {
+    weight: 6,
+    isOffered: (turn) => areApart(turn) && !turn.model.proposed.has(turn.profile),
+    play: async ({ model, profile, company, pick }) => {
+      const kind = pick('round', 'round', 'headcount', 'turnover');
+      const figure = model.newMarker(
+        kind,
+        profile,
+        kind === 'round' ? company.world.ctx.now().getFullYear() : surveyYear,
+      );
+      const isSecret = pick('public', 'public', 'confidential') === 'confidential';
+      const answers = { date: String(figure.year), value: figure.text, confidential: isSecret };
+      const sent = await proposeFigure(company, kind, {
+        ...answers,
+        ...(kind === 'round' && { separate: true }),
+      });
+      assert.equal(sent.status, 200);
+      model.proposed.set(profile, { figure, isSecret });
+      // It does not lift a request for confidentiality, any more than the team's entry does.
+      model.edited(figure, 'team', () => figure.stands);
+    },
+  },
+  'the company cancels its proposal': {
+    isOffered: hasProposal,
+    play: async ({ model, profile, company: { manager } }) => {
+      await manager.send((await manager.get(ownFigures)).form(ownFigureWords.cancel));
+      model.proposed.delete(profile);
+    },
+  },
+  'the team accepts the proposal': {
+    weight: 8,
+    isOffered: hasProposal,
+    play: async ({ model, profile, company: { team, name }, pick }) => {
+      const { figure, isSecret } = model.proposed.get(profile) ?? assert.fail('no proposal');
+      const decided = await decide(team, await openItem(team, 'chiffres', `q=${name}`), 'accept');
+      model.add(
+        figure,
+        isSecret || model.keeps(profile, figure) ? 'company' : model.hiderOfSubject(profile, figure),
+      );
+      if (pick('kept', 'kept', 'undone') === 'kept') model.proposed.delete(profile);
+      else {
+        await undoDecision(team, decided);
+        figure.stands = false;
+      }
     },
   },
   'the team enters a fact': {

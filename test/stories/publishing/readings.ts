@@ -1,6 +1,6 @@
 // Compares what each reader finds with what the model allows, both ways.
 import assert from 'node:assert/strict';
-import { ownNeeds, ownPage } from '../../harness/publishing-steps.ts';
+import { ownFigures, ownNeeds, ownPage } from '../../harness/publishing-steps.ts';
 import type { Visitor } from '../../harness/visitor.ts';
 import { type Marker, type Profile, surveyYear } from './model.ts';
 import type { Life } from './moves.ts';
@@ -12,7 +12,8 @@ interface Reading {
   expects(marker: Marker): boolean;
 }
 
-const isFigure = ({ kind }: Marker): boolean => ['turnover', 'headcount', 'valuation'].includes(kind);
+const isFigure = ({ kind }: Marker): boolean =>
+  ['turnover', 'headcount', 'valuation', 'round'].includes(kind);
 const isNeed = ({ kind }: Marker): boolean => kind === 'need';
 
 /** A marker is a whole word of six digits, alone or after letters. No part of an id, a hash or a decimal is one. */
@@ -37,7 +38,7 @@ function readingsOf({ model, companies }: Life, acting: Profile): Reading[] {
   return [
     { reader: 'public', path: '/acteurs/faits-entreprises.csv', expects: isFigure },
     { reader: 'public', path: '/acteurs.csv', expects: isPitch },
-    { reader: 'public', path: '/acteurs.atom', expects: isNeed },
+    { reader: 'public', path: '/acteurs.atom', expects: (one) => isNeed(one) || one.kind === 'round' },
     { reader: 'public', path: '/api/v1/facts', expects: isFigure },
     { reader: 'public', path: '/api/v1/actors', expects: isText },
     { reader: 'public', path: '/.well-known/totem.json?page=1', expects: isOnlyHeadcount },
@@ -45,6 +46,7 @@ function readingsOf({ model, companies }: Life, acting: Profile): Reading[] {
     { reader: 'public', path: `${page}/faits`, expects: (one) => isOwn(one) && isFigure(one) },
     { reader: 'team', path: `${page}/faits/gestion`, expects: (one) => isOwn(one) && isFigure(one) },
     { reader: acting, path: ownPage, expects: (one) => isFigure(one) && one.hider !== null },
+    { reader: acting, path: ownFigures, expects: (one) => isOwn(one) && isFigure(one) && one.hider === null },
     { reader: acting, path: ownNeeds, expects: (one) => isOwn(one) && isNeed(one) },
   ];
 }
