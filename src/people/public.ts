@@ -78,7 +78,7 @@ export type { EventSource, InvitedEvent, OfferedEvent } from './outbox/invitatio
 export { hiddenLink } from './outbox/kept-text.rules.ts';
 export type { SenderLook } from './outbox/look.queries.ts';
 export type { SentMailing } from './outbox/mailing.rules.ts';
-export { type MessageState, messageStates } from './outbox/queries.ts';
+export { languagesOf, type MessageState, messageStates } from './outbox/queries.ts';
 export type { MessageTemplate, TemplateRefusal, TemplateStore } from './outbox/templates.rules.ts';
 export { takenAddresses, withCorrectableAddress } from './privacy/correction.queries.ts';
 export { findRetention } from './privacy/retention.queries.ts';

@@ -41,7 +41,13 @@ async function issueLinks(year: Year, campaignId: string): Promise<IssuedLink[]>
   const guests = (await readContacts(ctx, invited.map(companyId)))
     .filter((one) => addresses.includes(one.email ?? ''))
     .map(({ id, actorId }) => ({ actorId, contactId: id }));
-  const download = { byMail: false, lang: 'fr', publicUrl: '', linkBase: '', signature: '' } as const;
+  const download = {
+    byMail: false,
+    lang: 'fr',
+    publicUrl: '',
+    linkBase: '',
+    signature: { fr: '', en: '' },
+  } as const;
   return saved(invite(ctx, { ...download, campaignId, once: `${once}/links` }, guests));
 }
 

@@ -210,7 +210,7 @@ export function cancellationMessage(
     `The meeting of ${draft.assembly.name} planned for ${whenEn} is cancelled (the reason is given above, in French).`,
     'It will not be held, and the proxies given for it have no effect. If it is rescheduled, you will receive a new notice.',
   ];
-  return frenchMailWithSummary(subject, french.join('\n'), summary.join('\n'));
+  return frenchMailWithSummary(subject, french.join('\n'), summary.join('\n'), [given.page]);
 }
 
 type Left = Pick<SittingNow, 'state' | 'convocation' | 'transitions'> & {

@@ -55,7 +55,10 @@ export function convocationMessage(
         ]),
   ];
   const summary = inEnglish(draft, whenEn, addresses.link === null ? 'substitute' : 'member');
-  return frenchMailWithSummary(subject, french.join('\n'), summary.join('\n'));
+  return frenchMailWithSummary(subject, french.join('\n'), summary.join('\n'), [
+    addresses.link,
+    addresses.page,
+  ]);
 }
 
 /** The copy for the municipal councillors who do not sit on the council of the EPCI (L5211-40-2 CGCT). */
@@ -79,7 +82,7 @@ export function copyMessage(draft: Draft, page: string): TranslatedMail {
   const summary = [
     `For your information: ${draft.assembly.name} meets on ${formatInstant(draft.plannedAt, 'en')}. Explanatory notes and attachments: see the link above.`,
   ];
-  return frenchMailWithSummary(subject, french.join('\n'), summary.join('\n'));
+  return frenchMailWithSummary(subject, french.join('\n'), summary.join('\n'), [page]);
 }
 
 function inEnglish(draft: Draft, when: string, to: 'member' | 'substitute'): string[] {

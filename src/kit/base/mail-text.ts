@@ -1,5 +1,5 @@
 // The text of a mail in each language, and its greeting.
-import type { Lang, Said } from './i18n.ts';
+import { addressIn, type Lang, type Said } from './i18n.ts';
 
 export interface MailText {
   readonly subject: string;
@@ -23,6 +23,11 @@ export function withGreeting(body: string, lang: Lang): string {
   return isGreeted ? body : `${greetings[lang]}\n\n${body}`;
 }
 
+/** A link to a page of this site, in the reader's language, whichever it was made in. */
+export function linkIn(lang: Lang, url: string): string {
+  return addressIn(lang, url.replace(/^(https?:\/\/[^/]+)?\/en(?=\/)/, '$1'));
+}
+
 /** Writes a mail in each language. A recipient whose language is not known gets `fallback`; by default French, then English. */
 export function translatedMail(write: (lang: Lang) => MailText, fallback?: Lang): TranslatedMail {
   const version = (lang: Lang): MailText => {
@@ -38,9 +43,15 @@ export function translatedMail(write: (lang: Lang) => MailText, fallback?: Lang)
   };
 }
 
-/** For a notice whose French text is the legal one: everybody gets it, and all but French readers get the English summary too. */
-export function frenchMailWithSummary(subject: Said, french: string, summary: string): TranslatedMail {
+/** For a notice whose French text is the legal one: everybody gets it, and all but French readers get the English summary too. An English reader's `links` open in English. */
+export function frenchMailWithSummary(
+  subject: Said,
+  french: string,
+  summary: string,
+  links: readonly (string | null)[] = [],
+): TranslatedMail {
   const fr = { subject: subject.fr, body: withGreeting(french, 'fr') };
   const body = `${fr.body}\n\n---\n\n${withGreeting(summary, 'en')}`;
-  return { subject: subject.fr, body, versions: { fr, en: { subject: subject.en, body } } };
+  const english = body.replace(/\S+/g, (word) => (links.includes(word) ? linkIn('en', word) : word));
+  return { subject: subject.fr, body, versions: { fr, en: { subject: subject.en, body: english } } };
 }

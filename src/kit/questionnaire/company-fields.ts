@@ -72,11 +72,13 @@ function tiedQuestions({ items }: Questionnaire): [CompanyKey, QuestionItem][] {
   });
 }
 
-/** By field name, what the company's page answers. */
+/** By field name, what the company's page answers. A lone question about its pitch gets the one in the reader's language. */
 export function tiedTexts(questionnaire: Questionnaire, company: CompanyTexts, lang: Lang): Texts {
+  const asksBoth = tiedQuestions(questionnaire).some(([key]) => key === 'summary_en');
+  const pitch = (!asksBoth && lang === 'en' && company.summary_en) || company.summary_fr;
   return Object.fromEntries(
     tiedQuestions(questionnaire).flatMap(([key, item]) => {
-      const [field, held] = [fieldOf(item), company[key] ?? null];
+      const [field, held] = [fieldOf(item), (key === 'summary_fr' ? pitch : company[key]) ?? null];
       const text = isCompanyFigure(item.companyField)
         ? formValue(field, held, lang)
         : textFor(field, held, lang);

@@ -1,5 +1,5 @@
 import type { Said } from '#kit/base/i18n.ts';
-import { type TranslatedMail, translatedMail } from '#kit/base/mail-text.ts';
+import { linkIn, type TranslatedMail, translatedMail } from '#kit/base/mail-text.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 
 /** What the audit of a label's first year says (T18, F1.14). */
@@ -240,5 +240,8 @@ export function noticeMessage(told: {
     fr: `${title.fr}\u00a0: vos observations jusqu’au ${formatPartialDate(replyBy, 'fr')}`,
     en: `${title.en}: your comments by ${formatPartialDate(replyBy, 'en')}`,
   };
-  return translatedMail((lang) => ({ subject: subject[lang], body: `${one(lang)}\n\n${link}` }));
+  return translatedMail((lang) => ({
+    subject: subject[lang],
+    body: `${one(lang)}\n\n${linkIn(lang, link)}`,
+  }));
 }

@@ -1,5 +1,5 @@
 import type { Said } from '#kit/base/i18n.ts';
-import { type TranslatedMail, translatedMail } from '#kit/base/mail-text.ts';
+import { linkIn, type TranslatedMail, translatedMail } from '#kit/base/mail-text.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 
 /** What happened, for whoever is told by mail. What was said stays on the page: a mail travels and lasts. */
@@ -64,7 +64,10 @@ export function receiptMail(title: Said, version: number, at: Date, link: string
     fr: `La version ${version} de votre dossier a été reçue le ${formatInstant(at, 'fr')}. Vous pouvez la relire et télécharger son récépissé\u00a0:`,
     en: `Version ${version} of your application was received on ${formatInstant(at, 'en')}. You can read it and download its receipt:`,
   };
-  return translatedMail((lang) => ({ subject: subject[lang].slice(0, 200), body: `${says[lang]}\n${link}` }));
+  return translatedMail((lang) => ({
+    subject: subject[lang].slice(0, 200),
+    body: `${says[lang]}\n${linkIn(lang, link)}`,
+  }));
 }
 
 const signIn: Said = { fr: 'Connectez-vous pour en savoir plus :', en: 'Sign in for details:' };
@@ -74,6 +77,6 @@ export function mailSaying(says: Said, title: Said, link: string): TranslatedMai
   const subject = { fr: `« ${title.fr} » : ${says.fr}`, en: `“${title.en}”: ${says.en}` };
   return translatedMail((lang) => ({
     subject: subject[lang].slice(0, 200),
-    body: `${says[lang]}\n\n${signIn[lang]}\n${link}`,
+    body: `${says[lang]}\n\n${signIn[lang]}\n${linkIn(lang, link)}`,
   }));
 }

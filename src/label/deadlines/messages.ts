@@ -1,6 +1,6 @@
 import { de } from '#kit/base/grammar.ts';
 import type { Said } from '#kit/base/i18n.ts';
-import { type TranslatedMail, translatedMail } from '#kit/base/mail-text.ts';
+import { linkIn, type TranslatedMail, translatedMail } from '#kit/base/mail-text.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { DeadlineKind } from '../model/label-deadlines.rules.ts';
 
@@ -100,7 +100,10 @@ export function reminderMessage(told: Told & { readonly lacksCall: boolean }): T
     fr: `${told.title.fr}\u00a0: ${lowered(deadlineNames[told.kind].fr)}, ${formatPartialDate(told.due, 'fr')}`,
     en: `${told.title.en}: ${lowered(deadlineNames[told.kind].en)}, ${formatPartialDate(told.due, 'en')}`,
   };
-  return translatedMail((lang) => ({ subject: subject[lang], body: `${one(lang)}\n\n${told.link}` }));
+  return translatedMail((lang) => ({
+    subject: subject[lang],
+    body: `${one(lang)}\n\n${linkIn(lang, told.link)}`,
+  }));
 }
 
 /** What the calendar writes once it has expired a label. */
@@ -114,7 +117,10 @@ export function expiryMessage(told: Pick<Told, 'title' | 'due' | 'link'>): Trans
     fr: `Le label ${de(told.title.fr)} n’a pas été renouvelé avant le ${fr} : il a expiré.`,
     en: `The label of ${told.title.en} was not renewed by ${en}: it has expired.`,
   };
-  return translatedMail((lang) => ({ subject: subject[lang], body: `${says[lang]}\n\n${told.link}` }));
+  return translatedMail((lang) => ({
+    subject: subject[lang],
+    body: `${says[lang]}\n\n${linkIn(lang, told.link)}`,
+  }));
 }
 
 /** Why the calendar took the step, as the history says it. */

@@ -1,7 +1,7 @@
 import { type Repeated, runAction } from '#journal/action.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { isId, newId } from '#kit/base/ids.ts';
-import { translatedMail } from '#kit/base/mail-text.ts';
+import { linkIn, translatedMail } from '#kit/base/mail-text.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
@@ -45,7 +45,7 @@ export async function lendDraft(
       await storeLinks(tx, [{ link, id, candidature_id: candidatureId, ...signature(viewer, at) }]);
       const mail = translatedMail((each) => {
         const w = inLang(teamWords, each);
-        const body = w.readerBody(title[each], formatDay(expiresAt, each), linkTo(secret));
+        const body = w.readerBody(title[each], formatDay(expiresAt, each), linkIn(each, linkTo(secret)));
         return { subject: w.readerSubject(title[each]), body };
       }, lang);
       const message = { recipient: readerEmail, ...mail };

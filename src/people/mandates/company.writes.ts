@@ -1,6 +1,8 @@
 // The accounts and roles of companies' people. The register decides who gets them.
+
 import { sql } from 'kysely';
 import type { JournalEvent } from '#journal/record.ts';
+import type { Lang } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { type CompanyRole, companyRoles } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -15,6 +17,8 @@ export interface CompanyGrant {
   readonly name: string;
   readonly email: string;
   readonly role: CompanyRole;
+  /** For a new account: the language of its mail until it signs in. */
+  readonly lang?: Lang | undefined;
 }
 
 export interface CompanyAccount {
@@ -31,13 +35,13 @@ export async function grantCompanyRoles(
 ): Promise<Map<string, CompanyAccount>> {
   const rows = grants.map((one) => ({ ...one, personId: newId(at), mandateId: newId(at) }));
   const given = sql`jsonb_to_recordset(${rowsAsJson(rows)}::jsonb)
-    as given ("companyId" uuid, "companyName" text, name text, email text, role text, "personId" uuid, "mandateId" uuid)`;
+    as given ("companyId" uuid, "companyName" text, name text, email text, role text, "personId" uuid, "mandateId" uuid, lang text)`;
   await sql`insert into people.organisation (id, slug, name, kind)
     select "companyId", 'entreprise-' || "companyId", "companyName", 'company' from ${given} on conflict do nothing`.execute(
     tx,
   );
-  await sql`insert into people.person (id, name, email, standing, created_at)
-    select "personId", name, email, 'user', ${at}::timestamptz from ${given} on conflict (email) do nothing`.execute(
+  await sql`insert into people.person (id, name, email, standing, created_at, sign_in_lang)
+    select "personId", name, email, 'user', ${at}::timestamptz, lang from ${given} on conflict (email) do nothing`.execute(
     tx,
   );
   await sql`insert into people.mandate (id, person_id, organisation_id, role, starts_on, granted_by)

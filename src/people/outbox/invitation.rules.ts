@@ -29,6 +29,8 @@ export interface InvitedEvent extends OfferedEvent {
   readonly about?: MailAbout;
   /** The ready message. */
   readonly text: MailText;
+  /** The same in the other language. */
+  readonly otherText: MailText;
   readonly fields: readonly MergeField[];
   /** Addresses, in lower case. */
   readonly registered: ReadonlySet<string>;

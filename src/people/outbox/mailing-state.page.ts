@@ -1,4 +1,5 @@
 // What the form of a message to a selection shows and sends, worked out again for each request.
+
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { hiddenField } from '#kit/fields/field-form.ts';
@@ -32,6 +33,7 @@ import {
   recipientFields,
 } from './merge.rules.ts';
 import { languagesOf } from './queries.ts';
+import { withReadyTranslation } from './ready-translation.rules.ts';
 import { type Chosen, type ClosedAmong, chooseRecipients, withoutUnsubscribed } from './recipients.page.ts';
 import { signatureOf } from './signature.component.ts';
 import { readTemplates, type Templates } from './templates.page.tsx';
@@ -147,7 +149,7 @@ export async function readMailing(
   const form = await postedForm(visit);
   const read = form && (await readValues(state.form, { form, lang, today: civilDay(ctx.now()) }));
   if (!read?.ok) return { ...state, typed: null };
-  const draft = draftOf(read.value, lang);
+  const draft = withReadyTranslation(draftOf(read.value, lang), event, lang);
   const merged = compose(
     link ? endingWith(draft, link, fields) : draft,
     addressees,

@@ -2,6 +2,7 @@ import { sql } from 'kysely';
 import { runAction } from '#journal/action.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
+import { linkIn } from '#kit/base/mail-text.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
@@ -182,7 +183,7 @@ async function mailAnswer(tx: Tx, request: FactRequest, given: GivenAnswer, at: 
     ? `${factTypes[proposed.type][lang]}, ${formatPartialDate(proposed.date, lang)}`
     : requestWords.removal[lang];
   const line = given.answer === 'accepted' ? w.accepted(what) : w.refused(what, given.reason);
-  const body = [w.hello, w.answerIntro(name), line, given.profileUrl].join('\n\n');
+  const body = [w.hello, w.answerIntro(name), line, linkIn(lang, given.profileUrl)].join('\n\n');
   const messageId = await addMessage(
     tx,
     { recipient: email, subject: w.answerSubject(name), body, lang },

@@ -9,6 +9,7 @@ import { answerFactRequest, type GivenAnswer } from '../company-facts/requests.a
 import { requestFaultWords, requestWords } from '../company-facts/requests.messages.ts';
 import { countFactRequests, type FactRequest, waitingRequests } from '../company-facts/requests.queries.ts';
 import { hiderOfRequest } from '../company-facts/visibility.queries.ts';
+import { territoryUrl } from '../core/territory.page.ts';
 import { allReports, factTypes } from '../figure-data/fact.rules.ts';
 import { publishingWords } from '../publishing/messages.ts';
 import type { Decided, Done } from './actions.ts';
@@ -19,14 +20,14 @@ import { type Detail, type Origin, placeName } from './origin.page.ts';
 type Receipt = AnsweredRequest & { readonly name: string };
 
 async function decide(
-  { ctx, viewer, site }: Visit,
+  visit: Visit,
   { id, slug, name }: FactRequest,
   given: Pick<GivenAnswer, 'answer' | 'reason'>,
 ): Done<Decided<Receipt>> {
-  const done = await answerFactRequest(ctx, viewer, {
+  const done = await answerFactRequest(visit.ctx, visit.viewer, {
     id,
     ...given,
-    profileUrl: `${site.publicUrl}/acteurs/${slug}`,
+    profileUrl: `${territoryUrl(visit)}/acteurs/${slug}`,
   });
   return done.ok ? ok({ receipt: { id, name, ...done.value } }) : done;
 }

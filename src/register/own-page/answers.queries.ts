@@ -1,4 +1,5 @@
 // A company's page, as its survey and the tied questions of an application read and correct it.
+
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { CompanyTexts } from '#kit/questionnaire/company-fields.ts';
@@ -11,6 +12,7 @@ import { isDenial, sameContent } from '../model/actor-fields.rules.ts';
 import { perimeterCodes } from '../places/perimeter.queries.ts';
 import { readCorrection } from '../updates/corrections.rules.ts';
 import { changedFigures, figureTexts } from './figure-answers.queries.ts';
+import { withPitchInItsLanguage } from './pitch.rules.ts';
 import { waitingChanges } from './queries.ts';
 import type { OwnCorrection } from './rules.ts';
 
@@ -57,8 +59,9 @@ export async function changedAnswers(
   const { ctx, company } = visit;
   if (company.sirens.length > 0 && !company.sirens.includes(siret?.slice(0, 9) ?? '')) return null;
   const held = await companyTexts(visit);
+  const texts = withPitchInItsLanguage(answers, held, visit.lang);
   const changed = new Map<string, string>(
-    companyFields.map((field) => [field, answers[field] === held[field] ? '' : (answers[field] ?? '')]),
+    companyFields.map((field) => [field, texts[field] === held[field] ? '' : (texts[field] ?? '')]),
   );
   const { facts } = found(await shownActor(ctx.db, company.slug));
   const read = readCorrection(

@@ -2,6 +2,7 @@ import { sql } from 'kysely';
 import { type Repeated, runAction } from '#journal/action.ts';
 import { inLang, type Said } from '#kit/base/i18n.ts';
 import { newId, sha256 } from '#kit/base/ids.ts';
+import { linkIn } from '#kit/base/mail-text.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -120,7 +121,9 @@ function reply(
   memberText: string | undefined,
 ): Message {
   const w = inLang(replyWords, submission.lang);
-  const accepted = submission.isTeamOnly ? w.recorded : w.accepted(`${territoryUrl}/acteurs/${actor?.slug}`);
+  const accepted = submission.isTeamOnly
+    ? w.recorded
+    : w.accepted(linkIn(submission.lang, `${territoryUrl}/acteurs/${actor?.slug}`));
   const refused = submission.membership ? w.joiningRefused : w.refused;
   const answer = verdict === 'accepted' ? accepted : refused;
   const subject = submission.membership ? w.joiningSubject : w.subject;

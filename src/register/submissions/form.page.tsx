@@ -11,6 +11,7 @@ import { contactRefusals, contactWords } from '../contacts/messages.ts';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { editWords } from '../editing/messages.ts';
 import type { Field } from '../fields/field.rules.ts';
+import { withPitchInItsLanguage } from '../own-page/pitch.rules.ts';
 import { formValues, readTyped, type Typed, type TypedFault } from '../survey/answer.rules.ts';
 import { surveyRefusals } from '../survey/messages.ts';
 import { authorSection, profileQuestion, sirenFaults } from '../survey/questionnaire.page.tsx';
@@ -54,7 +55,9 @@ export const submissionForm: ActScreens = actScreens<readonly Field[], keyof typ
           kind: 'section',
           name: 'profile',
           label: w.profile,
-          questions: fields.map((field) => profileQuestion(field, lang)),
+          questions: fields
+            .filter(({ key }) => lang === 'en' || key !== 'summary_en')
+            .map((field) => profileQuestion(field, lang)),
         },
         authorSection(lang),
         { kind: 'note', name: 'privacy', label: w.privacy },
@@ -65,7 +68,8 @@ export const submissionForm: ActScreens = actScreens<readonly Field[], keyof typ
   act: async (visit, fields, sent) => {
     const typed = await readSubmission(visit, fields, sent.form);
     if (!typed.ok) return typed;
-    const done = await submitCompany(visit.ctx, typed.value, visit.lang, keyWithContent(sent));
+    const values = withPitchInItsLanguage(typed.value.values, {});
+    const done = await submitCompany(visit.ctx, { ...typed.value, values }, visit.lang, keyWithContent(sent));
     return done.ok || done.refusals.some((one) => one.code === 'TOO_MANY_TODAY') ? done : ok(null);
   },
   refusals,

@@ -64,7 +64,17 @@ export function waitingSubmissionCount(ctx: Reader): RawBuilder<number> {
 
 export async function submissionFields(ctx: Reader): Promise<Field[]> {
   const fields = await actorFields(ctx);
-  const keys = ['name', 'kind', 'siren', 'commune', 'website', 'active_from', 'summary_fr', 'domains'];
+  const keys = [
+    'name',
+    'kind',
+    'siren',
+    'commune',
+    'website',
+    'active_from',
+    'summary_fr',
+    'summary_en',
+    'domains',
+  ];
   return keys.flatMap((key) => fields.filter((one) => one.key === key));
 }
 

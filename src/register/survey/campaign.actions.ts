@@ -63,11 +63,13 @@ export function saveCampaign(
         hasAnswers,
       });
       if (!read.ok) return read;
-      const { year, title, message, closesOn, questions, questionnaire } = read.value;
-      await sql`insert into register.campaign (id, territory_id, year, title, message, closes_on, questions, questionnaire)
+      const { year, title, message, closesOn, questions, questionnaire, titleEn, messageEn } = read.value;
+      await sql`insert into register.campaign (id, territory_id, year, title, message, closes_on, questions, questionnaire,
+          title_en, message_en)
         values (${id}, ${territoryOf(ctx)}, ${year}, ${title}, ${message}, ${closesOn}, ${JSON.stringify(questions)}::jsonb,
-          ${JSON.stringify(questionnaire)}::jsonb)
+          ${JSON.stringify(questionnaire)}::jsonb, ${titleEn ?? null}, ${messageEn ?? null})
         on conflict (id) do update set year = excluded.year, title = excluded.title, message = excluded.message,
+          title_en = excluded.title_en, message_en = excluded.message_en,
           closes_on = excluded.closes_on, questions = excluded.questions, questionnaire = excluded.questionnaire`.execute(
         tx,
       );

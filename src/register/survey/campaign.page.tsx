@@ -90,6 +90,17 @@ function campaignQuestions(lang: Lang): Question[] {
     { kind: 'number', name: 'year', label: w.year, hint: w.yearHint },
     { kind: 'day', name: 'closesOn', label: w.closesOn },
     { kind: 'long', name: 'message', label: w.message, hint: w.messageHint, lines: 6, maxlength: 5000 },
+    {
+      kind: 'group',
+      name: 'english',
+      label: w.english,
+      hint: w.englishHint,
+      folded: true,
+      questions: [
+        { kind: 'text', name: 'titleEn', label: w.titleEn, maxlength: 150, optional: true },
+        { kind: 'long', name: 'messageEn', label: w.messageEn, lines: 6, maxlength: 5000, optional: true },
+      ],
+    },
   ];
 }
 
@@ -111,6 +122,8 @@ function suggestedValues(
       closesOn,
       title: inYear(copied.title),
       message: inYear(copied.message),
+      titleEn: inYear(copied.titleEn ?? ''),
+      messageEn: inYear(copied.messageEn ?? ''),
     });
   }
   const asked = url.searchParams.get('annee') ?? '';

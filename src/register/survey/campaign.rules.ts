@@ -61,7 +61,15 @@ export function readCampaign(form: Form, context: Context): Result<Campaign, Cam
   )
     read.object(null, 'HAS_ANSWERS');
   const title = tidyValue(read.text('title', 150));
-  return read.result({ id, year, title, message: read.text('message', 5000), closesOn, ...own });
+  const translation = (name: 'titleEn' | 'messageEn', lengthMax: number): string | null => {
+    if (!(name in form.values)) return stored?.[name] ?? null;
+    return read.has(name) ? read.text(name, lengthMax) : null;
+  };
+  const english = {
+    titleEn: tidyValue(translation('titleEn', 150) ?? '') || null,
+    messageEn: translation('messageEn', 5000),
+  };
+  return read.result({ id, year, title, ...english, message: read.text('message', 5000), closesOn, ...own });
 }
 
 type Asked = Pick<Campaign, 'questionnaire' | 'questions'>;
@@ -118,8 +126,15 @@ function readQuestion(
 }
 
 /** What the campaign's form holds for it. */
-export function campaignValues({ year, title, message, closesOn }: Campaign): Record<string, string> {
-  return { year: String(year), title, message, closesOn };
+export function campaignValues({
+  year,
+  title,
+  message,
+  closesOn,
+  titleEn,
+  messageEn,
+}: Campaign): Record<string, string> {
+  return { year: String(year), title, message, closesOn, titleEn: titleEn ?? '', messageEn: messageEn ?? '' };
 }
 
 /** The `wanted` year if it has begun and has no survey; otherwise the latest such year. */

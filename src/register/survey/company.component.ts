@@ -1,6 +1,7 @@
 import { inLang } from '#kit/base/i18n.ts';
 import type { CompanySource } from '../companies/company.rules.ts';
 import { openSurveysOf } from './company.queries.ts';
+import { titleIn } from './language.rules.ts';
 
 const words = {
   survey: { fr: 'Enquête', en: 'Survey' },
@@ -11,17 +12,22 @@ const words = {
 /** For a company's first page: the open surveys to which it was invited. */
 export const surveyItems: CompanySource = async ({ ctx, lang, company }) => {
   const w = inLang(words, lang);
-  return (await openSurveysOf(ctx, company)).map(({ campaign: { id, title, closesOn }, hasAnswered }) =>
+  return (await openSurveysOf(ctx, company)).map(({ campaign, hasAnswered }) =>
     hasAnswered
-      ? { section: 'ongoing', area: 'surveys', title, details: [w.survey, w.answered] }
+      ? {
+          section: 'ongoing',
+          area: 'surveys',
+          title: titleIn(campaign, lang),
+          details: [w.survey, w.answered],
+        }
       : {
           section: 'todo',
           area: 'surveys',
-          title,
+          title: titleIn(campaign, lang),
           details: [w.survey],
-          due: closesOn,
+          due: campaign.closesOn,
           action: w.answer,
-          surveyId: id,
+          surveyId: campaign.id,
         },
   );
 };

@@ -5,7 +5,7 @@ import { eraseExpiredAnswers } from './campaign.actions.ts';
 export const surveyData: DataDeclaration = {
   download: 'enquete-',
   tables: {
-    'register.campaign': { text: 'title message questions questionnaire' },
+    'register.campaign': { text: 'title message title_en message_en questions questionnaire' },
     'register.survey_answer': {
       plain: 'logo state last_ranks published_groups',
       text: 'answers confidential original',

@@ -3,12 +3,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { sql } from 'kysely';
 import { type Repeated, runAction } from '#journal/action.ts';
-import { inLang, type Lang } from '#kit/base/i18n.ts';
+import type { Lang, Said } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
+import { linkIn, type MailText } from '#kit/base/mail-text.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { among } from '#kit/db/parameters.ts';
 import { codeOf } from '#kit/forms/faults.ts';
@@ -17,12 +17,13 @@ import { unsubscribedAmong } from '#people/public.ts';
 import { addBulkMessages, newLink, revokeLinksWhere, storeLinks } from '#people/writes.ts';
 import { endAddresses } from '../contacts/access.writes.ts';
 import { upsertContacts } from '../contacts/actions.ts';
+import { contactLanguages } from '../contacts/language.queries.ts';
 import { readContacts } from '../contacts/queries.ts';
 import { recordSentMail } from '../contacts/sent-mail.actions.ts';
 import { surveyLinkKind } from '../core/link-kinds.rules.ts';
 import { editors } from '../table/change.actions.ts';
 import { lockCampaign } from './campaign.actions.ts';
-import { mailWords } from './messages.ts';
+import { surveyMail } from './language.rules.ts';
 import { type Invitation, readInvitations } from './queries.ts';
 import type { Campaign } from './questions.rules.ts';
 
@@ -34,13 +35,15 @@ export interface Sending {
   readonly publicUrl: string;
   /** The address of a link, without its token. */
   readonly linkBase: string;
-  readonly signature: string;
+  readonly signature: Said;
   readonly once: string;
   /** An earlier batch issued links, so this one may issue none. */
   readonly isContinued?: boolean;
 }
 
 export interface IssuedLink extends Invitation {
+  /** Its recipient's, if it is known; else the sender's. */
+  readonly lang: Lang;
   readonly url: string;
 }
 
@@ -83,14 +86,19 @@ function issueLinks(
         tx,
         issued.map(({ one, link }) => ({ link, invitation_id: one.id, contact_id: one.contactId })),
       );
-      const links = issued.map(({ one, link }) => ({ ...one, url: linkBase + link.secret }));
-      const subject =
-        event === 'survey.reminded' ? mailWords.reminder[sending.lang](campaign.title) : campaign.title;
+      const known = await contactLanguages(
+        tx,
+        issued.flatMap(({ one }) => one.email ?? []),
+      );
+      const links = issued.map(({ one, link }) => {
+        const lang = known.get(one.email ?? '') ?? sending.lang;
+        return { ...one, lang, url: linkIn(lang, linkBase + link.secret) };
+      });
       const messages = links.map((link) => ({
         link,
-        subject,
+        lang: link.lang,
         recipient: link.email ?? '',
-        body: mailBody(campaign, link, sending),
+        ...mailOf(campaign, link, sending, event === 'survey.reminded'),
       }));
       const queued = byMail ? await addBulkMessages(tx, messages, { ...sending, at }) : null;
       await recordSentMail(tx, ctx, {
@@ -132,10 +140,21 @@ async function inBatches<Item>(
   return links.length > 0 ? ok(links) : ifNone;
 }
 
-function mailBody(campaign: Campaign, { actorName, url }: IssuedLink, { lang, signature }: Sending): string {
-  const w = inLang(mailWords, lang);
-  const link = `${w.link(actorName, formatPartialDate(campaign.closesOn, lang))}\n${url}`;
-  return [campaign.message, link, w.personal, `-- \n${signature}`].join('\n\n');
+function mailOf(
+  campaign: Campaign,
+  { actorName, url, lang }: IssuedLink,
+  sending: Sending,
+  isReminder: boolean,
+): MailText {
+  const signature = sending.signature[lang];
+  return surveyMail(campaign, {
+    lang,
+    authorLang: sending.lang,
+    company: actorName,
+    url,
+    signature,
+    isReminder,
+  });
 }
 
 export interface Guest {

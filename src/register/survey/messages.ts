@@ -47,6 +47,13 @@ export const campaignWords = {
     fr: 'Le lien personnel, la date de clôture et votre signature sont ajoutés à la fin.',
     en: 'The personal link, the closing date and your signature are added at the end.',
   },
+  english: { fr: 'Version anglaise', en: 'English version' },
+  englishHint: {
+    fr: 'Pour ceux qui utilisent le site en anglais. Sans elle, ils reçoivent le message habituel en anglais, suivi du vôtre.',
+    en: 'For those who use the site in English, if you wrote in French. Without it, they get the usual message in English, followed by yours.',
+  },
+  titleEn: { fr: 'Titre en anglais', en: 'Title in English' },
+  messageEn: { fr: 'Texte en anglais', en: 'Text in English' },
   usualMessage: {
     fr: 'Bonjour,\n\nMerci de vérifier la page de votre entreprise dans notre annuaire et de nous indiquer vos chiffres de l’année.',
     en: 'Hello,\n\nPlease check your company’s page in our directory and give us your figures for the year.',

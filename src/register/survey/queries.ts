@@ -14,7 +14,8 @@ export async function readCampaigns(ctx: Reader): Promise<Campaign[]> {
   const { rows } = await sql<
     Omit<Campaign, 'questionnaire'> & { questions: QuestionRow[]; questionnaire: Questionnaire | null }
   >`
-    select id, year, title, message, closes_on::text as "closesOn", questions, questionnaire
+    select id, year, title, message, title_en as "titleEn", message_en as "messageEn",
+      closes_on::text as "closesOn", questions, questionnaire
     from register.campaign where ${owned(ctx)} order by year desc`.execute(ctx.db);
   return rows.map((row) => ({
     ...row,

@@ -31,8 +31,10 @@ import { actorLogos } from '../logos/queries.ts';
 import { logoLimits } from '../logos/rules.ts';
 import { needRefusals } from '../needs/messages.ts';
 import { waitingTexts } from '../own-page/answers.queries.ts';
+import { withPitchInItsLanguage } from '../own-page/pitch.rules.ts';
 import { formValues, joinSorted, readTyped, sortValues, type TypedFault } from './answer.rules.ts';
 import { type Holdings, readHoldings } from './held.queries.ts';
+import { titleIn } from './language.rules.ts';
 import { questionnaireWords, surveyRefusals } from './messages.ts';
 import { needsContent, readNeedAnswers } from './needs.component.ts';
 import { readOutdated, withoutOutdated } from './outdated.queries.ts';
@@ -232,7 +234,7 @@ function questionnairePage(visit: Visit, thing: Questionnaire): ActPage {
   const w = inLang(questionnaireWords, lang);
   const frame = {
     kicker: link.actorName,
-    title: campaign.title,
+    title: titleIn(campaign, lang),
     crumbs: [],
     headers: { 'cache-control': 'private, no-store', 'x-robots-tag': 'noindex' },
     questions: questionsOf(lang, thing),
@@ -300,7 +302,10 @@ export const questionnaireForm: ActScreens = actScreens<Questionnaire, keyof typ
       );
     const marked = [...form.all('confidential'), ...hiddenFigureKeys(figureChoices)];
     const sorted = joinSorted(
-      sortValues({ ...typed.value.values, ...own.value }, { profile, held, marked, kept }),
+      sortValues(
+        { ...withPitchInItsLanguage(typed.value.values, held), ...own.value },
+        { profile, held, marked, kept },
+      ),
       needs.value,
     );
     const faults = await sirenFaults(visit, sorted.answers);

@@ -26,6 +26,8 @@ export interface Campaign {
   readonly year: number;
   readonly title: string;
   readonly message: string;
+  readonly titleEn?: string | null;
+  readonly messageEn?: string | null;
   /** The last day on which its links open. */
   readonly closesOn: string;
   readonly questions: readonly ColumnLink[];

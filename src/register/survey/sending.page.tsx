@@ -83,7 +83,7 @@ async function sendLinks(
     publicUrl,
     linkBase,
     once,
-    signature: (await signatureOf(visit))[visit.lang],
+    signature: await signatureOf(visit),
   });
   if (!done.ok) return done;
   if (byMail) return ok(campaignPath({ id: campaignId }, `invitations?envoyes=${done.value.length}`));

@@ -37,7 +37,11 @@ export async function answerClaimant(
         values (${id}::uuid, ${confirmed}, ${at}::timestamptz)`.execute(tx);
       if (state === (confirmed ? 'by_team' : 'refused')) return ok(null);
       const body = confirmed ? w.mailConfirmed(name) : w.mailRefused(name);
-      const messageId = await addMessage(tx, { recipient: email, subject: w.mailSubject(name), body }, at);
+      const messageId = await addMessage(
+        tx,
+        { recipient: email, subject: w.mailSubject(name), body, lang },
+        at,
+      );
       await sql`insert into register.claim_message (message_id, claim_id) values (${messageId}, ${id})`.execute(
         tx,
       );

@@ -1,6 +1,7 @@
 import { type Repeated, runAction } from '#journal/action.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
+import { linkIn } from '#kit/base/mail-text.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
@@ -200,7 +201,12 @@ async function tell(
     {
       recipient: asked.email,
       subject: w.answerSubject(asked.name),
-      body: [w.hello, w.answerIntro(asked.name), lines.join('\n'), end(profileHref(asked.slug))].join('\n\n'),
+      body: [
+        w.hello,
+        w.answerIntro(asked.name),
+        lines.join('\n'),
+        end(linkIn(asked.lang, profileHref(asked.slug))),
+      ].join('\n\n'),
     },
     at,
   );

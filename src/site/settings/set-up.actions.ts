@@ -1,5 +1,6 @@
 import { runAction } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
+import type { Lang } from '#kit/base/i18n.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { setTimeZone } from '#kit/dates/instant.ts';
@@ -41,6 +42,8 @@ export async function issueSetUpLink(ctx: Ctx): Promise<string | null> {
 
 export interface SetUp extends SettingsChange {
   readonly person: { readonly name: string; readonly email: string };
+  /** Of the page: the administrator's mail is written in it. */
+  readonly lang?: Lang;
   readonly identity: Identity;
   readonly perimeter: readonly NamedTerritory[];
 }
@@ -85,7 +88,10 @@ export async function setUp(
       const territory = await mainOrganisation({ db: readOnly(tx) }, 'territory');
       if (territory && given.perimeter.length > 0)
         events.push(await storePerimeter(tx, ctx, territory.id, given.perimeter));
-      return ok({ events, session: await openSession(tx, { personId, mandateId: mandate.id }, at) });
+      return ok({
+        events,
+        session: await openSession(tx, { personId, mandateId: mandate.id, lang: given.lang }, at),
+      });
     },
     // `--administrator` created the instance's organisation first.
     constraints: { organisation_slug_key: tooLate },

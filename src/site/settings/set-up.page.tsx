@@ -74,10 +74,15 @@ const form = fieldScreens({
       values: { timeZone: defaultTimeZone, unticked: [] },
     };
   },
-  act: async ({ ctx }, { token }, { values: { person, perimeter, identity, file, names, ...typed } }) => {
+  act: async (
+    { ctx, lang },
+    { token },
+    { values: { person, perimeter, identity, file, names, ...typed } },
+  ) => {
     const settings = { ...typed, unticked: typed.unticked ?? undefined };
     return setUp(ctx, token, {
       ...settings,
+      lang,
       person,
       perimeter,
       identity: { ...identity, logo: file ? await storeLogo(ctx, file) : undefined },

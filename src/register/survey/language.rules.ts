@@ -1,0 +1,43 @@
+// A survey's title and mail, in the language of whoever answers it.
+import { inLang, type Lang, readyOrTyped } from '#kit/base/i18n.ts';
+import type { MailText } from '#kit/base/mail-text.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { languageOf } from '../imports/proposals/summaries.rules.ts';
+import { campaignWords, mailWords } from './messages.ts';
+import type { Campaign } from './questions.rules.ts';
+
+export function titleIn({ title, titleEn, year }: Campaign, lang: Lang): string {
+  const { fr, en } = campaignWords.usualName;
+  return (lang === 'en' && titleEn) || readyOrTyped(title, [{ fr: fr(year), en: en(year) }])[lang];
+}
+
+interface SurveyMail {
+  readonly lang: Lang;
+  readonly authorLang: Lang;
+  readonly company: string;
+  readonly url: string;
+  readonly signature: string;
+  readonly isReminder: boolean;
+}
+
+/** Where the team's text has no version in the reader's language, the usual one comes first and the team's follows the link. */
+export function surveyMail(campaign: Campaign, mail: SurveyMail): MailText {
+  const { lang, authorLang, company, url, signature, isReminder } = mail;
+  const w = inLang(mailWords, lang);
+  const { usualMessage, usualName } = campaignWords;
+  const isForeign = (text: string): boolean => lang !== authorLang && languageOf(text) !== lang;
+  const typed = campaign.message.replaceAll('\r\n', '\n');
+  const message = (lang === 'en' && campaign.messageEn) || readyOrTyped(typed, [usualMessage])[lang];
+  const link = `${w.link(company, formatPartialDate(campaign.closesOn, lang))}\n${url}`;
+  const paragraphs =
+    message === typed && isForeign(typed)
+      ? [usualMessage[lang], link, w.personal, '---', typed]
+      : [message, link, w.personal];
+  const ownTitle = titleIn(campaign, lang);
+  const title =
+    ownTitle === campaign.title && isForeign(ownTitle) ? usualName[lang](campaign.year) : ownTitle;
+  return {
+    subject: isReminder ? w.reminder(title) : title,
+    body: [...paragraphs, `-- \n${signature}`].join('\n\n'),
+  };
+}
