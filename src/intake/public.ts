@@ -35,7 +35,7 @@ export { withApplicantDetails } from './core/applicant-details.rules.ts';
 export { callMailSubject } from './core/subjects.rules.ts';
 export type { AnsweredCall, Desk, DeskKind, DeskList, JuryResult, RequestDraft } from './desk/rules.ts';
 export { documentFiles, type Upload } from './documents/rules.ts';
-export { type ClosingDraft, closesSoon } from './drafts/rules.ts';
+export { type ClosingDraft, closesSoon, draftKey } from './drafts/rules.ts';
 export { latePermissions, lateUntil } from './late-filing/queries.ts';
 export type { LateFiling, LateFilingCall } from './late-filing/rules.ts';
 export { actingSignatory, findTemplate, offeredTemplates, savedTemplates } from './letters/queries.ts';

@@ -16,7 +16,7 @@ const unsealed: Readonly<Record<string, string>> = {
   'a copy of a public register, replaced at each import': 'sirene',
   'an erasure removes it, and its hash would confirm a guess afterwards': `people.person people.outbox_message
     label.letter_signatory label.site_visit_names people.unsubscription register.survey_invitation register.survey_answer
-    register.introduction register.membership.organisation register.claim_message label.reading_recipient`,
+    register.introduction register.membership.organisation register.claim_message label.reading_recipient people.mail_refusal`,
   'written without a journal entry, which would tell that a profile was claimed or that a challenge met an expert':
     'register.claim label.conflict label.declared_conflict label.assignment.ended_at label.assignment.ended_why',
   'a means of signing in, not a record': `people.session people.sign_in_link people.sign_in_link_use people.passkey

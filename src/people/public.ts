@@ -72,6 +72,7 @@ export {
   teamBetween,
   teamOf,
 } from './mandates/holders.queries.ts';
+export { aboutRole } from './mandates/mail-topic.queries.ts';
 export { findMandate, hasAdministrator, type MandateHeld } from './mandates/mandates.queries.ts';
 export { isSlugOfName, organisationSlug } from './mandates/rules.ts';
 export type { EventSource, InvitedEvent, OfferedEvent } from './outbox/invitation.rules.ts';

@@ -4,6 +4,7 @@ import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { mailAbout } from '#kit/context/mail-topic.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
@@ -18,6 +19,7 @@ import type { ConvocationTables } from '../model/convocation.tables.ts';
 import { sittingEvent } from '../sittings/transaction.actions.ts';
 import { copyMessage } from './content.rules.ts';
 import type { copyRefusals } from './copies.messages.ts';
+import { convocationTopic } from './mail-topic.queries.ts';
 import { findConvocation, owesCopy } from './queries.ts';
 
 type CopyRefusal = keyof typeof copyRefusals;
@@ -75,7 +77,12 @@ export function copyConvocation(
       const message = copyMessage(draft, given.page);
       await addMessages(
         tx,
-        addresses.map((recipient) => ({ recipient, ...message, at })),
+        addresses.map((recipient) => ({
+          recipient,
+          ...message,
+          about: mailAbout(convocationTopic, convocation.id),
+          at,
+        })),
       );
       const messages = addresses.length;
       await tx

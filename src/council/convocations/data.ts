@@ -1,8 +1,10 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 import { convocationLinkKind } from '../core/link-kind.rules.ts';
+import { convocationTopic } from './mail-topic.queries.ts';
 
 export const convocationsData: DataDeclaration = {
   download: { none: 'A council’s records, which have their own exports' },
+  mail: [convocationTopic],
   tables: {
     'council.attendance_reply': {
       plain: 'answer through',

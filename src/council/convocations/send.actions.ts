@@ -3,6 +3,7 @@ import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { mailAbout } from '#kit/context/mail-topic.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
@@ -36,6 +37,7 @@ import {
   refusedFor,
 } from './checks.rules.ts';
 import { convocationMessage, type FrozenAgenda, frozenAgenda } from './content.rules.ts';
+import { convocationTopic } from './mail-topic.queries.ts';
 
 /**
  * Copies the draft into the sitting: where it is held, its items, notes in force, pieces in force. Before the convocation is
@@ -169,6 +171,7 @@ export async function sendToMembers(
   const page = given.pageOf(given.draft.slug);
   const { live } = await readBroadcast(tx, given.draft.id);
   const sendings = [];
+  const about = mailAbout(convocationTopic, given.convocation.id);
   for (const member of given.members) {
     const common = {
       id: newId(at),
@@ -183,7 +186,7 @@ export async function sendToMembers(
     }
     const link = newLink(convocationLinkKind, at);
     const said = convocationMessage(given.draft, { link: given.linkTo(link.secret), page, live });
-    const message = await addMessage(tx, { recipient: member.email, ...said }, at);
+    const message = await addMessage(tx, { recipient: member.email, ...said, about }, at);
     sendings.push({ ...common, channel: 'email' as const, message_id: message, link_hash: link.hash });
   }
   await tx
@@ -253,9 +256,10 @@ async function told(
     given.named.map((one) => one.personId),
   );
   const rows = [];
+  const about = mailAbout(convocationTopic, given.convocationId);
   for (const { id, personId } of given.named) {
     const recipient = emails.get(personId);
-    const message = recipient ? await addMessage(tx, { recipient, ...given.said }, at) : null;
+    const message = recipient ? await addMessage(tx, { recipient, ...given.said, about }, at) : null;
     rows.push({
       convocation_id: given.convocationId,
       substitute_id: id,

@@ -1,6 +1,7 @@
 import { sql } from 'kysely';
 import type { JournalEvent } from '#journal/record.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { aboutRole } from '#people/public.ts';
 import { addMessage, postponeHolders, replaceHolders } from '#people/writes.ts';
 import { storeCommune } from '../members/communes.actions.ts';
 import { readPrecedence } from '../members/precedence.queries.ts';
@@ -23,6 +24,7 @@ export async function renewAssembly(tx: Tx, how: Importing, plan: RenewalPlan): 
   const people = await storePeople(tx, how, plan.people, events);
   const ranks = new Map(people.map((one) => [one.personId, one.kind === 'member' ? one.rank : null]));
   await storeMandates(tx, assembly, plan, ranks, grantedBy, at);
+  const about = aboutRole({ organisationId: assembly.organisationId, role: 'council_member' });
   const usefulUntil = new Date(at.getTime() + noticeDays * 86_400_000);
   for (const one of people) {
     if (one.kind === 'substitute') {
@@ -34,7 +36,11 @@ export async function renewAssembly(tx: Tx, how: Importing, plan: RenewalPlan): 
     events.push(await storeHolding(tx, assembly, holding, at));
     if (one.commune !== null) await storeCommune(tx, assembly.id, one.personId, one.commune);
     if (how.notice && one.email !== '' && (one.readdress || !plan.staying.includes(one.personId)))
-      await addMessage(tx, { recipient: one.email, ...how.notice(one.number, startsOn), usefulUntil }, at);
+      await addMessage(
+        tx,
+        { recipient: one.email, ...how.notice(one.number, startsOn), usefulUntil, about },
+        at,
+      );
   }
   return [...events, await storeRanks(tx, assembly, ranks)];
 }

@@ -7,6 +7,7 @@ import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { hidden } from '#kit/http/route-line.ts';
+import { aboutRole } from '#people/public.ts';
 import { addMessage, endMandates, enterPerson, openMandate } from '#people/writes.ts';
 import { lockAssembly } from '../assemblies/lock.actions.ts';
 import { memberPermissions } from '../core/permissions.ts';
@@ -59,8 +60,9 @@ export async function storeMember(
   const role = 'council_member' as const;
   await openMandate(tx, { personId, organisationId, role, startsOn, grantedBy: how.grantedBy }, at);
   if (email !== null && how.notice) {
+    const about = aboutRole({ organisationId, role });
     const usefulUntil = new Date(at.getTime() + noticeDays * 86_400_000);
-    await addMessage(tx, { recipient: email, ...how.notice(given.number, startsOn), usefulUntil }, at);
+    await addMessage(tx, { recipient: email, ...how.notice(given.number, startsOn), usefulUntil, about }, at);
   }
   return event;
 }

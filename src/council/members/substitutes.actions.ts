@@ -5,6 +5,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { aboutRole } from '#people/public.ts';
 import { addMessage, endMandates, enterPerson, openMandate } from '#people/writes.ts';
 import { readRules } from '../assemblies/profile.queries.ts';
 import {
@@ -52,8 +53,9 @@ export async function storeSubstitute(
   const role = 'council_member' as const;
   await openMandate(tx, { personId, organisationId, role, startsOn, grantedBy: how.grantedBy }, at);
   if (email !== null && how.notice) {
+    const about = aboutRole({ organisationId, role });
     const usefulUntil = new Date(at.getTime() + noticeDays * 86_400_000);
-    await addMessage(tx, { recipient: email, ...how.notice(number, startsOn), usefulUntil }, at);
+    await addMessage(tx, { recipient: email, ...how.notice(number, startsOn), usefulUntil, about }, at);
   }
   return memberEvent('substitute.named', assembly, { seat: number, person: personId, starts_on: startsOn });
 }

@@ -1,6 +1,7 @@
-import { type ClosingDraft, closesSoon } from '#intake/public.ts';
+import { type ClosingDraft, closesSoon, draftKey } from '#intake/public.ts';
 import { firstEmailIn } from '#kit/base/email.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import type { MailTopic } from '#kit/context/mail-topic.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { among } from '#kit/db/parameters.ts';
 import { publishedCalls } from '../ledger/envelopes.queries.ts';
@@ -11,7 +12,7 @@ import { fundingPermissions } from '../model/rights.rules.ts';
 import type { FundingTables } from '../model/tables.ts';
 
 /** The drafts of the grant calls that close soon. Checks no right. */
-export async function closingGrantDrafts(ctx: Ctx): Promise<ClosingDraft[]> {
+export async function closingGrantDrafts(ctx: Pick<Ctx, 'db' | 'now'>): Promise<ClosingDraft[]> {
   const at = ctx.now();
   const calls = (await publishedCalls(ctx)).filter(
     (one) => callState(one, at) === 'open' && closesSoon(closingOf(one), at),
@@ -30,6 +31,7 @@ export async function closingGrantDrafts(ctx: Ctx): Promise<ClosingDraft[]> {
       .map(({ organisationId }) => ({
         call: callSubject(call.id),
         title: call.title,
+        topic: grantDraftTopic,
         closing: closingOf(call),
         organisationId,
         roles: fundingPermissions['funding.apply'],
@@ -42,3 +44,9 @@ export async function closingGrantDrafts(ctx: Ctx): Promise<ClosingDraft[]> {
       })),
   );
 }
+
+/** It is still a draft, and its call closes on the day that the reminder gives. */
+export const grantDraftTopic: MailTopic = {
+  name: 'grant.draft',
+  holds: async (ctx, { id }) => (await closingGrantDrafts(ctx)).some((one) => draftKey(one) === id),
+};

@@ -19,7 +19,7 @@ import type { Sent } from '#kit/forms/act-screens.tsx';
 import { type Objection, worded } from '#kit/http/objection.ts';
 import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
-import { teamOf } from '#people/public.ts';
+import { aboutRole, teamOf } from '#people/public.ts';
 import { addMessage, endMandates, enterPerson, entrustMandate } from '#people/writes.ts';
 import { mailWords } from '../core/mail.messages.ts';
 import { recordAct } from '../ledger/record.actions.ts';
@@ -74,7 +74,11 @@ export function inviteApplicant(hand: ActionContext, call: Call, sent: Submitted
         subject: callMailSubject('invited', call.title)[lang],
         body: `${worded(says, { text: lang === 'fr' ? de(organisation) : organisation }, lang)}\n${hand.publicUrl}${addressIn(lang, path)}`,
       }));
-      await addMessage(tx, { recipient: email, ...mail }, at);
+      await addMessage(
+        tx,
+        { recipient: email, ...mail, about: aboutRole({ organisationId, role: 'beneficiary' }) },
+        at,
+      );
       return ok({ event: 'mandate.granted', subject: `people/mandate/${id}` });
     },
     mandateConstraints,

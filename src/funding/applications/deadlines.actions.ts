@@ -2,6 +2,7 @@ import { type JournalEvent, record } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { assert, ok } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
+import { mailAbout } from '#kit/context/mail-topic.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { reminderWords } from '../core/mail.messages.ts';
 import { storedActs } from '../ledger/acts.rules.ts';
@@ -12,12 +13,11 @@ import { unclaimedTranches } from '../model/application-state.rules.ts';
 import { entryEvent } from '../model/entry.rules.ts';
 import { applicationSubject } from '../model/paths.rules.ts';
 import type { FundingTables } from '../model/tables.ts';
-import { type Due, duesOf } from './deadlines.rules.ts';
+import { duesOf } from './deadlines.rules.ts';
 import { holdApplications } from './locking.queries.ts';
+import { aboutOf, awardDueTopic } from './mail-topic.queries.ts';
 import { tell } from './notify.actions.ts';
 import { readAwards } from './queries.ts';
-
-const aboutOf = ({ what, rank, day }: Due) => `${what}/${rank}/${day}`;
 
 /**
  * What the calendar does by itself: one reminder before a day and one after it, and an award that was not accepted in time goes back
@@ -55,6 +55,7 @@ async function settle(
     .insertInto('funding.reminder')
     .values({ application_id: award.id, about, stage, on_day: hand.today })
     .execute();
+  const lapses = what === 'agreement' && stage === 'late';
   await tell(tx, [
     {
       hand,
@@ -64,10 +65,11 @@ async function settle(
       says: reminderWords[what][stage],
       day,
       text: String(rank),
+      about: lapses ? undefined : mailAbout(awardDueTopic, award.id, about),
     },
   ]);
   const subject = applicationSubject(award.id);
-  if (what !== 'agreement' || stage !== 'late') return [{ event: 'beneficiary.reminded', subject }];
+  if (!lapses) return [{ event: 'beneficiary.reminded', subject }];
   const lapse = {
     kind: 'decommitment',
     envelopeId: award.call.envelope.id,

@@ -30,6 +30,7 @@ export interface News extends Particulars {
 /** News of an application, from the act that gives it. */
 export interface Letter extends News {
   readonly hand: ActionContext;
+  readonly about?: Message['about'];
   readonly application: Pick<Application, 'id' | 'title' | 'call' | 'organisationId'>;
 }
 
@@ -96,6 +97,7 @@ export async function readRecipients(
           recipients.map((recipient) => ({
             ...message,
             ...senderTo(recipient),
+            about: letter.about,
             recipient,
           })),
         );

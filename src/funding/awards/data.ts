@@ -1,7 +1,10 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { grantDraftTopic } from '../applicants/closing-drafts.queries.ts';
+import { awardDueTopic } from '../applications/mail-topic.queries.ts';
 
 export const awardsData: DataDeclaration = {
   download: 'financements/',
+  mail: [awardDueTopic, grantDraftTopic],
   tables: {
     'funding.cost_review': { plain: 'entry_key', text: 'rejections reasons' },
     'funding.reminder': { plain: 'about stage', download: { none: 'The fund’s records' } },

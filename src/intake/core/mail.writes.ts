@@ -3,7 +3,7 @@ import { translatedMail } from '#kit/base/mail-text.ts';
 import type { Role } from '#kit/context/viewer.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import { type Particulars, worded } from '#kit/http/objection.ts';
-import { addressesOfHolders } from '#people/public.ts';
+import { aboutRole, addressesOfHolders } from '#people/public.ts';
 import { addMessages } from '#people/writes.ts';
 
 /** Who gets a mail about a call, and where its link leads. */
@@ -30,9 +30,9 @@ export async function mailTeams(
     subject: subject[lang],
     body: `${particulars ? worded(text, particulars, lang) : text[lang]}\n${publicUrl}${addressIn(lang, path)}`,
   }));
-  const recipients = [...new Set(holders.map((one) => one.email))];
+  const recipients = [...Map.groupBy(holders, (one) => one.email)];
   await addMessages(
     tx,
-    recipients.map((recipient) => ({ recipient, ...mail, at })),
+    recipients.map(([recipient, held]) => ({ recipient, ...mail, about: held.map(aboutRole), at })),
   );
 }

@@ -1,10 +1,12 @@
 // Reminders are not journalled: the journal is public, and a draft is private.
+
 import { sql } from 'kysely';
 import { record } from '#journal/record.ts';
 import { addressIn } from '#kit/base/i18n.ts';
 import { translatedMail } from '#kit/base/mail-text.ts';
 import { ok } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { mailAbout } from '#kit/context/mail-topic.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import { worded } from '#kit/http/objection.ts';
 import { addressesOfHolders } from '#people/public.ts';
@@ -12,7 +14,7 @@ import { addMessages } from '#people/writes.ts';
 import { closingText } from '../closing/rules.ts';
 import { callMailSubject } from '../core/subjects.rules.ts';
 import { draftReminder } from './messages.ts';
-import type { ClosingDraft } from './rules.ts';
+import { type ClosingDraft, draftKey } from './rules.ts';
 
 interface Reminded {
   readonly call: string;
@@ -66,7 +68,8 @@ async function mailReminders(
     [...new Set(drafts.flatMap((one) => one.roles))],
   );
   const byOrganisation = Map.groupBy(holders, (one) => one.organisationId);
-  const messages = drafts.flatMap(({ title, closing, organisationId, roles, path, office, replyTo }) => {
+  const messages = drafts.flatMap((draft) => {
+    const { title, closing, organisationId, roles, path, office, replyTo } = draft;
     const mail = translatedMail((lang) => ({
       subject: callMailSubject('draftReminder', title)[lang],
       body: `${worded(draftReminder, { text: closingText(closing, lang) }, lang)}\n${publicUrl}${addressIn(lang, path)}`,
@@ -77,6 +80,7 @@ async function mailReminders(
       recipient,
       ...mail,
       from: office,
+      about: mailAbout(draft.topic, draftKey(draft)),
       ...(replyTo && { replyTo }),
       at,
     }));

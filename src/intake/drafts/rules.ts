@@ -1,4 +1,5 @@
 import type { Said } from '#kit/base/i18n.ts';
+import type { MailTopic } from '#kit/context/mail-topic.ts';
 import type { Role } from '#kit/context/viewer.ts';
 import { daysBetween } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -11,6 +12,8 @@ const reminderDays = 3;
 export interface ClosingDraft {
   /** The call's key. */
   readonly call: string;
+  /** Checks the reminder again when it leaves. */
+  readonly topic: MailTopic;
   readonly title: Said;
   readonly closing: Closing;
   readonly organisationId: string;
@@ -26,4 +29,9 @@ export interface ClosingDraft {
 export function closesSoon(closing: Closing, at: Date): boolean {
   const { closesOn } = closing;
   return closesOn !== null && !hasClosed(closing, at) && daysBetween(civilDay(at), closesOn) <= reminderDays;
+}
+
+/** What a reminder says, which its topic compares. */
+export function draftKey({ call, organisationId, closing }: ClosingDraft): string {
+  return `${call} ${organisationId} ${closing.closesOn}`;
 }

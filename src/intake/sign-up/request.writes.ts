@@ -10,7 +10,7 @@ import type { Submitted } from '#kit/fields/submitted.ts';
 import { type Objection, worded } from '#kit/http/objection.ts';
 import { everybody } from '#kit/http/route-line.ts';
 import { isDemoAddress, lifetimeMs } from '#people/public.ts';
-import { addMessage, countMailboxRequest, newLink, storeLinks } from '#people/writes.ts';
+import { aboutLink, addMessage, countMailboxRequest, newLink, storeLinks } from '#people/writes.ts';
 import { callMailSubject } from '../core/subjects.rules.ts';
 import { signUpLinkKind } from './link-kind.rules.ts';
 import { type MailSite, type NewSignUp, type SignUpCall, signUpLinksPath, signUpSubject } from './rules.ts';
@@ -80,6 +80,7 @@ export async function requestSignUp(
           ...texts,
           ...(!team && { from: 'site' }),
           usefulUntil: row.link.expiresAt,
+          about: aboutLink(row.link),
           confidential: !isPlayed,
         },
         at,

@@ -1,8 +1,10 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 import { jurorLinkKind } from './link-kind.rules.ts';
+import { jurorTopic } from './mail-topic.queries.ts';
 
 export const panelsData: DataDeclaration = {
   download: { none: 'Confidential to a call’s jury' },
+  mail: [jurorTopic],
   tables: {
     'jury.assignment': {
       plain: 'application_id',

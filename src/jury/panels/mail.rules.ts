@@ -44,6 +44,8 @@ const openings = {
   },
 } as const;
 
+export const jurorTopicName = 'jury.juror';
+
 export type MailKind = keyof typeof openings;
 
 interface Facts {

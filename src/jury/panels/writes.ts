@@ -1,9 +1,10 @@
 import { addressIn } from '#kit/base/i18n.ts';
-import { newId } from '#kit/base/ids.ts';
+import { newId, sha256 } from '#kit/base/ids.ts';
 import { translatedMail } from '#kit/base/mail-text.ts';
+import { mailAbout } from '#kit/context/mail-topic.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
-import { addMessages, newLink, storeLinks } from '#people/writes.ts';
+import { aboutLink, addMessages, newLink, storeLinks } from '#people/writes.ts';
 import { jurorPath } from '../model/call.rules.ts';
 import {
   activeJurors,
@@ -17,7 +18,7 @@ import {
 } from '../model/jury.rules.ts';
 import { addAssignments, closeAssignments } from '../reviews/pairs.writes.ts';
 import { jurorLinkKind } from './link-kind.rules.ts';
-import { type IssuedLink, jurorMail, type MailKind } from './mail.rules.ts';
+import { type IssuedLink, jurorMail, jurorTopicName, type MailKind } from './mail.rules.ts';
 import { type PlanMode, planOf } from './plan.rules.ts';
 
 export interface Moment {
@@ -60,7 +61,12 @@ export async function mailJurors(
     const mail = translatedMail((lang) =>
       jurorMail(kind, { ...facts, url: publicUrl + addressIn(lang, jurorPath(token)) }, lang),
     );
-    return { ...mail, recipient: email, from, usefulUntil: expiresAt, at };
+    const asksReviews = (kind === 'reminder' || kind === 'assigned') && pending > 0;
+    const about = [
+      aboutLink({ kind: jurorLinkKind, hash: sha256(token) }),
+      mailAbout({ name: jurorTopicName }, id, asksReviews ? String(pending) : null),
+    ];
+    return { ...mail, recipient: email, from, about, usefulUntil: expiresAt, at };
   });
   await addMessages(tx, messages);
 }

@@ -4,16 +4,19 @@ import { addAssignments } from '#jury/writes.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { mailAbout } from '#kit/context/mail-topic.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import { hidden } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { addressesOf } from '#people/public.ts';
+import type { Message } from '#people/writes.ts';
 import { addMessage } from '#people/writes.ts';
 import { holdSession } from '../candidatures/locks.queries.ts';
 import { officePermissions } from '../core/office.permissions.ts';
 import { signature } from '../core/permissions.ts';
 import { endAssignments, withdrawnEvents } from '../jury/end-assignments.actions.ts';
+import { expertAssignedTopic } from '../jury/mail-topic.queries.ts';
 import { juryMessage } from '../jury/messages.ts';
 import { findSession, toldSession } from '../jury/sessions.queries.ts';
 import type { ExpertsTables } from '../model/jury.tables.ts';
@@ -64,7 +67,10 @@ export async function applyAssignment(
       await addAssignments(tx, 'label', rows, at);
       const session = present(await findSession(reading, slug), 'a held session exists');
       const experts = [...new Set(fresh.map((one) => one.expert))];
-      await tell(tx, at, experts, juryMessage('entrust', toldSession(session), publicUrl));
+      await tell(tx, at, experts, {
+        ...juryMessage('entrust', toldSession(session), publicUrl),
+        about: mailAbout(expertAssignedTopic, session.id),
+      });
       return ok(fresh.length);
     },
     constraints: { assignment_once: 'PROPOSAL_CHANGED' },
@@ -75,7 +81,7 @@ async function tell(
   tx: Tx,
   at: Date,
   experts: readonly string[],
-  message: { readonly subject: string; readonly body: string },
+  message: Omit<Message, 'recipient'>,
 ): Promise<void> {
   const addresses = await addressesOf({ db: readOnly(tx) }, experts);
   for (const recipient of addresses.values())

@@ -1,7 +1,9 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { deadlineTopic } from './mail-topic.queries.ts';
 
 export const candidaturesData: DataDeclaration = {
   download: 'candidatures/',
+  mail: [deadlineTopic],
   tables: {
     'label.candidature': {
       plain: 'slug standing state known_from variant country',

@@ -3,13 +3,16 @@ import { type JournalEvent, record } from '#journal/record.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { ok } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { mailAbout } from '#kit/context/mail-topic.ts';
 import { daysBetween } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import { addressesOfRole } from '#people/public.ts';
+import type { Message } from '#people/writes.ts';
 import { addMessage } from '#people/writes.ts';
 import { openEditions } from '../calls/queries.ts';
 import { endDeadlines } from '../candidatures/deadlines.actions.ts';
+import { deadlineTopic } from '../candidatures/mail-topic.queries.ts';
 import { takeStep } from '../candidatures/steps.actions.ts';
 import type { CandidatureEvent } from '../model/candidature-states.rules.ts';
 import { type Audience, type DeadlineKind, deadlinePages } from '../model/label-deadlines.rules.ts';
@@ -152,7 +155,13 @@ async function settleOne(ctx: Ctx, publicUrl: string): Promise<Settled | NoneHel
         (await openEditions({ db: readOnly(tx), now: ctx.now })).length === 0;
       await tell(ctx, tx, deadline, reminded, (who) => {
         const path = deadlinePages[deadline.kind][who]?.replace(':slug', deadline.slug);
-        return reminderMessage({ ...deadline, daysLeft, lacksCall, link: path ? publicUrl + path : link });
+        const mail = reminderMessage({
+          ...deadline,
+          daysLeft,
+          lacksCall,
+          link: path ? publicUrl + path : link,
+        });
+        return { ...mail, about: mailAbout(deadlineTopic, deadline.id) };
       });
       return ok({ settled: 'reminded', deadline });
     },
@@ -195,7 +204,7 @@ async function tell(
   tx: Tx,
   deadline: DueDeadline,
   who: readonly Audience[],
-  messageTo: (audience: Audience) => { subject: string; body: string },
+  messageTo: (audience: Audience) => Omit<Message, 'recipient'>,
 ): Promise<void> {
   const held = { db: readOnly(tx), now: ctx.now };
   const addresses = new Map<string, Audience>();

@@ -1,7 +1,9 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { expertAssignedTopic, expertInvitedTopic } from './mail-topic.queries.ts';
 
 export const juryData: DataDeclaration = {
   download: { none: 'The programme office’s or a jury’s records' },
+  mail: [expertAssignedTopic, expertInvitedTopic],
   tables: {
     'label.candidature_identity': { plain: 'sirens territories', authors: { label: 'person_id mandate_id' } },
     'label.confidentiality_promise': {

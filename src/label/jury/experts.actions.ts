@@ -2,6 +2,7 @@ import { runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { mailAbout } from '#kit/context/mail-topic.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import { readOnly } from '#kit/db/database.ts';
 import { hidden } from '#kit/http/route-line.ts';
@@ -18,6 +19,7 @@ import { keepOutOfSession } from './exclusions.actions.ts';
 import { type ProfileDraft, promiseVersion } from './expert-profile.rules.ts';
 import { knownExperts } from './identities.queries.ts';
 import { activeConflicts } from './jury.queries.ts';
+import { expertInvitedTopic } from './mail-topic.queries.ts';
 import { juryMessage } from './messages.ts';
 import { findSession, sessionDossiers, toldSession } from './sessions.queries.ts';
 
@@ -74,7 +76,11 @@ export async function inviteExpert(
         })
         .execute();
       const message = juryMessage('invite', toldSession(session), publicUrl);
-      await addMessage(tx, { recipient: address, ...message }, at);
+      await addMessage(
+        tx,
+        { recipient: address, ...message, about: mailAbout(expertInvitedTopic, session.id) },
+        at,
+      );
       return ok(null);
     },
     constraints: { jury_invitation_once: 'ALREADY_INVITED' },

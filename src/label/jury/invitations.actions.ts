@@ -4,6 +4,7 @@ import type { Invited, PastedAddresses } from '#jury/public.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
+import { mailAbout } from '#kit/context/mail-topic.ts';
 import { readOnly } from '#kit/db/database.ts';
 import type { Submitted } from '#kit/fields/submitted.ts';
 import type { Objection } from '#kit/http/objection.ts';
@@ -14,6 +15,7 @@ import { holdSession } from '../candidatures/locks.queries.ts';
 import { officePermissions } from '../core/office.permissions.ts';
 import { refreshConflicts } from './conflict-refresh.actions.ts';
 import { withdrawnEvents } from './end-assignments.actions.ts';
+import { expertInvitedTopic } from './mail-topic.queries.ts';
 import { juryMessage } from './messages.ts';
 import { findSession, toldSession } from './sessions.queries.ts';
 
@@ -61,7 +63,12 @@ export function invitePasted(
       const message = juryMessage('invite', toldSession(session), publicUrl ?? '');
       await addMessages(
         tx,
-        recipients.map((recipient) => ({ recipient, ...message, at })),
+        recipients.map((recipient) => ({
+          recipient,
+          ...message,
+          about: mailAbout(expertInvitedTopic, session.id),
+          at,
+        })),
       );
       return ok({ count: recipients.length, duplicateIds });
     },

@@ -1,11 +1,13 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 import { letterLinkKind } from './link-kind.rules.ts';
+import { letterTopic } from './mail-topic.queries.ts';
 
 const signedLetters = `(select letter.id, invitation.recipient_email from label.letter as letter
   join label.letter_invitation as invitation on invitation.id = letter.invitation_id)`;
 
 export const lettersData: DataDeclaration = {
   download: 'candidatures/',
+  mail: [letterTopic],
   tables: {
     'label.letter': {
       plain: 'promise_kind promise_due publication lang sha256 origin',

@@ -3,17 +3,19 @@ import { runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { mailAbout } from '#kit/context/mail-topic.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
-import { addMessage, newLink, storeLinks } from '#people/writes.ts';
+import { aboutLink, addMessage, newLink, storeLinks } from '#people/writes.ts';
 import { holdCandidature, holdInvitation } from '../candidatures/locks.queries.ts';
 import { candidatureFor, signature, supportPermissions } from '../core/permissions.ts';
 import { mayStillChange } from '../model/support-window.rules.ts';
 import type { SupportTables } from '../model/tables.ts';
 import type { InvitationDraft } from './letter-form.rules.ts';
 import { letterLinkKind } from './link-kind.rules.ts';
+import { letterTopic } from './mail-topic.queries.ts';
 import { letterMessage } from './messages.ts';
 import { withdrawPledge } from './pledge.actions.ts';
 
@@ -72,7 +74,8 @@ export async function inviteLetter(
         until: formatDay(expiresAt, input.lang),
         link: input.linkTo(secret),
       });
-      await addMessage(tx, { recipient: input.email, ...mail, usefulUntil: expiresAt }, at);
+      const about = [aboutLink(link), mailAbout(letterTopic, invitationId)];
+      await addMessage(tx, { recipient: input.email, ...mail, about, usefulUntil: expiresAt }, at);
       return ok({ invitationId, secret });
     },
   });
@@ -131,7 +134,8 @@ export async function remindLetter(
         until: formatDay(expiresAt, lang),
         link: input.linkTo(secret, lang),
       });
-      await addMessage(tx, { recipient: to, ...mail, usefulUntil: expiresAt }, at);
+      const about = [aboutLink(link), mailAbout(letterTopic, invitationId)];
+      await addMessage(tx, { recipient: to, ...mail, about, usefulUntil: expiresAt }, at);
       return ok({ invitationId, secret });
     },
   });

@@ -1,7 +1,9 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { reviewsAwaitedTopic } from './mail-topic.queries.ts';
 
 export const scoringData: DataDeclaration = {
   download: { none: 'The programme office’s or a jury’s records' },
+  mail: [reviewsAwaitedTopic],
   tables: {
     'label.review': {
       plain: 'criterion stance',

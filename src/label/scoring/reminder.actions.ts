@@ -2,6 +2,7 @@ import { runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { mailAbout } from '#kit/context/mail-topic.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { readOnly } from '#kit/db/database.ts';
@@ -13,6 +14,7 @@ import { officePermissions } from '../core/office.permissions.ts';
 import { signature } from '../core/permissions.ts';
 import type { ReviewedJurySession } from '../jury/sessions.queries.ts';
 import type { ReviewTables } from '../model/jury.tables.ts';
+import { reviewsAwaitedTopic } from './mail-topic.queries.ts';
 import { type Review, sessionReviews } from './reviews.queries.ts';
 
 export type RemindExpertRefusal = 'NOTHING_AWAITED' | 'NO_ADDRESS' | 'REMINDED_TODAY';
@@ -53,7 +55,8 @@ export async function remindExpert(
           ...signature(viewer, at),
         })
         .execute();
-      await addMessage(tx, { recipient: to, ...input.mail(awaited) }, at);
+      const about = mailAbout(reviewsAwaitedTopic, `${jury.id}/${expertId}`);
+      await addMessage(tx, { recipient: to, about, ...input.mail(awaited) }, at);
       return ok(null);
     },
     constraints: { review_reminder_once_a_day: 'REMINDED_TODAY' },

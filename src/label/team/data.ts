@@ -1,9 +1,11 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 import { eraseReaderNames } from './erasure.writes.ts';
 import { readingLinkKind, readingMessages } from './link-kind.rules.ts';
+import { readingLinkTopic } from './mail-topic.queries.ts';
 
 export const teamData: DataDeclaration = {
   download: { none: 'The programme office’s or a jury’s records' },
+  mail: [readingLinkTopic],
   tables: {
     'label.council_request': { authors: { label: 'person_id mandate_id' } },
     'label.reading_end': { authors: { label: 'person_id mandate_id' } },

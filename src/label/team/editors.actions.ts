@@ -7,7 +7,7 @@ import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { hidden } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
-import { mayKeepMandate, teamOf } from '#people/public.ts';
+import { aboutRole, mayKeepMandate, teamOf } from '#people/public.ts';
 import { addMessage, endMandates, enterPerson, entrustMandate } from '#people/writes.ts';
 import { findCandidature } from '../candidatures/queries.ts';
 import { labelPermissions, ownCandidature } from '../core/permissions.ts';
@@ -56,7 +56,7 @@ export async function inviteEditor(
       const personId = await enterPerson(tx, { name, email, standing: 'user' }, at);
       const held = { personId, organisationId, role, startsOn, grantedBy: acting.id } as const;
       const id = await entrustMandate(tx, held, at);
-      await addMessage(tx, { recipient: email, ...mail }, at);
+      await addMessage(tx, { recipient: email, ...mail, about: aboutRole(held) }, at);
       return ok(id);
     },
     constraints: {

@@ -4,16 +4,18 @@ import { isId, newId } from '#kit/base/ids.ts';
 import { linkIn, translatedMail } from '#kit/base/mail-text.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { mailAbout } from '#kit/context/mail-topic.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { everybody, those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
-import { addMessage, newLink, storeLinks } from '#people/writes.ts';
+import { aboutLink, addMessage, newLink, storeLinks } from '#people/writes.ts';
 import { findCandidature } from '../candidatures/queries.ts';
 import { labelPermissions, ownCandidature, signature } from '../core/permissions.ts';
 import type { CandidatureTables } from '../model/tables.ts';
 import { readingLinkKind } from './link-kind.rules.ts';
+import { readingLinkTopic } from './mail-topic.queries.ts';
 import { teamWords } from './messages.ts';
 import type { ReaderInvited } from './rules.ts';
 
@@ -48,7 +50,11 @@ export async function lendDraft(
         const body = w.readerBody(title[each], formatDay(expiresAt, each), linkIn(each, linkTo(secret)));
         return { subject: w.readerSubject(title[each]), body };
       }, lang);
-      const message = { recipient: readerEmail, ...mail };
+      const message = {
+        recipient: readerEmail,
+        ...mail,
+        about: [aboutLink(link), mailAbout(readingLinkTopic, id)],
+      };
       const messageId = await addMessage(tx, { ...message, usefulUntil: expiresAt }, at);
       await tx
         .withTables<CandidatureTables>()

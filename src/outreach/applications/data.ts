@@ -1,7 +1,9 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { placeDraftTopic } from './closing-drafts.queries.ts';
 
 export const applicationsData: DataDeclaration = {
   download: 'appels/',
+  mail: [placeDraftTopic],
   tables: {
     'outreach.application': {
       plain: 'state siret country seat',

@@ -1,7 +1,9 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { roleTopic } from './mail-topic.queries.ts';
 
 export const mandatesData: DataDeclaration = {
   download: { none: 'Accounts and their mail: each person exports their own' },
+  mail: [roleTopic],
   tables: {
     'people.own_site': { plain: 'url' },
     'people.former_title': { text: 'title' },

@@ -6,7 +6,7 @@ import type { CompanyRole } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { rowsAsJson } from '#kit/db/parameters.ts';
 import type { SiteFrame } from '#kit/http/visit.ts';
-import { isDemoAddress, signInLinkKind } from '#people/public.ts';
+import { aboutRole, isDemoAddress, signInLinkKind } from '#people/public.ts';
 import { addMessages, grantCompanyRoles, newLink, storeLinks } from '#people/writes.ts';
 import { companyPath, type ListedCompany } from './company.rules.ts';
 import { invitationDays, invitationMail } from './invitation.rules.ts';
@@ -90,6 +90,9 @@ export async function invitePeople(tx: Tx, guests: readonly Guest[], inviter: In
   return addMessages(
     tx,
     invited.map(({ company, name, email, link, demo }) => ({
+      about: (['company_manager', 'company_member'] as const).map((role) =>
+        aboutRole({ organisationId: company.id, role }),
+      ),
       ...invitationMail({
         company,
         name,

@@ -1,8 +1,10 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 import { needLinkKind } from '../core/link-kinds.rules.ts';
+import { needEndingTopic } from './mail-topic.queries.ts';
 
 export const needsData: DataDeclaration = {
   download: { none: 'Means of access' },
+  mail: [needEndingTopic],
   tables: {
     'register.need_link': {
       plain: 'token_hash kinds',

@@ -7,6 +7,7 @@ import { addressIn } from '#kit/base/i18n.ts';
 import { type TranslatedMail, translatedMail } from '#kit/base/mail-text.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { mailAbout } from '#kit/context/mail-topic.ts';
 import { scopedPath } from '#kit/context/scope.ts';
 import { addDays } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -14,7 +15,7 @@ import type { Tx } from '#kit/db/database.ts';
 import { everybody } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import { unsubscribedAmong } from '#people/public.ts';
-import { addMessages, newLink, storeLinks } from '#people/writes.ts';
+import { aboutLink, addMessages, newLink, storeLinks } from '#people/writes.ts';
 import { holdValues } from '../actors/values.queries.ts';
 import { generalAddressees } from '../companies/people.rules.ts';
 import { readContacts } from '../contacts/queries.ts';
@@ -32,6 +33,7 @@ import { readNeeds } from '../need-data/queries.ts';
 import { storeNeeds } from '../need-data/store.actions.ts';
 import { needLinkPath } from './answers.rules.ts';
 import { type DueCompany, dueCompanies, findNeedLink } from './link.queries.ts';
+import { needEndingTopic } from './mail-topic.queries.ts';
 import { needLinkWords } from './messages.ts';
 
 /** Mails each company once for an end date, whatever the number of processes. It changes only the outbox, so it is not journalled. */
@@ -88,6 +90,7 @@ async function mailCompanies(
         ...endingMail(company.name, needs, publicUrl, path),
         recipient: contact.email,
         companyId: company.id,
+        about: [aboutLink(link), ...company.needIds.map((id) => mailAbout(needEndingTopic, id))],
         from: { role: 'territory_lead', organisationId: territory.id },
         at,
       };

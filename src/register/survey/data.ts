@@ -1,9 +1,11 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 import { surveyLinkKind } from '../core/link-kinds.rules.ts';
 import { eraseExpiredAnswers } from './campaign.actions.ts';
+import { surveyTopic } from './mail-topic.queries.ts';
 
 export const surveyData: DataDeclaration = {
   download: 'enquete-',
+  mail: [surveyTopic],
   tables: {
     'register.campaign': { text: 'title message title_en message_en questions questionnaire' },
     'register.survey_answer': {

@@ -8,13 +8,14 @@ import { newId } from '#kit/base/ids.ts';
 import { linkIn, type MailText } from '#kit/base/mail-text.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { mailAbout } from '#kit/context/mail-topic.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { among } from '#kit/db/parameters.ts';
 import { codeOf } from '#kit/forms/faults.ts';
 import { found } from '#kit/http/stop.ts';
 import { unsubscribedAmong } from '#people/public.ts';
-import { addBulkMessages, newLink, revokeLinksWhere, storeLinks } from '#people/writes.ts';
+import { aboutLink, addBulkMessages, newLink, revokeLinksWhere, storeLinks } from '#people/writes.ts';
 import { endAddresses } from '../contacts/access.writes.ts';
 import { upsertContacts } from '../contacts/actions.ts';
 import { contactLanguages } from '../contacts/language.queries.ts';
@@ -24,6 +25,7 @@ import { surveyLinkKind } from '../core/link-kinds.rules.ts';
 import { editors } from '../table/change.actions.ts';
 import { lockCampaign } from './campaign.actions.ts';
 import { surveyMail } from './language.rules.ts';
+import { surveyTopic } from './mail-topic.queries.ts';
 import { type Invitation, readInvitations } from './queries.ts';
 import type { Campaign } from './questions.rules.ts';
 
@@ -94,8 +96,9 @@ function issueLinks(
         const lang = known.get(one.email ?? '') ?? sending.lang;
         return { ...one, lang, url: linkIn(lang, linkBase + link.secret) };
       });
-      const messages = links.map((link) => ({
+      const messages = links.map((link, rank) => ({
         link,
+        about: abouts[rank],
         lang: link.lang,
         recipient: link.email ?? '',
         ...mailOf(campaign, link, sending, event === 'survey.reminded'),

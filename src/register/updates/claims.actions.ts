@@ -9,7 +9,14 @@ import type { ReadDb, Tx } from '#kit/db/database.ts';
 import { cleanCell } from '#kit/fields/cells.ts';
 import { everybody, those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
-import { addMessage, countMailboxRequest, forgetRecipients, newLink, storeLinks } from '#people/writes.ts';
+import {
+  aboutLink,
+  addMessage,
+  countMailboxRequest,
+  forgetRecipients,
+  newLink,
+  storeLinks,
+} from '#people/writes.ts';
 import { legalStandings } from '#sirene/public.ts';
 import { readShownLinks } from '../actors/links.queries.ts';
 import { type ShownActor, shownActor } from '../actors/values.queries.ts';
@@ -154,6 +161,7 @@ async function sendLink(
     subject: w.linkSubject(actor.name),
     body: w.linkBody(actor.name, linkHref(link.secret), formatDay(link.expiresAt, lang)),
     usefulUntil: link.expiresAt,
+    about: aboutLink(link),
   };
   const messageId = await addMessage(tx, message, at);
   await db.insertInto('register.claim_message').values({ message_id: messageId, claim_id: id }).execute();

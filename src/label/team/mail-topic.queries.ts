@@ -1,0 +1,14 @@
+import { sql } from 'kysely';
+import type { MailTopic } from '#kit/context/mail-topic.ts';
+
+/** The team has not revoked the link. */
+export const readingLinkTopic: MailTopic = {
+  name: 'label.reading_link',
+  holds: async ({ db }, { id }) => {
+    const { rows } =
+      await sql`select 1 where not exists (select from label.reading_end where link_id = ${id})`.execute(
+        db,
+      );
+    return rows.length > 0;
+  },
+};
