@@ -96,6 +96,7 @@ function issueLinks(
         const lang = known.get(one.email ?? '') ?? sending.lang;
         return { ...one, lang, url: linkIn(lang, linkBase + link.secret) };
       });
+      const abouts = issued.map(({ one, link }) => [aboutLink(link), mailAbout(surveyTopic, one.id)]);
       const messages = links.map((link, rank) => ({
         link,
         about: abouts[rank],
