@@ -6,8 +6,10 @@ import { placeItems } from '#outreach/review/company.page.ts';
 import { championItems } from '#proof/credentials/company.component.ts';
 import { introductionItems } from '#register/introductions/company.component.ts';
 import { duesItems } from '#register/joining/company.component.ts';
+import type { MonthlySources } from '#register/monthly-mail/rules.ts';
 import { needItems } from '#register/needs/company.component.ts';
 import { ownPageItems } from '#register/own-page/company.component.ts';
+import { gapItems } from '#register/own-page/gaps.component.ts';
 import type { CompanySource } from '#register/public.ts';
 import { surveyItems } from '#register/survey/company.component.ts';
 
@@ -17,6 +19,7 @@ export const companySources: readonly CompanySource[] = [
   duesItems,
   introductionItems,
   ownPageItems,
+  gapItems,
   needItems,
   championItems,
   placeItems,
@@ -25,3 +28,10 @@ export const companySources: readonly CompanySource[] = [
   eventItems,
   peopleItems,
 ];
+
+/** The monthly mail repeats what these offer or find missing. */
+export const monthlySources: MonthlySources = {
+  calls: [placeItems, fundingItems, nationalCallItems],
+  events: [eventItems],
+  gaps: [gapItems],
+};

@@ -17,13 +17,16 @@ import { credentialsTask } from '#proof/credentials/tasks.ts';
 import { discoveryTask } from '#register/discovery/tasks.ts';
 import { followUpsTask } from '#register/follow-ups/tasks.ts';
 import { followedSearchesTask } from '#register/following/tasks.ts';
-import { introductionsTask } from '#register/introductions/tasks.ts';
+import { introductionsTask, unansweredIntroductionsTask } from '#register/introductions/tasks.ts';
 import { membershipsTask } from '#register/memberships/tasks.ts';
+import { monthlyMailTask } from '#register/monthly-mail/tasks.ts';
 import { needsTask } from '#register/needs/tasks.ts';
 import { claimContactsTask } from '#register/updates/tasks.ts';
 import { senderLookOf } from '#site/core/mail-look.queries.ts';
+import { siteState } from '#site/core/site.queries.ts';
 import { followedListsTask } from './api/v1/followed-lists.ts';
 import type { AppParts } from './app.ts';
+import { monthlySources } from './company-sources.ts';
 import { dataDeclarations } from './data.ts';
 import { retentionTasks } from './retention-tasks.ts';
 import { webhookSources } from './webhook-sources.ts';
@@ -50,6 +53,8 @@ export function recurringTasks(parts: TaskParts): RecurringTask[] {
     endingsTask,
     membershipsTask,
     introductionsTask,
+    unansweredIntroductionsTask(Boolean(parts.smtp || parts.demo)),
+    monthlyMailTask(monthlySources, siteState),
     followUpsTask,
     needsTask,
     followedSearchesTask,

@@ -18,6 +18,7 @@ import { logosData } from './logos/data.ts';
 import { matchingData } from './matching/data.ts';
 import { membershipsData } from './memberships/data.ts';
 import { importsData } from './model/imports.data.ts';
+import { monthlyMailData } from './monthly-mail/data.ts';
 import { needData } from './need-data/data.ts';
 import { needsData } from './needs/data.ts';
 import { openData } from './open-data/data.ts';
@@ -59,6 +60,7 @@ export const registerData: readonly DataDeclaration[] = [
   discoveryData,
   introductionsData,
   inboxData,
+  monthlyMailData,
   followUpsData,
   downloadData,
 ];

@@ -5,7 +5,7 @@ export { worldSketch } from './charts/world-map.component.tsx';
 export { ClosedTag, closureText } from './core/closed-tag.component.tsx';
 export { homeSearch } from './directory/home-search.component.tsx';
 export { Logo } from './logos/logo.component.tsx';
-export { NeedTags } from './need-data/tags.component.tsx';
+export { NeedTags, PurchaseTag } from './need-data/tags.component.tsx';
 export { companyHistory } from './panel/company-history.component.ts';
 export type { HistorySource } from './panel/record.component.ts';
 export { YearChart, yearChartSize } from './profile/year-chart.component.tsx';

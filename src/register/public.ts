@@ -63,6 +63,7 @@ export {
   companyPath,
   companyPermissions,
   type ListedCompany,
+  type MailedSource,
   type OwnCompany,
 } from './companies/company.rules.ts';
 export { companyAddressees, readPeople } from './companies/people.queries.ts';
@@ -113,6 +114,7 @@ export { figureTotals, latestTotals } from './dashboards/numbers.queries.ts';
 export { publicSupportLinks } from './dashboards/support-links.queries.ts';
 export { listedTerms } from './dashboards/terms.queries.ts';
 export { type RegisterTotal, type RegisterYear, registerYear } from './dashboards/year.queries.ts';
+export type { FindCohorts } from './directory/marks.queries.ts';
 export { confidentialColumns } from './fields/confidential-answers.queries.ts';
 export { shippedField } from './fields/describe.rules.ts';
 export type { Field, StoredActor } from './fields/field.rules.ts';
@@ -166,8 +168,11 @@ export {
   needText,
   type StoredNeed,
 } from './need-data/need.rules.ts';
+export { publicPurchases } from './need-data/purchase.queries.ts';
+export { type Purchase, purchaseText } from './need-data/purchase.rules.ts';
 export { publicNeeds } from './need-data/queries.ts';
 export { changedAnswers, companyTexts } from './own-page/answers.queries.ts';
+export { readOwnAdditions } from './own-page/queries.ts';
 export type { OwnCorrection } from './own-page/rules.ts';
 export {
   askedEntries,

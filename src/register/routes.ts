@@ -8,6 +8,7 @@ import { columnRoutes } from './columns/routes.ts';
 import { companyFactsRoutes } from './company-facts/routes.ts';
 import { contactRoutes } from './contacts/routes.ts';
 import { dashboardsRoutes } from './dashboards/routes.ts';
+import type { FindCohorts } from './directory/marks.queries.ts';
 import { directoryRoutes } from './directory/routes.ts';
 import { discoveryRoutes } from './discovery/routes.ts';
 import { downloadRoutes } from './download/routes.ts';
@@ -50,6 +51,7 @@ export function registerRoutes(
   profileSections: readonly ProfileSection[] = [],
   findRuleSets: FindRuleSets = async () => [],
   historySources: HistorySources = [],
+  findCohorts: FindCohorts = async () => new Map(),
 ): Route[] {
   return withActorChecks([
     ...editingRoutes(changeNotice).map(leadingToOwnPage),
@@ -73,13 +75,13 @@ export function registerRoutes(
     ...submissionRoutes,
     ...discoveryRoutes(online),
     ...introductionRoutes,
-    ...shortlistRoutes,
+    ...shortlistRoutes(findCohorts),
     ...followingRoutes,
     ...inboxRoutes(online),
     ...profileRoutes({ sections: profileSections, historySources }),
     ...panelRoutes(historySources),
     ...searchRoutes,
-    ...directoryRoutes.map(allowingTiles),
+    ...directoryRoutes(findCohorts).map(allowingTiles),
     ...chartsRoutes,
     ...savedViewsRoutes,
     ...tableRoutes,

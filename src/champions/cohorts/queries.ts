@@ -1,11 +1,13 @@
 import { type RawBuilder, sql } from 'kysely';
 import type { Said } from '#kit/base/i18n.ts';
+import { hasArea } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import {
   type Actor,
   actorSirens,
   cachedForActors,
   type FactsByType,
+  type FindCohorts,
   listedActors,
   publicFactsEvenWithdrawn,
 } from '#register/public.ts';
@@ -91,6 +93,19 @@ export function cohortsOfActors(ctx: Reader, slugs: readonly string[]): Promise<
       where asked.slug = any(${slugs}::text[]))`,
   );
 }
+
+export const latestCohortTitles: FindCohorts = async (ctx, slugs) => {
+  if (slugs.length === 0 || !hasArea(ctx, 'champions')) return new Map();
+  const { rows } = await sql<{ slug: string; title: Said }>`
+    select distinct on (kept.slug) kept.slug, c.title
+    from ${currentMembers} as m join champions.cohort as c on c.id = m.cohort_id
+    join champions.rule_version as v using (rule_set_id, version)
+    join register.actor as a on a.id = m.actor_id join register.actor as kept on kept.id = coalesce(a.survivor_id, a.id)
+    where kept.slug = any(${slugs}::text[]) and (a.survivor_id is null or register.holder(a.id) = kept.id)
+      and not exists (select from champions.cohort_withdrawal where cohort_id = c.id)
+    order by kept.slug, v.content ->> 'asOf' desc, c.published_at desc`.execute(ctx.db);
+  return new Map(rows.map((row) => [row.slug, row.title]));
+};
 
 /** A cohort in force with the members that are still listed on this site, whoever published it. Its size is `selected`. */
 export async function findCohort(ctx: Reader, slug: string): Promise<CohortWithMembers | null> {

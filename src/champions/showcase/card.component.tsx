@@ -2,7 +2,15 @@ import type { ComponentChildren, VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { Logo, Marked, MatchingNotes, NeedTags, ShortlistToggle, SourceLink } from '#register/parts.tsx';
+import {
+  Logo,
+  Marked,
+  MatchingNotes,
+  NeedTags,
+  PurchaseTag,
+  ShortlistToggle,
+  SourceLink,
+} from '#register/parts.tsx';
 import {
   closureWords,
   countryName,
@@ -11,6 +19,7 @@ import {
   type Headline,
   headlineText,
   headlineTypes,
+  type Purchase,
   placeText,
   sectorsOf,
   summaryIn,
@@ -23,6 +32,7 @@ import { type Champion, sheetPath, shortened } from './rules.ts';
 interface CardProps {
   readonly visit: Visit;
   readonly champion: Champion;
+  readonly purchase: Purchase | undefined;
   /** It was not in the previous cohort. */
   readonly isNew: boolean;
   /** It is in the directory that is being read, from which a shortlist is made. */
@@ -33,7 +43,15 @@ interface CardProps {
   readonly children?: ComponentChildren;
 }
 
-export function ChampionCard({ visit, champion, isNew, isInDirectory, query, children }: CardProps): VNode {
+export function ChampionCard({
+  visit,
+  champion,
+  purchase,
+  isNew,
+  isInDirectory,
+  query,
+  children,
+}: CardProps): VNode {
   const { lang } = visit;
   const w = inLang(showcaseWords, lang);
   const { actor, name, logo, headlines, countries, archived, url } = champion;
@@ -61,7 +79,7 @@ export function ChampionCard({ visit, champion, isNew, isInDirectory, query, chi
           <p class="card-meta">{place.filter(Boolean).join(' · ')}</p>
         </div>
       </div>
-      <CardTags visit={visit} champion={champion} isNew={isNew} query={query} />
+      <CardTags visit={visit} champion={champion} purchase={purchase} isNew={isNew} query={query} />
       {summary && (
         <p class="champion-pitch" lang={summary.lang === lang ? undefined : summary.lang}>
           <Marked text={query === '' ? shortened(summary.text, 180) : summary.text} query={query} />
@@ -97,7 +115,13 @@ export function ChampionCard({ visit, champion, isNew, isInDirectory, query, chi
   );
 }
 
-function CardTags({ visit: { lang }, champion, isNew, query }: Omit<CardProps, 'isInDirectory'>): VNode {
+function CardTags({
+  visit: { lang },
+  champion,
+  purchase,
+  isNew,
+  query,
+}: Omit<CardProps, 'isInDirectory'>): VNode {
   const w = inLang(showcaseWords, lang);
   const { actor, archived } = champion;
   return (
@@ -112,6 +136,7 @@ function CardTags({ visit: { lang }, champion, isNew, query }: Omit<CardProps, '
           {closureWords.closed[lang]}
         </li>
       )}
+      <PurchaseTag purchase={purchase} lang={lang} />
       {isNew && (
         <li class="tag" data-state="new">
           {w.isNew}

@@ -116,6 +116,8 @@ export const showcaseWords = {
   manage: { fr: 'Sélectionner et publier une promotion', en: 'Select and publish a cohort' },
   memberOf: { fr: 'Tech Champion', en: 'Tech Champion' },
   kind: { fr: 'Type', en: 'Type' },
+  founders: { fr: 'Fondateurs', en: 'Founders' },
+  ownership: { fr: 'Actionnariat', en: 'Ownership' },
   fundingStage: { fr: 'Stade de financement', en: 'Funding stage' },
   needs: { fr: 'Besoins déclarés', en: 'Stated needs' },
   website: { fr: 'Site', en: 'Website' },

@@ -25,7 +25,11 @@ import {
   logoBytes,
   monogramOf,
   needText,
+  type Purchase,
   placeText,
+  publicPurchases,
+  purchaseText,
+  readOwnAdditions,
   type Stage,
   sectorsOf,
   sourceName,
@@ -59,6 +63,7 @@ export async function readSheets(visit: Visit, slugs: readonly string[], given?:
   const { ctx, lang } = visit;
   const day = civilDay(ctx.now());
   const [champions, stages] = [await readChampions(ctx, slugs, day), await actorStages(ctx, slugs)];
+  const purchases = await publicPurchases(ctx, slugs, day);
   const sheets: Sheet[] = [];
   for (const slug of slugs) {
     const champion = champions.find((one) => one.actor.slug === slug);
@@ -68,6 +73,10 @@ export async function readSheets(visit: Visit, slugs: readonly string[], given?:
     sheets.push({
       champion: { ...champion, handPick: member?.handPick },
       cohort,
+      purchase: purchases.get(slug),
+      founders: (await readOwnAdditions(ctx.db, slug)).founders.map(({ name, jobTitle }) =>
+        jobTitle ? `${name} (${jobTitle})` : name,
+      ),
       stage: stages.get(slug),
       logo: champion.logo ? await logoBytes(ctx, champion.logo.sha256) : null,
       day,
@@ -82,6 +91,9 @@ export interface Sheet {
   readonly champion: Champion;
   readonly cohort?: Cohort | undefined;
   readonly stage?: Stage | undefined;
+  readonly purchase?: Purchase | undefined;
+  /** Those who agreed to be shown. */
+  readonly founders?: readonly string[];
   /** A PNG. */
   readonly logo: Buffer | null;
   readonly colour?: string | undefined;
@@ -119,7 +131,7 @@ function membershipText({ owner, callPath, title, asOf }: Cohort, lang: Lang): s
   return `${owner.name}, ${(callPath ? winnerOf(title) : title)[lang]}, ${assessed}`;
 }
 
-function factsOf({ champion, cohort, stage, lang }: Sheet): PdfFact[] {
+function factsOf({ champion, cohort, stage, purchase, founders = [], lang }: Sheet): PdfFact[] {
   const { actor, headlines, countries, handPick, needs } = champion;
   const w = inLang(showcaseWords, lang);
   const figures = headlineTypes.map((type): [string, string | null] => {
@@ -140,6 +152,8 @@ function factsOf({ champion, cohort, stage, lang }: Sheet): PdfFact[] {
     ],
     [w.commune, placeText(actor, lang)],
     [w.since, actor.activeFrom && formatPartialDate(actor.activeFrom, lang)],
+    [w.founders, shortened(founders.join(', '), 300)],
+    [w.ownership, purchase ? purchaseText(purchase, lang) : null],
     [w.fundingStage, stage ? factKinds[stage][lang] : null],
     ...figures,
     [w.needs, needLines.join('\n')],

@@ -12,7 +12,13 @@ import { EmbedCode } from '#kit/ui/embed-code.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { paged } from '#kit/ui/paged.tsx';
 import { Logo, PartialMatches, ShortlistBar, withShortlist } from '#register/parts.tsx';
-import { type ActorName, headlineTypes, namedCompanies } from '#register/public.ts';
+import {
+  type ActorName,
+  headlineTypes,
+  namedCompanies,
+  type Purchase,
+  publicPurchases,
+} from '#register/public.ts';
 import { CallOrigin, ChangesSection } from '../cohorts/members.component.tsx';
 import { cohortWords } from '../cohorts/messages.ts';
 import { cohortChanges, findCohortEvenWithdrawn, listCohorts } from '../cohorts/queries.ts';
@@ -50,6 +56,8 @@ interface View {
   /** The cohort that the address names; null where it follows the latest. */
   readonly asked: string | null;
   readonly showcase: Showcase;
+  /** Not cached with the showcase, since they name companies outside it. */
+  readonly purchases: ReadonlyMap<string, Purchase>;
   readonly filters: Filters;
   readonly matching: readonly Champion[];
 }
@@ -63,7 +71,17 @@ async function viewOf(visit: Visit, cohorts: readonly Cohort[]): Promise<View | 
   if (!cohort) return null;
   const showcase = await readShowcase(ctx, cohort, civilDay(ctx.now()));
   const filters = readFilters(url.searchParams);
-  return { visit, cohort, asked, showcase, filters, matching: filtered(showcase.champions, filters) };
+  const local = showcase.champions.filter((one) => !one.url).map((one) => one.actor.slug);
+  const purchases = await publicPurchases(ctx, local, civilDay(ctx.now()));
+  return {
+    visit,
+    cohort,
+    asked,
+    showcase,
+    purchases,
+    filters,
+    matching: filtered(showcase.champions, filters),
+  };
 }
 
 /** For the page, whose form shows the filters. They are not read in the words if that would lose a full match. */
@@ -142,7 +160,7 @@ function countOf({ visit, cohort, filters, matching }: View): string {
 }
 
 function cardsOf(
-  { visit, cohort, showcase, filters, matching }: View,
+  { visit, cohort, showcase, purchases, filters, matching }: View,
   cardLinks?: CardLinks,
   entered: readonly CohortMember[] = [],
   listed: ReadonlySet<string> = new Set(),
@@ -156,6 +174,7 @@ function cardsOf(
           key={one.actor.slug}
           visit={visit}
           champion={one}
+          purchase={purchases.get(one.actor.slug)}
           isNew={entered.some(({ slug }) => slug === one.actor.slug)}
           isInDirectory={listed.has(one.actor.slug)}
           query={filters.q}

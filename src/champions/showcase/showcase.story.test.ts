@@ -1,12 +1,13 @@
 import assert from 'node:assert/strict';
 import { renderPdf } from '#kit/pdf/pdf.ts';
-import { importFacts } from '../../../test/harness/fact-steps.ts';
+import { purchaseText } from '#register/public.ts';
+import { addFact, importFacts } from '../../../test/harness/fact-steps.ts';
 import { sampleLetterhead } from '../../../test/harness/letterhead.ts';
 import { PdfDict, PdfName, readPdf } from '../../../test/harness/read-pdf.ts';
 import type { SeenPage } from '../../../test/harness/visitor.ts';
 import { onEmpty, story } from '../../../test/harness/world.ts';
 import { testAmongStories as test } from '../../../test/plan.ts';
-import { listCohorts } from '../cohorts/queries.ts';
+import { findCohort, listCohorts } from '../cohorts/queries.ts';
 import { readChampions } from './queries.ts';
 import { sheetDocument } from './sheet.page.tsx';
 
@@ -102,4 +103,16 @@ test('a one-page document that is too long is scaled down', async () => {
   } as const;
   assert.ok(pageCount(await renderPdf(document, sampleLetterhead)) > 1);
   assert.equal(pageCount(await renderPdf({ ...document, onePage: true }, sampleLetterhead)), 1);
+});
+
+story('a champion’s card names its cohort in the directory, and its buyer in the showcase', async (world) => {
+  const cohort = await findCohort(world.ctx, (await listCohorts(world.ctx))[0].slug);
+  const [{ slug, name }] = cohort.members;
+  (await world.visitor().get(`/acteurs?q=${encodeURIComponent(name)}`)).shows(cohort.title);
+  const exit = { date: '2026', kind: 'acquisition', parties: 'Zorgcorp' };
+  await addFact(await world.enter('mandate/territory-lead'), slug, 'exit', exit);
+  const showcase = await world
+    .visitor()
+    .get(`/champions?cohort=${cohort.slug}&q=${encodeURIComponent(name)}`);
+  showcase.shows((lang) => purchaseText({ buyer: 'Zorgcorp', date: '2026', isLinkOnly: false }, lang));
 });

@@ -1,4 +1,8 @@
 import assert from 'node:assert/strict';
+import { unsubscribeUrlIn } from '#people/outbox/bulk.rules.ts';
+import { monthlyWords } from '#register/monthly-mail/messages.ts';
+import { needLabels } from '#register/need-data/need.rules.ts';
+import { gapWords, ownPageWords } from '#register/own-page/messages.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { publishEvent } from '../../../test/harness/community-steps.ts';
 import {
@@ -7,8 +11,13 @@ import {
   inviteCompany,
   signInAs,
 } from '../../../test/harness/company-steps.ts';
+import { addFact } from '../../../test/harness/fact-steps.ts';
+import { askAndConfirm } from '../../../test/harness/introduction-steps.ts';
+import { pdfText } from '../../../test/harness/pdf-text.ts';
 import { openPlaceCall } from '../../../test/harness/place-steps.ts';
+import { ownPage, saveOwnNeeds, waitAMinute } from '../../../test/harness/publishing-steps.ts';
 import { replyAddresses } from '../../../test/harness/reply-addresses.ts';
+import { runTask } from '../../../test/harness/scheduler.ts';
 import { lastEntry, outbox, storedRow, storedRows } from '../../../test/harness/stored.ts';
 import { onPeople, story } from '../../../test/harness/world.ts';
 import { invitationRefusals } from '../../register/access/messages.ts';
@@ -21,7 +30,8 @@ onPeople(
     const { id, name, email, manager, home, team } = await companyWithManager(world);
     assert.match(home.path, /^\/mon-entreprise/);
     home.find('heading', name);
-    home.shows(homeWords.nothingToDo);
+    home.lacks(homeWords.nothingToDo);
+    home.find('region', homeWords.missing).link(gapWords.logo);
     assert.deepEqual(await replyAddresses(world, email), ['territory-lead@exemple.invalid']);
     const mandate = await storedRow(world, 'people.mandate', { organisation_id: id });
     assert.equal(mandate['role'], 'company_manager');
@@ -111,3 +121,65 @@ story('the example has a company whose people open each of its pages', async (wo
       (await visitor.get(`/en/mon-entreprise${page}`)).find('heading', 'Lumivane (fictive)');
   }
 });
+
+onPeople(
+  'the monthly mail leaves once it is turned on, when there is news, until one click stops it',
+  async (world) => {
+    world.at('2026-11-23T09:00:00Z');
+    const { email, slug, team } = await companyWithManager(world);
+    const mailAt = async (hour: string) => {
+      world.at(`${hour}:00:00Z`);
+      const before = (await outbox(world, { to: email })).length;
+      await runTask(world, 'monthly-mail');
+      return (await outbox(world, { to: email })).slice(before).map((one) => one.body);
+    };
+    await openPlaceCall(team, '/places', { places: '2', prize: 'list' });
+    assert.deepEqual(await mailAt('2026-11-23T10'), []);
+    await saveForm(team, '/territoire/espace-entreprises', { mailsMonthly: 'yes', introductions: 'direct' });
+    const [first] = await mailAt('2026-11-24T10');
+    assert.ok(first.includes('Cap sur Lisbonne') && first.includes(gapWords.logo.fr));
+    assert.deepEqual(await mailAt('2026-12-24T10'), [], 'nothing is new');
+    await askAndConfirm(world, [slug]);
+    assert.deepEqual(await mailAt('2027-01-23T10'), [], 'a month has not passed');
+    const [second] = await mailAt('2027-01-24T10');
+    assert.ok(second.includes(monthlyWords.waiting.fr(1)) && !second.includes('Cap sur Lisbonne'));
+    await world
+      .visitor()
+      .post(new URL(unsubscribeUrlIn(second)).pathname, { 'List-Unsubscribe': 'One-Click' });
+    assert.deepEqual(await mailAt('2027-02-24T10'), []);
+  },
+);
+
+onPeople(
+  'a company that was bought no longer raises funds, and its founder lands on her other one',
+  async (world) => {
+    const company = await companyWithManager(world);
+    const { slug, manager, team, email } = company;
+    const directory = () => world.visitor().get('/acteurs');
+    const booklet = async () =>
+      pdfText(await (await world.visitor().raw(`/territoire/ma-liste.pdf?company=${slug}`)).bytes());
+    const raising = { investors: true, investorsAudience: 'public', investorsNote: '2 M€' };
+    await saveOwnNeeds(company, raising);
+    await addFact(team, slug, 'exit', {
+      date: '2024',
+      kind: 'acquisition',
+      parties: 'Secretco',
+      confidential: 'yes',
+    });
+    (await directory()).shows(needLabels.investors, '2 M€');
+    assert.doesNotMatch(await booklet(), /Zoé|Secretco/);
+
+    await manager.send((await manager.get(ownPage)).form(ownPageWords.saveFounders), { shown: true });
+    await addFact(team, slug, 'exit', { date: '2026', kind: 'acquisition', parties: 'Zorgcorp' });
+    (await directory()).lacks(needLabels.investors, '2 M€', 'Secretco');
+    (await directory()).shows('Zorgcorp');
+    const text = await booklet();
+    assert.ok(text.includes('Zoé') && text.includes('Zorgcorp') && !text.includes(needLabels.investors.fr));
+    waitAMinute(world);
+    await saveOwnNeeds(company, raising);
+    (await directory()).shows(needLabels.investors);
+
+    const living = await companyWithManager(world, { name: 'Lezia (fictive)', email, team });
+    (await manager.get('/mon-entreprise')).find('heading', living.name);
+  },
+);

@@ -2,6 +2,7 @@ export const homeWords = {
   todo: { fr: 'À faire', en: 'To do' },
   ongoing: { fr: 'En cours', en: 'In progress' },
   open: { fr: 'Pour vous', en: 'For you' },
+  missing: { fr: 'Ce qui manque à votre page', en: 'What your page lacks' },
   nothingToDo: { fr: 'Rien ne vous attend.', en: 'Nothing needs your attention.' },
   nothingOpen: {
     fr: 'Les prochains appels et événements s’afficheront ici.',

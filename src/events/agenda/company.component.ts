@@ -1,6 +1,6 @@
 import { hasArea } from '#kit/context/areas.ts';
 import { formatDay } from '#kit/dates/instant.ts';
-import type { CompanySource } from '#register/public.ts';
+import type { MailedSource } from '#register/public.ts';
 import { nextEvents } from '../core/queries.ts';
 import { publicEventPath, publicPlace } from '../core/rules.ts';
 import { participationWords } from '../registrations/history.messages.ts';
@@ -10,7 +10,7 @@ const eventsOffered = 5;
 const eventsRead = 100;
 
 /** For a company's first page: the coming events, and who of its people is registered. */
-export const eventItems: CompanySource = async ({ ctx, lang, company }) => {
+export const eventItems: MailedSource = async ({ ctx, lang, company }) => {
   const coming = hasArea(ctx, 'events') ? await nextEvents(ctx, eventsRead) : [];
   if (coming.length === 0) return [];
   const joined = new Map((await participationsOf(ctx, company, eventsRead)).map((one) => [one.id, one]));

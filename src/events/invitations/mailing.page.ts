@@ -70,6 +70,7 @@ export const invitedEvents: EventSource = {
       isOpen: takesInvitations(event, ctx.now()),
       guestsPath: inviteesPath(event),
       text: readyText(event, lang),
+      otherText: readyText(event, lang === 'fr' ? 'en' : 'fr'),
       fields: eventMergeFields(event, lang),
       registered: new Set(registrations.flatMap((row) => row.email ?? [])),
       invited: new Set((await readInvitees(ctx, id)).map((row) => row.email)),

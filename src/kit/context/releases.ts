@@ -28,3 +28,8 @@ const appliedAt = (number: string): RawBuilder<Date> =>
 /** Whether this instance came from b8768ae6 or an earlier release without ever running d53429cc, whose last migration is 1325. */
 export const skippedFormat5: RawBuilder<boolean> = sql`(${appliedAt('1325')} = ${appliedAt('1400')}
   and ${appliedAt('1325')} <> (select applied_at from totem.migration order by name limit 1))`;
+
+/** Whether this instance was created before the migration with this number existed. */
+export function predates(number: string): RawBuilder<boolean> {
+  return sql`(${appliedAt(number)} <> (select applied_at from totem.migration order by name limit 1))`;
+}

@@ -5,12 +5,12 @@ import { addressIn, inLang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { labelListing } from '#label/public.ts';
 import type { HistorySource } from '#register/parts.tsx';
-import { type CompanySource, companySiret } from '#register/public.ts';
+import { companySiret, type MailedSource } from '#register/public.ts';
 import { fromOfficeWords } from './messages.ts';
 import { followedOffice, nationalCalls, nationalListing, officeAwards } from './queries.ts';
 
 /** The open national calls that a company can answer: a label is for territories. A team-only company's link says nothing of it. */
-export const nationalCallItems: CompanySource = async ({ ctx, lang, company }) => {
+export const nationalCallItems: MailedSource = async ({ ctx, lang, company }) => {
   const calls = (await nationalCalls(ctx)).filter(
     (one) => one.phase === 'open' && one.kindKey !== labelListing.key,
   );

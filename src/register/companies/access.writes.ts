@@ -8,6 +8,7 @@ import { rowsAsJson } from '#kit/db/parameters.ts';
 import type { SiteFrame } from '#kit/http/visit.ts';
 import { aboutRole, isDemoAddress, signInLinkKind } from '#people/public.ts';
 import { addMessages, grantCompanyRoles, newLink, storeLinks } from '#people/writes.ts';
+import { contactLanguages } from '../contacts/language.queries.ts';
 import { companyPath, type ListedCompany } from './company.rules.ts';
 import { invitationDays, invitationMail } from './invitation.rules.ts';
 
@@ -62,12 +63,17 @@ export async function invitePeople(tx: Tx, guests: readonly Guest[], inviter: In
   if (guests.length === 0) return [];
   const { at, site, note } = inviter;
   await addContacts(tx, guests, at);
+  const languages = await contactLanguages(
+    tx,
+    guests.map((one) => one.email),
+  );
   const grants = guests.map(({ company, name, email, role }) => ({
     companyId: company.id,
     companyName: company.name,
     name: name ?? email,
     email,
     role,
+    lang: languages.get(email),
   }));
   const accounts = await grantCompanyRoles(tx, grants, {
     at,

@@ -60,8 +60,8 @@ export function companyPath(company: Addressed, page = '', query: Record<string,
 
 /** A line of a company's first page, in the reader's language. */
 export interface CompanyItem {
-  /** `todo` waits for the company, `ongoing` is under way, `open` is on offer. */
-  readonly section: 'todo' | 'ongoing' | 'open';
+  /** `todo` waits for the company, `ongoing` is under way, `open` is on offer, `missing` is what its page lacks. */
+  readonly section: 'todo' | 'ongoing' | 'open' | 'missing';
   readonly title: string;
   /** Short facts, shown on one line. Null is left out. */
   readonly details?: readonly (string | null)[];
@@ -82,3 +82,11 @@ export interface CompanyItem {
 
 /** What a module shows on a company's first page. It must itself leave out what this reader may not see. */
 export type CompanySource = (visit: CompanyVisit) => Promise<readonly CompanyItem[]>;
+
+/** What the monthly mail has in place of a request. */
+export type CompanyReading = Pick<CompanyVisit, 'ctx' | 'viewer' | 'lang' | 'company'> & {
+  readonly site: { readonly publicUrl: string };
+};
+
+/** A source that needs no request, so that the monthly mail can read it too. */
+export type MailedSource = (reading: CompanyReading) => Promise<readonly CompanyItem[]>;

@@ -14,6 +14,10 @@ export interface CompanySettings {
   readonly reviewsEdits: boolean;
   /** A confirmed request for an introduction waits in the inbox before it goes to the company. */
   readonly approvesIntroductions: boolean;
+  /** Reminds a company of an unanswered introduction, and tells the visitor when it is closed. */
+  readonly remindsIntroductions: boolean;
+  /** Sends companies' people the monthly mail. */
+  readonly mailsMonthly: boolean;
   /** Who can join online. `companies`: only from /mon-entreprise. */
   readonly joining: 'closed' | 'companies' | 'everybody';
   readonly rates: readonly Rate[];
@@ -28,6 +32,8 @@ export interface CompanySettings {
 export const defaultCompanySettings: CompanySettings = {
   reviewsEdits: true,
   approvesIntroductions: true,
+  remindsIntroductions: true,
+  mailsMonthly: false,
   joining: 'closed',
   rates: [],
   year: null,

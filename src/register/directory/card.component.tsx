@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { inLang, type Lang, untranslated } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { fieldsInOrder, kindOf, legalFormName, summaryIn } from '../actors/display.rules.ts';
 import type { Actor } from '../core/actor.rules.ts';
@@ -15,9 +15,10 @@ import { Logo } from '../logos/logo.component.tsx';
 import type { StoredLogo } from '../logos/rules.ts';
 import { memberWords } from '../memberships/messages.ts';
 import type { Need } from '../need-data/need.rules.ts';
-import { NeedTags } from '../need-data/tags.component.tsx';
+import { NeedTags, PurchaseTag } from '../need-data/tags.component.tsx';
 import { Marked, MatchingNotes } from '../search/matches.component.tsx';
 import { ShortlistToggle } from '../shortlist-links/links.component.tsx';
+import type { CardMarks } from './marks.queries.ts';
 
 interface CardProps {
   readonly visit: Visit;
@@ -31,16 +32,18 @@ interface CardProps {
   readonly stage?: Stage | undefined;
   /** The year on its member's badge. */
   readonly memberIn?: number | undefined;
+  readonly marks?: CardMarks | undefined;
   /** The search whose words are marked. */
   readonly query?: string;
 }
 
 /** An actor in the list, without what is unknown. The whole card is its link; the profile has the rest, and the sources. */
 export function ActorCard(props: CardProps): VNode {
-  const { visit, actor, logo, namesake, facts, needs, stage, memberIn, query = '' } = props;
+  const { visit, actor, logo, namesake, facts, needs, stage, memberIn, marks, query = '' } = props;
   const { lang } = visit;
   const summary = summaryIn(actor, lang);
   const closure = closureText(visit, actor);
+  const cohort = marks?.cohorts?.get(actor.slug);
   const about = [
     kindOf(actor).name[lang],
     placeText(actor, lang),
@@ -73,6 +76,12 @@ export function ActorCard(props: CardProps): VNode {
         {closure && (
           <li class="tag" data-state="closed">
             {closure}
+          </li>
+        )}
+        <PurchaseTag purchase={marks?.purchases.get(actor.slug)} lang={lang} />
+        {cohort && (
+          <li class="tag" data-state="stage" lang={untranslated(cohort, lang)}>
+            {cohort[lang]}
           </li>
         )}
         {memberIn && (

@@ -4,6 +4,7 @@ import { at, everybody } from '#kit/http/route-line.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import { showActivities } from './activities.page.tsx';
 import { showActors, showDirectoryFrame } from './list.page.tsx';
+import type { FindCohorts } from './marks.queries.ts';
 import { showFrame, showPicture, showPictureCsv, showPictureSvg } from './pictures.page.tsx';
 
 const steady = { steady: true } as const;
@@ -11,7 +12,7 @@ const inTurn = createQueue();
 const graphFrame = inTurn(showFrame);
 const frame: Screen = (visit) => (visit.params['picture'] === 'graphe' ? graphFrame : showFrame)(visit);
 
-export const directoryRoutes: readonly Route[] = [
+export const directoryRoutes = (findCohorts: FindCohorts): Route[] => [
   at('GET', '/acteurs/carte', everybody(), showPicture('map'), steady),
   at('GET', '/acteurs/carte.svg', everybody(), showPictureSvg('map'), steady),
   at('GET', '/acteurs/carte.csv', everybody(), showPictureCsv('map'), steady),
@@ -27,8 +28,8 @@ export const directoryRoutes: readonly Route[] = [
   at('GET', '/acteurs/tableau', everybody(), showPicture('dashboard'), steady),
   at('GET', '/acteurs/tableau.svg', everybody(), showPictureSvg('dashboard'), steady),
   at('GET', '/acteurs/tableau.csv', everybody(), showPictureCsv('dashboard'), steady),
-  at('GET', '/integrer/annuaire', everybody(), showDirectoryFrame, steady),
+  at('GET', '/integrer/annuaire', everybody(), (visit) => showDirectoryFrame(visit, findCohorts), steady),
   at('GET', '/integrer/:picture', everybody(), frame, steady),
-  at('GET', '/acteurs', everybody(), showActors, steady),
+  at('GET', '/acteurs', everybody(), (visit) => showActors(visit, findCohorts), steady),
   at('GET', '/acteurs/activites', everybody(), showActivities, steady),
 ];

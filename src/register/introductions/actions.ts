@@ -128,7 +128,8 @@ export function reopenIntroductions(ctx: Ctx, decision: string): Promise<Result<
         .filter((one) => one.answer === null && one.state !== 'withdrawn' && hasSender(one))
         .map((one) => one.id);
       if (ids.length === 0) return refuse(answered.length > 0 ? 'ALREADY_ANSWERED' : 'ALREADY_DONE');
-      await sql`update register.introduction set state = 'waiting', decided_at = null, decision = null
+      await sql`update register.introduction set state = 'waiting', decided_at = null, decision = null,
+          reminded_at = null, closed_at = null
         where id = any(${ids}::uuid[])`.execute(tx);
       await eraseMails(tx, sql`side = 'company' and introduction_id = any(${ids}::uuid[])`, ctx.now());
       return ok(answered);

@@ -19,7 +19,7 @@ export const introductionItems: CompanySource = async ({ ctx, lang, company }) =
   const path = companyPath(company, introductionsTab);
   const todo = rows.flatMap((row): CompanyItem[] => {
     const awaitsOutcome = row.answer === 'accepted' && row.isAsked && row.companyOutcome === null;
-    if (row.answer !== null && !awaitsOutcome) return [];
+    if ((row.answer !== null || row.hasLapsed) && !awaitsOutcome) return [];
     const title = (awaitsOutcome ? w.toReport : w.toAnswer)(senderText(row.sender));
     return [{ section: 'todo', title, path: `${path}#demande-${row.id}`, action: w.answer }];
   });

@@ -57,7 +57,7 @@ export interface FollowUpCounts {
 export async function followUpCounts(ctx: Reader & Pick<Ctx, 'now'>): Promise<FollowUpCounts> {
   const now = sql`${ctx.now()}::timestamptz`;
   const { rows } = await sql<FollowUpCounts>`
-    select count(*) filter (where answer is null and confirmed_at is not null
+    select count(*) filter (where answer is null and closed_at is null and confirmed_at is not null
         and decided_at between ${now} - interval '3 months' and ${now} - interval '7 days')::int as unanswered,
       count(*) filter (where answer = 'accepted' and coalesce(team_outcome, visitor_outcome, company_outcome) is null
         and answered_at between ${now} - interval '4 months' and ${now} - interval '1 month')::int as "withoutOutcome"

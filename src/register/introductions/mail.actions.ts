@@ -3,6 +3,7 @@
 import { type RawBuilder, sql } from 'kysely';
 import { addressIn } from '#kit/base/i18n.ts';
 import { translatedMail } from '#kit/base/mail-text.ts';
+import { mailAbout } from '#kit/context/mail-topic.ts';
 import { scopedPath } from '#kit/context/scope.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { isDemoAddress } from '#people/public.ts';
@@ -11,8 +12,9 @@ import { introductionLinkKind } from '../core/link-kinds.rules.ts';
 import { requestMail, type WriteMail } from './mail.messages.ts';
 import type { Recipient } from './queries.ts';
 import { type MailSite, requestPath, type Side, type WithSender } from './rules.ts';
+import { unansweredTopic } from './unanswered.queries.ts';
 
-export interface LinkMail extends Pick<Message, 'replyTo' | 'usefulUntil'> {
+export interface LinkMail extends Pick<Message, 'replyTo' | 'usefulUntil' | 'about'> {
   readonly row: WithSender;
   readonly side: Side;
   readonly recipient: string;
@@ -25,7 +27,14 @@ export function toVisitor(row: WithSender, write: WriteMail): LinkMail {
 
 /** Asks a company to accept or decline. */
 export function requestMails(row: WithSender, addressees: readonly Recipient[]): LinkMail[] {
-  return addressees.map(({ email }) => ({ row, side: 'company', recipient: email, write: requestMail(row) }));
+  const about = mailAbout(unansweredTopic, row.id);
+  return addressees.map(({ email }) => ({
+    row,
+    side: 'company',
+    recipient: email,
+    write: requestMail(row),
+    about,
+  }));
 }
 
 /** A visitor is written to in the language of their form; a contact in that of their account, or else in both. */

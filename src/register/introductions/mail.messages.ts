@@ -1,7 +1,9 @@
 // The text of each mail. `url` is its recipient's personal link.
+
 import { counted, de } from '#kit/base/grammar.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { MailText } from '#kit/base/mail-text.ts';
+import { formatDay } from '#kit/dates/instant.ts';
 import type { Introduction, IntroductionRequest, WithSender } from './rules.ts';
 
 export const mailWords = {
@@ -105,6 +107,26 @@ export const mailWords = {
     en: (person: string, company: string) => `${company} has now been introduced to ${person}.`,
   },
   seeRequest: { fr: 'Pour revoir la demande :', en: 'To see the request again:' },
+  reminderSubject: {
+    fr: (subject: string) => `Rappel : ${subject}`,
+    en: (subject: string) => `Reminder: ${subject}`,
+  },
+  reminder: {
+    fr: (day: string) =>
+      `Cette demande attend votre réponse. Sans réponse, elle sera close le ${day}. Nous ne vous relancerons plus.`,
+    en: (day: string) =>
+      `This request is waiting for your answer. Without one, it will be closed on ${day}. We will not remind you again.`,
+  },
+  closedSubject: {
+    fr: 'Votre demande de mise en relation est restée sans réponse',
+    en: 'Your request for an introduction was not answered',
+  },
+  closed: {
+    fr: (names: string) =>
+      `Nous n’avons pas reçu de réponse de : ${names}. La demande est close, et votre adresse n’a pas été transmise. Vous pouvez répondre à ce message pour demander conseil à notre équipe.`,
+    en: (names: string) =>
+      `We have had no answer from: ${names}. The request is closed, and your address was not passed on. You can reply to this message to ask our team for help.`,
+  },
   outcomeSubject: {
     fr: 'Qu’a donné votre mise en relation ?',
     en: 'What came of your introduction?',
@@ -213,5 +235,21 @@ export function outcomeMail(names: readonly string[]): WriteMail {
   return (lang, url) => {
     const w = inLang(mailWords, lang);
     return mail(w.outcomeSubject, w.outcomeQuestion(names.join(', ')), url, w.outcomeUse);
+  };
+}
+
+export function reminderMail(row: WithSender, closesAt: Date): WriteMail {
+  return (lang, url) => {
+    const w = inLang(mailWords, lang);
+    const { subject, body } = requestMail(row)(lang, url);
+    return mail(w.reminderSubject(subject), w.reminder(formatDay(closesAt, lang)), body);
+  };
+}
+
+/** To the visitor. */
+export function closingMail(rows: readonly Introduction[]): WriteMail {
+  return (lang, url) => {
+    const w = inLang(mailWords, lang);
+    return mail(w.closedSubject, w.closed(namesOf(rows, lang)), w.seeRequest, url);
   };
 }

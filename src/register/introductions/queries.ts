@@ -14,6 +14,7 @@ import { hasSender, type Introduction, isReachable, type Side, type WithSender }
 export async function introductionsWhere(ctx: Reader, which: RawBuilder<unknown>): Promise<Introduction[]> {
   const { rows } = await sql<Introduction>`
     select i.id, coalesce(i.request_id, i.id) as "requestId", i.at, i.state, i.held, i.answer, i.mission,
+      i.closed_at is not null as "hasLapsed",
       case when i.email is not null then jsonb_build_object('name', i.name, 'email', i.email,
         'organisation', i.organisation, 'message', i.message, 'lang', i.lang) end as sender,
       i.is_from_team as "isFromTeam", i.confirmed_at is not null as "isConfirmed", i.asked_at is not null as "isAsked",

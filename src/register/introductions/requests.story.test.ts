@@ -322,3 +322,37 @@ onPeople('the form limits senders and companies, and hides team-only ones', asyn
   await storedRow(world, 'register.introduction', { email: 'max@fund.invalid', state: 'waiting' });
   assert.deepEqual(await outbox(world, { to: 'max@fund.invalid' }), []);
 });
+
+async function followUpOn(world, day) {
+  world.at(`${day}T12:00:00Z`);
+  const before = (await outbox(world, {})).length;
+  await runTask(world, 'introductions.unanswered');
+  return (await outbox(world, {})).slice(before).map((one) => one.recipient);
+}
+
+onPeople('an unanswered request is recalled once, then closed; a late answer still counts', async (world) => {
+  world.at('2026-12-01T09:00:00Z');
+  await skipApproval(await directory(world));
+  await askAndConfirm(world, ['algolab', 'bioxa']);
+  await press(world, await mailedLink(world, { to: leo }), companySideWords.accept);
+  assert.deepEqual(await followUpOn(world, '2026-12-14'), []);
+  assert.deepEqual(await followUpOn(world, '2026-12-15'), [zoe]);
+  assert.deepEqual(await followUpOn(world, '2026-12-30'), []);
+  assert.deepEqual(await followUpOn(world, '2026-12-31'), [investor.email]);
+  assert.deepEqual(await stages(world), ['algolab closed', 'bioxa accepted']);
+  assert.deepEqual(await followUpOn(world, '2027-02-01'), []);
+  await press(world, await mailedLink(world, { to: zoe }), companySideWords.accept);
+  assert.deepEqual(await stages(world), ['algolab accepted', 'bioxa accepted']);
+});
+
+onPeople('after an upgrade, an unanswered request is closed without any mail', async (world) => {
+  world.at('2026-12-01T09:00:00Z');
+  await sqlOn(
+    world,
+    `update totem.migration set applied_at = applied_at + interval '1 day' where name like '1512-%'`,
+  );
+  await skipApproval(await directory(world));
+  await askAndConfirm(world, ['algolab']);
+  assert.deepEqual(await followUpOn(world, '2027-01-05'), []);
+  assert.deepEqual(await stages(world), ['algolab closed']);
+});

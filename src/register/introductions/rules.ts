@@ -70,6 +70,8 @@ export interface Introduction extends ReportedOutcomes {
   readonly contactEmail: string | null;
   /** Both sides were asked what came of it. */
   readonly isAsked: boolean;
+  /** It was closed for lack of an answer. A late one still counts. */
+  readonly hasLapsed: boolean;
   readonly mission: string | null;
 }
 
@@ -90,7 +92,7 @@ export function stageOf(row: Introduction): Stage {
   if (row.state === 'declined') return 'refused';
   if (row.state === 'withdrawn') return 'withdrawn';
   if (row.sender === null) return 'closed';
-  if (row.state === 'forwarded') return isReachable(row) ? 'company' : 'closed';
+  if (row.state === 'forwarded') return isReachable(row) && !row.hasLapsed ? 'company' : 'closed';
   return row.state === 'waiting' ? 'team' : 'unconfirmed';
 }
 
@@ -99,9 +101,14 @@ export function isPending(row: Introduction): boolean {
   return ['team', 'company'].includes(stageOf(row));
 }
 
+/** It was sent to the company, which can still answer it, even after it was closed. */
+export function takesAnswer(row: Introduction): boolean {
+  return stageOf({ ...row, hasLapsed: false }) === 'company';
+}
+
 /** What a company may read and answer. A request that the team forwarded with its address waits for no answer. */
 export function isForCompany(row: Introduction): row is WithSender {
-  return hasSender(row) && row.isConfirmed && (row.answer !== null || stageOf(row) === 'company');
+  return hasSender(row) && row.isConfirmed && (row.answer !== null || takesAnswer(row));
 }
 
 /** The team's record prevails. Otherwise the furthest of the two answers counts. Null is unknown. */

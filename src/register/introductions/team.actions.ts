@@ -26,6 +26,7 @@ import {
   type IntroductionRequest,
   isPending,
   type MailSite,
+  takesAnswer,
   type WithSender,
 } from './rules.ts';
 
@@ -80,7 +81,7 @@ export function introduce(
 }
 
 export function isAnswerable(row: Introduction): row is WithSender {
-  return hasSender(row) && (isPending(row) || row.answer !== null);
+  return hasSender(row) && (isPending(row) || takesAnswer(row) || row.answer !== null);
 }
 
 /** For companies that answered the team by other means. Answers how many changed. */

@@ -8,17 +8,25 @@ import { owned, type Reader, readerDay } from '../core/territory.queries.ts';
 import type { StoredActor } from '../fields/field.rules.ts';
 import { needCells, openNeedValues } from './cells.rules.ts';
 import { hasLapsed, inKindOrder, type Need, type StoredNeed } from './need.rules.ts';
+import { purchaseEndingNeed } from './purchase.queries.ts';
+import { lastDayOfRaising, type RecordedPurchase } from './purchase.rules.ts';
 
 /** The needs of the rows `n` of `register.standing_need`, as a JSON list. */
 export const needsAsJson: RawBuilder<unknown> = sql`jsonb_agg(jsonb_build_object('kind', n.kind, 'isPublic', n.public,
-  'endsOn', n.ends_on, 'note', n.note, 'countries', n.countries, 'at', n.at) order by n.kind)`;
+  'endsOn', n.ends_on, 'note', n.note, 'countries', n.countries, 'at', n.at, 'purchase', ${purchaseEndingNeed}) order by n.kind)`;
 
 export interface NeedsRow {
-  readonly needs: readonly (Need & { readonly at: string })[] | null;
+  readonly needs:
+    | readonly (Need & { readonly at: string; readonly purchase: RecordedPurchase | null })[]
+    | null;
 }
 
 export function needsOfRow({ needs }: NeedsRow): StoredNeed[] {
-  return inKindOrder(needs ?? []).map(({ at, ...need }) => ({ ...need, changedOn: civilDay(new Date(at)) }));
+  return inKindOrder(needs ?? []).map(({ at, purchase, ...need }) => ({
+    ...need,
+    endsOn: purchase ? lastDayOfRaising(need.endsOn, purchase) : need.endsOn,
+    changedOn: civilDay(new Date(at)),
+  }));
 }
 
 /** An actor's needs, lapsed and team-only ones included. */

@@ -1,6 +1,7 @@
 import type { VNode } from 'preact';
 import type { Lang } from '#kit/base/i18n.ts';
 import { type Need, needFilterLabels, needText } from './need.rules.ts';
+import { type Purchase, purchaseText } from './purchase.rules.ts';
 
 /** For a company's card. */
 export function NeedTags({
@@ -17,5 +18,20 @@ export function NeedTags({
         <li key={need.kind}>{needText(need, lang)}</li>
       ))}
     </ul>
+  );
+}
+
+export function PurchaseTag({
+  purchase,
+  lang,
+}: {
+  purchase: Purchase | undefined;
+  lang: Lang;
+}): VNode | null {
+  if (!purchase) return null;
+  return (
+    <li class="tag" data-state="stage">
+      {purchaseText(purchase, lang)}
+    </li>
   );
 }

@@ -47,7 +47,7 @@ function needField(kind: NeedKind): FormField<NeedAnswer> {
     kind: ask.fixed(kind),
     isWanted: ask.tick(needNames[kind]).named(kind),
     countries: kind === 'partners' ? ifTicked(countriesField(w.countriesHint), 'Countries') : ask.fixed(null),
-    note: ifTicked(noteField(w.noteHint), 'Note'),
+    note: ifTicked(noteField(kind === 'investors' ? w.amountHint : w.noteHint), 'Note'),
     audience: ifTicked(ask.choice(w.audience, audiences, { kind: 'radio' }).ifBlank('team'), 'Audience'),
     endsOn: ifTicked(endField, 'Until'),
   });

@@ -6,6 +6,7 @@ import { hasSecret } from '#people/public.ts';
 import { needLinkKind } from '../core/link-kinds.rules.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { type Need, type NeedKind, noticeLimit } from '../need-data/need.rules.ts';
+import { purchaseEndingNeed } from '../need-data/purchase.queries.ts';
 import { readNeeds } from '../need-data/queries.ts';
 
 export interface NeedLink {
@@ -51,6 +52,7 @@ export async function dueCompanies(ctx: Pick<Ctx, 'db' | 'now'>): Promise<DueCom
     from register.standing_need as n join register.actor as a on a.id = n.actor_id
     join people.organisation as t on t.id = a.territory_id
     where n.ends_on between ${today}::date and ${noticeLimit(today)}::date and n.asked_for is distinct from n.ends_on
+      and ${purchaseEndingNeed} is null
       and a.state = 'listed' and (a.active_until is null or a.active_until collate "C" > ${today}::text)
       and a.id in (select coalesce(own.survivor_id, own.id) from register.contact as c
         join register.actor as own on own.id = c.actor_id where c.email is not null and c.deleted_at is null)

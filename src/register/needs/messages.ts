@@ -27,6 +27,10 @@ export const needWords = {
     en: 'Two weeks before, an e-mail will offer to extend it.',
   },
   note: { fr: 'En quelques mots', en: 'In a few words' },
+  amountHint: {
+    fr: 'Le montant recherché, par exemple « 2 M€ en série A ». Si le besoin est public, ce texte paraît dans l’annuaire. 200 caractères au plus.',
+    en: 'The amount sought, for example “€2M, Series A”. If the need is public, this text appears in the directory. Up to 200 characters.',
+  },
   noteHint: {
     fr: '200 caractères au plus. Écrivez en anglais pour être lu à l’étranger.',
     en: 'Up to 200 characters.',

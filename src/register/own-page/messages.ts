@@ -85,6 +85,16 @@ export const ownPageWords = {
   givenByCompany: { fr: 'Indiqués par l’entreprise.', en: 'Provided by the company.' },
 } as const;
 
+export const gapWords = {
+  frenchPitch: { fr: 'Un résumé en français', en: 'A summary in French' },
+  englishPitch: { fr: 'Un résumé en anglais', en: 'A summary in English' },
+  logo: { fr: 'Votre logo', en: 'Your logo' },
+  sector: { fr: 'Votre domaine d’activité', en: 'Your sector' },
+  website: { fr: 'Votre site web', en: 'Your website' },
+  town: { fr: 'Votre commune', en: 'Your town' },
+  headcount: { fr: 'Un effectif récent', en: 'A recent headcount' },
+} as const;
+
 export const figureStates = {
   public: { fr: 'Public', en: 'Public' },
   confidential: { fr: 'Confidentiel', en: 'Confidential' },

@@ -1,5 +1,7 @@
+import type { Said } from '#kit/base/i18n.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
 import type { ActScreens } from '#kit/http/route-line.ts';
 import { readCompanySettings } from '../companies/settings.queries.ts';
 import { companySettingsPath } from '../companies/settings.rules.ts';
@@ -7,6 +9,17 @@ import { memberWords } from '../memberships/messages.ts';
 import { actingOf } from '../table/change.actions.ts';
 import { saveCompanySettings } from './settings.actions.ts';
 import { companySettingsWords as w } from './settings.messages.ts';
+
+/** Radio buttons, because a post that lacks the field must keep the setting. */
+function mailSwitch(label: Said, hint: Said): FormField<boolean | null> {
+  return ask
+    .choice(label, { yes: w.mailOn, no: w.mailOff }, { kind: 'radio', hint })
+    .map(
+      (choice) => choice === 'yes',
+      (isOn) => (isOn ? 'yes' : 'no'),
+    )
+    .ifAbsent(null);
+}
 
 const fields = {
   reviewsEdits: ask
@@ -28,6 +41,8 @@ const fields = {
     )
     .ifAbsent(null)
     .named('introductions'),
+  remindsIntroductions: mailSwitch(w.introductionReminder, w.introductionReminderHint),
+  mailsMonthly: mailSwitch(w.monthly, w.monthlyHint),
   ...ask.section(w.memberships, {
     joining: ask.choice(
       w.joining,
@@ -69,6 +84,8 @@ export const companySettingsForm: ActScreens = fieldScreens({
     saveCompanySettings(ctx, {
       ...values,
       approvesIntroductions: values.approvesIntroductions ?? saved.approvesIntroductions,
+      remindsIntroductions: values.remindsIntroductions ?? saved.remindsIntroductions,
+      mailsMonthly: values.mailsMonthly ?? saved.mailsMonthly,
     }),
   refusals: { RATE_TWICE: w.RATE_TWICE },
   next: () => companySettingsPath,

@@ -8,6 +8,7 @@ import { backedCompanies, portraitFacts } from '../company-facts/facts.queries.t
 import { factWords } from '../company-facts/messages.ts';
 import type { Actor } from '../core/actor.rules.ts';
 import { ActorCard } from '../directory/card.component.tsx';
+import { type CardMarks, readCardMarks } from '../directory/marks.queries.ts';
 import type { FactsByType } from '../figure-data/fact.rules.ts';
 import type { StoredLogo } from '../logos/rules.ts';
 import { listedActors, pageSize } from '../search/list.queries.ts';
@@ -18,6 +19,7 @@ interface Portfolio {
   /** One page of them. */
   readonly actors: readonly Actor[];
   readonly facts: ReadonlyMap<string, FactsByType>;
+  readonly marks?: CardMarks;
   readonly links: VNode | null;
 }
 
@@ -42,6 +44,7 @@ export async function readPortfolio(visit: Visit, { actor, relations }: ActorPro
     total: slugs.length,
     actors: await listedActors(ctx, rows),
     facts: await portraitFacts(ctx, rows),
+    marks: await readCardMarks(ctx, rows),
     links,
   };
 }
@@ -70,6 +73,7 @@ export function PortfolioSection({ visit, actor, portfolio, logos }: Props): VNo
             visit={visit}
             actor={one}
             logo={logos.get(one.slug)}
+            marks={portfolio.marks}
             facts={portfolio.facts.get(one.slug)}
           />
         ))}

@@ -26,16 +26,17 @@ interface NotesProps {
   readonly lang: Lang;
 }
 
-/** A card shows the note of a need only when the search is found in it. */
+/** A card shows the note of a need when the search is found in it, and always that for investors, which has the amount sought. */
 export function MatchingNotes({ needs = [], query, lang }: NotesProps): VNode {
   return (
     <>
       {needs.map(
         ({ kind, note }) =>
           note &&
-          hasMatch(note, query) && (
+          (kind === 'investors' || hasMatch(note, query)) && (
             <p key={kind} class="muted">
-              {needLabels[kind][lang]} · <Marked text={note} query={query} />
+              {kind !== 'investors' || needs.length > 1 ? `${needLabels[kind][lang]} · ` : ''}
+              <Marked text={note} query={query} />
             </p>
           ),
       )}

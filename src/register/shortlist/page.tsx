@@ -2,13 +2,14 @@ import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { found } from '#kit/http/stop.ts';
-import type { Screen, Visit } from '#kit/http/visit.ts';
+import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import type { PageAction } from '#kit/ui/page-head.tsx';
 import { publicFacts } from '../company-facts/facts.queries.ts';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { ActorCard } from '../directory/card.component.tsx';
+import { type FindCohorts, readCardMarks } from '../directory/marks.queries.ts';
 import { introductionWords } from '../introductions/messages.ts';
 import { requestWords } from '../introductions/request.messages.ts';
 import { requestPath } from '../introductions/rules.ts';
@@ -30,7 +31,7 @@ import {
 import { shortlistPageWords } from './messages.ts';
 
 /** GET /territoire/ma-liste?company=<slug>&company=<slug> */
-export const showShortlist: Screen = async (asked) => {
+export async function showShortlist(asked: Visit, findCohorts: FindCohorts): Promise<Response> {
   const { ctx, lang, url } = asked;
   found(ctx.territory);
   const shortlist = await readShortlist(ctx, companiesIn(url.searchParams));
@@ -46,7 +47,7 @@ export const showShortlist: Screen = async (asked) => {
       <div class="stack" {...shortlistData(visit)}>
         <Removed visit={visit} slugs={slugs} />
         <LeftOut visit={visit} shortlist={shortlist} />
-        {slugs.length === 0 ? <Empty visit={visit} /> : await companiesSection(visit, slugs)}
+        {slugs.length === 0 ? <Empty visit={visit} /> : await companiesSection(visit, slugs, findCohorts)}
         {slugs.length > 0 && <Address visit={visit} slugs={slugs} />}
         <p>
           <a href={visit.href(visitorGuidePath)}>{shortlistWords.guide[lang]}</a>
@@ -54,7 +55,7 @@ export const showShortlist: Screen = async (asked) => {
       </div>
     ),
   });
-};
+}
 
 function actionsOf(visit: Visit, { companies }: Shortlist, slugs: readonly string[]): PageAction[] {
   const w = inLang(shortlistPageWords, visit.lang);
@@ -128,12 +129,17 @@ function Empty({ visit }: { visit: Visit }): VNode {
   );
 }
 
-async function companiesSection(visit: Visit, slugs: readonly string[]): Promise<VNode> {
+async function companiesSection(
+  visit: Visit,
+  slugs: readonly string[],
+  findCohorts: FindCohorts,
+): Promise<VNode> {
   const { ctx, lang } = visit;
   const w = inLang(shortlistPageWords, lang);
   const actors = await listedActors(ctx, slugs);
   const [logos, facts] = [await actorLogos(ctx, slugs), await publicFacts(ctx, slugs)];
   const [needs, stages] = [await publicNeeds(ctx, slugs, civilDay(ctx.now())), await actorStages(ctx, slugs)];
+  const marks = await readCardMarks(ctx, slugs, findCohorts);
   const cleared = new URLSearchParams(slugs.map((slug) => ['removed', slug]));
   return (
     <section class="stack" data-gap="small" aria-labelledby="shortlist-count">
@@ -149,6 +155,7 @@ async function companiesSection(visit: Visit, slugs: readonly string[]): Promise
               logo={logos.get(actor.slug)}
               facts={facts.get(actor.slug)}
               needs={needs.get(actor.slug)}
+              marks={marks}
               stage={stages.get(actor.slug)}
             />
           ))}

@@ -1,9 +1,10 @@
 import type { Route } from '#kit/http/route.ts';
 import { at, everybody } from '#kit/http/route-line.ts';
+import type { FindCohorts } from '../directory/marks.queries.ts';
 import { shortlistPath } from '../shortlist-links/rules.ts';
 import { showShortlist } from './page.tsx';
 
 /** The booklet's route is with the champions' sheet, which it repeats. */
-export const shortlistRoutes: readonly Route[] = [
-  at('GET', shortlistPath, everybody(), showShortlist, { steady: true }),
+export const shortlistRoutes = (findCohorts: FindCohorts): Route[] => [
+  at('GET', shortlistPath, everybody(), (visit) => showShortlist(visit, findCohorts), { steady: true }),
 ];

@@ -12,6 +12,7 @@ import { abroadKeys } from '../core/country.rules.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import type { Company } from '../figure-data/fact.rules.ts';
 import { storedColumns } from '../model/actor-fields.rules.ts';
+import { purchaseEndingNeed } from '../need-data/purchase.queries.ts';
 
 interface RecordVersion {
   readonly id: string;
@@ -51,8 +52,9 @@ export const actorVersions: (ctx: Reader) => Promise<readonly RecordVersion[]> =
         where ${those('actor_id')} group by 1) as own on own.actor_id = a.id
       left join (select actor_id, jsonb_agg(distinct content) as cells from register.standing_value
         where field = 'inclusion' and ${those('actor_id')} group by 1) as reasons on reasons.actor_id = a.id
-      left join (select actor_id, string_agg(row(kind, public, ends_on, note, countries)::text, '' order by kind) as cells
-        from register.standing_need where ${those('actor_id')} group by 1) as needs on needs.actor_id = a.id
+      left join (select actor_id, string_agg(row(kind, public, ends_on, note, countries)::text
+          || case when ${purchaseEndingNeed} is null then '' else 'bought' end, '' order by kind) as cells
+        from register.standing_need as n where ${those('actor_id')} group by 1) as needs on needs.actor_id = a.id
       left join (select * from register.actor_position where ${those('actor_id')}) as p on p.actor_id = a.id
       where ${owned(ctx, 'a')} and ${isReadable} and ${those('a.id')}`.execute(ctx.db);
     return rows;
