@@ -113,6 +113,7 @@ export const areas: Readonly<Record<Area, AreaDeclaration>> = {
   },
   surveys: {
     paths: [
+      '/api/v1/survey-answers',
       '/territoire/enquetes',
       '/territoire/questionnaire',
       '/territoire/acteurs/selection/enquete',
@@ -134,6 +135,8 @@ export const areas: Readonly<Record<Area, AreaDeclaration>> = {
       ...callList,
       '/places',
       '/jurys/places',
+      '/api/v1/calls',
+      '/api/v1/applications',
       '/financements/modeles',
       '/evaluation',
       '/territoire/missions',
@@ -143,7 +146,7 @@ export const areas: Readonly<Record<Area, AreaDeclaration>> = {
   },
   reports: { paths: ['/territoire/rapports', '/rapports-annuels'] },
   applying: { paths: ['/candidatures/externes', ...applications] },
-  posts: { paths: ['/actualites'] },
+  posts: { paths: ['/actualites', '/api/v1/posts'] },
 };
 
 /** A request's `ctx`, or a site's frame. Without `areasOff`, as in commands and jobs, every area is on. */

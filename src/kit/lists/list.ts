@@ -189,6 +189,8 @@ export interface Recipient {
   readonly mergeValues?: Readonly<Record<string, string | null>>;
   /** A message whose recipients all owe dues is a reminder, from which nobody can unsubscribe. */
   readonly owesDues?: boolean;
+  /** Where they can pay them. */
+  readonly paymentUrl?: string | null;
   /** If every selected row has one, the mailing is about it: a row's message is dropped once it no longer holds. */
   readonly about?: MailAbout | undefined;
   /** Their language, if the row knows it. That of an account comes first. */

@@ -1,4 +1,5 @@
 // The fields of a message to a selection.
+
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { ask } from '#kit/fields/ask.ts';
 import type { FormField, RuleFault } from '#kit/fields/form-field.ts';
@@ -13,6 +14,7 @@ import {
   unknownFields,
   usesField,
 } from './merge.rules.ts';
+import { paymentLinkLabel } from './payment-link.rules.ts';
 
 const subjectMax = 200;
 const textMax = 10_000;
@@ -26,6 +28,7 @@ export interface DraftValues extends TypedMessage {
   /** The version of the recipients that the form showed. */
   readonly seen: string;
   readonly closed: string;
+  readonly paymentLink: boolean;
   readonly templateTitle: string | null;
   /** The version of the open template that the form showed. */
   readonly templateSeen: string;
@@ -36,6 +39,7 @@ interface DraftOptions {
   /** A personal link, which a subject must not hold: subjects are shown to the team. */
   readonly link: MergeField | null;
   readonly hasFirstNames: boolean;
+  readonly payment?: MergeField | null;
   readonly gaps: readonly Gap[];
   readonly closedNames: readonly string[];
   /** How many read the author's language, and how many the other. */
@@ -95,6 +99,7 @@ export function draftFields(options: DraftOptions, lang: Lang): FormField<DraftV
       closed: closedField(closedNames, lang).asText(),
       subject: subject(w.subject),
       text: body(w.text, options.hasFirstNames ? `${w.firstNameHint} ${w.textHint}` : w.textHint),
+      paymentLink: ask.tick(paymentLinkLabel).or(false).askedIf(Boolean(options.payment)),
       fields: fieldsNote(fields, lang),
       textLang: ask.choice(w.textLang, languages, { hint: w.textLangHint, prompt: false }).asText(),
       readers: ask.note(w.readers(...readers)),

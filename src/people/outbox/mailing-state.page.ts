@@ -32,6 +32,7 @@ import {
   otherLang,
   recipientFields,
 } from './merge.rules.ts';
+import { paymentLinkField } from './payment-link.rules.ts';
 import { languagesOf } from './queries.ts';
 import { withReadyTranslation } from './ready-translation.rules.ts';
 import { type Chosen, type ClosedAmong, chooseRecipients, withoutUnsubscribed } from './recipients.page.ts';
@@ -115,11 +116,13 @@ export async function readMailing(
       : null;
   const event = invitation?.event ?? null;
   const link = event && (await linkField(visit, event));
+  const payment = invitation ? null : paymentLinkField(audience.recipients, lang);
   const fields = [
     ...(isBulk ? [firstNameField(await sources.firstNames(ctx, audience.recipients), lang)] : []),
     ...recipientFields(audience.recipients, lang),
     ...(event && link ? [...event.fields, link] : []),
     ...audience.fields,
+    ...(payment ? [payment] : []),
   ];
   const chosen = await chooseRecipients(
     visit,
@@ -135,7 +138,7 @@ export async function readMailing(
   const others = new Set(addressees.filter((one) => one.lang === otherLang(lang)).map((one) => one.address))
     .size;
   const readers = [mailing.addresses.length - others, others] as const;
-  const options = { fields, link, hasFirstNames: isBulk, gaps: [], closedNames, readers };
+  const options = { fields, link, payment, hasFirstNames: isBulk, gaps: [], closedNames, readers };
   const state = {
     ...chosen,
     obstacle,
@@ -150,8 +153,9 @@ export async function readMailing(
   const read = form && (await readValues(state.form, { form, lang, today: civilDay(ctx.now()) }));
   if (!read?.ok) return { ...state, typed: null };
   const draft = withReadyTranslation(draftOf(read.value, lang), event, lang);
+  const ending = link ?? (read.value.paymentLink ? payment : null);
   const merged = compose(
-    link ? endingWith(draft, link, fields) : draft,
+    ending ? endingWith(draft, ending, fields) : draft,
     addressees,
     fields,
     await signatureOf(visit),

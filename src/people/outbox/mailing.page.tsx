@@ -135,7 +135,7 @@ function mailingPage(
     ),
     closed,
     hidden: { list: query, seen: mailing.version, ...(open && { templateSeen: templateVersion(open) }) },
-    values: typed?.values ?? startingValues(visit, state),
+    values: typed?.values ?? { paymentLink: true, ...startingValues(visit, state) },
     // Turbo shows the answer to a form only if it is a redirection or an error, and a preview is neither.
     data: { turbo: 'false' },
     // Enter presses the first one, which sends nothing.

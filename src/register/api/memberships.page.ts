@@ -6,12 +6,13 @@ import { type ApiRequest, declareResource, type Resource, type Written } from '#
 import { ok, refuse } from '#kit/base/result.ts';
 import type { Scope } from '#kit/context/scope.ts';
 import { those } from '#kit/http/route-line.ts';
+import { actorIndex } from '../actors/finder.queries.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { changeMemberships, lockMemberships, saveMembership } from '../memberships/actions.ts';
 import { memberFields } from '../memberships/fields.rules.ts';
 import { refusals as membershipRefusals } from '../memberships/forms.page.tsx';
 import { findMembership, readMemberships } from '../memberships/queries.ts';
-import type { Membership } from '../memberships/rules.ts';
+import { MemberIndex, type Membership } from '../memberships/rules.ts';
 import {
   actorFilter,
   actorReference,
@@ -69,10 +70,29 @@ async function save(
     : refuse(...faultsFrom(done.refusals, membershipRefusals, lang, fieldNames));
 }
 
+/** Those that a new membership for this organisation, or this person, would be compared with. */
+async function ofMember(
+  { ctx }: ApiRequest,
+  rows: readonly Membership[],
+  typed: string,
+): Promise<Membership[]> {
+  const name = typed.trim();
+  const { actor } = (await actorIndex(ctx)).find({ name });
+  const index = new MemberIndex(rows);
+  const own = index.find({
+    actorId: actor?.id ?? null,
+    organisation: actor?.name ?? name,
+    name: null,
+    email: null,
+  });
+  return own.length > 0 || actor ? own : index.find({ actorId: null, organisation: null, name, email: null });
+}
+
 interface Filters {
   actor: string;
   year: number;
   paid: boolean;
+  member: string;
 }
 
 const team = those(registerPermissions, 'actor.edit');
@@ -89,8 +109,9 @@ export const membershipResource: Resource = declareResource<MembershipRecord, Fi
     actor: actorFilter,
     year: { shape: z.coerce.number().int().min(1), said: membershipWords.year },
     paid: { shape: z.stringbool(), said: membershipWords.paid },
+    member: { shape: z.string().min(1).max(256), said: membershipWords.member },
   },
-  list: async (request, { actor, year, paid }, page) => {
+  list: async (request, { actor, year, paid, member }, page) => {
     const { territory } = request.ctx;
     if (!territory || !isTeamOf(request, territory.id)) throw new Problem('FORBIDDEN');
     const owner = await referredActor(request, actor);
@@ -98,7 +119,8 @@ export const membershipResource: Resource = declareResource<MembershipRecord, Fi
       request.ctx,
       actor === undefined ? undefined : owner ? [owner.id] : [],
     );
-    const kept = rows.filter((one) => passes(year, one.year) && passes(paid, one.paid));
+    const named = member === undefined ? rows : await ofMember(request, rows, member);
+    const kept = named.filter((one) => passes(year, one.year) && passes(paid, one.paid));
     return pageOf(kept, page, (one) => recordOf(one, territory));
   },
   find: async (request, id) => {

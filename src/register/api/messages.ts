@@ -105,5 +105,6 @@ export const membershipWords = {
   description: contactWords.description,
   removal: { fr: 'Supprime l’adhésion.', en: 'Deletes the membership.' },
   year: factWords.year,
+  member: { fr: 'Nom ou SIREN de l’adhérent', en: 'The member’s name or SIREN' },
   paid: { fr: 'Cotisation payée : true ou false', en: 'Dues paid: true or false' },
 } as const;

@@ -25,6 +25,10 @@ export interface CompanySettings {
   readonly year: number | null;
   /** The team's own payment page. */
   readonly paymentUrl: string | null;
+  /** Other ways to pay, such as a bank account. */
+  readonly paymentDetails: string | null;
+  /** The days between automatic reminders of unpaid dues; null for none. */
+  readonly reminderDays: number | null;
   /** Mails a company when the team records its membership or its payment. */
   readonly mailsMembers: boolean;
 }
@@ -38,5 +42,7 @@ export const defaultCompanySettings: CompanySettings = {
   rates: [],
   year: null,
   paymentUrl: null,
+  paymentDetails: null,
+  reminderDays: null,
   mailsMembers: true,
 };

@@ -31,6 +31,7 @@ import { changedCells } from '../fields/change.rules.ts';
 import { storeChange } from '../fields/history.actions.ts';
 import { isColumnKey, storedActors, valuesInRow } from '../fields/queries.ts';
 import { writeFields } from '../fields/values.actions.ts';
+import { linkNamedMembers } from '../memberships/linking.actions.ts';
 import type { FieldValue } from '../model/actor-fields.rules.ts';
 import { sameSource, storeSource } from '../sources/actions.ts';
 import {
@@ -158,6 +159,7 @@ export async function saveActor(
         .filter((key) => key !== 'kind' || hasOwnKinds)
         .map((key) => ({ actorId: id, key, value: own.values.get(key) ?? null }));
       await writeFields(tx, ctx, edits, { acting, at, source });
+      if (!actor.profile) await linkNamedMembers(tx, ctx);
       // Most edits change nothing but columns, and need not read the actor again.
       const isPlain = !hasOwnKinds && fields.every(isColumnKey) && edits.length === 0;
       const [after] =

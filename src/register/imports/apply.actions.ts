@@ -11,6 +11,7 @@ import type { ChosenRow } from '#kit/imports/rows.ts';
 import { reportProgress } from '#kit/jobs/progress.ts';
 import { importPermissions } from '../core/permissions.ts';
 import { removeDiscardedUploads } from '../core/uploads.writes.ts';
+import { linkNamedMembers } from '../memberships/linking.actions.ts';
 import { mayImport } from '../model/import-row.rules.ts';
 import type { ImportTables, OutcomeCounts } from '../model/tables.ts';
 import { openWriter } from '../table/change.actions.ts';
@@ -87,6 +88,7 @@ export async function applyImport(
       await settleImport(tx, held.id, plan.counts, sourceId, acting.id, at);
       await discardFile(tx, held, at);
       if (plan.counts.created > 0) await analyzeActors(tx);
+      await linkNamedMembers(tx, ctx);
       return ok(plan.counts);
     },
   });

@@ -15,6 +15,7 @@ import { removeDiscardedUploads } from '../core/uploads.writes.ts';
 import type { FieldAuthor } from '../fields/values.actions.ts';
 import { withdrawLinks, withdrawSites } from '../links/store.actions.ts';
 import { type DecidedBy, endDecisions } from '../matching/decisions.actions.ts';
+import { unlinkWithdrawnMembers } from '../memberships/linking.actions.ts';
 import { mayImport } from '../model/import-row.rules.ts';
 import { openWriter, type Writer } from '../table/change.actions.ts';
 import { revertChange } from '../table/undo.actions.ts';
@@ -100,6 +101,7 @@ export async function takeBack(
   // First, or undoing their own values would write these actors a second time.
   const created = await actorsOfRows(tx, held.id, sql`outcome = 'created'`);
   await step(shares.actors, created, (ids) => withdrawActors(tx, ids, at));
+  await unlinkWithdrawnMembers(tx, ctx);
   const withOwnValues = await actorsOfRows(tx, held.id, sql`remarks @> '[{"code": "OWN_VALUE"}]'`);
   await step(shares.own, withOwnValues, (ids) => undoOwn(tx, ctx, held, ids, author));
   const touched = new Set<string>();

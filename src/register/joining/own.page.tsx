@@ -9,9 +9,10 @@ import { type CompanyVisit, companyPath } from '../companies/company.rules.ts';
 import type { CompanyFrame } from '../companies/frame.page.ts';
 import { companyVisit } from '../companies/reader.queries.ts';
 import { toDuesContacts } from '../memberships/mailed.component.ts';
-import { memberRefusals } from '../memberships/messages.ts';
+import { memberRefusals, memberWords } from '../memberships/messages.ts';
 import { membershipTab, offerKey, priceText } from '../memberships/offer.rules.ts';
-import { receiptDownload } from '../memberships/receipt.page.ts';
+import { hasAmountDue } from '../memberships/payment-request.rules.ts';
+import { duesDownload } from '../memberships/receipt.page.ts';
 import { earnsReceipt } from '../memberships/receipt.rules.ts';
 import { cancelMembership, joinOrRenew, requestReceipt } from './actions.ts';
 import { joiningRefusals, joiningWords } from './messages.ts';
@@ -94,10 +95,7 @@ export const receiptForm: DeclaredForm<MembershipPage> = fieldForm({
 /** GET /mon-entreprise/adhesion/recu?adhesion= */
 export const showOwnReceipt: Screen = async (request) => {
   const { visit, held } = await loadMemberships(request);
-  return receiptDownload(
-    visit.ctx,
-    found(held.find(({ id }) => id === visit.url.searchParams.get('adhesion'))),
-  );
+  return duesDownload(visit, found(held.find(({ id }) => id === visit.url.searchParams.get('adhesion'))));
 };
 
 function Row({ page, membership }: { page: MembershipPage; membership: OwnMembership }): VNode {
@@ -119,6 +117,19 @@ function Row({ page, membership }: { page: MembershipPage; membership: OwnMember
       {isDue && settings.paymentUrl && (
         <a class="button" href={settings.paymentUrl} rel="external">
           {w.pay}
+          {about}
+        </a>
+      )}
+      {hasAmountDue(membership) && (
+        <a
+          class="button"
+          data-kind="secondary"
+          href={visit.href(
+            companyPath(company, `${membershipTab}/recu`, { adhesion: id, document: 'appel' }),
+          )}
+          download
+        >
+          {memberWords.request[lang]}
           {about}
         </a>
       )}

@@ -25,6 +25,7 @@ import { owned, type Reader, territoryOf } from '../core/territory.queries.ts';
 import { markUndone, storeOwnChange } from '../fields/history.actions.ts';
 import { type MemberValues, memberFields } from './fields.rules.ts';
 import { memberWords } from './messages.ts';
+import { type Payment, paymentNews, paymentOf } from './payment.rules.ts';
 import { readMemberships } from './queries.ts';
 import { MemberIndex, type Membership, type MembershipValues, type Terms } from './rules.ts';
 
@@ -53,7 +54,7 @@ function change<Value, Other = never>(
   });
 }
 
-type MemberFault = Objection<'SIREN_UNKNOWN' | 'ACTOR_AMBIGUOUS' | 'MEMBER_UNNAMED'>;
+type MemberFault = Objection<'SIREN_UNKNOWN' | 'ACTOR_AMBIGUOUS' | 'MEMBER_UNNAMED' | 'PAYMENT_UNPAID'>;
 
 interface Profile {
   readonly id: string;
@@ -82,7 +83,7 @@ async function changedMembership(
   before: Membership | null,
   changes: Changes<MemberValues>,
   chosen: Profile | null,
-): Promise<Result<MembershipValues, FaultAt | MemberFault>> {
+): Promise<Result<MembershipValues & Payment, FaultAt | MemberFault>> {
   const { organisation: typed = before?.organisation ?? null } = changes.values;
   const { profile, faults } = chosen
     ? { profile: chosen, faults: [] }
@@ -94,7 +95,10 @@ async function changedMembership(
       ? [{ field: 'organisation', code: 'MEMBER_UNNAMED' } as const]
       : faults,
   );
-  return changed.ok ? ok({ ...changed.value, actorId: profile?.id ?? null }) : changed;
+  if (!changed.ok) return changed;
+  if (!changed.value.paid && paymentNews(changed.value, before).length > 0)
+    return refuse({ field: 'paid', code: 'PAYMENT_UNPAID' });
+  return ok({ ...changed.value, ...paymentOf(changed.value), actorId: profile?.id ?? null });
 }
 
 /** Before a correction: a file that still gives the values from before it must not bring them back. */
@@ -162,26 +166,36 @@ export type Plan = (all: readonly Membership[]) => readonly (Membership & { read
 /**
  * Adds rows, or changes their terms, under the id that undoes it. `imported` is what a file said of a row. A company is later told of a new
  * row or a payment, unless a file brought it or the caller has told it.
+ * With `keepsPayment`, a payment's details stay stored, though hidden while the row is unpaid: undoing a cell brings them back.
  */
 export async function storeMemberships(
   tx: Tx,
   ctx: Pick<Ctx, 'territory' | 'now'>,
   rows: readonly (ReturnType<Plan>[number] & { readonly imported?: Terms })[],
   changeId: string,
-  { isAnnounced = false }: { readonly isAnnounced?: boolean } = {},
+  {
+    isAnnounced = false,
+    keepsPayment = false,
+  }: { readonly isAnnounced?: boolean; readonly keepsPayment?: boolean } = {},
 ): Promise<void> {
+  const payment = sql.id(keepsPayment ? 'm' : 'excluded');
   await sql`insert into register.membership as m
-      (id, territory_id, year, holder, actor_id, organisation, name, email, category, dues_cents, paid, deleted_at, change_id, imported, announced)
+      (id, territory_id, year, holder, actor_id, organisation, name, email, category, dues_cents, paid, deleted_at, change_id, imported, announced,
+        paid_on, payment_method, payment_reference)
     select id, ${territoryOf(ctx)}, year, holder, "actorId", case when "actorId" is null then organisation end, name, email,
       category, "duesCents", paid, case when deleted then ${ctx.now()}::timestamptz end, ${changeId}::uuid, imported,
-      case when imported is null and not ${isAnnounced}::boolean then 'nothing' when paid then 'paid' else 'member' end
+      case when imported is null and not ${isAnnounced}::boolean then 'nothing' when paid then 'paid' else 'member' end,
+      "paidOn", "paymentMethod", "paymentReference"
     from jsonb_to_recordset(${rowsAsJson(rows)}::jsonb) as given (id uuid, year int, holder uuid, "actorId" uuid,
-      organisation text, name text, email text, category text, "duesCents" bigint, paid boolean, deleted boolean, imported jsonb)
+      organisation text, name text, email text, category text, "duesCents" bigint, paid boolean, deleted boolean, imported jsonb,
+      "paidOn" date, "paymentMethod" text, "paymentReference" text)
     on conflict (id) do update set category = excluded.category, dues_cents = excluded.dues_cents, paid = excluded.paid,
+      paid_on = ${payment}.paid_on, payment_method = ${payment}.payment_method, payment_reference = ${payment}.payment_reference,
       deleted_at = excluded.deleted_at, change_id = excluded.change_id, imported = coalesce(excluded.imported, m.imported),
       announced = case when excluded.announced = 'paid' and not m.paid then 'paid'
         when excluded.announced = 'member' and m.paid and ${wasPaidSilently} then 'member' else m.announced end,
       earlier = jsonb_build_object('category', m.category, 'dues', m.dues_cents, 'paid', m.paid, 'change', m.change_id,
+        'paidOn', m.paid_on, 'method', m.payment_method, 'reference', m.payment_reference,
         'imported', m.imported, 'earlier', m.earlier)`.execute(tx);
 }
 
@@ -241,6 +255,7 @@ export async function revertMemberships(
     id: string;
   }>`update register.membership as m set category = earlier ->> 'category',
       dues_cents = (earlier ->> 'dues')::bigint, paid = (earlier ->> 'paid')::boolean, deleted_at = null,
+      paid_on = (earlier ->> 'paidOn')::date, payment_method = earlier ->> 'method', payment_reference = earlier ->> 'reference',
       imported = nullif(earlier -> 'imported', 'null'), announced = ${announcedAfterUndo},
       change_id = (earlier ->> 'change')::uuid, earlier = nullif(earlier -> 'earlier', 'null') where ${changed} returning id`.execute(
     tx,

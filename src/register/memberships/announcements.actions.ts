@@ -17,7 +17,9 @@ import { readCompanySettings } from '../companies/settings.queries.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { lockMemberships } from './actions.ts';
 import { isUntold } from './announcements.queries.ts';
+import { aboutDues } from './mail-topics.queries.ts';
 import { cancellationMail, memberMail } from './member-mail.rules.ts';
+import { paymentOf } from './payment.rules.ts';
 import { findMembership } from './queries.ts';
 import { readReceipts } from './receipt.queries.ts';
 import {
@@ -49,9 +51,9 @@ export async function issueReceipt(
   const document = JSON.stringify(
     receiptDocument(company, membership, { number, replaces: earlier.at(-1)?.number, at }),
   );
-  await sql`insert into register.dues_receipt (id, territory_id, number, membership_id, actor_id, year, cents, document, at)
+  await sql`insert into register.dues_receipt (id, territory_id, number, membership_id, actor_id, year, cents, document, at, payment)
     values (${newId(at)}, ${territoryId}, ${number}, ${membership.id}, ${company.id}, ${membership.year}, ${membership.duesCents},
-      ${document}, ${at})`.execute(tx);
+      ${document}, ${at}, ${JSON.stringify(paymentOf(membership))}::jsonb)`.execute(tx);
   return currentReceipt(membership, await readReceipts(tx, [membership.id]));
 }
 
@@ -88,6 +90,7 @@ export async function mailMember(
       companyId: company.id,
       keepsText: true,
       from: { role: 'territory_lead', organisationId: territory.id } as const,
+      about: aboutDues(membership),
       attachment: attachment ?? undefined,
       at,
     })),

@@ -1,31 +1,59 @@
-import { inLang } from '#kit/base/i18n.ts';
+import type { VNode } from 'preact';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { newId, sha256 } from '#kit/base/ids.ts';
+import { formatAmount } from '#kit/base/money.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
-import { choicesOf } from '#kit/forms/questions.tsx';
+import { choicesOf, type Question } from '#kit/forms/questions.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import type { List } from '#kit/lists/list.ts';
 import { listWords } from '#kit/lists/messages.ts';
 import { selectedRows, withSelection } from '#kit/lists/rows.ts';
 import { closedQuestion, skipsClosed } from '#people/parts.tsx';
+import { readCompanySettings } from '../companies/settings.queries.ts';
+import type { Rate } from '../companies/settings.rules.ts';
 import { contactRefusals } from '../contacts/messages.ts';
 import { closedAmong } from '../core/closure.queries.ts';
 import { changeMemberships, type Plan } from './actions.ts';
 import { askedYear, memberName, yearPath } from './list.page.tsx';
 import { ifNews, toMembers, toPayers } from './mailed.component.ts';
 import { memberRefusals, memberWords } from './messages.ts';
+import { priceText, renewalPrice } from './offer.rules.ts';
+import type { Payment } from './payment.rules.ts';
 import { additions, MemberIndex, type Membership, withoutDuplicates } from './rules.ts';
+import { chosenRates, paymentQuestions, priceQuestions, readPayment } from './terms.component.ts';
 
 const refusals = { ...memberRefusals, SELECTION_CHANGED: contactRefusals.SELECTION_CHANGED };
 
 const changes = {
-  markPaid: (rows) =>
+  markPaid: (rows, payment) =>
     withoutDuplicates(rows)
       .filter((row) => !row.paid)
-      .map((row) => ({ ...row, paid: true })),
+      .map((row) => ({ ...row, ...payment, paid: true })),
   delete: (rows) => rows.map((row) => ({ ...row, deleted: true })),
-} satisfies Record<string, Plan>;
+} satisfies Record<string, (rows: readonly Membership[], payment: Payment) => ReturnType<Plan>>;
+
+/** With its dues, and today's rate where that differs. */
+function memberLine(row: Membership, rates: readonly Rate[], lang: Lang): string {
+  const { duesCents } = renewalPrice(rates, row);
+  const rate = duesCents !== row.duesCents && memberWords.rateNow[lang](formatAmount(duesCents, lang));
+  return [`${memberName(row, lang)} (${row.year})`, priceText(row, lang), rate].filter(Boolean).join(' · ');
+}
+
+function MemberLines({ lines }: { readonly lines: readonly string[] }): VNode {
+  return (
+    <ul>
+      {lines.map((line) => (
+        <li key={line}>{line}</li>
+      ))}
+    </ul>
+  );
+}
+
+function renewed(row: Membership, rates: readonly Rate[]): Membership {
+  return { ...row, ...renewalPrice(rates, row), year: Math.min(row.year + 1, 2199), paid: false };
+}
 
 /** /territoire/adherents/selection/… */
 export function bulkForm<Row extends Membership>(
@@ -38,6 +66,7 @@ export function bulkForm<Row extends Membership>(
       const rows = await selectedRows(visit, await memberList(visit));
       return {
         rows,
+        rates: action === 'renew' ? (await readCompanySettings(visit.ctx)).rates : [],
         closed: await closedAmong(
           visit.ctx,
           action === 'renew' ? rows.flatMap((row) => row.actorId ?? []) : [],
@@ -47,15 +76,18 @@ export function bulkForm<Row extends Membership>(
         seen: sha256(rows.map((row) => row.id).join()),
       };
     },
-    page: ({ lang }, { rows, closed, year, list, seen }) => {
+    page: ({ lang }, { rows, rates, closed, year, list, seen }) => {
       const w = inLang(memberWords, lang);
+      const { questions, values } = closedQuestion(closed, lang);
       const active = rows.filter((row) => !closed.has(row.actorId ?? ''));
       return {
         title: w[action],
         lead: w.leads[action],
         crumbs: [{ path: yearPath(year), label: w.title }],
-        ...closedQuestion(closed, lang),
-        before: <p>{active.map((row) => `${memberName(row, lang)} (${row.year})`).join(', ')}</p>,
+        questions:
+          action === 'markPaid' ? paymentQuestions(lang) : [...priceQuestions(rates, lang), ...questions],
+        values: { ...values, price: 'rate' },
+        before: <MemberLines lines={active.map((row) => memberLine(row, rates, lang))} />,
         closed: rows.length === 0 ? listWords.noneSelected[lang] : null,
         hidden: { list, seen },
         button: { label: w[action], kind: action === 'delete' ? 'danger' : undefined },
@@ -70,19 +102,21 @@ export function bulkForm<Row extends Membership>(
           )
         : null;
     },
-    act: async (visit, { rows, closed, seen }, { form, once }) => {
+    act: async (visit, { rows, rates, closed, seen }, { form, once }) => {
       const { ctx } = visit;
       if (rows.length === 0) return refuse('ALREADY_DONE' as const);
       if (form.text('seen') !== seen) return refuse('SELECTION_CHANGED' as const);
       const skips = await skipsClosed(visit, form);
+      const payment = readPayment(form, visit.lang);
+      if (!payment.ok) return payment;
       const ids = new Set(
         rows.filter((row) => !(skips && closed.has(row.actorId ?? ''))).map((row) => row.id),
       );
       const plan: Plan = (all) => {
         const selected = all.filter((row) => ids.has(row.id));
-        if (action !== 'renew') return changes[action](selected);
-        const renewed = selected.map((row) => ({ ...row, year: Math.min(row.year + 1, 2199), paid: false }));
-        return additions(all, renewed, () => newId(ctx.now()));
+        if (action !== 'renew') return changes[action](selected, payment.value);
+        const wanted = selected.map((row) => renewed(row, chosenRates(form, rates)));
+        return additions(all, wanted, () => newId(ctx.now()));
       };
       return changeMemberships(ctx, plan, once);
     },
@@ -97,6 +131,28 @@ interface Selection {
   readonly back: string;
 }
 
+function actionQuestions(rates: readonly Rate[], aboutClosed: readonly Question[], lang: Lang): Question[] {
+  const w = inLang(memberWords, lang);
+  const choices = choicesOf({ add: w.addOrRenew, markPaid: w.markPaid, delete: w.delete });
+  const term = { optional: true, when: { name: 'action', is: ['add'] } };
+  return [
+    { kind: 'number', name: 'year', label: w.year, width: 'short' },
+    { kind: 'radio', name: 'action', label: w.action, choices },
+    { ...term, kind: 'text', name: 'category', label: w.category, hint: w.lastTerms, maxlength: 100 },
+    ...priceQuestions(rates, lang).map((one) => ({ ...one, when: term.when })),
+    {
+      ...term,
+      kind: 'amount',
+      name: 'dues',
+      label: w.dues,
+      hint: rates.length > 0 ? w.otherDues : w.lastTerms,
+    },
+    { ...term, kind: 'tick', name: 'paid', label: w.isPaid },
+    ...paymentQuestions(lang).map((one) => ({ ...one, when: { name: 'action', is: ['markPaid'] } })),
+    ...aboutClosed.map((one) => ({ ...one, when: term.when })),
+  ];
+}
+
 /** The same actions on organisations selected in the team's table. */
 export function organisationsForm(select: (visit: Visit) => Promise<Selection>): ActScreens {
   return actScreens({
@@ -106,6 +162,7 @@ export function organisationsForm(select: (visit: Visit) => Promise<Selection>):
       return {
         rows,
         back,
+        rates: (await readCompanySettings(visit.ctx)).rates,
         closed: await closedAmong(
           visit.ctx,
           rows.map((row) => row.id),
@@ -115,26 +172,17 @@ export function organisationsForm(select: (visit: Visit) => Promise<Selection>):
         seen: sha256(rows.map((row) => row.id).join()),
       };
     },
-    page: ({ lang }, { rows, back, closed, year, list, seen }) => {
+    page: ({ lang }, { rows, rates, back, closed, year, list, seen }) => {
       const closedChoice = closedQuestion(closed, lang);
       const w = inLang(memberWords, lang);
-      const choices = choicesOf({ add: w.addOrRenew, markPaid: w.markPaid, delete: w.delete });
-      const term = { optional: true, when: { name: 'action', is: ['add'] } };
       return {
         title: w.memberships,
         crumbs: [{ path: back, label: w.organisations }],
         before: <p>{rows.map((row) => row.name).join(', ')}</p>,
         closed: rows.length === 0 ? listWords.noneSelected[lang] : null,
         hidden: { list, seen },
-        questions: [
-          { kind: 'number', name: 'year', label: w.year, width: 'short' },
-          { kind: 'radio', name: 'action', label: w.action, choices },
-          { ...term, kind: 'text', name: 'category', label: w.category, hint: w.lastTerms, maxlength: 100 },
-          { ...term, kind: 'amount', name: 'dues', label: w.dues, hint: w.lastTerms },
-          { ...term, kind: 'tick', name: 'paid', label: w.isPaid },
-          ...closedChoice.questions.map((one) => ({ ...one, when: term.when })),
-        ],
-        values: { ...closedChoice.values, year: String(year), action: 'add' },
+        questions: actionQuestions(rates, closedChoice.questions, lang),
+        values: { ...closedChoice.values, year: String(year), action: 'add', price: 'rate' },
         button: w.save,
       };
     },
@@ -144,7 +192,7 @@ export function organisationsForm(select: (visit: Visit) => Promise<Selection>):
         rows.map((row) => row.id),
         ifNews,
       ),
-    act: async (visit, { rows, closed, seen }, { form, once }) => {
+    act: async (visit, { rows, rates, closed, seen }, { form, once }) => {
       const { ctx } = visit;
       const skips = await skipsClosed(visit, form);
       const read = new FormReader<'SELECTION_CHANGED'>(form);
@@ -154,23 +202,29 @@ export function organisationsForm(select: (visit: Visit) => Promise<Selection>):
       const [category, dues] = [read.optional('text', 'category'), read.optional('amountOrZero', 'dues')];
       const checked = read.result(null);
       if (!checked.ok) return checked;
+      const payment = readPayment(form, visit.lang);
+      if (!payment.ok) return payment;
       const ids = new Set<string | null>(rows.map((row) => row.id));
       const plan: Plan = (all) => {
         if (action !== 'add')
-          return changes[action](all.filter((row) => row.year === year && ids.has(row.actorId)));
+          return changes[action](
+            all.filter((row) => row.year === year && ids.has(row.actorId)),
+            payment.value,
+          );
         const index = new MemberIndex(all);
         const wanted = rows
           .filter(({ id }) => !(skips && closed.has(id)))
           .map(({ id, name }) => {
             const member = { actorId: id, organisation: name, name: null, email: null };
             const last: Membership | undefined = index.find(member)[0];
+            const price = renewalPrice(chosenRates(form, rates), { ...last, ...(category && { category }) });
             return {
               ...member,
               name: last?.name ?? null,
               email: last?.email ?? null,
               year,
-              category: category ?? last?.category ?? null,
-              duesCents: dues ?? last?.duesCents ?? null,
+              category: price.category,
+              duesCents: dues ?? price.duesCents,
               paid: read.has('paid'),
             };
           });

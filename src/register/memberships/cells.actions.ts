@@ -1,4 +1,5 @@
 // Writes memberships from the table's cells, in the table's transaction.
+
 import { newId } from '#kit/base/ids.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { type CellValue, sameValue } from '#kit/fields/field.ts';
@@ -7,6 +8,7 @@ import type { ChangedCell } from '../fields/change.rules.ts';
 import { type FieldEdit, storedActors } from '../fields/queries.ts';
 import { keepImportedTerms, lockMemberships, storeMemberships } from './actions.ts';
 import { membershipCells, membershipKeys, membershipKeyYear } from './cells.rules.ts';
+import { noPayment } from './payment.rules.ts';
 import { readDeletedMemberships, readMemberships } from './queries.ts';
 import { MemberIndex, type Membership, type Terms, withoutDuplicates } from './rules.ts';
 
@@ -95,7 +97,9 @@ export async function writeMembershipCells(
     if (member.organisation === null && member.name === null) return undefined;
     if (known.some((row) => row.year === year)) return undefined;
     const { holder = newId(at), name = null, email = null } = known[0] ?? {};
-    return deleted.get(id) ?? { ...member, id: newId(at), slug: null, year, holder, name, email };
+    return (
+      deleted.get(id) ?? { ...member, ...noPayment, id: newId(at), slug: null, year, holder, name, email }
+    );
   };
   const rows: (Membership & { deleted?: true })[] = [];
   const changed: ChangedCell[] = [];
@@ -117,6 +121,9 @@ export async function writeMembershipCells(
     tx,
     rows.map((row) => row.id),
   );
-  await storeMemberships(tx, writer, rows, newId(at), { isAnnounced: writer.isSilent ?? false });
+  await storeMemberships(tx, writer, rows, newId(at), {
+    isAnnounced: writer.isSilent ?? false,
+    keepsPayment: true,
+  });
   return changed;
 }

@@ -1,5 +1,6 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 import { eraseExpiredMembers } from './actions.ts';
+import { duesTopic } from './mail-topics.queries.ts';
 
 const membershipAddresses = `(select own.id, other.email from register.membership as own
   join register.membership as other on other.holder = own.holder and (other.id = own.id or other.name = own.name))`;
@@ -9,13 +10,13 @@ export const membershipsData: DataDeclaration = {
   tables: {
     'register.dues_receipt': {
       plain: 'membership_id',
-      text: 'document',
+      text: 'document payment',
       merge: { actor_id: 'survivor' },
       download: { none: 'Each company downloads its own' },
     },
     'register.membership': {
       plain: 'change_id announced',
-      text: 'organisation category earlier imported',
+      text: 'organisation category earlier imported payment_method payment_reference',
       personal: 'holder name email',
       people: {
         // A member's address also leads to their other years under the same name.
@@ -31,5 +32,6 @@ export const membershipsData: DataDeclaration = {
     },
     'register.membership_display': {},
   },
+  mail: [duesTopic],
   retention: [{ name: 'members', run: (ctx) => eraseExpiredMembers(ctx) }],
 };

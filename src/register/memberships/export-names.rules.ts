@@ -16,6 +16,9 @@ export const memberFieldExportNames = {
       no: { fr: 'Non payée', en: 'Not paid' },
     },
   },
+  paidOn: { fr: 'Date du paiement', en: 'Payment date' },
+  paymentMethod: { fr: 'Moyen de paiement', en: 'Payment method' },
+  paymentReference: { fr: 'Référence du paiement', en: 'Payment reference' },
 } as const satisfies ExportNames;
 
 export const memberExportNames = {

@@ -4,6 +4,7 @@ import { memberFieldExportNames } from './export-names.rules.ts';
 
 // The browser would offer the user's own details.
 const question = { autocomplete: 'off' };
+const ifPaid = { ...question, when: { name: 'paid', is: ['yes'] } };
 
 const declarations = {
   /** Not stored for a member who has a profile: it is that profile's name. */
@@ -100,6 +101,25 @@ const declarations = {
       },
     ],
     names: { list: 'paiement', heading: { fr: 'Paiement', en: 'Payment' } },
+  },
+  paidOn: {
+    type: 'day',
+    label: { fr: 'Date du paiement', en: 'Payment date' },
+    question: ifPaid,
+    names: { list: 'date_paiement' },
+  },
+  paymentMethod: {
+    type: 'text',
+    label: { fr: 'Moyen de paiement', en: 'Payment method' },
+    hint: { fr: 'Par exemple : virement, carte, chèque.', en: 'For example: transfer, card, cheque.' },
+    question: ifPaid,
+    names: { list: 'moyen_paiement' },
+  },
+  paymentReference: {
+    type: 'text',
+    label: { fr: 'Référence du paiement', en: 'Payment reference' },
+    question: ifPaid,
+    names: { list: 'reference_paiement' },
   },
 } as const satisfies Record<string, FieldDeclaration>;
 

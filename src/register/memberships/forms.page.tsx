@@ -15,8 +15,9 @@ import { memberFields } from './fields.rules.ts';
 import { askedYear, yearPath } from './list.page.tsx';
 import { mailedByMembership } from './mailed.component.ts';
 import { memberRefusals, memberWords } from './messages.ts';
+import { hasAmountDue } from './payment-request.rules.ts';
 import { findMembership, membershipYears, publicYear, readMemberships } from './queries.ts';
-import { receiptDownload } from './receipt.page.ts';
+import { duesDownload } from './receipt.page.ts';
 import { readReceipts } from './receipt.queries.ts';
 import { currentReceipt } from './receipt.rules.ts';
 import { membersPath } from './rules.ts';
@@ -47,6 +48,11 @@ export const membershipForm: ActScreens = fieldScreens({
       button: w.save,
       after: row && (
         <p class="row">
+          {hasAmountDue(row) && (
+            <a href={visit.href(`${membersPath}/${row.id}/recu?document=appel`)} download>
+              {w.request}
+            </a>
+          )}
           {receipt && (
             <a href={visit.href(`${membersPath}/${row.id}/recu`)} download>
               {w.receipt}
@@ -69,10 +75,7 @@ export const membershipForm: ActScreens = fieldScreens({
 /** GET /territoire/adherents/:id/recu */
 export const showReceipt: Screen = async (visit) => {
   const id = visit.params['id'] ?? '';
-  return receiptDownload(
-    visit.ctx,
-    found(isTeam(visit) && isId(id) ? await findMembership(visit.ctx, id) : null),
-  );
+  return duesDownload(visit, found(isTeam(visit) && isId(id) ? await findMembership(visit.ctx, id) : null));
 };
 
 /** /territoire/adherents/affichage */

@@ -44,6 +44,10 @@ const endWord = /\b(?:echeance|expir\w*|fin|jusqu|validite|end|ends|until|renewa
 const startWord =
   /^(?:date|horodateur|timestamp|created(?: date)?(?: utc)?)$|\b(?:adhesion|inscription|commande|cotis\w*|debut|order|start|joined|membership|transaction)\b/;
 
+const referenceWord = /\b(?:reference|ref|numero|num|number|id|identifiant|no?)\b/;
+const transactionWord =
+  /\b(?:paiement|reglement|virement|cheque|transaction|commande|payment|transfer|order)\b/;
+
 function withoutYear(heading: string): string {
   return headingWords(heading.replace(/(?:19|20)\d\d(?: ?[-/–] ?(?:20)?\d\d)?/g, ' '));
 }
@@ -93,6 +97,12 @@ function shownField(heading: string, cells: readonly string[]): string | null {
   if (/\ba (?:payer|regler)\b|\bto pay\b|^(?:du|due)$/.test(words) && !isDates(cells))
     return isAmounts(cells) ? 'dues' : 'owing';
   if (otherAmount.test(words)) return null;
+  if (
+    referenceWord.test(words) &&
+    transactionWord.test(words) &&
+    !/\b(?:mode|moyen|method|date)\b/.test(words)
+  )
+    return 'reference';
   if (paymentWord.test(words)) return paymentField(words, cells);
   if (/^(?:mode|moyen)$/.test(words) && cells.some(isMethod)) return 'method';
   if (isDates(cells) && endWord.test(words)) return 'endsOn';
@@ -193,6 +203,12 @@ export const membersTarget: ImportTarget = {
       ...deciding,
     },
     { name: 'method', label: { fr: 'Moyen de paiement', en: 'Payment method' }, ...deciding },
+    {
+      name: 'reference',
+      label: memberFields.paymentReference.label,
+      headings: ['référence', 'réf'],
+      repeats: true,
+    },
     {
       name: 'amountPaid',
       label: { fr: 'Montant payé', en: 'Amount paid' },

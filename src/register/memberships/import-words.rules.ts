@@ -57,6 +57,10 @@ export const remarks = {
 } as const;
 
 export const questions = {
+  dayOrder: { fr: 'Comment lire ces dates de paiement ?', en: 'How should these payment dates be read?' },
+  dayFirst: { fr: 'Le jour, puis le mois', en: 'Day, then month' },
+  monthFirst: { fr: 'Le mois, puis le jour', en: 'Month, then day' },
+  noDay: { fr: 'Ne pas les enregistrer', en: 'Do not record them' },
   year: {
     fr: 'Année des adhésions, si le fichier n’en indique pas',
     en: 'Year of the memberships, where the file gives none',

@@ -10,6 +10,7 @@ import { duesGains } from './import-totals.rules.ts';
 import { remarks } from './import-words.rules.ts';
 import { yearChoices } from './import-years.rules.ts';
 import { listOf } from './list.page.tsx';
+import { noPayment } from './payment.rules.ts';
 import type { Membership } from './rules.ts';
 
 type Answers = Record<string, string>;
@@ -281,6 +282,7 @@ test('a program gets what earlier releases gave, without a question', async () =
 
 const terms = { category: null, duesCents: 5000n, paid: true };
 const lea: Membership = {
+  ...noPayment,
   ...terms,
   id: 'a',
   holder: 'h',
@@ -375,4 +377,28 @@ test('dues follow the currency, the year and the running total that the file sta
   assert.deepEqual((await tried(titled)).open, ['year-of-title']);
   assert.equal(written(await tried(titled, { 'year-of-title': '2024' })), 'Aito 2024 50 paid');
   assert.equal(written(await tried(titled, { asksAmounts: '' })), 'Aito 2026 50 paid');
+});
+
+test('a payment keeps its day, its method and its reference', async () => {
+  const details = async (...args: Parameters<typeof tried>): Promise<string> => {
+    const { open, items } = await tried(...args);
+    return (
+      open.join() ||
+      items.map((one) => [one.paidOn, one.paymentMethod, one.paymentReference].join()).join(';')
+    );
+  };
+  assert.equal(
+    await details('Entreprise;Cotisation;Date de paiement\nKaori Santé;180;14/03/2026'),
+    '2026-03-14,,',
+  );
+  const french = 'Nom;Cotisation;Réglé le;Mode de règlement;N° de chèque\nLéa Aubrac;50;03/04/26;Chèque;0012';
+  assert.equal(await details(`${french}\nTom Belmas;50;;Virement;`), '2026-04-03,Chèque,0012;,,');
+  const english = 'Company,Dues,Payment date,Reference\nKaori,180,03/04/2026,A7';
+  assert.equal(await details(english), 'payment-day-order');
+  assert.equal(await details(english, { 'payment-day-order': 'month-first' }), '2026-03-04,,A7');
+  const { items } = await tried(french);
+  const held = (paidOn: string | null) => ({ all: items.map((one) => ({ ...one, id: 'a', paidOn })) });
+  assert.equal(await details(french, {}, held('2026-04-03')), '');
+  assert.equal(await details(french, {}, held(null)), '2026-04-03,Chèque,0012');
+  assert.equal(await details(french, {}, held('2026-04-05')), 'payment-differs');
 });

@@ -1,4 +1,5 @@
 // What an import of members would change: the rows of one membership are combined, then compared with what is recorded.
+
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { tidyValue } from '#kit/base/text.ts';
@@ -9,10 +10,12 @@ import type { PreviewRow } from '#kit/imports/preview-rows.tsx';
 import { type ImportQuestion, questionName } from '#kit/imports/questions.ts';
 import type { ImportFile, ImportPlan } from '#kit/imports/spec.ts';
 import { type FindActor, type FoundMember, memberReader } from './import-members.rules.ts';
+import { joinedPayments, paymentReader, paymentText } from './import-payment.rules.ts';
 import { ReceivedTotals, withPartPayment } from './import-received.rules.ts';
 import { type RowTerms, termsReader } from './import-terms.rules.ts';
 import { questions, remarks, termsText } from './import-words.rules.ts';
 import { type RowYear, yearReader } from './import-years.rules.ts';
+import { noPayment, type Payment, paymentKeys, paymentNews, paymentOf } from './payment.rules.ts';
 import { type ImportHistory, MemberIndex, type Membership, type Terms } from './rules.ts';
 
 /** A membership to write, with what the file said of it. The id and holder of a new one start with `newPrefix`. */
@@ -32,6 +35,7 @@ export interface Recorded extends ImportHistory {
 interface Entry extends RowTerms {
   readonly line: number;
   readonly member: FoundMember;
+  readonly payment: Payment;
 }
 
 /** The rows of the file about one membership. */
@@ -57,7 +61,17 @@ function nameOf({ organisation, name }: Pick<Membership, 'organisation' | 'name'
 }
 
 function newMembership(member: FoundMember, year: number, id: string, holder = `${id}-holder`): Membership {
-  return { ...member, year, id, holder, slug: null, category: null, duesCents: null, paid: false };
+  return {
+    ...member,
+    ...noPayment,
+    year,
+    id,
+    holder,
+    slug: null,
+    category: null,
+    duesCents: null,
+    paid: false,
+  };
 }
 
 function optionsOf(labels: Readonly<Record<string, Said | false>>): ImportQuestion['options'] {
@@ -125,7 +139,7 @@ function combined(group: Group, [first, ...others]: readonly [Entry, ...Entry[]]
   if (answer === 'apart') return all;
   if (answer === 'sum') {
     plan.note(group, others, 'merged', personWords.sameAsRow(first.line));
-    return [addedUp(first, all)];
+    return [{ ...addedUp(first, all), payment: joinedPayments(all.map((one) => one.payment)) }];
   }
   const kept = answer === 'last' ? (others.at(-1) ?? first) : first;
   plan.note(
@@ -238,7 +252,9 @@ function updatedTerms(group: Group, entry: Entry, plan: Planning): [terms: Terms
 
 function describe(row: Membership, lang: Lang): string {
   const isUnlisted = row.id.startsWith(newPrefix) && row.organisation !== null && row.actorId === null;
-  return [row.year, termsText(row, lang), isUnlisted && remarks.unlisted[lang]].filter(Boolean).join(', ');
+  return [row.year, termsText(row, lang), paymentText(row, lang), isUnlisted && remarks.unlisted[lang]]
+    .filter(Boolean)
+    .join(', ');
 }
 
 function planCancelled(group: Group, plan: Planning): ImportedMembership | null {
@@ -249,7 +265,7 @@ function planCancelled(group: Group, plan: Planning): ImportedMembership | null 
   const question = { name: 'cancelled', label: questions.cancelled, options, released: 'keep' };
   const isNews = isRecorded && row.paid && plan.imported.get(row.id)?.paid !== false;
   if (isNews && plan.askAbout(group, question, rowsText(entries, plan.lang)) === 'unpaid') {
-    const unpaid = { ...row, paid: false };
+    const unpaid = { ...row, ...noPayment, paid: false };
     plan.note(group, entries, 'updated', describe(unpaid, plan.lang));
     return { ...unpaid, imported: { category: row.category, duesCents: row.duesCents, paid: false } };
   }
@@ -257,11 +273,32 @@ function planCancelled(group: Group, plan: Planning): ImportedMembership | null 
   return null;
 }
 
+/** The file fills the blanks of a recorded payment. What it contradicts is asked about, unless its amount already was. */
+function updatedPayment(group: Group, entry: Entry, terms: Terms, plan: Planning): Payment {
+  const held = group.row;
+  const news = entry.paid === false ? [] : paymentNews(entry.payment, held);
+  const updated = paymentOf({
+    ...held,
+    ...terms,
+    ...Object.fromEntries(news.map((key) => [key, entry.payment[key]])),
+  });
+  if (!terms.paid || !news.some((key) => held[key])) return updated;
+  if (terms.duesCents !== held.duesCents)
+    return terms.duesCents === entry.duesCents ? updated : joinedPayments([held, entry.payment]);
+  if (entry.duesCents !== null && entry.duesCents !== held.duesCents) return paymentOf(held);
+  const options = optionsOf({ keep: personWords.keepRecorded, update: personWords.takeFile });
+  const question = { name: 'payment-differs', label: questions.differs, options, released: 'keep' };
+  const facts = questions.difference(paymentText(held, plan.lang), paymentText(updated, plan.lang))[
+    plan.lang
+  ];
+  return plan.askAbout(group, question, facts) === 'update' ? updated : paymentOf(held);
+}
+
 function planRecorded(group: Group, entry: Entry, plan: Planning): ImportedMembership | null {
   const held = group.row;
   const [terms, imported] = updatedTerms(group, entry, plan);
-  const row = { ...held, ...terms, imported };
-  const isChanged = termNames.some((name) => row[name] !== held[name]);
+  const row = { ...held, ...terms, ...updatedPayment(group, entry, terms, plan), imported };
+  const isChanged = [...termNames, ...paymentKeys].some((name) => row[name] !== held[name]);
   const last = plan.imported.get(held.id);
   const isKept = termNames.some(
     (name) =>
@@ -315,6 +352,7 @@ function groupsOf(recorded: Recorded, file: ImportFile, preview: PreviewRow[]): 
   );
   const exactOf = exactFinder(isExport ? all : []);
   const index = new MemberIndex(all);
+  const paymentIn = paymentReader(file);
   const groups = new Map<string, Group>();
   const groupOf = (member: FoundMember, year: number): Group => {
     const known = index.find(member);
@@ -334,7 +372,8 @@ function groupsOf(recorded: Recorded, file: ImportFile, preview: PreviewRow[]): 
     if (years.length === 0) skip(remarks.noYear);
     for (const rowYear of years) {
       const exact = exactOf(row, rowYear);
-      if (exact) {
+      const payment = paymentIn(rowYear);
+      if (exact && paymentNews(payment, exact).length === 0) {
         preview.push({ line, name, outcome: 'unchanged', detail: describe(exact, lang) });
         continue;
       }
@@ -343,7 +382,8 @@ function groupsOf(recorded: Recorded, file: ImportFile, preview: PreviewRow[]): 
       const member = year !== null && 'order' in terms ? memberOf(row, year) : null;
       if (!('order' in terms)) skip(terms);
       else if (member && !('actorId' in member)) skip(member);
-      else if (member && year !== null) groupOf(member, year).entries.push({ ...terms, line, member });
+      else if (member && year !== null)
+        groupOf(member, year).entries.push({ ...terms, line, member, payment });
     }
   }
   return [...groups.values()];
@@ -392,7 +432,7 @@ export function planImport(recorded: Recorded, file: ImportFile): ImportPlan<Imp
       duesCents: entry.duesCents,
       paid: entry.paid ?? entry.askPaid(),
     };
-    const row = { ...group.row, ...imported, imported };
+    const row = { ...group.row, ...imported, ...paymentOf({ ...entry.payment, ...imported }), imported };
     plan.note(group, [entry], 'added', [describe(row, lang), ...plan.totals.add(entry, row)].join('. '));
     return row;
   };

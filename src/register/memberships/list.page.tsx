@@ -7,11 +7,13 @@ import { fieldColumns } from '#kit/lists/field-column.ts';
 import { inviteAction, isInvitation, type List, type ListColumn, type Recipient } from '#kit/lists/list.ts';
 import type { NoticeProps } from '#kit/ui/notice.tsx';
 import { duesAddressees, generalAddressees } from '../companies/people.rules.ts';
+import { readCompanySettings } from '../companies/settings.queries.ts';
 import { isTeam } from '../contacts/forms.page.tsx';
 import { readContacts } from '../contacts/queries.ts';
 import { undoChange } from './actions.ts';
 import { memberExportNames } from './export-names.rules.ts';
 import { memberFields } from './fields.rules.ts';
+import { aboutDues } from './mail-topics.queries.ts';
 import { memberRefusals, memberWords } from './messages.ts';
 import { countChanged } from './queries.ts';
 import {
@@ -52,7 +54,10 @@ export function memberName({ organisation, name }: Membership, lang: Lang): stri
 function columns(visit: Visit, rows: readonly Membership[]): ListColumn<Membership>[] {
   const { lang } = visit;
   const w = inLang(memberWords, lang);
-  const { year, organisation, name, email, category, ...others } = fieldColumns(memberFields, lang);
+  const { year, organisation, name, email, category, duesCents, paid, ...payment } = fieldColumns(
+    memberFields,
+    lang,
+  );
   const categories = [...new Set(rows.flatMap((row) => row.category ?? []))].sort();
   return [
     {
@@ -72,7 +77,11 @@ function columns(visit: Visit, rows: readonly Membership[]): ListColumn<Membersh
       choicesFromRows: true,
       value: (row) => row.category,
     },
-    ...Object.values(others),
+    duesCents,
+    paid,
+    { ...payment.paidOn, exportOnly: rows.every((row) => row.paidOn === null) },
+    { ...payment.paymentMethod, exportOnly: true },
+    { ...payment.paymentReference, exportOnly: true },
   ];
 }
 
@@ -86,6 +95,7 @@ async function recipientsOf({ ctx, lang, url }: Visit, rows: readonly Membership
     ctx,
     rows.flatMap((row) => row.actorId ?? []),
   );
+  const { paymentUrl } = await readCompanySettings(ctx);
   const byActor = Map.groupBy(contacts, (one) => one.actorId);
   return rows.map((row) => {
     const own = byActor.get(row.actorId ?? '') ?? [];
@@ -97,6 +107,7 @@ async function recipientsOf({ ctx, lang, url }: Visit, rows: readonly Membership
       addresses: people.map((one) => one.email),
       personName: (address) => people.find((one) => one.email === address)?.name ?? null,
       owesDues: owesDues(row),
+      ...(owesDues(row) && { about: aboutDues(row), paymentUrl }),
       organisation: row.organisation,
       actorId: row.actorId,
       showAddresses: true,

@@ -45,6 +45,19 @@ export const memberWords = {
   },
   save: { fr: 'Enregistrer', en: 'Save' },
   receipt: { fr: 'Télécharger le reçu', en: 'Download the receipt' },
+  request: { fr: 'Appel de cotisation (PDF)', en: 'Request for payment (PDF)' },
+  price: { fr: 'Montant demandé', en: 'Amount to ask for' },
+  todaysRate: { fr: 'Le tarif actuel de la catégorie', en: 'The category’s current rate' },
+  lastDues: { fr: 'Le même que la dernière fois', en: 'The same as last time' },
+  ratesHint: {
+    fr: (rates: string) => `Vos tarifs : ${rates}. Une catégorie sans tarif garde son dernier montant.`,
+    en: (rates: string) => `Your rates: ${rates}. A category without a rate keeps its last amount.`,
+  },
+  rateNow: {
+    fr: (amount: string) => `tarif actuel : ${amount}`,
+    en: (amount: string) => `current rate: ${amount}`,
+  },
+  otherDues: { fr: 'Remplace le montant choisi ci-dessus.', en: 'Replaces the amount chosen above.' },
   join: { fr: 'Devenir adhérent', en: 'Become a member' },
   online: { fr: 'Adhésion en ligne', en: 'Joining online' },
   markPaid: { fr: 'Marquer comme payées', en: 'Mark as paid' },
@@ -54,12 +67,12 @@ export const memberWords = {
     fr: {
       markPaid: 'Les cotisations de ces adhésions seront marquées comme payées.',
       renew:
-        'Chaque adhérent est ajouté à l’année suivante, avec la même catégorie et la même cotisation, non payée.',
+        'Chaque adhérent est ajouté à l’année suivante, dans la même catégorie, avec une cotisation à régler.',
       delete: 'Ces adhésions seront supprimées. Les organisations restent dans l’annuaire.',
     },
     en: {
       markPaid: 'The dues of these memberships will be marked as paid.',
-      renew: 'Each member is added to the following year, with the same category and dues, not yet paid.',
+      renew: 'Each member is added to the following year, in the same category, with dues to pay.',
       delete: 'These memberships will be deleted. Organisations stay in the directory.',
     },
   },
@@ -136,6 +149,10 @@ export const memberRefusals = {
   ALREADY_MEMBER: {
     fr: 'Cet adhérent a déjà une adhésion pour cette année.',
     en: 'This member already has a membership for that year.',
+  },
+  PAYMENT_UNPAID: {
+    fr: 'Marquez la cotisation comme payée, ou effacez la date, le moyen et la référence du paiement.',
+    en: 'Mark the dues as paid, or clear the payment’s date, method and reference.',
   },
   MEMBER_UNNAMED: {
     fr: 'Saisissez une organisation ou le nom d’une personne.',

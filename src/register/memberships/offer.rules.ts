@@ -2,6 +2,7 @@ import type { Lang } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import type { CompanySettings, Rate } from '../companies/settings.rules.ts';
+import { plainText } from '../core/plain-text.rules.ts';
 import type { Membership, Terms } from './rules.ts';
 
 /** Under /mon-entreprise. */
@@ -19,6 +20,23 @@ export interface Offer {
 
 export function priceOf(rate: Rate | null): Price {
   return { category: rate?.category ?? null, duesCents: rate && BigInt(rate.cents) };
+}
+
+/** A list may spell « Start-up » as « startup ». Without a category, a single rate applies. */
+function rateOf(rates: readonly Rate[], category: string | null): Rate | undefined {
+  if (category === null) return rates.length === 1 ? rates[0] : undefined;
+  const keyOf = (name: string): string => plainText(name).replace(/[\s-]/g, '');
+  return (
+    rates.find((one) => one.category === category) ??
+    rates.find((one) => keyOf(one.category) === keyOf(category))
+  );
+}
+
+/** When the team renews: today's rate for the category, or else the last terms. */
+export function renewalPrice(rates: readonly Rate[], last: Partial<Price> = {}): Price {
+  const { category = null, duesCents = null } = last;
+  const rate = rateOf(rates, category);
+  return rate ? priceOf(rate) : { category, duesCents };
 }
 
 export function priceText({ category, duesCents }: Price, lang: Lang): string {
@@ -46,7 +64,7 @@ export function offerFor(
   if (isHeld(year)) return null;
   const [last] = held.toSorted((a, b) => b.year - a.year);
   const { rates } = settings;
-  const rate = rates.length === 1 ? rates[0] : rates.find((one) => one.category === last?.category);
+  const rate = rates.length === 1 ? rates[0] : rateOf(rates, last?.category ?? null);
   const kept = { category: last?.category ?? null, duesCents: last?.duesCents ?? null };
   return {
     year,

@@ -6,6 +6,7 @@ import { ownField } from '../fields/describe.rules.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
 import { membershipCells, membershipRow, statusKey } from './cells.rules.ts';
 import { memberFields } from './fields.rules.ts';
+import { paymentOf } from './payment.rules.ts';
 import {
   type ImportHistory,
   type Membership,
@@ -62,7 +63,7 @@ async function membershipsWhere(
     left join register.actor as a on a.id = coalesce(origin.survivor_id, origin.id)
     where ${owned(ctx, 'm')} and m.deleted_at is ${isDeleted ? sql`not null` : sql`null`} and ${condition}
     order by register.plain(coalesce(a.name, m.organisation, m.name)), m.year, m.id`.execute(ctx.db);
-  return rows;
+  return rows.map((row) => Object.assign(row, paymentOf(row)));
 }
 
 /** What files said of the memberships, and what the team did to them since. */

@@ -6,7 +6,7 @@ import type { Receipt } from './receipt.rules.ts';
 export async function readReceipts(db: ReadDb, membershipIds: readonly string[]): Promise<Receipt[]> {
   const { rows } =
     await sql<Receipt>`select territory_id as "territoryId", number, membership_id as "membershipId",
-      register.survivor(actor_id) as "actorId", year, cents, document, at
+      register.survivor(actor_id) as "actorId", year, cents, document, at, payment
     from register.dues_receipt where membership_id = any(${membershipIds}::uuid[]) order by number`.execute(
       db,
     );

@@ -1,7 +1,9 @@
 import { type Cents, formatAmount } from '#kit/base/money.ts';
 import { formatDay } from '#kit/dates/instant.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { PdfDocument } from '#kit/pdf/pdf-document.ts';
 import type { ListedCompany } from '../companies/company.rules.ts';
+import { type Payment, paymentNews } from './payment.rules.ts';
 import type { Membership } from './rules.ts';
 
 export interface Receipt {
@@ -12,6 +14,8 @@ export interface Receipt {
   readonly actorId: string;
   readonly year: number;
   readonly cents: Cents;
+  /** What it prints of the payment. Null in older receipts. */
+  readonly payment: Payment | null;
   /** A `PdfDocument` as JSON. */
   readonly document: string;
   readonly at: Date;
@@ -25,6 +29,8 @@ export function earnsReceipt({ paid, duesCents }: Membership): boolean {
 export function currentReceipt(membership: Membership, receipts: readonly Receipt[]): Receipt | null {
   const { id, paid, duesCents, year, actorId } = membership;
   const last = receipts.findLast((one) => one.membershipId === id);
+  // A detail that was added since does not make the receipt wrong.
+  if (last?.payment && paymentNews(last.payment, membership).length > 0) return null;
   return paid && last?.cents === duesCents && last.year === year && last.actorId === actorId ? last : null;
 }
 
@@ -44,7 +50,7 @@ export function receiptDocument(
   membership: Membership,
   { number, replaces, at }: Issue,
 ): PdfDocument {
-  const { year, category, duesCents } = membership;
+  const { year, category, duesCents, paidOn, paymentMethod, paymentReference } = membership;
   const [amount, issuer] = [formatAmount(duesCents, 'fr'), company.territory.name];
   const [siren] = company.sirens;
   const rows = [
@@ -53,6 +59,9 @@ export function receiptDocument(
     { label: 'Année d’adhésion', value: String(year) },
     ...(category ? [{ label: 'Catégorie', value: category }] : []),
     { label: 'Montant reçu', value: amount },
+    ...(paidOn ? [{ label: 'Date du paiement', value: formatPartialDate(paidOn, 'fr') }] : []),
+    ...(paymentMethod ? [{ label: 'Moyen de paiement', value: paymentMethod }] : []),
+    ...(paymentReference ? [{ label: 'Référence du paiement', value: paymentReference }] : []),
   ];
   const notes = [
     ...(replaces ? [`Ce reçu annule et remplace le reçu n° ${replaces}.`] : []),

@@ -3,6 +3,7 @@ import type { Person } from '#kit/imports/person-columns.ts';
 import { nameKey } from '#kit/imports/person-names.ts';
 import { plainText } from '../core/plain-text.rules.ts';
 import type { MemberValues } from './fields.rules.ts';
+import { type Payment, paymentOf } from './payment.rules.ts';
 
 export const membersPath = '/territoire/adherents';
 
@@ -17,11 +18,11 @@ export interface Terms {
   readonly paid: boolean;
 }
 
-export interface MembershipValues extends MemberValues {
+export interface MembershipValues extends Omit<MemberValues, keyof Payment> {
   readonly actorId: string | null;
 }
 
-export interface Membership extends MembershipValues {
+export interface Membership extends MembershipValues, Payment {
   readonly id: string;
   /** The same for one member in every year. It outlives an erasure. */
   readonly holder: string;
@@ -168,14 +169,20 @@ export function yearTotals(all: readonly Membership[], year: number): Membership
 /** The rows that make these members for their year, without those who are members already. */
 export function additions(
   all: readonly Membership[],
-  wanted: readonly (MembershipValues & { readonly holder?: string })[],
+  wanted: readonly (MembershipValues & Partial<Payment> & { readonly holder?: string })[],
   newId: () => string,
 ): Membership[] {
   const index = new MemberIndex(all);
   return wanted.flatMap((values) => {
     const known = index.find(values);
     if (known.some((row) => row.year === values.year)) return [];
-    const row = { ...values, id: newId(), holder: values.holder ?? known[0]?.holder ?? newId(), slug: null };
+    const row = {
+      ...values,
+      ...paymentOf(values),
+      id: newId(),
+      holder: values.holder ?? known[0]?.holder ?? newId(),
+      slug: null,
+    };
     index.add(row);
     return [row];
   });

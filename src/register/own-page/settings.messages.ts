@@ -1,3 +1,5 @@
+import { remindersMax } from '../memberships/reminders.rules.ts';
+
 export const companySettingsWords = {
   title: { fr: 'Espace des entreprises', en: 'Companies’ own pages' },
   lead: {
@@ -60,6 +62,16 @@ export const companySettingsWords = {
   paymentHint: {
     fr: 'Par exemple sur HelloAsso. Ce site n’encaisse rien : marquez ensuite la cotisation comme payée.',
     en: 'For example on HelloAsso. This site takes no payment, so mark the dues as paid afterwards.',
+  },
+  paymentDetails: { fr: 'Autres moyens de paiement', en: 'Other ways to pay' },
+  paymentDetailsHint: {
+    fr: 'Par exemple, votre IBAN. Ce texte figure sur l’appel de cotisation et dans les relances automatiques.',
+    en: 'For example, your IBAN. This text is in the request for payment and in automatic reminders.',
+  },
+  reminderDays: { fr: 'Jours entre les relances automatiques', en: 'Days between automatic reminders' },
+  reminderHint: {
+    fr: `Chaque adhérent qui doit sa cotisation reçoit ${remindersMax} courriels au plus, même s’il a été importé. Les années passées ne sont pas relancées. Laissez vide pour ne rien envoyer.`,
+    en: `Each member who owes dues gets up to ${remindersMax} emails, imported members included. Past years get none. Leave blank to send nothing.`,
   },
   mailsMembers: {
     fr: 'Prévenir l’entreprise quand vous enregistrez son adhésion ou son paiement',

@@ -62,6 +62,14 @@ const fields = {
       .check((rates) => new Set(rates.map((one) => one.category)).size < rates.length && 'RATE_TWICE'),
     year: ask.year(w.year, { hint: w.yearHint, min: 1990 }).optional(),
     paymentUrl: ask.link(w.paymentUrl, { hint: w.paymentHint }).optional(),
+    paymentDetails: ask
+      .long(w.paymentDetails, { hint: w.paymentDetailsHint, max: 1000, lines: 3 })
+      .optional()
+      .ifAbsent(undefined),
+    reminderDays: ask
+      .integer(w.reminderDays, { hint: w.reminderHint, min: 7, max: 180 })
+      .optional()
+      .ifAbsent(undefined),
     mailsMembers: ask.tick(w.mailsMembers, { hint: w.mailsHint }).or(false),
   }),
 };
@@ -83,6 +91,8 @@ export const companySettingsForm: ActScreens = fieldScreens({
   act: ({ ctx }, saved, { values }) =>
     saveCompanySettings(ctx, {
       ...values,
+      paymentDetails: values.paymentDetails === undefined ? saved.paymentDetails : values.paymentDetails,
+      reminderDays: values.reminderDays === undefined ? saved.reminderDays : values.reminderDays,
       approvesIntroductions: values.approvesIntroductions ?? saved.approvesIntroductions,
       remindsIntroductions: values.remindsIntroductions ?? saved.remindsIntroductions,
       mailsMonthly: values.mailsMonthly ?? saved.mailsMonthly,

@@ -4,8 +4,10 @@ import { formatAmount } from '#kit/base/money.ts';
 import { hasArea } from '#kit/context/areas.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { hasRefusedForm } from '#kit/forms/page-forms.tsx';
+import { readCompanySettings } from '../companies/settings.queries.ts';
 import { lastReminders } from '../contacts/sent-mail.queries.ts';
 import { memberWords } from '../memberships/messages.ts';
+import { renewalPrice } from '../memberships/offer.rules.ts';
 import { readMemberships } from '../memberships/queries.ts';
 import { type Membership, membersPath, withoutDuplicates } from '../memberships/rules.ts';
 import { Block, type BlockProps } from './block.component.tsx';
@@ -24,6 +26,7 @@ export async function duesBlock(props: BlockProps): Promise<VNode | null> {
   const memberships = (await readMemberships(ctx, [record.id])).toSorted((a, b) => b.year - a.year);
   if (memberships.length === 0 && !(await hasMemberships(ctx))) return null;
   const counted = withoutDuplicates(memberships);
+  const price = renewalPrice((await readCompanySettings(ctx)).rates, memberships[0]);
   const reminder = (await lastReminders(ctx, [record.id])).get(record.id);
   return (
     <Block id="record-dues" title={w.dues} level={level}>
@@ -40,7 +43,7 @@ export async function duesBlock(props: BlockProps): Promise<VNode | null> {
       <div class="record-add">
         <duesForm.Form
           visit={visit}
-          thing={{ actor: record, membership: null, latest: memberships[0] }}
+          thing={{ actor: record, membership: null, latest: memberships[0], price }}
           folded={memberWords.add[lang]}
         />
       </div>

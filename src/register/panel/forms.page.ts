@@ -32,6 +32,7 @@ import { saveMembership } from '../memberships/actions.ts';
 import { memberFields } from '../memberships/fields.rules.ts';
 import { refusals as memberRefusals } from '../memberships/forms.page.tsx';
 import { mailedByMembership, toMembers, toPayers } from '../memberships/mailed.component.ts';
+import type { Price } from '../memberships/offer.rules.ts';
 import { readMemberships } from '../memberships/queries.ts';
 import type { Membership } from '../memberships/rules.ts';
 import type { Need } from '../need-data/need.rules.ts';
@@ -157,8 +158,9 @@ export const panelFollowUpForms: FollowUpForms = followUpForms({
 
 interface DuesOnActor extends OnActor {
   readonly membership: Membership | null;
-  /** Its terms are suggested for a new one. */
+  /** A new one is suggested for the year after `latest`, at this price. */
   readonly latest?: Membership | undefined;
+  readonly price?: Price;
 }
 
 async function loadDues(visit: Visit): Promise<DuesOnActor> {
@@ -167,17 +169,17 @@ async function loadDues(visit: Visit): Promise<DuesOnActor> {
   return { actor, membership: rowWithId(await readMemberships(visit.ctx, [actor.id]), id) };
 }
 
-const { year, category, duesCents, paid } = memberFields;
+const { year, category, duesCents, paid, paidOn, paymentMethod, paymentReference } = memberFields;
 
 export const duesForm: DeclaredForm<DuesOnActor> = fieldForm({
-  fields: ask.record({ year, category, duesCents, paid }),
+  fields: ask.record({ year, category, duesCents, paid, paidOn, paymentMethod, paymentReference }),
   load: loadDues,
   form: (visit, thing) => ({
     ...sentTo(visit, 'dues', thing, thing.membership?.id),
     values: {
       year: Math.max(currentYear(visit.ctx), (thing.latest?.year ?? 0) + 1),
-      category: thing.latest?.category ?? null,
-      duesCents: thing.latest?.duesCents ?? null,
+      category: thing.price?.category ?? null,
+      duesCents: thing.price?.duesCents ?? null,
     },
     saved: thing.membership,
     button: saveOrDelete(visit, false),

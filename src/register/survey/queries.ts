@@ -99,14 +99,19 @@ export function awaitsDecision({ isListed, state }: Answer): boolean {
 }
 
 /** By organisation, the latest first. */
-export async function readAnswers({ db }: Reader, campaignId: string): Promise<Answer[]> {
+export async function readAnswers(
+  { db }: Reader,
+  campaignId: string,
+  actorIds?: readonly string[],
+): Promise<Answer[]> {
   const { rows } = await sql<Answer>`
     select r.id, r.rank::int, ${invited}, r.name, r.email, r.answers, r.confidential, r.logo, r.at, r.decision_id as "decisionId",
       r.original, r.corrected_at as "correctedAt",
       (select p.name from people.mandate as m join people.person as p on p.id = m.person_id where m.id = r.corrected_by) as "correctedBy",
       case when r.state = 'refused' or r.rank = max(r.rank) over (partition by a.id, r.state) then r.state else 'replaced' end as state
     from register.survey_answer as r join register.survey_invitation as i on i.id = r.invitation_id ${withProfile}
-    where i.campaign_id = ${campaignId} order by a.sort_name, a.id, r.rank desc`.execute(db);
+    where i.campaign_id = ${campaignId} and ${actorIds ? sql`a.id = any(${actorIds}::uuid[])` : sql`true`}
+    order by a.sort_name, a.id, r.rank desc`.execute(db);
   return rows;
 }
 

@@ -22,7 +22,6 @@ import { stateChoices } from '#kit/lists/states.ts';
 import { hasFollowUps, readTeam } from '../contacts/follow-up.queries.ts';
 import { followUpColumns, followUpFilters, isFollowUpKey } from '../contacts/follow-up-cells.rules.ts';
 import { contactWords } from '../contacts/messages.ts';
-import { isDuesReminder } from '../contacts/sent-mail.rules.ts';
 import { ClosedTag } from '../core/closed-tag.component.tsx';
 import { abroadKeys } from '../core/country.rules.ts';
 import { teamReader } from '../core/visibility.queries.ts';
@@ -176,8 +175,7 @@ async function tableWith(visit: Visit, only: readonly string[] | null): Promise<
       },
       { path: `${tablePath}/selection/archivage`, label: w.archive },
     ],
-    recipients: (actors) =>
-      actorRecipients(ctx, actors, isDuesReminder({ path: tablePath, query: visit.url.searchParams })),
+    recipients: (actors) => actorRecipients(ctx, actors, { path: tablePath, query: visit.url.searchParams }),
   };
   const query = readQuery(list, visit.url.searchParams);
   const exported = exportedFields(fields, years, query, hasAbroad);

@@ -18,6 +18,7 @@ import type { OpenPanel } from '../core/panel.page.ts';
 import { tableField } from '../fields/describe.rules.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
 import { membershipColumns, membershipRow, reminderColumn } from '../memberships/cells.rules.ts';
+import { memberFields } from '../memberships/fields.rules.ts';
 import {
   askedRows,
   askedYear,
@@ -44,6 +45,13 @@ type MemberRow = Membership & StoredActor & { readonly editedId: string };
 interface MemberTable extends GridSource<MemberRow> {
   readonly all: readonly Membership[];
 }
+
+/** They are edited in the membership's form. */
+const paymentColumns: readonly Field[] = [
+  tableField('date_paiement', memberFields.paidOn.label, 'date'),
+  tableField('moyen_paiement', memberFields.paymentMethod.label, 'text'),
+  tableField('reference_paiement', memberFields.paymentReference.label, 'text'),
+].map((field) => ({ ...field, editable: false }));
 
 const shownShipped = ['kind', 'commune'];
 
@@ -76,6 +84,9 @@ async function memberRows(
       ...membershipRow(membership).values,
       name: memberName(membership, visit.lang),
       courriel: membership.email,
+      date_paiement: membership.paidOn,
+      moyen_paiement: membership.paymentMethod,
+      reference_paiement: membership.paymentReference,
       [reminderColumn.key]: reminders.get(membership.actorId ?? '') ?? null,
       archived: membership.actorId && !membership.slug ? 'yes' : null,
     };
@@ -159,7 +170,7 @@ export async function memberTable(visit: Visit): Promise<MemberTable> {
     cotisation: dues && { ...dues, label: memberWords.dues },
     paiement: paid && { ...paid, label: memberWords.payment },
   };
-  const fields = new Map(others.map((field) => [field.key, field]));
+  const fields = new Map([...others, ...paymentColumns].map((field) => [field.key, field]));
   for (const [id, field] of Object.entries(own)) if (field) fields.set(id, field);
   return {
     all,

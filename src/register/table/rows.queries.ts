@@ -7,15 +7,18 @@ import { civilDay } from '#kit/dates/instant.ts';
 import { idList } from '#kit/db/parameters.ts';
 import type { Recipient } from '#kit/lists/list.ts';
 import { duesAddressees, generalAddressees } from '../companies/people.rules.ts';
+import { readCompanySettings } from '../companies/settings.queries.ts';
 import { contactKeys, isContactKey } from '../contacts/cells.rules.ts';
 import { readFollowUps } from '../contacts/follow-up.queries.ts';
 import { followUpCells, isFollowUpKey } from '../contacts/follow-up-cells.rules.ts';
 import { readContacts } from '../contacts/queries.ts';
 import { lastReminders } from '../contacts/sent-mail.queries.ts';
+import { isDuesReminder, type ListAddress, namedDuesYear } from '../contacts/sent-mail.rules.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
 import { actorFields, storedActors } from '../fields/queries.ts';
 import { isMembershipKey, membershipKeyYear, reminderColumn } from '../memberships/cells.rules.ts';
+import { aboutDues } from '../memberships/mail-topics.queries.ts';
 import { membershipRows, membershipYears, readMemberships, withMemberships } from '../memberships/queries.ts';
 import { owesDues, withoutDuplicates } from '../memberships/rules.ts';
 import { isNeedKey } from '../need-data/cells.rules.ts';
@@ -209,9 +212,10 @@ export async function readSomeValues(
 export async function actorRecipients(
   ctx: TableReader,
   actors: readonly StoredActor[],
-  isAboutDues: boolean,
+  address: ListAddress,
 ): Promise<Recipient[]> {
-  const memberships = isAboutDues
+  const duesYear = namedDuesYear(address);
+  const memberships = isDuesReminder(address)
     ? await readMemberships(
         ctx,
         actors.map((one) => one.id),
@@ -220,9 +224,12 @@ export async function actorRecipients(
   const owed = new Map(
     withoutDuplicates(memberships)
       .filter(owesDues)
+      // The last one is kept: that of the year in the filter, else the latest.
+      .sort((a, b) => Number(a.year === duesYear) - Number(b.year === duesYear))
       .map((one) => [one.actorId, one]),
   );
   const isReminder = actors.every((one) => owed.has(one.id));
+  const paymentUrl = isReminder ? (await readCompanySettings(ctx)).paymentUrl : null;
   const claimants = await listClaimants(ctx, ctx.now());
   const confirmed = Map.groupBy(
     claimants.filter((one) => one.state === 'by_domain' || one.state === 'by_team'),
@@ -239,7 +246,8 @@ export async function actorRecipients(
   const mainNames = new Map(contacts.filter((one) => one.main).map((one) => [one.slug, one.name]));
   return actors.map(({ id, slug, values }) => {
     const own = reachable.get(slug);
-    const billed = isReminder ? duesAddressees(own ?? [], owed.get(id) ?? null) : [];
+    const dues = isReminder ? owed.get(id) : undefined;
+    const billed = dues ? duesAddressees(own ?? [], dues) : [];
     const general = own ? generalAddressees(own) : (confirmed.get(slug) ?? []);
     const people: readonly { email: string | null }[] = billed.length > 0 ? billed : general;
     return {
@@ -247,6 +255,7 @@ export async function actorRecipients(
       addresses: [...new Set(people.flatMap((one) => one.email ?? []))],
       personName: (address) => [...billed, ...(own ?? [])].find((one) => one.email === address)?.name ?? null,
       owesDues: isReminder,
+      ...(dues && { about: aboutDues(dues), paymentUrl }),
       organisation: String(values['name']),
       actorId: id,
       mergeValues: { contact: mainNames.get(slug) ?? null },
