@@ -92,3 +92,4 @@ export {
 } from './privacy/retention.rules.ts';
 export { stopUnlessRecentSignIn } from './sign-in/landing.queries.ts';
 export { findViewers, mandatesInForce } from './sign-in/queries.ts';
+export { wasDropped } from './waiting-mail/rules.ts';

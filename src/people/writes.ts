@@ -9,6 +9,7 @@ import type { Role } from '#kit/context/viewer.ts';
 import { prepared } from '#kit/db/connection.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { rowsAsJson } from '#kit/db/parameters.ts';
+import { type MailFormat, plainMail } from '#kit/formats/mail-markdown.ts';
 import { unsubscribeLinkKind } from './links/kinds.rules.ts';
 import { newLink } from './links/rules.ts';
 import { storeLinks } from './links/writes.ts';
@@ -44,6 +45,7 @@ export type { MailAttachment } from './outbox/attachment.rules.ts';
 export { countMailboxRequest, eraseMessages } from './outbox/writes.ts';
 export { correctPerson } from './privacy/correction.writes.ts';
 export { openSession } from './sign-in/writes.ts';
+export { dropMessages } from './waiting-mail/writes.ts';
 
 /** Who answers for an organisation, or for the programme when there is none. */
 interface Office {
@@ -71,8 +73,10 @@ export interface Message extends TranslatedMail {
   readonly usefulUntil?: Date;
   /** It is dropped if this no longer holds when it leaves. Of several, each topic must hold for one of its records. */
   readonly about?: MailAbout | readonly MailAbout[] | undefined;
-  /** Set when a person wrote it to a selection. They can stop it while it waits. */
-  readonly format?: 'plain' | 'markdown' | undefined;
+  /** Of a text that a person wrote. A formatted one ends with a signature. */
+  readonly format?: MailFormat | undefined;
+  /** The same for all the messages of one mailing, which their author can stop together. */
+  readonly mailingId?: string;
   /** Kept out of the demo's visible outbox, whoever the recipient is. */
   readonly confidential?: boolean;
   /** Its text stays readable in the organisation's history, without its personal links. That of bulk mail always does. */
@@ -105,17 +109,17 @@ export async function addMessages(
   await sql`
     ${prepared} insert into people.outbox_message (id, recipient, subject, body, state, created_at, next_attempt_at, useful_until,
       attempts, confidential, bulk, mandate_id, office_role, organisation_id, reply_to, attachment, kept_text, company_id,
-      about, format)
+      about, format, mailing_id)
     select given.id, recipient,
       case when "namesSite" then replace(coalesce(own ->> 'subject', subject), '{site}', people.site_name())
         else coalesce(own ->> 'subject', subject) end,
       coalesce(own ->> 'body', body), 'waiting', at, at, "usefulUntil",
       0, confidential is true, bulk is true, "mandateId", role, "organisationId", "replyTo", attachment,
-      coalesce(own ->> 'kept', kept), "companyId", nullif(about, '[]'), format
+      coalesce(own ->> 'kept', kept), "companyId", nullif(about, '[]'), format, "mailingId"
     from jsonb_to_recordset(${rowsAsJson(rows)}::jsonb)
       as given (id uuid, recipient text, subject text, body text, versions jsonb, at timestamptz, "usefulUntil" timestamptz,
         confidential boolean, bulk boolean, "mandateId" uuid, role text, "organisationId" uuid, "replyTo" text, attachment jsonb,
-        "namesSite" boolean, kept text, "companyId" uuid, about jsonb, format text)
+        "namesSite" boolean, kept text, "companyId" uuid, about jsonb, format text, "mailingId" uuid)
     left join lateral (select versions -> coalesce(mail_lang, sign_in_lang) as own
       from people.person where versions is not null and email = lower(recipient)) as reader on true`.execute(
     tx,
@@ -124,10 +128,10 @@ export async function addMessages(
 }
 
 /** The text to keep, beside the body of each version. */
-function keptTexts({ body, versions, bulk = false }: TranslatedMail & { readonly bulk?: boolean }): object {
+function keptTexts({ body, versions, format, bulk = false }: Message & { readonly bulk?: boolean }): object {
   const withKept = (version: MailText): object => ({ ...version, kept: keptText(version.body, bulk) });
   return {
-    kept: keptText(body, bulk),
+    kept: keptText(plainMail(body, format), bulk),
     ...(versions && { versions: { fr: withKept(versions.fr), en: withKept(versions.en) } }),
   };
 }

@@ -23,6 +23,7 @@ export const messageTemplates: TemplateStore = {
           title,
           lang,
           ...main,
+          is_markdown: true,
           other_subject: other?.subject ?? null,
           other_body: other?.body ?? null,
         };

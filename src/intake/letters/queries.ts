@@ -1,6 +1,7 @@
 import { isId } from '#kit/base/ids.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { asMarkdown } from '#kit/formats/plain-text.ts';
 import { type MessageTemplate, personName } from '#people/public.ts';
 import { type LetterKind, type LetterTemplate, letterKinds, standardTemplates } from './rules.ts';
 import type { MessageTemplateTables, TemplateTables } from './tables.ts';
@@ -40,14 +41,14 @@ export async function savedMessageTemplates({ db }: Db, { viewer }: Who): Promis
     .where('kind', '=', 'message')
     .orderBy('title')
     .execute();
-  return rows.map(({ id, title, lang, subject, body, other_subject, other_body }) => ({
-    id,
-    title,
-    lang,
-    main: { subject, body },
-    other:
-      other_subject !== null && other_body !== null ? { subject: other_subject, body: other_body } : null,
-  }));
+  return rows.map(({ id, title, lang, subject, body, other_subject, other_body, is_markdown }) => {
+    const syntax = is_markdown ? undefined : 'plain';
+    const other =
+      other_subject !== null && other_body !== null
+        ? { subject: other_subject, body: asMarkdown(other_body, syntax) }
+        : null;
+    return { id, title, lang, main: { subject, body: asMarkdown(body, syntax) }, other };
+  });
 }
 
 export async function offeredTemplates(ctx: Db, who: Who): Promise<LetterTemplate[]> {

@@ -20,5 +20,6 @@ export type MessageTemplateTables = {
     subject: string;
     other_subject: string | null;
     other_body: string | null;
+    is_markdown: boolean | null;
   };
 };

@@ -18,7 +18,7 @@ const greetingWord =
 
 /** Adds a greeting unless the text opens with one: a usual word, or a short line that ends with a comma. */
 export function withGreeting(body: string, lang: Lang): string {
-  const start = body.trimStart();
+  const start = body.replace(/^[\s*_#]+/, '');
   const isGreeted = greetingWord.test(start) || /^[^\n]{1,60},[ \r]*\n/.test(start);
   return isGreeted ? body : `${greetings[lang]}\n\n${body}`;
 }

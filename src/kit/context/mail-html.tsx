@@ -1,14 +1,16 @@
 // The HTML part of a mail, made from its text. It loads nothing from the network. Mail programs need tables and inline styles.
 import MarkdownIt from 'markdown-it';
-import type { ComponentChildren, VNode } from 'preact';
+import { type ComponentChildren, h, type VNode } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import type { Lang, Said } from '../base/i18n.ts';
-import { isWebAddress } from '../formats/markdown.ts';
+import { type MailFormat, mailTokens, splitSignature } from '../formats/mail-markdown.ts';
+import { isWebAddress, type MarkdownToken } from '../formats/markdown.ts';
 import { documentColours } from '../pdf/document-colours.ts';
 
 export interface MailPage {
   readonly subject: string;
   readonly text: string;
+  readonly format?: MailFormat | null;
   readonly lang: Lang;
   readonly sender: string;
   /** `#rrggbb`. Totem's own without one. */
@@ -91,10 +93,42 @@ function Paragraph({ text, lang, deep }: BlockProps): VNode {
   );
 }
 
-function Letter({ text, lang, sender, colour, logo, unsubscribeUrl }: MailPage): VNode {
+const tagStyles: Readonly<Record<string, string>> = {
+  p: 'margin:0 0 16px',
+  h2: 'margin:24px 0 8px;font-size:19px;line-height:1.3',
+  ul: 'margin:0 0 16px;padding-left:24px',
+  ol: 'margin:0 0 16px;padding-left:24px',
+};
+
+/** Takes tokens until the element that holds them closes. */
+function formatted(
+  tokens: Iterator<MarkdownToken>,
+  look: Omit<BlockProps, 'text'>,
+  isInLink = false,
+): ComponentChildren[] {
+  const nodeOf = (token: MarkdownToken): ComponentChildren => {
+    const { type, content, children } = token;
+    if (children) return formatted(children.values(), look);
+    if (type.endsWith('break')) return <br />;
+    if (token.nesting === 0 && isInLink) return content;
+    if (token.nesting === 0)
+      return isPersonalLink(content) ? <LinkButton {...look} text={content} /> : linked(content, look.deep);
+    const tag = type === 'heading_open' ? 'h2' : token.tag;
+    const inside = formatted(tokens, look, isInLink || tag === 'a');
+    const style = tag === 'a' ? `color:${look.deep}` : tagStyles[tag];
+    return token.hidden ? inside : h(tag, { ...Object.fromEntries(token.attrs ?? []), style }, inside);
+  };
+  const nodes: ComponentChildren[] = [];
+  for (let next = tokens.next(); !next.done && next.value.nesting >= 0; next = tokens.next())
+    nodes.push(nodeOf(next.value));
+  return nodes;
+}
+
+function Letter({ text, format, lang, sender, colour, logo, unsubscribeUrl }: MailPage): VNode {
   // `deep` can be read on white and on `wash`, and white can be read on it.
   const { deep, wash } = documentColours(colour ?? undefined);
-  const paragraphs = text.split(/\n\s*\n/).filter((one) => one.trim() !== '');
+  const [markdown, plain] = format === 'markdown' ? splitSignature(text) : ['', text];
+  const paragraphs = plain.split(/\n\s*\n/).filter((one) => one.trim() !== '');
   const card = `margin:0 auto;max-width:600px;background:#ffffff;border-top:6px solid ${colour ?? deep};font-family:${font}`;
   return (
     <body style={`margin:0;padding:16px 8px;background:${wash}`}>
@@ -115,6 +149,7 @@ function Letter({ text, lang, sender, colour, logo, unsubscribeUrl }: MailPage):
         </tr>
         <tr>
           <td style={`padding:24px 24px 8px;font-size:16px;line-height:1.5;color:${ink};${wrapping}`}>
+            {formatted(mailTokens(markdown).values(), { lang, deep })}
             {paragraphs.map((one, rank) => (
               <Paragraph key={rank} text={one} lang={lang} deep={deep} />
             ))}

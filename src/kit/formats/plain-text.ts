@@ -75,7 +75,7 @@ function literalSigns(text: string): string {
 }
 
 /** Keeps each line's indent, and keeps it from starting a heading or a list. */
-function literalStarts(lines: string): string {
+export function literalStarts(lines: string): string {
   return lines
     .replace(/^(?:#{1,6}|[-+*]|\d{1,9}[.)])(?=[ \t]|$)/gm, `$&${literalMark}`)
     .replace(/^(?=[ \t]+\S)/gm, literalMark);

@@ -7,6 +7,7 @@ import { Notice } from '../ui/notice.tsx';
 import { FilterEditor } from './filter-editor.tsx';
 import { lastViewAddress, lastViewCookie } from './last-view.ts';
 import type { List } from './list.ts';
+import { ownMailPath } from './list.ts';
 import { listWords } from './messages.ts';
 import { editorFrame, mainOnlyHeader, panelFrame, withoutTable } from './names.ts';
 import { panelView } from './panel.tsx';
@@ -97,6 +98,11 @@ function DoneNotices({ visit }: { visit: Visit }): VNode {
   return (
     <>
       {sent && <Notice kind="success" text={w.queued(Number(sent[0]))} />}
+      {sent && (
+        <p>
+          <a href={visit.href(ownMailPath)}>{w.followMailing}</a>
+        </p>
+      )}
       {changed && <Notice kind="success" text={w.changed(Number(changed[0]))} />}
     </>
   );

@@ -298,6 +298,9 @@ export function dataColumns<Row>(list: List<Row>): DataColumn<Row>[] {
   return list.columns.filter((one) => one !== false && one.type !== 'links');
 }
 
+/** Where its author can stop a mailing. */
+export const ownMailPath = '/mon-espace/courriels';
+
 export function mailPath(listPath: string): string {
   return `${listPath}/selection/courriel`;
 }

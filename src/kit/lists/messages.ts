@@ -83,6 +83,7 @@ export const listWords = {
   },
   invite: { fr: 'Inviter à un événement', en: 'Invite to an event' },
   write: { fr: 'Écrire à la sélection', en: 'Email selection' },
+  followMailing: { fr: 'Suivre ou arrêter l’envoi', en: 'Follow or stop the mailing' },
   queued: {
     fr: (count: number) =>
       count > 1 ? `${count} courriels sont en cours d’envoi.` : 'Le courriel est en cours d’envoi.',

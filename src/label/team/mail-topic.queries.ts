@@ -6,9 +6,7 @@ export const readingLinkTopic: MailTopic = {
   name: 'label.reading_link',
   holds: async ({ db }, { id }) => {
     const { rows } =
-      await sql`select 1 where not exists (select from label.reading_end where link_id = ${id})`.execute(
-        db,
-      );
+      await sql`select 1 where not exists (select from label.reading_end where link_id = ${id})`.execute(db);
     return rows.length > 0;
   },
 };

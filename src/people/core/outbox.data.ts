@@ -13,7 +13,7 @@ export const outboxData: DataDeclaration = {
       people: { mailbox_hash: { kind: 'mail', erase: 'delete', exported: 'rows' } },
     },
     'people.outbox_message': {
-      plain: 'state failure office_role company_id about format',
+      plain: 'state failure office_role company_id about format mailing_id',
       text: 'attachment',
       erasedText: 'subject body kept_text',
       personal: 'last_error',

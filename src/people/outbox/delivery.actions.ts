@@ -5,6 +5,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { MailError, type Mailer } from '#kit/context/mail.ts';
 import type { MailAbout } from '#kit/context/mail-topic.ts';
 import { readOnly } from '#kit/db/database.ts';
+import { type MailFormat, plainMail } from '#kit/formats/mail-markdown.ts';
 import type { RecurringTask } from '#kit/jobs/recurring-task.ts';
 import type { Log } from '#kit/ui/handle.ts';
 import { isDeadAddress } from '../mail-status/rules.ts';
@@ -35,7 +36,7 @@ interface Claimed {
   readonly createdAt: Date;
   readonly bulk: boolean;
   readonly about: readonly MailAbout[] | null;
-  readonly format: 'plain' | 'markdown' | null;
+  readonly format: MailFormat | null;
   readonly refusedAt: Date | null;
   readonly replyTo: string | null;
   readonly senderName: string;
@@ -195,7 +196,7 @@ async function hand(ctx: Ctx, mailer: Mailer, message: Claimed): Promise<MailErr
       replyTo: message.replyTo,
       subject: message.subject,
       fromName: message.senderName,
-      text: namingSender(message, message.senderName),
+      text: namingSender({ ...message, body: plainMail(message.body, message.format) }, message.senderName),
       ...(look && (await htmlPart(ctx, message, look))),
       ...(attachment && {
         attachments: [{ filename: attachment.name, content: await attachmentPdf(ctx, attachment) }],

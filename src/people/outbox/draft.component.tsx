@@ -89,7 +89,11 @@ export function draftFields(options: DraftOptions, lang: Lang): FormField<DraftV
       (text) => link !== null && usesField(text, link, fields) && 'LINK_IN_SUBJECT',
     );
   const body = (label: string, hint?: string): FormField<string> =>
-    merged(ask.long(label, { max: textMax, lines: 10, hint, isUntrimmed: true }));
+    merged(
+      ask
+        .long(label, { max: textMax, lines: 10, hint, isUntrimmed: true })
+        .askedAs(ask.markdown(label, { max: textMax, lines: 10, hint })),
+    );
   const languages = { [lang]: w.ownLang, [otherLang(lang)]: w.otherLang };
   const other = { otherSubject: subject(w.otherSubject).optional(), otherText: body(w.otherText).optional() };
   const templateTitle = ask.text(t.title, { max: 100, hint: t.titleHint, autocomplete: 'off' }).optional();
@@ -106,6 +110,7 @@ export function draftFields(options: DraftOptions, lang: Lang): FormField<DraftV
       ...ask.section(w.otherVersion, other, { kind: 'group', hint: w.otherHint, folded: true }),
       ...ask.section(t.section, { templateTitle }, { kind: 'group', folded: true }),
       act: ask.hidden(),
+      format: ask.hidden(),
       seen: ask.hidden(),
       templateSeen: ask.hidden(),
     })

@@ -8,7 +8,7 @@ import type { Viewer } from '#kit/context/viewer.ts';
 import type { Gate } from '#kit/http/route.ts';
 import { signedIn, those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
-import { addBulkMessages } from '../writes.ts';
+import { addBulkMessages, type Message } from '../writes.ts';
 import { withoutUnsubscribeUrl } from './bulk.rules.ts';
 import {
   canBeReaddressed,
@@ -113,13 +113,15 @@ export function readdressOwnMessage(
     once: null,
     events: (count) => (count > 0 ? { event: 'message.readdressed', subject: `people/message/${id}` } : []),
     work: async (tx) => {
-      const { rows } = await sql<{ subject: string; body: string; mandateId: string }>`
-        select subject, body, mandate_id as "mandateId" from people.outbox_message
+      const { rows } = await sql<
+        Pick<Message, 'subject' | 'body' | 'format' | 'about'> & { mandateId: string }
+      >`
+        select subject, body, format, about, mandate_id as "mandateId" from people.outbox_message
         where id = ${id} and ${sentUnder(viewer.mandates)} and ${canBeReaddressed} for update`.execute(tx);
       const [failed] = rows;
       if (!failed) return ok(0);
       const { body, lang } = withoutUnsubscribeUrl(failed.body);
-      const copy = { recipient, subject: failed.subject, body, from: { mandateId: failed.mandateId } };
+      const copy = { ...failed, recipient, body, from: { mandateId: failed.mandateId } };
       const queued = await addBulkMessages(tx, [copy], { publicUrl, lang, at });
       if (queued.size === 0) return refuse('UNSUBSCRIBED');
       return ok(await eraseMessages(tx, sql`id = ${id}`, at));

@@ -29,6 +29,7 @@ import {
   endingWith,
   type FirstNameOf,
   firstNameField,
+  linkingTo,
   otherLang,
   recipientFields,
 } from './merge.rules.ts';
@@ -152,7 +153,7 @@ export async function readMailing(
   const form = await postedForm(visit);
   const read = form && (await readValues(state.form, { form, lang, today: civilDay(ctx.now()) }));
   if (!read?.ok) return { ...state, typed: null };
-  const draft = withReadyTranslation(draftOf(read.value, lang), event, lang);
+  const draft = withReadyTranslation(linkingTo(visit.site.publicUrl, draftOf(read.value, lang)), event, lang);
   const ending = link ?? (read.value.paymentLink ? payment : null);
   const merged = compose(
     ending ? endingWith(draft, ending, fields) : draft,

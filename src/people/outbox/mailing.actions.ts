@@ -79,8 +79,11 @@ async function queueMessages(
   at: Date,
 ): Promise<number> {
   const { recipients, back } = audience;
+  const mailingId = newId(at);
   const isAboutRows = !event && recipients.every((one) => one.about);
-  const messages = merged.messages.map(({ recipient, subject, body, lang, ranks }) => ({
+  const messages = merged.messages.map(({ recipient, subject, body, lang, format, ranks }) => ({
+    format,
+    mailingId,
     ranks,
     recipient,
     subject,
@@ -127,7 +130,8 @@ export function sendTest(
   recipient: string | null,
 ): Promise<Result<string, Refusal>> {
   const at = ctx.now();
-  const test = ({ subject, body, lang }: MergedMessage) => ({
+  const test = ({ subject, body, lang, format }: MergedMessage) => ({
+    format,
     subject: `${mailingWords.testMark[lang]} ${subject}`,
     body,
     lang,

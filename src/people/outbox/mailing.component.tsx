@@ -1,10 +1,12 @@
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { splitSignature } from '#kit/formats/mail-markdown.ts';
+import { markdownHtml } from '#kit/formats/markdown.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { mailingWords } from './mailing.messages.ts';
 import type { Mailing } from './mailing.rules.ts';
-import { type Merged, samplesOf } from './merge.rules.ts';
+import { type Merged, type MergedMessage, samplesOf } from './merge.rules.ts';
 
 const namesShown = 10;
 
@@ -43,12 +45,24 @@ export function Preview({ lang, merged: { messages } }: { lang: Lang; merged: Me
             {w.previewFor} <bdi>{one.name}</bdi>
           </p>
           <h3 class="panel-title">{one.subject}</h3>
-          <div class="prose">
-            <TypedText text={one.body} />
-          </div>
+          <MessageBody {...one} />
         </article>
       ))}
     </section>
+  );
+}
+
+function MessageBody({ body, format }: MergedMessage): VNode {
+  const [markdown, plain] = format === 'markdown' ? splitSignature(body) : ['', body];
+  return (
+    <>
+      {markdown && (
+        <div class="prose" dangerouslySetInnerHTML={{ __html: markdownHtml(markdown, { topHeading: 4 }) }} />
+      )}
+      <div class="prose">
+        <TypedText text={plain.trim()} />
+      </div>
+    </>
   );
 }
 

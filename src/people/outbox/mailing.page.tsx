@@ -134,7 +134,12 @@ function mailingPage(
       </>
     ),
     closed,
-    hidden: { list: query, seen: mailing.version, ...(open && { templateSeen: templateVersion(open) }) },
+    hidden: {
+      list: query,
+      format: 'markdown',
+      seen: mailing.version,
+      ...(open && { templateSeen: templateVersion(open) }),
+    },
     values: typed?.values ?? { paymentLink: true, ...startingValues(visit, state) },
     // Turbo shows the answer to a form only if it is a redirection or an error, and a preview is neither.
     data: { turbo: 'false' },

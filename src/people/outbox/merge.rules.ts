@@ -1,8 +1,11 @@
 // A mailing's text, filled in for each recipient.
+
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { greetings, type MailText, withGreeting } from '#kit/base/mail-text.ts';
 import { fieldKey, fillPlaceholders, placeholdersIn } from '#kit/base/merge-fields.ts';
 import { tidyValue } from '#kit/base/text.ts';
+import { formatOf, literalValue, type MailFormat, withFullLinks } from '#kit/formats/mail-markdown.ts';
+import { asMarkdown, withoutLiteralMarks } from '#kit/formats/plain-text.ts';
 import type { MergeField, Recipient } from '#kit/lists/list.ts';
 import { greetedWithoutName, shownFirstName, withoutName } from './first-name.rules.ts';
 import type { Addressee } from './mailing.rules.ts';
@@ -25,16 +28,21 @@ export interface TypedMessage {
   readonly otherSubject: string | null;
   readonly otherText: string | null;
   readonly missing: string;
+  /** `markdown`. A form of an earlier release lacks it, and its text is plain. */
+  readonly format?: string;
 }
 
 /** With a second version, the first is in the author's language. */
 export function draftOf(typed: TypedMessage, lang: Lang): Draft {
   const { subject, text, textLang, otherSubject, otherText } = typed;
+  const syntax = typed.format === 'markdown' ? undefined : 'plain';
   const other =
-    otherSubject !== null && otherText !== null ? { subject: otherSubject, body: otherText } : null;
+    otherSubject !== null && otherText !== null
+      ? { subject: otherSubject, body: asMarkdown(otherText, syntax) }
+      : null;
   return {
     lang: !other && textLang === otherLang(lang) ? otherLang(lang) : lang,
-    main: { subject, body: text },
+    main: { subject, body: asMarkdown(text, syntax) },
     other,
     missing: (['skip', 'blank'] as const).find((one) => one === typed.missing) ?? null,
   };
@@ -59,6 +67,7 @@ export interface MergedMessage extends MailText {
   /** The language of its text, and so of its greeting, signature and link to unsubscribe. */
   readonly lang: Lang;
   readonly isOther: boolean;
+  readonly format: MailFormat;
   /** Its text asks for a first name, which is not known. */
   readonly lacksFirstName: boolean;
   /** The places in the selection of the rows that gave this text. */
@@ -172,6 +181,15 @@ export function endingWith(draft: Draft, field: MergeField, fields: readonly Mer
   return { ...draft, main: complete(draft.main), other: draft.other && complete(draft.other) };
 }
 
+/** Gives the links to this site's pages their whole address. */
+export function linkingTo(publicUrl: string, draft: Draft): Draft {
+  const complete = ({ subject, body }: MailText): MailText => ({
+    subject,
+    body: withFullLinks(body, publicUrl),
+  });
+  return { ...draft, main: complete(draft.main), other: draft.other && complete(draft.other) };
+}
+
 /** « Bonjour {nom}, » without a name reads « Bonjour, ». */
 function tidyGreeting(body: string): string {
   return body.replace(/^(\s{0,5}[\p{L} ]{0,30}\p{L}) {1,5},/u, '$1,');
@@ -187,7 +205,7 @@ function fillText(
   text: MailText,
   placeholders: ReadonlyMap<string, Placeholder | null>,
   fieldValue: (field: MergeField) => string | null,
-  lang: Lang,
+  { lang, format }: Pick<MergedMessage, 'lang' | 'format'>,
 ): Filled {
   const lacking = new Set<MergeField>();
   const isUnknownName = (inside: string): boolean => {
@@ -196,24 +214,30 @@ function fillText(
   };
   const isBlankName = (inside: string): boolean =>
     isUnknownName(inside) && !placeholders.get(inside)?.fallback;
-  const fill = (typed: string): string => {
+  const fill = (typed: string, quote = (value: string): string => value): string => {
     for (const inside of placeholdersIn(typed)) {
       const { field, fallback } = placeholders.get(inside) ?? {};
       if (field && fallback === null && !fieldValue(field)) lacking.add(field);
     }
     return fillPlaceholders(withoutName(typed, isBlankName), (inside) => {
       const { field, fallback } = placeholders.get(inside) ?? {};
-      return field ? fieldValue(field) || (fallback ?? '') : null;
+      return field ? quote(fieldValue(field) ?? '') || (fallback ?? '') : null;
     });
   };
   const [subject, body] = [withSingleBraces(text.subject), withSingleBraces(text.body)];
   const greeted = greetedWithoutName(body, isBlankName, greetings[lang].replace(',', ''));
+  const filled = format === 'markdown' ? fill(greeted, literalValue) : withoutLiteralMarks(fill(greeted));
   return {
     subject: tidyValue(fill(subject)),
-    body: withGreeting(tidyGreeting(fill(greeted)), lang),
+    body: withGreeting(tidyGreeting(filled), lang),
     lacking,
     lacksFirstName: [subject, body].flatMap(placeholdersIn).some(isUnknownName),
   };
+}
+
+/** A field may be the address of a link. */
+function typedFormat({ body }: MailText): MailFormat {
+  return formatOf(body.replace(/\]\(\{+[^{}\n]*\}+/g, '](/'));
 }
 
 /** An address that stands on several rows gets one message for each different text. */
@@ -221,18 +245,20 @@ export function merge(draft: Draft, addressees: readonly Addressee[], fields: re
   const texts = [draft.main, draft.other].flatMap((one) => (one ? [one.subject, one.body] : []));
   const typed = new Set(texts.map(withSingleBraces).flatMap(placeholdersIn));
   const placeholders = new Map([...typed].map((inside) => [inside, readPlaceholder(inside, fields)]));
+  const formats = { main: typedFormat(draft.main), other: typedFormat(draft.other ?? draft.main) };
   const messages = new Map<string, MergedMessage>();
   const gaps = new Map<MergeField, Set<string>>();
   for (const { address, name, rank, lang } of addressees) {
     const other = lang === otherLang(draft.lang) ? draft.other : null;
     const written = other ? otherLang(draft.lang) : draft.lang;
+    const format = other ? formats.other : formats.main;
     const fieldValue = (field: MergeField): string | null =>
       field.value(rank, written, address)?.trim() ?? null;
     const { subject, body, lacking, lacksFirstName } = fillText(
       other ?? draft.main,
       placeholders,
       fieldValue,
-      written,
+      { lang: written, format },
     );
     for (const field of lacking) gaps.set(field, (gaps.get(field) ?? new Set<string>()).add(name));
     if (lacking.size > 0 && draft.missing === 'skip') continue;
@@ -243,6 +269,7 @@ export function merge(draft: Draft, addressees: readonly Addressee[], fields: re
       subject,
       body,
       lang: written,
+      format,
       isOther: other !== null,
       lacksFirstName,
       ranks: [...(messages.get(key)?.ranks ?? []), rank],

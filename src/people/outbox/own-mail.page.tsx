@@ -8,12 +8,14 @@ import { byField, type DeclaredForm, declareForm } from '#kit/forms/declare-form
 import { toOne } from '#kit/forms/mailed.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import type { WorkspaceSource } from '#kit/http/workspace.ts';
+import { ownMailPath } from '#kit/lists/list.ts';
 import { type Column, DataTable } from '#kit/ui/data-table.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { addressesHiddenFromDemo, mayInvite } from '../core/demo.queries.ts';
 import { peopleWords } from '../core/messages.ts';
 import { mayKeepMandate } from '../core/permissions.ts';
+import { stopForm, waitingMailings } from '../waiting-mail/stop.page.tsx';
 import { WithAddress } from './address.component.tsx';
 import { causesQuestion } from './causes.component.ts';
 import { discardOwnMessage, readdressOwnMessage, resendOwnMessages } from './failures.actions.ts';
@@ -29,8 +31,6 @@ import {
 import { failureWords, mailWords, ownMailWords, readdressRefusals, resendRefusals } from './messages.ts';
 import { PauseNotice } from './pause.component.tsx';
 import { listHolderAddresses } from './queries.ts';
-
-export const ownMailPath = '/mon-espace/courriels';
 
 /** An author's mail that has not left: what is only delayed, what failed, and what to do about it. */
 const showOwnMail: Screen = async (visit) => {
@@ -66,6 +66,7 @@ const showOwnMail: Screen = async (visit) => {
           <Notice kind="info" role="status" text={shared.queued(Number(queued))} />
         )}
         <PauseNotice lang={lang} pause={pause} />
+        {await waitingMailings(visit)}
         {causes.length > 0 && <resendForm.Form visit={visit} thing={causes} />}
         <DataTable
           caption={shared.caption(failed.messages.length, failed.total)}
@@ -176,6 +177,7 @@ export const ownMailForm: ActScreens = {
   post: byField('act', {
     readdress: readdressForm.postOn(showOwnMail),
     discard: discardForm.postOn(showOwnMail),
+    stop: stopForm.postOn(showOwnMail),
     '': resendForm.postOn(showOwnMail),
   }),
 };

@@ -3,6 +3,7 @@ import type { Lang } from '#kit/base/i18n.ts';
 import { isId } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Role } from '#kit/context/viewer.ts';
+import { plainMail } from '#kit/formats/mail-markdown.ts';
 import { demoAccount } from '../core/demo.queries.ts';
 import type { MailAttachment } from './attachment.rules.ts';
 import { type Failure, interruptedBefore } from './delivery.rules.ts';
@@ -19,10 +20,10 @@ export interface OutboxMessage {
 
 /** The newest messages of the local outbox, without those of real accounts. Only for a demonstration: they hold links that open sessions. */
 export async function listMessages(ctx: Pick<Ctx, 'db'>, limit: number): Promise<OutboxMessage[]> {
-  return ctx.db
+  const rows = await ctx.db
     .withTables<OutboxTables>()
     .selectFrom('people.outbox_message')
-    .select(['id', 'recipient', 'subject', 'body', 'attachment', 'created_at as createdAt'])
+    .select(['id', 'recipient', 'subject', 'body', 'format', 'attachment', 'created_at as createdAt'])
     .where('confidential', '=', false)
     .where('attempts', '=', 0)
     .where('failure', 'is', null)
@@ -33,6 +34,7 @@ export async function listMessages(ctx: Pick<Ctx, 'db'>, limit: number): Promise
     .orderBy('id', 'desc')
     .limit(limit)
     .execute();
+  return rows.map(({ format, ...one }) => ({ ...one, body: plainMail(one.body, format) }));
 }
 
 /** What the mailer knows of a message: `sent` means that the mail server took it, not that somebody read it. */

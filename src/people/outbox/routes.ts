@@ -1,12 +1,12 @@
 import type { Route } from '#kit/http/route.ts';
 import { at, everybody, form, signedIn, those } from '#kit/http/route-line.ts';
-import { mailPath } from '#kit/lists/list.ts';
+import { mailPath, ownMailPath } from '#kit/lists/list.ts';
 import { mailedLists } from '#kit/lists/routes.ts';
 import { discardForm, resendForm, resendSeveral, showFailedMail } from './failures.page.tsx';
 import { mailingForm } from './mailing.page.tsx';
 import type { MailingSources } from './mailing-state.page.ts';
 import { showOutbox } from './outbox.page.tsx';
-import { ownMailForm, ownMailPath } from './own-mail.page.tsx';
+import { ownMailForm } from './own-mail.page.tsx';
 import { outboxPermissions } from './permissions.ts';
 import { unsubscribeForm } from './unsubscribe.page.ts';
 

@@ -1,4 +1,5 @@
 import type { MailAbout } from '#kit/context/mail-topic.ts';
+import type { MailFormat } from '#kit/formats/mail-markdown.ts';
 import type { PeopleTables } from '../core/tables.ts';
 import type { MailAttachment } from './attachment.rules.ts';
 import type { Failure } from './delivery.rules.ts';
@@ -9,7 +10,7 @@ export type OutboxTables = {
     erased_at: Date | null;
     bulk: boolean;
     about: MailAbout[] | null;
-    format: 'plain' | 'markdown' | null;
+    format: MailFormat | null;
     kept_text: string | null;
     reply_to: string | null;
     refused_at: Date | null;

@@ -16,6 +16,7 @@ export async function lastReminders(
     select coalesce(a.survivor_id, a.id) as id, max(m.at) as at
     from register.sent_mail as m join register.actor as a on a.id = m.actor_id
     where m.is_reminder and ${isOfYear} and ${owned(ctx, 'a')}
+      and not exists (select from people.outbox_message where id = m.message_id and failure in ('outdated', 'stopped', 'refused'))
       and m.actor_id = any(${actorIds}::uuid[] || array(select id from register.actor where survivor_id = any(${actorIds}::uuid[])))
     group by 1`.execute(ctx.db);
   return new Map(rows.map((row) => [row.id, civilDay(row.at)]));

@@ -65,11 +65,11 @@ export function saveCampaign(
       if (!read.ok) return read;
       const { year, title, message, closesOn, questions, questionnaire, titleEn, messageEn } = read.value;
       await sql`insert into register.campaign (id, territory_id, year, title, message, closes_on, questions, questionnaire,
-          title_en, message_en)
+          title_en, message_en, is_markdown)
         values (${id}, ${territoryOf(ctx)}, ${year}, ${title}, ${message}, ${closesOn}, ${JSON.stringify(questions)}::jsonb,
-          ${JSON.stringify(questionnaire)}::jsonb, ${titleEn ?? null}, ${messageEn ?? null})
+          ${JSON.stringify(questionnaire)}::jsonb, ${titleEn ?? null}, ${messageEn ?? null}, ${form.text('format') === 'markdown'})
         on conflict (id) do update set year = excluded.year, title = excluded.title, message = excluded.message,
-          title_en = excluded.title_en, message_en = excluded.message_en,
+          title_en = excluded.title_en, message_en = excluded.message_en, is_markdown = excluded.is_markdown,
           closes_on = excluded.closes_on, questions = excluded.questions, questionnaire = excluded.questionnaire`.execute(
         tx,
       );

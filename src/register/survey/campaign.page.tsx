@@ -89,7 +89,15 @@ function campaignQuestions(lang: Lang): Question[] {
     { kind: 'text', name: 'title', label: w.name, hint: w.nameHint, maxlength: 150 },
     { kind: 'number', name: 'year', label: w.year, hint: w.yearHint },
     { kind: 'day', name: 'closesOn', label: w.closesOn },
-    { kind: 'long', name: 'message', label: w.message, hint: w.messageHint, lines: 6, maxlength: 5000 },
+    {
+      kind: 'long',
+      name: 'message',
+      label: w.message,
+      hint: w.messageHint,
+      lines: 6,
+      maxlength: 5000,
+      markdown: true,
+    },
     {
       kind: 'group',
       name: 'english',
@@ -98,7 +106,15 @@ function campaignQuestions(lang: Lang): Question[] {
       folded: true,
       questions: [
         { kind: 'text', name: 'titleEn', label: w.titleEn, maxlength: 150, optional: true },
-        { kind: 'long', name: 'messageEn', label: w.messageEn, lines: 6, maxlength: 5000, optional: true },
+        {
+          kind: 'long',
+          name: 'messageEn',
+          label: w.messageEn,
+          lines: 6,
+          maxlength: 5000,
+          optional: true,
+          markdown: true,
+        },
       ],
     },
   ];
@@ -150,7 +166,7 @@ export const campaignForm: ActScreens = actScreens({
         ...(stored ? [{ path: campaignPath(stored, 'invitations'), label: stored.title }] : []),
       ],
       questions: campaignQuestions(visit.lang),
-      hidden: copied && { copie: copied.id },
+      hidden: { format: 'markdown', ...(copied && { copie: copied.id }) },
       values: stored ? undefined : suggestedValues(visit, copied, all),
       saved: stored ? campaignValues(stored) : undefined,
       button: w.save,

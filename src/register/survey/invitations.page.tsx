@@ -6,7 +6,7 @@ import type { List } from '#kit/lists/list.ts';
 import { listView } from '#kit/lists/list-view.tsx';
 import { stateChoices } from '#kit/lists/states.ts';
 import { page } from '#kit/ui/page.tsx';
-import { messageStates, unsubscribedAmong } from '#people/public.ts';
+import { mailStatusesOf, messageStates, wasDropped } from '#people/public.ts';
 import { contactWords } from '../contacts/messages.ts';
 import { campaignFrame, loadCampaign } from './campaign.page.tsx';
 import { campaignPath } from './campaign.rules.ts';
@@ -30,14 +30,16 @@ async function withStates({ ctx }: Visit, all: readonly Invitation[]): Promise<I
     ctx,
     all.flatMap((one) => one.messageId ?? []),
   );
-  const refusing = await unsubscribedAmong(
+  const refusing = await mailStatusesOf(
     ctx,
     all.flatMap((one) => one.email ?? []),
   );
   const stateOf = (one: Invitation): InvitationRow['state'] => {
     if (one.isRevoked) return 'revoked';
     if (one.hasAnswered) return 'answered';
-    if (refusing.has(one.email ?? '')) return 'unsubscribed';
+    const refusal = refusing.get(one.email ?? '');
+    if (refusal) return refusal.status === 'dead' ? 'failed' : 'unsubscribed';
+    if (wasDropped(messages.get(one.messageId ?? '')?.failure)) return 'unsent';
     if (messages.get(one.messageId ?? '')?.failed) return 'failed';
     return one.sentAt ? 'sent' : 'unsent';
   };

@@ -1,7 +1,10 @@
 // A survey's title and mail, in the language of whoever answers it.
+
 import { inLang, type Lang, readyOrTyped } from '#kit/base/i18n.ts';
 import type { MailText } from '#kit/base/mail-text.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { formatOf, literalValue, type MailFormat, withFullLinks } from '#kit/formats/mail-markdown.ts';
+import { withoutLiteralMarks } from '#kit/formats/plain-text.ts';
 import { languageOf } from '../imports/proposals/summaries.rules.ts';
 import { campaignWords, mailWords } from './messages.ts';
 import type { Campaign } from './questions.rules.ts';
@@ -21,14 +24,15 @@ interface SurveyMail {
 }
 
 /** Where the team's text has no version in the reader's language, the usual one comes first and the team's follows the link. */
-export function surveyMail(campaign: Campaign, mail: SurveyMail): MailText {
+export function surveyMail(campaign: Campaign, mail: SurveyMail): MailText & { readonly format: MailFormat } {
   const { lang, authorLang, company, url, signature, isReminder } = mail;
   const w = inLang(mailWords, lang);
   const { usualMessage, usualName } = campaignWords;
   const isForeign = (text: string): boolean => lang !== authorLang && languageOf(text) !== lang;
   const typed = campaign.message.replaceAll('\r\n', '\n');
   const message = (lang === 'en' && campaign.messageEn) || readyOrTyped(typed, [usualMessage])[lang];
-  const link = `${w.link(company, formatPartialDate(campaign.closesOn, lang))}\n${url}`;
+  const format = formatOf(message);
+  const link = `${w.link(literalValue(company), formatPartialDate(campaign.closesOn, lang))}\n${url}`;
   const paragraphs =
     message === typed && isForeign(typed)
       ? [usualMessage[lang], link, w.personal, '---', typed]
@@ -36,8 +40,11 @@ export function surveyMail(campaign: Campaign, mail: SurveyMail): MailText {
   const ownTitle = titleIn(campaign, lang);
   const title =
     ownTitle === campaign.title && isForeign(ownTitle) ? usualName[lang](campaign.year) : ownTitle;
+  const text = paragraphs.join('\n\n');
+  const body = format === 'markdown' ? withFullLinks(text, new URL(url).origin) : withoutLiteralMarks(text);
   return {
     subject: isReminder ? w.reminder(title) : title,
-    body: [...paragraphs, `-- \n${signature}`].join('\n\n'),
+    body: `${body}\n\n-- \n${signature}`,
+    format,
   };
 }

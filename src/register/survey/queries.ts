@@ -1,6 +1,7 @@
 import { type RawBuilder, sql } from 'kysely';
 import { isId } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { asMarkdown } from '#kit/formats/plain-text.ts';
 import type { Questionnaire } from '#kit/questionnaire/definition.ts';
 import { hasSecret, undoDays } from '#people/public.ts';
 import { surveyLinkKind } from '../core/link-kinds.rules.ts';
@@ -12,13 +13,18 @@ import type { Campaign, Values } from './questions.rules.ts';
 /** The latest year first. */
 export async function readCampaigns(ctx: Reader): Promise<Campaign[]> {
   const { rows } = await sql<
-    Omit<Campaign, 'questionnaire'> & { questions: QuestionRow[]; questionnaire: Questionnaire | null }
+    Omit<Campaign, 'questionnaire'> & {
+      questions: QuestionRow[];
+      questionnaire: Questionnaire | null;
+      isMarkdown: boolean | null;
+    }
   >`
     select id, year, title, message, title_en as "titleEn", message_en as "messageEn",
-      closes_on::text as "closesOn", questions, questionnaire
+      closes_on::text as "closesOn", questions, questionnaire, is_markdown as "isMarkdown"
     from register.campaign where ${owned(ctx)} order by year desc`.execute(ctx.db);
-  return rows.map((row) => ({
+  return rows.map(({ isMarkdown, ...row }) => ({
     ...row,
+    message: asMarkdown(row.message, isMarkdown ? undefined : 'plain'),
     questionnaire: row.questionnaire ?? questionnaireOfRows(row.questions),
   }));
 }
