@@ -10,6 +10,7 @@ import { markFrench } from '../http/french-texts.ts';
 import { type Confirmation, confirmationOf, savedCookieRemoval } from '../http/just-saved.ts';
 import { frameWords } from '../http/messages.ts';
 import { drawnVersion, isAnnounced } from '../http/stream.ts';
+import { withTermsExplained } from '../http/terms.ts';
 import { frenchSpaces, wholeArticles } from '../http/typography.ts';
 import type { NavLink, Visit } from '../http/visit.ts';
 import { sections } from '../http/workspace-sections.ts';
@@ -85,7 +86,8 @@ export function page(visit: Visit, given: PageOptions): Response {
     return new Response(null, { status: 303, headers: { location: list.redirect } });
   const options: DrawnOptions = { ...given, ...list };
   const confirmation = confirmationOf(visit);
-  const markup = markupOf(visit, options, confirmation);
+  const drawn = markupOf(visit, options, confirmation);
+  const markup = options.frame === 'hall' ? drawn : withTermsExplained(drawn, visit.lang);
   const spaced = visit.lang === 'fr' ? frenchSpaces(markup) : withFrenchMarked(visit, markup);
   const response = new Response(`<!doctype html>${wholeArticles(spaced)}`, {
     status: options.status ?? 200,

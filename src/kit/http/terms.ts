@@ -1,0 +1,66 @@
+// Legal abbreviations come from hundreds of messages and citations, so they are explained once, on the finished page.
+import type { Lang, Said } from '../base/i18n.ts';
+
+const terms: readonly { readonly pattern: RegExp; readonly meaning: Said }[] = [
+  {
+    pattern: /\bCGCT\b/,
+    meaning: {
+      fr: 'CGCT\u00a0: code général des collectivités territoriales.',
+      en: 'CGCT: the French code of local government law.',
+    },
+  },
+  {
+    // Not in a name written in capitals.
+    pattern: /@CTES\b|(?<![A-Z]{2} )\bACTES\b(?! [A-Z]{2})/,
+    meaning: {
+      fr: 'ACTES\u00a0: le service de l’État qui transmet les actes à la préfecture.',
+      en: 'ACTES: the State’s service for sending resolutions to the préfecture.',
+    },
+  },
+  {
+    pattern: /\b[Dd]e minimis\b/,
+    meaning: {
+      fr: 'De minimis\u00a0: petites aides publiques que l’Union européenne dispense d’autorisation, sous un plafond par entreprise.',
+      en: 'De minimis: small public aid that needs no EU approval, up to a ceiling for each company.',
+    },
+  },
+];
+
+const tagAndText = /<(\/?)([\w-]+)[^>"]*(?:"[^"]*"[^>"]*)*>([^<]*)/g;
+const unread = new Set(['script', 'style', 'textarea', 'code']);
+
+/** Where the attributes of the first unfolded paragraph with the term begin; `end` if it is only elsewhere; null if it is in no text. */
+function placeOf(pattern: RegExp, main: string): number | 'end' | null {
+  if (!pattern.test(main)) return null;
+  let folds = 0;
+  let paragraph: number | null = null;
+  let isUsed = false;
+  for (const match of main.matchAll(tagAndText)) {
+    const [, closing, name = '', text = ''] = match;
+    if (name === 'details') folds += closing ? -1 : 1;
+    if (name === 'p') paragraph = closing ? null : match.index + '<p'.length;
+    if ((!closing && unread.has(name)) || !pattern.test(text)) continue;
+    if (folds === 0 && paragraph !== null) return paragraph;
+    isUsed = true;
+  }
+  return isUsed ? 'end' : null;
+}
+
+/**
+ * Explains each term under the first paragraph that uses it, or else at the foot of the page. The style sheet shows the
+ * attribute, so that a quoted or typed text is copied as it was written.
+ */
+export function withTermsExplained(markup: string, lang: Lang): string {
+  const start = markup.indexOf('<main');
+  const end = markup.lastIndexOf('</main>');
+  if (start === -1) return markup;
+  let main = markup.slice(start, end);
+  for (const { pattern, meaning } of terms) {
+    const place = placeOf(pattern, main);
+    if (place === null) continue;
+    const attribute = ` data-term="${meaning[lang]}"`;
+    if (place === 'end' || main.startsWith(' data-term=', place)) main += `<p${attribute}></p>`;
+    else main = main.slice(0, place) + attribute + main.slice(place);
+  }
+  return markup.slice(0, start) + main + markup.slice(end);
+}
