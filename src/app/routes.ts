@@ -63,6 +63,7 @@ import { placeDesk } from '#outreach/review/list.page.tsx';
 import { placeRoutes } from '#outreach/review/routes.ts';
 import { outreachRoutes } from '#outreach/routes.ts';
 import { handoverRoutes } from '#people/handover/routes.ts';
+import { readableNames } from '#people/mandates/names.page.ts';
 import type { IdentityProvider } from '#people/oidc/provider.rules.ts';
 import { mailingRoutes } from '#people/outbox/routes.ts';
 import { peopleRoutes } from '#people/routes.ts';
@@ -101,7 +102,7 @@ const steady = { steady: true } as const;
 const fixedRoutes: readonly Route[] = [
   at('GET', '/en-direct', everybody(), streamLive),
   at('GET', `${jobsPath}/:id`, everybody(), showJob),
-  at('GET', '/journal', everybody(), showJournal),
+  at('GET', '/journal', everybody(), (visit) => showJournal(visit, readableNames)),
   at('GET', '/journal/verification', everybody(), showVerification),
   ...checkpointRoutes,
   ...evidenceRoutes,

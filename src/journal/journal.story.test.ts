@@ -1,9 +1,12 @@
 import assert from 'node:assert/strict';
 import { sql } from 'kysely';
+import { exampleId } from '#kit/base/ids.ts';
 import { ok, refuse } from '#kit/base/result.ts';
-import { onEmpty, type World } from '../../test/harness/world.ts';
+import { storedRow, storedRows } from '../../test/harness/stored.ts';
+import { onEmpty, story, type World } from '../../test/harness/world.ts';
 import { verifyJournal } from './chain.queries.ts';
 import { record } from './record.ts';
+import { actionText } from './sentences/messages.ts';
 
 async function actThreeTimes(world: World): Promise<void> {
   for (const number of [1, 2, 3]) {
@@ -27,6 +30,31 @@ onEmpty('every act leaves a row, and the chain holds', async (world) => {
   assert.equal(verdict.rows, 3n);
   const page = await world.visitor().get('/journal');
   assert.match(page.text, /thing\.done/);
+});
+
+story('entries are sentences, which name their author only to those who may read the name', async (world) => {
+  const kinds = (await storedRows(world, 'journal.entry')).map((row) => String(row['event']));
+  assert.deepEqual(
+    [...new Set(kinds)].filter((kind) => !actionText(kind, 'fr')),
+    [],
+  );
+  const actAs = async (mandate: string, subject: string): Promise<string> => {
+    const mandateId = exampleId(`mandate/${mandate}`);
+    const id = String((await storedRow(world, 'people.mandate', { id: mandateId }))['person_id']);
+    const ctx = { ...world.ctx, author: { kind: 'person', id, mandateId } } as const;
+    await record(ctx, { event: 'note.added', subject }, async () => ok(null));
+    return String((await storedRow(world, 'people.person', { id }))['name']);
+  };
+  const clerk = await actAs('council-secretariat', 'test/thing/1');
+  const expert = await actAs('expert-2', 'test/thing/2');
+  await actAs('expert-2', 'label/review/1');
+  const path = '/journal?sujet=test';
+  (await world.visitor().get(path)).shows(actionText('note.added', 'fr') ?? '?').lacks(clerk, expert);
+  (await (await world.enter('mandate/territory-lead')).get(path)).lacks(clerk, expert);
+  (await (await world.enter('mandate/auditor')).get(path)).shows(clerk).lacks(expert);
+  const administrator = await world.enter('mandate/administrator');
+  (await administrator.get(path)).shows(clerk, expert);
+  (await administrator.get('/journal?sujet=label/review')).lacks(expert);
 });
 
 onEmpty('a refused act leaves nothing behind, neither row nor write', async (world) => {

@@ -22,7 +22,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'questionnaire',
   ],
 
-  journal: ['checkpoints', 'scheduler'],
+  journal: ['sentences', 'checkpoints', 'scheduler'],
 
   people: [
     'core',
