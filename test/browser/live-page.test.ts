@@ -115,7 +115,8 @@ test('a vote that interrupts a half-read refresh raises no error', async () => {
 test('what is typed or unfolded stays while others act, until it is sent', async () => {
   const secretariat = await street.silently('council-secretariat');
   await secretariat.opens(`${sitting}/secretariat`);
-  const bulk = secretariat.part('Répétition : simuler les arrivées');
+  await secretariat.unfolds('simuler les arrivées');
+  const bulk = secretariat.page.locator('#desk-attendance');
   await secretariat.writes('Du siège', '64', bulk);
   await secretariat.writes('au siège', '124', bulk);
   await president.presses('Annuler le scrutin du point 1');
@@ -133,6 +134,7 @@ test('what is typed or unfolded stays while others act, until it is sent', async
 test('an act sent in the wake of others is neither dropped, nor its refusal', async () => {
   const secretariat = await street.silently('council-secretariat');
   await secretariat.opens(`${sitting}/secretariat`);
+  await secretariat.unfolds('Liste des membres');
   const refused = president.page.getByRole('alert');
   for (let round = 0; round < 4; round += 1) {
     await president.presses('Suspendre la séance');

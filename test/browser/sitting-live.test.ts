@@ -85,6 +85,7 @@ test('a refusal stays on the page that refreshes itself, until the next act', as
   await press(secretariat, 'Noter le départ du groupe 1 (fictif)');
   await press(president, 'Constater le défaut de quorum au point 1');
   await president.getByRole('alert').waitFor();
+  await secretariat.locator('#presence-search').fill('siege 5');
   await press(secretariat, 'Arrivée du siège 5');
   await president.getByText('37 présents', { exact: true }).waitFor();
   assert.equal(await president.getByRole('alert').count(), 1);

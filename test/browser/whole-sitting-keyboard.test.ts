@@ -44,6 +44,7 @@ test('proxy, interest, modes, two voices and a secret ballot, by keyboard alone'
   await secretariat.walker.reads('En vigueur');
   await member.walker.reads(/Vous détenez le pouvoir du siège 100/);
 
+  await unfolds(secretariat, 'Ajouter une déclaration');
   await secretariat.keys.picks('Membre', '12', secretariat.walker.part('Intérêts déclarés'));
   await secretariat.keys.ticks('radio', 'Intérêt personnel à l’affaire');
   await secretariat.keys.enters('button', 'Enregistrer cette déclaration');
@@ -108,6 +109,7 @@ test('a secret ballot, asked for by a third and confirmed, by keyboard alone', a
 
 async function arrives({ walker, keys }: Hand, seat: string): Promise<void> {
   await walker.heading('Secrétariat de séance');
+  await unfolds({ walker, keys }, 'simuler les arrivées');
   await keys.types('Du siège', seat);
   await keys.types('au siège', seat);
   await keys.enters('button', 'Noter l’arrivée de ces membres');

@@ -30,10 +30,15 @@ export function InterestsPanel({ visit, sitting, children }: VoicesPanel) {
   const day = dayOf({ visit, sitting });
   return (
     <Panel id="interests" title={w.interests}>
-      <p>
-        {w.interestsLead} {isAfterReform(day) && w.silentPresence}
-      </p>
-      <WithdrawalRules visit={visit} sitting={sitting} />
+      <details>
+        <summary>{w.whoWithdraws}</summary>
+        <div class="stack">
+          <p>
+            {w.interestsLead} {isAfterReform(day) && w.silentPresence}
+          </p>
+          <WithdrawalRules visit={visit} sitting={sitting} />
+        </div>
+      </details>
       <DeclarationsToReview visit={visit} sitting={sitting} />
       <RapporteurWarnings lang={visit.lang} sitting={sitting} items={sitting.items.filter(isOpen)} />
       {declared.length === 0 && <p>{w.noInterest}</p>}
@@ -109,7 +114,6 @@ export function ItemChairs({ visit, sitting, children }: VoicesPanel) {
   const w = inLang(voiceWords, visit.lang);
   return (
     <Panel id="chairs" title={w.chairs}>
-      <p>{w.chairsLead}</p>
       <ul>
         {sitting.items.map((item) => (
           <li key={item.id}>

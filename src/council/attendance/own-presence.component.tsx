@@ -3,6 +3,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { formatHour } from '#kit/dates/instant.ts';
 import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
 import type { Visit } from '#kit/http/visit.ts';
+import { Fold } from '#kit/ui/fold.tsx';
 import { substituteWords } from '../members/substitutes.messages.ts';
 import type { SeatNow, SittingNow } from '../model/sitting.rules.ts';
 import { sittingIsOver } from '../model/sitting-state.rules.ts';
@@ -17,10 +18,7 @@ export function PresenceCodeDesk({ visit, sitting, code }: SittingProps & { code
   const w = inLang(debateWords, visit.lang);
   if (sittingIsOver(sitting.state) || sitting.state === 'drafted') return null;
   return (
-    <section class="panel stack" data-gap="small" aria-labelledby="presence-code">
-      <h2 class="panel-title" id="presence-code">
-        {w.codeTitle}
-      </h2>
+    <Fold title={w.codeTitle} compact>
       {code ? (
         <>
           <p class="presence-code">{code}</p>
@@ -38,7 +36,7 @@ export function PresenceCodeDesk({ visit, sitting, code }: SittingProps & { code
       <p class="muted">
         <small>{w.drawCodeHint}</small>
       </p>
-    </section>
+    </Fold>
   );
 }
 

@@ -3,7 +3,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { formatHour } from '#kit/dates/instant.ts';
 import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
 import type { Visit } from '#kit/http/visit.ts';
-import { Panel } from '../core/panel.component.tsx';
+import { Fold } from '#kit/ui/fold.tsx';
 import { substituteWords } from '../members/substitutes.messages.ts';
 import { keepsProxy, proxiesInForce } from '../model/item-voices.rules.ts';
 import { nameOfSeat, seatName } from '../model/seat-names.rules.ts';
@@ -18,10 +18,15 @@ interface TableProps extends SittingProps {
   readonly group: number | null;
   /** Ids of seats. */
   readonly excused: ReadonlySet<string>;
+  /** The list's filter. */
+  readonly children: ComponentChildren;
 }
 
+/** A longer list is folded until a name is typed. */
+const unfoldedMax = 12;
+
 /** Every member with a box to tick, their presence and one button: arrival or departure. `group` is the rank of the group shown, or null. */
-export function PresenceTable({ visit, sitting, group, excused }: TableProps) {
+export function PresenceTable({ visit, sitting, group, excused, children }: TableProps) {
   const w = inLang(deskWords, visit.lang);
   const shown = sitting.groups.filter((one) => group === null || one.rank === group);
   const seats = sitting.seats.filter((seat) => shown.some((one) => one.id === seat.groupId));
@@ -39,46 +44,49 @@ export function PresenceTable({ visit, sitting, group, excused }: TableProps) {
       action={visit.href(`/conseil/seances/${sitting.slug}/presences${filterOf(group)}`)}
     >
       <IdempotencyKey visit={visit} />
-      {seats.some((seat) => seat.substitute) && !sittingIsOver(sitting.state) && (
-        <p>{substituteWords.seatSubstituteHint[visit.lang]}</p>
-      )}
-      {!closed && (
-        <div class="row" data-gap="small">
-          <Bulk kind="arrived" of="ticked" label={w.tickedArrive} />
-          {group === null && <Bulk kind="arrived" of="others" label={w.othersArrive} />}
-          {present > 0 && <Bulk kind="left" of="ticked" label={w.tickedLeave} />}
-          {seats.some((seat) => seat.since === null) && (
-            <Bulk kind="excused" of="yes" label={w.tickedExcused} />
-          )}
-          {seats.some(isExcused) && <Bulk kind="excused" of="no" label={w.tickedUnexcused} />}
-        </div>
-      )}
       <NameSearch lang={visit.lang} id="presence-search" rows=".presence tbody tr" />
-      <section class="table-scroll" aria-labelledby="presence" tabindex={0}>
-        <table class="table presence" data-density="dense">
-          <caption id="presence">{w.seatsCaption(present, seats.length)}</caption>
-          <thead>
-            <tr>
-              <th scope="col">{w.member}</th>
-              <th scope="col">{w.state}</th>
-              <th scope="col">{w.note}</th>
-            </tr>
-          </thead>
-          <tbody>
-            {seats.map((seat) => (
-              <SeatRow
-                key={seat.id}
-                visit={visit}
-                seat={seat}
-                group={shown.find((one) => one.id === seat.groupId)?.name ?? ''}
-                closed={closed}
-                holder={holderOf(seat)}
-                isExcused={isExcused(seat)}
-              />
-            ))}
-          </tbody>
-        </table>
-      </section>
+      <Fold title={w.memberList} open={group !== null || seats.length <= unfoldedMax} compact>
+        {children}
+        {seats.some((seat) => seat.substitute) && !sittingIsOver(sitting.state) && (
+          <p>{substituteWords.seatSubstituteHint[visit.lang]}</p>
+        )}
+        <section class="table-scroll" aria-labelledby="presence" tabindex={0}>
+          <table class="table presence" data-density="dense">
+            <caption id="presence">{w.seatsCaption(present, seats.length)}</caption>
+            <thead>
+              <tr>
+                <th scope="col">{w.member}</th>
+                <th scope="col">{w.state}</th>
+                <th scope="col">{w.note}</th>
+              </tr>
+            </thead>
+            <tbody>
+              {seats.map((seat) => (
+                <SeatRow
+                  key={seat.id}
+                  visit={visit}
+                  seat={seat}
+                  group={shown.find((one) => one.id === seat.groupId)?.name ?? ''}
+                  closed={closed}
+                  holder={holderOf(seat)}
+                  isExcused={isExcused(seat)}
+                />
+              ))}
+            </tbody>
+          </table>
+        </section>
+        {!closed && (
+          <div class="row" data-gap="small">
+            <Bulk kind="arrived" of="ticked" label={w.tickedArrive} />
+            {group === null && <Bulk kind="arrived" of="others" label={w.othersArrive} />}
+            {present > 0 && <Bulk kind="left" of="ticked" label={w.tickedLeave} />}
+            {seats.some((seat) => seat.since === null) && (
+              <Bulk kind="excused" of="yes" label={w.tickedExcused} />
+            )}
+            {seats.some(isExcused) && <Bulk kind="excused" of="no" label={w.tickedUnexcused} />}
+          </div>
+        )}
+      </Fold>
     </form>
   );
 }
@@ -179,7 +187,7 @@ export function BulkPresence({ visit, sitting }: SittingProps) {
   const w = inLang(deskWords, visit.lang);
   const action = visit.href(`/conseil/seances/${sitting.slug}/presences`);
   return (
-    <Panel id="bulk" title={w.bulkTitle}>
+    <Fold title={w.bulkTitle} open={sitting.state === 'convened'} compact>
       <p>{w.bulkHint}</p>
       <form method="post" action={action}>
         <IdempotencyKey visit={visit} />
@@ -208,7 +216,7 @@ export function BulkPresence({ visit, sitting }: SittingProps) {
           <Bulk kind="left" of="range" label={w.rangeLeaves} />
         </div>
       </form>
-    </Panel>
+    </Fold>
   );
 }
 

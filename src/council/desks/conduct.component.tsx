@@ -194,6 +194,8 @@ interface ConductProps {
   readonly sitting: SittingNow;
   /** The clerk's form for a whole vote is on the page: the other ways to vote are folded. */
   readonly hasVoteForm?: boolean;
+  /** Shows the buttons of the next item only, once it can be opened. */
+  readonly foldsAgenda?: boolean;
 }
 
 const sittingNouns: Readonly<Record<SittingEvent, string>> = {
@@ -207,7 +209,7 @@ const sittingNouns: Readonly<Record<SittingEvent, string>> = {
 };
 
 /** Everything that runs a sitting: the sitting, the item under discussion, who speaks, the ballot, the agenda. */
-export function Conduct({ visit: request, sitting, hasVoteForm = false }: ConductProps) {
+export function Conduct({ visit: request, sitting, hasVoteForm = false, foldsAgenda = false }: ConductProps) {
   const visit = fromDesk(request);
   const w = inLang(deskWords, visit.lang);
   const item = currentItem(sitting);
@@ -240,7 +242,9 @@ export function Conduct({ visit: request, sitting, hasVoteForm = false }: Conduc
             items={sitting.items}
             acts={(one) =>
               sitting.state !== 'cancelled' &&
-              one.state === 'scheduled' && <ScheduledActs visit={visit} sitting={sitting} item={one} />
+              one.state === 'scheduled' && (
+                <ScheduledActs visit={visit} sitting={sitting} item={one} foldsAgenda={foldsAgenda} />
+              )
             }
           />
         </section>
@@ -249,12 +253,26 @@ export function Conduct({ visit: request, sitting, hasVoteForm = false }: Conduc
   );
 }
 
-function ScheduledActs({ visit, sitting, item }: ConductProps & { item: ItemNow }) {
+function ScheduledActs({ visit, sitting, item, foldsAgenda }: ConductProps & { item: ItemNow }) {
+  const next = currentItem(sitting) ?? sitting.items.find((one) => one.state === 'scheduled');
+  const isNext = sitting.state === 'opened' && next?.id === item.id;
+  const acts = (
+    <>
+      <ItemActs visit={visit} sitting={sitting} item={item} />
+      <AmendmentsDesk visit={visit} sitting={sitting} item={item} />
+    </>
+  );
   return (
     <>
       <QuorumFoundLine lang={visit.lang} sitting={sitting} item={item} />
-      <ItemActs visit={visit} sitting={sitting} item={item} />
-      <AmendmentsDesk visit={visit} sitting={sitting} item={item} />
+      {foldsAgenda && !isNext ? (
+        <details open={item.amendments.length > 0}>
+          <summary>{deskWords.itemActions[visit.lang](item.rank)}</summary>
+          {acts}
+        </details>
+      ) : (
+        acts
+      )}
     </>
   );
 }

@@ -1,4 +1,4 @@
-import type { ComponentChildren } from 'preact';
+import type { ComponentChildren, VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import type { Result } from '#kit/base/result.ts';
 import { redirect } from '#kit/http/answers.ts';
@@ -103,7 +103,8 @@ export async function drawSecretariat(
   ]);
   const choice = await chairChoiceOf(visit, sitting, true);
   const toEnter = itemToEnter(visit, sitting);
-  const isOver = sittingIsOver(sitting.state);
+  const isAttendanceFirst = sitting.state === 'convened';
+  const attendance = <Attendance visit={visit} sitting={sitting} excused={excused} code={code} />;
   const w = inLang(deskWords, visit.lang);
   return page(visit, {
     title: w.secretariatTitle,
@@ -118,7 +119,8 @@ export async function drawSecretariat(
         </div>
         <RefusalNotice lang={visit.lang} refusals={refusals} />
         <div class="clerk-desk">
-          <div class="stack">
+          {isAttendanceFirst && attendance}
+          <div class="stack" id="desk-meeting">
             <LastResult visit={visit} sitting={sitting} />
             <RolesToRecord visit={visit} roles={roles} />
             {toEnter ? (
@@ -127,29 +129,35 @@ export async function drawSecretariat(
               <NextWithoutCount visit={visit} sitting={sitting} />
             )}
             <ChairPanel visit={visit} choice={choice} />
-            <Conduct visit={visit} sitting={sitting} hasVoteForm={toEnter !== null} />
+            <Conduct visit={visit} sitting={sitting} hasVoteForm={toEnter !== null} foldsAgenda />
           </div>
-          <div class="stack">
-            <section class="stack" data-gap="small" aria-labelledby="presences">
-              <h2 id="presences">{w.presence}</h2>
-              {!isOver && <GroupPresence visit={visit} sitting={sitting} />}
-              {sitting.standing === 'rehearsal' && !isOver && (
-                <BulkPresence visit={visit} sitting={sitting} />
-              )}
-              <GroupFilter visit={visit} sitting={sitting} />
-              <PresenceTable
-                visit={visit}
-                sitting={sitting}
-                group={groupShown(visit, sitting)}
-                excused={excused}
-              />
-            </section>
-            <PresenceCodeDesk visit={visit} sitting={sitting} code={code} />
-          </div>
+          {!isAttendanceFirst && attendance}
         </div>
       </>
     ),
   });
+}
+
+interface AttendanceProps {
+  readonly visit: Visit;
+  readonly sitting: SittingNow;
+  readonly excused: ReadonlySet<string>;
+  readonly code: string | null;
+}
+
+function Attendance({ visit, sitting, excused, code }: AttendanceProps): VNode {
+  const isOver = sittingIsOver(sitting.state);
+  return (
+    <section class="stack" data-gap="small" id="desk-attendance" aria-labelledby="presences">
+      <h2 id="presences">{deskWords.presence[visit.lang]}</h2>
+      {!isOver && <GroupPresence visit={visit} sitting={sitting} />}
+      <PresenceTable visit={visit} sitting={sitting} group={groupShown(visit, sitting)} excused={excused}>
+        <GroupFilter visit={visit} sitting={sitting} />
+      </PresenceTable>
+      {sitting.standing === 'rehearsal' && !isOver && <BulkPresence visit={visit} sitting={sitting} />}
+      <PresenceCodeDesk visit={visit} sitting={sitting} code={code} />
+    </section>
+  );
 }
 
 function GroupFilter({ visit, sitting }: { visit: Visit; sitting: SittingNow }) {

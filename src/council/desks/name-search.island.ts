@@ -21,6 +21,7 @@ function filter({ target }: Event): void {
       const name = plainWords((row.querySelector('th, legend') ?? row).textContent ?? '');
       row.hidden = !typed.every((word) => name.includes(word));
     }
+    if (typed.length > 0) rows[0]?.closest('details')?.setAttribute('open', '');
     const count = rows.filter((row) => !row.hidden).length;
     showNoMatch(box, typed.length > 0 && count === 0);
     if (box === target && typed.length > 0) announceMatches(count);

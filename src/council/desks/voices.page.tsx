@@ -1,5 +1,7 @@
 import { inLang } from '#kit/base/i18n.ts';
+import { hasRefusedForm } from '#kit/forms/page-forms.tsx';
 import { redirect } from '#kit/http/answers.ts';
+import { isResuming } from '#kit/http/expired-sign-in.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { InterestsPanel, ItemChairs } from '../attendance/interests.component.tsx';
 import { endProxy } from '../attendance/proxies.actions.ts';
@@ -40,27 +42,35 @@ async function drawVoices(from: Visit, refusals: readonly Refused[], status: num
   );
   // While an item is discussed, members ask for a ballot aloud: what is noted next comes first.
   const discussed = currentItem(sitting)?.state === 'under_discussion';
+  const isProxyReturned = isResuming(from) || (hasRefusedForm(from) && from.path === visit.path);
   return deskPage(visit, sitting, {
     title: w.title,
     lead: w.lead,
     refusals,
     status,
     body: (
-      <>
-        {discussed && requests}
-        <ProxiesPanel {...given}>
-          <proxyForm.Form {...form} />
-        </ProxiesPanel>
-        <InterestsPanel {...given}>
-          {itemsToReassign(sitting).length > 0 && <rapporteurForm.Form {...form} />}
-          <interestForm.Form {...form} />
-        </InterestsPanel>
-        {!discussed && requests}
-        <ItemChairs {...given}>
-          <chairForm.Form visit={visit} thing={choice} />
-        </ItemChairs>
-        <ItemKinds {...given} />
-      </>
+      <div class="clerk-desk">
+        <div class="stack">
+          {discussed && requests}
+          <ProxiesPanel {...given}>
+            <details open={!discussed || isProxyReturned}>
+              <summary>{w.addProxy}</summary>
+              <proxyForm.Form {...form} />
+            </details>
+          </ProxiesPanel>
+        </div>
+        <div class="stack">
+          <InterestsPanel {...given}>
+            {itemsToReassign(sitting).length > 0 && <rapporteurForm.Form {...form} />}
+            <interestForm.Form {...form} folded={w.addInterest} />
+          </InterestsPanel>
+          {!discussed && requests}
+          <ItemChairs {...given}>
+            <chairForm.Form visit={visit} thing={choice} folded={w.otherChair} intro={w.chairsLead} />
+          </ItemChairs>
+          <ItemKinds {...given} />
+        </div>
+      </div>
     ),
   });
 }
@@ -111,7 +121,6 @@ export function ItemKinds({ visit, sitting }: VoicesPanel) {
   const special = sitting.items.filter((item) => item.kind !== 'deliberation');
   return (
     <Panel id="kinds" title={w.kinds}>
-      <p>{w.kindsLead}</p>
       <ul>
         {special.map((item) => (
           <li key={item.id}>
@@ -121,7 +130,9 @@ export function ItemKinds({ visit, sitting }: VoicesPanel) {
           </li>
         ))}
       </ul>
-      {sitting.items.some(isKindOpen) && <kindForm.Form visit={visit} thing={sitting} />}
+      {sitting.items.some(isKindOpen) && (
+        <kindForm.Form visit={visit} thing={sitting} folded={w.otherKind} intro={w.kindsLead} />
+      )}
     </Panel>
   );
 }

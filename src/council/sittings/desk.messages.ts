@@ -92,6 +92,11 @@ export const deskWords = {
   to: { fr: (speaker: string) => ` : ${speaker}`, en: (speaker: string) => `: ${speaker}` },
   addSpeaker: { fr: 'Inscrire un orateur', en: 'Add a speaker' },
   speaker: { fr: 'Nom de l’orateur', en: 'Speaker’s name' },
+  memberList: { fr: 'Liste des membres', en: 'List of members' },
+  itemActions: {
+    fr: (rank: number): string => `Actions sur le point ${rank}`,
+    en: (rank: number): string => `Actions on item ${rank}`,
+  },
   searchName: { fr: 'Rechercher un nom', en: 'Search for a name' },
   choose: { fr: 'Choisissez…', en: 'Choose…' },
   minutes: { fr: 'Durée en minutes', en: 'Time in minutes' },
