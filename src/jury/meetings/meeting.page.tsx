@@ -174,16 +174,30 @@ export function meetingForm(load: (visit: Visit) => Promise<MeetingFile>): Decla
 export function showMeeting(visit: Visit, file: MeetingFile, form: DeclaredForm<MeetingFile>): Response {
   const { lang } = visit;
   const { jury, meeting, tabs } = file;
+  const advised = new Set(meeting?.items.filter((one) => one.advice).map((one) => one.applicationId));
+  const next = jury.applications.some((one) => one.next && advised.has(one.id)) && jury.next;
   const pdf = (
-    <a class="button" href={visit.href(`${meetingPath(jury)}.pdf`)} data-turbo="false">
+    <a
+      class="button"
+      data-kind={next ? 'secondary' : undefined}
+      href={visit.href(`${meetingPath(jury)}.pdf`)}
+      data-turbo="false"
+    >
       {meetingWords.pdf[lang]}
     </a>
   );
   return page(visit, {
-    title: juryWords.meeting[lang],
+    title: jury.meetingName ?? juryWords.meeting[lang],
     crumbs: [{ path: jury.path, label: jury.title[lang] }],
     heading: { lead: meeting ? undefined : meetingWords.lead[lang] },
-    actions: [meeting && pdf],
+    actions: [
+      next && (
+        <a class="button" href={visit.href(next.path)}>
+          {next.label}
+        </a>
+      ),
+      meeting && pdf,
+    ],
     tabs,
     body: (
       <>

@@ -24,6 +24,10 @@ export interface MeetingJury
   }[];
   /** The advice that can be given, by stored value. */
   readonly outcomes: Readonly<Record<string, Said>>;
+  /** The same step as an application's `next`, for all of them at once. */
+  readonly next?: { readonly path: string; readonly label: string };
+  /** The page's title, where the jury has another name. */
+  readonly meetingName?: string;
   /** Says who reads the reasons, where they go further than the record. */
   readonly reasonsHint?: string;
   /** Shown on the record's page. */

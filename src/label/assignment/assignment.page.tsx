@@ -11,7 +11,7 @@ import { findSession } from '../jury/sessions.queries.ts';
 import { assignmentPath, pairChoice, pairChoiceEnd, proposalApproval, withdrawal } from './forms.page.ts';
 import { assignmentWords } from './messages.ts';
 import { AssignmentTerms, ProposalSection } from './proposal.page.tsx';
-import { type JuryToAssign, proposalPrint, propose, readTerms, type Terms } from './propose.rules.ts';
+import { type JuryToAssign, proposalPrint, propose, suggestedTerms, type Terms } from './propose.rules.ts';
 import { readJury } from './queries.ts';
 
 interface Names {
@@ -131,16 +131,14 @@ async function draw(visit: Visit, text: (name: string) => string): Promise<Respo
         {isEmpty ? (
           <Notice kind="info" text={w.needBoth} />
         ) : (
-          <Computed visit={visit} path={path} jury={jury} terms={readTerms(text, jury)} typed={text} />
+          <Computed visit={visit} path={path} jury={jury} terms={suggestedTerms(text, jury)} typed={text} />
         )}
         <StandingAssignments {...shown} rows={await standingAssignments(ctx, session.id)} />
         {!isEmpty && (
-          <section aria-labelledby="hand">
-            <h2 id="hand">{w.hand}</h2>
-            <p>{w.handLead}</p>
+          <>
             <HandPairs {...shown} rows={await pairChoices(ctx, session.id)} />
-            <pairChoice.Form visit={visit} thing={jury} />
-          </section>
+            <pairChoice.Form visit={visit} thing={jury} folded={w.hand} intro={w.handLead} />
+          </>
         )}
       </>
     ),
@@ -158,7 +156,7 @@ function Computed(props: {
   return (
     <>
       <ProposalSection {...props} proposal={proposal} print={proposalPrint(props.terms, proposal)} />
-      <AssignmentTerms visit={props.visit} path={props.path} terms={props.terms} typed={props.typed} />
+      <AssignmentTerms {...props} proposal={proposal} />
     </>
   );
 }

@@ -58,6 +58,18 @@ export const assignmentWords = {
     fr: 'Ces groupes de dossiers n’ont aucun expert en commun : leurs notes ne seront pas comparables. Augmentez le nombre d’avis par dossier, ou affectez un même expert à plusieurs groupes.',
     en: 'These groups of applications have no expert in common, so their scores cannot be compared. Increase the reviews per application, or assign one expert to several groups.',
   },
+  tooFewExperts: {
+    fr: 'Il manque des experts pour ces dossiers. Vous pouvez en inviter d’autres et compléter la répartition plus tard.',
+    en: 'These applications are short of experts. You can invite others and complete the assignment later.',
+  },
+  fewerReviews: {
+    fr: (given: number, asked: number): string => `Avis possibles : ${given} sur ${asked}.`,
+    en: (given: number, asked: number): string => `Reviews possible: ${given} of ${asked}.`,
+  },
+  missingSkills: {
+    fr: (names: string): string => `Compétences manquantes : ${names}.`,
+    en: (names: string): string => `Missing skills: ${names}.`,
+  },
   impossible: { fr: 'Répartition impossible', en: 'No assignment is possible' },
   dossier: { fr: 'Dossier', en: 'Application' },
   expert: { fr: 'Expert', en: 'Expert' },

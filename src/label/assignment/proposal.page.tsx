@@ -3,10 +3,18 @@ import { SelectField, TextField } from '#kit/forms/fields.tsx';
 import { untouched } from '#kit/http/form.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { Fold } from '#kit/ui/fold.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
+import { expertiseNames } from '../model/expertises.rules.ts';
 import { proposalApproval } from './forms.page.ts';
 import { assignmentWords } from './messages.ts';
-import type { JuryToAssign, Proposal, ProposedPair, Terms } from './propose.rules.ts';
+import {
+  type JuryToAssign,
+  type Proposal,
+  type ProposedPair,
+  shortfallsOf,
+  type Terms,
+} from './propose.rules.ts';
 
 interface Props {
   readonly visit: Visit;
@@ -25,14 +33,23 @@ export function ProposalSection({ visit, jury, terms, proposal, print }: Props) 
   if (!proposal.feasible)
     return <Notice kind="error" role="status" title={w.impossible} text={proposal.why[lang]} />;
   const titles = new Map(jury.dossiers.map((one) => [one.id, one.title[lang]]));
+  const shortfalls = shortfallsOf(jury, terms);
   const told = new Set(proposal.pairs.filter((one) => one.standing !== 'kept').map((one) => one.expert));
   return (
     <section>
       <h2 id="proposal">{w.proposal}</h2>
-      <p>
-        {w.sum(proposal.cost, proposal.worst)} {proposal.proven ? w.proven : w.notProven}
-      </p>
-      <p class="muted">{w.costs}</p>
+      {shortfalls.length > 0 && (
+        <Notice kind="warning" text={w.tooFewExperts}>
+          <ul>
+            {shortfalls.map(({ title, reviews, skills }) => (
+              <li key={title[lang]}>
+                {title[lang]}. {reviews < terms.reviews && w.fewerReviews(reviews, terms.reviews)}{' '}
+                {skills.length > 0 && w.missingSkills(expertiseNames(skills, lang))}
+              </li>
+            ))}
+          </ul>
+        </Notice>
+      )}
       {proposal.groups.length > 1 && (
         <Notice kind="warning" text={w.apart}>
           <ul>
@@ -50,7 +67,7 @@ export function ProposalSection({ visit, jury, terms, proposal, print }: Props) 
           mails={{ to: told.size }}
         />
       ) : (
-        <p>{w.allKept}</p>
+        shortfalls.length === 0 && <p>{w.allKept}</p>
       )}
     </section>
   );
@@ -65,6 +82,7 @@ export function termFields(terms: Terms): Record<string, string> {
     objectif: terms.objective === 'cost' ? 'cout' : 'equite',
     graine: String(terms.seed),
     ...(terms.everybody && { lecture: 'tous' }),
+    ...(terms.partial && { partiel: 'oui' }),
   };
 }
 
@@ -111,12 +129,13 @@ interface TermsProps {
   readonly visit: Visit;
   readonly path: string;
   readonly terms: Terms;
+  readonly proposal: Proposal;
   /** What the address gave. A load that Totem chose stays blank, so that it follows the other settings. */
   readonly typed: (name: string) => string;
 }
 
 /** The rules of the computing: a form that only reads, its answers in the address. */
-export function AssignmentTerms({ visit, path, terms, typed }: TermsProps) {
+export function AssignmentTerms({ visit, path, terms, proposal, typed }: TermsProps) {
   const w = inLang(assignmentWords, visit.lang);
   const fields = termFields(terms);
   const shared = { state: untouched, sentences: w };
@@ -126,9 +145,15 @@ export function AssignmentTerms({ visit, path, terms, typed }: TermsProps) {
     ['max', w.max],
   ] as const;
   return (
-    <section aria-labelledby="terms">
-      <h2 id="terms">{w.terms}</h2>
+    <Fold title={<h2 id="terms">{w.terms}</h2>} open={!proposal.feasible || typed('avis') !== ''} compact>
+      {proposal.feasible && (
+        <p>
+          {w.sum(proposal.cost, proposal.worst)} {proposal.proven ? w.proven : w.notProven}
+        </p>
+      )}
+      <p class="muted">{w.costs}</p>
       <form class="form" method="get" action={visit.href(path)}>
+        {terms.partial && <input type="hidden" name="partiel" value="oui" />}
         <SelectField
           {...shared}
           name="lecture"
@@ -176,6 +201,6 @@ export function AssignmentTerms({ visit, path, terms, typed }: TermsProps) {
           </button>
         </div>
       </form>
-    </section>
+    </Fold>
   );
 }

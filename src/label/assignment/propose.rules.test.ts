@@ -1,7 +1,15 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { pairKey } from '#jury/public.ts';
-import { type JuryToAssign, proposalPrint, propose, readTerms, type Terms } from './propose.rules.ts';
+import {
+  type JuryToAssign,
+  proposalPrint,
+  propose,
+  readTerms,
+  shortfallsOf,
+  suggestedTerms,
+  type Terms,
+} from './propose.rules.ts';
 
 const terms: Terms = { objective: 'fair', reviews: 1, min: 0, max: 2, seed: 1 };
 const dossier = (id: string, needs: readonly string[] = []) => ({
@@ -68,6 +76,32 @@ test('what is impossible is said with the names of people and dossiers, in both 
   const few = propose(jury({}), { ...terms, reviews: 3 });
   assert.ok(!few.feasible);
   assert.match(few.why.fr, / : Dossier a[12]\. .* que 2 : Expert b1, Expert b2\./);
+});
+
+test('with too few experts the page suggests what can be done; a number of reviews that was asked for is kept', () => {
+  const suggested = (one: JuryToAssign): unknown[] => {
+    const by = suggestedTerms(() => '', one);
+    return [
+      chosen(one, by).pairs.length,
+      ...shortfallsOf(one, by).map((short) => [short.reviews, ...short.skills]),
+    ];
+  };
+  const alone = jury({
+    dossiers: [dossier('a1', ['finance', 'research'])],
+    experts: [expert('b1', ['finance'])],
+  });
+  assert.deepEqual(suggested(alone), [1, [1, 'research']]);
+  assert.deepEqual(suggested(jury({ conflicts: new Set(['a1 × b2']) })), [3, [1]]);
+  assert.deepEqual(suggested(jury({ conflicts: new Set(['a1 × b1', 'a1 × b2']) })), [2, [0]]);
+  assert.deepEqual(suggested(jury({})), [4]);
+  const joined = { ...alone, experts: [...alone.experts, expert('b2', ['research'])] };
+  assert.deepEqual(suggested({ ...joined, kept: [{ dossier: 'a1', expert: 'b1' }] }), [2]);
+  assert.ok(
+    !propose(
+      alone,
+      suggestedTerms((name) => (name === 'avis' ? '1' : ''), alone),
+    ).feasible,
+  );
 });
 
 test('terms come from an address, whatever it holds; the same ones print the same (JRY-10)', () => {

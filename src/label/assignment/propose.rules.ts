@@ -69,6 +69,8 @@ export interface Terms {
   readonly seed: number;
   /** Every expert examines every dossier that no conflict keeps from them. The counts are then ignored. */
   readonly everybody?: true;
+  /** A dossier gets fewer reviews, or goes without a skill, where no expert who may read it can supply them. */
+  readonly partial?: true;
 }
 
 export interface JuryToAssign {
@@ -123,7 +125,7 @@ export function propose(jury: JuryToAssign, terms: Terms): Proposal {
   const instance: Instance = {
     objective: terms.objective,
     seed: terms.seed,
-    dossiers: jury.dossiers.map(({ id }) => ({ id, reviews: terms.everybody ? 0 : terms.reviews })),
+    dossiers: jury.dossiers.map(({ id }) => ({ id, reviews: reviewsOf(jury, terms, id) })),
     experts: jury.experts.map(({ id }) => ({ id, min: terms.everybody ? 0 : terms.min, max: terms.max })),
     pairs: jury.dossiers.flatMap(({ id: dossier }) =>
       jury.experts.flatMap(({ id: expert }) => {
@@ -139,7 +141,7 @@ export function propose(jury: JuryToAssign, terms: Terms): Proposal {
     : jury.byHand;
   const byHand = taken.filter((pair) => isOpen(pairKey(pair)) && !known.has(pairKey(pair)));
   const hands = new Set(byHand.map(pairKey));
-  const found = assignCovering(instance, [...kept, ...byHand], terms.everybody ? [] : coveragesOf(jury));
+  const found = assignCovering(instance, [...kept, ...byHand], requiredCoverages(jury, terms));
   if (!found.feasible)
     return {
       feasible: false,
@@ -162,6 +164,48 @@ export function propose(jury: JuryToAssign, terms: Terms): Proposal {
   const { cost, worst, proven } = found;
   const groups = reviewGroups({ reviews: pairs.map((pair) => ({ ...pair, score: 0 })) });
   return { feasible: true, pairs, cost, worst, proven, groups };
+}
+
+function readersOf({ experts, conflicts, barred }: JuryToAssign, dossier: string): string[] {
+  return experts.flatMap(({ id: expert }) => {
+    const key = pairKey({ dossier, expert });
+    return conflicts.has(key) || barred.has(key) ? [] : [expert];
+  });
+}
+
+function reviewsOf(jury: JuryToAssign, terms: Terms, dossier: string): number {
+  if (terms.everybody) return 0;
+  return terms.partial ? Math.min(terms.reviews, readersOf(jury, dossier).length) : terms.reviews;
+}
+
+function canCover(jury: JuryToAssign, { dossier, experts }: Coverage): boolean {
+  return readersOf(jury, dossier).some((id) => experts.has(id));
+}
+
+function requiredCoverages(jury: JuryToAssign, terms: Terms): Coverage[] {
+  return terms.everybody ? [] : coveragesOf(jury).filter((one) => !terms.partial || canCover(jury, one));
+}
+
+export interface Shortfall {
+  readonly title: Said;
+  readonly reviews: number;
+  readonly skills: readonly string[];
+}
+
+/** The dossiers that a partial assignment leaves short of reviews or skills. */
+export function shortfallsOf(jury: JuryToAssign, terms: Terms): Shortfall[] {
+  if (!terms.partial || terms.everybody) return [];
+  const lacking = Map.groupBy(
+    coveragesOf(jury).filter((one) => !canCover(jury, one)),
+    (one) => one.dossier,
+  );
+  return jury.dossiers
+    .map(({ id, title }) => ({
+      title,
+      reviews: reviewsOf(jury, terms, id),
+      skills: (lacking.get(id) ?? []).map((one) => one.need),
+    }))
+    .filter((one) => one.reviews < terms.reviews || one.skills.length > 0);
 }
 
 function coveragesOf({ dossiers, experts }: JuryToAssign): Coverage[] {
@@ -224,6 +268,7 @@ export function readTerms(text: (name: string) => string, jury: JuryToAssign): T
     reviews,
     seed: count('graine', 1, 999_999_999),
     ...(text('lecture') === 'tous' && { everybody: true }),
+    ...(text('partiel') === 'oui' && { partial: true }),
   };
   const within = (least: number, most: number): Terms => {
     const lowest = min ?? Math.max(0, Math.min(least, max ?? least));
@@ -231,7 +276,7 @@ export function readTerms(text: (name: string) => string, jury: JuryToAssign): T
   };
   const share = (reviews * jury.dossiers.length) / Math.max(1, jury.experts.length);
   const [low, high] = [Math.floor(share), Math.ceil(share)];
-  const widest = within(0, high + 1);
+  const widest = within(0, rest.partial ? jury.dossiers.length : high + 1);
   if (rest.everybody) return widest;
   // The most even bounds that conflicts, required skills and earlier assignments allow.
   const narrower = [
@@ -240,11 +285,19 @@ export function readTerms(text: (name: string) => string, jury: JuryToAssign): T
     within(low - 1, high),
     within(low - 1, high + 1),
     within(0, high),
+    within(0, high + 1),
   ];
   const bounds = (terms: Terms): string => `${terms.min} ${terms.max}`;
   const toTry = new Map(narrower.map((terms) => [bounds(terms), terms]));
   toTry.delete(bounds(widest));
   return [...toTry.values()].find((terms) => propose(jury, terms).feasible) ?? widest;
+}
+
+/** The page's terms. Until the office asks for a number of reviews, too few experts give a partial assignment rather than none. */
+export function suggestedTerms(text: (name: string) => string, jury: JuryToAssign): Terms {
+  const terms = readTerms(text, jury);
+  if (text('avis') !== '' || shortfallsOf(jury, { ...terms, partial: true }).length === 0) return terms;
+  return readTerms((name) => (name === 'partiel' ? 'oui' : text(name)), jury);
 }
 
 /** What says that a proposal is the one that somebody read: its terms and its pairs, in no other order than their own. */

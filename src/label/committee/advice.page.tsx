@@ -34,6 +34,7 @@ import {
   type AdviceDraft,
   type AdviceEyes,
   adviceDraft,
+  advisedAtMeeting,
   givenAdvices,
   openedAdvice,
 } from './advice.queries.ts';
@@ -48,12 +49,12 @@ interface Writing {
   readonly isFinal: boolean;
   readonly criteria: readonly CallCriterion[];
   readonly scores: ReadonlyMap<string, readonly number[]>;
-  /** What a first draft starts from: the reasons of the experts, criterion by criterion. */
+  /** What a first draft starts from: the meeting's record, and the reasons of the experts, criterion by criterion. */
   readonly first: FormState['values'];
 }
 
 async function writingOf(visit: Visit, session: JurySession, dossier: CommitteeDossier): Promise<Writing> {
-  const { ctx, viewer, lang } = visit;
+  const { ctx, viewer } = visit;
   return {
     session,
     dossier,
@@ -61,7 +62,15 @@ async function writingOf(visit: Visit, session: JurySession, dossier: CommitteeD
     isFinal: (await givenAdvices(ctx, { placeId: dossier.placeId })).length > 0,
     criteria: found(await findCandidature(ctx, dossier.slug)).call.content.criteria,
     scores: await expertScores(ctx, { sessionId: session.id, candidatureId: dossier.candidatureId }),
-    first: mayKeepJury(viewer) ? firstValues(await reasonsFor(ctx.db, dossier.candidatureId), lang) : {},
+    first: mayKeepJury(viewer) ? await firstDraft(visit, dossier.candidatureId) : {},
+  };
+}
+
+async function firstDraft({ ctx, lang }: Visit, candidatureId: string): Promise<FormState['values']> {
+  const advised = await advisedAtMeeting(ctx, candidatureId);
+  return {
+    ...firstValues(await reasonsFor(ctx.db, candidatureId), lang),
+    ...(advised && { outcome: advised.outcome, synthesis: advised.synthesis }),
   };
 }
 

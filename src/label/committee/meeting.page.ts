@@ -4,8 +4,10 @@ import { may } from '#kit/context/viewer.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { hiddenFromDemo } from '#people/public.ts';
 import { sessionConflicts } from '../candidatures/membership.queries.ts';
+import { stepPath } from '../candidatures/selection.component.ts';
 import { officePermissions } from '../core/office.permissions.ts';
 import { outsideAdviceWords } from '../core/outside-advice.messages.ts';
+import { selectionStepNames } from '../core/selection.messages.ts';
 import { activeConflicts } from '../jury/jury.queries.ts';
 import { sessionDesk } from '../jury/session-detail.queries.ts';
 import { meetingKind, sessionSubject } from '../jury/session-slug.rules.ts';
@@ -34,6 +36,8 @@ export const labelSessions: MeetingKind = {
       subject: sessionSubject(id),
       path: `/jury/${slug}`,
       office: { role: 'programme_office', organisationId: viewer.acting?.organisationId },
+      next: { path: `${stepPath('avis', slug)}?selection=tout`, label: selectionStepNames.avis[lang] },
+      meetingName: outsideAdviceWords.meeting[lang],
       outcomes: outcomeNames,
       reasonsHint: outsideAdviceWords.meetingReasons[lang],
       warning: isAllowed ? undefined : outsideAdviceWords.notAllowed[lang],

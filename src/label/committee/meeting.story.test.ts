@@ -16,6 +16,7 @@ import { outbox, storedRow, storedRows } from '../../../test/harness/stored.ts';
 import { filled } from '../../../test/harness/wording.ts';
 import { story } from '../../../test/harness/world.ts';
 import { outsideAdviceRefusals, outsideAdviceWords } from '../core/outside-advice.messages.ts';
+import { selectionStepNames } from '../core/selection.messages.ts';
 import { outsideAdvices } from './advice.queries.ts';
 
 story('a label jury is invited by pasted addresses, reads everything, and meets elsewhere', async (world) => {
@@ -56,6 +57,9 @@ story('a label jury is invited by pasted addresses, reads everything, and meets 
   (await office.get(meeting.path)).shows(outsideAdviceWords.notAllowed);
   (await office.get('/instruction/lille/avis')).shows(outsideAdviceRefusals.NOT_NOW);
   await sqlOn(world, setRule, ['null']);
+  const all = await office.follow(recorded, selectionStepNames.avis);
+  all.shows('Un projet solide.');
+  assert.deepEqual(all.field('minutes').values, [outsideAdviceWords.recordReference.fr]);
   const advice = await office.follow(
     recorded.row(meetingWords.advices, 'Un projet solide.'),
     outsideAdviceWords.title,

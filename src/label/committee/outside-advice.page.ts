@@ -1,7 +1,7 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { actScreens } from '#kit/forms/act-screens.tsx';
-import { choicesOf } from '#kit/forms/questions.tsx';
+import { choicesOf, type Question } from '#kit/forms/questions.tsx';
 import { outsideAdviceRefusals, outsideAdviceWords } from '../core/outside-advice.messages.ts';
 import { deskOf } from '../examination/access.page.ts';
 import { deskCrumbs } from '../examination/desk.component.tsx';
@@ -18,19 +18,29 @@ export const outsideAdviceForm = actScreens({
   },
   page: ({ lang, ctx }, { file, isOpen, advised }) => {
     const w = inLang(outsideAdviceWords, lang);
+    const outcomes: Readonly<Record<string, string>> = inLang(outcomeNames, lang);
+    const opinion: Question[] = [
+      { kind: 'day', name: 'heldOn', label: w.heldOn },
+      { kind: 'choice', name: 'outcome', label: w.outcome, choices: choicesOf(outcomes) },
+      { kind: 'long', name: 'synthesis', label: w.synthesis },
+      { kind: 'text', name: 'minutes', label: w.minutes },
+    ];
+    const folded: Question = {
+      kind: 'group',
+      name: 'opinion',
+      label: w.change,
+      folded: 'always',
+      questions: opinion,
+    };
+    const recorded = advised?.synthesis && `${outcomes[advised.outcome]}. ${advised.synthesis}`;
     return {
       title: w.title,
-      lead: w.lead,
+      lead: recorded ? w.confirmLead : w.lead,
+      intro: recorded,
       crumbs: deskCrumbs(lang, file),
       closed: isOpen ? null : outsideAdviceRefusals.NOT_NOW[lang],
-      values: { heldOn: civilDay(ctx.now()), ...advised },
-      questions: [
-        { kind: 'day', name: 'heldOn', label: w.heldOn },
-        { kind: 'choice', name: 'outcome', label: w.outcome, choices: choicesOf(inLang(outcomeNames, lang)) },
-        { kind: 'long', name: 'synthesis', label: w.synthesis },
-        { kind: 'text', name: 'minutes', label: w.minutes },
-        { kind: 'tick', name: 'attest', label: w.attest },
-      ],
+      values: { heldOn: civilDay(ctx.now()), minutes: advised && w.recordReference, ...advised },
+      questions: [...(recorded ? [folded] : opinion), { kind: 'tick', name: 'attest', label: w.attest }],
     };
   },
   act: ({ ctx, viewer }, { file }, sent) => recordOutsideAdvice(ctx, viewer, file.slug, sent),

@@ -13,6 +13,13 @@ export const outsideAdviceWords = {
     en: 'The applicant will read these reasons with the decision. Do not identify any expert. A full name will be replaced by “[…]”.',
   },
   minutes: { fr: 'Référence du compte rendu', en: 'Minutes reference' },
+  meeting: { fr: 'Réunion du jury', en: 'Meeting record' },
+  recordReference: { fr: 'Relevé de la réunion, conservé dans Totem', en: 'Meeting record, kept in Totem' },
+  confirmLead: {
+    fr: 'Confirmez l’avis noté dans le relevé de la réunion. Il ne sera plus modifiable. L’équipe le lira avec la décision.',
+    en: 'Confirm the opinion in the meeting record. It cannot be edited afterwards. The team will read it with the decision.',
+  },
+  change: { fr: 'Modifier avant de confirmer', en: 'Edit before confirming' },
   attest: {
     fr: 'J’atteste qu’aucun membre de l’équipe candidate n’a pris part à cet avis',
     en: 'I certify that no member of the applicant’s team took part in giving this opinion',

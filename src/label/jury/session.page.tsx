@@ -19,6 +19,7 @@ import { candidatureConflicts } from '../candidatures/membership.queries.ts';
 import { stepPathFor } from '../candidatures/selection.component.ts';
 import { idIn } from '../core/id-param.page.ts';
 import { stateNames, stateTones } from '../core/messages.ts';
+import { outsideAdviceWords } from '../core/outside-advice.messages.ts';
 import { selectionLinkWords } from '../core/selection.messages.ts';
 import { expertiseNames } from '../model/expertises.rules.ts';
 import { juryResultsWords } from '../scoring/results.messages.ts';
@@ -268,7 +269,10 @@ export async function showSession(visit: Visit): Promise<Response> {
       { path: `${path}/conflits`, label: w.toConflicts },
       { path: `${path}/resultats`, label: juryResultsWords.title[lang] },
       { path: `${path}/seance`, label: w.toSitting },
-      { path: meetingPath({ kind: meetingKind, slug: session.slug }), label: sharedJuryWords.meeting[lang] },
+      {
+        path: meetingPath({ kind: meetingKind, slug: session.slug }),
+        label: outsideAdviceWords.meeting[lang],
+      },
       { path: `${path}/correction`, label: w.editSession },
     ],
     body: (

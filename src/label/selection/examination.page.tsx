@@ -133,6 +133,7 @@ export async function adviceStep(visit: Visit, selected: readonly Candidature[])
     page: {
       lead: w.adviceLead,
       intro,
+      values: { minutes: advice.recordReference },
       questions: [
         ...(rows.some((row) => row.synthesis === '') ? [reasons] : []),
         { kind: 'text', name: 'minutes', label: advice.minutes },
