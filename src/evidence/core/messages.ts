@@ -98,7 +98,10 @@ export const figurePageWords = {
   sources: { fr: 'Toutes les sources', en: 'All sources' },
   csv: { fr: 'Télécharger en CSV', en: 'Download as CSV' },
   json: { fr: 'Télécharger en JSON', en: 'Download as JSON' },
-  onThisPage: { fr: 'Sur cette page', en: 'On this page' },
+  valueCount: {
+    fr: (count: number): string => (count < 2 ? `${count} valeur` : `${count} valeurs`),
+    en: (count: number): string => (count === 1 ? '1 value' : `${count} values`),
+  },
   rivals: { fr: 'Les sources se contredisent', en: 'Sources disagree' },
   rivalsLead: {
     fr: 'Ces indicateurs ont plusieurs valeurs. L’écart vient parfois du périmètre ou de la date. Aucune valeur n’est privilégiée.',

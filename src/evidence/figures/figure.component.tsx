@@ -27,7 +27,7 @@ interface FigureValueProps {
  * One figure alone: label, number, unit, mark, opening onto definition, perimeter, source and date.
  * A value whose source page is not recorded is not printed alone (GRE-17): the card sends to all the values instead.
  */
-export function FigureValue(props: FigureValueProps) {
+export function FigureValue(props: FigureValueProps & { open?: boolean }) {
   const { visit, indicator, figure } = props;
   const w = inLang(evidenceWords, visit.lang);
   return (
@@ -209,13 +209,22 @@ interface RivalFiguresProps {
   readonly level?: 2 | 3 | 4;
   /** On the indicator's own page: each value at its anchor, its proof unfolded, and no link to itself. */
   readonly anchored?: boolean;
+  /** Unfolds the proofs, where the definition is given above. */
+  readonly open?: boolean;
 }
 
 /**
  * All the values of an indicator side by side: none is averaged, none is picked, none is set aside (GRE-16).
  * Contradictions are cards parted by « ≠ »; values of other dates or perimeters are the lines of a table.
  */
-export function RivalFigures({ visit, indicator, figures, level = 2, anchored = false }: RivalFiguresProps) {
+export function RivalFigures({
+  visit,
+  indicator,
+  figures,
+  level = 2,
+  anchored = false,
+  open = anchored,
+}: RivalFiguresProps) {
   const w = inLang(evidenceWords, visit.lang);
   const Heading = `h${level}` as const;
   const id = `valeurs-${indicator.slug}`;
@@ -239,7 +248,7 @@ export function RivalFigures({ visit, indicator, figures, level = 2, anchored = 
         <ul class={isRival && neighboursDiffer(figures) ? 'rivals-list' : 'figures'}>
           {figures.map((figure) => (
             <li class="figure" key={figure.id} id={anchored ? `chiffre-${figure.id}` : undefined}>
-              <FigureBody visit={visit} indicator={indicator} figure={figure} open={anchored} />
+              <FigureBody visit={visit} indicator={indicator} figure={figure} open={open} />
             </li>
           ))}
         </ul>

@@ -11,7 +11,8 @@ import { figurePageWords } from '../core/messages.ts';
 import { editVerbs, evidencePermissions } from '../core/permissions.ts';
 import { MarksKey } from '../sources/citation.component.tsx';
 import { figureColumns, figureRows, figuresJson } from './export.rules.ts';
-import { FigureBody, FigureValue, RivalFigures } from './figure.component.tsx';
+import { FigureBody, RivalFigures } from './figure.component.tsx';
+import { IndicatorLine } from './indicator-line.component.tsx';
 import { allFigures, findIndicator, indicatorOwner } from './queries.ts';
 
 /** GET /chiffres: every indicator, rivals side by side, unknown said. */
@@ -30,64 +31,28 @@ export const showFigures: Screen = async (visit) => {
     ],
     body: (
       <>
-        <MarksKey visit={visit} />
         {all.length === 0 && (
           <div class="empty">
             <p>{w.none}</p>
             <p>{w.noneHint}</p>
           </div>
         )}
-        {groups.length > 1 && (
-          <nav aria-label={w.onThisPage}>
-            <ul>
-              {groups.map((group) => (
-                <li key={group.id}>
-                  <a href={`#${group.id}`}>{group.title}</a> ({group.indicators.length})
-                </li>
-              ))}
-            </ul>
-          </nav>
-        )}
         {groups.map((group) => (
           <section key={group.id} class="stack" aria-labelledby={group.id}>
             <h2 id={group.id}>{group.title}</h2>
             <p>{group.lead}</p>
-            {group.indicators.filter(hasSeveral).map(({ indicator, figures }) => (
-              <RivalFigures
-                key={indicator.slug}
-                visit={visit}
-                indicator={indicator}
-                figures={figures}
-                level={3}
-              />
-            ))}
-            <Singles visit={visit} indicators={group.indicators.filter((one) => !hasSeveral(one))} />
+            <div>
+              {group.indicators.map((one) => (
+                <IndicatorLine key={one.indicator.slug} visit={visit} {...one} />
+              ))}
+            </div>
           </section>
         ))}
+        <MarksKey visit={visit} />
       </>
     ),
   });
 };
-
-function hasSeveral({ figures }: IndicatorFigures): boolean {
-  return figures.length > 1;
-}
-
-/** Indicators with one value, or none, as cards of one grid. */
-function Singles({ visit, indicators }: { visit: Visit; indicators: readonly IndicatorFigures[] }) {
-  if (indicators.length === 0) return null;
-  return (
-    <ul class="figures">
-      {indicators.flatMap(({ indicator, figures }) =>
-        figures.map((figure) => (
-          <li key={figure.id}>
-            <FigureValue visit={visit} indicator={indicator} figure={figure} />
-          </li>
-        )),
-      )}
-    </ul>
-  );
-}
 
 /** Contradictions first, because they are what a reader must not miss; then what is not known; then the rest. */
 function groupsOf(all: readonly IndicatorFigures[], visit: Visit) {

@@ -126,14 +126,9 @@ function showOne({ type, choices }: Declared, value: string, lang: Lang): string
   if (type === 'date') return value.split('-').reverse().join('/');
   if (type === 'day') return formatPartialDate(value, lang);
   if (type === 'instant') return formatInstant(new Date(value), lang);
-  if (type === 'amount') return showAmount(BigInt(value), lang);
+  if (type === 'amount') return formatAmount(BigInt(value), lang);
   if (type === 'number' || type === 'integer') return showNumber(value, lang);
   return choices.find((choice) => choice.code === value)?.label[lang] ?? value;
-}
-
-/** "€1,200" could be read as one euro twenty, so it gets its cents. */
-function showAmount(cents: bigint, lang: Lang): string {
-  return formatAmount(cents, lang).replace(/^€\d+,\d{3}$/, '$&.00');
 }
 
 function showNumber(value: string, lang: Lang): string {

@@ -51,8 +51,10 @@ function integerParser(min: number, max: number): Parser {
   };
 }
 
-function parseAmount(text: string, { decimalMark }: Notation): Parsed {
-  // Only a file's own decimal mark settles « 1,234 »: a language is not sure enough for money.
+function parseAmount(text: string, notation: Notation): Parsed {
+  // "€1,200", with its sign first, is how an English page shows the amount that is being edited or pasted.
+  const decimalMark = notation.decimalMark ?? (/^€[1-9]\d{0,2},\d{3}$/.test(text) ? '.' : null);
+  // Otherwise only a file's own decimal mark settles « 1,234 »: a language is not sure enough for money.
   const group = decimalMark === '.' ? /(?<=\d),(?=\d{3}(?!\d))/g : /(?<=\d)\.(?=\d{3}(?!\d))/g;
   const read = readAmount(decimalMark ? text.replace(group, ' ') : text);
   if (read.ok && read.value !== null) return ok(String(read.value));

@@ -243,9 +243,6 @@ function Results(props: ResultsProps) {
         </h2>
         {counts.total > 1 && <SortLinks visit={visit} request={request} counts={counts} />}
       </div>
-      {outside.count > 0 && (
-        <p class="muted">{w.inYear(formatNumber(counts.total - outside.count, lang), outside.year)}</p>
-      )}
       <FiltersOn
         visit={visit}
         request={request}
@@ -275,6 +272,9 @@ function Results(props: ResultsProps) {
         pages={pages}
         address={(to) => addressOf(visit.path, { ...typed, page: to })}
       />
+      {outside.count > 0 && (
+        <p class="muted">{w.inYear(formatNumber(counts.total - outside.count, lang), outside.year)}</p>
+      )}
       {visit.ctx.territory && visit.path !== directoryFrame && (
         <FollowLinks visit={visit} filters={appliedFilters(request.filters, counts.own)} />
       )}
