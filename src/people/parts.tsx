@@ -5,3 +5,4 @@ export { MailFailureReason } from './outbox/failure.component.tsx';
 export { MailNotice } from './outbox/mail-notice.component.tsx';
 export { signatureOf } from './outbox/signature.component.ts';
 export { PrivacyNotice } from './privacy/notice.component.tsx';
+export { demoAdvice } from './sign-in/demo-advice.component.tsx';

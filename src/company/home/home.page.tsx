@@ -8,6 +8,7 @@ import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
 import { redirect } from '#kit/http/answers.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
+import { demoAdvice } from '#people/parts.tsx';
 import {
   type CompanyItem,
   type CompanySource,
@@ -39,6 +40,7 @@ export function showHome(sources: readonly CompanySource[]): Screen {
       title: companyWords.title[lang],
       body: (
         <>
+          {await demoAdvice(visit)}
           <Section visit={visit} name="todo" items={items} empty={w.nothingToDo} />
           <Section visit={visit} name="ongoing" items={items} empty={null} />
           <Section visit={visit} name="open" items={items} empty={w.nothingOpen} />

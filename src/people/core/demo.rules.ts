@@ -38,3 +38,6 @@ export function fictitiousSeat(name: string): number | null {
   const number = /^Siège (\d+)(?:, titulaire \d+)? \(fictif\)$/.exec(name)?.[1];
   return number === undefined ? null : Number(number);
 }
+
+/** The journal's subject for the work that the example leaves waiting for each role. */
+export const waitingWorkSubject = 'people/example/waiting-work';

@@ -8,9 +8,9 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { nobody, type Role, type Viewer } from '#kit/context/viewer.ts';
 import { listOrganisations } from '../core/organisations.queries.ts';
 import type { InstitutionalFunction, OrganisationKind } from '../core/roles.rules.ts';
-import type { FactSource } from '../core/tables.ts';
+import type { FactSource, PeopleTables } from '../core/tables.ts';
 import { saveEntry } from '../functions/actions.ts';
-import { grantMandates } from '../mandates/mandates.actions.ts';
+import { type Granted, grantEvent, type NewGrant, storeGrants } from '../mandates/mandates.actions.ts';
 import { addOrganisation } from '../mandates/organisations.actions.ts';
 
 interface ExampleMandate {
@@ -83,22 +83,45 @@ async function addAccounts(ctx: Ctx, file: PeopleFile): Promise<number> {
       check(await addOrganisation(ctx, administrator, { name, kind, first: null }, null, { id, slug }));
   }
   const mandates = [...file.people, ...councilMandates(file.council)];
-  const people = new Set<string>();
-  for (const { key, person = key, name, organisation, role } of mandates) {
-    const mandateId = exampleId(`mandate/${key}`);
-    const grant = {
-      name,
-      email: `${person}@exemple.invalid`,
-      role,
-      organisationId: organisationId(organisation),
-      startsOn: file.mandatesFrom,
-      endsOn: null,
-      fictitious: { personId: exampleId(`person/${person}`), mandateId },
-    };
-    check(await grantMandates(ctx, administrator, { grants: [grant], once: mandateId }, null));
-    people.add(person);
-  }
+  const granted = await findMandates(ctx);
+  // One transaction: a commit for each of the council's seats would lengthen the first start.
+  const done = await record<Granted[], 'ROLE_DOES_NOT_FIT'>(
+    ctx,
+    (all) => all.map(grantEvent),
+    async (tx) => {
+      const all: Granted[] = [];
+      for (const one of mandates.filter(({ key }) => !granted.has(exampleId(`mandate/${key}`)))) {
+        const grants = [grantOf(one, file.mandatesFrom)];
+        const stored = await storeGrants(tx, administrator, { grants, notice: null }, ctx.now());
+        if (!stored.ok) return stored;
+        all.push(...stored.value);
+      }
+      return ok(all);
+    },
+  );
+  check(done);
+  const people = new Set(mandates.map(({ key, person = key }) => person));
   return file.organisations.length + people.size + mandates.length;
+}
+
+async function findMandates({ db }: Ctx): Promise<Set<string>> {
+  const rows = await db.withTables<PeopleTables>().selectFrom('people.mandate').select('id').execute();
+  return new Set(rows.map((row) => row.id));
+}
+
+function grantOf(
+  { key, person = key, name, organisation, role }: ExampleMandate,
+  startsOn: string,
+): NewGrant {
+  return {
+    name,
+    email: `${person}@exemple.invalid`,
+    role,
+    organisationId: organisationId(organisation),
+    startsOn,
+    endsOn: null,
+    fictitious: { personId: exampleId(`person/${person}`), mandateId: exampleId(`mandate/${key}`) },
+  };
 }
 
 /** One numbered member per seat; the first also presides. */

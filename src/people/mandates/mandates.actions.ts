@@ -37,7 +37,7 @@ export interface Notice {
 /** After this long, the news of a mandate is no longer news. */
 const noticeDays = 30;
 
-interface NewGrant extends Grant {
+export interface NewGrant extends Grant {
   /** For the example: the holder is fictitious, and the ids are the same on every instance. */
   readonly fictitious?: { readonly personId: string; readonly mandateId: string };
 }

@@ -2,6 +2,9 @@ import type { Said } from '#kit/base/i18n.ts';
 import type { Role } from '#kit/context/viewer.ts';
 
 export const demoWords = {
+  toTry: { fr: 'À essayer dans ce rôle', en: 'Try this in your role' },
+  begin: { fr: 'Commencer', en: 'Start' },
+  otherRole: { fr: 'Essayer un autre rôle', en: 'Try another role' },
   others: {
     fr: (count: number) => (count === 1 ? 'Une autre personne' : `${count} autres personnes`),
     en: (count: number) => (count === 1 ? 'One other person' : `${count} other people`),

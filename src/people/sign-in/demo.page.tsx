@@ -1,6 +1,5 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
-import { exampleId } from '#kit/base/ids.ts';
 import { redirect } from '#kit/http/answers.ts';
 import { type FormState, untouched } from '#kit/http/form.ts';
 import { Stop } from '#kit/http/stop.ts';
@@ -15,6 +14,7 @@ import { roleGroups, roleTitle } from '../core/roles.messages.ts';
 import { openingCookie } from '../core/session.rules.ts';
 import { enterAs } from './demo.actions.ts';
 import { demoWords, suggestions } from './demo.messages.ts';
+import { isFirstHolder } from './demo-advice.component.tsx';
 import { landingPath } from './landing.queries.ts';
 
 /** A card for each role. Council members, too many for a list, are behind a seat number. */
@@ -52,14 +52,9 @@ function PlayerGroups({
   );
 }
 
-/** The example names its first holder of a role after that role. Rehearsals add others. */
-function isFirstHolder({ mandateId, role }: Player): boolean {
-  return mandateId === exampleId(`mandate/${role.replaceAll('_', '-')}`);
-}
-
 /** `players` have one role. */
 function RoleCard({ visit, players }: { visit: Visit; players: readonly Player[] }): VNode | null {
-  const first = players.find(isFirstHolder) ?? players[0];
+  const first = players.find((one) => isFirstHolder(one.mandateId, one.role)) ?? players[0];
   if (!first) return null;
   return (
     <li class="card">

@@ -19,6 +19,7 @@ import { page } from '#kit/ui/page.tsx';
 import { paged } from '#kit/ui/paged.tsx';
 import { peopleWords } from '../core/messages.ts';
 import { roleDeeds, roleTitle } from '../core/roles.messages.ts';
+import { demoAdvice } from '../sign-in/demo-advice.component.tsx';
 import { type Change, changesShown } from './changes.queries.ts';
 import { HostingWarning } from './hosting-warning.component.tsx';
 import { workspaceWords } from './messages.ts';
@@ -44,6 +45,7 @@ export function showWorkspace(homesOf: (visit: Visit) => Promise<MandateHome[]>)
     const { lang, viewer, ctx } = visit;
     const w = inLang(peopleWords, lang);
     const [homes, problems] = await Promise.all([homesOf(visit), hostingProblemsFor(visit)]);
+    const advice = await demoAdvice(visit);
     return page(visit, {
       title: w.spaceTitle,
       heading: {
@@ -56,7 +58,12 @@ export function showWorkspace(homesOf: (visit: Visit) => Promise<MandateHome[]>)
           {problems.map((problem) => (
             <HostingWarning key={problem.code} lang={lang} problem={problem} />
           ))}
-          {homes.length === 0 ? <Mandates visit={visit} /> : <Home visit={visit} homes={homes} />}
+          {advice}
+          {homes.length === 0 ? (
+            <Mandates visit={visit} />
+          ) : (
+            <Home visit={visit} homes={homes} hasAdvice={advice !== null} />
+          )}
         </>
       ),
     });
@@ -75,7 +82,7 @@ interface Props {
   readonly homes: readonly MandateHome[];
 }
 
-function Home({ visit, homes }: Props): VNode {
+function Home({ visit, homes, hasAdvice }: Props & { readonly hasAdvice: boolean }): VNode {
   const w = inLang(workspaceWords, visit.lang);
   const tools = distinctLinks(homes.flatMap((one) => one.tools));
   const shortcuts = tools.filter((one) => one.kind === 'shortcut');
@@ -86,7 +93,7 @@ function Home({ visit, homes }: Props): VNode {
       <div>
         {steps.some((one) => !one.done) && <FirstSteps visit={visit} steps={steps} />}
         <OwnCards visit={visit} homes={homes} />
-        <Tasks visit={visit} homes={homes} />
+        {(!hasAdvice || homes.some((one) => one.tasks.length > 0)) && <Tasks visit={visit} homes={homes} />}
         <Decisions visit={visit} homes={homes} />
       </div>
       <div>
