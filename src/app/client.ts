@@ -1,4 +1,5 @@
 // Everything here makes a page that already works more pleasant; with scripts off only passkeys are missing.
+import { offerEnglish } from '#kit/ui/language-offer.island.ts';
 import '@hotwired/turbo';
 import { startClocks } from '#council/debate/clock.island.ts';
 import { startKeeping } from '#council/desks/keep-input.island.ts';
@@ -31,6 +32,7 @@ import { startShortlist } from '#register/shortlist-links/shortlist.island.ts';
 import { startGrid } from '#register/table/start.island.ts';
 
 startLivePage();
+offerEnglish();
 keepClicks();
 keepRootPlain();
 keepUploads();

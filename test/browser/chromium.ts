@@ -22,6 +22,8 @@ const disabledForSpeed = [
 ];
 const args = [
   '--disable-gpu',
+  // Otherwise French pages would offer English, depending on the machine's language.
+  '--accept-lang=fr-FR',
   `--disable-features=${[...disabledByPlaywright, ...disabledForSpeed]}`,
   // A test's page lives for a second: optimising its scripts costs more than it saves.
   '--js-flags=--no-opt --no-maglev',
