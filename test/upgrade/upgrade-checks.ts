@@ -135,7 +135,11 @@ async function assertStarts({ label, snapshot, dataFolder }: Upgrade): Promise<v
     writeFileSync(join(dataFolder, 'signing-keys.json'), `${await memoryKeyFile().read()}`);
   const app = await startApp({ dataFolder, env: { TOTEM_EXAMPLE_YEAR: 'true' } });
   try {
-    assert.doesNotMatch(app.log(), /^ {2}year\b/m, 'a stored example gets no fictitious year');
+    const hadYear = JSON.stringify(
+      snapshot.tables.find(({ name }) => name === 'register.actor') ?? '',
+    ).includes('sarclune-fictive');
+    const ofYear = await fetch(`${app.url}/acteurs/sarclune-fictive`, { redirect: 'manual' });
+    assert.equal(ofYear.ok, hadYear, 'a stored example gets no fictitious year');
     assert.equal((await fetch(app.url, { redirect: 'manual' })).status, 200);
     // A label recorded by the release gets its credential.
     const bundle = `${app.url}/attestations/label_digital-grenoble-2014/2/lot.json`;

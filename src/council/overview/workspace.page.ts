@@ -31,6 +31,7 @@ import { pastWords } from '../past-votes/messages.ts';
 import { deadlineWords } from '../publication/messages.ts';
 import { sittingDeadlines } from '../publication/queries.ts';
 import { rehearsalWords } from '../rehearsal/messages.ts';
+import { type BegunRehearsal, begunRehearsals } from '../rehearsal/queries.ts';
 import { listPendingSittings, type PendingSitting } from '../sittings/list.queries.ts';
 import { addressOf } from '../sittings/request.page.ts';
 
@@ -149,7 +150,17 @@ async function tasks(ctx: Ctx, viewer: Viewer): Promise<Task[]> {
     if (sitting.state !== 'closed') all.push(...untilClosed(sitting, acting.role, assembly.profile));
     else if (clerk) all.push(...(await onceClosed(ctx, sitting, assembly.profile)));
   }
-  return all;
+  const rehearsals = await begunRehearsals(ctx, assembly.id);
+  return [...all, ...rehearsals.flatMap((one) => rehearsalTasks(one, acting.role))];
+}
+
+function rehearsalTasks(rehearsal: BegunRehearsal, role: Role): Task[] {
+  const task = (verb: Said, rest: string): Task[] => [
+    { path: addressOf(rehearsal, rest), label: about(verb, rehearsal.title), due: null },
+  ];
+  if (role === 'council_secretariat') return task(w.hold, '/secretariat');
+  if (role === 'council_president') return task(w.chair, '/bureau');
+  return rehearsal.isOpened ? task(w.attend, '/ma-place') : [];
 }
 
 async function setUpTasks(ctx: Ctx, organisationId: string): Promise<Task[]> {

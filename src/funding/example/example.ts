@@ -202,9 +202,13 @@ export async function rehearseInKind(stage: Stage): Promise<void> {
     played(await recordInKind(operator, [], stage.sent({ ...shared, ...one, day: stage.day(rank - 200) })));
 }
 
-/** Orders, approves and pays the tranche that is payable. */
-export async function rehearsePayment(stage: Stage, awardId: string, days: number): Promise<void> {
-  const [manager, operator] = [await stage.hand('fund-manager', days), await stage.hand('operator', days)];
+/** Orders the tranche that is payable. */
+export async function rehearseOrder(
+  stage: Stage,
+  awardId: string,
+  days: number,
+): Promise<{ id: string; award: Application }> {
+  const manager = await stage.hand('fund-manager', days);
   const award = await stage.application(awardId);
   const tranche = present(
     tranchesNow(award).find((one) => one.state === 'payable'),
@@ -212,7 +216,14 @@ export async function rehearsePayment(stage: Stage, awardId: string, days: numbe
   );
   played(await prepareOrder(manager, award, tranche.id, stage.sent({ seen: `${tranche.balances.payable}` })));
   const { entries } = await stage.application(awardId);
-  const order = { id: present(entries.at(-1), 'an order is an entry').id, award };
+  return { id: present(entries.at(-1), 'an order is an entry').id, award };
+}
+
+/** Orders, approves and pays the tranche that is payable. */
+export async function rehearsePayment(stage: Stage, awardId: string, days: number): Promise<void> {
+  const operator = await stage.hand('operator', days);
+  const order = await rehearseOrder(stage, awardId, days);
+  const { award } = order;
   played(await approveOrder(operator, order, stage.sent({ seen: accountInForce(award).id, checked: 'yes' })));
   const paid = { day: operator.today, bankReference: `FICTIF-${order.id.slice(-8)}` };
   played(await confirmPayment(operator, order, stage.sent(paid)));

@@ -221,36 +221,52 @@ export async function recordOutsideAdvice(
       await holdCandidature(tx, candidatureId);
       if (!(await takesOutsideAdvice({ db: readOnly(tx) }, slug)))
         return refuse({ field: null, code: 'NOT_NOW' });
-      const isAtMeeting = (await advisedAtMeeting({ db: readOnly(tx) }, candidatureId)) !== null;
-      await takeStep(tx, at, viewer, {
-        candidatureId,
-        event: 'put_on_session',
-        basis: isAtMeeting ? outsideAdviceWords.metOnRecord : outsideAdviceWords.met,
-      });
-      const step = await takeStep(tx, at, viewer, {
-        candidatureId,
-        event: 'advice_given',
-        basis: outsideAdviceWords.recorded,
-      });
-      assert(step.ok, 'a locked, proposed file can be advised on');
-      await tx
-        .withTables<CommitteeTables>()
-        .updateTable('label.session_candidature')
-        .set({ ended_at: at, ended_why: 'advised' })
-        .where('candidature_id', '=', candidatureId)
-        .where('ended_at', 'is', null)
-        .execute();
-      await tx
-        .withTables<OutsideAdviceTables>()
-        .insertInto('label.outside_advice')
-        .values({
-          candidature_id: candidatureId,
-          step: step.value.number,
-          ...advice,
-          ...signature(viewer, at),
-        })
-        .execute();
+      await storeOutsideAdvice(tx, at, viewer, candidatureId, advice);
       return ok(null);
     },
   });
+}
+
+export type OutsideOpinion = Pick<
+  OutsideAdviceTables['label.outside_advice'],
+  'held_on' | 'outcome' | 'synthesis' | 'minutes'
+>;
+
+/** The caller holds the jury and the application, which is proposed. */
+export async function storeOutsideAdvice(
+  tx: Tx,
+  at: Date,
+  viewer: Viewer,
+  candidatureId: string,
+  advice: OutsideOpinion,
+): Promise<void> {
+  const isAtMeeting = (await advisedAtMeeting({ db: readOnly(tx) }, candidatureId)) !== null;
+  await takeStep(tx, at, viewer, {
+    candidatureId,
+    event: 'put_on_session',
+    basis: isAtMeeting ? outsideAdviceWords.metOnRecord : outsideAdviceWords.met,
+  });
+  const step = await takeStep(tx, at, viewer, {
+    candidatureId,
+    event: 'advice_given',
+    basis: outsideAdviceWords.recorded,
+  });
+  assert(step.ok, 'a locked, proposed file can be advised on');
+  await tx
+    .withTables<CommitteeTables>()
+    .updateTable('label.session_candidature')
+    .set({ ended_at: at, ended_why: 'advised' })
+    .where('candidature_id', '=', candidatureId)
+    .where('ended_at', 'is', null)
+    .execute();
+  await tx
+    .withTables<OutsideAdviceTables>()
+    .insertInto('label.outside_advice')
+    .values({
+      candidature_id: candidatureId,
+      step: step.value.number,
+      ...advice,
+      ...signature(viewer, at),
+    })
+    .execute();
 }

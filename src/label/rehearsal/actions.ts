@@ -36,8 +36,7 @@ export async function rehearseWave(ctx: Ctx, viewer: Viewer): Promise<Result<nul
     events: () => filed,
     work: async (tx) => {
       for (const [index, file] of waveFiles.entries()) {
-        const lead = await foundTeam(tx, ctx.now(), { file, number: index + 1, grantedBy });
-        filed.push(await fileOne(ctx, tx, lead, file, call));
+        filed.push(await fileRehearsal(ctx, tx, { ...waveApplication(file, index + 1, call), grantedBy }));
       }
       return ok(null);
     },
@@ -45,20 +44,50 @@ export async function rehearseWave(ctx: Ctx, viewer: Viewer): Promise<Result<nul
   });
 }
 
+interface FictitiousApplication extends Pick<RehearsalDraft, 'slug' | 'title' | 'about' | 'basis'> {
+  readonly call: Edition;
+  readonly territory: string;
+  readonly lead: string;
+  /** The mandate that appoints the lead. */
+  readonly grantedBy: string;
+  /** In the order of the call's questions. */
+  readonly answers: readonly string[];
+  /** Why the rest is left blank. */
+  readonly blank: string;
+  /** For the journal. */
+  readonly rehearses: string;
+}
+
+/** What a source reports answers the first question. */
+function waveApplication(
+  file: WaveFile,
+  number: number,
+  call: Edition,
+): Omit<FictitiousApplication, 'grantedBy'> {
+  const { title, about, opened, blank } = waveWords;
+  return {
+    call,
+    slug: waveSlug(file.key),
+    title: { fr: title.fr(file.name), en: title.en(file.name) },
+    about,
+    basis: opened,
+    territory: waveWords.organisation(number, file.name),
+    lead: waveWords.lead(number),
+    answers: file.claim === null ? [] : [waveWords.claim(file.claim)],
+    blank,
+    rehearses: wave.key,
+  };
+}
+
 /** A fictitious territory and who leads its team, whom « Entrer comme… » lists. */
 async function foundTeam(
   tx: Tx,
   at: Date,
-  { file, number, grantedBy }: { file: WaveFile; number: number; grantedBy: string },
+  { slug, territory, lead: name, grantedBy }: FictitiousApplication,
 ): Promise<Viewer> {
-  const organisation = {
-    slug: waveSlug(file.key),
-    name: waveWords.organisation(number, file.name),
-    kind: 'territory' as const,
-  };
+  const organisation = { slug, name: territory, kind: 'territory' as const };
   const organisationId = await enterOrganisation(tx, organisation, at);
-  const name = waveWords.lead(number);
-  const email = `${waveSlug(file.key)}@exemple.invalid`;
+  const email = `${slug}@exemple.invalid`;
   const personId = await enterPerson(tx, { name, email, standing: 'fictitious' }, at);
   const held = { personId, organisationId, role: 'territory_lead' as const };
   const id = await entrustMandate(tx, { ...held, startsOn: civilDay(at), grantedBy }, at);
@@ -71,30 +100,27 @@ async function foundTeam(
 
 type Edition = { readonly id: string; readonly content: CallContent };
 
-/** Opens the file, fills it in and files it, by the same rules as any team (LBL-07). */
-async function fileOne(ctx: Ctx, tx: Tx, lead: Viewer, file: WaveFile, call: Edition): Promise<JournalEvent> {
+/** Creates the team, then opens its application, fills it in and files it, by the same rules as any team (LBL-07). */
+export async function fileRehearsal(ctx: Ctx, tx: Tx, file: FictitiousApplication): Promise<JournalEvent> {
   const at = ctx.now();
+  const lead = await foundTeam(tx, at, file);
   const id = newId(at);
-  const { title, about, opened } = waveWords;
   await storeRehearsalDraft(tx, at, lead, {
+    ...file,
     id,
-    slug: waveSlug(file.key),
-    editionId: call.id,
-    carrier: present(lead.acting, 'a team acts under a mandate').organisationName,
-    title: { fr: title.fr(file.name), en: title.en(file.name) },
-    about,
-    basis: opened,
+    editionId: file.call.id,
+    carrier: file.territory,
     epci: null,
   });
-  await fillIn(tx, at, lead, { id, file, content: call.content });
+  await fillIn(tx, at, lead, { id, file, content: file.call.content });
   const held: Ctx = { ...ctx, db: readOnly(tx) };
-  const candidature = present(await findCandidature(held, waveSlug(file.key)), 'just opened');
+  const candidature = present(await findCandidature(held, file.slug), 'just opened');
   const content = depositOf((await readFiling(held, candidature)).toFreeze, 1, at, filingWords.attests.fr);
   const sha256 = await freezeDeposit(tx, at, lead, id, { content, basis: filingBasis(1) });
   return {
     event: 'candidature.filed',
     subject: `label/candidature/${id}`,
-    data: { number: 1, sha256, from: 'draft', to: 'filed', rehearses: wave.key },
+    data: { number: 1, sha256, from: 'draft', to: 'filed', rehearses: file.rehearses },
   };
 }
 
@@ -139,30 +165,30 @@ export async function storeRehearsalDraft(
       .execute();
 }
 
-/** What a source reports answers the first question; everything else is blank, and says why. */
+/** What has no answer is blank, and says why. */
 async function fillIn(
   tx: Tx,
   at: Date,
   lead: Viewer,
-  { id, file, content }: { id: string; file: WaveFile; content: CallContent },
+  { id, file, content }: { id: string; file: FictitiousApplication; content: CallContent },
 ): Promise<void> {
   const db = tx.withTables<LabelTables & SupportTables>();
   const signed = signature(lead, at);
   const edited = { candidature_id: id, version: 1, edited_by: signed.person_id, edited_at: at };
   const questions = content.criteria.flatMap((one) => one.questions);
   const answers = questions.map(({ key }, rank) => {
-    const text = rank === 0 && file.claim !== null ? waveWords.claim(file.claim) : '';
-    const blank = text === '' ? waveWords.blank : null;
+    const text = file.answers[rank] ?? '';
+    const blank = text === '' ? file.blank : null;
     return { ...edited, question: key, text, blank_reason: blank, readiness: 'ready' as const };
   });
   await db.insertInto('label.answer').values(answers).execute();
   await db.insertInto('label.answer_revision').values(answers).execute();
-  const unknown = { figure_id: null, blank_reason: waveWords.blank };
+  const unknown = { figure_id: null, blank_reason: file.blank };
   await db
     .insertInto('label.figure_choice')
     .values(content.indicators.map(({ key }) => ({ ...edited, ...unknown, indicator: key })))
     .execute();
-  const missing = { candidature_id: id, reason: waveWords.blank, ...signed };
+  const missing = { candidature_id: id, reason: file.blank, ...signed };
   await db
     .insertInto('label.piece_blank')
     .values(content.pieces.map(({ slot }) => ({ ...missing, id: newId(at), slot })))
