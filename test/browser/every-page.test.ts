@@ -7,7 +7,7 @@ import { type Role, roles } from '#kit/context/viewer.ts';
 import { exampleMandate } from '../harness/readers.ts';
 import { axeViolations, launchChromium } from './chromium.ts';
 import { openPage } from './open-page.ts';
-import { samplePaths } from './sample-paths.ts';
+import { samplesToday } from './samples-today.ts';
 import { startApp } from './start-app.ts';
 
 // Every page of the site map, as somebody who may see it, in both languages, at the width of a small phone:
@@ -56,7 +56,7 @@ async function addOwnFields(): Promise<string | null> {
   return page.getByRole('link', { name: 'Deeptech' }).getAttribute('href');
 }
 
-const samples: typeof samplePaths = { ...samplePaths, '/territoire/taxonomie/:id': await addOwnFields() };
+const samples: typeof samplesToday = { ...samplesToday, '/territoire/taxonomie/:id': await addOwnFields() };
 
 for (const route of routes.filter((one) => one.method === 'GET')) {
   // Not « ?? »: a null there says that this is no page.

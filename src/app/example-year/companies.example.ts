@@ -19,7 +19,7 @@ export function addCompanies({ ctx, content }: Year): Promise<number> {
   }));
   return saved(
     record<number, never>(ctx, events, async (tx) => {
-      await storeFictitiousActors(tx, content.companies);
+      await storeFictitiousActors(tx, content.companies, ctx.now());
       await upsertContacts({ db: tx, territory: ctx.territory, at: ctx.now(), data: ctx.data }, contacts);
       return ok(content.companies.length + contacts.length);
     }),

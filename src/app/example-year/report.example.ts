@@ -1,3 +1,5 @@
+import { listCohorts } from '#champions/public.ts';
+import { exampleId } from '#kit/base/ids.ts';
 import { submitted } from '#kit/fields/submitted.ts';
 import { defaultIdentity } from '#kit/http/visit.ts';
 import { draftContent } from '#reports/content/report.component.ts';
@@ -9,7 +11,11 @@ import { saved, type Year } from './year.ts';
 /** Last year's report, unless the team has begun one of its own. Its PDFs are made when they are asked for, to keep the first start short. */
 export async function addReport({ ctx, content, lastYear }: Year): Promise<number> {
   if ((await readDrafts(ctx)).length > 0 || (await readEditions(ctx)).length > 0) return 0;
-  const draft = { year: lastYear, settings: content.report };
+  // It was published at loading, so the report would not pick it by itself.
+  const cohort = (await listCohorts(ctx)).find(
+    (one) => one.ruleSetId === exampleId('champions/rules') && one.asOf.startsWith(String(lastYear)),
+  );
+  const draft = { year: lastYear, settings: { ...content.report, ...(cohort && { cohort: cohort.slug }) } };
   await saved(saveDraft(ctx, null, submitted(draft, 'example/year/report')));
   const { colour, logo } = identityOf(await siteState(ctx), ctx.territory);
   const site = { identity: { ...defaultIdentity, colour, logo: logo?.sha256 } };

@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { exampleId } from '#kit/base/ids.ts';
 import { assert, present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { movedYear, withMovedYear } from '#kit/dates/example-dates.ts';
 import { submitted } from '#kit/fields/submitted.ts';
 import { findOrganisation } from '#people/public.ts';
 import { actorNames } from '#register/public.ts';
@@ -37,9 +38,15 @@ export async function loadChampionsExample(ctx: Ctx): Promise<number> {
   if ((await cohortsOfOwner(ctx, owner)).some((one) => one.ruleSetId === id)) return 0;
   // An example loaded by an earlier version may lack the fictitious companies.
   if ((await actorNames(ctx, ['lumivane-fictive'])).size === 0) return 0;
-  const { heading, eligibility, tracks, goal }: Example = JSON.parse(
+  const {
+    heading: written,
+    eligibility,
+    tracks,
+    goal,
+  }: Example = JSON.parse(
     await readFile(new URL('../../../example/champions.json', import.meta.url), 'utf8'),
   );
+  const heading = datedFrom(ctx.now(), written);
   const added = await addGoal(ctx, owner, submitted(goal, once), exampleId('champions/goal'));
   assert(added.ok || added.refusals[0]?.code === 'ALREADY_DONE', 'the goal of the example is valid');
   let ruleSet =
@@ -56,6 +63,16 @@ export async function loadChampionsExample(ctx: Ctx): Promise<number> {
   const run = await currentRun(ctx, ruleSet);
   await saved(publishCohort(ctx, { ruleSet, run }, submitted({ title: heading.title }, once)));
   return 3;
+}
+
+function datedFrom(now: Date, heading: Heading): Heading {
+  const { title, asOf, year } = heading;
+  return {
+    ...heading,
+    title: { fr: withMovedYear(title.fr, now), en: withMovedYear(title.en, now) },
+    asOf: withMovedYear(asOf, now),
+    year: movedYear(year, now),
+  };
 }
 
 async function saved<T>(action: Saved<T>): Promise<T> {

@@ -6,7 +6,7 @@ import { record } from '#journal/record.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { assert, ok, present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { civilDay } from '#kit/dates/instant.ts';
+import { exampleDay, withMovedYear } from '#kit/dates/example-dates.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { type NewActor, storeActors, storeValues } from '../actors/values.actions.ts';
 import { type NewFact, storeFacts } from '../company-facts/facts.actions.ts';
@@ -18,7 +18,8 @@ import { storeSource } from '../sources/actions.ts';
 import { exampleOrigin, exampleTerritory, sourcesShape, valuesOf } from './actors.example.ts';
 
 const file = new URL('../../../example/companies.json', import.meta.url);
-const fictitiousSource = exampleId('source/exemple-fictif');
+const fictitiousSlug = 'exemple-fictif';
+const fictitiousSource = exampleId(`source/${fictitiousSlug}`);
 
 const shape = z.object({
   sources: z.record(
@@ -40,7 +41,7 @@ const shape = z.object({
   ),
   facts: z.array(
     z
-      .object({ actor: z.string(), source: z.string(), type: z.enum(codesOf(factTypes)) })
+      .object({ actor: z.string(), source: z.string(), date: z.string(), type: z.enum(codesOf(factTypes)) })
       .catchall(z.string()),
   ),
 });
@@ -56,15 +57,30 @@ export async function loadCompaniesExample(ctx: Ctx): Promise<number> {
     .where('id', '=', fictitiousSource)
     .executeTakeFirst();
   if (before || (await isUpgraded(ctx))) return 0;
-  const example = shape.parse(JSON.parse(await readFile(file, 'utf8')));
+  const example = datedFrom(ctx.now(), shape.parse(JSON.parse(await readFile(file, 'utf8'))));
   const event = {
     event: 'example.loaded',
     subject: 'register/companies',
     data: { actors: example.actors.length },
   };
-  const done = await record<number, never>(ctx, event, async (tx) => ok(await storeAll(tx, example)));
+  const done = await record<number, never>(ctx, event, async (tx) =>
+    ok(await storeAll(tx, example, ctx.now())),
+  );
   assert(done.ok, 'loading the companies of the example cannot be refused');
   return done.value;
+}
+
+/** The facts of real companies keep their dates. */
+function datedFrom(now: Date, { sources, actors, facts }: Example): Example {
+  const consulted = exampleDay(now);
+  const source = present(sources[fictitiousSlug], 'the example has its fictitious source');
+  return {
+    sources: { ...sources, [fictitiousSlug]: { ...source, date: consulted.slice(0, 7), consulted } },
+    actors,
+    facts: facts.map((one) =>
+      one.source === fictitiousSlug ? { ...one, date: withMovedYear(one.date, now) } : one,
+    ),
+  };
 }
 
 /** An example started by an earlier version may hold its users' own actors by now: fictitious ones are not added to them. */
@@ -73,12 +89,12 @@ async function isUpgraded(ctx: Ctx): Promise<boolean> {
   return rows.length > 0;
 }
 
-async function storeAll(tx: Tx, example: Example): Promise<number> {
+async function storeAll(tx: Tx, example: Example, now: Date): Promise<number> {
   for (const [slug, one] of Object.entries(example.sources)) {
     const source = { ...one, published: one.date, readOn: one.consulted };
     await storeSource(tx, source, exampleOrigin.at, { id: exampleId(`source/${slug}`), slug });
   }
-  await storeFictitiousActors(tx, example.actors);
+  await storeFictitiousActors(tx, example.actors, now);
   await storeFacts(
     tx,
     example.facts.map((one) => factOf(one, example)),
@@ -88,14 +104,18 @@ async function storeAll(tx: Tx, example: Example): Promise<number> {
 }
 
 /** Their values cite the example's fictitious source, which must be stored. */
-export async function storeFictitiousActors(tx: Tx, given: readonly FictitiousActor[]): Promise<void> {
-  const actors = given.map(actorOf);
+export async function storeFictitiousActors(
+  tx: Tx,
+  given: readonly FictitiousActor[],
+  now: Date,
+): Promise<void> {
+  const actors = given.map((one) => actorOf({ ...one, since: withMovedYear(one.since, now) }));
   await storeActors(tx, exampleTerritory, actors);
   const origin = {
     ...exampleOrigin,
     sourceId: fictitiousSource,
     mark: 'S',
-    readOn: civilDay(exampleOrigin.at),
+    readOn: exampleDay(now),
   } as const;
   await storeValues(tx, actors.flatMap(valuesOf), origin);
 }

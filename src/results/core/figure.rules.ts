@@ -6,7 +6,15 @@ export const amountKeys = ['committed', 'paid', 'recovered', 'net'] as const;
 export type AmountKey = (typeof amountKeys)[number];
 
 const changeKeys = ['jobsChange', 'jobsSame', 'jobsFounded', 'jobsListed', 'jobsClosed'] as const;
-const moneyKeys = [...amountKeys, 'announced', 'authorised', 'privateMoney', 'raised', 'investment'] as const;
+const moneyKeys = [
+  ...amountKeys,
+  'announced',
+  'authorised',
+  'privateMoney',
+  'raised',
+  'listedRaised',
+  'investment',
+] as const;
 
 export type FigureKey =
   | MeasureName
@@ -18,6 +26,7 @@ export type FigureKey =
   | 'members'
   | 'listedCompanies'
   | 'listedJobs'
+  | 'earlierJobs'
   | 'champions'
   | `commitments${'Kept' | 'Partly' | 'Missed'}`
   | 'awards'

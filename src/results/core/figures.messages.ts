@@ -74,6 +74,28 @@ export const figureWords: Readonly<Record<FigureKey, FigureWords>> = {
     },
     source: sources.directories,
   },
+  earlierJobs: {
+    name: {
+      fr: ['emploi auparavant', 'emplois auparavant'],
+      en: ['job in an earlier year', 'jobs in an earlier year'],
+    },
+    definition: {
+      fr: 'Pour un territoire fictif : effectifs connus de son annuaire, jusqu’à trois ans avant les derniers.',
+      en: 'For a fictitious territory: the known headcounts of its directory, up to three years before the latest.',
+    },
+    source: sources.directories,
+  },
+  listedRaised: {
+    name: {
+      fr: ['levé dans l’année', 'levés dans l’année'],
+      en: ['raised in the year', 'raised in the year'],
+    },
+    definition: {
+      fr: 'Pour un territoire fictif : levées de fonds publiques des entreprises de son annuaire, en un an.',
+      en: 'For a fictitious territory: one year’s public funding rounds of the companies in its directory.',
+    },
+    source: sources.directories,
+  },
   champions: {
     name: { fr: ['champion', 'champions'], en: ['champion', 'champions'] },
     definition: {

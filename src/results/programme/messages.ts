@@ -10,6 +10,7 @@ export const programmeWords = {
   },
   territory: { fr: 'Territoire', en: 'Territory' },
   jobs: { fr: 'Emplois', en: 'Jobs' },
+  raised: { fr: 'Fonds levés', en: 'Funds raised' },
   same: { fr: 'Mêmes entreprises', en: 'Same companies' },
   kept: { fr: 'Engagements tenus', en: 'Commitments kept' },
   paid: { fr: 'Aides versées', en: 'Awards paid' },

@@ -37,6 +37,11 @@ function plainCell(figures: readonly Figure[], key: FigureKey, lang: Lang): Cell
 function jobsCell(figures: readonly Figure[], lang: Lang): Cell | null {
   const w = inLang(programmeWords, lang);
   const listed = plainCell(figures, 'listedJobs', lang);
+  const earlier = knownFigure(figures, 'earlierJobs');
+  if (listed && earlier) {
+    const note = `${earlier.date} → ${knownFigure(figures, 'listedJobs')?.date}`;
+    return { ...listed, text: `${valueText(earlier, lang)} → ${listed.text}`, note };
+  }
   if (listed) return { ...listed, note: w.allOrganisations };
   const [baseline, present, target] = (['jobsBaseline', 'jobsPresent', 'jobsTarget'] as const).map((key) =>
     knownFigure(figures, key),
@@ -59,6 +64,11 @@ function jobsCell(figures: readonly Figure[], lang: Lang): Cell | null {
       ? progressTowards(Number(baseline.value), Number(present.value), Number(target.value))
       : null,
   };
+}
+
+function raisedCell(figures: readonly Figure[], lang: Lang): Cell | null {
+  const raised = knownFigure(figures, 'listedRaised');
+  return raised ? { text: valueText(raised, lang), href: raised.href, note: raised.date ?? '' } : null;
 }
 
 /** To the cent, so that a reader can add up the column. */
@@ -86,6 +96,7 @@ export function tableColumns(
   const columns: TableColumn[] = [
     { head: w.jobs, key: 'jobsPresent', cell: (figures) => jobsCell(figures, lang) },
     plain(w.same, 'jobsSame'),
+    { head: w.raised, key: 'listedRaised', cell: (figures) => raisedCell(figures, lang) },
     plain(w.kept, 'commitmentsKept'),
     {
       head: isRehearsal ? w.paidFictitious : w.paid,

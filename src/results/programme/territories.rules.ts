@@ -1,4 +1,5 @@
 // The table of territories. With « elsewhere », its money adds up to the ledger's.
+
 import { type Award, type Position, sumAmounts } from '#funding/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { LabelRow, PublicCommitment } from '#label/public.ts';
@@ -13,6 +14,7 @@ import {
   levelFigure,
   splitFigures,
 } from '../core/progress.rules.ts';
+import { fictitiousFigures } from './fictitious.rules.ts';
 
 export interface TerritoryRecords {
   readonly period: Period;
@@ -80,10 +82,10 @@ function labelRow(
 }
 
 /** Without a label, it has no baseline, no commitment and no award. */
-function memberRow(
-  { key, name, member, figures: { jobs, champions } }: Territory,
-  period: Period,
-): TerritoryRow {
+function memberRow(territory: Territory, period: Period): TerritoryRow {
+  const { key, name, member } = territory;
+  const { jobs, champions } = territory.figures;
+  const href = `${inPeriod('/reseau', period)}#liste`;
   const url = member?.url ?? null;
   const figures: Figure[] = [
     {
@@ -91,9 +93,10 @@ function memberRow(
       value: jobs?.value ?? null,
       isFloor: Boolean(jobs?.inBrackets),
       date: jobs?.figureYears ? String(jobs.figureYears.last) : null,
-      href: `${inPeriod('/reseau', period)}#liste`,
+      href,
     },
     championsFigure(champions, url, period.day),
+    ...fictitiousFigures(territory, href),
   ];
   const isFictitious = member?.kind === 'example';
   return { key, name, label: null, href: url, figures: figures.map((one) => ({ ...one, isFictitious })) };

@@ -19,11 +19,13 @@ function foldedKinds({ path }: Visit, sections: readonly Section[]): SectionKind
   return hasCards ? ['timeline', 'steps', 'actors'] : ['timeline', 'steps'];
 }
 
+const openingKinds: readonly SectionKind[] = ['highlights', 'cards', 'totals', 'champions'];
+
 const columnGroups: Partial<Record<SectionKind, string>> = { column: 'text', rounds: 'rows', events: 'rows' };
 
 /**
  * The sections of a page. Columns that follow each other stand side by side, as do rounds and events. `first` comes
- * before them all, but after the figures and champions that open a page.
+ * before them all, but after the figures and champions that open a page, or that follow its first cards.
  */
 export async function drawSections(
   visit: Visit,
@@ -41,8 +43,10 @@ export async function drawSections(
     group = columnGroups[section.kind];
   }
   const kinds = sections.filter((_, at) => drawn[at]).map((section) => section.kind);
-  const firstAt = kinds.findIndex((kind) => kind !== 'totals' && kind !== 'champions');
-  if (first) rows.splice(firstAt < 0 ? rows.length : firstAt, 0, [first]);
+  const end = kinds.findIndex((kind) => !openingKinds.includes(kind));
+  const opening = end < 0 ? kinds : kinds.slice(0, end);
+  const firstAt = opening.findLastIndex((kind) => kind === 'totals' || kind === 'champions') + 1;
+  if (first) rows.splice(firstAt, 0, [first]);
   return (
     <>
       {rows.map((row, at) =>
