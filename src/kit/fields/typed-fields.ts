@@ -28,6 +28,8 @@ interface TextOptions extends Look, Pick<Bounds, 'max'> {
   readonly mayOverrun?: boolean;
   /** The action gets the spaces and blank lines around the text too. */
   readonly isUntrimmed?: boolean;
+  /** For Markdown that the form previews itself. */
+  readonly hasOwnPreview?: boolean;
 }
 
 /** With `past`, a date after today is refused. */
@@ -36,7 +38,7 @@ type DateOptions = Look & { readonly past?: boolean };
 /** The question with its look, after its note if it has one. */
 export function withLook(question: Question, { hint, note, ...look }: Look, lang: Lang): Question[] {
   const given = Object.entries(look).filter(([key]) =>
-    ['width', 'autocomplete', 'lines', 'data'].includes(key),
+    ['width', 'autocomplete', 'lines', 'data', 'hasOwnPreview'].includes(key),
   );
   const asked = { ...question, ...Object.fromEntries(given), hint: hint && labelIn(hint, lang) };
   return note

@@ -4,8 +4,14 @@ import { markdownWords } from './messages.ts';
 
 const styles = ['header-2', 'bold', 'italic', 'unordered-list', 'ordered-list', 'link'] as const;
 
+interface Props {
+  readonly lang: Lang;
+  readonly field: string;
+  readonly hasOwnPreview?: boolean | undefined;
+}
+
 /** Hidden until `markdown-editor.island.ts` has loaded. Without scripts, the marks are typed by hand. */
-export function MarkdownToolbar({ lang, field }: { readonly lang: Lang; readonly field: string }): VNode {
+export function MarkdownToolbar({ lang, field, hasOwnPreview }: Props): VNode {
   const w = inLang(markdownWords, lang);
   const buttons = styles.map((style) => (
     <button key={style} type="button" data-md-button={style}>
@@ -19,9 +25,11 @@ export function MarkdownToolbar({ lang, field }: { readonly lang: Lang; readonly
       </noscript>
       <div class="markdown-tools">
         {h('markdown-toolbar', { for: field, 'aria-label': w.toolbar }, buttons)}
-        <button type="button" aria-pressed="false" data-preview={field}>
-          {w.preview}
-        </button>
+        {!hasOwnPreview && (
+          <button type="button" aria-pressed="false" data-preview={field}>
+            {w.preview}
+          </button>
+        )}
       </div>
     </>
   );

@@ -25,6 +25,8 @@ export type Question = {
   readonly lines?: number;
   /** Gives a long text a toolbar and a preview. Show it with `markdownHtml`. */
   readonly markdown?: boolean;
+  /** The form previews that text itself, so the toolbar does not. */
+  readonly hasOwnPreview?: boolean;
   /** Makes `files` take one file, with one of these extensions. */
   readonly accept?: string;
   /** Keeps a `group` closed while it is empty and has no fault. With `always`, only a fault opens it. */
@@ -173,7 +175,11 @@ function Control({ lang, state, question, prefix = '', conditions = [] }: Props)
         <TextArea
           {...field}
           rows={question.lines ?? 3}
-          toolbar={question.markdown && <MarkdownToolbar lang={lang} field={id} />}
+          toolbar={
+            question.markdown && (
+              <MarkdownToolbar lang={lang} field={id} hasOwnPreview={question.hasOwnPreview} />
+            )
+          }
         />
       );
     case 'amount':

@@ -164,7 +164,11 @@ export async function applyDraft<Place, Open extends { readonly place: Place }, 
   { tx, visit, seen }: { readonly tx: Tx; readonly visit: Visit; readonly seen: string },
   { id, open }: Draft<Open>,
   review: Review,
-): ImportResult<{ readonly added: readonly string[]; readonly events: readonly Event[] }> {
+): ImportResult<{
+  readonly added: readonly string[];
+  readonly events: readonly Event[];
+  readonly isOnlyRefusals?: true;
+}> {
   const hand = actionContextOf(visit);
   await spec.lock?.(tx, open.place, hand);
   const reader = { hand: { ...hand, ctx: { ...hand.ctx, db: readOnly(tx) } }, lang: visit.lang };
@@ -174,5 +178,7 @@ export async function applyDraft<Place, Open extends { readonly place: Place }, 
   await rememberChoices(tx, id, spec.owner(hand, open.place), review);
   reportProgress(visit.ctx, 'writing');
   await spec.mailRefusals?.store(tx, hand.ctx, refusalsOfFile(review), id);
-  return plan.items.length === 0 ? ok({ added: [], events: [] }) : spec.apply(tx, hand, open, plan.items);
+  return plan.items.length === 0
+    ? ok({ added: [], events: [], isOnlyRefusals: true })
+    : spec.apply(tx, hand, open, plan.items);
 }

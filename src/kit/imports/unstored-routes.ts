@@ -156,7 +156,7 @@ export async function postUnstored<Place, Item, Event>(
   const shown = { packed, fileName: sent.text('fileName').slice(0, 200).toWellFormed(), sent };
   if (sent.text('act') !== 'import' || openFaults(read.review).length > 0)
     return draw(spec, visit, draft, { ...shown, read });
-  let added: readonly string[] = [];
+  let added: readonly string[] | undefined;
   const done = await spec.write(
     actionContextOf(visit),
     {
@@ -166,14 +166,14 @@ export async function postUnstored<Place, Item, Event>(
       work: async (tx) => {
         const applied = await applyDraft(spec, { tx, visit, seen: sent.text('seen') }, draft, read.review);
         if (!applied.ok) return applied;
-        added = applied.value.added;
+        if (!applied.value.isOnlyRefusals) added = applied.value.added;
         return ok(applied.value.events);
       },
     },
     place,
   );
-  if (done.ok) return redirect(visit, spec.next(draft.open, added, sent));
-  if (done.refusals.some((one) => codeOf(one) === 'ALREADY_DONE'))
+  if (done.ok && added) return redirect(visit, spec.next(draft.open, added, sent));
+  if (done.ok || done.refusals.some((one) => codeOf(one) === 'ALREADY_DONE'))
     return redirect(visit, spec.page(visit, place).crumbs.at(-1)?.path ?? spec.path(place));
   return draw(spec, visit, draft, { ...shown, read: await readAgain(), refusals: done.refusals });
 }

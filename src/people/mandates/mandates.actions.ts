@@ -18,6 +18,7 @@ import { mayKeepMandate, peoplePermissions } from '../core/permissions.ts';
 import { roleFits } from '../core/roles.rules.ts';
 import type { PeopleTables } from '../core/tables.ts';
 import { addMessage, enterPerson, entrustMandate } from '../writes.ts';
+import { aboutRole } from './mail-topic.queries.ts';
 import { isLastAdministrator } from './mandates.queries.ts';
 import { type EndCode, type Grant, judgeEnd } from './rules.ts';
 
@@ -102,7 +103,12 @@ export async function storeGrants(
   }
   if (notice?.mailLang) await setFirstMailLang(tx, personId, notice.mailLang);
   const inviter = viewer.name ?? viewer.acting?.organisationName ?? '';
-  if (notice) await addMessage(tx, message(first, titles, { ...notice, inviter }, at), at);
+  if (notice)
+    await addMessage(
+      tx,
+      { ...message(first, titles, { ...notice, inviter }, at), about: grants.map(aboutRole) },
+      at,
+    );
   return ok(granted);
 }
 

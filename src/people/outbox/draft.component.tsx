@@ -92,7 +92,7 @@ export function draftFields(options: DraftOptions, lang: Lang): FormField<DraftV
     merged(
       ask
         .long(label, { max: textMax, lines: 10, hint, isUntrimmed: true })
-        .askedAs(ask.markdown(label, { max: textMax, lines: 10, hint })),
+        .askedAs(ask.markdown(label, { max: textMax, lines: 10, hint, hasOwnPreview: true })),
     );
   const languages = { [lang]: w.ownLang, [otherLang(lang)]: w.otherLang };
   const other = { otherSubject: subject(w.otherSubject).optional(), otherText: body(w.otherText).optional() };

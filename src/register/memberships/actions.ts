@@ -17,6 +17,7 @@ import { found, Stop } from '#kit/http/stop.ts';
 import { forgetChoices } from '#kit/imports/memory.ts';
 import type { ImportResult, ImportWrite } from '#kit/imports/spec.ts';
 import { contactRetentionYears, undoDays } from '#people/public.ts';
+import { undoImportedRefusals } from '#people/writes.ts';
 import { actorFinder } from '../actors/finder.queries.ts';
 import { describeNamesakes } from '../actors/lookup.queries.ts';
 import { endAddresses } from '../contacts/access.writes.ts';
@@ -250,6 +251,7 @@ export async function revertMemberships(
   if (known.rows.length === 0) return ok(new Set());
   const all = await readMemberships({ db: tx, territory: ctx.territory });
   await forgetChoices(tx, changeId);
+  if (ctx.territory) await undoImportedRefusals(tx, ctx.territory.id, changeId);
   await sql`delete from register.membership where ${changed} and earlier is null`.execute(tx);
   const { rows } = await sql<{
     id: string;
