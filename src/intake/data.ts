@@ -1,4 +1,5 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { colleaguesData } from './colleagues/data.ts';
 import { draftsData } from './drafts/data.ts';
 import { lateFilingData } from './late-filing/data.ts';
 import { lettersData } from './letters/data.ts';
@@ -11,6 +12,7 @@ export const intakeData: readonly DataDeclaration[] = [
   lettersData,
   requestsData,
   lateFilingData,
+  colleaguesData,
   signUpData,
   notesData,
 ];

@@ -9,6 +9,8 @@ export {
 } from './calls/head.component.tsx';
 export { OpenCalls } from './calls/rows.component.tsx';
 export { StartingForms } from './calls/starting-forms.component.tsx';
+export { type ContactForm, contactForm } from './colleagues/contact.component.tsx';
+export { colleagueWords, companyDraftNotices, summaryText } from './colleagues/warning.component.tsx';
 export { completenessRefusals, completenessWords, missingField } from './completeness/form.component.ts';
 export { deskList, deskWarnings, ownerColumns } from './desk/list.component.ts';
 export { deskPanel, Examination } from './desk/panel.component.tsx';

@@ -23,6 +23,20 @@ export {
   hasClosed,
   isMovedToPast,
 } from './closing/rules.ts';
+export { answeredByColleagues, companyApplications, contactNeeds } from './colleagues/queries.ts';
+export {
+  type ApplicationSummary,
+  type AskedParty,
+  accessEvent,
+  accessMails,
+  accessSubject,
+  askedParties,
+  type CompanyApplication,
+  type ContactAnswer,
+  type ExaminedApplication,
+  type SummarySource,
+} from './colleagues/rules.ts';
+export { ofSameCompany } from './colleagues/same-company.queries.ts';
 export { storedCompleteness } from './completeness/queries.ts';
 export {
   type Check,

@@ -1,3 +1,5 @@
+export { answerContact } from './colleagues/contact.writes.ts';
+export { addAsker, noteCompanyApplication, removeAsker } from './colleagues/writes.ts';
 export { recordCompleteness } from './completeness/writes.ts';
 export { attachFiles, storeFiles } from './core/attachments.writes.ts';
 export { mailTeams } from './core/mail.writes.ts';

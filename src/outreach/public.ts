@@ -1,5 +1,6 @@
 export { eachCompanyOnce, type ReadNetworkSupport } from './accelerators/rules.ts';
 export { closingPlaceDrafts } from './applications/closing-drafts.queries.ts';
+export { placeSummaries } from './applications/company.queries.ts';
 export { callsTopic, phaseOf } from './calls/call.rules.ts';
 export { placeListing } from './calls/listing.queries.ts';
 export { listCalls as listPlaceCalls, publicCallOwners } from './calls/queries.ts';

@@ -26,7 +26,7 @@ import type { World } from '../harness/world.ts';
 export const titles = { event: 'Apéro des fondateurs', mission: callDetails.titleFr, grant: 'Amorçage' };
 
 /** One person runs the territory and its programme. */
-export async function setUpSite(world: World, team: Visitor): Promise<void> {
+export async function setUpSite(world: World, team: Visitor, joining = 'companies'): Promise<void> {
   const setUp = await team.get((await issueSetUpLink(world.ctx)) ?? '');
   const home = await team.send(setUp.form(settingsWords.create), {
     personName: 'Anna (fictive)',
@@ -36,7 +36,7 @@ export async function setUpSite(world: World, team: Visitor): Promise<void> {
     programme: true,
   });
   await saveForm(team, companySettingsPath, {
-    joining: 'companies',
+    joining,
     'rates-1-category': 'Start-up',
     'rates-1-cents': '150',
     paymentUrl: 'https://paiement.example/adhesion',

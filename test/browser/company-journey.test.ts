@@ -1,12 +1,6 @@
 // A founder's dealings with her territory, on a phone and by links alone, from an empty instance to her departure.
 import assert from 'node:assert/strict';
-import { createServer } from 'node:http';
-import type { AddressInfo } from 'node:net';
-import { join } from 'node:path';
-import { after, test } from 'node:test';
-import { getRequestListener } from '@hono/node-server';
-import type { Locator } from 'playwright-core';
-import { createApp } from '#app/app.ts';
+import { test } from 'node:test';
 import { companyWords } from '#company/core/messages.ts';
 import { homeWords } from '#company/home/messages.ts';
 import { peopleWords } from '#company/people/messages.ts';
@@ -15,7 +9,6 @@ import { callWords as grantWords } from '#funding/calls/messages.ts';
 import { signUpWords } from '#intake/parts.tsx';
 import { applicationWords } from '#outreach/applications/messages.ts';
 import { reviewWords } from '#outreach/review/messages.ts';
-import { signInWords } from '#people/core/messages.ts';
 import { joiningWords } from '#register/joining/messages.ts';
 import { ownPageWords } from '#register/own-page/messages.ts';
 import { questionnaireWords } from '#register/survey/messages.ts';
@@ -23,32 +16,23 @@ import { visitorAt } from '../harness/http-visitor.ts';
 import { acceptCorrection } from '../harness/inbox-steps.ts';
 import { siretOf } from '../harness/place-steps.ts';
 import { outbox, storedRow, storedRows } from '../harness/stored.ts';
-import { openForServing } from '../harness/test-database.ts';
-import { filled, type Wording } from '../harness/wording.ts';
-import { worldOn } from '../harness/world.ts';
-import { axeViolations, launchChromium, shoot } from './chromium.ts';
+import { filled } from '../harness/wording.ts';
 import * as staff from './company-journey-staff.ts';
-import { streetOf, type Walker } from './walk.ts';
+import {
+  acceptsInvitation,
+  answers,
+  complaints,
+  follows,
+  goesHome,
+  leavesBy,
+  moveClock,
+  presses,
+  typed,
+  url,
+  world,
+} from './company-phone.ts';
+import type { Walker } from './walk.ts';
 
-const source = await openForServing();
-const server = createServer();
-await new Promise<void>((listening) => server.listen(0, '127.0.0.1', listening));
-const url = `http://localhost:${(server.address() as AddressInfo).port}`;
-const world = worldOn(source, { example: false, sandbox: false, publicUrl: url });
-// With `smtp`, messages wait in the outbox, where the test reads them: nothing here sends them.
-server.on('request', getRequestListener(createApp({ ...world.parts, demo: false, smtp: true })));
-const browser = await launchChromium();
-const complaints: string[] = [];
-const street = streetOf(browser, url, complaints);
-after(async () => {
-  await browser.close();
-  server.closeAllConnections();
-  server.close();
-  await source.close();
-});
-
-const width = 390;
-const pictures = process.env['TOTEM_PICTURES'];
 const siret = siretOf(1);
 const company = { name: 'Brassik (fictive)', commune: 'Brest', siren: siret.slice(0, 9) };
 const zoe = { name: 'Zoé Martin (fictive)', email: 'zoe@brassik.invalid' };
@@ -57,71 +41,8 @@ const summary = 'Des bières brassées avec du pain invendu.';
 const website = 'https://brassik.example';
 const project = 'Seconde cuve';
 
-/** What the team typed of her and her company, then all that she types. */
-const typed = [...Object.values(company), ...Object.values(zoe)];
-
-/** She reads each field, and types its answer unless the form has it already. */
-async function answers(who: Walker, byName: Record<string, string>): Promise<void> {
-  for (const [name, text] of Object.entries(byName)) {
-    if ((await who.page.locator(`main [name="${name}"]:visible`).inputValue()) === text) continue;
-    typed.push(text);
-    await who.fills({ [name]: text });
-  }
-}
-
-function moveClock(): void {
-  world.at(new Date(world.ctx.now().getTime() + 60_000).toISOString());
-}
-
-let pagesSeen = 0;
-
-async function checkPage({ page }: Walker): Promise<void> {
-  const { pathname } = new URL(page.url());
-  const name = `${String(++pagesSeen).padStart(2, '0')}${pathname.replace(/\W/g, '-').slice(0, 40)}.png`;
-  if (pictures) await shoot(page, join(pictures, name), { width, colorScheme: 'light' });
-  assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), width, pathname);
-  assert.deepEqual(await page.locator('main [aria-invalid=true]').all(), [], pathname);
-  if (pathname.startsWith('/mon-entreprise')) assert.deepEqual(await axeViolations(page), [], pathname);
-}
-
-/** Clicks, then checks the next page, whether the browser or Turbo loads it. */
-async function leavesBy(who: Walker, control: Locator): Promise<void> {
-  const { page } = who;
-  moveClock();
-  await page.evaluate(() => document.querySelector('main')?.setAttribute('data-left', ''));
-  await control.click();
-  await page.locator('html:not([aria-busy],[data-turbo-preview]) main:not([data-left])').waitFor();
-  await page.waitForLoadState();
-  await checkPage(who);
-}
-
-const follows = (who: Walker, link: Wording) =>
-  leavesBy(who, who.find('link', link, who.page.locator('main')).first());
-const presses = (who: Walker, button: Wording) => leavesBy(who, who.find('button', button).first());
-
-/** From a page outside the company's own, by the header. */
-async function goesHome(who: Walker): Promise<void> {
-  const link = who.find('link', companyWords.title, who.page.getByRole('banner'));
-  if (!(await link.isVisible())) await who.presses('Menu');
-  await leavesBy(who, link);
-}
-
-/** The only address that anybody opens is the link of their invitation. */
-async function acceptsInvitation(email: string): Promise<Walker> {
-  const who = await street.passerBy({ viewport: { width, height: 844 }, reducedMotion: 'reduce' });
-  const bodies = (await outbox(world, { to: email })).map((mail) => mail.body).join();
-  await who.opens(/\/connexion\/[\w-]{43}/.exec(bodies)?.[0] ?? assert.fail(`${email} was not invited`));
-  await checkPage(who);
-  await presses(who, signInWords.use);
-  await who.heading(company.name);
-  const tabs = who.page.locator('main .view-tabs a');
-  for (const one of [320, width]) {
-    await who.page.setViewportSize({ width: one, height: 844 });
-    const tops = await tabs.evaluateAll((all) => all.map((tab) => tab.getBoundingClientRect().top));
-    assert.equal(new Set(tops).size, 1, `rows of tabs at ${one} px`);
-  }
-  return who;
-}
+// What the team typed of her and her company.
+typed.push(...Object.values(company), ...Object.values(zoe));
 
 async function editsPage(founder: Walker): Promise<void> {
   await follows(founder, companyWords.page);
@@ -235,7 +156,7 @@ test('a founder does everything with one account, types no fact twice, and hands
   assert.deepEqual(await recipientsOf(() => staff.sendSurvey(team, 'Enquête 2026', '2026')), [zoe.email]);
 
   // Her edit waits in the inbox until she has left, which must not make her type it again.
-  const founder = await acceptsInvitation(zoe.email);
+  const founder = await acceptsInvitation(zoe.email, company.name);
   for (const step of [
     editsPage,
     addsColleague,
@@ -283,6 +204,6 @@ test('a founder does everything with one account, types no fact twice, and hands
   };
   for (const [about, step] of Object.entries(laterMail))
     assert.deepEqual(await recipientsOf(step), [leo.email], about);
-  await assertListsApplications(await acceptsInvitation(leo.email));
+  await assertListsApplications(await acceptsInvitation(leo.email, company.name));
   assert.deepEqual(complaints, []);
 });

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { callWords } from '#funding/calls/messages.ts';
-import { signUpWords } from '#intake/parts.tsx';
+import { colleagueWords, signUpWords } from '#intake/parts.tsx';
+import { registrationRefusals } from '#kit/fields/registration.messages.ts';
 import { frameWords } from '#kit/http/messages.ts';
 import { editorRefusals, editorWords } from '#kit/questionnaire/editor/messages.ts';
 import { fillingWords } from '#kit/questionnaire/messages.ts';
@@ -8,17 +9,27 @@ import { applicationWords } from '#outreach/applications/messages.ts';
 import { reviewWords } from '#outreach/review/messages.ts';
 import { winnerWords } from '#outreach/winners/messages.ts';
 import { questionnaireWords } from '#register/survey/messages.ts';
+import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { call as grant, form as grantForm, openCall, request } from '../../../test/harness/applying-steps.ts';
 import { publishEvent } from '../../../test/harness/community-steps.ts';
-import { companyWithManager, signInAs } from '../../../test/harness/company-steps.ts';
+import {
+  addColleague,
+  companyWithManager,
+  followSignInLink,
+  openPerson,
+  signInAs,
+} from '../../../test/harness/company-steps.ts';
 import { acceptCorrection } from '../../../test/harness/inbox-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { draftCall, nameOf, openPlaceCall, signUpFor, siretOf } from '../../../test/harness/place-steps.ts';
-import { storedRow, storedRows } from '../../../test/harness/stored.ts';
+import { outbox, storedRow, storedRows } from '../../../test/harness/stored.ts';
 import { createSurvey, downloadLinks } from '../../../test/harness/survey-steps.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { filled } from '../../../test/harness/wording.ts';
+import type { World } from '../../../test/harness/world.ts';
 import { onPeople } from '../../../test/harness/world.ts';
+import { peopleWords } from '../people/messages.ts';
+import { homeWords } from './messages.ts';
 
 const siret = siretOf(1);
 const website = 'https://brassik.example';
@@ -150,3 +161,147 @@ onPeople(
       assert.deepEqual(await respondent(who), ['Zoé Martin (fictive)', ''], 'the link’s addressee');
   },
 );
+
+const [home, people] = ['/mon-entreprise', '/mon-entreprise/equipe'];
+const zoe = 'Zoé Martin (fictive)';
+const linksTo = (page: SeenPage, path: string): boolean =>
+  page.root.querySelector(`main a[href="${path}"]`) !== null;
+
+/** The first has applied for a place and for a grant. */
+async function twoManagers(world: World) {
+  const company = await companyWithManager(world, { fields });
+  const { manager, team, name } = company;
+  await addColleague(manager, {
+    name: 'Léo (fictif)',
+    email: 'leo@brassik.invalid',
+    access: 'company_manager',
+  });
+  const { visitor: leo } = await followSignInLink(world, 'leo@brassik.invalid');
+  const place = await openPlaceCall(team, '/places', places);
+  const { manager: funder } = await openCall(world);
+  const opened = await manager.send(
+    (await manager.get(`${place}/inscription`)).form(filled(signUpWords.applyFor, name)),
+  );
+  const filed = await manager.send(opened.form(applicationWords.submit), { siret, reply1: 'Exporter' });
+  const asked = await manager.send((await manager.get(grantForm)).form(callWords.apply), {
+    ...request,
+    attests: true,
+  });
+  const [placeFile = '', grantFile = ''] = [filed, asked].map((page) => page.path.split('?')[0]);
+  return { ...company, leo, funder, place, placeFile, grantFile };
+}
+
+onPeople('a manager knows of a colleague’s applications, and a second one is warned of', async (world) => {
+  const { name, manager, leo, team, funder, place, placeFile, grantFile } = await twoManagers(world);
+  const handled = filled(colleagueWords.handledBy, zoe);
+  const first = await leo.get(home);
+  first.find('region', homeWords.ongoing).shows(handled);
+  first.lacks(request.title);
+  for (const call of [place, grant]) assert.ok(!linksTo(first, call));
+  for (const path of [placeFile, grantFile]) assert.ok((await leo.get(path)).status >= 403);
+  await addColleague(manager, { name: 'Max (fictif)', email: 'max@brassik.invalid' });
+  (await followSignInLink(world, 'max@brassik.invalid')).home.lacks(handled);
+
+  const choice = await leo.get(`${place}/inscription`);
+  const opened = await leo.send(choice.form(filled(signUpWords.applyFor, name)));
+  const second = await leo.get(grantForm);
+  for (const page of [choice, opened, second]) page.shows(colleagueWords.alreadyApplied, handled);
+  await leo.send(opened.form(applicationWords.submit), { siret: siretOf(2), reply1: 'Aussi' });
+  await leo.send(second.form(callWords.apply), { ...request, attests: true });
+  for (const list of [await team.get(`${place}/dossiers`), await funder.get('/financements/dossiers')])
+    assert.equal(list.text.split(colleagueWords.sameCompany.fr).length, 3);
+
+  // As an upgrade leaves them.
+  await sqlOn(world, 'delete from intake.company_application');
+  for (const path of [home, people, grantForm]) (await leo.get(path)).lacks(handled);
+});
+
+onPeople('a manager asks the organiser or a colleague for access, and either may refuse', async (world) => {
+  const { manager, leo, team, placeFile, grantFile } = await twoManagers(world);
+  const presses = async (button: { fr: string; en: string }): Promise<SeenPage> => {
+    const [row] = (await leo.get(people)).find('region', peopleWords.colleagues).all('listitem');
+    return leo.send((row ?? assert.fail()).form(button));
+  };
+  const hasTask = async () => linksTo(await team.get('/mon-espace'), placeFile);
+  await presses(peopleWords.askOrganiser);
+  await presses(peopleWords.withdrawRequest);
+  for (const answer of [colleagueWords.decline, colleagueWords.give]) {
+    assert.ok(!(await hasTask()) && (await leo.get(placeFile)).status >= 403);
+    await presses(peopleWords.askOrganiser);
+    assert.ok(await hasTask());
+    await team.send((await team.get(placeFile)).form(answer));
+  }
+  for (const who of [leo, manager]) assert.equal((await who.get(placeFile)).status, 200);
+
+  for (const answer of [colleagueWords.decline, colleagueWords.give]) {
+    assert.equal((await leo.get(grantFile)).status, 404, 'a place’s organiser does not open the grant');
+    await presses(peopleWords.askColleague);
+    await manager.send((await manager.follow(await manager.get(home), peopleWords.review)).form(answer));
+  }
+  assert.ok(linksTo(await leo.get(home), grantFile));
+  assert.equal((await team.get('/journal/verification?format=json')).status, 200);
+});
+
+onPeople(
+  'an application that loses its contact is its organiser’s task; a new form has the new name',
+  async (world) => {
+    const { slug, name, leo, team, funder, placeFile, grantFile } = await twoManagers(world);
+    (await funder.get('/mon-espace')).lacks(colleagueWords.lost);
+    const leaving = await leo.follow(await openPerson(leo, await leo.get(people), zoe), peopleWords.remove);
+    const successor = leaving.root.querySelector('[name=successor]')?.getAttribute('value') ?? '';
+    await leo.send(leaving.form(peopleWords.remove), { successor, anyway: true });
+    const invitation = await funder.follow(await funder.get(grantFile), callWords.invite);
+    assert.deepEqual(invitation.field('existing').values, [
+      (await storedRow(world, 'funding.application'))['organisation_id'],
+    ]);
+    for (const [organiser, path] of [
+      [team, placeFile],
+      [funder, grantFile],
+    ] as const) {
+      (await organiser.get('/mon-espace')).shows(colleagueWords.lost);
+      await organiser.send((await organiser.get(path)).form(colleagueWords.give));
+      (await organiser.get('/mon-espace')).lacks(colleagueWords.lost);
+      assert.ok(linksTo(await leo.get(home), path));
+    }
+
+    await saveForm(team, `/acteurs/${slug}/modifier`, { name: 'Maltéo (fictive)' });
+    const form = await leo.get(`${grant}/inscription`);
+    assert.deepEqual(form.field('beneficiary').values, ['Maltéo (fictive)']);
+    assert.ok(!form.body.includes(name));
+    await storedRow(world, 'funding.application', { beneficiary: name });
+  },
+);
+
+onPeople('a company of Papeete applies for a place with its own number, and types it once', async (world) => {
+  const team = await world.enter('mandate/territory-lead');
+  const place = await openPlaceCall(team, '/places', places);
+  await openCall(world);
+  const [visitor, email] = [world.visitor(), 'maeva@moanalab.invalid'];
+  const number = { country: 'PF', registration: 'Z90003001' };
+  const blank = (await visitor.get(`${place}/inscription`)).form(signUpWords.signUp);
+  const refused = await visitor.send(blank, {
+    name: 'Maeva (fictive)',
+    email,
+    organisation: 'Moanalab',
+    siret,
+    ...number,
+  });
+  assert.deepEqual(refused.refusals(registrationRefusals), { siret: 'SIRET_AND_COUNTRY' });
+  await visitor.send(refused.form(signUpWords.signUp), { siret: '' });
+  const link = /\/inscriptions\/[\w-]+/.exec((await outbox(world, { to: email }))[0]?.body ?? '')?.[0] ?? '';
+  const opened = await visitor.send((await visitor.get(link)).form(signUpWords.confirm));
+  const filed = await visitor.send(opened.form(applicationWords.submit), { reply1: 'Exporter' });
+  assert.partialDeepStrictEqual(await storedRow(world, 'outreach.application'), {
+    state: 'filed',
+    siret: null,
+    ...number,
+  });
+  assert.match((await team.get(`${place}/dossiers.csv`)).body, /PF.Z90003001\s*$/);
+  assert.partialDeepStrictEqual((await visitor.get(grantForm)).form(callWords.apply).fields, number);
+
+  const correction = (await visitor.follow(filed, applicationWords.correct)).form(
+    applicationWords.saveCorrection,
+  );
+  assert.equal((await visitor.send(correction, { country: '', registration: '' })).status, 422);
+  (await visitor.send(correction, { registration: 'Z90003002' })).shows('Z90003001', 'Z90003002');
+});

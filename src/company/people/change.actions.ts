@@ -46,7 +46,7 @@ export interface Change extends PeopleList {
 /** The journal is public: the entry names neither the company nor the person. `work` answers the other events. */
 export function changePeople(
   list: PeopleList,
-  event: string,
+  event: string | JournalEvent,
   once: string,
   work: (change: Change) => Events,
 ): Changed {
@@ -54,7 +54,10 @@ export function changePeople(
   return runAction<readonly JournalEvent[], PeopleRefusal>(visit.ctx, {
     allowed: editor ? hidden(companyPermissions, 'company.read') : those(registerPermissions, 'actor.edit'),
     once,
-    events: (others) => [...others, { event, subject: 'register/contacts' }],
+    events: (others) => [
+      ...others,
+      typeof event === 'string' ? { event, subject: 'register/contacts' } : event,
+    ],
     constraints: {
       contact_address_once: { field: 'email', code: 'ADDRESS_TAKEN' },
       applicant_linked_once: { field: null, code: 'LINKED_ELSEWHERE' },

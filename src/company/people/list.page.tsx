@@ -7,6 +7,7 @@ import { page } from '#kit/ui/page.tsx';
 import { MailNotice } from '#people/parts.tsx';
 import { accessRequestsOf, type CompanyPerson, personName } from '#register/public.ts';
 import { companyPage } from '../core/frame.component.tsx';
+import { applicationSections, askingForm, sharingForm } from './applications.page.tsx';
 import {
   applicantForm,
   departureForm,
@@ -36,6 +37,8 @@ export const postPeople: Screen = byField('act', {
   save: personForm.postOn(showPeople),
   leave: departureForm.postOn(showPeople),
   request: requestForm.postOn(showPeople),
+  ask: askingForm.postOn(showPeople),
+  share: sharingForm.postOn(showPeople),
   link: applicantForm.postOn(showPeople),
 });
 
@@ -95,7 +98,7 @@ async function showList(list: PeopleList): Promise<Response> {
     </>
   );
   const after = editor?.isManager && [await requestsSection(list), await applicantsSection(list)];
-  return framed(list, own ? w.title : w.teamTitle, body, after);
+  return framed(list, own ? w.title : w.teamTitle, body, [await applicationSections(list), after]);
 }
 
 function PersonRow({ list, person }: { list: PeopleList; person: CompanyPerson }): VNode {

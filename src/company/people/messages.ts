@@ -65,8 +65,8 @@ export const peopleWords = {
   },
   unread: { fr: 'Retirer quand même cette personne', en: 'Remove this person anyway' },
   unreadHint: {
-    fr: 'Elle seule voit certains dossiers, que vous ne pouvez pas confier à un autre. Demandez-lui d’abord de les partager ; sinon, il faudra vous adresser à l’organisateur de l’appel.',
-    en: 'They alone see some applications, which you cannot give to somebody else. Ask them to share these first, or you will have to ask the call’s organiser.',
+    fr: 'Elle seule voit certains dossiers, que vous ne pouvez pas confier à un autre. Demandez-lui d’abord de les partager ; sinon, l’organisateur de l’appel est prévenu, et peut les confier à un responsable.',
+    en: 'They alone see some applications, which you cannot give to somebody else. Ask them to share these first. Otherwise the call’s organiser is told, and can give them to a manager.',
   },
   requests: { fr: 'Demandes d’accès', en: 'Requests for access' },
   requestsLead: {
@@ -80,6 +80,21 @@ export const peopleWords = {
   review: { fr: 'Examiner', en: 'Review' },
   accept: { fr: 'Donner l’accès', en: 'Give access' },
   decline: { fr: 'Refuser', en: 'Decline' },
+  colleagues: { fr: 'Dossiers de vos collègues', en: 'Your colleagues’ applications' },
+  accessAsked: { fr: 'Demandes d’accès à vos dossiers', en: 'Requests for access to your applications' },
+  askColleague: { fr: 'Demander l’accès à mes collègues', en: 'Ask my colleagues for access' },
+  askOrganiser: { fr: 'Demander l’accès à l’organisateur', en: 'Ask the organiser for access' },
+  askedColleague: { fr: 'Accès demandé à vos collègues', en: 'You asked your colleagues for access' },
+  askedOrganiser: { fr: 'Accès demandé à l’organisateur', en: 'You asked the organiser for access' },
+  withdrawRequest: { fr: 'Retirer ma demande', en: 'Withdraw my request' },
+  ifColleaguesAsked: {
+    fr: 'vos collègues, si vous leur demandez l’accès',
+    en: 'your colleagues, if you ask them for access',
+  },
+  asksForApplication: {
+    fr: (name: string, call: string) => `${name} demande l’accès au dossier « ${call} »`,
+    en: (name: string, call: string) => `${name} asks for access to the application for “${call}”`,
+  },
   applicants: { fr: 'Vos comptes de candidat', en: 'Your applicant accounts' },
   applicantsLead: {
     fr: 'Rattachez ceux de cette entreprise : leurs dossiers s’afficheront dans votre accueil, et leur équipe dans cette liste. Personne d’autre n’y gagne l’accès.',

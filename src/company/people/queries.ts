@@ -1,8 +1,11 @@
+import { grantSummaries } from '#funding/public.ts';
+import { type CompanyApplication, companyApplications } from '#intake/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { scopedPath } from '#kit/context/scope.ts';
 import { may } from '#kit/context/viewer.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { placeSummaries } from '#outreach/public.ts';
 import { findOrganisation, hiddenFromDemo } from '#people/public.ts';
 import {
   type CompanyPerson,
@@ -74,4 +77,9 @@ export async function ownApplicants({ ctx, viewer, company }: CompanyVisit): Pro
     if (one?.kind !== 'applicant' || (linkedTo ?? company.id) !== company.id) return [];
     return { id: one.id, name: one.name, isLinked: linkedTo !== undefined };
   });
+}
+
+/** Of every kind of call, those that the reader may know of. */
+export function knownApplications(visit: CompanyVisit): Promise<CompanyApplication[]> {
+  return companyApplications(visit, [placeSummaries, grantSummaries]);
 }

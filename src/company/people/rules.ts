@@ -1,4 +1,6 @@
 // Who may change what in a company's list of people. See docs/reference/company.md.
+
+import type { AskedParty, CompanyApplication } from '#intake/public.ts';
 import type { CompanyRole, Role } from '#kit/context/viewer.ts';
 import type { CompanyPerson, CompanyReader } from '#register/public.ts';
 
@@ -156,4 +158,13 @@ export function successorRole(
 ): CompanyRole | null {
   if (leaver.role === 'company_manager' && !hasOtherManager(people, leaver)) return 'company_manager';
   return successor.role ?? (getsApplications ? 'company_member' : null);
+}
+
+export function hasAsked(editor: Editor, { askers }: CompanyApplication, party: AskedParty): boolean {
+  return askers[party].some((one) => isSelf(editor, one));
+}
+
+/** A colleague answers on the company's pages. The organiser does not know of drafts. */
+export function mayBeAsked({ handlers, state }: CompanyApplication, party: AskedParty): boolean {
+  return party === 'colleague' ? handlers.some((one) => one.role !== null) : state !== 'draft';
 }

@@ -82,6 +82,7 @@ export const invitationForm = fieldScreens<Inviting, string, unknown, FormField<
     before: visit.site.mail === 'none' && <MailNotice visit={visit} />,
     crumbs: callCrumbs(visit.lang, call),
     after: signUps,
+    texts: { values: { existing: visit.url.searchParams.get('pour') ?? '' } },
   }),
   mails: { to: { fr: 'la personne invitée et à son équipe', en: 'the person invited and their team' } },
   act: (visit, { call }, sent) => inviteApplicant(actionContextOf(visit), call, sent),

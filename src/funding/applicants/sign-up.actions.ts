@@ -12,6 +12,7 @@ import type { Submitted } from '#kit/fields/submitted.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { those } from '#kit/http/route-line.ts';
 import { storeDraft } from '../applications/drafts.actions.ts';
+import { grantSummaries } from '../applications/queries.ts';
 import { callWords } from '../calls/messages.ts';
 import { fundingWords } from '../core/messages.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
@@ -68,6 +69,7 @@ export function signUpCallOf(call: Call, at: Date): SignUpCall {
     applicant,
     allowsFounders: call.rules.allowsFounders === true,
     formPath: (organisationId) => applyPath(call, organisationId),
+    applications: { callId: call.id, source: grantSummaries },
     linksPath: signUpLinksPath,
     createOrganisation: async (tx, signUp, id, at) => {
       const { organisation, siret } = signUp;

@@ -1,5 +1,6 @@
 import { sql } from 'kysely';
 import {
+  type ContactAnswer,
   callMailSubject,
   type Invitee,
   type LateFiling,
@@ -7,7 +8,7 @@ import {
   mandateConstraints,
   pendingSignUps,
 } from '#intake/public.ts';
-import { mailTeams, recordLateFiling, takeSignUp } from '#intake/writes.ts';
+import { answerContact, mailTeams, recordLateFiling, takeSignUp } from '#intake/writes.ts';
 import { de } from '#kit/base/grammar.ts';
 import { addressIn } from '#kit/base/i18n.ts';
 import { translatedMail } from '#kit/base/mail-text.ts';
@@ -116,4 +117,11 @@ export function decideLateFiling(
   sent: Submitted<LateFiling>,
 ): Promise<Result<null, Objection>> {
   return recordLateFiling(hand, those(fundingPermissions, 'envelope.manage'), call, sent);
+}
+
+export function answerGrantContact(
+  hand: ActionContext,
+  answer: ContactAnswer,
+): ReturnType<typeof answerContact> {
+  return answerContact(hand, those(fundingPermissions, 'envelope.manage'), answer);
 }

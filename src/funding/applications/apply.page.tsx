@@ -1,5 +1,6 @@
+import type { VNode } from 'preact';
 import type { Piece } from '#evidence/public.ts';
-import { documentWords, draftFilesField } from '#intake/parts.tsx';
+import { companyDraftNotices, documentWords, draftFilesField } from '#intake/parts.tsx';
 import type { KnownIdentity } from '#intake/public.ts';
 import { closingSentence, documentFiles, knownIdentity } from '#intake/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
@@ -42,7 +43,7 @@ import { DraftAnswers, DraftSaved, OtherDocuments } from './drafts.component.tsx
 import { draftWords } from './drafts.messages.ts';
 import { attachedFiles, type Draft, deadlineFor, findDraft } from './drafts.queries.ts';
 import { draftSetup, fillingSetup } from './filling.component.ts';
-import { ownApplications } from './queries.ts';
+import { grantSummaries, ownApplications } from './queries.ts';
 import { fileApplication } from './request.actions.ts';
 import { requestField } from './request-fields.component.ts';
 
@@ -53,6 +54,7 @@ interface Applying {
   readonly organisationId: string;
   /** Only for one of the company's own people. */
   readonly companyVisit: CompanyVisit | null;
+  readonly companyNotices: VNode | null;
   readonly filling: Filling;
   /** Under which the posted form was drawn. */
   readonly version: number;
@@ -149,6 +151,7 @@ async function load(visit: Visit): Promise<Applying> {
     applicant,
     organisationId,
     companyVisit: known.companyVisit,
+    companyNotices: await companyDraftNotices(known.companyVisit, grantSummaries, call.id, draft?.id),
     filling,
     version: drawn.version,
     draft,
@@ -278,7 +281,7 @@ export const requestForm: FormScreens = fieldScreens<Applying, string, string, F
   reloads: true,
   revise: ({ filling }) => filling.revision,
   fields: applyFields,
-  page: (visit, { call, organisationId, filling, draft, deadline, isMoved }) => {
+  page: (visit, { call, organisationId, filling, draft, deadline, isMoved, companyNotices }) => {
     const { lang, viewer } = visit;
     const w = inLang(draftWords, lang);
     const save = (label: string, value: string): Button => ({ label, kind: 'secondary', name: 'act', value });
@@ -297,6 +300,7 @@ export const requestForm: FormScreens = fieldScreens<Applying, string, string, F
               questions={statementsField(visit, { call, organisationId }, filling).parts.questions('', lang)}
             />
           )}
+          {deadline !== false && companyNotices}
           <FillingNotices filling={filling} />
           {deadline && <p>{worded(draftWords.deadline, { day: deadline }, lang)}</p>}
           {call.rules.closesAt && callState(call, visit.ctx.now()) === 'open' && (

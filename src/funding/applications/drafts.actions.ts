@@ -1,6 +1,12 @@
 import { sql } from 'kysely';
 import type { Upload } from '#intake/public.ts';
-import { attachChosenFiles, attachDocuments, storeFiles, withdrawDocuments } from '#intake/writes.ts';
+import {
+  attachChosenFiles,
+  attachDocuments,
+  noteCompanyApplication,
+  storeFiles,
+  withdrawDocuments,
+} from '#intake/writes.ts';
 import { runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
@@ -56,6 +62,7 @@ export async function saveDraft(
     once,
     work: async (tx) => {
       const id = await storeDraft(tx, draft, ctx.now());
+      await noteCompanyApplication(tx, hand, { id, organisationId: draft.organisationId });
       await attachChosenFiles(tx, hand, applicationSubject(id), files);
       return ok(id);
     },

@@ -1,4 +1,4 @@
-import { deskList } from '#intake/parts.tsx';
+import { colleagueWords, deskList } from '#intake/parts.tsx';
 import type { DeskList } from '#intake/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
@@ -28,7 +28,7 @@ import { grantDesk } from './desk.component.tsx';
 import { applicationExportNames } from './export-names.rules.ts';
 import { expectedNow, StateBadge, stateTones, turnOf } from './list.component.tsx';
 import { applicationWords, bulkTitles, countWords, stateNames } from './messages.ts';
-import { ownApplications } from './queries.ts';
+import { ownApplications, repeatedApplications } from './queries.ts';
 import { applicantRecipients } from './recipients.component.ts';
 import { waitlistedAmong } from './waiting.queries.ts';
 
@@ -51,7 +51,13 @@ export async function applicationsList(visit: Visit): Promise<DeskList<Applicati
     rows,
     key: (one) => one.id,
     name: (one) => one.title,
-    columns: columnsOf(visit, rows, 'applications', waitlisted.ids),
+    columns: columnsOf(
+      visit,
+      rows,
+      'applications',
+      waitlisted.ids,
+      await repeatedApplications(visit.ctx, rows),
+    ),
     sections: {
       all: turns.map((turn) => ({ id: turnIds[turn], caption: w[turn] })),
       of: (one) => turnIds[turnOf(one, hand.today)],
@@ -96,11 +102,27 @@ export async function awardsList(visit: Visit): Promise<List<Application>> {
   });
 }
 
+function projectColumn({ lang, href }: Visit, repeated?: ReadonlySet<string>): ListColumn<Application> {
+  return {
+    type: 'text',
+    id: 'projet',
+    head: fundingWords.project[lang],
+    value: (one) => one.title,
+    cell: (one) => (
+      <>
+        <a href={href(applicationPath(one.id))}>{one.title}</a>
+        {repeated?.has(one.id) && <small class="cell-note"> {colleagueWords.sameCompany[lang]}</small>}
+      </>
+    ),
+  };
+}
+
 function columnsOf(
   visit: Visit,
   rows: readonly Application[],
   of: 'applications' | 'awards',
   waitlisted: ReadonlySet<string> = new Set(),
+  repeated?: ReadonlySet<string>,
 ): ListColumn<Application>[] {
   const { lang } = visit;
   const w = inLang(applicationWords, lang);
@@ -116,13 +138,7 @@ function columnsOf(
     expectedNow(one, today, lang, 'parties', waitlisted.has(one.id))[0]?.text ?? null;
   const calls = [...new Set(rows.map((one) => one.call))].map((call) => [call.slug, call.title[lang]]);
   return [
-    {
-      type: 'text',
-      id: 'projet',
-      head: names.project,
-      value: (one) => one.title,
-      cell: (one) => <a href={visit.href(applicationPath(one.id))}>{one.title}</a>,
-    },
+    projectColumn(visit, repeated),
     beneficiaryColumn(visit, (one: Application) => one),
     { type: 'text', id: 'siret', head: 'SIRET', value: (one) => one.siret, exportOnly: true },
     {

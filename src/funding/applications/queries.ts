@@ -1,15 +1,21 @@
 import { type Expression, sql } from 'kysely';
+import { type ApplicationSummary, ofSameCompany, type SummarySource } from '#intake/public.ts';
 import { isId } from '#kit/base/ids.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
+import { hasArea } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { prepared } from '#kit/db/connection.ts';
 import { among, idArray } from '#kit/db/parameters.ts';
 import { ofUndertaking, withLinkedUnits } from '../beneficiaries/linked-units.queries.ts';
-import { type Application, type Award, isAward } from '../model/application.rules.ts';
+import { readCalls } from '../ledger/envelopes.queries.ts';
+import { type Application, type Award, isAward, isImported } from '../model/application.rules.ts';
+import { stateOf } from '../model/application-state.rules.ts';
 import { legalUnitOf } from '../model/beneficiary.rules.ts';
-import type { Call } from '../model/call.rules.ts';
+import { type Call, callState } from '../model/call.rules.ts';
+import { applicationPath, applyPath } from '../model/paths.rules.ts';
 import { applicantMandates, oversees } from '../model/rights.rules.ts';
 import { cachedApplications } from './cache.queries.ts';
+import { draftsOf } from './drafts.queries.ts';
 import { holderId, readApplications } from './rows.queries.ts';
 
 type Db = Pick<Ctx, 'db'>;
@@ -170,4 +176,62 @@ async function idsOfUnits(
     ctx.db,
   );
   return rows.map((one) => one.id);
+}
+
+const summaryStates = {
+  filed: 'filed',
+  proposed: 'filed',
+  awarded: 'chosen',
+  running: 'chosen',
+  refused: 'refused',
+  cancelled: 'ended',
+  closed: 'ended',
+  withdrawn: null,
+} as const;
+
+export const grantSummaries: SummarySource = async (ctx, ids) => {
+  if (!hasArea(ctx, 'funding')) return [];
+  const cached = await cachedApplications(ctx);
+  const filed =
+    cached?.applications.filter((one) => ids.includes(one.organisationId)) ??
+    (await readApplications(ctx, () => sql`${holderId} = any (${idArray(ids)})`));
+  const drafts = await draftsOf(ctx, ids);
+  const calls = drafts.length > 0 ? (cached?.calls ?? (await readCalls(ctx))) : [];
+  return [
+    ...filed.flatMap((one): ApplicationSummary[] => {
+      const { id, organisationId, call } = one;
+      const state = summaryStates[stateOf(one)];
+      const isCurrent = state === 'filed' || state === 'chosen';
+      return state ? [{ id, organisationId, call, state, isCurrent, path: applicationPath(id) }] : [];
+    }),
+    ...drafts.flatMap(({ id, organisationId, callId }): ApplicationSummary[] => {
+      const call = calls.find((one) => one.id === callId && callState(one, ctx.now()) === 'open');
+      return call
+        ? [
+            {
+              id,
+              organisationId,
+              call,
+              state: 'draft',
+              isCurrent: true,
+              path: applyPath(call, organisationId),
+            },
+          ]
+        : [];
+    }),
+  ];
+};
+
+/** The ids of those whose company has another of them, pending or awarded, in the same call. */
+export function repeatedApplications(ctx: Db, all: readonly Application[]): Promise<Set<string>> {
+  const standing = all.filter((one) => !isImported(one) && (one.decision === null || isAward(one)));
+  return ofSameCompany(
+    ctx,
+    standing.map((one) => ({
+      id: one.id,
+      organisationId: one.organisationId,
+      callId: one.call.id,
+      keys: [legalUnitOf(one)],
+    })),
+  );
 }

@@ -1,4 +1,4 @@
-import { withdrawDocuments } from '#intake/writes.ts';
+import { noteCompanyApplication, withdrawDocuments } from '#intake/writes.ts';
 import type { Lang } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, refuse } from '#kit/base/result.ts';
@@ -99,6 +99,7 @@ export async function fileApplication(
       { ...news, to: ['applicant'], subject: 'receipt', says: mailWords.receipt },
       { ...news, to: ['manager'], subject: 'filed', says: mailWords.filed },
     ]);
+    await noteCompanyApplication(tx, hand, application);
     await assignToJury(tx, hand, call);
     const also = await proposeOwnCorrection(tx, correction, hand.ctx.now());
     return ok({ event: 'application.filed', subject: applicationSubject(id), also });

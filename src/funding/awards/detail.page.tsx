@@ -22,6 +22,7 @@ import { documentFile, documentsOf } from '../agreements/queries.ts';
 import { draftDocument } from '../amendments/document.actions.ts';
 import { amendmentWords } from '../amendments/messages.ts';
 import { Amendments } from '../amendments/section.component.tsx';
+import { contactNotice } from '../applicants/contact.page.tsx';
 import { managerNotes } from '../applications/desk.component.tsx';
 import { filingWords } from '../applications/drafts.messages.ts';
 import { filingDetails, filingNotice } from '../applications/filing.component.tsx';
@@ -263,6 +264,7 @@ export const showApplication: Screen = async (visit) => {
           <span>{expected.map((one) => one.text).join(' ')}</span>
         </p>
         {await filingNotice(reading)}
+        {await contactNotice(reading)}
         <RecoveryNotice {...reading} />
         {parties.notice}
         {reader === 'overseer' && visit.url.searchParams.has('invitation') && (

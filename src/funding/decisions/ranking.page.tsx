@@ -1,7 +1,7 @@
 // Grant calls on the jury's decision page.
 
 import type { VNode } from 'preact';
-import { deskWarnings } from '#intake/parts.tsx';
+import { colleagueWords, deskWarnings } from '#intake/parts.tsx';
 import type { LetterTemplate } from '#intake/public.ts';
 import { closingSentence, offeredTemplates, storedCompleteness } from '#intake/public.ts';
 import type { CallKind, Deciding, JuryCall, Round, RowCheck, Standing } from '#jury/public.ts';
@@ -21,7 +21,12 @@ import { documentQuestions } from '../agreements/documents.component.tsx';
 import { agreementWords } from '../agreements/messages.ts';
 import { withKnownDetails } from '../agreements/parties.queries.ts';
 import { stepTitles, stepWords } from '../applications/messages.ts';
-import { applicationsById, countedTogether, ownApplications } from '../applications/queries.ts';
+import {
+  applicationsById,
+  countedTogether,
+  ownApplications,
+  repeatedApplications,
+} from '../applications/queries.ts';
 import { UnansweredNotice } from '../applications/unanswered.component.tsx';
 import { deMinimisCount, deMinimisOn } from '../calls/ceilings.rules.ts';
 import { callWords } from '../calls/messages.ts';
@@ -135,11 +140,13 @@ async function checkRows(
   const declaring = lines.map((one) => one.application).filter((one) => one.deMinimisCents !== null);
   const counted = countedTogether(visit.ctx.db, declaring);
   const completeness = await storedCompleteness(visit.ctx);
+  const repeated = await repeatedApplications(visit.ctx, [...applications.values()]);
   const checks = new Map<string, RowCheck>();
   for (const { application, fault } of lines) {
     const others = application.deMinimisCents === null ? [] : await counted(application);
     const notes = limitsOf(application, others, hand.today, visit.lang);
     const warnings = deskWarnings(completeness(application), application.openRequests.length, visit.lang);
+    if (repeated.has(application.id)) warnings.push(colleagueWords.sameCompany[visit.lang]);
     checks.set(application.id, { obstacle: fault?.[visit.lang], warnings, notes });
   }
   return checks;

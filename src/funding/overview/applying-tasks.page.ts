@@ -1,5 +1,5 @@
-import { messageWords, signUpWords } from '#intake/parts.tsx';
-import { isMessage, latePermissions, pendingSignUps } from '#intake/public.ts';
+import { colleagueWords, messageWords, signUpWords } from '#intake/parts.tsx';
+import { contactNeeds, isMessage, latePermissions, pendingSignUps } from '#intake/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Task } from '#kit/http/workspace.ts';
@@ -9,9 +9,17 @@ import { owesSiret } from '../applications/forms.rules.ts';
 import { founderWords } from '../applications/founder.messages.ts';
 import { callWords } from '../calls/messages.ts';
 import { type Application, presentName } from '../model/application.rules.ts';
-import { takesRequests } from '../model/application-state.rules.ts';
+import { stateOf, takesRequests } from '../model/application-state.rules.ts';
 import { type Call, callState } from '../model/call.rules.ts';
-import { applyPath, callPath, callSubject, exchangesPath, giveSiretPath } from '../model/paths.rules.ts';
+import { needsClosureReview } from '../model/closure.rules.ts';
+import {
+  applicationPath,
+  applyPath,
+  callPath,
+  callSubject,
+  exchangesPath,
+  giveSiretPath,
+} from '../model/paths.rules.ts';
 import { manages, mayQuestion } from '../model/rights.rules.ts';
 
 function labelOf(what: Said, about: Said): Said {
@@ -84,7 +92,20 @@ export async function applyingTasks(
   return [...applicantRequestTasks(filed), ...toApply];
 }
 
-/** Replies to read, and sign-ups to approve where no mail leaves. */
+async function contactTasks(hand: ActionContext, applications: readonly Application[]): Promise<Task[]> {
+  const needs = await contactNeeds(hand.ctx, applications);
+  return applications.flatMap((one) => {
+    const need = needs.get(one.id);
+    if (!need || !mayQuestion(hand, one)) return [];
+    const isUnderWay = one.decision === null || stateOf(one) === 'running' || needsClosureReview(one);
+    if (!isUnderWay && !need.isAsked) return [];
+    const name = `${one.title} (${presentName(one)})`;
+    const label = labelOf(colleagueWords[need.isLost ? 'lost' : 'asked'], { fr: name, en: name });
+    return { path: applicationPath(one.id), label, due: null };
+  });
+}
+
+/** Replies to read, contacts to name, and sign-ups to approve where no mail leaves. */
 export async function intakeTasks(
   hand: ActionContext,
   calls: readonly Call[],
@@ -101,5 +122,10 @@ export async function intakeTasks(
       : [{ path: `${callPath(call)}/invitation#inscriptions`, label, due: null, count }];
   });
   const own = applications.filter((one) => one.openRequests.length > 0 && mayQuestion(hand, one));
-  return [...requestTasks(own, 'answered', filingWords.read), ...messageTasks(own), ...toApprove];
+  return [
+    ...requestTasks(own, 'answered', filingWords.read),
+    ...messageTasks(own),
+    ...(await contactTasks(hand, applications)),
+    ...toApprove,
+  ];
 }

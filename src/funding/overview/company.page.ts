@@ -1,4 +1,4 @@
-import { listOpenCalls } from '#intake/public.ts';
+import { answeredByColleagues, listOpenCalls } from '#intake/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
@@ -7,7 +7,7 @@ import type { Task } from '#kit/http/workspace.ts';
 import type { CompanyItem, CompanySource } from '#register/public.ts';
 import { draftsOf } from '../applications/drafts.queries.ts';
 import { stateNames } from '../applications/messages.ts';
-import { applicationsFiledBy } from '../applications/queries.ts';
+import { applicationsFiledBy, grantSummaries } from '../applications/queries.ts';
 import { grantListing } from '../calls/listing.queries.ts';
 import { type Application, isAward } from '../model/application.rules.ts';
 import { awardTotals, stateOf } from '../model/application-state.rules.ts';
@@ -52,6 +52,7 @@ export const fundingItems: CompanySource = async (visit) => {
   const own = await applicationsFiledBy(context, applicantIds);
   const drafts = applicantIds.length > 0 ? await draftsOf(ctx, applicantIds) : [];
   const calls = await listOpenCalls(ctx, [grantListing]);
+  const answered = await answeredByColleagues(visit, grantSummaries);
   const toDo = ({ path, label, due }: Task): CompanyItem => ({
     section: 'todo',
     title: label[lang],
@@ -66,6 +67,7 @@ export const fundingItems: CompanySource = async (visit) => {
       const path = `${call.path}/demande?pour=${draft.organisationId}`;
       return [{ ...shown, section: 'todo', details: [w.draft], path, action: w.resume }];
     }
+    if (answered.has(call.id)) return [];
     if (own.some((one) => one.call.id === call.id && stateOf(one) !== 'withdrawn')) return [];
     const details = [w.call, call.isRehearsal ? w.rehearsal : null];
     return [{ ...shown, section: 'open', details, path: call.path }];

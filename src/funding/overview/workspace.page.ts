@@ -1,3 +1,4 @@
+import { accessSubject } from '#intake/public.ts';
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { memoize } from '#kit/base/memoize.ts';
 import { present } from '#kit/base/result.ts';
@@ -335,7 +336,7 @@ async function statementTasks({ ctx, viewer }: ActionContext): Promise<Task[]> {
 }
 
 export const workspace: WorkspaceSource = {
-  dependsOn: ['funding', 'jury', 'council/deliberation', 'council/sitting'],
+  dependsOn: ['funding', 'jury', 'council/deliberation', 'council/sitting', accessSubject],
   isUnchangedBy: async (subjects, ctx, viewer) =>
     may(viewer, fundingPermissions, 'funding.apply') &&
     areOthers(ctx, subjects, viewer.acting?.organisationId ?? ''),

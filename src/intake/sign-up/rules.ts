@@ -8,6 +8,7 @@ import type { Role } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import type { SiteFrame, Visit } from '#kit/http/visit.ts';
+import type { SummarySource } from '../colleagues/rules.ts';
 
 /** A request for an account that waits for its confirmation. */
 export interface SignUp {
@@ -81,6 +82,8 @@ export interface SignUpCall {
   readonly allowsFounders?: boolean;
   /** Only for a call that companies answer: an applicant's form, to which a company's people go without a sign-up. */
   formPath?(organisationId: string): string;
+  /** With `formPath`: its id, and how to find a company's applications to it. */
+  readonly applications?: { readonly callId: string; readonly source: SummarySource };
   /** Where its mailed links are, if not at `signUpLinksPath`. */
   readonly linksPath?: string;
   /** Creates the organisation with this id. Answers what else the journal must record. */

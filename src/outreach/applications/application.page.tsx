@@ -27,6 +27,7 @@ import { applicationPath, applicationsPath, applyPath } from '../calls/call.rule
 import { callWords, stateNames, stateTones } from '../calls/messages.ts';
 import { type Reading, readApplication } from './access.page.ts';
 import { filedAnswers, lastCorrection, notedOf } from './answers.component.tsx';
+import { examinedOf, placeContactForm } from './contact.page.ts';
 import { downloadFile, downloadReceipt } from './downloads.page.ts';
 import { showFiles } from './files.page.tsx';
 import {
@@ -88,6 +89,7 @@ async function teamPart(visit: Visit, reading: Reading, link: DeclaredForm<Linki
   const addresses = (await addressesOfApplicants(ctx, [application]))(application);
   return (
     <>
+      {await placeContactForm.notice(visit, examinedOf(reading))}
       <dl class="facts">
         {addresses.length > 0 && <Fact term={w.contact}>{addresses.join(', ')}</Fact>}
         <Fact term={w.actor}>

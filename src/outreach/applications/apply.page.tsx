@@ -1,7 +1,7 @@
 // The application form, for a company or for the team that files for one.
-
+import type { VNode } from 'preact';
 import type { Piece } from '#evidence/public.ts';
-import { ClosedDraft, documentWords, draftFilesField } from '#intake/parts.tsx';
+import { ClosedDraft, companyDraftNotices, documentWords, draftFilesField } from '#intake/parts.tsx';
 import { closingSentence, documentFiles, knownIdentity } from '#intake/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { ok, type Result } from '#kit/base/result.ts';
@@ -42,6 +42,7 @@ import { applicationsOf } from '../calls/queries.ts';
 import { outreachPermissions } from '../core/access.rules.ts';
 import { readApplication } from './access.page.ts';
 import { filePath } from './answers.component.tsx';
+import { placeSummaries } from './company.queries.ts';
 import { type Entry, fileApplication, type Identity, saveDraft } from './filing.actions.ts';
 import { deleteForm } from './forms.page.ts';
 import { identityField, uncheckedDraft } from './identity.page.ts';
@@ -89,6 +90,7 @@ interface Applying extends Entry {
   readonly files: readonly Piece[];
   /** Only for one of the company's own people, until the application is filed. */
   readonly companyVisit: CompanyVisit | null;
+  readonly companyNotices: VNode | null;
   /** What a button that saves the draft does next. Null when the application is filed. */
   readonly saving: { readonly next: string; readonly question: string } | null;
 }
@@ -176,6 +178,12 @@ async function load(visit: Visit): Promise<Applying> {
     filling,
     files,
     companyVisit: known?.companyVisit ?? null,
+    companyNotices: await companyDraftNotices(
+      known?.companyVisit ?? null,
+      placeSummaries,
+      call.id,
+      application?.id,
+    ),
     saving: await savingOf(visit),
     closed: whyNotFiled(call, standing, asked, visit.ctx.now()),
   };
@@ -219,6 +227,7 @@ function pageOf(visit: Visit, applying: Applying): WithValues<ActPage, ApplyValu
     notice: visit.url.searchParams.has('fait') && { kind: 'success', text: w.draftSaved },
     before: (
       <>
+        {!closed && applying.companyNotices}
         <FillingNotices filling={filling} />
         {!isFiled && !closed && (
           <p>

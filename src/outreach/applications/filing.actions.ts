@@ -2,7 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { sql } from 'kysely';
-import { attachChosenFiles, storeFiles } from '#intake/writes.ts';
+import { attachChosenFiles, noteCompanyApplication, storeFiles } from '#intake/writes.ts';
 import { runAction } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
@@ -33,6 +33,7 @@ import { outreachPermissions } from '../core/access.rules.ts';
 import { readMatcher } from '../winners/queries.ts';
 import { updateSeats } from '../winners/seats.actions.ts';
 import { applicationEvent, assignToJury, noteCorrection } from './actions.ts';
+import { confirmedActorId } from './company.queries.ts';
 import { applicationMails } from './messages.ts';
 import { earlierLink, requestsOf } from './queries.ts';
 import { whyNotFiled } from './rules.ts';
@@ -113,12 +114,13 @@ export async function linkedActorId(
 ): Promise<string | null> {
   const { call, application, organisationId } = entry;
   const filed = application?.state === 'draft' ? null : application;
-  if (siret === null) return filed?.siret === null ? (filed.actor?.id ?? null) : null;
+  const confirmed = organisationId && (await confirmedActorId(ctx, call, organisationId, siret));
+  if (siret === null) return filed?.siret === null ? (filed.actor?.id ?? null) : confirmed;
   const siren = siret.slice(0, 9);
   if (filed && sirenOf(filed) === siren) return filed.actor?.id ?? null;
   if (filed?.actor && sirenOf(filed) === null) return filed.actor.id;
   const earlier = await earlierLink(ctx, call, present(organisationId, 'a company files'), siren);
-  return earlier ?? (await readMatcher(ctx, call))({ name, siren }).sure?.id ?? null;
+  return earlier ?? (await readMatcher(ctx, call))({ name, siren }).sure?.id ?? confirmed;
 }
 
 export interface DraftContent {
@@ -147,6 +149,7 @@ export async function saveDraft(
     const { abroad: _, ...named } = identity;
     const columns = { ...named, state: 'draft', draft: JSON.stringify(texts) };
     const id = await store(tx, hand.ctx.now(), entry, held, columns);
+    await noteCompanyApplication(tx, hand, { id, organisationId: entry.organisationId });
     await attachChosenFiles(tx, hand, applicationSubject(id), files);
     const added = files.size > 0 ? [applicationEvent({ id }, 'file_added')] : [];
     return ok({ id, events: [applicationEvent({ id }, 'drafted'), ...added] });
@@ -216,6 +219,7 @@ export function fileApplication(
       answers: JSON.stringify(answers),
       draft: '{}',
     });
+    if (!isCorrection) await noteCompanyApplication(tx, hand, { id, organisationId: entry.organisationId });
     await noteCorrection(tx, hand, asked);
     await assignToJury(tx, hand, call);
     const filed = present(await findApplication(reader, id), 'it was just stored');

@@ -1,5 +1,6 @@
 import { type AskedRequest, type RequestStore, sharedRequests } from '#intake/public.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
+import { addDays } from '#kit/dates/calendar.ts';
 import type { Filed } from '#kit/questionnaire/files.ts';
 import { type Application, isApplicant, isInPlay, isUndecided } from '../calls/application.rules.ts';
 import {
@@ -89,4 +90,11 @@ export function filedOf(call: CallWithQuestions, { name, siret, version, answers
 /** A company writes about what it has filed, whatever was decided. */
 export function takesMessages({ state, organisationId }: Application): boolean {
   return state !== 'draft' && organisationId !== null;
+}
+
+/** How long after its call closed a decided application stays on a company's first page. */
+const decidedDays = 120;
+
+export function isRecent(call: PlaceCall, application: Pick<Application, 'state'>, today: string): boolean {
+  return isUndecided(application) || today <= addDays(call.closesOn, decidedDays);
 }

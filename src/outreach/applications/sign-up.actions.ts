@@ -22,6 +22,7 @@ import {
 import { callRefusals, callWords } from '../calls/messages.ts';
 import { callById, findCall } from '../calls/queries.ts';
 import { outreachPermissions } from '../core/access.rules.ts';
+import { placeSummaries } from './company.queries.ts';
 import { signUpHelp } from './messages.ts';
 import { applicantWithSiren } from './queries.ts';
 
@@ -61,6 +62,7 @@ export function signUpCallOf(call: CallWithQuestions, at: Date): SignUpCall {
       return ok([]);
     },
     formPath,
+    applications: { callId: call.id, source: placeSummaries },
     landing: (_, organisationId) => formPath(organisationId),
   };
 }

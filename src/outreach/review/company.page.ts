@@ -1,11 +1,12 @@
-import { listOpenCalls } from '#intake/public.ts';
+import { answeredByColleagues, listOpenCalls } from '#intake/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { hasArea } from '#kit/context/areas.ts';
-import { addDays } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { CompanyItem, CompanySource } from '#register/public.ts';
-import { type Application, isInPlay, isUndecided } from '../calls/application.rules.ts';
-import { applicationPath, callPath, type PlaceCall } from '../calls/call.rules.ts';
+import { placeSummaries } from '../applications/company.queries.ts';
+import { isRecent } from '../applications/rules.ts';
+import { isInPlay } from '../calls/application.rules.ts';
+import { applicationPath, callPath } from '../calls/call.rules.ts';
 import { placeListing } from '../calls/listing.queries.ts';
 import { stateNames } from '../calls/messages.ts';
 import { applicationsOfCompany, listCalls } from '../calls/queries.ts';
@@ -17,15 +18,9 @@ const words = {
   open: { fr: 'Ouvrir', en: 'Open' },
 } as const;
 
-/** How long after its call closed a decided application stays on the first page. */
-const decidedDays = 120;
-
-function isRecent(call: PlaceCall, application: Application, today: string): boolean {
-  return isUndecided(application) || today <= addDays(call.closesOn, decidedDays);
-}
-
 /** For a company's first page: the applications that the reader may read, and the open calls of its territory and of the programme. */
-export const placeItems: CompanySource = async ({ ctx, lang, company }) => {
+export const placeItems: CompanySource = async (visit) => {
+  const { ctx, lang, company } = visit;
   if (!hasArea(ctx, 'places')) return [];
   const w = inLang(words, lang);
   const today = civilDay(ctx.now());
@@ -34,10 +29,11 @@ export const placeItems: CompanySource = async ({ ctx, lang, company }) => {
   const authored = own.filter((one) => one.organisationId !== null);
   const tasks = authored.length > 0 ? await applicantTasks(ctx, authored) : [];
   const open = new Set((await listOpenCalls(ctx, [placeListing])).map((one) => one.id));
+  const answered = await answeredByColleagues(visit, placeSummaries);
   const lines = calls.flatMap((call): CompanyItem[] => {
     const title = call.title[lang];
     const made = own.filter((one) => one.callId === call.id && (one.state === 'draft' || isInPlay(one)));
-    if (made.length === 0 && open.has(call.id))
+    if (made.length === 0 && open.has(call.id) && !answered.has(call.id))
       return [{ section: 'open', title, details: [w.call], due: call.closesOn, path: callPath(call) }];
     return made
       .filter((one) => isInPlay(one) && isRecent(call, one, today))

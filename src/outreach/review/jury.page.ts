@@ -1,7 +1,7 @@
 // Calls that give a place, as the shared jury sees them.
 
 import { pieceStream } from '#evidence/public.ts';
-import { deskWarnings, letterRefusals, templateFaults } from '#intake/parts.tsx';
+import { colleagueWords, deskWarnings, letterRefusals, templateFaults } from '#intake/parts.tsx';
 import { closingSentence, offeredTemplates, storedCompleteness } from '#intake/public.ts';
 import type { CallKind, Deciding, Standing } from '#jury/public.ts';
 import { ok, refuse } from '#kit/base/result.ts';
@@ -10,6 +10,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Held } from '../applications/actions.ts';
 import { jurorAnswers, jurorFiles, lastCorrection } from '../applications/answers.component.tsx';
+import { repeatedApplications } from '../applications/company.queries.ts';
 import { juryCallOf, openRequests } from '../applications/queries.ts';
 import { type ApplicationState, inState } from '../calls/application.rules.ts';
 import { applicationPath, juryKind, phaseOf } from '../calls/call.rules.ts';
@@ -77,8 +78,11 @@ export const placeCalls = (addActor: AddActor): CallKind => ({
       check: async (rows) => {
         const completeness = await storedCompleteness(ctx);
         const asked = Map.groupBy(await openRequests(ctx, [call.id]), (one) => one.applicationId);
-        const warningsOf = (id: string): string[] =>
-          deskWarnings(completeness(found(byId.get(id))), asked.get(id)?.length ?? 0, lang);
+        const repeated = await repeatedApplications(ctx, all);
+        const warningsOf = (id: string): string[] => [
+          ...deskWarnings(completeness(found(byId.get(id))), asked.get(id)?.length ?? 0, lang),
+          ...(repeated.has(id) ? [colleagueWords.sameCompany[lang]] : []),
+        ];
         return new Map(rows.map(({ id }) => [id, { warnings: warningsOf(id) }]));
       },
       stillOpen: phaseOf(call, ctx.now()) === 'open' ? closingSentence(call, lang) : null,

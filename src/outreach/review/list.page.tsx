@@ -1,6 +1,6 @@
 // The team's working list of a call's applications, on the shared desk.
 
-import { callTabs, deskList, deskPanel } from '#intake/parts.tsx';
+import { callTabs, colleagueWords, deskList, deskPanel } from '#intake/parts.tsx';
 import { type DeskKind, type DeskList, type JuryResult, storedCompleteness } from '#intake/public.ts';
 import { figuresOf, ownApplicant, rankingOf } from '#jury/public.ts';
 import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
@@ -21,20 +21,14 @@ import { ClosedTag } from '#register/parts.tsx';
 import { examinedApplication } from '../applications/access.page.ts';
 import { askApplicant, checkApplication } from '../applications/actions.ts';
 import { filedAnswers, notedOf } from '../applications/answers.component.tsx';
+import { repeatedApplications } from '../applications/company.queries.ts';
 import { attachedFiles } from '../applications/files.component.ts';
 import { applicationRefusals, applicationWords } from '../applications/messages.ts';
 import { juryCallOf, openRequests, positionsFor } from '../applications/queries.ts';
 import { examines, requestReasons, takesRequests, whyNotFiled } from '../applications/rules.ts';
 import { callCrumbs, managedCall } from '../calls/access.page.ts';
 import { addressesOfApplicants } from '../calls/addresses.queries.ts';
-import {
-  type Application,
-  filedStates,
-  isInPlay,
-  presentName,
-  shownActor,
-  sirenOf,
-} from '../calls/application.rules.ts';
+import { type Application, filedStates, presentName, shownActor } from '../calls/application.rules.ts';
 import {
   applicationPath,
   applicationsPath,
@@ -57,11 +51,8 @@ const all = { ...callWords, ...applicationWords, ...reviewWords };
 
 type Row = Application & { readonly call: CallWithQuestions };
 
-function ownColumns(visit: Visit, rows: readonly Row[], match: Matcher): DataColumn<Row>[] {
+function ownColumns(visit: Visit, repeated: ReadonlySet<string>, match: Matcher): DataColumn<Row>[] {
   const w = inLang(all, visit.lang);
-  const bySiren = Map.groupBy(rows.filter(isInPlay), (one) => sirenOf(one) ?? one.id);
-  const hasTwin = (row: Row): boolean =>
-    isInPlay(row) && (bySiren.get(sirenOf(row) ?? row.id)?.length ?? 0) > 1;
   return [
     {
       type: 'text',
@@ -73,7 +64,7 @@ function ownColumns(visit: Visit, rows: readonly Row[], match: Matcher): DataCol
         <>
           <a href={visit.href(applicationPath(row.call, row.id))}>{presentName(row)}</a>
           <ClosedTag visit={visit} of={shownActor(row)} />{' '}
-          {hasTwin(row) && <small class="cell-note">{w.sameSiren}</small>}
+          {repeated.has(row.id) && <small class="cell-note">{colleagueWords.sameCompany[visit.lang]}</small>}
         </>
       ),
     },
@@ -184,7 +175,7 @@ export async function applicationList(visit: Visit): Promise<DeskList<Row> & { c
     key: (row) => row.id,
     name: presentName,
     alsoSearched: (row) => foldedText(row.name),
-    columns: ownColumns(visit, rows, await readMatcher(ctx, call)),
+    columns: ownColumns(visit, await repeatedApplications(ctx, rows), await readMatcher(ctx, call)),
     empty: { title: w.empty, text: w.emptyHint },
     recipients: async (selected) => {
       const addressesOf = await addressesOfApplicants(ctx, selected);

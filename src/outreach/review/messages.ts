@@ -26,7 +26,6 @@ export const reviewWords = {
     en: 'Applications appear here as soon as they are submitted. Companies’ drafts stay private.',
   },
   directory: { fr: 'Annuaire', en: 'Directory' },
-  sameSiren: { fr: 'Même SIREN qu’une autre candidature', en: 'Same SIREN as another application' },
   application: { fr: 'Candidature', en: 'Application' },
 } as const;
 

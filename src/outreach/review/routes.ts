@@ -6,6 +6,7 @@ import { listRoutes } from '#kit/lists/routes.ts';
 import type { Reading } from '../applications/access.page.ts';
 import { drawApplication, showApplication } from '../applications/application.page.tsx';
 import { applyForm, postApplicationWithFiles } from '../applications/apply.page.tsx';
+import { placeContactForm } from '../applications/contact.page.ts';
 import { postFileRemoval, postFiles } from '../applications/files.page.tsx';
 import {
   answerForm,
@@ -59,13 +60,19 @@ function applicationRoutes(addActor: AddActor): Route[] {
     link,
   };
   const posts = Object.fromEntries(Object.entries(forms).map(([act, one]) => [act, one.postOn(draw)]));
+  const show: Screen = (visit) => showApplication(visit, link);
   return [
     ...form(`${base}/candidature`, either, applyForm),
     at('POST', `${base}/candidature/pieces`, either, postApplicationWithFiles, { upload: true }),
     at('GET', `${base}/dossiers`, managers, showApplications),
     ...listRoutes(`${base}/dossiers`, { readers: managers, writers: managers, load: applicationList }),
-    at('GET', `${base}/dossiers/:id`, either, (visit) => showApplication(visit, link)),
-    at('POST', `${base}/dossiers/:id`, either, byField('act', { ...posts, 'remove-file': postFileRemoval })),
+    at('GET', `${base}/dossiers/:id`, either, show),
+    at(
+      'POST',
+      `${base}/dossiers/:id`,
+      either,
+      byField('act', { ...posts, contact: placeContactForm.postOn(show), 'remove-file': postFileRemoval }),
+    ),
     at('POST', `${base}/dossiers/:id/pieces`, either, postFiles, { upload: true }),
   ];
 }

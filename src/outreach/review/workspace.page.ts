@@ -1,12 +1,14 @@
-import { messageWords } from '#intake/parts.tsx';
-import { pendingSignUps } from '#intake/public.ts';
+import { colleagueWords, messageWords } from '#intake/parts.tsx';
+import { accessSubject, contactNeeds, pendingSignUps } from '#intake/public.ts';
 import { decisionPath, hasFreedRoom, waitingLists } from '#jury/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import type { KeyFigure, Task, WorkspaceSource } from '#kit/http/workspace.ts';
+import { companyFilings } from '../applications/company.queries.ts';
 import { juryCallOf, openRequests, waitingWriters } from '../applications/queries.ts';
-import { examines } from '../applications/rules.ts';
+import { examines, isRecent } from '../applications/rules.ts';
 import { type Application, isUndecided } from '../calls/application.rules.ts';
 import {
   applicationPath,
@@ -35,7 +37,7 @@ function ownApplications(ctx: Ctx, viewer: Viewer): Promise<Application[]> | App
 }
 
 export const placesWorkspace: WorkspaceSource = {
-  dependsOn: ['outreach'],
+  dependsOn: ['outreach', accessSubject],
   tools: () => [],
   figures: async (ctx, viewer) => {
     const own = (await ownApplications(ctx, viewer)).filter(isUndecided);
@@ -85,6 +87,24 @@ async function messageTasks(ctx: Ctx, viewer: Viewer, calls: readonly PlaceCall[
   });
 }
 
+async function contactTasks(ctx: Ctx, viewer: Viewer, calls: readonly PlaceCall[]): Promise<Task[]> {
+  const filed = await companyFilings(ctx, calls);
+  const needs = await contactNeeds(ctx, filed);
+  return filed.flatMap((one) => {
+    const need = needs.get(one.id);
+    const call = need && calls.find(({ id }) => id === one.callId);
+    if (!need || !call || !examines(viewer, call, one)) return [];
+    const isOver = one.state === 'refused' || !isRecent(call, one, civilDay(ctx.now()));
+    if (isOver && !need.isAsked) return [];
+    const { fr, en } = colleagueWords[need.isLost ? 'lost' : 'asked'];
+    return task(
+      call,
+      { fr: `${fr} (${one.name})`, en: `${en} (${one.name})` },
+      applicationPath(call, one.id),
+    );
+  });
+}
+
 async function teamTasks(ctx: Ctx, viewer: Viewer): Promise<Task[]> {
   const managed = (await listCalls(ctx)).filter((one) => manages(viewer, one));
   if (managed.length === 0) return [];
@@ -96,7 +116,7 @@ async function teamTasks(ctx: Ctx, viewer: Viewer): Promise<Task[]> {
   );
   const signUps = await pendingSignUps(ctx, 'needs_approval', true);
   const waitingOf = await waitingLists(ctx, calls.map(callSubject));
-  const tasks = await messageTasks(ctx, viewer, managed);
+  const tasks = [...(await messageTasks(ctx, viewer, managed)), ...(await contactTasks(ctx, viewer, calls))];
   for (const call of calls) {
     const count = counts.get(call.id) ?? {};
     const left = BigInt(call.places - (count.chosen ?? 0));

@@ -33,7 +33,8 @@ export async function findViewers(
   const { rows } = await sql<SessionRow>`${prepared}
     select session.token_hash, session.mandate_id as "actingId", session.demo, person.id as "personId", person.name, person.standing,
       case when session.extended then session.created_at end as "extendedFrom",
-      mandate.id, mandate.role, o.id as "organisationId", o.slug as "organisationSlug", o.name as "organisationName"
+      mandate.id, mandate.role, o.id as "organisationId", o.slug as "organisationSlug",
+      case when o.kind in ('company', 'applicant') then people.present_name(o.id, o.name) else o.name end as "organisationName"
     from people.session as session join people.person as person on person.id = session.person_id
     left join people.mandate as mandate on mandate.person_id = person.id and mandate.starts_on <= ${today}
       and (mandate.ends_on is null or mandate.ends_on > ${today})

@@ -14,6 +14,7 @@ import { keyRingOf, withNewKey } from '#journal/checkpoints/keys.rules.ts';
 import { keyRing } from '#journal/public.ts';
 import { present } from '#kit/base/result.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
+import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { companyWithManager } from '../../../test/harness/company-steps.ts';
 import { bringToAdvice, decided, handOn } from '../../../test/harness/decision-steps.ts';
 import { filesFolder } from '../../../test/harness/files-folder.ts';
@@ -425,7 +426,7 @@ story('each company of a cohort has a credential, revoked with the cohort', asyn
 story(
   'a new champion gets its badge and its credential once by mail, and on its first page',
   async (world) => {
-    const { slug, email, manager } = await companyWithManager(world);
+    const { slug, name, email, manager, team } = await companyWithManager(world);
     await addCohort(world, [slug]);
     const path = `/attestations/cohorte_essai_${slug}`;
     for (const address of [origin, 'https://ailleurs.example']) await issueCredentials(world.ctx, address);
@@ -433,6 +434,10 @@ story(
     const home = await manager.get('/mon-entreprise');
     assert.equal(home.link(championWords.open), path);
     assert.ok(home.root.querySelector(`img[src="${path}/badge.svg"]`));
+
+    await saveForm(team, `/acteurs/${slug}/modifier`, { name: 'Maltéo (fictive)' });
+    assert.match(await textOf(manager, `${path}/badge.svg`), /Maltéo/);
+    assert.ok((await textOf(manager, `${path}/1/attestation.json`)).includes(name));
   },
 );
 
