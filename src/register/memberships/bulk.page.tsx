@@ -19,9 +19,9 @@ import { changeMemberships, type Plan } from './actions.ts';
 import { askedYear, memberName, yearPath } from './list.page.tsx';
 import { ifNews, toMembers, toPayers } from './mailed.component.ts';
 import { memberRefusals, memberWords } from './messages.ts';
-import { priceText, renewalPrice } from './offer.rules.ts';
+import { type Price, priceText, renewalPrice } from './offer.rules.ts';
 import type { Payment } from './payment.rules.ts';
-import { additions, MemberIndex, type Membership, withoutDuplicates } from './rules.ts';
+import { additions, type Member, MemberIndex, type Membership, withoutDuplicates } from './rules.ts';
 import { chosenRates, paymentQuestions, priceQuestions, readPayment } from './terms.component.ts';
 
 const refusals = { ...memberRefusals, SELECTION_CHANGED: contactRefusals.SELECTION_CHANGED };
@@ -131,6 +131,18 @@ interface Selection {
   readonly back: string;
 }
 
+function nextTerms(
+  index: MemberIndex,
+  { id, name }: Selection['rows'][number],
+  category: string | null,
+  rates: readonly Rate[],
+): Member & Price {
+  const member = { actorId: id, organisation: name, name: null, email: null };
+  const [last] = index.find(member);
+  const price = renewalPrice(rates, { ...last, ...(category && { category }) });
+  return { ...member, ...price, name: last?.name ?? null, email: last?.email ?? null };
+}
+
 function actionQuestions(rates: readonly Rate[], aboutClosed: readonly Question[], lang: Lang): Question[] {
   const w = inLang(memberWords, lang);
   const choices = choicesOf({ add: w.addOrRenew, markPaid: w.markPaid, delete: w.delete });
@@ -215,18 +227,13 @@ export function organisationsForm(select: (visit: Visit) => Promise<Selection>):
         const wanted = rows
           .filter(({ id }) => !(skips && closed.has(id)))
           .map(({ id, name }) => {
-            const member = { actorId: id, organisation: name, name: null, email: null };
-            const last: Membership | undefined = index.find(member)[0];
-            const price = renewalPrice(chosenRates(form, rates), { ...last, ...(category && { category }) });
-            return {
-              ...member,
-              name: last?.name ?? null,
-              email: last?.email ?? null,
-              year,
-              category: price.category,
-              duesCents: dues ?? price.duesCents,
-              paid: read.has('paid'),
-            };
+            const { duesCents, ...terms } = nextTerms(
+              index,
+              { id, name },
+              category,
+              chosenRates(form, rates),
+            );
+            return { ...terms, year, duesCents: dues ?? duesCents, paid: read.has('paid') };
           });
         return additions(all, wanted, () => newId(ctx.now()));
       };

@@ -74,9 +74,9 @@ onPeople(
       /14\smars\s2026.*Carte.*PAY-77/,
     );
     assert.equal((await manager.raw(request)).status, 404);
-    const [, ...rows] = await exported(team, await team.get(membersPath), 'csv');
+    const rows = await exported(team, await team.get(membersPath), 'csv');
     assert.deepEqual(
-      rows.map((row) => row.slice(-3)),
+      rows.map((row) => Object.values(row).slice(-3)),
       [Object.values(payment), Object.values(payment)],
     );
 
@@ -125,7 +125,7 @@ onPeople(
       (await api.all('/memberships')).flatMap((one) => (one.actorId ? [] : one.organisation)).sort();
     const draft = await judgeList(team, 'Nom;Type\nMoanalab;PME\nRava Drones;PME\nAito Solaire;PME\n');
     await confirmImport(team, draft);
-    assert.equal((await exported(team, await team.get('/territoire/acteurs?dues_paid_2026=yes'))).length, 2);
+    assert.equal((await exported(team, await team.get('/territoire/acteurs?dues_paid_2026=yes'))).length, 1);
     await saveForm(team, '/acteurs/nouveau', { name: 'Kaori', kind: 'startup' });
     assert.deepEqual(await unlinked(), ['Aito', 'Rava Drones SAS']);
     await runTask(world, 'memberships');

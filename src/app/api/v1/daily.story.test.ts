@@ -22,7 +22,7 @@ onPeople(
       world.at(hour(10 + at));
       await api.done('POST', '/actors', { name, kind: 'startup' });
     }
-    assert.deepEqual(await since(hour(10)), ['boree', 'cirrus']);
+    assert.deepEqual(await since('2026-11-23T10:30:00Z'), ['boree', 'cirrus']);
     for (const [at, slug] of ['acme', 'boree'].entries()) {
       world.at(hour(13 + at));
       await saveForm(lead, `/acteurs/${slug}/modifier`, { website: `https://${slug}.example` });
