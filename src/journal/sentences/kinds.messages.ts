@@ -58,6 +58,11 @@ export const kinds: Phrases = {
   'company.founders_chosen': ['a choisi les fondateurs à afficher', 'chose which founders are shown'],
   'company.links_removed': ['a retiré des liens d’une entreprise', 'removed a company’s links'],
   'company.page_edited': ['a modifié la page d’une entreprise', 'edited a company’s page'],
+  'application_access.asked': [
+    'a fait ou retiré une demande d’accès à un dossier',
+    'made or withdrew a request for access to an application',
+  ],
+  'application_access.answered': ['a décidé de l’accès à un dossier', 'decided on access to an application'],
   'company_access.requested': ['a demandé l’accès à une entreprise', 'requested access to a company'],
   'company_fact.answered': [
     'a traité un chiffre proposé par une entreprise',
