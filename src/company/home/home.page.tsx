@@ -36,14 +36,16 @@ export function showHome(sources: readonly CompanySource[]): Screen {
       (a.due ?? '9').localeCompare(b.due ?? '9'),
     );
     const w = inLang(homeWords, lang);
+    const hasGaps = items.some((one) => one.section === 'missing');
     return companyPage(visit, {
       title: companyWords.title[lang],
       body: (
         <>
           {await demoAdvice(visit)}
-          <Section visit={visit} name="todo" items={items} empty={w.nothingToDo} />
+          <Section visit={visit} name="todo" items={items} empty={hasGaps ? null : w.nothingToDo} />
           <Section visit={visit} name="ongoing" items={items} empty={null} />
-          <Section visit={visit} name="open" items={items} empty={w.nothingOpen} />
+          <Section visit={visit} name="open" items={items} empty={hasGaps ? null : w.nothingOpen} />
+          <Section visit={visit} name="missing" items={items} empty={null} />
         </>
       ),
     });

@@ -4,7 +4,7 @@ import { formatAmount } from '#kit/base/money.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { hasArea } from '#kit/context/areas.ts';
 import type { Task } from '#kit/http/workspace.ts';
-import type { CompanyItem, CompanySource } from '#register/public.ts';
+import type { CompanyItem, MailedSource } from '#register/public.ts';
 import { draftsOf } from '../applications/drafts.queries.ts';
 import { stateNames } from '../applications/messages.ts';
 import { applicationsFiledBy, grantSummaries } from '../applications/queries.ts';
@@ -43,7 +43,7 @@ function ongoing(application: Application, lang: Lang): CompanyItem[] {
 }
 
 /** For a company's first page: the applications and awards that the reader may read, and the open calls. */
-export const fundingItems: CompanySource = async (visit) => {
+export const fundingItems: MailedSource = async (visit) => {
   const { ctx, lang, company } = visit;
   if (!hasArea(ctx, 'funding')) return [];
   const w = inLang(words, lang);

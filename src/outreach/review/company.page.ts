@@ -2,7 +2,7 @@ import { answeredByColleagues, listOpenCalls } from '#intake/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { hasArea } from '#kit/context/areas.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import type { CompanyItem, CompanySource } from '#register/public.ts';
+import type { CompanyItem, MailedSource } from '#register/public.ts';
 import { placeSummaries } from '../applications/company.queries.ts';
 import { isRecent } from '../applications/rules.ts';
 import { isInPlay } from '../calls/application.rules.ts';
@@ -19,7 +19,7 @@ const words = {
 } as const;
 
 /** For a company's first page: the applications that the reader may read, and the open calls of its territory and of the programme. */
-export const placeItems: CompanySource = async (visit) => {
+export const placeItems: MailedSource = async (visit) => {
   const { ctx, lang, company } = visit;
   if (!hasArea(ctx, 'places')) return [];
   const w = inLang(words, lang);

@@ -5,7 +5,7 @@ import { hasArea } from '#kit/context/areas.ts';
 import { may } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { targetInPlace } from '#kit/http/embeds.ts';
-import type { Screen, Visit } from '#kit/http/visit.ts';
+import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { PageLinks } from '#kit/ui/paged.tsx';
@@ -39,11 +39,12 @@ import { untranslatedNotice } from '../settings/translations.page.tsx';
 import { ShortlistBar, shortlistFields, withShortlist } from '../shortlist-links/links.component.tsx';
 import { ActorCard } from './card.component.tsx';
 import { directoryFrame, LandscapeTable, ReuseNotes, SortLinks } from './list.component.tsx';
+import { type CardMarks, type FindCohorts, readCardMarks } from './marks.queries.ts';
 import { NeedLinks } from './need-links.component.tsx';
 import { countOutsideYear } from './outside-year.queries.ts';
 
 /** What the address asks for, read the same way for the page and the frame. */
-async function readDirectory(visit: Visit): Promise<Shown & { finder: VNode }> {
+async function readDirectory(visit: Visit, findCohorts: FindCohorts): Promise<Shown & { finder: VNode }> {
   const asked = await readCurrentFilters(visit.ctx, visit.url.searchParams);
   const { list, partial, request: read } = await searchDirectory(visit.ctx, asked.request);
   const { ignored } = list.counts;
@@ -53,6 +54,7 @@ async function readDirectory(visit: Visit): Promise<Shown & { finder: VNode }> {
   const slugs = [...list.actors, ...(partial?.actors ?? [])].map((one) => one.slug);
   const logos = await actorLogos(visit.ctx, slugs);
   const badges = await memberBadges(visit.ctx, slugs);
+  const marks = await readCardMarks(visit.ctx, slugs, findCohorts);
   const year = Number(civilDay(visit.ctx.now()).slice(0, 4));
   const outside = { year, count: await countOutsideYear(visit.ctx, filters, year) };
   const hint = list.counts.total === 0 && !partial ? await languageHint(visit, filters.q) : null;
@@ -74,6 +76,7 @@ async function readDirectory(visit: Visit): Promise<Shown & { finder: VNode }> {
           partial={partial}
           logos={logos}
           badges={badges}
+          marks={marks}
           outside={outside}
           hint={hint}
         />
@@ -84,9 +87,9 @@ async function readDirectory(visit: Visit): Promise<Shown & { finder: VNode }> {
 }
 
 /** GET /integrer/annuaire: the search, the filters and the cards, for another site's page. */
-export const showDirectoryFrame: Screen = async (visit) => {
+export async function showDirectoryFrame(visit: Visit, findCohorts: FindCohorts): Promise<Response> {
   const w = inLang(listWords, visit.lang);
-  const { request, finder } = await readDirectory(visit);
+  const { request, finder } = await readDirectory(visit, findCohorts);
   return page(visit, {
     title: w.title,
     description: w.description,
@@ -101,13 +104,13 @@ export const showDirectoryFrame: Screen = async (visit) => {
       </>
     ),
   });
-};
+}
 
 /** GET /acteurs?q=&kind=&layer=&domain=&commune=&inclusion=&sort=&page=: search, facets that count under each other, the landscape. */
-export const showActors: Screen = async (asked) => {
+export async function showActors(asked: Visit, findCohorts: FindCohorts): Promise<Response> {
   const visit = await withShortlist(asked);
   const w = inLang(listWords, visit.lang);
-  const { request, list, finder } = await readDirectory(visit);
+  const { request, list, finder } = await readDirectory(visit, findCohorts);
   const { lead, heading, about } = await registerTexts(visit.ctx, visit.lang);
   return page(visit, {
     title: w.title,
@@ -161,7 +164,7 @@ export const showActors: Screen = async (asked) => {
       </>
     ),
   });
-};
+}
 
 type Shown = { visit: Visit; request: ActorRequest; list: ActorList };
 
@@ -186,13 +189,14 @@ type ResultsProps = Shown & {
   typed: ActorRequest;
   partial: ActorCards | null;
   logos: ReadonlyMap<string, StoredLogo>;
+  marks: CardMarks;
   badges: ReadonlyMap<string, number>;
   /** Those of the results that were closed before this year, or founded after it. */
   outside: { year: number; count: number };
   hint: VNode | null;
 };
 
-function Cards({ visit, typed, logos, badges, cards }: ResultsProps & { cards: ActorCards }): VNode {
+function Cards({ visit, typed, logos, badges, marks, cards }: ResultsProps & { cards: ActorCards }): VNode {
   return (
     <ul class="cards">
       {cards.actors.map((actor) => (
@@ -201,6 +205,7 @@ function Cards({ visit, typed, logos, badges, cards }: ResultsProps & { cards: A
           visit={visit}
           actor={actor}
           logo={logos.get(actor.slug)}
+          marks={marks}
           memberIn={badges.get(actor.slug)}
           facts={cards.facts.get(actor.slug)}
           needs={cards.needs.get(actor.slug)}

@@ -13,6 +13,7 @@ import { sqlOn } from '../../../test/harness/other-file.ts';
 import { lastEntry, storedRow, storedRows } from '../../../test/harness/stored.ts';
 import { filled } from '../../../test/harness/wording.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
+import { purchaseText } from '../need-data/purchase.rules.ts';
 import { mergeActWords, mergeRefusals, purchaseWords } from './merge.messages.ts';
 import { restoreKeptValues } from './upgrade.actions.ts';
 
@@ -77,6 +78,8 @@ onPeople('two SIRENs are a purchase: both records stay, with a link', async (wor
     role: 'territory_lead',
   });
   assert.deepEqual(await subsidiaries(world), ['brassik-labs < brassik']);
+  const purchase = { buyer: 'Brassik', date: '2026-09', isLinkOnly: false };
+  (await world.visitor().get('/acteurs')).shows((lang) => purchaseText(purchase, lang));
   assert.deepEqual(await storedRows(world, 'register.merge'), []);
   const reverse = (await lead.get(pair)).form(filled(purchaseWords.bought, 'Brassik Labs', 'Brassik'));
   assert.deepEqual((await lead.send(reverse)).refusals(mergeRefusals), { _form: 'BUYER_IS_SUBSIDIARY' });

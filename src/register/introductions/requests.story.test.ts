@@ -327,7 +327,7 @@ async function followUpOn(world, day) {
   world.at(`${day}T12:00:00Z`);
   const before = (await outbox(world, {})).length;
   await runTask(world, 'introductions.unanswered');
-  return (await outbox(world, {})).slice(before).map((one) => one.recipient);
+  return (await outbox(world, {})).slice(before).map((one) => one.to);
 }
 
 onPeople('an unanswered request is recalled once, then closed; a late answer still counts', async (world) => {
