@@ -46,6 +46,7 @@ const aimed = [
   ),
   `/api/v1/actors/${prospect.slug}`,
   `/api/v1/facts?actor=${prospect.slug}`,
+  `/api/v1/needs?actor=${prospect.slug}`,
   ...[
     'actors?limit=1000',
     `actors?siren=${prospect.siren}`,

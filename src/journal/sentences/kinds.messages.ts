@@ -303,6 +303,7 @@ export const kinds: Phrases = {
   'survey.invited': ['a envoyé les invitations d’une enquête', 'sent a survey’s invitations'],
   'survey.link_reissued': ['a renouvelé un lien vers une enquête', 'reissued a survey link'],
   'survey.links_revoked': ['a révoqué des liens vers une enquête', 'revoked survey links'],
+  'memberships.reminded': ['a relancé des cotisations', 'sent dues reminders'],
   'survey.reminded': ['a envoyé les relances d’une enquête', 'sent a survey’s reminders'],
   'territory.asked': [
     'a demandé le rattachement du site d’un territoire',

@@ -16,6 +16,7 @@ import { listFixture } from '../../../test/harness/import-file.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
 import { exported, mailedTo, openMail, rowNames, sendMail } from '../../../test/harness/list-steps.ts';
 import { mergeProfiles, separateProfile } from '../../../test/harness/merge-steps.ts';
+import { sqlOn } from '../../../test/harness/other-file.ts';
 import { runTask } from '../../../test/harness/scheduler.ts';
 import { storedRows } from '../../../test/harness/stored.ts';
 import { tablesWith } from '../../../test/harness/tables-with.ts';
@@ -188,6 +189,8 @@ onPeople(
       commune: 'Brest',
       distinct: 'yes',
     });
+    // As stored before memberships were linked to later profiles.
+    await sqlOn(world, 'update register.membership set actor_id = null');
     const preview = (rows: string) =>
       previewList(lead, `${list}/import`, `Organisation;Année;Payée\n${rows}`);
     const asked = await preview('Cryo;2026;oui\nKerlum;2026;oui\n');
