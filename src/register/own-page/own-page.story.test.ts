@@ -12,6 +12,7 @@ import type { Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { companySettingsPath } from '../companies/settings.rules.ts';
 import { figuresToChange } from '../company-facts/visibility.rules.ts';
+import { domainBox } from '../editing/rules.ts';
 import { readFigures } from '../figure-data/figures.queries.ts';
 import { inboxPath } from '../inbox/decision.rules.ts';
 import { storedFigures } from '../publishing/queries.ts';
@@ -253,7 +254,7 @@ onPeople(
 onPeople(
   'the account changes a sector, confirms the page and asks to leave, without a claim link',
   async (world) => {
-    const fields = { website: 'https://brassik.example', domains: 'food' };
+    const fields = { website: 'https://brassik.example', [domainBox('food')]: 'yes' };
     const { id, slug, manager, team, email } = await companyWithManager(world, { fields });
     const claim = `/acteurs/${slug}/revendication`;
     assert.match((await manager.post(claim, { email })).path, /^\/mon-entreprise\/page/);
