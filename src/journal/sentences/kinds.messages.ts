@@ -150,6 +150,14 @@ export const kinds: Phrases = {
     'a indiqué la suite d’une mise en relation',
     'reported an introduction’s outcome',
   ],
+  'introductions.followed_up': [
+    'a relancé ou clos des mises en relation',
+    'followed up or closed introductions',
+  ],
+  'monthly_mail.queued': [
+    'a envoyé le courriel mensuel aux entreprises',
+    'sent the monthly email to companies',
+  ],
   'introductions.outcome_asked': [
     'a demandé la suite de mises en relation',
     'asked for the outcome of introductions',

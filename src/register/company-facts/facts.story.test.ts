@@ -10,6 +10,7 @@ import { territoryLead } from '../../../test/harness/territories.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople, story, type World } from '../../../test/harness/world.ts';
 import { factTypes } from '../figure-data/fact.rules.ts';
+import { originTasks } from '../inbox/messages.ts';
 import { eraseClaimContacts } from '../updates/claims.actions.ts';
 import { companiesWithConfidentialFacts } from './facts.queries.ts';
 
@@ -143,7 +144,7 @@ onPeople('a company proposes and disputes facts; the dispute shows until the tea
   const waiting = await publicText(world);
   assert.match(waiting, /1 500 Contesté par l’entreprise/);
   assert.doesNotMatch(waiting, /quinze|4 000 000/);
-  assert.match((await lead.get('/mon-espace')).text, /données proposées ou contestées \(2\)/);
+  (await lead.get('/mon-espace')).shows(`${originTasks.chiffres.fr} (2)`);
 
   world.at('2026-12-01T09:00:00Z');
   await eraseClaimContacts(world.ctx);

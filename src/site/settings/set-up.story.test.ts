@@ -5,6 +5,7 @@ import { sampleFiles } from '#kit/files/sample-files.ts';
 import { listOrganisations } from '#people/public.ts';
 import { appointAdministrator } from '#people/sign-in/operator.actions.ts';
 import { menuOf, newUser, openSetUp, setUpWith, typedIn } from '../../../test/harness/site-steps.ts';
+import { storedRow } from '../../../test/harness/stored.ts';
 import { onEmpty } from '../../../test/harness/world.ts';
 import { journeyIn } from '../../../test/journey/in-process.ts';
 import { logo, setUpAnswers, setUpSite } from '../../../test/journey/site.ts';
@@ -21,6 +22,7 @@ onEmpty('one form sets up a site, its organisations and a checklist that ticks i
   });
   assert.match((await world.visitor().get('/')).text, /pas encore installé/);
   await setUpSite(journey);
+  await storedRow(world, 'people.person', { sign_in_lang: 'fr' });
   assert.deepEqual((await listOrganisations(world.ctx)).map((one) => one.kind).sort(), [
     'council',
     'fund_manager',
