@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import type { Settings } from '#app/settings.ts';
 import { fromKeyVariable } from '#journal/checkpoints/keys.rules.ts';
+import { outsideFetch } from '#kit/base/outside-fetch.ts';
 import { createDiskStore } from '#kit/files/disk-store.ts';
 import type { FileStore } from '#kit/files/file-store.ts';
 import { type KeyFile, keyFileAt, keyFileInMemory } from '#kit/files/key-file.ts';
@@ -30,7 +31,7 @@ export function onlineRegisterOf(
     datasets: settings.onlineDatasets,
     now: () => performance.timeOrigin + performance.now(),
     wait: (milliseconds) => wait(milliseconds),
-    fetch: (url, options) => fetch(url, options),
+    fetch: outsideFetch,
     ...(patience === undefined ? {} : { patience }),
   });
 }

@@ -7,8 +7,8 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { newSecret, sha256 } from '#kit/base/ids.ts';
 import { type ConnectionSource, inTransaction } from '#kit/db/connection.ts';
 import type { FileStore } from '#kit/files/file-store.ts';
+import { MissingBucket } from '#kit/files/s3-bucket.ts';
 import { deniedPermissions, writeAndReadProbe } from '#kit/files/s3-permissions.ts';
-import { MissingBucket } from '#kit/files/s3-store.ts';
 
 const words = {
   missingBucket: {

@@ -1,46 +1,13 @@
 import assert from 'node:assert/strict';
-import { once } from 'node:events';
-import { createServer } from 'node:http';
-import type { AddressInfo } from 'node:net';
-import { buffer } from 'node:stream/consumers';
 import { type TestContext, test } from 'node:test';
 import { createBucketProbe, fileStoreWarning } from '#cli/file-store-checks.ts';
 import type { ConnectionSource } from '#kit/db/connection.ts';
 import { createS3Store } from '#kit/files/s3-store.ts';
+import { mockBucket } from '../harness/s3-mock.ts';
 
-const needed: Record<string, string> = { GET: 'GetObject', PUT: 'PutObject', DELETE: 'DeleteObject' };
-
-/** A bucket on loopback that answers as Amazon S3 does to a key that lacks these permissions. */
 async function bucketWithout(t: TestContext, ...denied: string[]) {
-  const objects = new Map<string, Buffer>();
-  const server = createServer(async (request, response) => {
-    const { method = '', url = '' } = request;
-    const body = await buffer(request);
-    const answer = (status: number, text: string | Buffer = '') =>
-      response.writeHead(status, { connection: 'close' }).end(text);
-    if (denied.includes('region'))
-      return answer(
-        400,
-        '<Error><Code>AuthorizationHeaderMalformed</Code><Message>expecting &apos;fr-par&apos;</Message><AWSAccessKeyId>key-id</AWSAccessKeyId></Error>',
-      );
-    const isList = url.includes('list-type=2');
-    if (denied.includes(isList ? 'ListBucket' : (needed[method] ?? ''))) return answer(403);
-    if (isList) return answer(200, '<ListBucketResult/>');
-    if (method === 'PUT') objects.set(url, body);
-    if (method === 'DELETE') objects.delete(url);
-    if (method !== 'GET' || objects.has(url)) return answer(200, method === 'GET' ? objects.get(url) : '');
-    return answer(denied.includes('ListBucket') ? 403 : 404);
-  });
-  await once(server.listen(0, '127.0.0.1'), 'listening');
-  t.after(() => server.close());
-  const endpoint = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
-  const s3 = {
-    endpoint,
-    bucket: 'totem',
-    region: 'eu-west-3',
-    accessKeyId: 'key',
-    secretAccessKey: 'secret',
-  };
+  const { s3, objects, close } = await mockBucket(...denied);
+  t.after(close);
   const store = createS3Store(s3);
   // With the embedded database, the check sends no statement.
   const source = { kind: 'pglite' } as ConnectionSource;

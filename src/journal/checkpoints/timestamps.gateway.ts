@@ -3,6 +3,7 @@ import { SignedData } from '@peculiar/asn1-cms';
 import { AsnConvert, OctetString } from '@peculiar/asn1-schema';
 import { MessageImprint, TimeStampReq, TimeStampResp, TSTInfo } from '@peculiar/asn1-tsp';
 import { AlgorithmIdentifier } from '@peculiar/asn1-x509';
+import { outsideFetch } from '#kit/base/outside-fetch.ts';
 import type { TimestampAuthority } from './timestamps.rules.ts';
 
 const sha256Oid = '2.16.840.1.101.3.4.2.1';
@@ -21,7 +22,7 @@ export function timestampAuthority(address: string, stopped: AbortSignal): Times
     name: url.hostname,
     stamp: async (hash) => {
       const query = queryFor(hash);
-      const response = await fetch(url.origin + url.pathname + url.search, {
+      const response = await outsideFetch(url.origin + url.pathname + url.search, {
         method: 'POST',
         headers,
         body: AsnConvert.serialize(query),

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { outsideFetch } from '../base/outside-fetch.ts';
 import { wallClock } from '../dates/clock.ts';
 
 /** How to get the access token that replaces the mail server's password (SASL XOAUTH2). */
@@ -56,7 +57,7 @@ export function tokenSource(settings: MailOAuth): () => Promise<AccessToken> {
     if (refreshToken !== null) body.set('refresh_token', refreshToken);
     if (settings.scope !== null) body.set('scope', settings.scope);
     // A redirection is not followed: it would take the secret to another address.
-    const response = await fetch(settings.tokenUrl, {
+    const response = await outsideFetch(settings.tokenUrl, {
       method: 'POST',
       body,
       redirect: 'manual',

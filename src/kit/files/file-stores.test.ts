@@ -10,10 +10,12 @@ import { buffer as readWhole } from 'node:stream/consumers';
 import { after, test } from 'node:test';
 import { AwsV4Signer } from 'aws4fetch';
 import { builtUrl } from '../../../test/harness/built.ts';
+import { mockBucket } from '../../../test/harness/s3-mock.ts';
 import { sha256 } from '../base/ids.ts';
 import { createDiskStore } from './disk-store.ts';
 import { type FileStore, fileAddress } from './file-store.ts';
-import { createS3Store, MissingBucket } from './s3-store.ts';
+import { MissingBucket } from './s3-bucket.ts';
+import { createS3Store } from './s3-store.ts';
 
 const bytes = Buffer.from('Élan numérique\n'.repeat(20_000));
 const hash = sha256(bytes);
@@ -185,6 +187,22 @@ test('S3: the list follows its pages, and a missing bucket is an error, not an a
   await assert.rejects(storeOf('absent').get(hash), MissingBucket);
   await assert.rejects(storeOf('absent').put(hash, bytes, 'text/plain'), MissingBucket);
   await assert.rejects(listed(storeOf('absent')), MissingBucket);
+});
+
+test('S3: a reset connection is tried again, for a file in memory or on disk, three times at most', async (t) => {
+  const bucket = await mockBucket();
+  t.after(bucket.close);
+  const store = createS3Store(bucket.s3);
+  const large = Buffer.alloc(5_100_000, bytes);
+  for (const content of [bytes, large]) {
+    bucket.resets = 2;
+    await store.put(sha256(content), content === large ? streamed(large) : content, 'text/plain');
+    bucket.resets = 1;
+    assert.ok((await read(store, sha256(content)))?.equals(content));
+  }
+  bucket.resets = 4;
+  await assert.rejects(store.remove(hash), { code: 'ECONNRESET' });
+  assert.equal(bucket.resets, 1);
 });
 
 async function listed(store: FileStore): Promise<string[]> {

@@ -1,7 +1,7 @@
 import { buffer } from 'node:stream/consumers';
 import { sha256 } from '../base/ids.ts';
 import type { FileStore } from './file-store.ts';
-import { AccessDenied } from './s3-store.ts';
+import { AccessDenied } from './s3-bucket.ts';
 
 /** Always the same bytes, so that a store that refuses deletions keeps one such file at most. */
 const probe = Buffer.from('Totem checks its permissions with this file.\n');

@@ -17,14 +17,16 @@ const unreferenced = new FinalizationRegistry(closeSync);
  */
 export class TemporaryFile {
   readonly #purpose: string;
+  readonly #folder: string | undefined;
   readonly #chunkLengths: number[] = [];
   #memory: Buffer = Buffer.alloc(0);
   #size = 0;
   #descriptor: number | null = null;
   #isClosed = false;
 
-  /** `purpose` is a part of the file's name. */
-  constructor(purpose = 'export') {
+  /** `purpose` is a part of the file's name. `folder` replaces the system's temporary one. */
+  constructor(purpose = 'export', folder?: string) {
+    this.#folder = folder;
     this.#purpose = purpose;
   }
 
@@ -85,7 +87,7 @@ export class TemporaryFile {
   #onDisk(): number {
     assert(!this.#isClosed, 'a temporary file is not used once it is closed');
     if (this.#descriptor !== null) return this.#descriptor;
-    const path = join(tmpdir(), `totem-${this.#purpose}-${randomUUID()}`);
+    const path = join(this.#folder ?? tmpdir(), `totem-${this.#purpose}-${randomUUID()}`);
     this.#descriptor = openSync(path, 'wx+', 0o600);
     unreferenced.register(this, this.#descriptor, this);
     // Without a name, it does not outlive the process.

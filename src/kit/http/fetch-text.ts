@@ -1,3 +1,4 @@
+import { outsideFetch } from '../base/outside-fetch.ts';
 import { ok, type Result, refuse } from '../base/result.ts';
 
 export interface FetchFailure {
@@ -15,7 +16,7 @@ export async function fetchText(url: URL, timeoutMs: number): Promise<Result<str
   const signal = AbortSignal.timeout(timeoutMs);
   try {
     const headers = { 'user-agent': 'Totem', accept: 'application/json' };
-    const response = await fetch(url, { headers, signal, redirect: 'manual' });
+    const response = await outsideFetch(url, { headers, signal, redirect: 'manual' });
     if (response.status !== 200) {
       await response.body?.cancel();
       return failed(

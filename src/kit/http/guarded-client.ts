@@ -44,7 +44,7 @@ export interface GuardedAnswer {
   readonly body: Buffer | null;
 }
 
-class RequestError extends Error {
+export class RequestError extends Error {
   readonly failure: RequestFailure;
   constructor(failure: RequestFailure) {
     super(failure);
@@ -72,10 +72,10 @@ function failureOf(error: NodeJS.ErrnoException, socket: TLSSocket | null): Requ
 }
 
 /** The socket connects to the addresses checked here and to no other, so a name that changes its answer gains nothing. */
-function checkedLookup({
+export function checkedLookup({
   allowed,
   resolve = (name) => lookup(name, { all: true }),
-}: ClientOptions): LookupFunction {
+}: Pick<ClientOptions, 'allowed' | 'resolve'>): LookupFunction {
   const mayConnect = ({ address }: LookupAddress): boolean =>
     isPublicAddress(address) || isListed(address, allowed);
   return (hostname, { all }, done) => {

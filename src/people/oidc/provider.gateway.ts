@@ -1,7 +1,9 @@
 // The authorization code flow as ProConnect documents it (« Implémentation technique », for service providers): the client
 // secret in the body, state and nonce of 32 characters or more, `acr` asked through `claims`, user info as JSON or a JWT.
+
 import type { Configuration } from 'openid-client';
 import { newSecret } from '#kit/base/ids.ts';
+import { outsideFetch } from '#kit/base/outside-fetch.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Clock } from '#kit/dates/clock.ts';
 import type { Log } from '#kit/ui/handle.ts';
@@ -63,7 +65,7 @@ function discover(
       ...(issuer.startsWith('http:') ? [library.allowInsecureRequests] : []),
     ],
     [library.customFetch]: async (url, options) => {
-      const response = await fetch(url, options as RequestInit).catch((cause: unknown) => {
+      const response = await outsideFetch(url, options as RequestInit).catch((cause: unknown) => {
         throw new Unreachable(`no answer from ${new URL(url).origin}`, { cause });
       });
       if (response.status < 500) return response;

@@ -1,0 +1,178 @@
+import type { LookupFunction } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { AwsV4Signer } from 'aws4fetch';
+import { outsideFetch } from '../base/outside-fetch.ts';
+import { piecesOf, type TemporaryFile } from './temporary-file.ts';
+
+export interface S3Place {
+  /** `https://s3.example.org`, without the bucket: it goes into the path, which every compatible store understands. */
+  readonly endpoint: string;
+  readonly bucket: string;
+  readonly region: string;
+  readonly accessKeyId: string;
+  readonly secretAccessKey: string;
+}
+
+/** Never read as « no such file »: every file would seem lost. */
+export class MissingBucket extends Error {}
+
+/** The store answered 403: the key is wrong, or lacks a permission. */
+export class AccessDenied extends Error {
+  readonly explanation: string;
+
+  constructor(message: string, explanation: string) {
+    super(message);
+    this.explanation = explanation;
+  }
+}
+
+/** The store's own words, such as the region that it expects. The rest of its answer may repeat the signed request. */
+function explanationIn(xml: string): string {
+  const [code, message] = ['Code', 'Message'].map((tag) => new RegExp(`<${tag}>([^<]*)<`).exec(xml)?.[1]);
+  const text = [code, message].filter(Boolean).join(': ');
+  return text
+    .replace(/&(apos|quot|#39|#34);/g, "'")
+    .replace(/\s+/g, ' ')
+    .slice(0, 300);
+}
+
+function refusal(status: number, xml: string, request: string, permission: string): Error {
+  const explanation = explanationIn(xml);
+  const message = `the object store answered ${status}${explanation && ` (${explanation})`} to a ${request}`;
+  return status === 403
+    ? new AccessDenied(`${message}: check the key and its permission ${permission}`, explanation)
+    : new Error(message);
+}
+
+export interface BucketOptions {
+  /** Replaces the limit of five minutes for each request. */
+  readonly signal?: AbortSignal | undefined;
+  /** For an endpoint that a user gave: see `checkedLookup`. */
+  readonly lookup?: LookupFunction | undefined;
+}
+
+interface Upload {
+  readonly bytes: Uint8Array | TemporaryFile;
+  readonly type: string;
+  /** It is signed, so the store refuses bytes altered on the way. */
+  readonly sha256: string;
+}
+
+const requestMaxMs = 300_000;
+const retryPausesMs = [50, 250];
+const xmlBytesMax = 5_000_000;
+
+async function xmlOf({ body }: Response): Promise<string> {
+  const chunks: Uint8Array[] = [];
+  let size = 0;
+  for await (const chunk of body ?? []) {
+    size += chunk.length;
+    if (size > xmlBytesMax) throw new Error('the object store’s answer is too large');
+    chunks.push(chunk);
+  }
+  return Buffer.concat(chunks).toString();
+}
+
+/**
+ * Objects by key in an S3-compatible store (Signature Version 4,
+ * https://docs.aws.amazon.com/AmazonS3/latest/API/sig-v4-authenticating-requests.html).
+ * A request is tried three times after a lost connection, a server fault or « slow down »; other answers reject with their status.
+ */
+export class S3Bucket {
+  readonly #place: S3Place;
+  readonly #options: BucketOptions;
+  readonly #signingKeys = new Map<string, ArrayBuffer>();
+
+  constructor(place: S3Place, options: BucketOptions = {}) {
+    this.#place = place;
+    this.#options = options;
+  }
+
+  async put(key: string, upload: Upload): Promise<void> {
+    const answer = await this.#send('PUT', `/${key}`, this.#deadline(), upload);
+    const xml = await xmlOf(answer);
+    if (answer.status === 404) throw this.#missing();
+    if (!answer.ok) throw refusal(answer.status, xml, 'deposit', 's3:PutObject');
+  }
+
+  /** Null when there is no such object. */
+  async get(key: string): Promise<ReadableStream<Uint8Array> | null> {
+    const answer = await this.#send('GET', `/${key}`, this.#options.signal ?? null);
+    if (answer.ok) return answer.body ?? new Blob([]).stream();
+    const xml = await xmlOf(answer);
+    if (xml.includes('<Code>NoSuchBucket<')) throw this.#missing();
+    if (answer.status === 404) return null;
+    throw refusal(
+      answer.status,
+      xml,
+      'reading',
+      's3:GetObject, and s3:ListBucket if the file may be missing',
+    );
+  }
+
+  /** https://docs.aws.amazon.com/AmazonS3/latest/API/API_ListObjectsV2.html */
+  async *keys(prefix = ''): AsyncGenerator<string> {
+    const query = `?list-type=2${prefix && `&prefix=${encodeURIComponent(prefix)}`}`;
+    for (let next = ''; ; ) {
+      const answer = await this.#send('GET', query + next, this.#deadline());
+      const xml = await xmlOf(answer);
+      if (answer.status === 404) throw this.#missing();
+      if (!answer.ok) throw refusal(answer.status, xml, 'listing', 's3:ListBucket');
+      for (const [, key = ''] of xml.matchAll(/<Key>([^<]+)<\/Key>/g)) yield key;
+      const token = /<NextContinuationToken>([^<]+)</.exec(xml)?.[1];
+      if (!token || !/<IsTruncated>true</.test(xml)) return;
+      next = `&continuation-token=${encodeURIComponent(token.replaceAll('&amp;', '&'))}`;
+    }
+  }
+
+  async remove(key: string): Promise<void> {
+    const answer = await this.#send('DELETE', `/${key}`, this.#deadline());
+    const xml = await xmlOf(answer);
+    // Deleting an absent object succeeds, so a 404 means that the bucket is missing.
+    if (!answer.ok) throw refusal(answer.status, xml, 'deletion', 's3:DeleteObject');
+  }
+
+  #deadline(): AbortSignal {
+    return this.#options.signal ?? AbortSignal.timeout(requestMaxMs);
+  }
+
+  #missing(): Error {
+    return new MissingBucket(`the object store has no bucket « ${this.#place.bucket} »`);
+  }
+
+  async #send(method: string, path: string, signal: AbortSignal | null, upload?: Upload): Promise<Response> {
+    for (const pause of retryPausesMs) {
+      const answer = await this.#sendOnce(method, path, signal, upload).catch(() => null);
+      if (answer && answer.status < 500 && answer.status !== 429) return answer;
+      await answer?.body?.cancel().catch(() => {});
+      signal?.throwIfAborted();
+      await sleep(pause);
+    }
+    return this.#sendOnce(method, path, signal, upload);
+  }
+
+  async #sendOnce(
+    method: string,
+    path: string,
+    signal: AbortSignal | null,
+    upload?: Upload,
+  ): Promise<Response> {
+    const { endpoint, bucket, region, accessKeyId, secretAccessKey } = this.#place;
+    const { url, headers } = await new AwsV4Signer({
+      method,
+      url: `${endpoint.replace(/\/+$/, '')}/${encodeURIComponent(bucket)}${path}`,
+      headers: upload ? { 'content-type': upload.type, 'x-amz-content-sha256': upload.sha256 } : {},
+      service: 's3',
+      region,
+      accessKeyId,
+      secretAccessKey,
+      cache: this.#signingKeys,
+    }).sign();
+    headers.set('accept-encoding', 'identity');
+    const request = { method, headers, signal, lookup: this.#options.lookup };
+    const bytes = upload?.bytes;
+    if (!bytes || bytes instanceof Uint8Array) return outsideFetch(url, { ...request, body: bytes });
+    headers.set('content-length', String(bytes.size));
+    return outsideFetch(url, { ...request, body: piecesOf(bytes) });
+  }
+}
