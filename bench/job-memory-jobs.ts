@@ -1,4 +1,5 @@
 // The long jobs that the memory benchmark runs, in their order, each with the check of its result.
+
 import assert from 'node:assert/strict';
 import { parse } from 'csv-parse/sync';
 import { unzipSync } from 'fflate';
@@ -17,6 +18,7 @@ import type { Answers } from '../test/harness/seen-form.ts';
 import type { SeenPage, Visitor } from '../test/harness/visitor.ts';
 import { filled, type Wording } from '../test/harness/wording.ts';
 import { companiesFile } from './import-file.ts';
+import { backupJob } from './job-memory-backup.ts';
 import { awardsFile, type BoundariesFile, boundariesFile, factsFile } from './job-memory-files.ts';
 import { imageJob, pageJobs, reportJob, selectionJob, visitorJobs } from './job-memory-pages.ts';
 import type { MeasuredJob } from './job-memory-site.ts';
@@ -39,6 +41,7 @@ export function chosenJobs(share: number, names?: readonly string[]): MeasuredJo
     selectionJob(directory, companies),
     // They restart the program, which would lower the next jobs' peaks, so they run only by name.
     ...(names ? visitorJobs(directory) : []),
+    backupJob(directory),
     ...undoJobs(pages, companies, facts),
     boundariesJob(share),
     ...awardJobs(pages, share),

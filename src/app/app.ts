@@ -79,6 +79,7 @@ export interface AppParts {
   readonly webhookAllow?: readonly string[] | undefined;
   /** Those at which the sites of a network may be read. */
   readonly networkAllow?: readonly string[] | undefined;
+  readonly hosting?: Ctx['hosting'];
   readonly hostingProblems?: SiteFrame['hostingProblems'];
   /** Whether the Grenoble example is what this instance holds. */
   readonly example: boolean;
@@ -228,7 +229,10 @@ function createRouter(routes: readonly Route[]): Router {
 
 /** The context of an act signed by this viewer. */
 export function contextOf(
-  parts: Pick<AppParts, 'database' | 'now' | 'files' | 'live' | 'keyFile' | 'identityProvider' | 'data'>,
+  parts: Pick<
+    AppParts,
+    'database' | 'now' | 'files' | 'live' | 'keyFile' | 'identityProvider' | 'data' | 'hosting'
+  >,
   viewer: Viewer,
 ): Ctx {
   const author: Author =
@@ -241,6 +245,7 @@ export function contextOf(
     now: parts.now,
     files: parts.files,
     keyFile: parts.keyFile,
+    hosting: parts.hosting,
     requiredIssuer: parts.identityProvider?.emailLinks === 'off' ? parts.identityProvider.issuer : undefined,
     live: parts.live,
     data: parts.data ?? dataDeclarations,

@@ -55,6 +55,16 @@ export interface Settings {
     readonly accessKeyId: string;
     readonly secretAccessKey: string;
   } | null;
+  /** The `TOTEM_BACKUP…` variables: see docs/BACKUP.md. */
+  readonly backup?: {
+    readonly isOn: boolean;
+    readonly folder: string | null;
+    readonly s3: Settings['s3'];
+    readonly publicKey: string | null;
+    /** The private addresses and ranges at which a bucket entered on a page may be. */
+    readonly allowed: readonly string[];
+    readonly allowsDownload: boolean;
+  };
   /** Where legal units may be asked online (API recherche-entreprises); null, the rule: nothing goes out. */
   readonly onlineRegister: string | null;
   readonly onlineDatasets?: DatasetAddresses;

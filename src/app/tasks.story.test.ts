@@ -21,7 +21,13 @@ const hasOwnCode = (name: string): boolean => !/^retention\.\w+\./.test(name);
 onEmpty(
   'each task has a story that calls `runTask` with its name, and none was removed',
   async ({ parts }) => {
-    const everything = { ...parts, mailer, timestampUrl: 'unused', onlineRegister: {} } as TaskParts;
+    const everything = {
+      ...parts,
+      mailer,
+      timestampUrl: 'unused',
+      onlineRegister: {},
+      hosting: { backups: {} },
+    } as TaskParts;
     const listed = recurringTasks(everything).map((task) => task.name);
     const tested = globSync('src/**/*.story.test.ts', { cwd: root, absolute: true })
       .flatMap((file) => [...readFileSync(file, 'utf8').matchAll(/\brunTask\(\s*[\w.]+,\s*'([^']+)'/g)])

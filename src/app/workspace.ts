@@ -31,6 +31,7 @@ import type { MandateHome } from '#people/workspace/workspace.page.tsx';
 import { workspace as register } from '#register/workspace/page.ts';
 import { workspace as reports } from '#reports/editing/overview.page.tsx';
 import { workspace as guides } from '#site/guides/guides.page.tsx';
+import { healthWorkspace } from '#site/health/workspace.page.ts';
 import { workspace as site } from '#site/workspace/workspace.page.ts';
 import { forHosted } from './own-sites.ts';
 
@@ -53,6 +54,7 @@ export const sources: readonly SourceWithCards[] = [
   networkWorkspace,
   awardTerritoriesWorkspace,
   people,
+  healthWorkspace,
   mailWorkspace,
   ownMailWorkspace,
   webhookWorkspace,

@@ -23,7 +23,7 @@ interface ControlFile {
 
 const insufficientStorage = 507;
 const fileIn = (folder: string): string => join(folder, 'control.json');
-const snapshotsIn = (folder: string): string => join(folder, 'snapshots');
+export const snapshotsIn = (folder: string): string => join(folder, 'snapshots');
 
 /** Where this machine reaches a site that listens on `host`. `localhost` does not lead to one that took a single other address. */
 export function siteUrlOn(host: string, port: number): string {

@@ -1,4 +1,5 @@
 // What is wrong with the way this instance is hosted. The log, the administrator's first page and /readyz?strict all ask here.
+
 import type { Settings } from '#app/settings.ts';
 import { keyWords } from '#journal/checkpoints/keys.messages.ts';
 import { acceptedLoss, isSampleStored, keyRing, lostFileTables } from '#journal/public.ts';
@@ -7,12 +8,14 @@ import { createCache } from '#kit/cache/cache.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { DatabaseUnavailable } from '#kit/db/database-error.ts';
 import type { HostingProblem } from '#kit/http/workspace.ts';
+import { readBackupStatus } from '#site/backups/queries.ts';
+import { backupProblems } from '#site/health/problems.messages.ts';
 import { otherStore } from './file-store.queries.ts';
 import { createBucketProbe, placeOfFiles, sayStoreFailure, withinLimit } from './file-store-checks.ts';
 import { sayFileKinds, hostingWords as words } from './hosting.messages.ts';
 import { sayKeyRefusal } from './signing-key.ts';
 
-type Reader = Pick<Ctx, 'db' | 'files' | 'keyFile' | 'now' | 'data'>;
+type Reader = Pick<Ctx, 'db' | 'files' | 'keyFile' | 'now' | 'data' | 'hosting'>;
 
 /** The file store is asked at most once in this time. */
 const storeCheckMs = 60_000;
@@ -32,6 +35,7 @@ export function createHostingCheck(
       ...settingProblems(settings, isExample),
       ...(await keyProblems(ctx, settings)),
       ...(await storeChecks.get('store', version, check)),
+      ...backupProblems(await readBackupStatus(ctx)),
     ];
   };
 }

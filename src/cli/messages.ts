@@ -191,6 +191,7 @@ Commandes
   migrate          met la base au niveau de cette version, sans servir
   backup           sauvegarde la base et les fichiers, même en service : --out FICHIER
   restore FICHIER  restaure une sauvegarde dans un nouveau dossier (--data) ou une base vide (DATABASE_URL)
+                   --identity FICHIER si elle est chiffrée ; --from-bucket la lit dans TOTEM_BACKUP_S3_BUCKET
   keys             liste les clés de signature ; keys rotate en change, keys replace-lost remplace une clé perdue
   keys compromise [CLÉ] [--date D]  déclare une clé compromise, et la remplace si elle est active
   keys generate    affiche une nouvelle valeur pour TOTEM_SIGNING_KEY ; keys export, celle du fichier de clés
@@ -234,6 +235,8 @@ Variables : DATABASE_URL (PostgreSQL 15 ou plus récent au lieu de la base embar
   TOTEM_NETWORK_ALLOW, TOTEM_EXAMPLE_YEAR,
   SMTP_URL, SMTP_OAUTH_*, MAIL_FROM, S3_ENDPOINT, S3_BUCKET, S3_REGION, S3_ACCESS_KEY_ID, S3_SECRET_ACCESS_KEY,
   DATABASE_LISTEN_URL, TRUSTED_PROXIES, METRICS_PORT, METRICS_HOST, TOTEM_LOG (error, warn ou info),
+  TOTEM_BACKUP, TOTEM_BACKUP_FOLDER, TOTEM_BACKUP_S3_BUCKET, TOTEM_BACKUP_S3_*, TOTEM_BACKUP_PUBLIC_KEY,
+  TOTEM_BACKUP_ALLOW, TOTEM_BACKUP_DOWNLOAD,
   TOTEM_API_RATE_LIMIT, TOTEM_VISITOR_WAIT_MS, TOTEM_BASEMAP (archive PMTiles posée sous les cartes),
   TOTEM_GEO_API_URL, TOTEM_GEOPLATEFORME_URL (autres adresses des services de la carte),
   TOTEM_BODACC_URL, TOTEM_RATIOS_URL (autres adresses du BODACC et des ratios financiers, ou off),
@@ -259,6 +262,7 @@ Commands
   migrate          brings the database to this version, without serving
   backup           backs up the database and the files, even while serving: --out FILE
   restore FILE     restores a backup into a new folder (--data) or an empty database (DATABASE_URL)
+                   --identity FILE if it is encrypted; --from-bucket reads it from TOTEM_BACKUP_S3_BUCKET
   keys             lists the signing keys; keys rotate changes the key, keys replace-lost replaces a lost one
   keys compromise [KEY] [--date D]  declares a key compromised, and replaces it if it is active
   keys generate    prints a new value for TOTEM_SIGNING_KEY; keys export prints that of the key file
@@ -302,6 +306,8 @@ Variables: DATABASE_URL (PostgreSQL 15 or newer instead of the embedded database
   TOTEM_NETWORK_ALLOW, TOTEM_EXAMPLE_YEAR,
   SMTP_URL, SMTP_OAUTH_*, MAIL_FROM, S3_ENDPOINT, S3_BUCKET, S3_REGION, S3_ACCESS_KEY_ID, S3_SECRET_ACCESS_KEY,
   DATABASE_LISTEN_URL, TRUSTED_PROXIES, METRICS_PORT, METRICS_HOST, TOTEM_LOG (error, warn or info),
+  TOTEM_BACKUP, TOTEM_BACKUP_FOLDER, TOTEM_BACKUP_S3_BUCKET, TOTEM_BACKUP_S3_*, TOTEM_BACKUP_PUBLIC_KEY,
+  TOTEM_BACKUP_ALLOW, TOTEM_BACKUP_DOWNLOAD,
   TOTEM_API_RATE_LIMIT, TOTEM_VISITOR_WAIT_MS, TOTEM_BASEMAP (a PMTiles archive laid under the maps),
   TOTEM_GEO_API_URL, TOTEM_GEOPLATEFORME_URL (other addresses for the map services),
   TOTEM_BODACC_URL, TOTEM_RATIOS_URL (other addresses for BODACC and the financial ratios, or off),

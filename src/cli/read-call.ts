@@ -4,6 +4,7 @@ import { logLevels, type Settings } from '#app/settings.ts';
 import type { Lang } from '#kit/base/i18n.ts';
 import { defaultSender, readMailOAuth } from '#kit/context/mail-settings.ts';
 import { isPartialDate } from '#kit/dates/partial-date.ts';
+import { bucketAddress } from '#kit/files/s3-place.ts';
 import { isProxyRange } from '#kit/http/client-address.ts';
 import { readOnlineMaps } from '#kit/http/online-maps.ts';
 import { isLoopback, isLoopbackUrl } from '#people/core/demo.rules.ts';
@@ -13,6 +14,7 @@ import { rechercheEntreprisesBase } from '#sirene/online/recherche-entreprises.g
 import type { FundingCall } from './commands/funding-export.ts';
 import type { DiffCall } from './commands/register-diff.ts';
 import type { LookupCall } from './commands/register-lookup.ts';
+import type { RestoreCall } from './commands/restore.ts';
 import type { BundleCall } from './commands/verify-bundle.ts';
 
 /** One call of the command line, read and checked: what is wrong with it is kept in `faults`, all at once. */
@@ -30,6 +32,7 @@ export interface Call {
   /** The saved checkpoint that `verify` checks, « - » for standard input. */
   readonly checkpoint: string | null;
   readonly bundle: BundleCall;
+  readonly restore: RestoreCall;
   /** The files of `register match`; null where none was named. */
   readonly match: {
     readonly against: string | null;
@@ -113,6 +116,8 @@ const options = {
   scope: { type: 'string' },
   days: { type: 'string' },
   label: { type: 'string' },
+  identity: { type: 'string' },
+  'from-bucket': { type: 'boolean' },
   all: { type: 'boolean' },
   lang: { type: 'string' },
   demo: { type: 'boolean' },
@@ -170,6 +175,7 @@ export function readCall(args: readonly string[], env: Environment): Call {
     empty: (readSwitch('TOTEM_EMPTY', env['TOTEM_EMPTY'], faults) ?? false) || values['empty'] === true,
     out: out ?? './export',
     backupFile: out,
+    restore: { identity: text('identity'), fromBucket: values['from-bucket'] === true },
     ...verifiedFiles(text),
     match: { against: text('against'), queries: text('queries'), out },
     contours: contoursOf(positionals[2] ?? null, text),
@@ -189,10 +195,9 @@ export function readCall(args: readonly string[], env: Environment): Call {
       exampleYear: readSwitch('TOTEM_EXAMPLE_YEAR', env['TOTEM_EXAMPLE_YEAR'], faults) ?? true,
       ...exposureOf(env, host, values['demo'] === true),
       basemap: env['TOTEM_BASEMAP'] ? resolve(env['TOTEM_BASEMAP']) : null,
-      mailFrom: env['MAIL_FROM'] || defaultSender(env['PUBLIC_URL'] || null),
       smtpOAuth: readMailOAuth(env, faults),
       ...operationOf(env, faults),
-      s3: s3Of(env, faults),
+      ...bucketsOf(env, faults),
       oidc: readOidcSettings(env, faults),
       onlineRegister: onlineRegisterOf(env, faults),
     },
@@ -252,11 +257,12 @@ function exposureOf(
   env: Environment,
   host: string,
   publicDemo: boolean,
-): Pick<Settings, 'publicUrl' | 'smtpUrl' | 'demo' | 'publicDemo'> {
+): Pick<Settings, 'publicUrl' | 'smtpUrl' | 'mailFrom' | 'demo' | 'publicDemo'> {
   const smtpUrl = env['SMTP_URL'] || null;
   const publicUrl = env['PUBLIC_URL']?.replace(/\/+$/, '') || null;
   const local = isLoopback(host) && (publicUrl === null || isLoopbackUrl(publicUrl));
-  return { publicUrl, smtpUrl, publicDemo, demo: smtpUrl === null && (local || publicDemo) };
+  const mailFrom = env['MAIL_FROM'] || defaultSender(env['PUBLIC_URL'] || null);
+  return { publicUrl, smtpUrl, mailFrom, publicDemo, demo: smtpUrl === null && (local || publicDemo) };
 }
 
 function operationOf(
@@ -325,11 +331,30 @@ function onlineRegisterOf(env: Environment, faults: string[]): string | null {
   return null;
 }
 
-function s3Of(env: Environment, faults: string[]): Settings['s3'] {
+function bucketsOf(env: Environment, faults: string[]): Pick<Settings, 's3' | 'backup'> {
+  const [files, s3] = [s3Of(env, faults), s3Of(env, faults, 'TOTEM_BACKUP_')];
+  const folder = env['TOTEM_BACKUP_FOLDER'] ? resolve(env['TOTEM_BACKUP_FOLDER']) : null;
+  const hasEndpoint = s3 && /^https?:\/\//.test(s3.endpoint) && URL.canParse(s3.endpoint);
+  if ((s3 || env['TOTEM_BACKUP_S3_BUCKET']) && !hasEndpoint) faults.push('TOTEM_BACKUP_S3_ENDPOINT');
+  if (s3 && folder) faults.push('TOTEM_BACKUP_FOLDER + TOTEM_BACKUP_S3_ENDPOINT');
+  if (s3 && files && bucketAddress(s3) === bucketAddress(files))
+    faults.push('TOTEM_BACKUP_S3_BUCKET = S3_BUCKET');
+  const publicKey = env['TOTEM_BACKUP_PUBLIC_KEY']?.trim() || null;
+  if (publicKey && !/^age1[a-z\d]{58,}$/.test(publicKey)) faults.push('TOTEM_BACKUP_PUBLIC_KEY (age1…)');
+  const allowed = (env['TOTEM_BACKUP_ALLOW'] ?? '').split(/[\s,]+/).filter(Boolean);
+  for (const range of allowed) if (!isProxyRange(range)) faults.push(`TOTEM_BACKUP_ALLOW ${range}`);
+  const isOn = readSwitch('TOTEM_BACKUP', env['TOTEM_BACKUP'], faults) ?? true;
+  const allowsDownload = readSwitch('TOTEM_BACKUP_DOWNLOAD', env['TOTEM_BACKUP_DOWNLOAD'], faults) ?? false;
+  return { s3: files, backup: { isOn, folder, s3, publicKey, allowed, allowsDownload } };
+}
+
+function s3Of(all: Environment, faults: string[], prefix = ''): Settings['s3'] {
+  const prefixed = Object.entries(all).filter(([name]) => name.startsWith(prefix));
+  const env = Object.fromEntries(prefixed.map(([name, value]) => [name.slice(prefix.length), value]));
   const endpoint = env['S3_ENDPOINT'];
   if (!endpoint) return null;
   const need = (name: string): string => {
-    if (!env[name]) faults.push(name);
+    if (!env[name]) faults.push(prefix + name);
     return env[name] ?? '';
   };
   return {

@@ -27,8 +27,8 @@ const commands: Readonly<Record<string, Command>> = {
     (await import('./commands/migrate.ts')).migrateCommand(settings, io),
   backup: async ({ settings, backupFile }, { io }) =>
     (await import('./commands/backup.ts')).backupCommand(settings, io, backupFile),
-  restore: async ({ settings, words }, { io }) =>
-    (await import('./commands/restore.ts')).restoreCommand(settings, io, words.slice(1)),
+  restore: async ({ settings, words, restore }, { io }) =>
+    (await import('./commands/restore.ts')).restoreCommand(settings, io, words.slice(1), restore),
   keys: async ({ settings, words, contours }, { io }) =>
     (await import('./commands/keys.ts')).keysCommand(settings, io, words.slice(1), contours.date),
   'files accept': async ({ settings }, { io }) =>

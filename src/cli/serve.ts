@@ -23,11 +23,14 @@ import { appointAdministrator, endDemo, issuePersonalLinks } from '#people/sign-
 import { runTokenOrder, type TokenOrder } from '#people/tokens/operator.actions.ts';
 import { foldStoredDistricts } from '#register/actors/districts.actions.ts';
 import { restoreKeptValues } from '#register/duplicates/upgrade.actions.ts';
+import { startBackups } from '#site/backups/runs.actions.ts';
 import { followTimeZone } from '#site/public.ts';
 import { issueSetUpLink } from '#site/settings/set-up.actions.ts';
 import { fileStoreOf, keyFileOf, onlineRegisterOf } from './adapters.ts';
 import { type Handlers, siteUrlOn, startControl } from './control.ts';
 import { fileStoreWarning } from './file-store-checks.ts';
+import { healthReadings } from './health-metrics.ts';
+import { createHosting, type ServerHosting } from './hosting.ts';
 import { createHostingCheck, sayProblem } from './hosting-checks.ts';
 import { type HttpServer, startHttpServer } from './http-server.ts';
 import { declareInstance, instanceContent } from './instance.ts';
@@ -63,7 +66,7 @@ export async function serve(
   const storeWarning = await fileStoreWarning(settings, home.source, fileStoreOf(settings), io.lang);
   if (storeWarning) io.err(storeWarning);
   const content = await oneAtATime(home, () => prepare(home, settings, io, options.empty));
-  const hostingProblems = await checkHosting(home, settings, io, content === 'example', storeWarning);
+  const hosted = await checkHosting(home, settings, io, content === 'example', storeWarning);
   const log = createLog(settings.logLevel, io.err);
   const relay = await connectLive(settings.databaseListenUrl ?? settings.databaseUrl, home.database, log);
   const onlineRegister = onlineRegisterOf(settings, onlinePatience);
@@ -84,7 +87,7 @@ export async function serve(
     smtp: settings.smtpUrl !== null,
     webhookAllow: settings.webhookAllow,
     networkAllow: settings.networkAllow,
-    hostingProblems,
+    ...hosted,
     example: content === 'example',
     visitorWaitMs: settings.visitorWaitMs ?? usualVisitorWaitMs,
     tokenRateLimit: settings.tokenRateLimit,
@@ -106,7 +109,10 @@ export async function serve(
           home.source,
         )
       : null;
-  const jobs = [startScheduler(settings, { ...parts, publicUrl }), startWarmUp(parts, server)];
+  const jobs = [
+    startScheduler(settings, { ...parts, publicUrl }, hosted.hosting),
+    startWarmUp(parts, server),
+  ];
   // Heard from before the address is told: whoever reads it may ask to stop at once.
   const stopped = options.untilStopped();
   io.out(w.serving(url));
@@ -131,11 +137,13 @@ async function checkHosting(
   io: Io,
   isExample: boolean,
   storeWarning: string | null,
-): Promise<AppParts['hostingProblems']> {
-  const check = createHostingCheck(keysContext(home, settings), settings, isExample);
+): Promise<Pick<AppParts, 'hostingProblems'> & { hosting: ServerHosting }> {
+  const ctx = keysContext(home, settings);
+  const hosting = createHosting(ctx, settings, home.source, isExample);
+  const check = createHostingCheck({ ...ctx, hosting }, settings, isExample);
   for (const problem of await check())
     if (problem.code !== 'file-store' || !storeWarning) io.err(sayProblem(problem, io.lang));
-  return check;
+  return { hosting, hostingProblems: check };
 }
 
 function operatorContext(parts: AppParts): Ctx {
@@ -152,7 +160,7 @@ function commandHandlers(ctx: Ctx, parts: AppParts): Handlers {
 }
 
 /** Returns how to stop. */
-function startScheduler(settings: Settings, parts: AppParts): () => Promise<void> {
+function startScheduler(settings: Settings, parts: AppParts, hosting: ServerHosting): () => Promise<void> {
   const { smtpUrl, timestampUrl } = settings;
   const mailer =
     smtpUrl === null
@@ -164,6 +172,7 @@ function startScheduler(settings: Settings, parts: AppParts): () => Promise<void
     log: parts.log,
     isAlone: settings.databaseUrl === null,
   });
+  hosting.scheduler = scheduler;
   scheduler.start();
   return () => scheduler.stop();
 }
@@ -216,6 +225,7 @@ async function openPorts(settings: Settings, parts: AppParts, home: Home, io: Io
         help: 'E-mails listed at /courriels.',
         read: async () => (await countMail(contextOf(parts, nobody))).failed,
       },
+      ...healthReadings(contextOf(parts, nobody), parts),
     ]));
   if (metrics) io.err(w.metrics(metrics.url));
   const site = await startHttpServer(settings, {
@@ -259,6 +269,10 @@ async function prepare(home: Home, settings: Settings, io: Io, empty: boolean): 
   if (empty && content === 'example') io.err(w.emptyIgnored);
   if (content === 'example') await installExample(home, settings, io, before === null);
   else await prepareSigningKey(home, settings, io);
+  const isNew = before === null && content === 'own';
+  // An upgrade starts no backup unless the host names a destination, and no mail in any case.
+  if (isNew || settings.backup?.folder || settings.backup?.s3)
+    await startBackups(keysContext(home, settings), { sendsAlerts: isNew });
   if (before === null) await declareInstance(home.database, content, wallClock());
   return content;
 }

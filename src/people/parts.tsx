@@ -7,3 +7,4 @@ export { MailNotice } from './outbox/mail-notice.component.tsx';
 export { signatureOf } from './outbox/signature.component.ts';
 export { PrivacyNotice } from './privacy/notice.component.tsx';
 export { demoAdvice } from './sign-in/demo-advice.component.tsx';
+export { HostingWarning } from './workspace/hosting-warning.component.tsx';

@@ -75,12 +75,15 @@ export {
 export { aboutRole } from './mandates/mail-topic.queries.ts';
 export { findMandate, hasAdministrator, type MandateHeld } from './mandates/mandates.queries.ts';
 export { isSlugOfName, organisationSlug } from './mandates/rules.ts';
+export { countMail } from './outbox/failures.queries.ts';
 export type { EventSource, InvitedEvent, OfferedEvent } from './outbox/invitation.rules.ts';
 export { hiddenLink } from './outbox/kept-text.rules.ts';
 export type { SenderLook } from './outbox/look.queries.ts';
 export type { SentMailing } from './outbox/mailing.rules.ts';
 export { languagesOf, type MessageState, messageStates } from './outbox/queries.ts';
 export type { MessageTemplate, TemplateRefusal, TemplateStore } from './outbox/templates.rules.ts';
+export { listPasskeys } from './passkeys/queries.ts';
+export { passkeysPath } from './passkeys/rules.ts';
 export { takenAddresses, withCorrectableAddress } from './privacy/correction.queries.ts';
 export { findRetention } from './privacy/retention.queries.ts';
 export {
@@ -90,6 +93,7 @@ export {
   introductionRetention,
   undoDays,
 } from './privacy/retention.rules.ts';
+export { requireFreshSignIn } from './sign-in/fresh.queries.ts';
 export { stopUnlessRecentSignIn } from './sign-in/landing.queries.ts';
 export { findViewers, mandatesInForce } from './sign-in/queries.ts';
 export { wasDropped } from './waiting-mail/rules.ts';

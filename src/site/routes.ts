@@ -1,5 +1,6 @@
 import type { Route } from '#kit/http/route.ts';
 import { inSite } from './core/scope.page.ts';
+import { healthRoutes } from './health/routes.ts';
 import { organisationRoutes } from './organisations/routes.ts';
 import { ownPagesRoutes } from './own-pages/routes.ts';
 import { pagesRoutes } from './pages/routes.ts';
@@ -11,6 +12,7 @@ import { sharingRoutes } from './sharing/routes.ts';
 export const siteRoutes: readonly Route[] = [
   ...pagesRoutes,
   ...settingsRoutes,
+  ...healthRoutes,
   ...organisationRoutes,
   ...postsRoutes,
   ...ownPagesRoutes,

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { buffer } from 'node:stream/consumers';
-import type { S3Place } from '#kit/files/s3-bucket.ts';
+import type { S3Place } from '#kit/files/s3-place.ts';
 
 export interface MockBucket {
   readonly s3: S3Place;

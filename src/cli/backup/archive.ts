@@ -15,9 +15,19 @@ export interface Entry {
   readonly bytes: Buffer | TemporaryFile;
 }
 
+export type Chunks = AsyncIterable<Uint8Array>;
+
+/** A file's path, or a function that gives the bytes from their start. */
+export type ArchiveSource = string | (() => Chunks);
+
+/** A new file's path, or a function that stores the bytes in place of any earlier ones. */
+export type ArchiveTarget = string | ((chunks: Chunks) => Promise<void>);
+
 export const inMemoryBytesMax = 5_000_000;
 
 export const manifestName = 'totem-backup.json';
+/** Only in an encrypted backup. */
+export const signingKeysName = 'signing-keys.json';
 export const formatVersion = 1;
 const checksumName = 'checksum';
 
@@ -36,23 +46,25 @@ export type Manifest = z.infer<typeof manifestSchema>;
 
 /** A file that must not be restored. */
 export class BadBackup extends Error {
-  readonly fault: 'NOT_A_BACKUP' | 'DAMAGED' | 'NEWER';
+  readonly fault: 'NOT_A_BACKUP' | 'DAMAGED' | 'NEWER' | 'KEY_NEEDED' | 'WRONG_KEY';
   constructor(fault: BadBackup['fault'], detail = '') {
     super(detail);
     this.fault = fault;
   }
 }
 
-/** Writes a new file that only its owner can read. Memory holds at most one entry at a time. */
-export async function writeArchive(path: string, entries: AsyncIterable<Entry>): Promise<void> {
+/** Only its owner can read a file. Memory holds at most one entry at a time. */
+export async function writeArchive(target: ArchiveTarget, entries: AsyncIterable<Entry>): Promise<void> {
   const tar = pack();
-  const written = pipeline(
-    tar,
-    createGzip({ level: 3 }),
-    createWriteStream(path, { flags: 'wx', mode: 0o600 }),
-  );
-  // Awaited below, where a failure destroys `tar` and so ends the entry under way.
-  written.catch(() => {});
+  const gzip = createGzip({ level: 3 });
+  // A failure before the target reaches it through `gzip`.
+  pipeline(tar, gzip).catch(() => {});
+  const written =
+    typeof target === 'string'
+      ? pipeline(gzip, createWriteStream(target, { flags: 'wx', mode: 0o600 }))
+      : target(gzip);
+  // Awaited below. Destroying `tar` ends the entry under way.
+  written.catch((error: Error) => tar.destroy(error));
   const add = ({ name, bytes }: Entry): Promise<void> =>
     new Promise((resolve, reject) => {
       const header = { name, mode: 0o600, size: sizeOf(bytes) };
@@ -74,9 +86,11 @@ export async function writeArchive(path: string, entries: AsyncIterable<Entry>):
 }
 
 /** The entries in order, the manifest first. Throws `BadBackup`, at the latest after the last one, unless the file is whole. */
-export async function* readArchive(path: string): AsyncGenerator<Entry> {
+export async function* readArchive(from: ArchiveSource): AsyncGenerator<Entry> {
   const tar = extract();
-  const read = pipeline(createReadStream(path), createGunzip(), tar as unknown as NodeJS.WritableStream);
+  const stored =
+    typeof from === 'string' ? createReadStream(from) : Readable.from(from(), { objectMode: false });
+  const read = pipeline(stored, createGunzip(), tar as unknown as NodeJS.WritableStream);
   read.catch(() => {});
   const checksum = createHash('sha256');
   let state: 'start' | 'reading' | 'checked' = 'start';

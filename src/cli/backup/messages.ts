@@ -36,9 +36,36 @@ export const backupWords = {
   },
   keyNotRestored: {
     fr: (path: string) =>
-      `Une sauvegarde ne contient pas la clé de signature : s’il y en avait une, remettez sa copie dans ${path}.`,
+      `Cette sauvegarde ne contient pas la clé de signature : s’il y en avait une, remettez sa copie dans ${path}.`,
     en: (path: string) =>
-      `A backup does not hold the signing key: if there was one, put its copy back at ${path}.`,
+      `This backup does not hold the signing key: if there was one, put its copy back at ${path}.`,
+  },
+  keyRestored: {
+    fr: (path: string) => `La clé de signature est restaurée dans ${path}.`,
+    en: (path: string) => `The signing key is restored at ${path}.`,
+  },
+  bucketNeeded: {
+    fr: '--from-bucket demande TOTEM_BACKUP_S3_ENDPOINT et les autres variables TOTEM_BACKUP_S3_*.',
+    en: '--from-bucket needs TOTEM_BACKUP_S3_ENDPOINT and the other TOTEM_BACKUP_S3_* variables.',
+  },
+  emptyBucket: { fr: 'Ce compartiment ne contient aucune sauvegarde.', en: 'This bucket holds no backup.' },
+  severalSites: {
+    fr: (names: string) =>
+      `Ce compartiment sert à plusieurs sites. Nommez la sauvegarde à restaurer. La dernière de chacun : ${names}`,
+    en: (names: string) =>
+      `Several sites use this bucket. Name the backup to restore. The newest of each: ${names}`,
+  },
+  KEY_NEEDED: {
+    fr: (path: string) =>
+      `${path} est chiffré : donnez le fichier de sa clé avec --identity FICHIER. Rien n’a été écrit.`,
+    en: (path: string) =>
+      `${path} is encrypted: give its key's file with --identity FILE. Nothing was written.`,
+  },
+  WRONG_KEY: {
+    fr: (path: string) =>
+      `Le fichier --identity ne contient pas la clé privée de ${path}. Rien n’a été écrit.`,
+    en: (path: string) =>
+      `The --identity file does not hold the private key of ${path}. Nothing was written.`,
   },
   restoreFailed: {
     fr: (why: string) => `La restauration a échoué : ${why}`,

@@ -5,7 +5,15 @@ import { loadTables, someTables } from '#kit/db/table-load.ts';
 import type { FileStore } from '#kit/files/file-store.ts';
 import { piecesOf, TemporaryFile } from '#kit/files/temporary-file.ts';
 import { streamOf } from '#kit/http/stream-of.ts';
-import { BadBackup, type Manifest, manifestName, parseManifest, readArchive } from './archive.ts';
+import {
+  type ArchiveSource,
+  BadBackup,
+  type Manifest,
+  manifestName,
+  parseManifest,
+  readArchive,
+  signingKeysName,
+} from './archive.ts';
 
 /** The target of a restore already holds data; the message says where. */
 export class TargetNotEmpty extends Error {}
@@ -13,12 +21,14 @@ export class TargetNotEmpty extends Error {}
 export interface RestoreReport {
   rows: number;
   files: number;
+  /** The key file's text, if the backup holds it. */
+  signingKeys?: string;
 }
 
 /** Reads the whole file and writes nothing. Throws `BadBackup` unless this program can restore it. */
-export async function checkBackup(path: string): Promise<Manifest> {
+export async function checkBackup(from: ArchiveSource): Promise<Manifest> {
   let manifest: Manifest | undefined;
-  for await (const { bytes } of readArchive(path)) manifest ??= parseManifest(bytes);
+  for await (const { bytes } of readArchive(from)) manifest ??= parseManifest(bytes);
   if (!manifest) throw new BadBackup('NOT_A_BACKUP');
   await pendingMigrations(new Map(Object.entries(manifest.migrations))).catch((error: Error) => {
     throw error instanceof NewerDatabase
@@ -30,7 +40,7 @@ export async function checkBackup(path: string): Promise<Manifest> {
 
 /** Rebuilds the database as it was, at the backup's version, in one transaction that commits once the files are stored. */
 export function restoreBackup(
-  path: string,
+  from: ArchiveSource,
   manifest: Manifest,
   source: ConnectionSource,
   store: FileStore,
@@ -42,7 +52,7 @@ export function restoreBackup(
     const found = await someTables(connection);
     if (found.length > 0) throw new TargetNotEmpty(`DATABASE_URL (${found.join(', ')}…)`);
     await loadTables(connection, Object.keys(manifest.migrations).sort(), async () => {
-      for await (const { name, bytes } of readArchive(path)) {
+      for await (const { name, bytes } of readArchive(from)) {
         const [kind, key = ''] = name.split('/');
         const target = targets.get(key);
         if (kind === 'tables' && target && !(bytes instanceof TemporaryFile)) {
@@ -53,7 +63,8 @@ export function restoreBackup(
           // Pages take a file's media type from the database.
           await store.put(key, content, 'application/octet-stream');
           report.files += 1;
-        } else if (name !== manifestName) throw new BadBackup('DAMAGED', name);
+        } else if (name === signingKeysName) report.signingKeys = bytes.toString();
+        else if (name !== manifestName) throw new BadBackup('DAMAGED', name);
       }
     });
     for (const [name, value] of Object.entries(manifest.sequences))
@@ -61,6 +72,10 @@ export function restoreBackup(
     // The target may be a test copy, which must not call the live site's receivers. Their owners resume them.
     if (targets.has('people.webhook_endpoint'))
       await connection.exec(`update people.webhook_endpoint set state = 'restored' where state = 'active'`);
+    // Nor must it delete from the live site's bucket. The list of backups described another disk, and is read again.
+    if (targets.has('totem.backup'))
+      await connection.exec(`delete from totem.backup;
+        update totem.backup_settings set state = 'restored' where state = 'on' and bucket is not null`);
     await connection.exec(`analyze ${[...targets.keys()]}`);
     return report;
   });

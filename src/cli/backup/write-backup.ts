@@ -10,11 +10,13 @@ import { schemasOf } from '#kit/db/table-load.ts';
 import type { FileStore } from '#kit/files/file-store.ts';
 import { hashOf, temporaryCopy } from '#kit/files/temporary-file.ts';
 import {
+  type ArchiveTarget,
   type Entry,
   formatVersion,
   inMemoryBytesMax,
   type Manifest,
   manifestName,
+  signingKeysName,
   writeArchive,
 } from './archive.ts';
 import { type ExpectedFiles, expectedFiles, missingAmong } from './expected-files.ts';
@@ -26,7 +28,10 @@ export interface BackupReport {
   readonly missing: Set<string>;
 }
 
-type BackupContext = Pick<Ctx, 'files' | 'now' | 'data'>;
+interface BackupContext extends Pick<Ctx, 'files' | 'now' | 'data'> {
+  /** The key file's text, for a backup that is encrypted. */
+  readonly signingKeys?: string | null | undefined;
+}
 
 const attemptsMax = 3;
 
@@ -36,7 +41,7 @@ const attemptsMax = 3;
  * `reopen` gives the database as it is by then.
  */
 export async function writeBackup(
-  path: string,
+  target: ArchiveTarget,
   first: ConnectionSource,
   reopen: () => Promise<ConnectionSource>,
   ctx: BackupContext,
@@ -44,14 +49,14 @@ export async function writeBackup(
   let earlier = new Set<string>();
   for (let attempt = 1; ; attempt += 1) {
     const source = attempt === 1 ? first : await reopen();
-    const { report, absent, expected } = await writeOnce(path, source, ctx);
+    const { report, absent, expected } = await writeOnce(target, source, ctx);
     const isSettled = absent.length <= expected.acceptedLoss || absent.every((hash) => earlier.has(hash));
     if (isSettled || attempt === attemptsMax) {
       for (const hash of missingAmong(absent, expected)) report.missing.add(hash);
       return report;
     }
     earlier = new Set(absent);
-    await rm(path);
+    if (typeof target === 'string') await rm(target);
     if (absent.some((hash) => !expected.inUse.has(hash))) await sleep(deletionMs);
   }
 }
@@ -61,9 +66,9 @@ export async function writeBackup(
  * committed, so a list taken after that instant has all but those deleted since.
  */
 async function writeOnce(
-  path: string,
+  target: ArchiveTarget,
   source: ConnectionSource,
-  { files, now, data }: BackupContext,
+  { files, now, data, signingKeys }: BackupContext,
 ): Promise<{ report: BackupReport; absent: string[]; expected: ExpectedFiles }> {
   const report: BackupReport = { rows: 0, files: 0, missing: new Set() };
   const seen = new Set<string>();
@@ -78,8 +83,9 @@ async function writeOnce(
       await connection.exec('rollback').finally(() => source.release(connection));
     }
     yield* fileEntries(files, report, seen);
+    if (signingKeys) yield { name: signingKeysName, bytes: Buffer.from(signingKeys) };
   }
-  await writeArchive(path, entries());
+  await writeArchive(target, entries());
   const expected = present(read, 'the rows are read before the archive ends');
   return { report, expected, absent: [...expected.all].filter((hash) => !seen.has(hash)) };
 }

@@ -74,7 +74,7 @@ else
     } finally {
       server.close().closeAllConnections();
     }
-    await assert.rejects(stamp(), /fetch failed/);
+    await assert.rejects(stamp(), /ECONNREFUSED/);
     assert.match(
       (await world.visitor().get('/en/journal/point-de-controle')).text,
       /Entries after no\. 1 are not timestamped/,

@@ -25,6 +25,7 @@ export class Scheduler {
   readonly #runners: readonly TaskRunner[];
   readonly #createdAt: Date;
   readonly #pending = new Set<Promise<unknown>>();
+  readonly #asked = new Set<string>();
   #timers: NodeJS.Timeout[] = [];
   #lastSave: Promise<unknown> = Promise.resolve();
   #round: Promise<void> = Promise.resolve();
@@ -62,6 +63,16 @@ export class Scheduler {
     for (const runner of this.#runners) runner.abortIfLate();
     if (!this.#isClaiming && !this.#isStopped) this.#round = this.#track(this.#claimAndRun());
     return this.#round;
+  }
+
+  get taskNames(): string[] {
+    return this.#runners.map(({ name }) => name);
+  }
+
+  /** Runs this task as soon as it can be claimed, even if it has run in this period. */
+  runSoon(name: string): void {
+    this.#asked.add(name);
+    void this.#lastSave.then(() => this.runDue());
   }
 
   /** Resolves when nothing is running. */
@@ -139,6 +150,7 @@ export class Scheduler {
   }
 
   #mustRun({ task, startedAt }: TaskRunner, state: TaskState, now: Date): boolean {
+    if (this.#asked.delete(task.name)) return true;
     if (task.runsAtStart && startedAt === null) return true;
     const first = task.firstAfterMinutes ?? 0;
     const minutesUp = Math.round(Math.abs(now.getTime() - this.#createdAt.getTime()) / minuteMs);

@@ -5,6 +5,7 @@ import type { KeyFile } from '../files/key-file.ts';
 import type { Live } from '../live/live.ts';
 import type { Area } from './areas.ts';
 import type { Declaration } from './declaration-shape.ts';
+import type { Hosting } from './hosting.ts';
 import type { RunningJob } from './running-job.ts';
 import type { Scope } from './scope.ts';
 import type { Viewer } from './viewer.ts';
@@ -26,6 +27,8 @@ export interface Ctx {
   readonly data: readonly Declaration<Ctx>[];
   /** Read through the journal's `keyRing`. Absent in commands that sign nothing. */
   readonly keyFile?: KeyFile | undefined;
+  /** Absent where the application runs without a server. */
+  readonly hosting?: Hosting | undefined;
   /** On a territory's pages, that territory. Absent elsewhere, and while the instance has none. */
   readonly territory?: Scope;
   /** The same on a council's pages. */

@@ -2,16 +2,8 @@ import type { LookupFunction } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { AwsV4Signer } from 'aws4fetch';
 import { outsideFetch } from '../base/outside-fetch.ts';
+import type { S3Place } from './s3-place.ts';
 import { piecesOf, type TemporaryFile } from './temporary-file.ts';
-
-export interface S3Place {
-  /** `https://s3.example.org`, without the bucket: it goes into the path, which every compatible store understands. */
-  readonly endpoint: string;
-  readonly bucket: string;
-  readonly region: string;
-  readonly accessKeyId: string;
-  readonly secretAccessKey: string;
-}
 
 /** Never read as « no such file »: every file would seem lost. */
 export class MissingBucket extends Error {}

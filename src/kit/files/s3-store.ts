@@ -1,6 +1,7 @@
 import { sha256 } from '../base/ids.ts';
 import { type FileStore, fileAddress } from './file-store.ts';
-import { type BucketOptions, S3Bucket, type S3Place } from './s3-bucket.ts';
+import { type BucketOptions, S3Bucket } from './s3-bucket.ts';
+import type { S3Place } from './s3-place.ts';
 import { hashOf, temporaryCopy } from './temporary-file.ts';
 
 /** Files in an S3-compatible object store. */

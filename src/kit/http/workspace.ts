@@ -74,6 +74,7 @@ export interface HomeLine extends Link {
 export interface HostingProblem {
   readonly code:
     | 'example'
+    | 'backup'
     | 'signing-key'
     | 'missing-files'
     | 'file-store'
@@ -90,6 +91,9 @@ export interface HostingProblem {
 /** A step of setting up an instance. */
 export interface FirstStep extends Link {
   readonly done: boolean;
+  /** Listed before the others, whatever its mandate. */
+  readonly isFirst?: boolean;
+  readonly detail?: Said;
 }
 
 /** A number on the first page, with a link to what it counts. */

@@ -51,8 +51,8 @@ export const privacyWords = {
   done: { fr: 'L’effacement est effectué.', en: 'The data has been erased.' },
   erase: { fr: 'Effacer les données de cette personne', en: 'Erase this person’s data' },
   eraseLead: {
-    fr: 'L’effacement est définitif. Il met fin aux rôles de la personne et la déconnecte. Les sauvegardes déjà faites ne changent pas.',
-    en: 'Erasure cannot be undone. It ends the person’s roles and signs them out. Existing backups are not affected.',
+    fr: 'L’effacement est définitif. Il met fin aux rôles de la personne et la déconnecte. Les sauvegardes déjà faites ne changent pas ; les sauvegardes automatiques sont gardées cinq semaines.',
+    en: 'Erasure cannot be undone. It ends the person’s roles and signs them out. Existing backups are not affected; automatic ones are kept for five weeks.',
   },
   confirm: {
     fr: 'J’ai vérifié la demande et je confirme l’effacement',

@@ -6,7 +6,13 @@ import { Notice } from '#kit/ui/notice.tsx';
 const words = { whatToDo: { fr: 'Que faire ?', en: 'What to do' } } as const;
 
 /** A problem of hosting in a sentence, with its steps folded. */
-export function HostingWarning({ lang, problem }: { lang: Lang; problem: HostingProblem }): VNode {
+export function HostingWarning({
+  lang,
+  problem,
+}: {
+  lang: Lang;
+  problem: Omit<HostingProblem, 'code'>;
+}): VNode {
   const { title, text, cause, steps } = problem;
   return (
     <Notice kind="warning" title={title[lang]} text={text[lang]}>

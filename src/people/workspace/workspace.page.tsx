@@ -210,12 +210,19 @@ function Card({ id, title, children }: { id: string; title: string; children: Co
   );
 }
 
-function Links({ visit, links }: { visit: Visit; links: readonly Link[] }): VNode {
+function Links({
+  visit,
+  links,
+}: {
+  visit: Visit;
+  links: readonly (Link & Pick<FirstStep, 'detail'>)[];
+}): VNode {
   return (
     <ul class="home-links">
-      {links.map(({ path, label }) => (
+      {links.map(({ path, label, detail }) => (
         <li key={path + label.fr}>
           <a href={visit.href(path)}>{label[visit.lang]}</a>
+          {detail && <p class="muted">{detail[visit.lang]}</p>}
         </li>
       ))}
     </ul>
@@ -252,7 +259,7 @@ function Figures({ visit, homes }: Props): VNode | null {
 
 function FirstSteps({ visit, steps }: { visit: Visit; steps: readonly FirstStep[] }): VNode {
   const w = inLang(workspaceWords, visit.lang);
-  const left = steps.filter((one) => !one.done);
+  const left = steps.filter((one) => !one.done).sort((a, b) => Number(!a.isFirst) - Number(!b.isFirst));
   const done = steps.length - left.length;
   return (
     <Card id="debut" title={w.firstSteps}>

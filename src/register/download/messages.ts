@@ -1,8 +1,8 @@
 export const downloadWords = {
   title: { fr: 'Télécharger toutes vos données', en: 'Download all your data' },
   lead: {
-    fr: 'Une archive zip : organisations, contacts, notes, chiffres, logos et documents. Elle contient des données personnelles et confidentielles.',
-    en: 'One zip archive: organisations, contacts, notes, figures, logos and documents. It holds personal and confidential data.',
+    fr: 'Une archive zip : organisations, contacts, notes, chiffres, logos et documents. Elle contient des données personnelles et confidentielles. Ce n’est pas une sauvegarde : elle ne permet pas de restaurer le site. L’administrateur règle les sauvegardes dans « État du site ».',
+    en: 'One zip archive: organisations, contacts, notes, figures, logos and documents. It holds personal and confidential data. It is not a backup: the site cannot be restored from it. The administrator sets up backups under “Site status”.',
   },
   button: { fr: 'Télécharger', en: 'Download' },
   contents: {

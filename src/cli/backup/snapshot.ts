@@ -1,0 +1,38 @@
+// The database as the server's own backup reads it. The embedded one has one connection, so a child process reads a copy.
+import { randomUUID } from 'node:crypto';
+import { readdir, rm, stat } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { ConnectionSource } from '#kit/db/connection.ts';
+import { requireFreeBytes } from '#kit/db/disk-space.ts';
+import { openPgliteApart } from '#kit/db/pglite-source.ts';
+import { createFolder } from '#kit/files/sync.ts';
+import { snapshotsIn } from '../control.ts';
+import { copyEmbedded, embeddedIn } from '../embedded-folder.ts';
+import type { Opened } from '../open-home.ts';
+import { spareBytes } from './stores.ts';
+
+/** The disk space that `openSnapshot` takes. */
+export async function snapshotBytes(dataFolder: string, { kind }: ConnectionSource): Promise<number> {
+  if (kind === 'server') return 0;
+  const folder = embeddedIn(dataFolder);
+  let bytes = 0;
+  for (const name of await readdir(folder, { recursive: true }).catch(() => []))
+    bytes += (await stat(join(folder, name)).catch(() => null))?.size ?? 0;
+  return bytes;
+}
+
+export async function openSnapshot(dataFolder: string, live: ConnectionSource): Promise<Opened> {
+  if (live.kind === 'server') return { source: live, close: async () => {} };
+  requireFreeBytes(dataFolder, spareBytes + (await snapshotBytes(dataFolder, live)));
+  const folder = join(snapshotsIn(dataFolder), randomUUID());
+  const remove = (): Promise<void> => rm(folder, { recursive: true, force: true });
+  try {
+    await createFolder(snapshotsIn(dataFolder));
+    await copyEmbedded(dataFolder, live, folder);
+    const source = await openPgliteApart({ folder, template: null, unsynced: true });
+    return { source, close: () => source.close().then(remove, remove) };
+  } catch (error) {
+    await remove();
+    throw error;
+  }
+}
