@@ -16,6 +16,7 @@ import { companyPage } from '#company/core/frame.component.tsx';
 import { companyRoutes } from '#company/routes.ts';
 import { councilRoutes } from '#council/routes.ts';
 import { invitedEvents } from '#events/invitations/mailing.page.ts';
+import { registrants } from '#events/public.ts';
 import { eventRoutes } from '#events/routes.ts';
 import { evidenceRoutes } from '#evidence/routes.ts';
 import { grantSignUps } from '#funding/applicants/sign-up.actions.ts';
@@ -154,6 +155,7 @@ export function routesWith(
     ...peopleRoutes(provider),
     ...registerRoutes(
       online,
+      registrants,
       [inArea('champions', championSection), acceleratorSection(networkSupport)],
       ruleSetsUsing,
       historySources,

@@ -56,6 +56,7 @@ export const webhookSources: WebhookSources = {
   actor: ofRegister(actorVersions),
   fact: ofRegister(factVersions),
   contact: ofRegister(contactVersions),
+  mail_status: ofApi('mail-statuses', ['register', 'events', 'people']),
   membership: ofRegister(membershipVersions),
   note: ofApi('notes', registerSubjects),
   need: ofApi('needs', ['register']),

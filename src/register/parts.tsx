@@ -8,6 +8,7 @@ export { Logo } from './logos/logo.component.tsx';
 export { NeedTags, PurchaseTag } from './need-data/tags.component.tsx';
 export { companyHistory } from './panel/company-history.component.ts';
 export type { HistorySource } from './panel/record.component.ts';
+export { personResults } from './persons/results.component.tsx';
 export { YearChart, yearChartSize } from './profile/year-chart.component.tsx';
 export { languageHint } from './search/language-hint.component.tsx';
 export { Marked, MatchingNotes, PartialMatches } from './search/matches.component.tsx';

@@ -31,6 +31,9 @@ import { leadingToOwnPage, skippingClaim } from './own-page/public.page.tsx';
 import { ownPageTeamRoutes } from './own-page/routes.ts';
 import type { HistorySources } from './panel/panel.page.tsx';
 import { panelRoutes } from './panel/routes.ts';
+import { contactsAndOthers } from './persons/list.page.tsx';
+import type { Registrants } from './persons/queries.ts';
+import { personRoutes } from './persons/routes.ts';
 import type { ProfileSection } from './profile/profile.page.tsx';
 import { profileRoutes } from './profile/routes.ts';
 import { reconciliationRoutes } from './reconciliation/routes.ts';
@@ -48,6 +51,7 @@ import { checkOwner } from './workspace/owner-guard.page.ts';
 /** `online` is the register that matching may ask about legal units; null for none. `profileSections` are what higher modules add to an actor's page, and `historySources` to its history. */
 export function registerRoutes(
   online: OnlineRegister | null,
+  registrants: Registrants,
   profileSections: readonly ProfileSection[] = [],
   findRuleSets: FindRuleSets = async () => [],
   historySources: HistorySources = [],
@@ -79,7 +83,8 @@ export function registerRoutes(
     ...followingRoutes,
     ...inboxRoutes(online),
     ...profileRoutes({ sections: profileSections, historySources }),
-    ...panelRoutes(historySources),
+    ...panelRoutes(historySources, contactsAndOthers(registrants)),
+    ...personRoutes(registrants),
     ...searchRoutes,
     ...directoryRoutes(findCohorts).map(allowingTiles),
     ...chartsRoutes,

@@ -26,6 +26,7 @@ export const sparseBodies: Readonly<Record<string, (rank: number) => object>> = 
   actors: (rank) => ({ name: `Acme ${rank}`, kind: 'startup' }),
   facts: (rank) => ({ actorId: 'acme-0', type: 'round', date: String(2020 + rank) }),
   contacts: (rank) => ({ actorId: 'acme-0', name: `Contact ${rank} (fictif)` }),
+  'mail-statuses': (rank) => ({ email: `refus-${rank}@exemple.invalid`, status: 'objected' }),
   memberships: (rank) => ({ organisation: `Membre ${rank}`, year: 2026 }),
   notes: (rank) => ({ actorId: 'acme-0', body: `Note ${rank}` }),
   needs: (rank) => ({

@@ -110,6 +110,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'inbox',
     'follow-ups',
     'panel',
+    'persons',
     'profile',
     'download',
     'api',

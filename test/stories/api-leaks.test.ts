@@ -72,6 +72,7 @@ async function writtenCases(world: World): Promise<Record<string, Case>> {
     place: 'https://visio.example/SECRET-link',
   });
   const contact = await add('contacts', { actorId, name: 'Léa Fictive' });
+  const refusal = await add('mail-statuses', { email: 'lea@exemple.invalid', status: 'objected' });
   const membership = await add('memberships', { actorId, year: 2026 });
   const columnId = await firstId(world, "select id from register.own_column where name_fr = 'SECRET-column'");
   return {
@@ -90,6 +91,14 @@ async function writtenCases(world: World): Promise<Record<string, Case>> {
     contacts: {
       secrets: [hiddenRecord(contact, team)],
       write: { data: { actorId, name: 'Max Fictif' }, patch: { phone: '04' }, id: contact },
+    },
+    'mail-statuses': {
+      secrets: [hiddenRecord(refusal, team)],
+      write: {
+        data: { email: 'max@exemple.invalid', status: 'dead' },
+        patch: { since: '2025-01-02' },
+        id: refusal,
+      },
     },
     memberships: {
       secrets: [hiddenRecord(membership, team)],

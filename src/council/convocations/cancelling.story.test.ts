@@ -324,3 +324,12 @@ story('proxies given for a cancelled sitting are not among the three consecutive
   assert.equal(refused.status, 422);
   assert.match(refused.text, /Ce pouvoir a déjà servi trois séances de suite/);
 });
+
+story('a convocation that still waits does not leave once its meeting is cancelled', async (world) => {
+  const { secretary, base } = await convenedWithTwoItems(world);
+  await cancel(secretary, base);
+  assert.deepEqual(await deliverOutbox(world.ctx, { send: async () => {} }), { sent: 7, failed: 0 });
+  const { rows } = await sql`select distinct failure from council.convocation_sending
+    join people.outbox_message as m on m.id = message_id`.execute(world.ctx.db);
+  assert.deepEqual(rows, [{ failure: 'outdated' }]);
+});

@@ -5,8 +5,8 @@ import type { MailTopic } from '#kit/context/mail-topic.ts';
 export const readingLinkTopic: MailTopic = {
   name: 'label.reading_link',
   holds: async ({ db }, { id }) => {
-    const { rows } =
-      await sql`select 1 where not exists (select from label.reading_end where link_id = ${id})`.execute(db);
+    const { rows } = await sql`select 1 from label.reading_link
+      where id = ${id} and not exists (select from label.reading_end where link_id = ${id})`.execute(db);
     return rows.length > 0;
   },
 };

@@ -187,7 +187,8 @@ async function claim(
 
 /** Null when the mail server took the message. A check that throws delays this message alone. */
 async function hand(ctx: Ctx, mailer: Mailer, message: Claimed): Promise<MailError | 'outdated' | null> {
-  const { attachment, look } = message;
+  const { attachment } = message;
+  const look = message.look ?? (message.format === 'markdown' ? { colour: null, logo: null } : null);
   try {
     if (!(await stillHolds(ctx, message))) return 'outdated';
     await mailer.send({

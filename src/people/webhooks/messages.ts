@@ -135,6 +135,7 @@ export const resourceNames: Readonly<Record<Resource, Said>> = {
   actor: { fr: 'Organisations', en: 'Organisations' },
   fact: { fr: 'Levées de fonds et chiffres', en: 'Funding and figures' },
   contact: { fr: 'Contacts', en: 'Contacts' },
+  mail_status: { fr: 'Refus des envois groupés', en: 'Mail statuses' },
   membership: { fr: 'Adhésions', en: 'Memberships' },
   event: { fr: 'Événements', en: 'Events' },
   cohort: { fr: 'Promotions de champions', en: 'Cohorts of champions' },

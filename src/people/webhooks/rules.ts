@@ -22,6 +22,7 @@ export const resources = [
   'actor',
   'fact',
   'contact',
+  'mail_status',
   'membership',
   'note',
   'need',

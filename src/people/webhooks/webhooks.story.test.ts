@@ -291,6 +291,8 @@ story(
     await addFact(lead, 'soitec', 'headcount', { date: '2025', value: '12', confidential: 'yes' });
     await addCohort(world, ['soitec']);
     await addDailyRecords(world);
+    const refusal = { email: 'ana@exemple.invalid', status: 'objected' };
+    await (await apiAs(world, 'territory-lead')).done('POST', '/mail-statuses', refusal);
     const roles = ['territory_lead', 'programme_office', 'council_secretariat', 'fund_manager'] as const;
     for (const role of roles)
       await addEndpoint(

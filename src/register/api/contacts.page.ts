@@ -7,6 +7,7 @@ import { type ApiRequest, declareResource, type Resource, type Written } from '#
 import { ok, refuse } from '#kit/base/result.ts';
 import type { Scope } from '#kit/context/scope.ts';
 import { those } from '#kit/http/route-line.ts';
+import { mailStatuses, mailStatusesOf } from '#people/public.ts';
 import { holdValues } from '../actors/values.queries.ts';
 import { deleteRows, saveContact } from '../contacts/actions.ts';
 import { changedContact, contactFields } from '../contacts/fields.rules.ts';
@@ -25,13 +26,33 @@ import { contactWords } from './messages.ts';
 import { actorOfRow } from './owners.queries.ts';
 
 const api = apiFields(contactFields, 'team');
-const contactRecord = z.object({ id: z.uuid(), territory: z.string(), actorId: z.uuid(), ...api.record });
+const contactRecord = z.object({
+  id: z.uuid(),
+  territory: z.string(),
+  actorId: z.uuid(),
+  ...api.record,
+  mailStatus: z.enum(['allowed', ...mailStatuses]).nullable(),
+});
 const contactInput = z.strictObject({ ...api.created, actorId: actorReference });
 type ContactRecord = z.output<typeof contactRecord>;
 type ContactInput = z.output<typeof contactInput>;
 
-function recordOf(contact: Contact, territory: Scope): ContactRecord {
-  return { id: contact.id, territory: territory.slug, actorId: contact.actorId, ...api.valuesOf(contact) };
+async function recordsOf(
+  { db }: Reader,
+  contacts: readonly Contact[],
+  territory: Scope,
+): Promise<ContactRecord[]> {
+  const statuses = await mailStatusesOf(
+    { db, territory },
+    contacts.map((one) => one.email),
+  );
+  return contacts.map((contact) => ({
+    id: contact.id,
+    territory: territory.slug,
+    actorId: contact.actorId,
+    ...api.valuesOf(contact),
+    mailStatus: contact.email === null ? null : (statuses.get(contact.email)?.status ?? 'allowed'),
+  }));
 }
 
 const allContacts = cached({
@@ -81,7 +102,8 @@ export const contactResource: Resource = declareResource<
     const owner = await referredActor(request, actor);
     const rows = await (actor === undefined ? allContacts(ctx) : readContacts(ctx, owner ? [owner.id] : []));
     const kept = rows.filter((one) => passes(email?.toLowerCase(), one.email));
-    return pageOf(kept, page, (one) => recordOf(one, territory));
+    const shown = pageOf(kept, page, (one) => one);
+    return { ...shown, items: await recordsOf(ctx, shown.items, territory) };
   },
   find: async (request, id) => {
     const actor = await actorOfRow(request.ctx, id);
@@ -90,7 +112,7 @@ export const contactResource: Resource = declareResource<
     const contact = (await readContacts({ db: request.ctx.db, territory }, [actor.id])).find(
       (one) => one.id === id,
     );
-    return contact ? recordOf(contact, territory) : null;
+    return (await recordsOf(request.ctx, contact ? [contact] : [], territory))[0] ?? null;
   },
   writes: {
     writers: team,

@@ -5,6 +5,8 @@ import { fieldScreens } from '#kit/fields/field-form.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { MailStatusNote } from '#people/parts.tsx';
+import { mailStatusesOf } from '#people/public.ts';
 import { type ShownActor, shownActor } from '../actors/values.queries.ts';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { registerPermissions } from '../core/permissions.ts';
@@ -13,6 +15,7 @@ import { saveContact } from './actions.ts';
 import { contactFields } from './fields.rules.ts';
 import { contactRefusals, contactWords } from './messages.ts';
 import { noteFields, readNoteOn, shownNote, submitNote } from './note-form.page.ts';
+import { mailStatusPath, personPath } from './paths.rules.ts';
 import { type Contact, readContacts } from './queries.ts';
 
 export function isTeam({ ctx, viewer }: Visit): boolean {
@@ -34,9 +37,11 @@ export const contactForm: ActScreens = fieldScreens({
   fields: ask.record(contactFields),
   load: async (visit) => {
     const { actor, contacts } = await loadProfile(visit);
-    return { actor, contact: edited(visit, contacts), isFirst: contacts.length === 0 };
+    const contact = edited(visit, contacts);
+    const [status] = (await mailStatusesOf(visit.ctx, [contact?.email ?? null])).values();
+    return { actor, contact, status, isFirst: contacts.length === 0 };
   },
-  page: (visit, { actor, contact, isFirst }) => {
+  page: (visit, { actor, contact, status, isFirst }) => {
     const w = inLang(contactWords, visit.lang);
     return {
       kicker: actor.name,
@@ -46,8 +51,13 @@ export const contactForm: ActScreens = fieldScreens({
       values: { main: isFirst },
       saved: contact,
       button: w.save,
+      before: <MailStatusNote lang={visit.lang} status={status} />,
       after: contact && (
-        <p>
+        <p class="row">
+          <a href={visit.href(personPath(contact.id))}>{w.card}</a>
+          {contact.email && status?.status !== 'unsubscribed' && (
+            <a href={visit.href(`${mailStatusPath}?ligne=${contact.id}`)}>{w.mailStatus}</a>
+          )}
           <a href={visit.href(`/territoire/contacts/selection/suppression?ligne=${contact.id}`)}>
             {w.delete}
           </a>

@@ -1,3 +1,4 @@
+import type { VNode } from 'preact';
 import { counted } from '#kit/base/grammar.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
@@ -11,6 +12,7 @@ import { listView } from '#kit/lists/list-view.tsx';
 import { listWords } from '#kit/lists/messages.ts';
 import { selectedRows, withSelection } from '#kit/lists/rows.ts';
 import { page } from '#kit/ui/page.tsx';
+import { mailStatusColumn } from '#people/parts.tsx';
 import { type OpenPanel, withPanel } from '../core/panel.page.ts';
 import { deleteRows } from './actions.ts';
 import { deletedPath, deletionNotice } from './deleted.page.tsx';
@@ -18,6 +20,7 @@ import { contactExportNames } from './export-names.rules.ts';
 import { contactFields } from './fields.rules.ts';
 import { isTeam } from './forms.page.tsx';
 import { contactRefusals, contactWords, deletedWords } from './messages.ts';
+import { mailStatusPath, personsPath, refusalsImportPath } from './paths.rules.ts';
 import { type Contact, contactName, readContacts } from './queries.ts';
 
 const path = '/territoire/contacts';
@@ -28,13 +31,14 @@ export async function contactList(
   if (!isTeam(visit)) throw new Stop('NOT_FOUND');
   const w = inLang(contactWords, visit.lang);
   const { name, firstName, main, ...others } = fieldColumns(contactFields, visit.lang);
+  const rows = await readContacts(visit.ctx, 'all');
   return {
     path,
     title: w.title,
     fileName: 'contacts',
     exportNames: contactExportNames,
     count: (count) => counted(count, visit.lang, 'contact'),
-    rows: await readContacts(visit.ctx, 'all'),
+    rows,
     key: (row) => row.id,
     name: contactName,
     columns: [
@@ -51,6 +55,7 @@ export async function contactList(
       ...Object.values(others),
       { ...main, searchable: false },
       firstName,
+      await mailStatusColumn(visit, rows),
     ],
     empty: {
       title: w.empty,
@@ -60,9 +65,10 @@ export async function contactList(
     actions: [
       inviteAction(path, visit.lang),
       { path: `${path}/selection/enquete`, label: w.invite },
+      { path: mailStatusPath, label: w.mailStatus },
       { path: `${path}/selection/suppression`, label: w.delete },
     ],
-    notMerged: ['principal', 'prenom'],
+    notMerged: ['principal', 'prenom', 'envois'],
     recipients: async (rows) =>
       rows.map((row) => ({
         name: contactName(row),
@@ -77,15 +83,20 @@ export async function contactList(
 }
 
 /** GET /territoire/contacts */
-export const showContacts = async (visit: Visit, open?: OpenPanel): Promise<Response> =>
+export const showContacts = async (visit: Visit, open?: OpenPanel, below?: VNode | null): Promise<Response> =>
   page(visit, {
     title: contactWords.title[visit.lang],
     heading: { lead: contactWords.private[visit.lang] },
-    actions: [{ path: deletedPath, label: deletedWords.title[visit.lang] }],
+    actions: [
+      { path: personsPath, label: contactWords.allPersons[visit.lang] },
+      { path: refusalsImportPath, label: contactWords.importRefusals[visit.lang] },
+      { path: deletedPath, label: deletedWords.title[visit.lang] },
+    ],
     body: (
       <>
         {await deletionNotice(visit)}
         {await listView(visit, withPanel(await contactList(visit), open))}
+        {below}
       </>
     ),
   });

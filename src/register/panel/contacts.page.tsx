@@ -2,7 +2,10 @@ import type { VNode } from 'preact';
 import { contactHref } from '#kit/base/contact-link.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { MailStatusNote } from '#people/parts.tsx';
+import type { MailStatus } from '#people/public.ts';
 import { contactWords } from '../contacts/messages.ts';
+import { personPath } from '../contacts/paths.rules.ts';
 import { type Contact, contactName } from '../contacts/queries.ts';
 import { Block, type BlockProps } from './block.component.tsx';
 import { contactForm } from './forms.page.ts';
@@ -17,7 +20,12 @@ export function ContactsBlock({ visit, record, level }: BlockProps): VNode {
         <ul class="record-rows">
           {contacts.map((contact) => (
             <li key={contact.id}>
-              <ContactLines visit={visit} contact={contact} isMarked={contact.main && contacts.length > 1} />
+              <ContactLines
+                visit={visit}
+                contact={contact}
+                status={record.mailStatuses.get(contact.email ?? '')}
+                isMarked={contact.main && contacts.length > 1}
+              />
               <contactForm.Form
                 visit={visit}
                 thing={{ actor: record, contact, isFirst: false }}
@@ -45,10 +53,12 @@ export function ContactsBlock({ visit, record, level }: BlockProps): VNode {
 function ContactLines({
   visit,
   contact,
+  status,
   isMarked,
 }: {
   visit: Visit;
   contact: Contact;
+  status: MailStatus | undefined;
   isMarked: boolean;
 }): VNode {
   const { name, jobTitle, email, phone } = contact;
@@ -59,7 +69,9 @@ function ContactLines({
         <p>
           {name && (
             <strong>
-              <bdi>{name}</bdi>
+              <a href={visit.href(personPath(contact.id))}>
+                <bdi>{name}</bdi>
+              </a>
             </strong>
           )}{' '}
           {jobTitle && <bdi class="muted">{jobTitle}</bdi>}{' '}
@@ -72,6 +84,7 @@ function ContactLines({
           {call ? <a href={call}>{phone}</a> : phone}
         </p>
       )}
+      <MailStatusNote lang={visit.lang} status={status} />
     </div>
   );
 }

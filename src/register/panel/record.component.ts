@@ -1,6 +1,7 @@
 // One organisation as its territory's team sees it, in the panel and on its page.
 
 import type { Visit } from '#kit/http/visit.ts';
+import { type MailStatus, mailStatusesOf } from '#people/public.ts';
 import { readFollowUps, readTeam } from '../contacts/follow-up.queries.ts';
 import type { Colleague, FollowUp } from '../contacts/follow-up.rules.ts';
 import { type Contact, readContacts } from '../contacts/queries.ts';
@@ -13,6 +14,7 @@ import type { Profiles } from './queries.ts';
 
 export interface TeamRecord extends HistorySubject, Profiles {
   readonly contacts: readonly Contact[];
+  readonly mailStatuses: ReadonlyMap<string, MailStatus>;
   readonly team: readonly Colleague[];
   readonly followUps: readonly FollowUp[];
   /** The table's columns. */
@@ -33,12 +35,14 @@ export async function readTeamRecord({ ctx }: Visit, profiles: Profiles): Promis
   const [contacts, declared] = await Promise.all([readContacts(ctx, [profiles.id]), actorFields(ctx)]);
   const fields = tableFields(declared, { ...(await readTableYears(ctx)), members: [] });
   const [team, followUps] = await Promise.all([readTeam(ctx), readFollowUps(ctx, [profiles.id])]);
+  const addresses = contacts.flatMap((one) => one.email ?? []);
   return {
     ...profiles,
     contacts,
     team,
     followUps,
     fields,
-    addresses: contacts.flatMap((one) => one.email ?? []),
+    addresses,
+    mailStatuses: await mailStatusesOf(ctx, addresses),
   };
 }

@@ -1,7 +1,6 @@
 import type { Route } from '#kit/http/route.ts';
 import { at, those } from '#kit/http/route-line.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import { showContacts } from '../contacts/list.page.tsx';
 import type { OpenPanel } from '../core/panel.page.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { membersPath } from '../memberships/rules.ts';
@@ -15,17 +14,18 @@ import { actorPanel, type HistorySources } from './panel.page.tsx';
 
 const edit = those(registerPermissions, 'actor.edit');
 
+type ShowList = (visit: Visit, open: OpenPanel) => Promise<Response>;
+
 /** The lists whose rows open an organisation's panel. */
-const lists: Readonly<Record<string, (visit: Visit, open: OpenPanel) => Promise<Response>>> = {
+const lists: Readonly<Record<string, ShowList>> = {
   [tablePath]: showTable,
   [membersPath]: showMembers,
-  '/territoire/contacts': showContacts,
   [`${surveysPath}/:id/reponses`]: showAnswers,
 };
 
 /** Each list's page, and the panel's forms, which are sent to it. */
-export function panelRoutes(sources: HistorySources): Route[] {
-  return Object.entries(lists).flatMap(([path, showList]) => {
+export function panelRoutes(sources: HistorySources, showContacts: ShowList): Route[] {
+  return Object.entries({ ...lists, '/territoire/contacts': showContacts }).flatMap(([path, showList]) => {
     const show: Screen = (visit) => showList(visit, (which) => actorPanel(visit, which, sources));
     return [at('GET', path, edit, show), at('POST', path, edit, recordForms(show))];
   });

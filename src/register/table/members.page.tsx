@@ -9,6 +9,7 @@ import type { List, ListColumn, Panel } from '#kit/lists/list.ts';
 import { listView } from '#kit/lists/list-view.tsx';
 import { queryParameters, readQuery, withParameters } from '#kit/lists/query.ts';
 import { page } from '#kit/ui/page.tsx';
+import { mailStatusColumn } from '#people/parts.tsx';
 import { formerNames } from '../actors/former-names.queries.ts';
 import { companySettingsPath } from '../companies/settings.rules.ts';
 import { isContactKey } from '../contacts/cells.rules.ts';
@@ -144,6 +145,7 @@ export async function memberTable(visit: Visit): Promise<MemberTable> {
           !field.own,
         pageOnly: true,
       })),
+      { ...(await mailStatusColumn(visit, rows)), exportOnly: true },
     ],
     alsoSearched: (row) => foldedText(former.get(row.slug)?.join(' ') ?? ''),
     filters: await choiceFilters(visit, others),

@@ -55,6 +55,7 @@ const tools: readonly Tool[] = [
   tab('directory', '/territoire/contacts', { fr: 'Contacts', en: 'Contacts' }),
   tab('directory', '/acteurs', { fr: 'Annuaire public', en: 'Public directory' }, ['/acteurs', '/vues']),
   rareTab('directory', introductionsPath, introductionWords.title),
+  rareTab('directory', '/territoire/personnes', { fr: 'Personnes', en: 'People' }),
   rareTab('directory', '/acteurs/imports', { fr: 'Imports', en: 'Imports' }),
   rareTab('directory', '/territoire/logos/import', { fr: 'Importer des logos', en: 'Import logos' }),
   rareTab('directory', '/acteurs/a-revoir', { fr: 'À revoir', en: 'To review' }),

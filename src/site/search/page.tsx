@@ -1,4 +1,5 @@
 import type { VNode } from 'preact';
+import { registrants } from '#events/public.ts';
 import { addressIn, inLang, untranslated } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
@@ -9,7 +10,7 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { askedPage, pageLinks } from '#kit/ui/paged.tsx';
 import { networkResults } from '#network/parts.tsx';
-import { languageHint, Marked, PartialMatches } from '#register/parts.tsx';
+import { languageHint, Marked, PartialMatches, personResults } from '#register/parts.tsx';
 import { hasMatch } from '#register/public.ts';
 import { canEdit } from '../core/scope.page.ts';
 import { isRoot, siteState } from '../core/site.queries.ts';
@@ -95,10 +96,11 @@ async function answer(search: Search): Promise<VNode> {
   const elsewhere = only ? [] : await searchOtherTerritories(visit.ctx, query);
   const inNetwork =
     !only && isRoot(await siteState(visit.ctx), visit.ctx.territory) && (await networkResults(visit, query));
+  const persons = !only && (await personResults(visit, registrants, query));
   return (
     <>
       {found.length > 0 && <KindLinks {...search} found={found} />}
-      {shown.length + elsewhere.length + partial.length === 0 && !inNetwork && (
+      {shown.length + elsewhere.length + partial.length === 0 && !inNetwork && !persons && (
         <div class="empty">
           <h2>
             {only && `${kindNames[only][visit.lang]} · `}
@@ -111,6 +113,7 @@ async function answer(search: Search): Promise<VNode> {
       {shown.map((results) => (
         <ResultList key={results.kind} {...search} results={results} />
       ))}
+      {persons}
       {elsewhere.length > 0 && <OtherTerritories {...search} territories={elsewhere} />}
       {inNetwork}
       {partial.length > 0 && (

@@ -9,6 +9,7 @@ export const registerSamples: Readonly<Record<string, string | null>> = {
   '/acteurs/faits-entreprises/demandes/:id': null,
   '/acteurs/:slug/contacts/nouveau': '/acteurs/minalogic/contacts/nouveau',
   '/acteurs/:slug/contacts/:id': null,
+  '/territoire/personnes/:id': null,
   '/acteurs/:slug/notes/nouvelle': '/acteurs/minalogic/notes/nouvelle',
   '/acteurs/:slug/notes/:id': null,
   '/acteurs/:slug/logo': '/acteurs/minalogic/logo',

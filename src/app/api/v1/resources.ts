@@ -1,11 +1,13 @@
 import { cohortResource } from '#champions/api/cohorts.page.ts';
 import { eventResource } from '#events/api/events.page.ts';
+import { registrants } from '#events/public.ts';
 import { awardResource } from '#funding/api/awards.page.ts';
 import type { Resource } from '#kit/api/resource.ts';
 import { actorResource, columnResource } from '#register/api/actors.page.ts';
 import { contactResource } from '#register/api/contacts.page.ts';
 import { factResource } from '#register/api/facts.page.ts';
 import { introductionResource } from '#register/api/introductions.page.ts';
+import { mailStatusResource } from '#register/api/mail-statuses.page.ts';
 import { membershipResource } from '#register/api/memberships.page.ts';
 import { needResource } from '#register/api/needs.page.ts';
 import { noteResource } from '#register/api/notes.page.ts';
@@ -20,6 +22,7 @@ export const resources: readonly Resource[] = [
   columnResource,
   factResource,
   contactResource,
+  mailStatusResource(registrants),
   membershipResource,
   noteResource,
   needResource,

@@ -51,7 +51,8 @@ function certaintyOf(sense: HeadingSense, examples: Examples): 'sure' | 'maybe' 
   const filled = [...examples.keys()].filter(Boolean);
   const isOptOut = sense.yes === 'objected' || sense.yes === 'dead';
   // The day of an opt-in is often not known, and « Abonnés » may be a count.
-  if (filled.every((kind) => !isOptOut && (kind === '#date' || kind === '#number'))) return null;
+  if (!isOptOut && examples.has('#number') && sense.yes) return null;
+  if (filled.every((kind) => !isOptOut && kind === '#date')) return null;
   if (sense.subject === 'mail') return examples.has(otherKinds) || examples.has('#number') ? 'maybe' : 'sure';
   const telling = filled.filter(ownMeaning);
   const known = filled.filter((kind) => meaningOf(kind, sense, new Set()));

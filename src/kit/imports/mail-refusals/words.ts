@@ -14,7 +14,7 @@ const refusing = anyOf(
   'unsub(?:scri\\w+|bed|s)?, desabo\\w*, opt(?:ed)? ?out, b(?:la|lo)ck ?list\\w*, liste (?:noire|rouge), suppress(?:ed|ion list)',
   '(?:do not|don t|dont) (?:e ?mail|mail|contact|send), ne (?:pas|plus) (?:(?:re)?contacter|ecrire|solliciter|envoyer), dnc',
   'ne (?:souhaite|veut) (?:pas|plus) (?:recevoir|etre contactee?), (?:non|not|never) ?(?:subscribed|abonnee?s?|opted in)',
-  '(?:marked as |reported )?spam(?: complaints?| reports?)?, complain(?:ed|ts?), oppos(?:ition|ee?), object(?:ed|ion)',
+  '(?:marked as |reported )?(?<!anti )spam(?: complaints?| reports?)?, complain(?:ed|ts?), oppos(?:ition|ee?), object(?:ed|ion)',
 );
 /** These refuse mail only where the heading or another value speaks of mail. */
 const declining = anyOf(

@@ -1,0 +1,65 @@
+import { type Repeated, runAction } from '#journal/action.ts';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import type { FormRefusal } from '#kit/forms/faults.ts';
+import { those } from '#kit/http/route-line.ts';
+import { found } from '#kit/http/stop.ts';
+import { forgetChoices } from '#kit/imports/memory.ts';
+import type { ImportResult, ImportWrite } from '#kit/imports/spec.ts';
+import { type HashedAddress, withMailStatus } from '#people/public.ts';
+import { removeMailRefusals, storeMailRefusals, undoImportedRefusals } from '#people/writes.ts';
+import { registerPermissions } from '../core/permissions.ts';
+import type { StatusChange } from './rules.ts';
+
+const allowed = those(registerPermissions, 'actor.edit');
+const recorded = { event: 'mail_refusal.recorded', subject: 'people/mail-refusals' };
+const removed = { event: 'mail_refusal.removed', subject: 'people/mail-refusals' };
+
+interface Change extends StatusChange {
+  readonly source: 'team' | 'api';
+  /** It replaces what was recorded. Otherwise an earlier refusal keeps its date. */
+  readonly isCorrection?: boolean;
+}
+
+/** Answers how many refusals were added or removed. Repeating it changes nothing, so it takes no idempotency key. */
+export function setMailStatus(
+  ctx: Ctx,
+  addresses: readonly HashedAddress[],
+  { status, since, source, isCorrection = false }: Change,
+): Promise<Result<number, 'UNSUBSCRIBED' | Repeated>> {
+  const territory = found(ctx.territory);
+  const event = status === 'allowed' ? removed : recorded;
+  return runAction<number, 'UNSUBSCRIBED'>(ctx, {
+    allowed,
+    once: null,
+    events: (count) => (count > 0 ? event : []),
+    work: async (tx) => {
+      const removes = status === 'allowed' || isCorrection;
+      const held = removes ? await withMailStatus({ db: tx, territory }, addresses) : [];
+      if (held.some((one) => one.status === 'unsubscribed')) return refuse('UNSUBSCRIBED');
+      const count = removes ? await removeMailRefusals(tx, territory.id, addresses) : 0;
+      if (status === 'allowed') return ok(count);
+      const refusals = addresses.map((one) => ({ ...one, status, since }));
+      return ok(
+        await storeMailRefusals(tx, refusals, { organisationId: territory.id, source, at: ctx.now() }),
+      );
+    },
+  });
+}
+
+export function importRefusals(ctx: Ctx, { once, work }: ImportWrite<never>): ImportResult<unknown> {
+  return runAction<unknown, FormRefusal<string>>(ctx, { allowed, once, events: recorded, work });
+}
+
+export function undoRefusalsImport(ctx: Ctx, importId: string): Promise<Result<number, Repeated>> {
+  return runAction<number, never>(ctx, {
+    allowed,
+    once: null,
+    events: (count) => (count > 0 ? removed : []),
+    work: async (tx) => {
+      const count = await undoImportedRefusals(tx, found(ctx.territory).id, importId);
+      if (count > 0) await forgetChoices(tx, importId);
+      return ok(count);
+    },
+  });
+}

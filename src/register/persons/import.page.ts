@@ -1,0 +1,81 @@
+// The import of a newsletter tool's export that names no company. It keeps only the refusals.
+import { ok } from '#kit/base/result.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { found } from '#kit/http/stop.ts';
+import { mailRefusalField } from '#kit/imports/mail-refusals/columns.ts';
+import { refusalWords } from '#kit/imports/mail-refusals/messages.ts';
+import { addressesIn, type MailRefusal, refusalsOfRow } from '#kit/imports/mail-refusals/rows.ts';
+import { personFields } from '#kit/imports/person-columns.ts';
+import type { PreviewRow } from '#kit/imports/preview-rows.tsx';
+import type { ImportFile, ImportPlan } from '#kit/imports/spec.ts';
+import type { ImportTarget } from '#kit/imports/target.ts';
+import type { UnstoredImportSpec } from '#kit/imports/unstored-routes.ts';
+import { unrecordedRefusals } from '#people/public.ts';
+import { storeImportedRefusals } from '#people/writes.ts';
+import { isTeam } from '../contacts/forms.page.tsx';
+import { contactWords } from '../contacts/messages.ts';
+import { personsPath, refusalsImportPath } from '../contacts/paths.rules.ts';
+import { importRefusals } from './actions.ts';
+import { personWords, statusWords as w } from './messages.ts';
+
+const target: ImportTarget = {
+  name: 'mail-refusals',
+  label: refusalWords.field,
+  rowsMax: 20_000,
+  required: [['email']],
+  fields: [...personFields.filter(({ name }) => name === 'email'), mailRefusalField],
+};
+
+/** For each row. Tools also export their unsubscribed addresses alone, without a status. */
+function refusalsOf({ rows, choices, ask, has }: ImportFile): MailRefusal[][] {
+  if (has(mailRefusalField.name)) return rows.map((row) => refusalsOfRow(row.texts, choices.columns));
+  const options = [
+    { value: 'objected', label: w.allObjected },
+    { value: 'dead', label: w.allDead },
+  ] as const;
+  const answer = ask({ name: 'all', label: w.wholeFile, options });
+  const status = options.find((one) => one.value === answer)?.value;
+  if (!status) return [];
+  return rows.map((row) => addressesIn(row.cell('email')).map((email) => ({ email, status, since: null })));
+}
+
+async function planRefusals(ctx: Ctx, file: ImportFile): Promise<ImportPlan<MailRefusal>> {
+  const byRow = refusalsOf(file);
+  const unrecorded = new Set(await unrecordedRefusals(ctx, byRow.flat()));
+  const rows = file.rows.map((row, at): PreviewRow => {
+    const [named, own] = [{ line: row.line, name: row.cell('email') }, byRow[at] ?? []];
+    const added = own.find((one) => unrecorded.has(one));
+    if (added) return { ...named, outcome: 'added', detail: refusalWords[added.status][file.lang] };
+    if (addressesIn(named.name).length === 0)
+      return { ...named, outcome: 'skipped', detail: w.noAddress[file.lang] };
+    return {
+      ...named,
+      outcome: 'unchanged',
+      detail: (own.length > 0 ? w.known : refusalWords.allowed)[file.lang],
+    };
+  });
+  return { items: unrecorded.size > 0 ? byRow.flat() : [], rows };
+}
+
+/** Its place is the territory's id. */
+export const refusalsImport: UnstoredImportSpec<string, MailRefusal, never> = {
+  names: { file: 'files', post: 'apercu' },
+  refusals: {},
+  words: { apply: { fr: () => refusalWords.record.fr, en: () => refusalWords.record.en } },
+  load: (visit) => found(isTeam(visit) ? visit.ctx.territory : null).id,
+  path: () => refusalsImportPath,
+  page: ({ lang }) => ({
+    title: contactWords.importRefusals[lang],
+    lead: w.importLead[lang],
+    crumbs: [{ path: personsPath, label: personWords.title[lang] }],
+  }),
+  owner: (_, territoryId) => territoryId,
+  target: () => target,
+  plan: ({ ctx }, _, file) => planRefusals(ctx, file),
+  write: ({ ctx }, write) => importRefusals(ctx, write),
+  apply: async (tx, { ctx }, { id }, items) => {
+    await storeImportedRefusals(tx, ctx, items, id);
+    return ok({ added: [], events: [] });
+  },
+  next: ({ id }) => `${personsPath}?import=${id}`,
+};

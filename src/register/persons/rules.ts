@@ -1,0 +1,19 @@
+/** A contact, a membership or a registration. Those of one address are one person's. */
+export interface PersonRow {
+  readonly id: string;
+  readonly kind: 'contact' | 'member' | 'registrant';
+  readonly email: string | null;
+  readonly name: string | null;
+  readonly organisation: string | null;
+}
+
+export interface FoundPerson extends Omit<PersonRow, 'kind'> {
+  readonly kinds: readonly PersonRow['kind'][];
+}
+
+/** What the team says of an address. `allowed` takes back what it said before. */
+export interface StatusChange {
+  readonly status: 'objected' | 'dead' | 'allowed';
+  /** Null for today. */
+  readonly since: string | null;
+}
