@@ -33,12 +33,14 @@ export async function storeMailRefusals(
     select ${organisationId}::uuid, "addressHash", status, "mailboxHash", least(since, ${civilDay(at)}::date), ${source},
       ${importId ?? null}::uuid
     from ${given} on conflict do nothing`.execute(tx);
+  // Mail that its recipient subscribed to has another link, and stays.
   // What failed at a dead address stays on its author's list, to be sent to a corrected one.
   const theirs = sql`id in (select m.id from ${given}
     join people.unsubscribe_link as link on link.mailbox_hash = "mailboxHash"
     join people.outbox_message as m on m.id = link.message_id
-    join people.mandate as held on held.id = m.mandate_id and held.organisation_id = ${organisationId}
-    where m.body <> '' and (given.status = 'objected'
+    left join people.mandate as held on held.id = m.mandate_id
+    where coalesce(held.organisation_id, m.organisation_id) = ${organisationId}
+      and m.body like '%/desabonnement/%' and (given.status = 'objected'
       or m.state = 'waiting' and encode(sha256(convert_to(lower(m.recipient), 'UTF8')), 'hex') = "addressHash"))`;
   await dropMessages(tx, theirs, 'refused');
   return Number(numAffectedRows);

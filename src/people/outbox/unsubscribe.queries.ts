@@ -24,6 +24,6 @@ export async function findUnsubscribeLink(
 
 /** SQL condition on `people.mail_refusal`: an objection recorded by the organisation that sent this message. */
 export function objectsToSenderOf(messageId: RawBuilder<unknown>): RawBuilder<boolean> {
-  return sql`status = 'objected' and organisation_id = (select held.organisation_id
-    from people.outbox_message as m join people.mandate as held on held.id = m.mandate_id where m.id = ${messageId})`;
+  return sql`status = 'objected' and organisation_id = (select coalesce(held.organisation_id, m.organisation_id)
+    from people.outbox_message as m left join people.mandate as held on held.id = m.mandate_id where m.id = ${messageId})`;
 }
