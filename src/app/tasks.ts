@@ -1,3 +1,4 @@
+import { eventRemindersTask } from '#events/reminders/tasks.ts';
 import { duesTask } from '#funding/awards/tasks.ts';
 import { closingGrantDrafts } from '#funding/public.ts';
 import { draftsTask } from '#intake/drafts/tasks.ts';
@@ -57,6 +58,7 @@ export function recurringTasks(parts: TaskParts): RecurringTask[] {
     monthlyMailTask(monthlySources, siteState),
     followUpsTask,
     needsTask,
+    eventRemindersTask,
     followedSearchesTask,
     credentialsTask,
     ...(timestampUrl ? [timestampsTask(timestampUrl)] : []),

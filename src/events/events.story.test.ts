@@ -1,25 +1,33 @@
 import assert from 'node:assert/strict';
+import sharp from 'sharp';
 import { createApp } from '#app/app.ts';
+import { defaultTimeZone, setTimeZone } from '#kit/dates/instant.ts';
 import { choiceWords, personWords, previewWords } from '#kit/imports/messages.ts';
+import { editorWords } from '#kit/questionnaire/editor/messages.ts';
 import { mainOrganisation } from '#people/public.ts';
+import { settingsWords } from '#site/settings/messages.ts';
 import { saveForm } from '../../test/harness/actor-steps.ts';
 import { apiAs } from '../../test/harness/api-client.ts';
+import { runRecipeTwice } from '../../test/harness/api-recipes.ts';
 import { eraseAddress, previewList, publishEvent } from '../../test/harness/community-steps.ts';
+import { companyWithManager } from '../../test/harness/company-steps.ts';
 import { listFixture } from '../../test/harness/import-file.ts';
 import { exported, mailedTo, openMail, rowNames, sendMail } from '../../test/harness/list-steps.ts';
 import { sqlOn } from '../../test/harness/other-file.ts';
 import { replyAddresses } from '../../test/harness/reply-addresses.ts';
-import { storedRows } from '../../test/harness/stored.ts';
+import { runTask } from '../../test/harness/scheduler.ts';
+import { storedRow, storedRows } from '../../test/harness/stored.ts';
 import { tablesWith } from '../../test/harness/tables-with.ts';
 import { territoryLead } from '../../test/harness/territories.ts';
 import { Visitor } from '../../test/harness/visitor.ts';
-import { onPeople } from '../../test/harness/world.ts';
+import { onPeople, type World } from '../../test/harness/world.ts';
 import { agendaWords } from './agenda/messages.ts';
 import { attendanceWords } from './attendance/messages.ts';
+import { eventWords } from './core/messages.ts';
 import { editWords } from './editing/messages.ts';
 import { eventYear, nextEvents } from './public.ts';
 import { eraseExpiredRegistrations } from './registrations/actions.ts';
-import { mailWords, registrationWords as w } from './registrations/messages.ts';
+import { mailWords, registrationRefusals, registrationWords as w } from './registrations/messages.ts';
 import { readRegistrations } from './registrations/queries.ts';
 
 const events = '/territoire/evenements';
@@ -287,4 +295,194 @@ onPeople('neither an import nor a silent API call mails anybody', async (world) 
   assert.equal(await mails(), before);
   await api.done('PATCH', `/events/${id}`, { state: 'published' });
   assert.equal(await mails(), before + 1);
+});
+
+const toldOf = (world: World, kind: keyof typeof mailWords) =>
+  mailedTo(world, `${mailWords[kind].fr[0]} – Café des start-up`);
+const signUp = (who: Visitor, id: string, name: string, more = {}) =>
+  who.post(`/agenda/${id}`, { name, email: address(name), ...more });
+
+onPeople(
+  'the mail, not the page, says that an address is already registered or is no member’s',
+  async (world) => {
+    const { team, name, email } = await companyWithManager(world);
+    const id = await publishEvent(team, { membersOnly: 'yes' });
+    const api = await apiAs(world, 'territory-lead');
+    await saveForm(team, '/territoire/adherents/nouvelle', { organisation: name });
+    for (const [person, year] of [
+      ['ana', 2026],
+      ['bob', 2025],
+    ] as const)
+      await api.done('POST', '/memberships', { name: person, email: address(person), year });
+    // A released post knows nothing of the option.
+    await team.post(`${events}/${id}/modifier`, { registration: 'yes' });
+    const visitor = new Visitor(createApp({ ...world.parts, demo: false, smtp: true }));
+    const form = (await visitor.get(`/agenda/${id}`)).form(agendaWords.register);
+    for (const [person, given] of [
+      ['Zoé', email],
+      ['Léo', email],
+      ['Ana', address('ana')],
+      ['Bob', address('bob')],
+    ])
+      assert.equal((await visitor.send(form, { name: person, email: given })).path, `/agenda/${id}?envoi=1`);
+    assert.deepEqual(
+      (await readRegistrations(world.ctx, id)).map((row) => row.name),
+      ['Zoé', 'Ana'],
+    );
+    assert.deepEqual(await toldOf(world, 'registered'), [address('ana'), email]);
+    assert.deepEqual(await toldOf(world, 'alreadyRegistered'), [email]);
+    assert.deepEqual(await toldOf(world, 'notMember'), [address('bob')]);
+    assert.deepEqual((await signUp(world.visitor(), id, 'bob')).refusals(registrationRefusals), {
+      email: 'MEMBERS_ONLY',
+    });
+    await team.send((await team.get(`${events}/${id}/modifier`)).form(eventWords.save), {
+      membersOnly: false,
+    });
+    assert.equal((await signUp(world.visitor(), id, 'bob')).status, 200);
+  },
+);
+
+onPeople(
+  'somebody registered is not asked again, and only a seat’s calendar file has the link',
+  async (world) => {
+    const { team, manager } = await companyWithManager(world);
+    const id = await publishEvent(team, {
+      venue: 'online',
+      online: 'https://visio.invalid/x',
+      capacity: '1',
+    });
+    const [path, visitor] = [`/agenda/${id}`, world.visitor()];
+    await manager.send((await manager.get(path)).form(agendaWords.register), {});
+    const page = await manager.get(path);
+    page.shows(agendaWords.standings.fr.registered).lacks(agendaWords.register, agendaWords.wait);
+    const own = await manager.send(page.form(agendaWords.viewOwn), {});
+    for (const [who, from, hasLink] of [
+      [manager, page, true],
+      [visitor, own, true],
+      [visitor, page, false],
+      [visitor, await signUp(visitor, id, 'bob'), false],
+    ] as const)
+      assert.equal(
+        (await who.follow(from, agendaWords.addToCalendar)).body.includes('visio.invalid'),
+        hasLink,
+      );
+    assert.equal((await team.post(path, { act: 'open' })).status, 404);
+  },
+);
+
+onPeople('an event’s questions are answered, corrected, exported, copied and erased', async (world) => {
+  const [lead, visitor] = [await world.enter('mandate/territory-lead'), world.visitor()];
+  const id = await publishEvent(lead, {});
+  const [editor, list] = [`${events}/${id}/questionnaire`, `${events}/${id}/inscrits`];
+  for (const labelFr of ['Repas', 'Fonction'])
+    await lead.send((await lead.get(`${editor}?ajout=question`)).form(editorWords.save), { labelFr });
+  const refused = await signUp(visitor, id, 'ana', { email: 'ana', reply2: 'Gérante' });
+  assert.deepEqual(Object.keys(refused.refusals(registrationRefusals)), ['email', 'reply1']);
+  const redrawn = await signUp(visitor, id, 'ana', { reply2: 'Gérante', redraw: 'refresh' });
+  const own = await visitor.send(redrawn.form(agendaWords.register), { reply1: 'Poisson' });
+  await visitor.send(own.form(eventWords.save), { name: 'Ana', reply1: 'Zqlégumes' });
+  const row = await storedRow(world, 'events.registration', { name: 'Ana' });
+  await lead.post(editor, { act: 'remove', key: '2' });
+  await lead.post(`${list}/${row.id}`, { organisation: 'Algo' });
+  await saveForm(lead, `${list}/${row.id}`, { organisation: 'Algolab' });
+  await saveForm(lead, `${list}/nouvelle`, { name: 'Bob' });
+  assert.partialDeepStrictEqual(await exported(lead, await lead.get(list)), [
+    { Organisation: 'Algolab', Repas: 'Zqlégumes', Fonction: 'Gérante' },
+    { Repas: '' },
+  ]);
+  const read = await (await apiAs(world, 'territory-lead')).done('GET', `/registrations/${row.id}`);
+  assert.deepEqual(
+    read.answers.map((one) => one.value),
+    ['Zqlégumes', 'Gérante'],
+  );
+  const copy = await saveForm(lead, `${events}/nouveau?depuis=${id}`, { day: '12/01/2027' });
+  (await lead.get(copy.path.replace(/inscrits.*/, 'questionnaire'))).shows('Repas');
+  await eraseAddress(world, address('ana'));
+  assert.deepEqual(await tablesWith(world, 'Zqlégumes'), []);
+});
+
+onPeople('a picture is public with its event, and can be described again or removed', async (world) => {
+  const [lead, visitor] = [await world.enter('mandate/territory-lead'), world.visitor()];
+  const id = await publishEvent(lead, {});
+  const save = async (answers) =>
+    lead.send((await lead.get(`${events}/${id}/image`)).form(eventWords.save), answers);
+  const png = await sharp({ create: { width: 320, height: 180, channels: 3, background: 'red' } })
+    .png()
+    .toBuffer();
+  assert.equal((await save({ files: new File([png.subarray(0, 60)], 'a.png'), altFr: 'Salle' })).status, 422);
+  await save({ files: new File([png], 'a.png'), altFr: 'Salle' });
+  await save({ altFr: 'La salle' });
+  const { root } = await visitor.get(`/agenda/${id}`);
+  const source = root.querySelector('main img[alt="La salle"]').getAttribute('src');
+  assert.ok(root.querySelector('[property="og:image"]').getAttribute('content').endsWith(source));
+  assert.equal((await visitor.raw(source)).headers.get('content-type'), 'image/jpeg');
+  const copy = await saveForm(lead, `${events}/nouveau?depuis=${id}`, { day: '12/01/2027' });
+  await save({ remove: true });
+  assert.equal((await visitor.raw(source)).status, 404);
+  const draft = `/agenda/${copy.path.split('/')[3]}/image.jpg`;
+  assert.deepEqual([(await lead.raw(draft)).status, (await visitor.raw(draft)).status], [200, 404]);
+  assert.equal(JSON.parse((await lead.get('/journal/verification?format=json')).body).intact, true);
+});
+
+onPeople('those who have a seat get one reminder, if the team asked for it', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  await signUp(world.visitor(), await publishEvent(lead, {}), 'cleo');
+  const id = await publishEvent(lead, { capacity: '1', sendsReminder: 'yes' });
+  for (const name of ['ana', 'bob']) await signUp(world.visitor(), id, name);
+  const remindedAt = async (moment: string) => {
+    world.at(moment);
+    await runTask(world, 'events');
+    return toldOf(world, 'reminder');
+  };
+  assert.deepEqual(await remindedAt('2026-12-09T07:45:00Z'), []);
+  for (const hour of ['08', '15'])
+    assert.deepEqual(await remindedAt(`2026-12-09T${hour}:00:00Z`), [address('ana')]);
+  await saveForm(await world.enter('mandate/territory-lead'), `${events}/${id}/modifier`, {
+    day: '17/12/2026',
+  });
+  assert.equal((await remindedAt('2026-12-16T20:00:00Z')).length, 2);
+});
+
+onPeople('a registration arrives through the API, and waits if the event is full', async (world) => {
+  const id = await publishEvent(await world.enter('mandate/territory-lead'), { capacity: '1' });
+  await runRecipeTwice(world, 'A registration arrives', {
+    EVENT: id,
+    NAME: 'Ana "N\'Diaye"',
+    EMAIL: address('Ana+x'),
+  });
+  const ana = await storedRow(world, 'events.registration', { state: 'registered', email: address('ana+x') });
+  assert.deepEqual(await toldOf(world, 'registered'), [address('ana+x')]);
+  const api = await apiAs(world, 'territory-lead');
+  const body = { eventId: id, name: 'Bob', email: address('bob'), notify: false };
+  const bob = await api.done('POST', '/registrations', body);
+  assert.deepEqual([bob.state, await toldOf(world, 'waiting')], ['waiting', []]);
+  assert.partialDeepStrictEqual((await api.send('POST', '/registrations', body)).body.errors, [
+    { field: 'email', code: 'ALREADY_REGISTERED' },
+  ]);
+  assert.equal((await api.all('/registrations?limit=1')).length, 2);
+  await api.done('PATCH', `/registrations/${bob.id}`, { ...bob, organisation: 'Brume' });
+  await api.done('DELETE', `/registrations/${ana.id}`);
+  assert.deepEqual(await api.all('/registrations'), [{ ...bob, organisation: 'Brume', state: 'registered' }]);
+});
+
+onPeople('in another time zone a day stays that day, and hours stay if the form says so', async (world) => {
+  const [lead, administrator] = [
+    await world.enter('mandate/territory-lead'),
+    await world.enter('mandate/administrator'),
+  ];
+  for (const hour of ['', '18h']) await publishEvent(lead, { day: '10/02/2027', hour });
+  const boundsIn = async (timeZone: string, keepsEventHours: boolean) => {
+    await administrator.send((await administrator.get('/site/reglages')).form(settingsWords.save), {
+      timeZone,
+      keepsEventHours,
+    });
+    return (await lead.get('/agenda.ics')).body.match(/^DT(START|END).*/gm);
+  };
+  const bounds = ['DTSTART;VALUE=DATE:20270210', 'DTEND;VALUE=DATE:20270211', 'DTSTART:20270211T040000Z'];
+  try {
+    assert.deepEqual(await boundsIn('Pacific/Tahiti', true), bounds);
+    assert.deepEqual(await boundsIn('Pacific/Noumea', false), bounds);
+  } finally {
+    setTimeZone(defaultTimeZone);
+  }
 });

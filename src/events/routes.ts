@@ -3,8 +3,9 @@ import { at, everybody, form, those } from '#kit/http/route-line.ts';
 import { unstoredImportRoutes } from '#kit/imports/unstored-routes.ts';
 import { listRoutes } from '#kit/lists/routes.ts';
 import { showAgenda, showAgendaFrame, showCalendar } from './agenda/agenda.page.tsx';
-import { cancellationForm, publicForm, showEvent, showRegistration } from './agenda/event.page.tsx';
-import { invitationForm, showInvitation } from './agenda/invitation.page.tsx';
+import { postEvent, showEvent, showEventCalendar, showPicture } from './agenda/event.page.tsx';
+import { postInvitation, showInvitation } from './agenda/invitation.page.tsx';
+import { postRegistration, showOwnCalendar, showRegistration } from './agenda/registration.page.tsx';
 import { showCheckIn, tickForm, walkInForm } from './attendance/check-in.page.tsx';
 import { attendeesImport } from './attendance/import.page.ts';
 import { ownEvent } from './core/access.page.ts';
@@ -15,6 +16,8 @@ import { eventForm, stepForm } from './editing/forms.page.ts';
 import { eventList, showEvents } from './editing/overview.page.tsx';
 import { stepPaths } from './editing/rules.ts';
 import { inviteeList } from './invitations/list.page.tsx';
+import { pictureForm } from './pictures/form.page.tsx';
+import { questionsEditor } from './questions/editor.page.ts';
 import { bulkForm, registrationForm } from './registrations/forms.page.tsx';
 import { registrationList, undoForm } from './registrations/list.page.tsx';
 
@@ -27,16 +30,20 @@ export const eventRoutes: readonly Route[] = [
   at('GET', '/integrer/agenda', everybody(), showAgendaFrame, { steady: 'for a moment' }),
   at('GET', '/agenda.ics', everybody(), showCalendar),
   at('GET', '/agenda/:id', everybody(), showEvent),
-  at('POST', '/agenda/:id', everybody(), publicForm.postOn(showEvent), { mailsStrangers: true }),
-  at('GET', '/agenda/:id/evenement.ics', everybody(), showCalendar),
+  at('POST', '/agenda/:id', everybody(), postEvent, { mailsStrangers: true }),
+  at('GET', '/agenda/:id/evenement.ics', everybody(), showEventCalendar),
+  at('GET', '/agenda/:id/image.jpg', everybody(), showPicture),
   at('GET', '/agenda/inscription/:token', everybody(), showRegistration),
-  at('POST', '/agenda/inscription/:token', everybody(), cancellationForm.postOn(showRegistration)),
+  at('POST', '/agenda/inscription/:token', everybody(), postRegistration),
+  at('GET', '/agenda/inscription/:token/evenement.ics', everybody(), showOwnCalendar),
   at('GET', '/agenda/invitation/:token', everybody(), showInvitation),
-  at('POST', '/agenda/invitation/:token', everybody(), invitationForm.postOn(showInvitation)),
+  at('POST', '/agenda/invitation/:token', everybody(), postInvitation),
   at('GET', eventsPath, team, showEvents),
   ...listRoutes(eventsPath, { readers: team, load: eventList }),
   ...form(`${eventsPath}/nouveau`, team, eventForm),
   ...form(`${event}/modifier`, team, eventForm),
+  ...form(`${event}/image`, team, pictureForm),
+  ...form(`${event}/questionnaire`, team, questionsEditor),
   ...(['publish', 'cancel', 'delete'] as const).flatMap((step) =>
     form(`${event}/${stepPaths[step]}`, team, stepForm(step)),
   ),

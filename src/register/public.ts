@@ -154,6 +154,7 @@ export { introductionYear, missionIntroductions } from './introductions/funnel.q
 export type { FindMissions } from './introductions/rules.ts';
 export { actorLogos, logoBytes } from './logos/queries.ts';
 export { logoPath, monogramOf, type StoredLogo } from './logos/rules.ts';
+export { isMemberAddress } from './memberships/member-address.queries.ts';
 export { membershipFields, membershipYear } from './memberships/queries.ts';
 export { figureSaid } from './model/figure.rules.ts';
 export { type ActorFilters, type ActorRequest, addressOf, everyActor } from './model/filters.rules.ts';

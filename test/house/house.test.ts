@@ -196,6 +196,7 @@ const writesWithoutRequester = [
   'register/fields/history.actions.ts',
   'register/follow-ups/morning-mail.actions.ts',
   'register/needs/link.actions.ts',
+  'events/reminders/actions.ts',
   'sirene/online/actions.ts',
   'sirene/stock/import.actions.ts',
 ];

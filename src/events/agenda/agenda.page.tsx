@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import { iCalendar } from '#kit/formats/icalendar.ts';
+import { type CalendarEvent, iCalendar } from '#kit/formats/icalendar.ts';
 import { download } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -9,12 +9,14 @@ import { EmbedCode } from '#kit/ui/embed-code.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { askedPage, pageLinks } from '#kit/ui/paged.tsx';
 import { isTeam } from '../core/access.page.ts';
+import { eventFields } from '../core/fields.rules.ts';
 import { eventWords } from '../core/messages.ts';
 import { findEvent, publicEvents } from '../core/queries.ts';
 import { givesSeats, isOver, publicPlace, type TerritoryEvent } from '../core/rules.ts';
 import { whenText } from '../core/schedule.rules.ts';
+import { EventThumbnail } from '../pictures/picture.component.tsx';
 import { agendaWords } from './messages.ts';
-import { calendarEntry, seatsLeft } from './rules.ts';
+import { calendarEntry, seatedCalendarEntry, seatsLeft } from './rules.ts';
 
 const pageSize = 30;
 
@@ -46,8 +48,10 @@ function EventCard({ visit, event }: { visit: Visit; event: TerritoryEvent }): V
         </h2>
         <p>{whenText(event, lang)}</p>
         <p class="card-meta">{publicPlace(event, lang)}</p>
-        {tag && <span class="tag">{tag}</span>}
+        {tag && <span class="tag">{tag}</span>}{' '}
+        {event.membersOnly && <span class="tag">{eventFields.membersOnly.label[lang]}</span>}
       </div>
+      <EventThumbnail visit={visit} event={event} />
     </li>
   );
 }
@@ -127,10 +131,20 @@ export const showAgendaFrame: Screen = async (visit) => {
 export const showCalendar: Screen = async (visit) => {
   const isOne = 'id' in visit.params;
   const events = isOne ? [await visibleEvent(visit)] : await publicEvents(visit.ctx);
-  const text = iCalendar({
-    name: `${agendaWords.title[visit.lang]} · ${visit.site.identity.name}`,
-    product: '-//Totem//Events//EN',
-    events: events.map((event) => calendarEntry(event, eventUrl(visit, event), visit.lang)),
-  });
-  return download(text, isOne ? 'evenement.ics' : 'agenda.ics', 'text/calendar; charset=utf-8');
+  const entries = events.map((event) => calendarEntry(event, eventUrl(visit, event), visit.lang));
+  return calendarFile(visit, entries, isOne ? 'evenement.ics' : 'agenda.ics');
 };
+
+/** Calendars get shared, so the file does not hold the personal link. */
+export function ownCalendarFile(visit: Visit, event: TerritoryEvent, hasSeat: boolean): Response {
+  const entryOf = hasSeat ? seatedCalendarEntry : calendarEntry;
+  const file = calendarFile(visit, [entryOf(event, eventUrl(visit, event), visit.lang)], 'evenement.ics');
+  file.headers.set('cache-control', 'private, no-store');
+  return file;
+}
+
+function calendarFile({ lang, site }: Visit, events: readonly CalendarEvent[], fileName: string): Response {
+  const name = `${agendaWords.title[lang]} · ${site.identity.name}`;
+  const text = iCalendar({ name, product: '-//Totem//Events//EN', events });
+  return download(text, fileName, 'text/calendar; charset=utf-8');
+}

@@ -5,7 +5,6 @@ import { inLang } from '#kit/base/i18n.ts';
 import { refuse } from '#kit/base/result.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldForm } from '#kit/fields/field-form.ts';
-import { applyChanges } from '#kit/fields/record.ts';
 import { markdownHtml } from '#kit/formats/markdown.ts';
 import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
 import { toOne } from '#kit/forms/mailed.ts';
@@ -18,53 +17,67 @@ import { findEvent } from '../core/queries.ts';
 import { givesSeats, isOver, publicEventPath, type TerritoryEvent } from '../core/rules.ts';
 import { findInvitation } from '../invitations/queries.ts';
 import type { Invitee } from '../invitations/rules.ts';
+import { EventPicture } from '../pictures/picture.component.tsx';
+import { type Answering, answersField, openAnswering } from '../questions/answering.component.ts';
 import { register } from '../registrations/actions.ts';
-import { visitorFields } from '../registrations/fields.rules.ts';
+import { linkHolderFields } from '../registrations/fields.rules.ts';
 import { registrationRefusals, registrationWords } from '../registrations/messages.ts';
+import { newPersonField } from '../registrations/person.component.ts';
+import { findByAddress } from '../registrations/queries.ts';
 import { EventFacts } from './event.page.tsx';
 import { agendaWords } from './messages.ts';
-import { hasPublicLink, seatsLeft } from './rules.ts';
+import { needsNoSeat, seatsLeft } from './rules.ts';
 
 interface Invited {
   readonly event: TerritoryEvent;
   readonly invitee: Invitee;
+  readonly answering: Answering;
 }
 
-async function invited({ ctx, params }: Visit): Promise<Invited> {
+async function invited(visit: Visit): Promise<Invited> {
+  const { ctx, params } = visit;
   const invitee = await findInvitation(ctx, params['token'] ?? '');
   const event = invitee && (await findEvent(ctx, invitee.eventId));
   if (!invitee || !event) throw new Stop('NOT_FOUND', agendaWords.linkUnknown);
   if (isOver(event, ctx.now())) throw new Stop('NOT_FOUND', agendaWords.linkExpired);
-  return { event, invitee };
+  return { event, invitee, answering: await openAnswering(visit, event.id) };
 }
 
 function hasRegistered({ answer }: Invitee): boolean {
   return answer === 'registered' || answer === 'waiting';
 }
 
-const inviteeFields = { name: visitorFields.name, organisation: visitorFields.organisation };
-
-export const invitationForm: DeclaredForm<Invited> = fieldForm({
-  fields: ask.record(inviteeFields),
+const invitationForm: DeclaredForm<Invited> = fieldForm({
   load: invited,
+  revise: ({ answering }) => answering.filling.revision,
+  fields: (_, { answering }) => ({
+    person: newPersonField(linkHolderFields, ask.record(linkHolderFields)),
+    answered: answersField(answering),
+  }),
   form: ({ lang, path }, { event, invitee }) => ({
     path,
-    values: { name: invitee.name ?? '', organisation: invitee.organisation },
+    values: { person: { name: invitee.name ?? '', organisation: invitee.organisation } },
     button: agendaWords[seatsLeft(event) === 0 ? 'wait' : 'register'][lang],
   }),
   mails: toOne,
-  act: async (visit, { event, invitee }, { values: changes, once }) => {
-    if (hasRegistered(invitee)) return refuse('ALREADY_DONE' as const);
-    const person = applyChanges(inviteeFields, null, changes);
-    if (!person.ok) return person;
-    return register(visit, event.id, { ...person.value, email: invitee.email, lang: visit.lang }, once);
+  act: async (visit, { event, invitee }, { values: { person, answered }, once }) => {
+    // Somebody else may hold a forwarded link, and must not think that they were added.
+    if (hasRegistered(invitee)) {
+      const holder = await findByAddress(visit.ctx, event.id, invitee.email);
+      return refuse(
+        holder?.name === person.name ? ('ALREADY_DONE' as const) : ('ALREADY_REGISTERED' as const),
+      );
+    }
+    const request = { eventId: event.id, answered, isInvited: true };
+    return register(visit, request, { ...person, email: invitee.email, lang: visit.lang }, once);
   },
   refusals: registrationRefusals,
   next: (link, { path }) => link ?? path,
   back: ({ path }) => path,
 });
 
-function Registration({ visit, event, invitee }: Invited & { readonly visit: Visit }): VNode {
+function Registration({ visit, thing }: { visit: Visit; thing: Invited }): VNode {
+  const { event } = thing;
   const w = inLang(agendaWords, visit.lang);
   return (
     <section class="panel stack" aria-labelledby="inscription">
@@ -72,7 +85,7 @@ function Registration({ visit, event, invitee }: Invited & { readonly visit: Vis
       {givesSeats(event, visit.ctx.now()) ? (
         <>
           {seatsLeft(event) === 0 && <p>{w.fullHint}</p>}
-          <invitationForm.Form visit={visit} thing={{ event, invitee }} intro={w.invitedAddress} />
+          <invitationForm.Form visit={visit} thing={thing} intro={w.invitedAddress} />
           <p>
             <a href={visit.href(publicEventPath(event))}>{w.otherPerson}</a>
           </p>
@@ -95,25 +108,33 @@ function noticeOf({ lang }: Visit, { event, invitee: { answer } }: Invited): Not
   return { kind, role: 'status', text: `${w.standings[answer]} ${w.cancelByMail}` };
 }
 
-/** GET /agenda/invitation/:token */
-export const showInvitation: Screen = async (visit) => {
-  const { event, invitee } = await invited(visit);
+function invitationPage(visit: Visit, thing: Invited): Response {
+  const { event, invitee } = thing;
   return page(visit, {
     title: event.title,
     heading: { kicker: agendaWords.invitation[visit.lang] },
     crumbs: [{ path: '/agenda', label: agendaWords.title[visit.lang] }],
     headers: { 'cache-control': 'private, no-store' },
-    notice: noticeOf(visit, { event, invitee }),
+    notice: noticeOf(visit, thing),
     body: (
       <div class="columns">
         <div class="stack">
-          <EventFacts visit={visit} event={event} showsLink={hasPublicLink(event)} />
+          <EventPicture visit={visit} event={event} />
+          <EventFacts visit={visit} event={event} showsLink={needsNoSeat(event)} />
           <div class="prose" dangerouslySetInnerHTML={{ __html: markdownHtml(event.description) }} />
         </div>
-        {event.takesRegistrations && !hasRegistered(invitee) && (
-          <Registration visit={visit} event={event} invitee={invitee} />
+        {event.takesRegistrations && !hasRegistered(invitee) && <Registration visit={visit} thing={thing} />}
+        {event.takesRegistrations && hasRegistered(invitee) && (
+          <p>
+            <a href={visit.href(publicEventPath(event))}>{agendaWords.otherPerson[visit.lang]}</a>
+          </p>
         )}
       </div>
     ),
   });
-};
+}
+
+/** GET /agenda/invitation/:token */
+export const showInvitation: Screen = async (visit) => invitationPage(visit, await invited(visit));
+
+export const postInvitation: Screen = invitationForm.postOn(invitationPage);

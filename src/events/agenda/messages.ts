@@ -31,6 +31,22 @@ export const agendaWords = {
   },
   register: { fr: 'S’inscrire', en: 'Register' },
   wait: { fr: 'Rejoindre la liste d’attente', en: 'Join the waiting list' },
+  somebodyElse: { fr: 'Inscrire une autre personne', en: 'Add somebody else' },
+  registerThem: { fr: 'Inscrire cette personne', en: 'Add this person' },
+  viewOwn: { fr: 'Voir mon inscription', en: 'View my registration' },
+  correct: { fr: 'Modifier mon inscription', en: 'Edit my registration' },
+  oneAddressEach: {
+    fr: 'Une adresse différente pour chaque personne.',
+    en: 'A different address for each person.',
+  },
+  memberAddress: {
+    fr: 'Celle que nous connaissons pour votre adhésion ou celle de votre organisation. Une adresse différente pour chaque personne.',
+    en: 'The one that we have for your membership or your organisation’s. A different address for each person.',
+  },
+  sentIfMember: {
+    fr: 'Consultez vos courriels : nous vous indiquons si cette adresse est bien celle d’un adhérent, et si vous avez une place.',
+    en: 'Check your e-mail: it tells you whether we know this address as a member’s, and whether you have a place.',
+  },
   privacy: {
     fr: (years: number) =>
       `Seule l’équipe organisatrice voit vos coordonnées. Elles sont effacées ${years} ans après l’événement.`,

@@ -12,8 +12,12 @@ export function seatsLeft({ capacity, registered }: TerritoryEvent): number | nu
 }
 
 /** Closing the registrations of an online event does not make its link public. */
-export function hasPublicLink({ takesRegistrations, registered, waiting }: TerritoryEvent): boolean {
+export function needsNoSeat({ takesRegistrations, registered, waiting }: TerritoryEvent): boolean {
   return !takesRegistrations && registered + waiting === 0;
+}
+
+export function hasPublicLink(event: TerritoryEvent): boolean {
+  return needsNoSeat(event) && !event.membersOnly;
 }
 
 export function calendarEntry(event: TerritoryEvent, url: string, lang: Lang): CalendarEvent {
@@ -30,6 +34,13 @@ export function calendarEntry(event: TerritoryEvent, url: string, lang: Lang): C
     description: firstParagraph(event.description),
     url,
   };
+}
+
+/** With the joining link, for somebody who has a seat. */
+export function seatedCalendarEntry(event: TerritoryEvent, url: string, lang: Lang): CalendarEvent {
+  const entry = calendarEntry(event, url, lang);
+  if (event.venue !== 'online' || event.place === '' || event.state !== 'published') return entry;
+  return { ...entry, location: event.place, description: `${event.place}\n\n${entry.description}`.trim() };
 }
 
 /** A schema.org Event. */

@@ -19,14 +19,12 @@ import { everybody, those } from '#kit/http/route-line.ts';
 import { hasPublicLink, seatsLeft } from '../agenda/rules.ts';
 import { type EventValues, eventFields } from '../core/fields.rules.ts';
 import { eventPermissions } from '../core/permissions.ts';
-import { findEvent, lockEvent, publicEvents, readEvents } from '../core/queries.ts';
-import { givesSeats, type TerritoryEvent } from '../core/rules.ts';
+import { findEventAnywhere, lockEvent, publicEvents, readEvents } from '../core/queries.ts';
+import { givesSeats, picturePath, type TerritoryEvent } from '../core/rules.ts';
 import { isMidnight, startOfDay } from '../core/schedule.rules.ts';
-import { saveEvent, takeStep } from '../editing/actions.ts';
+import { type Editor, saveEvent, takeStep } from '../editing/actions.ts';
 import { editRefusals } from '../editing/messages.ts';
-import type { Sender } from '../registrations/seats.actions.ts';
 import { removalRefusals, resourceWords, stateRefusals } from './messages.ts';
-import { territoryOfEvent } from './queries.ts';
 
 const api = apiFields(eventFields, 'everybody');
 const state = z.enum(['draft', 'published', 'cancelled']);
@@ -41,6 +39,7 @@ const eventRecord = z.object({
     .optional()
     .describe('For the team'),
   url: z.string(),
+  pictureUrl: z.string().nullable(),
 });
 const eventPatch = z.strictObject({
   state: state.optional(),
@@ -49,11 +48,15 @@ const eventPatch = z.strictObject({
     .boolean()
     .optional()
     .describe('With false, no registrant is mailed about this change. Not stored'),
+  notifyGuests: z
+    .boolean()
+    .optional()
+    .describe('With true, guests who have not answered are told of a move or a cancellation. Not stored'),
 });
 type EventRecord = z.output<typeof eventRecord>;
 type EventInput = z.output<typeof eventPatch>;
 
-function isTeamOf({ viewer }: ApiRequest, territory: Scope): boolean {
+export function isTeamOf({ viewer }: ApiRequest, territory: Scope): boolean {
   return mayWithAny(viewer, eventPermissions, 'event.manage', territory.id);
 }
 
@@ -69,6 +72,7 @@ function recordOf(request: ApiRequest, territory: Scope, event: TerritoryEvent):
     seatsLeft: takesRegistrations && givesSeats(event, request.ctx.now()) ? seatsLeft(event) : null,
     ...(isTeam && { registrations: { registered, waiting, attended } }),
     url: request.publicUrl + scopedPath('territory', territory, `/agenda/${id}`),
+    pictureUrl: event.picture && request.publicUrl + scopedPath('territory', territory, picturePath(event)),
   };
 }
 
@@ -83,8 +87,16 @@ function changesOf({ notify: _, ...input }: EventInput): Changes<EventValues> {
 
 const fieldNames = { ...api.names, STATE_CHANGED: 'state' };
 
-function senderOf({ ctx, site }: WriteRequest, { notify }: EventInput = {}): Sender {
-  return { ctx, site: present(site, 'a resource that sends mail gets the site'), isSilent: notify === false };
+export function senderOf(
+  { ctx, site }: WriteRequest,
+  { notify, notifyGuests }: Pick<EventInput, 'notify' | 'notifyGuests'> = {},
+): Editor {
+  return {
+    ctx,
+    site: present(site, 'a resource that sends mail gets the site'),
+    isSilent: notify === false,
+    tellsGuests: notifyGuests === true,
+  };
 }
 
 async function saveValues(
@@ -104,7 +116,7 @@ async function saveValues(
 async function save(request: WriteRequest, current: EventRecord | null, input: EventInput): Promise<Written> {
   const { state: wanted, ...changes } = input;
   const saved =
-    current && Object.keys(changes).every((key) => key === 'notify')
+    current && Object.keys(changes).every((key) => key === 'notify' || key === 'notifyGuests')
       ? ok(current.id)
       : await saveValues(request, current, changes);
   if (!saved.ok || wanted === undefined || wanted === (current?.state ?? 'draft')) return saved;
@@ -146,10 +158,9 @@ export const eventResource: Resource = declareResource<EventRecord, Filters, Eve
     return pageOf(events, page, (one) => recordOf(request, territory, one));
   },
   find: async (request, id) => {
-    const territory = await territoryOfEvent(request.ctx, id);
-    const event = territory && (await findEvent({ db: request.ctx.db, territory }, id));
-    return event && (event.state !== 'draft' || isTeamOf(request, territory))
-      ? recordOf(request, territory, event)
+    const event = await findEventAnywhere(request.ctx, id);
+    return event && (event.state !== 'draft' || isTeamOf(request, event.territory))
+      ? recordOf(request, event.territory, event)
       : null;
   },
   writes: {

@@ -26,3 +26,24 @@ export const removalRefusals = {
     en: 'This event has registrations. Cancel it with "state": "cancelled".',
   },
 } as const;
+
+export const registrationResourceWords = {
+  title: { fr: 'Inscriptions', en: 'Registrations' },
+  description: {
+    fr: 'Les inscriptions aux événements, pour l’équipe du territoire. Une adresse a une seule inscription en cours par événement.',
+    en: 'Registrations for events, for the territory’s team. An address has one active registration for each event.',
+  },
+  removal: {
+    fr: 'Retire la personne de la liste, sans la prévenir. Sa place revient à la liste d’attente.',
+    en: 'Removes the person from the list, without telling them. Their place goes to the waiting list.',
+  },
+  event: { fr: 'Identifiant de l’événement', en: 'The event’s id' },
+  state: resourceWords.state,
+} as const;
+
+export const unknownEvent = {
+  UNKNOWN_EVENT: {
+    fr: 'Aucun événement de ce territoire n’a cet identifiant.',
+    en: 'No event of this territory has this id.',
+  },
+} as const;

@@ -8,7 +8,8 @@ import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { ownEvent } from '../core/access.page.ts';
-import { eventsPath, registrationsPath, type TerritoryEvent } from '../core/rules.ts';
+import { registrationsPath, type TerritoryEvent } from '../core/rules.ts';
+import { whenText } from '../core/schedule.rules.ts';
 import { changeRegistrations, saveRegistration } from '../registrations/actions.ts';
 import { personFields } from '../registrations/fields.rules.ts';
 import { personName } from '../registrations/list.page.tsx';
@@ -16,12 +17,9 @@ import { registrationRefusals, registrationWords } from '../registrations/messag
 import { readRegistrations } from '../registrations/queries.ts';
 import { isActive, type Registration, withAttendance } from '../registrations/rules.ts';
 import { attendanceWords } from './messages.ts';
+import { checkInPath, ticketParameter, ticketPath, ticketState } from './rules.ts';
 
 const rowsShown = 300;
-
-function checkInPath({ id }: TerritoryEvent): string {
-  return `${eventsPath}/${id}/presences`;
-}
 
 function searchOf({ url }: Visit): string {
   return (url.searchParams.get('q') ?? '').trim().slice(0, 100);
@@ -29,6 +27,10 @@ function searchOf({ url }: Visit): string {
 
 function withSearch(visit: Visit, path: string): string {
   return searchOf(visit) === '' ? path : `${path}?${new URLSearchParams({ q: searchOf(visit) })}`;
+}
+
+function scannedId({ url }: Visit): string | null {
+  return url.searchParams.get(ticketParameter);
 }
 
 /** It sends the value wanted, so that two people at the door who tick the same name agree. */
@@ -39,11 +41,11 @@ export const tickForm: DeclaredForm<{ event: TerritoryEvent; id: string; attende
     attended: (await hiddenField(visit, 'attended')) === 'yes',
   }),
   form: (visit, { event, id, attended }) => ({
-    path: withSearch(visit, checkInPath(event)),
+    path: scannedId(visit) ? ticketPath(event, id) : withSearch(visit, checkInPath(event)),
     hidden: { registration: id, attended: attended ? 'yes' : 'no' },
     button: {
       label: attendanceWords[attended ? 'checkIn' : 'undo'][visit.lang],
-      kind: attended ? 'secondary' : 'quiet',
+      kind: attended ? (scannedId(visit) ? undefined : 'secondary') : 'quiet',
     },
     data: { 'turbo-action': 'replace', 'keep-focus': '' },
   }),
@@ -56,7 +58,8 @@ export const tickForm: DeclaredForm<{ event: TerritoryEvent; id: string; attende
       null,
     ),
   refusals: registrationRefusals,
-  back: (visit, { event }) => withSearch(visit, checkInPath(event)),
+  back: (visit, { event, id }) =>
+    scannedId(visit) ? `${ticketPath(event, id)}&fait=1` : withSearch(visit, checkInPath(event)),
 });
 
 export const walkInForm: DeclaredForm<TerritoryEvent> = fieldForm({
@@ -97,11 +100,40 @@ function Row({ visit, event, row }: { visit: Visit; event: TerritoryEvent; row: 
   );
 }
 
-/** GET /territoire/evenements/:id/presences?q= */
+/** What a QR code opens. Opening it changes nothing. */
+async function ticketPage(visit: Visit, event: TerritoryEvent): Promise<Response> {
+  const { ctx, lang, url } = visit;
+  const w = inLang(attendanceWords, lang);
+  const row = (await readRegistrations(ctx, event.id)).find(({ id }) => id === scannedId(visit));
+  const state =
+    row?.attended && url.searchParams.has('fait') ? 'checkedIn' : ticketState(event, row, ctx.now());
+  const isGood = state === 'valid' || state === 'checkedIn';
+  return page(visit, {
+    title: w.title,
+    crumbs: [{ path: registrationsPath(event), label: event.title }],
+    heading: { lead: `${event.title} · ${whenText(event, lang)}` },
+    notice: { kind: isGood ? 'success' : 'warning', role: 'status', text: w.tickets[state] },
+    body: (
+      <div class="check-in">
+        {row && !isActive(row) && <p>{personName(row, lang)}</p>}
+        {row && isActive(row) && (
+          <ul>
+            <Row visit={visit} event={event} row={row} />
+          </ul>
+        )}
+        <p>{w.tally(event.attended ?? 0, event.registered)}</p>
+        <a href={visit.href(checkInPath(event))}>{w.showAll}</a>
+      </div>
+    ),
+  });
+}
+
+/** GET /territoire/evenements/:id/presences?q=&billet= */
 export const showCheckIn: Screen = async (visit) => {
   const { lang } = visit;
   const w = inLang(attendanceWords, lang);
   const event = await ownEvent(visit);
+  if (scannedId(visit)) return ticketPage(visit, event);
   const words = plainWords(searchOf(visit)).split(' ');
   const { compare } = new Intl.Collator(lang);
   const rows = (await readRegistrations(visit.ctx, event.id))
@@ -133,6 +165,7 @@ export const showCheckIn: Screen = async (visit) => {
           </button>
         </form>
         {searchOf(visit) !== '' && <a href={visit.href(checkInPath(event))}>{w.showAll}</a>}
+        {event.venue !== 'online' && <p class="muted">{w.scanHint}</p>}
         <walkInForm.Form visit={visit} thing={event} />
         {rows.length === 0 ? (
           <p>{w.nobody}</p>

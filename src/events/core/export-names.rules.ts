@@ -20,6 +20,8 @@ export const eventFieldExportNames = {
   description: { fr: 'Description', en: 'Description' },
   takesRegistrations: { fr: 'Ouvrir les inscriptions en ligne', en: 'Open online registration' },
   capacity: { fr: 'Nombre de places', en: 'Number of places' },
+  membersOnly: { fr: 'Réservé aux adhérents', en: 'Members only' },
+  sendsReminder: { fr: 'Rappel la veille', en: 'Reminder the day before' },
 } as const satisfies ExportNames;
 
 export const eventExportNames = {

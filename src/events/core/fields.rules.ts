@@ -99,6 +99,25 @@ const declarations = {
     max: 100_000,
     names: { list: 'places' },
   },
+  membersOnly: {
+    type: 'boolean',
+    label: { fr: 'Réservé aux adhérents', en: 'Members only' },
+    hint: {
+      fr: 'La page reste publique. Peuvent s’inscrire : les adhérents de l’année en cours ou de celle de l’événement, leurs contacts et les personnes que vous invitez.',
+      en: 'The page stays public. Members of this year or of the event’s year can register, as can their contacts and people whom you invite.',
+    },
+    blank: false,
+    public: true,
+  },
+  sendsReminder: {
+    type: 'boolean',
+    label: { fr: 'Envoyer un rappel la veille', en: 'Send a reminder the day before' },
+    hint: {
+      fr: 'Par courriel, vers 9 h, aux personnes qui ont une place.',
+      en: 'By e-mail, at about 09:00, to people who have a place.',
+    },
+    blank: false,
+  },
 } as const satisfies Record<string, FieldDeclaration>;
 
 export const eventFields = declareFields(declarations, eventFieldExportNames);

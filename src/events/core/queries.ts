@@ -1,7 +1,9 @@
 import { type RawBuilder, sql } from 'kysely';
 import { isId } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import type { Scope } from '#kit/context/scope.ts';
 import { selectFields } from '#kit/fields/sql.ts';
+import { findScope } from '#people/public.ts';
 import { eventFields } from './fields.rules.ts';
 import { type EventYear, heldIn, isOver, type TerritoryEvent, yearTotals } from './rules.ts';
 
@@ -14,7 +16,8 @@ export async function readEvents(
   which: RawBuilder<unknown> = sql`true`,
 ): Promise<TerritoryEvent[]> {
   const { rows } = await sql<TerritoryEvent>`
-    select e.id, e.state, ${selectFields(eventFields, 'e')}, revision, updated_at as "updatedAt", counts.*
+    select e.id, e.state, ${selectFields(eventFields, 'e')}, revision, updated_at as "updatedAt", counts.*,
+      picture, reminded_for::text as "remindedFor"
     from events.event as e, lateral (
       select count(seat)::int as registered, count(*) filter (where r.state = 'waiting')::int as waiting,
         nullif(count(seat) filter (where r.attended), 0)::int as attended
@@ -25,6 +28,19 @@ export async function readEvents(
 
 export async function findEvent(ctx: Reader, id: string): Promise<TerritoryEvent | null> {
   return isId(id) ? ((await readEvents(ctx, sql`e.id = ${id}`))[0] ?? null) : null;
+}
+
+/** For a task or an API address, which names no territory. */
+export async function findEventAnywhere(
+  ctx: Pick<Ctx, 'db'>,
+  id: string,
+): Promise<(TerritoryEvent & { readonly territory: Scope }) | null> {
+  if (!isId(id)) return null;
+  const { rows } = await sql<{ id: string }>`
+    select territory_id as id from events.event where id = ${id}`.execute(ctx.db);
+  const territory = rows[0] && (await findScope(ctx, 'territory', rows[0].id));
+  const event = territory && (await findEvent({ db: ctx.db, territory }, id));
+  return event ? { ...event, territory } : null;
 }
 
 /** Every write to an event or to its registrations takes this lock first. */

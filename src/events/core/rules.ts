@@ -1,4 +1,4 @@
-import type { Lang } from '#kit/base/i18n.ts';
+import type { Lang, Said } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { EventValues } from './fields.rules.ts';
 import { hasStartHour } from './schedule.rules.ts';
@@ -8,11 +8,22 @@ export const eventsPath = '/territoire/evenements';
 /** Announced whenever an event is saved, for the public menu. */
 export const agendaTopic = 'events/agenda';
 
+export interface Picture {
+  readonly sha256: string;
+  readonly width: number;
+  readonly height: number;
+  readonly alt: Said;
+  readonly credit: string | null;
+}
+
 export interface TerritoryEvent extends EventValues {
   readonly id: string;
   readonly state: 'draft' | 'published' | 'cancelled';
   readonly revision: number;
   readonly updatedAt: Date;
+  readonly picture: Picture | null;
+  /** The first day that the last reminder gave. */
+  readonly remindedFor: string | null;
   readonly registered: number;
   readonly waiting: number;
   /** Null until somebody is marked present. */
@@ -21,6 +32,11 @@ export interface TerritoryEvent extends EventValues {
 
 export function publicEventPath({ id }: Pick<TerritoryEvent, 'id'>): string {
   return `/agenda/${id}`;
+}
+
+/** It changes with the picture, since link previews keep what they have read. */
+export function picturePath({ id, picture }: TerritoryEvent): string {
+  return `/agenda/${id}/image.jpg?v=${picture?.sha256.slice(0, 12)}`;
 }
 
 export function registrationsPath({ id }: Pick<TerritoryEvent, 'id'>): string {

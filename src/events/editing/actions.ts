@@ -10,13 +10,29 @@ import type { EventValues } from '../core/fields.rules.ts';
 import { eventFields } from '../core/fields.rules.ts';
 import { eventPermissions } from '../core/permissions.ts';
 import { lockEvent } from '../core/queries.ts';
-import { agendaTopic } from '../core/rules.ts';
+import { agendaTopic, type TerritoryEvent } from '../core/rules.ts';
+import { announceMove, announceState } from '../invitations/notices.actions.ts';
+import { storePicture } from '../pictures/actions.ts';
+import { copyQuestions } from '../questions/actions.ts';
 import { readRegistrations } from '../registrations/queries.ts';
 import { isActive } from '../registrations/rules.ts';
 import { fillSeats, type Locked, type Sender, tell } from '../registrations/seats.actions.ts';
-import { changedEvent, type EventRefusal, hasMoved, mayTake, type Step } from './rules.ts';
+import {
+  changedEvent,
+  concernsGuests,
+  type EventRefusal,
+  hasMoved,
+  hasMovedPublicly,
+  mayTake,
+  type Step,
+} from './rules.ts';
 
 const allowed = those(eventPermissions, 'event.manage');
+
+export interface Editor extends Sender {
+  /** Guests who have not answered are told too. */
+  readonly tellsGuests?: boolean;
+}
 
 async function tellEverybody(locked: Locked, kind: Parameters<typeof tell>[2], note = ''): Promise<void> {
   await tell(
@@ -27,12 +43,13 @@ async function tellEverybody(locked: Locked, kind: Parameters<typeof tell>[2], n
   );
 }
 
-/** Adds a draft, or edits the event with this id. Answers its id. */
+/** Adds a draft, or edits the event with this id. A draft gets the picture and the questions of its `model`. Answers its id. */
 export function saveEvent(
-  { ctx, site, isSilent = false }: Sender,
+  { ctx, site, isSilent = false, tellsGuests = false }: Editor,
   editedId: string | null,
   changes: Changes<EventValues>,
   once: string,
+  model?: TerritoryEvent,
 ): Promise<Result<string, EventRefusal | Repeated>> {
   const id = editedId ?? newId(ctx.now());
   return runAction<string, EventRefusal>(ctx, {
@@ -48,11 +65,17 @@ export function saveEvent(
       if (!before) {
         const draft = { id, territory_id: found(ctx.territory).id, state: 'draft', revision: 0 };
         await insertRow(tx, 'events.event', { ...draft, ...columns });
+        if (model) {
+          await storePicture(tx, id, model.picture);
+          await copyQuestions(tx, model.id, id);
+        }
         return ok(id);
       }
       await updateRow(tx, 'events.event', id, { ...columns, revision: before.revision + 1 });
       const locked = { ctx, site, isSilent, tx, event: { ...before, ...values } };
       if (before.state === 'published' && hasMoved(before, values)) await tellEverybody(locked, 'eventMoved');
+      if (hasMovedPublicly(before, values))
+        await announceMove(locked, tellsGuests && before.state === 'published');
       await fillSeats(locked);
       return ok(id);
     },
@@ -67,7 +90,7 @@ const journalNames = {
 
 /** Publishes, cancels or deletes an event. `note` is added to the mail that announces a cancellation. */
 export function takeStep(
-  { ctx, site, isSilent = false }: Sender,
+  { ctx, site, isSilent = false, tellsGuests = false }: Editor,
   id: string,
   { step, note, once }: { readonly step: Step; readonly note: string; readonly once: string },
 ): Promise<Result<null, 'STATE_CHANGED' | Repeated>> {
@@ -78,6 +101,10 @@ export function takeStep(
     work: async (tx) => {
       const before = found(await lockEvent({ db: tx, territory: ctx.territory }, id));
       if (!mayTake(step, before)) return refuse('STATE_CHANGED');
+      if (concernsGuests(step, before)) {
+        const kind = step === 'publish' ? 'restored' : 'cancelled';
+        await announceState({ ctx, site, tx, event: before }, kind, tellsGuests, note);
+      }
       if (step === 'delete') {
         await sql`delete from events.event where id = ${id}`.execute(tx);
         return ok(null);

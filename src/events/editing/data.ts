@@ -4,7 +4,14 @@ import { eventFiles } from './overview.page.tsx';
 export const editingData: DataWithFiles = {
   download: 'evenements.xlsx',
   tables: {
-    'events.event': { plain: 'state venue', text: 'title description place price' },
+    'events.event': {
+      plain: 'state venue picture_sha256',
+      text: 'title description place price picture',
+      files: {
+        hashes: ['picture_sha256'],
+        name: { fr: ['image d’événement', 'images d’événement'], en: ['event picture', 'event pictures'] },
+      },
+    },
   },
   territoryFiles: {
     contents: {

@@ -1,4 +1,5 @@
 // An event's work page: one heading and one menu, above a tab for its registrations and one for its invitations.
+
 import type { VNode } from 'preact';
 import { meaningColours } from '#kit/base/colours.ts';
 import { inLang } from '#kit/base/i18n.ts';
@@ -15,6 +16,9 @@ import { whenText } from '../core/schedule.rules.ts';
 import { inviteeList } from '../invitations/list.page.tsx';
 import { inviteeWords } from '../invitations/messages.ts';
 import { inviteesPath, takesInvitations } from '../invitations/rules.ts';
+import { pictureWords } from '../pictures/messages.ts';
+import { questionWords } from '../questions/messages.ts';
+import { questionsPath } from '../questions/rules.ts';
 import { changeNotice, registrationList } from '../registrations/list.page.tsx';
 import { registrationWords } from '../registrations/messages.ts';
 import { editWords } from './messages.ts';
@@ -58,6 +62,8 @@ function eventFrame(
         ? { path: `${base}/${stepPaths.publish}`, label: w.steps.publish, main: true }
         : { path: `${base}/presences`, label: w.checkIn, main: true },
       { path: `${base}/modifier`, label: w.edit },
+      { path: `${base}/image`, label: pictureWords.title[lang] },
+      { path: questionsPath(event), label: questionWords.title[lang] },
       { path: `/agenda/${event.id}`, label: w.publicPage },
       { path: `${eventsPath}/nouveau?depuis=${event.id}`, label: w.duplicate },
       ...steps.map((step) => ({ path: `${base}/${stepPaths[step]}`, label: w.steps[step] })),
@@ -87,13 +93,13 @@ export const showRegistrations: Screen = async (visit) => {
 };
 
 /** The first two open the ready message, which shows its recipients before anything is sent. */
-function inviteActions({ lang }: Visit, { id }: TerritoryEvent): PageAction[] {
+function inviteActions({ lang }: Visit, { id, membersOnly }: TerritoryEvent): PageAction[] {
   const w = inLang(inviteeWords, lang);
   const toAll = (list: string): string =>
     `${mailPath(list)}?selection=tout&act=${invitationAct}&${eventParameter}=${id}`;
   return [
-    { path: toAll('/territoire/acteurs'), label: w.inviteAll, main: true },
-    { path: toAll('/territoire/adherents'), label: w.inviteMembers },
+    !membersOnly && { path: toAll('/territoire/acteurs'), label: w.inviteAll, main: true },
+    { path: toAll('/territoire/adherents'), label: w.inviteMembers, main: membersOnly },
     { path: '/territoire/acteurs', label: w.chooseInTable },
   ];
 }

@@ -102,3 +102,15 @@ function readSchedule(before: EventValues | null, sent: Changes<EventFormValues>
   );
   return { values: {}, faults: placed };
 }
+
+/** An empty tick box sends nothing. So does a program written before these two existed, which must not clear them. */
+export function withoutUntickedOptions({
+  values,
+  faults,
+}: Changes<EventFormValues>): Changes<EventFormValues> {
+  const { membersOnly, sendsReminder, ...released } = values;
+  return {
+    values: { ...released, ...(membersOnly && { membersOnly }), ...(sendsReminder && { sendsReminder }) },
+    faults,
+  };
+}

@@ -13,8 +13,8 @@ export const editWords = {
     en: 'Create an event to list it in the public calendar and take registrations.',
   },
   savedAsDraft: {
-    fr: 'L’événement reste un brouillon jusqu’à sa publication.',
-    en: 'The event stays a draft until you publish it.',
+    fr: 'L’événement reste un brouillon jusqu’à sa publication. Une fois enregistré, vous pouvez y ajouter une image et vos questions.',
+    en: 'The event stays a draft until you publish it. Once it is saved, you can add a picture and your own questions.',
   },
   willBeTold: {
     fr: 'Les inscrits sont prévenus par courriel d’un changement de date ou de lieu.',
@@ -39,6 +39,10 @@ export const editWords = {
         'The event stays in the calendar, marked as cancelled. People registered or waiting are told by e-mail.',
       delete: 'The event will be permanently deleted.',
     },
+  },
+  noteToGuests: {
+    fr: 'Les invités que vous prévenez le reçoivent aussi.',
+    en: 'Guests whom you tell get it too.',
   },
   note: { fr: 'Message aux inscrits', en: 'Message to attendees' },
 } as const;

@@ -111,6 +111,8 @@ export async function* eventFiles(visit: Visit): AsyncGenerator<ZipEntry> {
       path: ['evenements', `${name}.xlsx`],
       content: (await exportList(visit, await registrationList(visit, event), 'xlsx')).body,
     };
+    if (event.picture)
+      yield { path: ['evenements', `${name}.jpg`], content: await visit.ctx.files.get(event.picture.sha256) };
     const invitees = await inviteeList(visit, event);
     if (invitees.rows.length > 0)
       yield {

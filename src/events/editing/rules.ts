@@ -4,7 +4,7 @@ import { isWebAddress } from '#kit/formats/markdown.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import type { EventValues } from '../core/fields.rules.ts';
 import { eventFields } from '../core/fields.rules.ts';
-import type { TerritoryEvent } from '../core/rules.ts';
+import { publicPlace, type TerritoryEvent } from '../core/rules.ts';
 import { endOf } from '../core/schedule.rules.ts';
 
 export const stateMeanings = { draft: 'waiting', published: 'good', cancelled: 'failed' } as const;
@@ -42,4 +42,15 @@ export function changedEvent(
 export function hasMoved(before: EventValues, after: EventValues): boolean {
   const key = ({ startsAt, endsAt, place }: EventValues): string => JSON.stringify([startsAt, endsAt, place]);
   return key(before) !== key(after);
+}
+
+/** Guests were not given the joining link. */
+export function hasMovedPublicly(before: EventValues, after: EventValues): boolean {
+  const shown = (event: EventValues): EventValues => ({ ...event, place: publicPlace(event, 'fr') });
+  return hasMoved(shown(before), shown(after));
+}
+
+/** Whether the step calls off or restores what guests were invited to. */
+export function concernsGuests(step: Step, { state }: TerritoryEvent): boolean {
+  return state === (step === 'publish' ? 'cancelled' : 'published');
 }

@@ -1,11 +1,11 @@
-import { addressIn, type Lang } from '#kit/base/i18n.ts';
+import type { Lang } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
-import { scopedPath } from '#kit/context/scope.ts';
 import { found } from '#kit/http/stop.ts';
 import type { InvitedEvent } from '#people/public.ts';
 import { newLink, storeLinks } from '#people/writes.ts';
 import { lockEvent } from '../core/queries.ts';
 import { publicEventPath } from '../core/rules.ts';
+import { urlOf } from '../registrations/mail.rules.ts';
 import type { Sender } from '../registrations/seats.actions.ts';
 import { eventInvitationLinkKind } from './link-kind.rules.ts';
 
@@ -23,11 +23,13 @@ export function invitationLinks(
     links.set(address, link);
     return link;
   };
-  const urlOf = (path: string, lang: Lang): string =>
-    site.publicUrl + addressIn(lang, scopedPath('territory', ctx.territory, path));
+  const languages = new Map<string, Lang>();
   return {
-    publicUrl: (lang) => urlOf(publicEventPath({ id: eventId }), lang),
-    personalUrl: (address, lang) => urlOf(`/agenda/invitation/${linkOf(address).secret}`, lang),
+    publicUrl: (lang) => urlOf({ ctx, site }, publicEventPath({ id: eventId }), lang),
+    personalUrl: (address, lang) => {
+      languages.set(address, lang);
+      return urlOf({ ctx, site }, `/agenda/invitation/${linkOf(address).secret}`, lang);
+    },
     record: async (tx, guests) => {
       found(await lockEvent({ db: tx, territory: ctx.territory }, eventId));
       // An address on several rows may get several messages, all with the same link.
@@ -37,6 +39,7 @@ export function invitationLinks(
         [...distinct.values()].map(({ messageId, ...guest }) => ({
           ...guest,
           link: linkOf(guest.email),
+          lang: languages.get(guest.email) ?? null,
           id: newId(at),
           event_id: eventId,
           message_id: messageId,

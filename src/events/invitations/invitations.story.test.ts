@@ -23,7 +23,8 @@ import { territoryLead } from '../../../test/harness/territories.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
 import { agendaWords } from '../agenda/messages.ts';
 import { editWords } from '../editing/messages.ts';
-import { inviteeWords } from './messages.ts';
+import { stepPaths } from '../editing/rules.ts';
+import { guestMailWords, inviteeWords } from './messages.ts';
 
 const address = (name: string) => `${name}@exemple.invalid`;
 
@@ -129,4 +130,72 @@ onPeople('the team reads what it sent, without personal links, until it is erase
   world.at('2028-06-01T09:00:00Z');
   await eraseExpiredMail(world.ctx);
   assert.deepEqual(await tablesWith(world, 'zqlater'), []);
+});
+
+async function teamWithGuests(world: World) {
+  const { lead, id, guests } = await teamWithEvent(world);
+  await deliver(world);
+  await lead.send((await lead.follow(await lead.get(guests), inviteeWords.inviteAll)).form(w.send), {});
+  const base = `/territoire/evenements/${id}`;
+  const take = async (step: keyof typeof stepPaths) =>
+    lead.send((await lead.get(`${base}/${stepPaths[step]}`)).form(editWords.steps.fr[step]), {});
+  /** Delivers the outbox, which must hold this notice for these people and nothing else. */
+  const expectMail = async (kind: keyof typeof guestMailWords, names: string[]) => {
+    const sent = await deliver(world);
+    assert.deepEqual(
+      sent.map((one) => `${one.to} ${one.subject}`).sort(),
+      names.map((name) => `${address(name)} ${guestMailWords[kind].fr[0]} – Café des start-up`),
+    );
+    return sent;
+  };
+  return { lead, id, guests, edit: `${base}/modifier`, take, expectMail };
+}
+
+onPeople('guests are told of a move, a cancellation and a deletion, once each', async (world) => {
+  const { lead, id, edit, take, expectMail } = await teamWithGuests(world);
+  await deliver(world);
+  await sqlOn(world, 'insert into people.unsubscription values ($1, now())', [mailboxHash(address('ines'))]);
+  const own = await world.visitor().post(`/agenda/${id}`, { name: 'Léo', email: address('leo') });
+  await deliver(world);
+  await saveForm(lead, edit, { day: '07/12/2026' });
+  await saveForm(lead, edit, { day: '08/12/2026' });
+  const notice = (await expectMail('moved', ['leo', 'zoe'])).find((one) => one.to === address('zoe'));
+  assert.match(notice.text, /8 décembre/);
+  (await world.visitor().get(/\/agenda\/invitation\/[\w-]+/.exec(notice.text)[0])).form(agendaWords.register);
+  // A released post lacks the box.
+  await lead.post(edit, { day: '09/12/2026' });
+  await expectMail('moved', ['leo']);
+  await take('cancel');
+  await expectMail('cancelled', ['leo', 'zoe']);
+  await take('publish');
+  await expectMail('restored', ['leo', 'zoe']);
+  await world.visitor().post(own.path, {});
+  await deliver(world);
+  await take('delete');
+  await expectMail('cancelled', ['zoe']);
+});
+
+onPeople('a waiting invitation is replaced when its event moves', async (world) => {
+  const { lead, edit, expectMail } = await teamWithGuests(world);
+  await saveForm(lead, edit, { day: '08/12/2026' });
+  for (const mail of await expectMail('invited', ['ines', 'leo', 'zoe']))
+    assert.match(mail.text, /8 décembre/);
+});
+
+onPeople('neither an invitation nor a confirmation leaves for a cancelled event', async (world) => {
+  const { lead, id, guests, take, expectMail } = await teamWithGuests(world);
+  await world.visitor().post(`/agenda/${id}`, { name: 'Ana', email: address('ana') });
+  await take('cancel');
+  await expectMail('cancelled', ['ana']);
+  (await lead.get(guests)).shows(inviteeWords.empty);
+});
+
+onPeople('an invitation admits somebody who is no member', async (world) => {
+  const { lead, edit } = await teamWithGuests(world);
+  await saveForm(lead, edit, { membersOnly: 'yes' });
+  const mail = (await deliver(world)).find((one) => one.to === address('zoe'));
+  const link = /\/agenda\/invitation\/[\w-]+/.exec(mail.text)[0];
+  await world.visitor().post(link, { name: 'Zoé' });
+  assert.equal((await world.visitor().post(link, { name: 'Un collègue' })).status, 422);
+  assert.equal((await storedRow(world, 'events.registration')).name, 'Zoé');
 });

@@ -1,7 +1,9 @@
 // The events that a message to a selection can invite to.
+
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { MailText } from '#kit/base/mail-text.ts';
 import { hasArea } from '#kit/context/areas.ts';
+import { mailAbout } from '#kit/context/mail-topic.ts';
 import { Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { MergeField } from '#kit/lists/list.ts';
@@ -16,6 +18,7 @@ import { invitationLinks } from './actions.ts';
 import { eventFieldNames, readyMessage } from './messages.ts';
 import { readInvitees } from './queries.ts';
 import { inviteesPath, takesInvitations } from './rules.ts';
+import { invitationTopic } from './waiting-mail.queries.ts';
 
 function requireEvents(visit: Visit): void {
   requireTeam(visit);
@@ -68,6 +71,7 @@ export const invitedEvents: EventSource = {
       ...offerOf(event, lang),
       ...invitationLinks(visit, id),
       isOpen: takesInvitations(event, ctx.now()),
+      about: mailAbout(invitationTopic, id),
       guestsPath: inviteesPath(event),
       text: readyText(event, lang),
       otherText: readyText(event, lang === 'fr' ? 'en' : 'fr'),

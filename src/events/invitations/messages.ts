@@ -60,3 +60,48 @@ export const readyMessage = {
   },
   closing: { fr: 'À bientôt,', en: 'We hope to see you there.' },
 } as const;
+
+/** To a guest who has not answered: each mail's subject, before the event's title, and its first sentence. */
+export const guestMailWords = {
+  invited: {
+    fr: ['Invitation', 'Nous avons le plaisir de vous inviter à cet événement.'],
+    en: ['Invitation', 'We are pleased to invite you to this event.'],
+  },
+  moved: {
+    fr: [
+      'Changement de date ou de lieu',
+      'La date ou le lieu de cet événement a changé depuis notre invitation.',
+    ],
+    en: ['Change of date or place', 'The date or place of this event has changed since we invited you.'],
+  },
+  cancelled: {
+    fr: ['Événement annulé', 'L’événement pour lequel vous avez reçu une invitation est annulé.'],
+    en: ['Event cancelled', 'The event that we invited you to is cancelled.'],
+  },
+  restored: {
+    fr: ['Événement maintenu', 'Cet événement aura finalement lieu. Votre invitation reste valable.'],
+    en: ['Event going ahead', 'This event will take place after all. Your invitation still stands.'],
+  },
+} as const;
+
+export const guestLinkSentence = {
+  fr: 'Pour voir votre invitation, ouvrez ce lien personnel :',
+  en: 'To view your invitation, open this personal link:',
+} as const;
+
+export const guestWords = {
+  tell: {
+    fr: (count: number) => `Prévenir les invités sans réponse (${count})`,
+    en: (count: number) => `Tell guests who have not answered (${count})`,
+  },
+  replaced: {
+    fr: (count: number) =>
+      `Invitations pas encore parties : ${count}. Si la date ou le lieu change, une invitation standard à jour les remplace.`,
+    en: (count: number) =>
+      `Invitations not sent yet: ${count}. If the date or place changes, an up-to-date standard invitation replaces them.`,
+  },
+  dropped: {
+    fr: (count: number) => `Invitations pas encore parties : ${count}. Elles ne seront pas envoyées.`,
+    en: (count: number) => `Invitations not sent yet: ${count}. They will not be sent.`,
+  },
+} as const;

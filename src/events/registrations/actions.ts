@@ -7,20 +7,26 @@ import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Tx } from '#kit/db/database.ts';
-import { applyChanges, type Changes, type FaultAt } from '#kit/fields/record.ts';
+import { applyChanges, type Changes, type FaultAt, type ValuesOf } from '#kit/fields/record.ts';
+import { updateRow } from '#kit/fields/sql.ts';
 import type { FormRefusal } from '#kit/forms/faults.ts';
 import type { Gate } from '#kit/http/route.ts';
-import { everybody, those } from '#kit/http/route-line.ts';
+import { everybody, signedIn, those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import { forgetChoices } from '#kit/imports/memory.ts';
 import type { ImportResult, ImportWrite } from '#kit/imports/spec.ts';
 import { contactRetentionYears, undoDays } from '#people/public.ts';
-import { countMailboxRequest, revokeLinksWhere } from '#people/writes.ts';
+import { addMessage, countMailboxRequest, revokeLinksWhere } from '#people/writes.ts';
 import { eventPermissions } from '../core/permissions.ts';
 import { lockEvent } from '../core/queries.ts';
-import { givesSeats, type TerritoryEvent } from '../core/rules.ts';
-import { type EnteredRegistration, registrationFields } from './fields.rules.ts';
+import { givesSeats, publicEventPath, type TerritoryEvent } from '../core/rules.ts';
+import { storeAnswers } from '../questions/actions.ts';
+import type { Answered } from '../questions/rules.ts';
+import { type EnteredRegistration, linkHolderFields, registrationFields } from './fields.rules.ts';
 import { registrationLinkKind } from './link-kind.rules.ts';
+import { eventMail, urlOf } from './mail.rules.ts';
+import { admits } from './members.queries.ts';
+import { mailWords } from './messages.ts';
 import { readRegistrations } from './queries.ts';
 import {
   enteredValues,
@@ -32,7 +38,7 @@ import {
 } from './rules.ts';
 import { addLinks, fillSeats, type Locked, type Sender, store, tell } from './seats.actions.ts';
 
-type Refusal = 'ALREADY_REGISTERED' | 'REGISTRATION_CLOSED' | 'LIST_FULL';
+type Refusal = 'ALREADY_REGISTERED' | 'REGISTRATION_CLOSED' | 'LIST_FULL' | 'MEMBERS_ONLY';
 type Done<Value, Other = never> = Promise<Result<Value, Refusal | Other | Repeated>>;
 
 interface MailboxBusy {
@@ -64,13 +70,32 @@ async function confirm(locked: Locked, id: string): Promise<void> {
   if (row && row.state !== 'removed') await tell(locked, [row], row.state);
 }
 
+async function addLink({ ctx, tx }: Pick<Locked, 'ctx' | 'tx'>, id: string): Promise<string> {
+  return present((await addLinks(tx, [id], ctx.now()))[0], 'a link was added');
+}
+
+interface RegistrationRequest {
+  readonly eventId: string;
+  readonly answered: Answered | null;
+  /** It comes from an invitation's link, which admits somebody who is no member. */
+  readonly isInvited?: boolean;
+  /** Its author is signed in with this address, so the page may say why it is refused. */
+  readonly ownsAddress?: boolean;
+}
+
+interface Target {
+  readonly eventId: string;
+  readonly id: string;
+  readonly answered?: Answered | null;
+}
+
 /**
- * A visitor's registration. With a mail server the link goes by mail only, again for an address that is already registered, so
- * the page tells nobody who is coming. Without one, this answers the link's path.
+ * A visitor's registration. With a mail server the outcome goes by mail only, so the page tells nobody who is coming or who
+ * is a member. Without one, this answers the link's path.
  */
 export function register(
   sender: Sender,
-  eventId: string,
+  { eventId, answered, isInvited, ownsAddress }: RegistrationRequest,
   person: Pick<RegistrationValues, 'name' | 'organisation' | 'lang'> & { readonly email: string },
   once: string,
 ): Done<string | null, MailboxBusy> {
@@ -86,13 +111,67 @@ export function register(
       const limit = { form: `event/${eventId}`, max: 4 };
       const retryAt = await countMailboxRequest(tx, person.email, ctx.now(), limit);
       if (retryAt) return refuse({ code: 'MAILBOX_BUSY', retryAt } as const);
-      const same = site.mail === 'smtp' && held.find((row) => isActive(row) && row.email === person.email);
-      const id = same ? same.id : newId(ctx.now());
-      if (!same) await store(locked, [{ ...person, id, state: 'waiting', attended: false }]);
+      const answersByMail = site.mail === 'smtp';
+      const same = held.find((row) => isActive(row) && row.email === person.email);
+      if (same && answersByMail) {
+        await tell(locked, [same], same.state === 'waiting' ? 'alreadyWaiting' : 'alreadyRegistered');
+        return ok(null);
+      }
+      const reader = { db: tx, territory: ctx.territory };
+      if (!same && !isInvited && !(await admits(reader, event, person.email, ctx.now()))) {
+        if (!answersByMail || ownsAddress) return refuse('MEMBERS_ONLY');
+        const closing = urlOf(locked, publicEventPath(event), person.lang);
+        await addMessage(
+          tx,
+          eventMail(locked, person, mailWords.notMember[person.lang], { closing }),
+          ctx.now(),
+        );
+        return ok(null);
+      }
+      const id = newId(ctx.now());
+      await store(locked, [{ ...person, id, state: 'waiting', attended: false }]);
+      await storeAnswers(tx, id, answered);
       await confirm(locked, id);
-      return ok(
-        site.mail === 'smtp' ? null : present((await addLinks(tx, [id], ctx.now()))[0], 'a link was added'),
-      );
+      return ok(answersByMail ? null : await addLink(locked, id));
+    },
+  );
+}
+
+/** A new personal link, for the account that has this registration's address. Answers its path. */
+export function openRegistration(
+  { ctx }: Sender,
+  eventId: string,
+  id: string,
+): Promise<Result<string, never>> {
+  return runAction<string, never>(ctx, {
+    allowed: signedIn(),
+    once: null,
+    events: { event: 'registration.opened', subject: 'events/registrations' },
+    work: async (tx) => {
+      found(await lockEvent({ db: tx, territory: ctx.territory }, eventId));
+      return ok(await addLink({ ctx, tx }, id));
+    },
+  });
+}
+
+/** For the holder of a personal link. */
+export function correctRegistration(
+  sender: Sender,
+  { eventId, id, answered = null }: Target,
+  changes: Changes<ValuesOf<typeof linkHolderFields>>,
+  once: string,
+): Done<null, FaultAt> {
+  return change<null, FaultAt>(
+    sender,
+    { eventId, allowed: everybody(), name: 'registration.saved', once },
+    async ({ tx }, held) => {
+      const row = held.find((one) => one.id === id);
+      if (!row?.name || !isActive(row) || row.attended) return refuse('REGISTRATION_CLOSED');
+      const person = applyChanges(linkHolderFields, enteredValues(row), changes);
+      if (!person.ok) return person;
+      await updateRow(tx, 'events.registration', id, person.value);
+      await storeAnswers(tx, id, answered);
+      return ok(null);
     },
   );
 }
@@ -115,7 +194,7 @@ export function cancelRegistration(sender: Sender, eventId: string, id: string):
 /** The team adds one, or corrects the one with this id. The person is told of a new state or address, unless they have come already. */
 export function saveRegistration(
   sender: Sender,
-  { eventId, id, lang }: { readonly eventId: string; readonly id: string; readonly lang: Lang },
+  { eventId, id, lang, answered = null }: Target & { readonly lang: Lang },
   changes: Changes<EnteredRegistration>,
   once: string,
 ): Done<null, FaultAt> {
@@ -128,7 +207,7 @@ export function saveRegistration(
       if (!changed.ok) return changed;
       const { name, email, organisation, state } = changed.value;
       const attended = state === 'registered' && changed.value.attended;
-      const row = { ...changed.value, id, attended, lang: before?.lang ?? lang };
+      const row = { ...changed.value, id, attended, lang };
       // The links went to a wrong address.
       if (before?.email && before.email !== email)
         await revokeLinksWhere(
@@ -137,10 +216,11 @@ export function saveRegistration(
           sql`registration_id = ${id}`,
           locked.ctx.now(),
         );
-      await sql`update events.registration set name = ${name}, email = ${email}, organisation = ${organisation} where id = ${id}`.execute(
-        locked.tx,
-      );
+      await updateRow(locked.tx, 'events.registration', id, { name, email, organisation, lang });
       await store(locked, [row]);
+      await storeAnswers(locked.tx, id, answered);
+      // As after an import, no seat is given to somebody who would not be told.
+      if (sender.isSilent) return ok(null);
       const isNews = !row.attended && (before?.state !== row.state || before.email !== email);
       await (isNews ? confirm(locked, id) : fillSeats(locked));
       return ok(null);
@@ -239,7 +319,8 @@ export async function eraseExpiredRegistrations(ctx: Ctx): Promise<void> {
         await sql`delete from events.registration where state = 'removed' and ${endedBefore(0, undoDays)} returning id`.execute(
           tx,
         );
-      const cleared = await sql`update events.registration set name = null, email = null, organisation = null
+      const cleared = await sql`update events.registration
+        set name = null, email = null, organisation = null, answers = null, answers_version = null
         where coalesce(name, email, organisation) is not null and ${endedBefore(contactRetentionYears, 0)} returning id`.execute(
         tx,
       );

@@ -1,6 +1,7 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 import { eraseExpiredRegistrations } from './actions.ts';
 import { registrationLinkKind } from './link-kind.rules.ts';
+import { registrationTopic } from './waiting-mail.queries.ts';
 
 export const registrationsData: DataDeclaration = {
   download: 'evenements/',
@@ -19,11 +20,18 @@ export const registrationsData: DataDeclaration = {
     },
     'events.registration': {
       plain: 'state lang change_id earlier imported',
-      personal: 'name organisation',
-      people: { email: { kind: 'contact', erase: { clear: 'name email organisation' }, exported: 'rows' } },
+      personal: 'name organisation answers',
+      people: {
+        email: {
+          kind: 'contact',
+          erase: { clear: 'name email organisation answers answers_version' },
+          exported: 'rows',
+        },
+      },
       address: { email: 'email', name: 'name' },
     },
   },
   retention: [{ name: 'registrations', run: (ctx) => eraseExpiredRegistrations(ctx) }],
+  mail: [registrationTopic],
   links: [registrationLinkKind],
 };

@@ -23,6 +23,9 @@ export const visitorFields = declareFields({
   organisation: { ...organisation, question: { autocomplete: 'organization' } },
 });
 
+/** A personal link stands for its address. */
+export const linkHolderFields = { name: visitorFields.name, organisation: visitorFields.organisation };
+
 /** Somebody whom the team enters. */
 export const personFields = declareFields({
   name: { ...name, question: { autocomplete: 'off' } },

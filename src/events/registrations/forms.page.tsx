@@ -11,6 +11,7 @@ import { selectedRows, withSelection } from '#kit/lists/rows.ts';
 import { ownEvent } from '../core/access.page.ts';
 import { eventWords } from '../core/messages.ts';
 import { registrationsPath } from '../core/rules.ts';
+import { answersField, openAnswering } from '../questions/answering.component.ts';
 import { changeRegistrations, saveRegistration } from './actions.ts';
 import { registrationFields } from './fields.rules.ts';
 import { personName, registrationList } from './list.page.tsx';
@@ -27,29 +28,42 @@ import {
 
 /** …/inscrits/nouvelle and …/inscrits/:registration */
 export const registrationForm: ActScreens = fieldScreens({
-  fields: ({ lang, site }) =>
-    ask.record(registrationFields, {
-      state: { hint: (site.mail === 'none' ? eventWords.noMail : registrationWords.stateHint)[lang] },
-    }),
-  load: async (visit) => {
+  load: async (visit: Visit) => {
     const [event, id] = [await ownEvent(visit), visit.params['registration']];
     const held = id === undefined ? null : await readRegistrations(visit.ctx, event.id);
-    return { event, row: held && found(held.find((one) => one.id === id && one.state !== 'removed')) };
+    const row = held && found(held.find((one) => one.id === id && one.state !== 'removed'));
+    return { event, row, answering: await openAnswering(visit, event.id, { id, isTeam: true }) };
   },
-  page: ({ lang }, { event, row }) => {
+  revise: ({ answering }) => answering.filling.revision,
+  fields: ({ lang, site }, { answering }) => ({
+    person: ask.record(registrationFields, {
+      state: { hint: (site.mail === 'none' ? eventWords.noMail : registrationWords.stateHint)[lang] },
+    }),
+    answered: answersField(answering),
+    // A program that does not know of the questions leaves the answers as they are.
+    questionsAsked: ask.hidden(),
+  }),
+  page: ({ lang }, { event, row, answering }) => {
     const w = inLang(registrationWords, lang);
     return {
       title: row ? w.edit : w.add,
       crumbs: [{ path: registrationsPath(event), label: event.title }],
-      values: { state: 'registered' as const },
-      saved: row && enteredValues(row),
+      values: { person: { state: 'registered' as const } },
+      hidden: { questionsAsked: 'yes' },
+      saved: row && { person: enteredValues(row), answered: answering.stored },
       button: eventWords.save[lang],
     };
   },
   mails: (visit, loaded) => toRegistrant(visit, loaded),
-  act: (visit, { event, row }, { values: changes, once }) => {
+  act: (visit, { event, row }, { values, once }) => {
     const id = row?.id ?? newId(visit.ctx.now());
-    return saveRegistration(visit, { eventId: event.id, id, lang: visit.lang }, changes, once);
+    const answered = row && !values.questionsAsked ? null : values.answered;
+    return saveRegistration(
+      visit,
+      { eventId: event.id, id, lang: row?.lang ?? visit.lang, answered },
+      values.person,
+      once,
+    );
   },
   refusals: registrationRefusals,
   faultFields: { ALREADY_REGISTERED: 'email' },

@@ -9,6 +9,7 @@ import type { NoticeProps } from '#kit/ui/notice.tsx';
 import { ownEvent } from '../core/access.page.ts';
 import { eventWords } from '../core/messages.ts';
 import { registrationsPath, type TerritoryEvent } from '../core/rules.ts';
+import { questionColumns } from '../questions/columns.component.ts';
 import { undoChange } from './actions.ts';
 import { registrationExportNames } from './export-names.rules.ts';
 import { toWaitingList } from './mailed.component.ts';
@@ -21,7 +22,9 @@ export function personName({ name }: Registration, lang: Lang): string {
 }
 
 export async function registrationList(visit: Visit, event: TerritoryEvent): Promise<List<Registration>> {
-  return listOf(visit, event, await readRegistrations(visit.ctx, event.id));
+  const held = await readRegistrations(visit.ctx, event.id);
+  const list = listOf(visit, event, held);
+  return { ...list, columns: [...list.columns, ...(await questionColumns(visit, event.id, held))] };
 }
 
 export function listOf(

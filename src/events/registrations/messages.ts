@@ -83,6 +83,46 @@ export const mailWords = {
     fr: ['Inscription annulée', 'Votre inscription est annulée.'],
     en: ['Registration cancelled', 'Your registration is cancelled.'],
   },
+  alreadyRegistered: {
+    fr: [
+      'Adresse déjà inscrite',
+      'Cette adresse avait déjà une inscription à cet événement : personne n’a été ajouté, et rien n’a été modifié. Pour inscrire une autre personne, utilisez sa propre adresse. La première inscription reste confirmée.',
+    ],
+    en: [
+      'Address already registered',
+      'This address already had a registration for this event: nobody was added, and nothing was changed. To register somebody else, use their own address. The first registration is still confirmed.',
+    ],
+  },
+  alreadyWaiting: {
+    fr: [
+      'Adresse déjà en liste d’attente',
+      'Cette adresse était déjà sur la liste d’attente, et y garde son rang : personne n’a été ajouté. Pour inscrire une autre personne, utilisez sa propre adresse.',
+    ],
+    en: [
+      'Address already on the waiting list',
+      'This address was already on the waiting list, and keeps its position: nobody was added. To register somebody else, use their own address.',
+    ],
+  },
+  notMember: {
+    fr: [
+      'Inscription non enregistrée',
+      'Cet événement est réservé aux adhérents, et nous ne connaissons pas cette adresse comme celle d’un adhérent. Votre inscription n’est pas enregistrée. Réessayez avec l’adresse donnée lors de l’adhésion, ou répondez à ce message pour adhérer ou signaler une erreur.',
+    ],
+    en: [
+      'You are not registered',
+      'This event is for members only, and we do not know this address as a member’s. You are not registered. Try again with the address given for the membership, or reply to this message to join or to report a mistake.',
+    ],
+  },
+  reminder: {
+    fr: [
+      'Rappel',
+      'Nous vous attendons à cet événement. En cas d’empêchement, merci de libérer votre place.',
+    ],
+    en: [
+      'Reminder',
+      'We look forward to seeing you at this event. If you cannot come, please cancel your place.',
+    ],
+  },
   eventMoved: {
     fr: ['Changement de date ou de lieu', 'La date ou le lieu de cet événement a changé.'],
     en: ['Change of date or place', 'The date or place of this event has changed.'],
@@ -102,7 +142,16 @@ export const linkSentence = {
   en: 'To view or cancel your registration, open this personal link. Do not forward it.',
 } as const;
 
+export const ticketSentence = {
+  fr: 'Vous y trouverez le QR code à présenter à l’entrée.',
+  en: 'It has the QR code to show at the door.',
+} as const;
+
 export const registrationRefusals = {
+  MEMBERS_ONLY: {
+    fr: 'Cet événement est réservé aux adhérents. Saisissez l’adresse donnée lors de l’adhésion, ou contactez l’organisateur.',
+    en: 'This event is for members only. Enter the address given for the membership, or contact the organiser.',
+  },
   ALREADY_REGISTERED: {
     fr: 'Cette adresse est déjà inscrite à cet événement.',
     en: 'This address is already registered for this event.',

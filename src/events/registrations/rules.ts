@@ -1,5 +1,6 @@
 import type { Lang } from '#kit/base/i18n.ts';
 import type { Person } from '#kit/imports/person-columns.ts';
+import type { TerritoryEvent } from '../core/rules.ts';
 import type { EnteredRegistration } from './fields.rules.ts';
 
 /** Bounds what a flood on the public form can store. */
@@ -38,6 +39,11 @@ export function enteredValues(row: RegistrationValues): EnteredRegistration {
 
 export function isActive({ state }: RegistrationValues): boolean {
   return state === 'registered' || state === 'waiting';
+}
+
+/** Whether there is a QR code to show at the door. */
+export function hasTicket(event: TerritoryEvent, { state }: RegistrationValues): boolean {
+  return state === 'registered' && event.state === 'published' && event.venue !== 'online';
 }
 
 /** Somebody who came has a seat, even in a full room. */

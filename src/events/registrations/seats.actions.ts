@@ -1,23 +1,22 @@
 // The steps that actions on an event share. They run in the caller's transaction, under the event's lock.
 
 import { sql } from 'kysely';
-import { addressIn } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { scopedPath } from '#kit/context/scope.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { rowsAsJson } from '#kit/db/parameters.ts';
 import type { SiteFrame } from '#kit/http/visit.ts';
 import { addMessages, newLink, storeLinks } from '#people/writes.ts';
-import { givesSeats, isOver, publicPlace, type TerritoryEvent } from '../core/rules.ts';
-import { whenAndZone } from '../core/schedule.rules.ts';
+import { givesSeats, isOver, type TerritoryEvent } from '../core/rules.ts';
 import { registrationLinkKind } from './link-kind.rules.ts';
-import { linkSentence, mailWords } from './messages.ts';
+import { eventMail, urlOf } from './mail.rules.ts';
+import { linkSentence, mailWords, ticketSentence } from './messages.ts';
 import { readRegistrations } from './queries.ts';
-import { placed, promotions, type RegistrationValues } from './rules.ts';
+import { hasTicket, placed, promotions, type RegistrationValues } from './rules.ts';
+import { aboutRegistration } from './waiting-mail.queries.ts';
 
 export interface Sender {
   readonly ctx: Ctx;
-  readonly site: Pick<SiteFrame, 'publicUrl' | 'mail' | 'identity'>;
+  readonly site: Pick<SiteFrame, 'publicUrl' | 'mail'> & { readonly identity: { readonly name: string } };
   /** Nobody is mailed. */
   readonly isSilent?: boolean;
 }
@@ -54,13 +53,14 @@ export async function addLinks(tx: Tx, ids: readonly string[], at: Date): Promis
   return rows.map(({ link }) => `/agenda/inscription/${link.secret}`);
 }
 
-/** Mails these people about an event that is public and not over. A mail repeats nothing that a stranger typed. */
+/** Mails these people about an event that is public and not over. */
 export async function tell(
-  { ctx, site, tx, event, isSilent }: Locked,
+  locked: Locked,
   rows: readonly RegistrationValues[],
   kind: keyof typeof mailWords,
   note = '',
 ): Promise<void> {
+  const { ctx, site, tx, event, isSilent } = locked;
   const reached = isSilent ? [] : rows.filter((row) => row.email !== null);
   if (reached.length === 0 || site.mail === 'none' || event.state === 'draft' || isOver(event, ctx.now()))
     return;
@@ -69,26 +69,14 @@ export async function tell(
     reached.map((row) => row.id),
     ctx.now(),
   );
-  const messages = reached.map(({ email, lang, state }, index) => {
-    const [subject, sentence] = mailWords[kind][lang];
-    const link = site.publicUrl + addressIn(lang, scopedPath('territory', ctx.territory, links[index] ?? ''));
-    const joins = event.venue === 'online' && event.state === 'published' && state === 'registered';
-    const facts = [event.title, whenAndZone(event, lang), publicPlace(event, lang), joins && event.place];
-    const paragraphs = [
-      sentence,
-      note,
-      facts.filter(Boolean).join('\n'),
-      `${linkSentence[lang]}\n${link}`,
-      site.identity.name,
-    ];
+  const messages = reached.map((row, index) => {
+    const { lang } = row;
+    const lines = [linkSentence[lang], urlOf(locked, links[index] ?? '', lang)];
+    if (hasTicket(event, row)) lines.push(ticketSentence[lang]);
+    const details = { note, closing: lines.join('\n'), hasSeat: row.state === 'registered' };
     return {
-      recipient: email ?? '',
-      lang,
-      // One registrant's cancellation promotes another, who must not get their address.
-      from: { role: 'territory_lead', organisationId: ctx.territory?.id } as const,
-      subject: `${subject} – ${event.title}`,
-      body: paragraphs.filter(Boolean).join('\n\n'),
-      confidential: true,
+      ...eventMail(locked, { email: row.email ?? '', lang }, mailWords[kind][lang], details),
+      about: aboutRegistration(kind, event, row),
       keepsText: true,
       at: ctx.now(),
     };

@@ -1,6 +1,6 @@
 // When a call closes, whatever its kind. See docs/reference/calls.md.
 import type { Lang } from '#kit/base/i18n.ts';
-import { momentOf } from '#kit/dates/calendar.ts';
+import { isPlainDate, momentOf } from '#kit/dates/calendar.ts';
 import { civilDay, timeZoneName } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 
@@ -34,10 +34,11 @@ export function isMovedToPast(was: Closing, now: Closing, at: Date): boolean {
   return isMoved && hasClosed(now, at);
 }
 
-/** « 30 novembre 2026 à 12:00 (heure de Paris) », or the day alone. */
+/** « 30 novembre 2026 à 12:00 (heure de Paris) ». Without an hour, the last minute of the day. */
 export function closingText({ closesOn, closesAt }: Closing, lang: Lang): string {
   const day = formatPartialDate(closesOn, lang);
-  return closesAt ? `${day} ${lang === 'fr' ? 'à' : 'at'} ${closesAt} (${timeZoneName(lang)})` : day;
+  if (closesOn === null || !isPlainDate(closesOn)) return day;
+  return `${day} ${lang === 'fr' ? 'à' : 'at'} ${closesAt || '23:59'} (${timeZoneName(lang)})`;
 }
 
 export const closingWords = {

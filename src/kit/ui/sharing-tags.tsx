@@ -7,18 +7,33 @@ import { previewSize } from './preview-image.ts';
 
 const locales = { fr: 'fr_FR', en: 'en_GB' } as const;
 
+export interface SharedImage {
+  readonly url: string;
+  readonly type: string;
+  readonly width: number;
+  readonly height: number;
+  readonly alt: string;
+}
+
+function siteImage({ site, path, href }: Visit): SharedImage | null {
+  if (!site.previewPath) return null;
+  const page = encodeURIComponent(path).replaceAll('%2F', '/');
+  const url = `${site.publicUrl}${href(site.previewPath)}?page=${page}`;
+  return { url, type: 'image/png', ...previewSize, alt: site.identity.name };
+}
+
 interface Props {
   readonly visit: Visit;
   readonly title: string;
   readonly description: string | undefined;
+  readonly image?: SharedImage | null | undefined;
 }
 
 /** What search engines and link previews read in a page's head. */
-export function SharingTags({ visit, title, description }: Props): VNode {
+export function SharingTags({ visit, title, description, image: own }: Props): VNode {
   const { site, lang } = visit;
   const url = canonicalUrl(visit, lang);
-  const page = encodeURIComponent(visit.path).replaceAll('%2F', '/');
-  const image = site.previewPath && `${site.publicUrl}${visit.href(site.previewPath)}?page=${page}`;
+  const image = own ?? siteImage(visit);
   return (
     <>
       <link rel="canonical" href={url} />
@@ -42,11 +57,11 @@ export function SharingTags({ visit, title, description }: Props): VNode {
       <meta property="og:locale" content={locales[lang]} />
       {image && (
         <>
-          <meta property="og:image" content={image} />
-          <meta property="og:image:type" content="image/png" />
-          <meta property="og:image:width" content={String(previewSize.width)} />
-          <meta property="og:image:height" content={String(previewSize.height)} />
-          <meta property="og:image:alt" content={site.identity.name} />
+          <meta property="og:image" content={image.url} />
+          <meta property="og:image:type" content={image.type} />
+          <meta property="og:image:width" content={String(image.width)} />
+          <meta property="og:image:height" content={String(image.height)} />
+          <meta property="og:image:alt" content={image.alt} />
           <meta name="twitter:card" content="summary_large_image" />
         </>
       )}

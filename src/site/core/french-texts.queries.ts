@@ -65,6 +65,11 @@ export const textGroups: readonly TextGroup[] = [
     dependsOn: ['events', 'champions', 'outreach', 'reports'],
     tables: [
       { table: 'events.event', french: 'title description price', where: "state <> 'draft'" },
+      {
+        table: 'events.questionnaire',
+        json: 'questionnaire',
+        where: "event_id in (select id from events.event where state <> 'draft')",
+      },
       { table: 'champions.cohort', json: 'title' },
       { table: 'champions.cohort_withdrawal', french: 'reason' },
       { table: 'champions.goal', json: 'content' },

@@ -59,6 +59,18 @@ export const settingsWords = {
     fr: 'Utilisé sur tout le site pour les heures de séance et les échéances.',
     en: 'Used across the site for meeting times and deadlines.',
   },
+  zoneChange: {
+    fr: 'Si vous changez de fuseau, les événements sur la journée gardent leur date, et les appels leur jour et leur heure de clôture. Les heures des séances et de l’historique sont converties. Aucun courriel n’est envoyé.',
+    en: 'If you change the time zone, all-day events keep their dates, and calls keep their closing day and time. The times of meetings and of past actions are converted. No e-mail is sent.',
+  },
+  keepEventHours: {
+    fr: 'En changeant de fuseau, garder les heures des événements',
+    en: 'When the zone changes, keep the times of events',
+  },
+  keepEventHoursHint: {
+    fr: 'Un événement à 18:00 reste à 18:00. Sinon, son heure est convertie.',
+    en: 'An event at 18:00 stays at 18:00. Otherwise its time is converted.',
+  },
   site: { fr: 'Votre site', en: 'Your site' },
   name: { fr: 'Nom du site', en: 'Name of the site' },
   signature: { fr: 'Slogan', en: 'Tagline' },

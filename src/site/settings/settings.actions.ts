@@ -1,11 +1,13 @@
 import { readFile } from 'node:fs/promises';
+import { sql } from 'kysely';
+import { moveEventsToZone } from '#events/writes.ts';
 import { runAction } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import { slugOf } from '#kit/base/slug-of.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
-import { setTimeZone } from '#kit/dates/instant.ts';
+import { defaultTimeZone, setTimeZone } from '#kit/dates/instant.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import { mediaTypes } from '#kit/files/file-types.ts';
 import type { IncomingFile } from '#kit/files/incoming-file.ts';
@@ -23,6 +25,8 @@ import type { SiteTables } from '../core/tables.ts';
 export interface SettingsChange extends SiteSettings {
   /** What a newly run activity lacks. */
   readonly organisations: readonly NewOrganisation[];
+  /** If the zone changes, an event at 18:00 stays at 18:00. */
+  readonly keepsEventHours?: boolean;
 }
 
 type Refusal = Fault<'ZONE_TOO_EARLY' | 'ALREADY_DONE' | 'CHANGED_MEANWHILE'>;
@@ -46,7 +50,8 @@ export async function saveSettings(
     once,
     events: (events) => events,
     work: async (tx) => {
-      return ok(await storeSettings(tx, change, holder, at));
+      const moved = await moveEvents(tx, change, at);
+      return ok([...moved, ...(await storeSettings(tx, change, holder, at))]);
     },
     constraints: {
       organisation_slug_key: { field: null, code: 'CHANGED_MEANWHILE' },
@@ -54,6 +59,19 @@ export async function saveSettings(
   });
   if (done.ok) setTimeZone(change.timeZone);
   return done;
+}
+
+async function moveEvents(
+  tx: Tx,
+  { timeZone, keepsEventHours = false }: SettingsChange,
+  at: Date,
+): Promise<JournalEvent[]> {
+  const { rows } = await sql<{
+    zone: string;
+  }>`select time_zone as zone from site.settings for update`.execute(tx);
+  const zones = { from: rows[0]?.zone ?? defaultTimeZone, to: timeZone, keepsHours: keepsEventHours };
+  const ids = await moveEventsToZone(tx, zones, at);
+  return ids.map((id) => ({ event: 'event.saved', subject: `events/event/${id}` }));
 }
 
 /** Writes the settings and creates the organisations, each with a mandate for `holder`. */

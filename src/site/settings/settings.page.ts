@@ -34,6 +34,10 @@ export const settingsScreens: ActScreens = fieldScreens({
     return ask.group({
       ...activityFields(lang, missing, nextRoot && settingsWords.becomesRoot[lang](nextRoot.name)),
       timeZone: timeZoneField(lang),
+      zoneNote: ask.note(settingsWords.zoneChange),
+      keepsEventHours: ask
+        .tick(settingsWords.keepEventHours, { hint: settingsWords.keepEventHoursHint })
+        .askedIf(hasArea(state, 'events')),
     });
   },
   page: ({ lang }, { state }) => {
@@ -47,6 +51,7 @@ export const settingsScreens: ActScreens = fieldScreens({
       button: w.save,
       crumbs: [{ path: '/mon-espace', label: frameWords.workspace[lang] }],
       hidden: areasAsked,
+      values: { keepsEventHours: true },
       saved: { runs, unticked: state.unticked ?? [], timeZone: state.timeZone },
     };
   },

@@ -1,0 +1,28 @@
+import { civilDay } from '#kit/dates/instant.ts';
+import { eventsPath, type TerritoryEvent } from '../core/rules.ts';
+import { lastDayOf } from '../core/schedule.rules.ts';
+import { isActive, type Registration } from '../registrations/rules.ts';
+
+export const ticketParameter = 'billet';
+
+export function checkInPath({ id }: TerritoryEvent): string {
+  return `${eventsPath}/${id}/presences`;
+}
+
+/** What a QR code holds. It opens for the team alone, so a photograph of the code gives nobody any right. */
+export function ticketPath(event: TerritoryEvent, registrationId: string): string {
+  return `${checkInPath(event)}?${new URLSearchParams({ [ticketParameter]: registrationId })}`;
+}
+
+type TicketState = 'unknown' | 'cancelled' | 'eventCancelled' | 'used' | 'waiting' | 'otherDay' | 'valid';
+
+/** What the person at the door must know of a scanned code. */
+export function ticketState(event: TerritoryEvent, row: Registration | undefined, now: Date): TicketState {
+  if (!row) return 'unknown';
+  if (!isActive(row)) return 'cancelled';
+  if (event.state === 'cancelled') return 'eventCancelled';
+  if (row.attended) return 'used';
+  if (row.state === 'waiting') return 'waiting';
+  const today = civilDay(now);
+  return today < civilDay(event.startsAt) || today > lastDayOf(event) ? 'otherDay' : 'valid';
+}

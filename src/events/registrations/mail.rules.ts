@@ -1,0 +1,50 @@
+// The parts that all mail about an event shares. It repeats nothing that a stranger typed.
+import { addressIn, type Lang } from '#kit/base/i18n.ts';
+import type { MailText } from '#kit/base/mail-text.ts';
+import { type Scope, scopedPath } from '#kit/context/scope.ts';
+import { publicPlace, type TerritoryEvent } from '../core/rules.ts';
+import { whenAndZone } from '../core/schedule.rules.ts';
+
+interface Origin {
+  readonly ctx: { readonly territory?: Scope | undefined };
+  readonly site: { readonly publicUrl: string; readonly identity: { readonly name: string } };
+}
+
+interface EventMail extends MailText {
+  readonly recipient: string;
+  readonly lang: Lang;
+  readonly from: { readonly role: 'territory_lead'; readonly organisationId: string | undefined };
+  readonly confidential: true;
+}
+
+interface Details {
+  /** Before the event's date and place. */
+  readonly note?: string;
+  /** After them. */
+  readonly closing: string;
+  readonly hasSeat?: boolean;
+}
+
+export function urlOf({ ctx, site }: Origin, path: string, lang: Lang): string {
+  return site.publicUrl + addressIn(lang, scopedPath('territory', ctx.territory, path));
+}
+
+export function eventMail(
+  { ctx, site, event }: Origin & { readonly event: TerritoryEvent },
+  { email, lang }: { readonly email: string; readonly lang: Lang },
+  [subject, sentence]: readonly [string, string],
+  { note, closing, hasSeat }: Details,
+): EventMail {
+  const joins = event.venue === 'online' && event.state === 'published' && hasSeat;
+  const facts = [event.title, whenAndZone(event, lang), publicPlace(event, lang), joins && event.place];
+  const paragraphs = [sentence, note, facts.filter(Boolean).join('\n'), closing, site.identity.name];
+  return {
+    recipient: email,
+    lang,
+    // One registrant's cancellation promotes another, who must not get their address.
+    from: { role: 'territory_lead', organisationId: ctx.territory?.id },
+    subject: `${subject} – ${event.title}`,
+    body: paragraphs.filter(Boolean).join('\n\n'),
+    confidential: true,
+  };
+}

@@ -1,0 +1,1 @@
+export { moveEventsToZone } from './core/time-zone.writes.ts';
