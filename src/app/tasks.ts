@@ -25,6 +25,7 @@ import { needsTask } from '#register/needs/tasks.ts';
 import { claimContactsTask } from '#register/updates/tasks.ts';
 import { senderLookOf } from '#site/core/mail-look.queries.ts';
 import { siteState } from '#site/core/site.queries.ts';
+import { healthTasks } from '#site/health/tasks.ts';
 import { followedListsTask } from './api/v1/followed-lists.ts';
 import type { AppParts } from './app.ts';
 import { monthlySources } from './company-sources.ts';
@@ -65,6 +66,7 @@ export function recurringTasks(parts: TaskParts): RecurringTask[] {
     awardTerritoriesTask,
     networkTask(parts),
     ...retentionTasks(declaredRetention(parts.data ?? dataDeclarations), parts.uploadPause),
+    ...(parts.hosting ? healthTasks(parts.hosting, parts.hostingProblems) : []),
   ];
   return tasks.filter((task) => !task.needsMail || parts.smtp || parts.demo);
 }

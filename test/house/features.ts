@@ -310,6 +310,8 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'pages',
     'search',
     'sharing',
+    'backups',
+    'health',
     'guides',
     'workspace',
     'example',

@@ -199,6 +199,8 @@ const writesWithoutRequester = [
   'events/reminders/actions.ts',
   'sirene/online/actions.ts',
   'sirene/stock/import.actions.ts',
+  'site/backups/runs.actions.ts',
+  'site/health/actions.ts',
 ];
 
 test('what a person asks for goes through `runAction`, not straight to `record`', () => {
