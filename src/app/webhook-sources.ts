@@ -1,5 +1,7 @@
 // The records whose changes webhooks announce: those that /api/v1 gives to the endpoint's mandate.
+
 import { resources } from '#app/api/v1/resources.ts';
+import { registrationVersions } from '#events/api/registrations.queries.ts';
 import { versionBatches } from '#kit/api/versions.ts';
 import { present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -66,6 +68,10 @@ export const webhookSources: WebhookSources = {
   place_call: ofApi('calls', ['outreach', 'people/organisation'], { kind: 'place' }),
   place_application: ofApi('applications', ['outreach', 'jury', ...registerSubjects], { kind: 'place' }),
   event: ofApi('events', ['events']),
+  registration: {
+    ...ofRegister(registrationVersions),
+    dependsOn: ['events', 'people/person', 'people/address'],
+  },
   cohort: ofApi('cohorts', ['champions', 'register']),
   call: ofApi('calls', ['label', 'funding']),
   application: ofApi('applications', ['label', 'funding', 'evidence', 'people/organisation']),

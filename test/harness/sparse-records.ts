@@ -22,7 +22,7 @@ import type { World } from './world.ts';
 export const sparseSiren: string = keyed('12345678');
 
 /** For each resource that is written, the smallest body that it accepts. Each rank gives another record. */
-export const sparseBodies: Readonly<Record<string, (rank: number) => object>> = {
+export const sparseBodies: Readonly<Record<string, (rank: number, eventId?: string) => object>> = {
   actors: (rank) => ({ name: `Acme ${rank}`, kind: 'startup' }),
   facts: (rank) => ({ actorId: 'acme-0', type: 'round', date: String(2020 + rank) }),
   contacts: (rank) => ({ actorId: 'acme-0', name: `Contact ${rank} (fictif)` }),
@@ -35,6 +35,7 @@ export const sparseBodies: Readonly<Record<string, (rank: number) => object>> = 
   }),
   posts: (rank) => ({ title: { fr: `Titre ${rank}` }, body: { fr: 'Texte' } }),
   events: (rank) => ({ title: `Atelier ${rank}`, startsAt: '2027-03-04T09:00:00Z', venue: 'online' }),
+  registrations: (rank, eventId) => ({ eventId, name: `Inscrit ${rank} (fictif)` }),
 };
 
 /** Needs the example's people. Answers the address of the council's meeting. */
@@ -55,7 +56,9 @@ async function addToRegister(world: World): Promise<void> {
   ])
     assert.deepEqual((await importStockText(world.ctx, file)).refused, []);
   const api = await apiAs(world, 'territory-lead');
-  for (const [name, bodyOf] of Object.entries(sparseBodies)) await api.done('POST', `/${name}`, bodyOf(0));
+  const ids: Record<string, string> = {};
+  for (const [name, bodyOf] of Object.entries(sparseBodies))
+    ids[name] = (await api.done('POST', `/${name}`, bodyOf(0, ids['events']))).id;
   await api.done('POST', '/facts', {
     ...sparseBodies['facts']?.(-1),
     amountCents: 200_000_000,

@@ -266,7 +266,18 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'example',
   ],
 
-  events: ['core', 'registrations', 'invitations', 'editing', 'attendance', 'agenda', 'api'],
+  events: [
+    'core',
+    'questions',
+    'pictures',
+    'registrations',
+    'reminders',
+    'invitations',
+    'editing',
+    'attendance',
+    'agenda',
+    'api',
+  ],
 
   outreach: [
     'core',

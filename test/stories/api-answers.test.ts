@@ -90,8 +90,11 @@ async function reconcile(check: ApiCheck, texts: readonly string[]): Promise<voi
 async function writeResources(check: ApiCheck, token: string | null, reader: string | null): Promise<void> {
   const used = { 'idempotency-key': 'used' };
   await check.send('POST', '/api/v1/actors', { token, headers: used, body: sparseBodies['actors']?.(0) });
+  const event = await check.send('POST', '/api/v1/events', { token, body: sparseBodies['events']?.(0) });
   for (const { path } of check.description.operations.filter((one) => one.operationId.startsWith('create'))) {
-    const bodyOf = sparseBodies[path.replace('/api/v1/', '')] ?? assert.fail(`add ${path} to sparseBodies`);
+    const sparseBody =
+      sparseBodies[path.replace('/api/v1/', '')] ?? assert.fail(`add ${path} to sparseBodies`);
+    const bodyOf = (rank: number): object => sparseBody(rank, event.body.id);
     const create = async (rank: number): Promise<string> =>
       (await check.send('POST', path, { token, body: bodyOf(rank) })).body.id;
     const [id, other] = [await create(1), await create(2)];

@@ -71,6 +71,8 @@ async function writtenCases(world: World): Promise<Record<string, Case>> {
     state: 'published',
     place: 'https://visio.example/SECRET-link',
   });
+  const eventId = await add('events', event);
+  const registration = await add('registrations', { eventId, name: 'SECRET-registrant' });
   const contact = await add('contacts', { actorId, name: 'Léa Fictive' });
   const refusal = await add('mail-statuses', { email: 'lea@exemple.invalid', status: 'objected' });
   const membership = await add('memberships', { actorId, year: 2026 });
@@ -103,6 +105,10 @@ async function writtenCases(world: World): Promise<Record<string, Case>> {
     memberships: {
       secrets: [hiddenRecord(membership, team)],
       write: { data: { actorId, year: 2025 }, patch: { paid: true }, id: membership },
+    },
+    registrations: {
+      secrets: [secret('SECRET-registrant', registration)],
+      write: { data: { eventId, name: 'Max Fictif' }, patch: { attended: true }, id: registration },
     },
     events: {
       secrets: [secret('SECRET-link', online), hiddenRecord(await add('events', event), team)],
@@ -216,7 +222,7 @@ async function tryWrite(
     ? { items: [{ action: 'update', id: write.id, data: write.patch }] }
     : write.data;
   // In their own territory, a stranger may add what points to nothing of the owner's.
-  const isAimed = JSON.stringify(body).includes(write.id) || 'actorId' in body;
+  const isAimed = JSON.stringify(body).includes(write.id) || 'actorId' in body || 'eventId' in body;
   const statuses = [(await api.send(method, `${address}?territory=digital-grenoble`, body)).status];
   return isAimed ? [...statuses, (await api.send(method, address, body)).status] : statuses;
 }

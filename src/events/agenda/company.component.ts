@@ -1,6 +1,7 @@
 import { hasArea } from '#kit/context/areas.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import type { MailedSource } from '#register/public.ts';
+import { eventFields } from '../core/fields.rules.ts';
 import { nextEvents } from '../core/queries.ts';
 import { publicEventPath, publicPlace } from '../core/rules.ts';
 import { participationWords } from '../registrations/history.messages.ts';
@@ -17,7 +18,8 @@ export const eventItems: MailedSource = async ({ ctx, lang, company }) => {
   const offers = coming.filter((one) => !joined.has(one.id)).slice(0, eventsOffered);
   return [...coming.filter((one) => joined.has(one.id)), ...offers].map((event) => {
     const own = joined.get(event.id);
-    const who = own ? [participationWords[own.state][lang], own.people.join(', ')] : [];
+    const audience = event.membersOnly ? [eventFields.membersOnly.label[lang]] : [];
+    const who = own ? [participationWords[own.state][lang], own.people.join(', ')] : audience;
     return {
       section: own ? 'ongoing' : 'open',
       title: event.title,

@@ -107,6 +107,7 @@ async function eventPage(visit: Visit, thing: Registering): Promise<Response> {
   return page(visit, {
     title: event.title,
     description: firstParagraph(event.description) || whenText(event, lang),
+    image,
     crumbs: [{ path: '/agenda', label: w.title }],
     actions: [isTeam(visit) && { path: registrationsPath(event), label: w.manage }],
     notice: noticeOf(visit, event),

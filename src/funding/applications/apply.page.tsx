@@ -303,7 +303,7 @@ export const requestForm: FormScreens = fieldScreens<Applying, string, string, F
           {deadline !== false && companyNotices}
           <FillingNotices filling={filling} />
           {deadline && <p>{worded(draftWords.deadline, { day: deadline }, lang)}</p>}
-          {call.rules.closesAt && callState(call, visit.ctx.now()) === 'open' && (
+          {call.closesOn !== null && callState(call, visit.ctx.now()) === 'open' && (
             <p>{closingSentence(closingOf(call), lang)}</p>
           )}
           <Tracks lang={lang} call={call} />

@@ -269,6 +269,7 @@ export const kinds: Phrases = {
     'reopened a suggestion from the Sirene register',
   ],
   'register.map_configured': ['a paramétré la carte', 'configured the map'],
+  'event.reminded': ['a envoyé le rappel d’un événement', 'sent an event’s reminder'],
   'registrations.undone': ['a annulé une modification d’inscriptions', 'undid a change to registrations'],
   'report.waived': ['a dispensé un bénéficiaire de compte rendu', 'waived a beneficiary’s report'],
   'secrecy.decided': [

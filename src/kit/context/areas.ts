@@ -120,7 +120,15 @@ export const areas: Readonly<Record<Area, AreaDeclaration>> = {
       '/territoire/contacts/selection/enquete',
     ],
   },
-  events: { paths: ['/territoire/evenements', '/agenda', '/integrer/agenda', '/api/v1/events'] },
+  events: {
+    paths: [
+      '/territoire/evenements',
+      '/agenda',
+      '/integrer/agenda',
+      '/api/v1/events',
+      '/api/v1/registrations',
+    ],
+  },
   champions: {
     paths: [
       '/champions',

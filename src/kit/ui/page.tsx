@@ -19,7 +19,7 @@ import { ActingAs, Brand, DemoBanner, LanguageSwitch, SignOut } from './frame-pa
 import { type ListHead, ListPageHead, leadsFromTop, listLead, takeListPart } from './list-page.tsx';
 import { Notice, type NoticeProps } from './notice.tsx';
 import { type Heading, type PageAction, PageHead, type Tab, Tabs } from './page-head.tsx';
-import { SharingTags } from './sharing-tags.tsx';
+import { type SharedImage, SharingTags } from './sharing-tags.tsx';
 import { SectionTabs, ShellHeader, shellAttributes } from './shell.tsx';
 import { SiteSearch } from './site-search.tsx';
 
@@ -62,6 +62,8 @@ export interface PageOptions {
   readonly notice?: NoticeProps | false | null | undefined;
   readonly body: ComponentChildren;
   readonly description?: string;
+  /** For link previews, in place of the site's. */
+  readonly image?: SharedImage | null;
   readonly crumbs?: readonly Crumb[];
   readonly status?: number;
   /** A journal subject that is announced: the page fetches itself again when something happens to it. */
@@ -172,7 +174,12 @@ function Document({ visit, options }: { visit: Visit; options: DrawnOptions }) {
         <link rel="stylesheet" href={site.styleHref} />
         <link rel="icon" href={logo ?? '/assets/mark.svg'} />
         {isIndexed(visit, options) ? (
-          <SharingTags visit={visit} title={options.title} description={options.description} />
+          <SharingTags
+            visit={visit}
+            title={options.title}
+            description={options.description}
+            image={options.image}
+          />
         ) : (
           <meta name="robots" content="noindex" />
         )}

@@ -16,7 +16,7 @@ import type { ActPage, FormScreens } from '#kit/forms/act-screens.tsx';
 import type { Autosaved } from '#kit/forms/autosave.ts';
 import type { Button } from '#kit/forms/form-spec.ts';
 import { mailConditions } from '#kit/forms/mailed.ts';
-import { type Objection, worded } from '#kit/http/objection.ts';
+import type { Objection } from '#kit/http/objection.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { type Answers, answerTexts, type Texts } from '#kit/questionnaire/answers.ts';
@@ -229,11 +229,7 @@ function pageOf(visit: Visit, applying: Applying): WithValues<ActPage, ApplyValu
       <>
         {!closed && applying.companyNotices}
         <FillingNotices filling={filling} />
-        {!isFiled && !closed && (
-          <p>
-            {call.closesAt ? closingSentence(call, lang) : worded(all.deadline, { day: call.closesOn }, lang)}
-          </p>
-        )}
+        {!isFiled && !closed && <p>{closingSentence(call, lang)}</p>}
       </>
     ),
     closed: closed && applicationRefusals[closed][lang],

@@ -31,7 +31,6 @@ export const applicationWords = {
     fr: 'Le brouillon est enregistré. Il n’est pas encore déposé.',
     en: 'The draft is saved. It has not been submitted yet.',
   },
-  deadline: { fr: 'Dernier jour pour déposer : {day}.', en: 'Last day to apply: {day}.' },
   received: {
     fr: 'La candidature est déposée. Vous pouvez télécharger son récépissé.',
     en: 'The application is submitted. You can download its receipt.',

@@ -138,6 +138,7 @@ export const resourceNames: Readonly<Record<Resource, Said>> = {
   mail_status: { fr: 'Refus des envois groupés', en: 'Mail statuses' },
   membership: { fr: 'Adhésions', en: 'Memberships' },
   event: { fr: 'Événements', en: 'Events' },
+  registration: { fr: 'Inscriptions aux événements', en: 'Event registrations' },
   cohort: { fr: 'Promotions de champions', en: 'Cohorts of champions' },
   note: { fr: 'Notes et relances', en: 'Notes and follow-ups' },
   need: { fr: 'Besoins', en: 'Needs' },

@@ -32,6 +32,7 @@ export const resources = [
   'place_call',
   'place_application',
   'event',
+  'registration',
   'cohort',
   'call',
   'application',

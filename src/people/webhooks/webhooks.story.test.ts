@@ -285,7 +285,9 @@ story(
   'the url of each kind of event answers its owner’s token, and a record that they may not read leaves nothing',
   async (world) => {
     const [lead, turn] = [await world.enter('mandate/territory-lead'), jobOf(world)];
-    await publishEvent(lead, {});
+    await world
+      .visitor()
+      .post(`/agenda/${await publishEvent(lead, {})}`, { name: 'Ana', email: 'ana@exemple.invalid' });
     await saveForm(lead, '/acteurs/soitec/contacts/nouveau', { name: 'Ana Fictive' });
     await saveForm(lead, '/territoire/adherents/nouvelle', { organisation: 'Soitec' });
     await addFact(lead, 'soitec', 'headcount', { date: '2025', value: '12', confidential: 'yes' });

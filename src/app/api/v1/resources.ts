@@ -1,5 +1,6 @@
 import { cohortResource } from '#champions/api/cohorts.page.ts';
 import { eventResource } from '#events/api/events.page.ts';
+import { registrationResource } from '#events/api/registrations.page.ts';
 import { registrants } from '#events/public.ts';
 import { awardResource } from '#funding/api/awards.page.ts';
 import type { Resource } from '#kit/api/resource.ts';
@@ -30,6 +31,7 @@ export const resources: readonly Resource[] = [
   surveyAnswerResource,
   postResource,
   eventResource,
+  registrationResource,
   cohortResource,
   callResource,
   applicationResource,
