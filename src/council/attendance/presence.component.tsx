@@ -50,6 +50,17 @@ export function PresenceTable({ visit, sitting, group, excused, children }: Tabl
         {seats.some((seat) => seat.substitute) && !sittingIsOver(sitting.state) && (
           <p>{substituteWords.seatSubstituteHint[visit.lang]}</p>
         )}
+        {!closed && (
+          <div class="row" data-gap="small">
+            <Bulk kind="arrived" of="ticked" label={w.tickedArrive} />
+            {group === null && <Bulk kind="arrived" of="others" label={w.othersArrive} />}
+            {present > 0 && <Bulk kind="left" of="ticked" label={w.tickedLeave} />}
+            {seats.some((seat) => seat.since === null) && (
+              <Bulk kind="excused" of="yes" label={w.tickedExcused} />
+            )}
+            {seats.some(isExcused) && <Bulk kind="excused" of="no" label={w.tickedUnexcused} />}
+          </div>
+        )}
         <section class="table-scroll" aria-labelledby="presence" tabindex={0}>
           <table class="table presence" data-density="dense">
             <caption id="presence">{w.seatsCaption(present, seats.length)}</caption>
@@ -75,17 +86,6 @@ export function PresenceTable({ visit, sitting, group, excused, children }: Tabl
             </tbody>
           </table>
         </section>
-        {!closed && (
-          <div class="row" data-gap="small">
-            <Bulk kind="arrived" of="ticked" label={w.tickedArrive} />
-            {group === null && <Bulk kind="arrived" of="others" label={w.othersArrive} />}
-            {present > 0 && <Bulk kind="left" of="ticked" label={w.tickedLeave} />}
-            {seats.some((seat) => seat.since === null) && (
-              <Bulk kind="excused" of="yes" label={w.tickedExcused} />
-            )}
-            {seats.some(isExcused) && <Bulk kind="excused" of="no" label={w.tickedUnexcused} />}
-          </div>
-        )}
       </Fold>
     </form>
   );
