@@ -272,7 +272,7 @@ Commands
       --out FOLDER   where to write (./export)
   verify           recomputes the journal and the books, and names the first fault
       --checkpoint F also checks that the journal extends this checkpoint (its file or printed line)
-      --sitting F    counts the published votes of a sitting again (.votes.json; -: standard input), no database
+      --sitting F    counts the published votes of a meeting again (.votes.json; -: standard input), no database
       --bundle F     checks a credential's bundle, with no network or database
       --issuer F     with --bundle: the did.json of the issuer that you trust
       --act F, --dossier F  with --bundle: the act (PDF) and the filed dossier (JSON) to compare

@@ -40,7 +40,7 @@ export const recountWords = {
     fr: (file: string) =>
       `${file} : c’est l’ancien format, sans les statuts qui décident dans une association. Téléchargez de nouveau le fichier de cette séance.`,
     en: (file: string) =>
-      `${file}: this is the old format, without the statutes that decide in an association. Download the file of this sitting again.`,
+      `${file}: this is the old format, without the statutes that decide in an association. Download the file of this meeting again.`,
   },
   noVotes: { fr: 'Aucun scrutin clos dans ce fichier.', en: 'No closed vote in this file.' },
   conforms: {

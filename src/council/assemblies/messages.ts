@@ -15,7 +15,7 @@ export const assemblyWords = {
   sittings: { fr: 'Les séances', en: 'Meetings' },
   sittingsHint: {
     fr: 'Suivre en direct une séance ou une répétition.',
-    en: 'Follow a meeting or a practice run live.',
+    en: 'Follow a meeting or a rehearsal live.',
   },
   deliberations: { fr: 'Les délibérations', en: 'Resolutions' },
   deliberationsHint: {

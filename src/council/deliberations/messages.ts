@@ -9,7 +9,7 @@ export const deliberationWords = {
   deliberations: { fr: 'Délibérations', en: 'Resolutions' },
   listLead: {
     fr: 'Les délibérations de l’assemblée, votées dans Totem (répétitions comprises) ou saisies d’après des documents.',
-    en: 'The council’s resolutions, whether voted on in Totem (including practice runs) or entered from documents.',
+    en: 'The council’s resolutions, whether voted on in Totem (including rehearsals) or entered from documents.',
   },
   none: { fr: 'Aucune délibération pour l’instant', en: 'No resolutions yet' },
   noneHint: {
@@ -19,7 +19,7 @@ export const deliberationWords = {
   historical: { fr: 'Délibération saisie d’après un document', en: 'Resolution entered from a document' },
   rehearsal: {
     fr: 'Répétition : exemple, sans valeur juridique',
-    en: 'Practice run: example with no legal effect',
+    en: 'Rehearsal: example with no legal effect',
   },
   real: { fr: 'Délibération', en: 'Resolution' },
   read: { fr: 'Lire la délibération', en: 'Read the resolution' },
@@ -137,7 +137,7 @@ export const deliberationWords = {
     en: 'All resolutions, including incomplete ones (JSON)',
   },
   csvFile: { fr: 'Fichier SCDL (CSV)', en: 'SCDL file (CSV)' },
-  csvRehearsal: { fr: 'Répétitions au format SCDL (CSV)', en: 'Practice runs in SCDL format (CSV)' },
+  csvRehearsal: { fr: 'Répétitions au format SCDL (CSV)', en: 'Rehearsals in SCDL format (CSV)' },
   csvEmpty: {
     fr: 'Le fichier SCDL n’a pas de ligne pour l’instant. Le standard exige une date, un numéro, une matière et un SIRET. Les champs manquants sont indiqués sous chaque délibération.',
     en: 'The SCDL file is empty for now. The standard requires a date, a number, a subject and a SIRET. Missing fields are listed under each resolution.',

@@ -36,7 +36,7 @@ export const exportWords = {
   },
   actesRehearsal: {
     fr: 'Répétition, sans valeur juridique : à ne pas envoyer. L’objet du message le précise.',
-    en: 'This is a practice run with no legal effect. Do not send it. The message’s subject says so too.',
+    en: 'This is a rehearsal with no legal effect. Do not send it. The message’s subject says so too.',
   },
   actesLimits: {
     fr: 'Le message suit le schéma @CTES de 2004 : il ne contient ni le champ DocumentPapier, plus récent, ni le décompte des voix.',

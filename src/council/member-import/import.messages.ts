@@ -15,7 +15,7 @@ export const membersImportWords = {
   },
   rehearsalOnly: {
     fr: 'Vous ne pouvez pas importer de membres dans une assemblée de répétition. L’import est réservé aux assemblées réelles.',
-    en: 'This is a practice assembly. You can only import members into a real assembly.',
+    en: 'This is a rehearsal assembly. You can only import members into a real assembly.',
   },
   template: { fr: 'Télécharger un modèle (CSV)', en: 'Download a template (CSV)' },
   templateName: { fr: 'Membre 1 (exemple à remplacer)', en: 'Membre 1 (exemple à remplacer)' },
@@ -107,7 +107,7 @@ export const membersImportWords = {
   },
   IMPORT_NOT_IN_REHEARSAL: {
     fr: 'Vous ne pouvez pas importer de membres dans une assemblée de répétition.',
-    en: 'You cannot import members into a practice assembly.',
+    en: 'You cannot import members into a rehearsal assembly.',
   },
 } as const;
 

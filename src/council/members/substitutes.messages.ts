@@ -60,7 +60,7 @@ export const substituteWords = {
   },
   nameGiven: {
     fr: (name: string) => `En répétition, le nom est attribué automatiquement : « ${name} ».`,
-    en: (name: string) => `In a practice run, the name is set automatically: "${name}".`,
+    en: (name: string) => `In a rehearsal, the name is set automatically: "${name}".`,
   },
   since: { fr: (day: string) => `depuis le ${day}`, en: (day: string) => `since ${day}` },
   starts: { fr: 'Suppléant à partir du', en: 'Substitute from' },

@@ -83,7 +83,7 @@ export const deadlineWords = {
   and: { fr: ' et ', en: ' and ' },
   rehearsal: {
     fr: 'Répétition : rien n’est envoyé à la préfecture, ces dates sont fictives.',
-    en: 'Practice run: nothing is sent to the préfecture and these dates are fictitious.',
+    en: 'Rehearsal: nothing is sent to the préfecture and these dates are fictitious.',
   },
   transmitTitle: { fr: 'Transmission à la préfecture', en: 'Submission to the préfecture' },
   transmitHint: {

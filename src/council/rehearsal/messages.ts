@@ -1,9 +1,9 @@
 /** The form that creates an assembly to rehearse in. */
 export const rehearsalWords = {
-  title: { fr: 'Créer une assemblée de répétition', en: 'Create a practice assembly' },
+  title: { fr: 'Créer une assemblée de répétition', en: 'Create a rehearsal assembly' },
   lead: {
     fr: 'Entraînez-vous dans une assemblée fictive qui a les mêmes règles que la vôtre. Elle est publique et signalée comme fictive. Vous y êtes secrétaire et président, sans délai de convocation.',
-    en: 'Practise in a fictitious assembly with the same rules as yours. It is public and marked as fictitious. You act as clerk and chair, with no notice period.',
+    en: 'Rehearse in a fictitious assembly with the same rules as yours. It is public and marked as fictitious. You act as clerk and chair, with no notice period.',
   },
   item: { fr: 'Point', en: 'Item' },
   speech: { fr: 'Intervention', en: 'Speech' },
@@ -22,7 +22,7 @@ export const rehearsalWords = {
   },
   REHEARSAL_EXISTS: {
     fr: 'Une assemblée de répétition a déjà été créée pour cette assemblée.',
-    en: 'A practice version of this assembly already exists.',
+    en: 'A rehearsal version of this assembly already exists.',
   },
   TOO_MANY_SEATS: {
     fr: 'Une assemblée compte {text} sièges au plus.',

@@ -39,7 +39,7 @@ export function rehearsalTitle(rank: number): Said {
   const mark = rank === 1 ? '' : ` n° ${rank}`;
   return {
     fr: `Séance de répétition${mark} (sièges fictifs)`,
-    en: `Rehearsal sitting${rank === 1 ? '' : ` no. ${rank}`} (fictitious seats)`,
+    en: `Rehearsal meeting${rank === 1 ? '' : ` no. ${rank}`} (fictitious seats)`,
   };
 }
 

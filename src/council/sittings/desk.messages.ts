@@ -114,7 +114,7 @@ export const deskWords = {
   },
   simulateTitle: {
     fr: 'Répétition : simuler les autres votes',
-    en: 'Practice run: simulate the other votes',
+    en: 'Rehearsal: simulate the other votes',
   },
   simulateHint: {
     fr: 'Un vote simulé est enregistré pour chaque siège fictif présent qui n’a pas voté. Cette fonction n’existe pas en séance réelle.',
@@ -124,8 +124,8 @@ export const deskWords = {
   howManyAbstain: { fr: 'Abstentions', en: 'Abstentions' },
   simulate: { fr: 'Simuler les bulletins restants', en: 'Simulate the remaining ballots' },
   presence: { fr: 'Présences', en: 'Attendance' },
-  bulkTitle: { fr: 'Répétition : simuler les arrivées', en: 'Practice run: simulate arrivals' },
-  bulkHint: { fr: 'Pour vous entraîner sans les autres membres.', en: 'Use this to practise on your own.' },
+  bulkTitle: { fr: 'Répétition : simuler les arrivées', en: 'Rehearsal: simulate arrivals' },
+  bulkHint: { fr: 'Pour vous entraîner sans les autres membres.', en: 'Use this to rehearse on your own.' },
   tickedArrive: { fr: 'Noter l’arrivée des membres cochés', en: 'Mark ticked members present' },
   othersArrive: {
     fr: 'Noter l’arrivée de tous les membres, sauf ceux cochés',
@@ -182,7 +182,7 @@ export const deskWords = {
     fr: 'Résultat provisoire. Avant que le point soit proclamé adopté, les voix sont recomptées sur l’ensemble des membres nommés. Chaque bulletin manquant compte comme un vote contre.',
     en: 'Provisional result. Before the item is declared adopted, the result is recalculated based on all appointed members. Each missing vote counts as a vote against.',
   },
-  newRehearsal: { fr: 'Lancer une nouvelle répétition', en: 'Start a new practice run' },
+  newRehearsal: { fr: 'Lancer une nouvelle répétition', en: 'Start a new rehearsal' },
   newRehearsalHint: {
     fr: 'Crée une séance avec le même ordre du jour, sans aucune présence enregistrée.',
     en: 'Creates a meeting with the same agenda and no attendance recorded.',
@@ -243,7 +243,7 @@ export const seatWords = {
   },
   simulated: {
     fr: 'Ce vote a été simulé pour la répétition. Vous pouvez le remplacer.',
-    en: 'This vote was simulated for the practice run. You can replace it.',
+    en: 'This vote was simulated for the rehearsal. You can replace it.',
   },
   change: { fr: 'Modifier ce vote', en: 'Change this vote' },
   untilClose: {

@@ -177,7 +177,7 @@ story('in English, the same sitting and the same result', async (world) => {
   await play.press('Proclamer le résultat du point 3');
   const page = await world.visitor().get(`/en${play.base}`);
   assert.match(page.text, /Adopted unanimously, 62 members not taking part in the vote\./);
-  assert.match(page.text, /Rehearsal sitting \(fictitious seats\)/);
+  assert.match(page.text, /Rehearsal meeting \(fictitious seats\)/);
   const desk = await play.president.get(`/en${play.base}/bureau`);
   assert.match(desk.text, /Totem counts the votes/);
   for (const path of ['/en/conseil/seances', `/en${play.base}/ecran`])

@@ -51,7 +51,7 @@ export const resultWords = {
     fr: (count: number) =>
       `${count} bulletin${count > 1 ? 's' : ''} de sièges fictifs ${count > 1 ? 'ont' : 'a'} été simulé${count > 1 ? 's' : ''} par le programme pour la répétition.`,
     en: (count: number) =>
-      `${count} vote${count === 1 ? '' : 's'} for fictitious seats ${count === 1 ? 'was' : 'were'} simulated for the practice run.`,
+      `${count} vote${count === 1 ? '' : 's'} for fictitious seats ${count === 1 ? 'was' : 'were'} simulated for the rehearsal.`,
   },
   mapSentence: {
     fr: (pour: number, against: number, abstain: number, others: number) =>

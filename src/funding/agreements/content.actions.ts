@@ -152,7 +152,7 @@ export function frame(
   title: string,
 ): Omit<DocumentContent, 'meta' | 'blocks'> {
   const isRehearsal = application.call.envelope.standing === 'rehearsal';
-  const footer = isRehearsal ? fundingWords.rehearsal[lang] : '';
+  const footer = isRehearsal ? fundingWords.rehearsalInDocument[lang] : '';
   return { standard: 'a-2a', lang, title, subtitle: application.title, footer };
 }
 

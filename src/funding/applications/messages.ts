@@ -27,7 +27,7 @@ export const applicationWords = {
   decidedOn: { fr: 'Décision le', en: 'Decided on' },
   books: { fr: 'Comptes', en: 'Accounts' },
   realBooks: { fr: 'Réels', en: 'Real' },
-  rehearsalBooks: { fr: 'D’essai', en: 'Practice' },
+  rehearsalBooks: { fr: 'D’essai', en: 'Rehearsal' },
   notManaged: { fr: 'vous ne gérez pas cette enveloppe', en: 'you do not manage this budget' },
   late: { fr: 'En retard', en: 'Late' },
   filedAs: { fr: 'Nom dans les documents', en: 'Name in the documents' },

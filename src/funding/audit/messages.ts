@@ -58,7 +58,7 @@ export const proofWords = {
   title: { fr: 'Vérifier les comptes', en: 'Verify the accounts' },
   lead: {
     fr: 'La vérification recalcule toutes les enveloppes, réelles ou d’essai, depuis la première écriture.',
-    en: 'The check recalculates all real and practice budgets from the first entry.',
+    en: 'The check recalculates all real and rehearsal budgets from the first entry.',
   },
   intact: {
     fr: (count: number) => `Comptes intacts : ${formatNumber(count, 'fr')} écriture${count > 1 ? 's' : ''}.`,

@@ -5,6 +5,11 @@ export const fundingWords = {
   funding: { fr: 'Les financements', en: 'Funding' },
   rehearsal: {
     fr: 'Répétition : ces comptes, leurs bénéficiaires et leurs montants sont fictifs.',
+    en: 'Rehearsal: these accounts, their beneficiaries and their amounts are fictitious.',
+  },
+  /** Issued documents print this, so it must not change. */
+  rehearsalInDocument: {
+    fr: 'Répétition : ces comptes, leurs bénéficiaires et leurs montants sont fictifs.',
     en: 'Practice run: these accounts, their beneficiaries and their amounts are fictitious.',
   },
   unknown: { fr: 'non connu', en: 'not known' },

@@ -69,7 +69,7 @@ export const fundingRefusals = {
   },
   OTHER_BOOKS: {
     fr: 'Les transferts entre comptes d’essai et comptes réels sont impossibles.',
-    en: 'You cannot transfer between practice and real accounts.',
+    en: 'You cannot transfer between rehearsal and real accounts.',
   },
   BUSY: {
     fr: 'Trop d’écritures sont en attente. Rien n’a été enregistré. Réessayez.',

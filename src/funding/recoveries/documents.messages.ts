@@ -46,7 +46,7 @@ function letterOf(
       ...withAddresses(identities, parties, lang),
       { label: w.award, value: `${award.decision.act}, ${formatPartialDate(award.decision.day, lang)}` },
     ],
-    footer: standing === 'rehearsal' ? fundingWords.rehearsal[lang] : '',
+    footer: standing === 'rehearsal' ? fundingWords.rehearsalInDocument[lang] : '',
     at: new Date(at),
   };
 }

@@ -25,10 +25,10 @@ export const callPageWords = {
   noneOpen: { fr: 'Aucun appel n’est ouvert en ce moment.', en: 'No call is open at the moment.' },
   seeAll: { fr: 'Tous les appels', en: 'All calls' },
   feed: { fr: 'Suivre les nouveaux appels (flux Atom)', en: 'Follow new calls (Atom feed)' },
-  rehearsal: { fr: 'Répétition', en: 'Practice' },
+  rehearsal: { fr: 'Répétition', en: 'Rehearsal' },
   opensOn: { fr: (day: string) => `Ouverture : ${day}`, en: (day: string) => `Opens ${day}` },
   closesOn: { fr: (day: string) => `Date limite : ${day}`, en: (day: string) => `Deadline: ${day}` },
-  keptOpen: { fr: 'Appel passé, laissé ouvert pour s’exercer', en: 'Past call, kept open for practice' },
+  keptOpen: { fr: 'Appel passé, laissé ouvert pour s’exercer', en: 'Past call, kept open for rehearsal' },
   noDeadline: { fr: 'Sans date limite', en: 'No deadline' },
   count: {
     fr: (count: number) => counted(count, 'fr', 'candidature'),

@@ -65,7 +65,7 @@ export const decidingWords = {
   },
   advice: {
     fr: (advice: string) => `Avis du jury : ${advice}`,
-    en: (advice: string) => `Jury’s advice: ${advice}`,
+    en: (advice: string) => `Jury’s opinion: ${advice}`,
   },
   scores: {
     fr: (mean: string, given: number, assigned: number) => `${mean} (${given} avis sur ${assigned})`,
@@ -105,7 +105,7 @@ export const decidingWords = {
     fr: (names: string) =>
       `L’avis de la réunion du jury passe avant le classement pour : ${names}. Un refus ou la liste d’attente est proposé, quel que soit le rang. Vous pouvez changer ces décisions.`,
     en: (names: string) =>
-      `The advice of the jury’s meeting overrides the ranking for: ${names}. A refusal or the waiting list is suggested, whatever the rank. You can change these decisions.`,
+      `The opinion of the jury’s meeting overrides the ranking for: ${names}. A refusal or the waiting list is suggested, whatever the rank. You can change these decisions.`,
   },
   below: { fr: 'Autres dossiers sous la ligne', en: 'Other applications below the line' },
   unranked: { fr: 'Dossiers sans note', en: 'Applications without a score' },
@@ -116,7 +116,7 @@ export const decidingWords = {
     fr: 'À remplir s’il y a des refus. Ils sont envoyés à chaque candidat refusé qui n’a pas ses propres motifs.',
     en: 'Needed if you refuse any. They are sent to each refused applicant whose row has no reasons of its own.',
   },
-  cite: { fr: 'Citer l’avis du jury dans les décisions', en: 'Cite the jury’s advice in the decisions' },
+  cite: { fr: 'Citer l’avis du jury dans les décisions', en: 'Cite the jury’s opinion in the decisions' },
   citation: {
     fr: (day: string, version: number) => `Vu l’avis du jury réuni le ${day} (relevé, version ${version}).`,
     en: (day: string, version: number) =>

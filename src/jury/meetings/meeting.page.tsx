@@ -73,7 +73,7 @@ export async function meetingFile(
 }
 
 /** The record's own texts, for its page and its PDF. */
-function recordOf(lang: Lang, jury: MeetingJury, meeting: Meeting) {
+function recordOf(lang: Lang, jury: MeetingJury, meeting: Meeting, noAdvice: string) {
   const w = inLang(recordWords, lang);
   const names = (keeps: (juror: MeetingJury['jurors'][number]) => boolean): string =>
     jury.jurors
@@ -91,7 +91,7 @@ function recordOf(lang: Lang, jury: MeetingJury, meeting: Meeting) {
   const rows = jury.applications.flatMap(({ id, name, next }) => {
     const item = items.get(id);
     if (!item) return [];
-    const advice = jury.outcomes[item.advice ?? '']?.[lang] ?? w.noAdvice;
+    const advice = jury.outcomes[item.advice ?? '']?.[lang] ?? noAdvice;
     return [
       {
         name,
@@ -117,7 +117,7 @@ function MeetingRecord({
 }): VNode {
   const { lang } = visit;
   const w = inLang(meetingWords, lang);
-  const { facts, rows, version } = recordOf(lang, recordedJury(jury, meeting), meeting);
+  const { facts, rows, version } = recordOf(lang, recordedJury(jury, meeting), meeting, w.noAdvice);
   return (
     <>
       <dl class="facts">
@@ -224,7 +224,7 @@ export async function downloadMeeting({ ctx, lang }: Visit, file: MeetingFile): 
   const w = inLang(recordWords, lang);
   const meeting = found(file.meeting);
   const jury = recordedJury(file.jury, meeting);
-  const { facts, rows, version } = recordOf(lang, jury, meeting);
+  const { facts, rows, version } = recordOf(lang, jury, meeting, w.noAdvice);
   const table = {
     kind: 'table',
     caption: w.advices,

@@ -19,7 +19,7 @@ export const frameWords = {
   waiting: { fr: 'en attente', en: 'waiting' },
   demo: {
     fr: 'Données d’exemple : les séances d’essai, les comptes d’essai et les personnes dont le nom contient un numéro sont fictifs. Chaque fait historique a sa source.',
-    en: 'Example data: practice meetings, practice accounts and people with a number in their name are fictitious. Each historical fact has a source.',
+    en: 'Example data: rehearsal meetings, rehearsal accounts and people with a number in their name are fictitious. Each historical fact has a source.',
   },
   demoShort: { fr: 'Données d’exemple, en partie fictives', en: 'Example data, partly fictitious' },
   enterAs: { fr: 'Entrer comme…', en: 'Enter as…' },

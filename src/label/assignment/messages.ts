@@ -11,7 +11,7 @@ export const assignmentWords = {
   },
   needBoth: {
     fr: 'Ajoutez au moins un dossier à la séance et attendez qu’un expert accepte l’invitation.',
-    en: 'The session needs at least one application and one expert who has accepted the invitation.',
+    en: 'The meeting needs at least one application and one expert who has accepted the invitation.',
   },
   terms: { fr: 'Paramètres du calcul', en: 'Calculation settings' },
   sharing: { fr: 'Qui lit quoi', en: 'Who reads what' },

@@ -134,10 +134,13 @@ export const frameFields: readonly DraftField[] = [
             value: null,
             label: said(
               'en séance, ou par un relevé de réunion dans Totem',
-              'at a sitting, or by a meeting record in Totem',
+              'at a formal meeting, or by a meeting record in Totem',
             ),
           },
-          { value: false, label: said('délibéré en séance dans Totem', 'decided at a sitting in Totem') },
+          {
+            value: false,
+            label: said('délibéré en séance dans Totem', 'decided at a formal meeting in Totem'),
+          },
           { value: true, label: said('peut être rendu hors de Totem', 'may be given outside Totem') },
         ],
       },

@@ -33,7 +33,7 @@ const acts: Readonly<Record<ExpectedAct, Said>> = {
   },
   go_on: {
     fr: 'La Mission poursuit l’instruction avant de présenter le projet au jury',
-    en: 'The programme office continues its review before presenting the project to the jury',
+    en: 'The programme office continues its review before presenting the project to the committee',
   },
   choose_session: {
     fr: 'La Mission inscrit le projet à une session du comité',

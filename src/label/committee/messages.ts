@@ -12,7 +12,7 @@ export const committeeWords = {
   },
   rehearsal: {
     fr: 'Séance d’essai : les membres sont fictifs.',
-    en: 'Practice run: the members are fictitious.',
+    en: 'Rehearsal: the members are fictitious.',
   },
   noJury: { fr: 'Aucun comité n’a été créé', en: 'No committee has been set up' },
   noJuryHint: {
@@ -42,12 +42,12 @@ export const committeeWords = {
     fr: (n: number) =>
       `aucun expert n’a été invité à cette session : tous ceux du comité sont donc proposés (${n})`,
     en: (n: number) =>
-      `no one has been invited to this session, so all the committee’s experts are suggested (${n})`,
+      `no one has been invited to this meeting, so all the committee’s experts are suggested (${n})`,
   },
   president: { fr: 'Présidence', en: 'Chair' },
   presidentHint: {
     fr: 'Choisissez un expert sans conflit d’intérêts dans cette session. Il dirige la séance et annonce les résultats.',
-    en: 'Choose an expert with no conflict of interest in this session. They run the meeting and announce the results.',
+    en: 'Choose an expert with no conflict of interest in this meeting. They run the meeting and announce the results.',
   },
   seats: { fr: 'Nombre de sièges', en: 'Number of seats' },
   quorum: { fr: 'Quorum', en: 'Quorum' },
@@ -163,8 +163,8 @@ export const committeeWords = {
   put: { fr: 'Inscrire à la séance', en: 'Add to the agenda' },
   putAgain: { fr: 'Mettre à jour l’ordre du jour', en: 'Update the agenda' },
   // The dossiers.
-  dossiers: { fr: 'Dossiers de la session', en: 'Applications in this session' },
-  dossiersNone: { fr: 'La session n’a pas encore de dossier.', en: 'This session has no applications yet.' },
+  dossiers: { fr: 'Dossiers de la session', en: 'Applications in this meeting' },
+  dossiersNone: { fr: 'La session n’a pas encore de dossier.', en: 'This meeting has no applications yet.' },
   dossier: { fr: 'Dossier', en: 'Application' },
   standing: { fr: 'État', en: 'Status' },
   hearing: { fr: 'Passage en comité', en: 'Committee status' },
@@ -217,7 +217,7 @@ export const committeeRefusals = {
   },
   QUORUM_OUT_OF_REACH: {
     fr: 'Trop de déports : le quorum ne peut pas être atteint. Ajoutez des experts au comité, ou retirez ce dossier de la session.',
-    en: 'Too many recusals: the quorum cannot be reached. Add experts to the committee, or remove this application from the session.',
+    en: 'Too many recusals: the quorum cannot be reached. Add experts to the committee, or remove this application from the meeting.',
   },
   CHAIR_KEPT_OUT: {
     fr: 'La personne qui préside doit se déporter sur ce dossier : un autre expert doit présider.',

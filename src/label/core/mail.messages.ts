@@ -41,7 +41,7 @@ export const instructionMails = {
   },
   proposed: {
     fr: 'La Mission présente votre projet au jury.',
-    en: 'The programme office has sent your application to the jury.',
+    en: 'The programme office has sent your application to the committee.',
   },
   withdrawn: { fr: 'L’équipe a retiré sa candidature.', en: 'The team has withdrawn its application.' },
 } as const satisfies Readonly<Record<string, Said>>;

@@ -54,9 +54,9 @@ export const labelWords = {
   },
   rehearsal: {
     fr: 'Candidature d’essai : elle sert à découvrir l’outil. Son contenu est fictif.',
-    en: 'Practice run: this application is for trying out the tool. Its content is made up.',
+    en: 'Rehearsal: this application is for trying out the tool. Its content is made up.',
   },
-  rehearsalBadge: { fr: 'Candidature d’essai (fictive)', en: 'Practice run (fictitious)' },
+  rehearsalBadge: { fr: 'Candidature d’essai (fictive)', en: 'Rehearsal (fictitious)' },
   historicalBadge: { fr: 'Candidature passée', en: 'Past application' },
   waived: { fr: 'Dispense', en: 'Waiver' },
   waivedBy: {

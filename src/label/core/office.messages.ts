@@ -38,7 +38,7 @@ export const instructionWords = {
   requests: { fr: 'Demandes', en: 'Requests' },
   waivers: { fr: 'Dispenses', en: 'Waivers' },
   visits: { fr: 'Visites', en: 'Visits' },
-  proposal: { fr: 'Présentation au jury', en: 'Send to the jury' },
+  proposal: { fr: 'Présentation au jury', en: 'Send to the committee' },
   decision: { fr: 'Décision', en: 'Decision' },
   audit: { fr: 'Bilan du label', en: 'Label audit' },
   label: { fr: 'Renouvellement du label', en: 'Label renewal' },
@@ -50,7 +50,7 @@ export const instructionWords = {
   toWaive: { fr: 'Accorder une dispense', en: 'Waive an item' },
   toVisit: { fr: 'Préparer une visite', en: 'Plan a visit' },
   seeOpenRequests: { fr: 'Voir les demandes à clore', en: 'See the requests to close' },
-  toPropose: { fr: 'Présenter au jury', en: 'Send to the jury' },
+  toPropose: { fr: 'Présenter au jury', en: 'Send to the committee' },
   facts: { fr: 'En bref', en: 'At a glance' },
   carrier: { fr: 'Porteur', en: 'Lead organisation' },
   unknown: { fr: 'non connu', en: 'not known' },
@@ -90,9 +90,9 @@ export const instructionWords = {
   // Before the jury.
   proposeLead: {
     fr: 'Le jury lira la dernière version déposée. L’équipe ne pourra pas en déposer d’autre avant l’avis du jury.',
-    en: 'The jury will read the latest submitted version. The team cannot submit another until the jury has given its opinion.',
+    en: 'The committee will read the latest submitted version. The team cannot submit another until the committee has given its opinion.',
   },
-  propose: { fr: 'Présenter ce dossier au jury', en: 'Send this application to the jury' },
+  propose: { fr: 'Présenter ce dossier au jury', en: 'Send this application to the committee' },
   // What the history says to everybody.
   acceptedBasis: {
     fr: 'Le dossier est complet ; un interlocuteur suit la candidature.',
@@ -113,7 +113,7 @@ export const instructionWords = {
   },
   proposedBasis: {
     fr: (number: number) => `La version ${number} du dossier est présentée au jury.`,
-    en: (number: number) => `Version ${number} of the application was sent to the jury.`,
+    en: (number: number) => `Version ${number} of the application was sent to the committee.`,
   },
   withdrawnBasis: { fr: 'L’équipe retire sa candidature.', en: 'The team withdrew its application.' },
 } as const;
@@ -122,7 +122,7 @@ export const instructionWords = {
 export const instructionRefusals = {
   NEWER_VERSION: {
     fr: 'L’équipe a déposé une nouvelle version entre-temps. Lisez-la avant de présenter le dossier.',
-    en: 'The team has submitted a new version in the meantime. Read it before sending the application to the jury.',
+    en: 'The team has submitted a new version in the meantime. Read it before sending the application to the committee.',
   },
   NOT_NOW: {
     fr: 'Cette action n’est pas possible dans l’état actuel du dossier.',

@@ -30,7 +30,7 @@ export const outsideAdviceWords = {
   },
   notAllowed: {
     fr: 'Cet appel ne permet pas au comité de se réunir hors de Totem. Ce relevé ne vaut donc pas avis : l’avis se rend en séance du comité.',
-    en: 'This call does not let the committee meet outside Totem. This record is therefore not its opinion, which must be given at a committee sitting.',
+    en: 'This call does not let the committee meet outside Totem. This record is therefore not its opinion, which must be given at a formal committee meeting.',
   },
   met: {
     fr: 'Le comité s’est réuni hors de Totem, comme l’appel le permet.',
@@ -49,7 +49,7 @@ export const outsideAdviceWords = {
 export const outsideAdviceRefusals = {
   NOT_NOW: {
     fr: 'Le dossier doit avoir été présenté au jury. S’il est inscrit à une séance, notez d’abord son avis dans le relevé de la réunion du jury. Sinon, vous ne pouvez enregistrer un avis que si l’appel le permet. Un appel peut aussi exiger une séance du comité.',
-    en: 'The application must have been sent to the jury. If it is on a meeting’s agenda, first enter its advice in the record of the jury’s meeting. Otherwise, you can record an opinion only if the call allows it. A call may also require a committee sitting.',
+    en: 'The application must have been sent to the committee. If it is on a meeting’s agenda, first enter its opinion in the record of the committee’s meeting. Otherwise, you can record an opinion only if the call allows it. A call may also require a formal committee meeting.',
   },
   BEFORE_FILING: {
     fr: 'La réunion ne peut pas précéder le dépôt de la version examinée, le {day}.',

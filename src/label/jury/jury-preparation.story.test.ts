@@ -9,7 +9,9 @@ import {
   session,
 } from '../../../test/harness/jury-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
+import { storedRow } from '../../../test/harness/stored.ts';
 import { story } from '../../../test/harness/world.ts';
+import { assignmentWords } from '../assignment/messages.ts';
 
 const mails = (world: Parameters<typeof sqlOn>[0]) =>
   sqlOn(
@@ -132,6 +134,16 @@ story('an expert says yes with a promise made once, or no; then may be asked aga
   assert.match(invited[0]?.body ?? '', /\/expertise[\s\S]*\/en\/expertise/);
 });
 
+story('one expert is enough to assign an application', async (world) => {
+  await propose(world, 'lille');
+  const office = await world.enter('mandate/programme-office');
+  await place(office, 'lille');
+  await seat(world, office, 2);
+  const proposal = (await office.get(`${session}/affectation`)).shows(assignmentWords.tooFewExperts);
+  await office.send(proposal.form(assignmentWords.apply), {});
+  await storedRow(world, 'label.assignment', { expert_id: expertId(2) });
+});
+
 story('what cannot be entrusted is said with names; what is fixed by hand is kept', async (world) => {
   await propose(world, 'lille', 'douai');
   const office = await world.enter('mandate/programme-office');
@@ -142,7 +154,8 @@ story('what cannot be entrusted is said with names; what is fixed by hand is kep
     /Ajoutez au moins un dossier à la séance et attendez qu’un expert/,
   );
   await seat(world, office, 2, 5);
-  const lacking = await office.get(path);
+  (await office.get(path)).shows(assignmentWords.tooFewExperts);
+  const lacking = await office.get(`${path}?avis=2`);
   assert.match(lacking.text, /Il manque : Candidature (lille|douai) \(Finance\)/);
   await seat(world, office, 4, 7);
   const few = await office.get(`${path}?avis=3&max=1`);

@@ -40,7 +40,7 @@ export const juryWords = {
     en: 'If left blank, the French title is used.',
   },
   standing: { fr: 'Nature', en: 'Type' },
-  rehearsal: { fr: 'Séance d’essai', en: 'Practice run' },
+  rehearsal: { fr: 'Séance d’essai', en: 'Rehearsal' },
   real: { fr: 'Séance réelle', en: 'Real meeting' },
   progress: { fr: 'Avancement', en: 'Progress' },
   accepted: { fr: 'Experts ayant accepté', en: 'Experts who accepted' },
@@ -167,7 +167,7 @@ export const juryRefusals = {
   },
   OTHER_STANDING: {
     fr: 'Une séance d’essai n’accepte que des candidatures fictives. Une séance réelle n’accepte que des candidatures réelles.',
-    en: 'A practice meeting accepts only fictitious applications. A real meeting accepts only real applications.',
+    en: 'A rehearsal meeting accepts only fictitious applications. A real meeting accepts only real applications.',
   },
   OTHER_GRID: {
     fr: 'Cette candidature répond à un autre appel, dont les critères ne sont pas ceux de cette séance.',

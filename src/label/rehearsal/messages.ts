@@ -5,7 +5,7 @@ import { wave } from './rules.ts';
 export const waveWords = {
   title: {
     fr: (name: string) => `${name} (répétition)`,
-    en: (name: string) => `${name} (practice run)`,
+    en: (name: string) => `${name} (rehearsal)`,
   },
   about: wave.about,
   opened: wave.opened,

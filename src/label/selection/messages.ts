@@ -1,7 +1,7 @@
 export const selectionWords = {
   proposalLead: {
     fr: 'Pour les dossiers instruits, et ceux qui attendent une séance. Le jury lit la dernière version déposée. Chaque équipe est prévenue que son dossier est présenté.',
-    en: 'For applications that have been examined, and those awaiting a meeting. The jury reads the last submitted version. Each team is told that its application goes to the jury.',
+    en: 'For applications that have been examined, and those awaiting a meeting. The committee reads the last submitted version. Each team is told that its application goes to the committee.',
   },
   openRequests: {
     fr: 'Ces dossiers ont une demande ouverte, qui bloque toute la sélection. Une demande reste ouverte après la réponse de l’équipe. Ouvrez le dossier pour la clore\u00a0:',
@@ -15,7 +15,7 @@ export const selectionWords = {
   noSession: { fr: 'À choisir plus tard', en: 'Choose later' },
   adviceLead: {
     fr: 'Pour les dossiers dont l’avis est noté dans le relevé de la réunion du jury. Les avis ne seront plus modifiables. Chaque équipe lira le sien avec la décision : il ne doit nommer aucun expert.',
-    en: 'For applications whose advice is in the record of the jury’s meeting. The opinions cannot be edited afterwards. Each team will read its own with the decision, so it must not name any expert.',
+    en: 'For applications whose opinion is in the record of the committee’s meeting. The opinions cannot be edited afterwards. Each team will read its own with the decision, so it must not name any expert.',
   },
   commonReasons: {
     fr: 'Motifs, pour les avis qui n’en ont pas dans le relevé',
@@ -51,7 +51,7 @@ export const selectionWords = {
 export const selectionRefusals = {
   SESSION_REQUIRED: {
     fr: 'Choisissez une séance pour les dossiers déjà présentés au jury.',
-    en: 'Choose a meeting for the applications that have already been sent to the jury.',
+    en: 'Choose a meeting for the applications that have already been sent to the committee.',
   },
   ADVICE_REASONS_REQUIRED: {
     fr: 'Le relevé ne motive pas ces avis. Saisissez leurs motifs ici, ou dans le relevé.',

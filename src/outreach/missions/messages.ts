@@ -113,7 +113,7 @@ export const pressWords = {
   drawn: { fr: 'Données de l’annuaire au {day}.', en: 'Directory data as of {day}.' },
   rehearsal: {
     fr: 'Répétition : cette mission est fictive.',
-    en: 'Practice run: this mission is fictitious.',
+    en: 'Rehearsal: this mission is fictitious.',
   },
   figures: { fr: 'Le territoire en chiffres', en: 'The territory in figures' },
   counted: {

@@ -44,5 +44,5 @@ export const searchPageWords = {
   elsewhere: { fr: 'Organisations des autres territoires', en: 'Organisations in other territories' },
   restricted: { fr: 'Non public', en: 'Not public' },
   closed: { fr: 'Activité terminée', en: 'Closed' },
-  rehearsal: { fr: 'Répétition', en: 'Practice' },
+  rehearsal: { fr: 'Répétition', en: 'Rehearsal' },
 } as const;
