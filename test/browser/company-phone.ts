@@ -89,11 +89,11 @@ export const onPhone = (): Promise<Walker> =>
   street.passerBy({ viewport: { width, height: 844 }, reducedMotion: 'reduce' });
 
 /** The only address that anybody opens is the link of their invitation. */
-export async function acceptsInvitation(email: string, companyName: string): Promise<Walker> {
+export async function acceptsInvitation(email: string, companyName: string, prefix = ''): Promise<Walker> {
   const who = await onPhone();
   const bodies = (await outbox(world, { to: email })).map((mail) => mail.body).join();
   await who.opens(
-    /(\/en)?\/connexion\/[\w-]{43}/.exec(bodies)?.[0] ?? assert.fail(`${email} was not invited`),
+    new RegExp(`${prefix}/connexion/[\\w-]{43}`).exec(bodies)?.[0] ?? assert.fail(`${email} was not invited`),
   );
   await checkPage(who);
   await presses(who, signInWords.use);

@@ -171,6 +171,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'letters',
     'requests',
     'late-filing',
+    'colleagues',
     'sign-up',
     'documents',
     'versions',
