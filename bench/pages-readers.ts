@@ -4,7 +4,7 @@ import { routes } from '#app/routes.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { type Role, roles } from '#kit/context/viewer.ts';
 import type { Route } from '#kit/http/route.ts';
-import { samplePaths } from '../test/browser/sample-paths.ts';
+import { samplesToday } from '../test/browser/samples-today.ts';
 import { visitorAt } from '../test/harness/http-visitor.ts';
 import { exampleMandate, readersOf } from '../test/harness/readers.ts';
 import type { Visitor } from '../test/harness/visitor.ts';
@@ -114,7 +114,7 @@ export async function findPages(
   given: Iterable<string> = [],
 ): Promise<Found> {
   const found: Found = { pages: new Map(), missed: [], links: new Set(given) };
-  const sampleOf = ({ path }: Route) => samplePaths[path] ?? (path.includes(':') ? null : path);
+  const sampleOf = ({ path }: Route) => samplesToday[path] ?? (path.includes(':') ? null : path);
   for (const route of wanted.toSorted((a, b) => Number(!sampleOf(a)) - Number(!sampleOf(b)))) {
     const sample = sampleOf(route);
     const paths = [...(sample ? [sample] : []), ...addressesOf(route, found.links)];

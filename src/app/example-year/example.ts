@@ -1,11 +1,11 @@
 import { chainedRows } from '#journal/public.ts';
 import { record, recordAsOne } from '#journal/record.ts';
-import { exampleId } from '#kit/base/ids.ts';
 import { ok } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import { findScopeBySlug, mandatesInForce, personName } from '#people/public.ts';
+import { addOwnTerritory } from '#network/example/example.ts';
+import { waitingWorkSubject } from '#people/core/demo.rules.ts';
+import { findScopeBySlug } from '#people/public.ts';
 import { companiesById } from '#register/public.ts';
 import { addCompanies, addNeeds, addNotes } from './companies.example.ts';
 import { readContent, type YearContent } from './content.ts';
@@ -14,7 +14,8 @@ import { addIntroductions } from './introductions.example.ts';
 import { addMembers, addReminder } from './members.example.ts';
 import { addReport } from './report.example.ts';
 import { addSurvey } from './survey.example.ts';
-import { companyId, signedBy, type Year } from './year.ts';
+import { addPaymentOrder, addWaitingWork, isUnused } from './waiting.example.ts';
+import { companyId, signedBy, viewerOf, type Year } from './year.ts';
 
 /** In order. Each answers how many records it added. */
 const parts: Readonly<Record<string, (year: Year) => Promise<number>>> = {
@@ -44,25 +45,22 @@ export async function loadExampleYear(loader: Ctx): Promise<number> {
   const editor = (await viewerOf(ctx, 'territory-editor')) ?? lead;
   const year = { content, lead, editor, today, lastYear: Number(today.slice(0, 4)) - 1 };
   let added = 0;
-  for (const [name, add] of Object.entries(parts)) {
-    const loaded = { event: 'example.loaded', subject: `register/example-year/${name}` };
-    if ((await chainedRows(ctx, { subject: loaded.subject, events: [loaded.event] })).length > 0) continue;
-    added += await recordAsOne(ctx, async (joined) => {
-      const count = await add({ ...year, ctx: joined });
-      await record(joined, loaded, async () => ok(null));
-      return count;
-    });
-  }
-  return added;
+  for (const [name, add] of Object.entries(parts))
+    added += await loadOnce(ctx, `register/example-year/${name}`, (joined) => add({ ...year, ctx: joined }));
+  added += await loadOnce(loader, 'network/example', addOwnTerritory);
+  if (!(await isUnused(loader))) return added;
+  added += await addPaymentOrder(loader);
+  return added + (await loadOnce(loader, waitingWorkSubject, addWaitingWork));
 }
 
-/** Null once this mandate of the example has ended. */
-async function viewerOf(ctx: Ctx, key: string): Promise<Viewer | null> {
-  const personId = exampleId(`person/${key}`);
-  const mandates = await mandatesInForce(ctx, personId);
-  const acting = mandates.find((one) => one.id === exampleId(`mandate/${key}`));
-  if (!acting) return null;
-  return { personId, name: (await personName(ctx, [personId])).get(personId) ?? null, acting, mandates };
+async function loadOnce(ctx: Ctx, subject: string, add: (joined: Ctx) => Promise<number>): Promise<number> {
+  const loaded = { event: 'example.loaded', subject };
+  if ((await chainedRows(ctx, { subject, events: [loaded.event] })).length > 0) return 0;
+  return recordAsOne(ctx, async (joined) => {
+    const count = await add(joined);
+    await record(joined, loaded, async () => ok(null));
+    return count;
+  });
 }
 
 /** One that was merged may now stand for a real company, which must get nothing invented. */

@@ -1,9 +1,11 @@
 // What the parts of the example's year share: who acts, on which day, and for which companies.
+
 import { exampleId } from '#kit/base/ids.ts';
 import { assert, present, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { addDays, momentOf } from '#kit/dates/calendar.ts';
+import { mandatesInForce, personName } from '#people/public.ts';
 import type { Requester } from '#register/table/change.actions.ts';
 import type { Contact, When, YearContent } from './content.ts';
 
@@ -54,4 +56,13 @@ export async function saved<Value>(action: Promise<Result<Value, unknown>>): Pro
   const result = await action;
   assert(result.ok, `example/year.json was refused: ${JSON.stringify(result.ok || result.refusals)}`);
   return result.value;
+}
+
+/** Null once this mandate of the example has ended. */
+export async function viewerOf(ctx: Ctx, key: string, person: string = key): Promise<Viewer | null> {
+  const personId = exampleId(`person/${person}`);
+  const mandates = await mandatesInForce(ctx, personId);
+  const acting = mandates.find((one) => one.id === exampleId(`mandate/${key}`));
+  if (!acting) return null;
+  return { personId, name: (await personName(ctx, [personId])).get(personId) ?? null, acting, mandates };
 }

@@ -4,7 +4,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { directorySubject, insertMember, type StoredReading, storeReading } from '../members/writes.ts';
 import { office } from '../model/permissions.ts';
 
-/** Stores these as if they had been read. They have no address, and are never read again. */
+/** Stores these as if they had been read. They have no address. */
 export async function addFictitious(ctx: Ctx, readings: ReadonlyMap<string, StoredReading>): Promise<void> {
   await runAction<null>(ctx, {
     allowed: office,

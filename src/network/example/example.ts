@@ -4,10 +4,12 @@ import { exampleId, sha256 } from '#kit/base/ids.ts';
 import { slugKey } from '#kit/base/slug-of.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import { everyMember } from '../members/queries.ts';
+import { activeMembers, everyMember } from '../members/queries.ts';
 import type { StoredReading } from '../members/writes.ts';
 import { type Champion, yearOf } from '../model/member.rules.ts';
 import type { Entry } from '../model/summary.rules.ts';
+import { exampleTerritoryId, readExampleTerritory } from '../reading/example-territory.queries.ts';
+import { ReadError } from '../reading/site-client.queries.ts';
 import { addFictitious } from './actions.ts';
 
 interface Fictitious {
@@ -16,6 +18,8 @@ interface Fictitious {
   readonly town: string;
   /** How many companies it lists beside its champions. They are numbered. */
   readonly others: number;
+  /** Of its jobs, in percent a year. */
+  readonly growth: number;
   readonly champions: readonly {
     readonly name: string;
     readonly sector: string;
@@ -27,7 +31,22 @@ interface Fictitious {
   }[];
 }
 
-function readingOf({ name, departments, town, others, champions }: Fictitious, today: string): StoredReading {
+const yearsOfResults = 4;
+
+/** The headcounts that lead to the last year's. */
+function jobsUpTo(year: number, jobs: number, growth: number): Entry['jobs'] {
+  return Object.fromEntries(
+    Array.from({ length: yearsOfResults }, (_, back) => [
+      year - back,
+      Math.round(jobs / (1 + growth / 100) ** back),
+    ]),
+  );
+}
+
+function readingOf(
+  { name, departments, town, others, growth, champions }: Fictitious,
+  today: string,
+): StoredReading {
   const year = yearOf(today) - 1;
   const entry = (company: string, sectors: string[], jobs: number, raised: Entry['raised']): Entry => ({
     slug: slugKey(company),
@@ -37,7 +56,7 @@ function readingOf({ name, departments, town, others, champions }: Fictitious, t
     commune: town,
     sectors,
     closedIn: null,
-    jobs: { [year]: jobs },
+    jobs: jobsUpTo(year, jobs, growth),
     raised,
   });
   const logos = new Map<string, Buffer>();
@@ -61,7 +80,13 @@ function readingOf({ name, departments, town, others, champions }: Fictitious, t
       calls: [],
     },
     entries: [
-      ...champions.map((one) => entry(one.name, [one.sector], one.jobs, { [year]: one.raisedEuros * 100 })),
+      ...champions.map((one, rank) =>
+        entry(one.name, [one.sector], one.jobs, {
+          // An earlier round, of a fifth of the last one.
+          [year - 2 - (rank % 2)]: (one.raisedEuros * 100) / 5,
+          [year]: one.raisedEuros * 100,
+        }),
+      ),
       ...Array.from({ length: others }, (_, rank) =>
         entry(
           `Entreprise ${rank + 1}`,
@@ -81,13 +106,24 @@ function readingOf({ name, departments, town, others, champions }: Fictitious, t
 /** A small fictitious network, from `example/network.json`. Answers how many territories were added; 0 when loaded before. */
 export async function loadNetworkExample(ctx: Ctx): Promise<number> {
   if ((await everyMember(ctx)).length > 0) return 0;
-  const { territories }: { territories: Fictitious[] } = JSON.parse(
-    await readFile(new URL('../../../example/network.json', import.meta.url), 'utf8'),
-  );
+  const { territories } = await readContent();
   const today = civilDay(ctx.now());
   await addFictitious(
     ctx,
     new Map(territories.map((one) => [exampleId(`network/${one.name}`), readingOf(one, today)])),
   );
   return territories.length;
+}
+
+/** Adds the example's own territory, unless the fictitious network is gone. Answers how many territories were added. */
+export async function addOwnTerritory(ctx: Ctx): Promise<number> {
+  if (!(await activeMembers(ctx)).some((one) => one.kind === 'example')) return 0;
+  const reading = await readExampleTerritory(ctx, { name: (await readContent()).ownName, version: null });
+  if (reading === 'unchanged' || reading instanceof ReadError) return 0;
+  await addFictitious(ctx, new Map([[exampleTerritoryId, reading]]));
+  return 1;
+}
+
+async function readContent(): Promise<{ ownName: string; territories: Fictitious[] }> {
+  return JSON.parse(await readFile(new URL('../../../example/network.json', import.meta.url), 'utf8'));
 }

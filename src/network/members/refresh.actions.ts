@@ -8,6 +8,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { readOnly } from '#kit/db/database.ts';
 import { type Failure, isRead, type Member, nameKey, placeName } from '../model/member.rules.ts';
 import { office } from '../model/permissions.ts';
+import { exampleTerritoryId, readExampleTerritory } from '../reading/example-territory.queries.ts';
 import { type Reading, readTerritory } from '../reading/reading.queries.ts';
 import { type Reach, ReadError } from '../reading/site-client.queries.ts';
 import { storeProgress } from './progress.actions.ts';
@@ -68,9 +69,12 @@ async function refreshOne(ctx: Ctx, reach: Reach, member: Member): Promise<Outco
   const kind = member.kind === 'hosted' ? 'hosted' : 'instance';
   // An earlier release kept less of the same summary.
   const version = member.content?.parts ? member.version : null;
-  const reading = await readTerritory(ctx, { ...member, kind, version, url: member.url ?? '' }, reach, () =>
-    championsOfMember(ctx, id),
-  );
+  const reading =
+    id === exampleTerritoryId
+      ? await readExampleTerritory(ctx, member)
+      : await readTerritory(ctx, { ...member, kind, version, url: member.url ?? '' }, reach, () =>
+          championsOfMember(ctx, id),
+        );
   if (reading instanceof ReadError)
     return { id, at, result: reading.failure, offeredKey: reading.offeredKey };
   return {
@@ -109,7 +113,7 @@ export async function noteAttempts(ctx: Ctx, outcomes: readonly Outcome[]): Prom
 /** Reads those that have a site and stores the changed ones. Those that failed last time come last, so they delay no other. */
 export async function readMembers(ctx: Ctx, reach: Reach, members: readonly Member[]): Promise<Outcome[]> {
   const waiting = members
-    .filter(isRead)
+    .filter((one) => isRead(one) || one.id === exampleTerritoryId)
     .sort((a, b) => Number(a.failure !== null) - Number(b.failure !== null));
   const outcomes: Outcome[] = [];
   const errors: unknown[] = [];

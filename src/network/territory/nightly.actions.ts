@@ -4,6 +4,7 @@ import { civilDay } from '#kit/dates/instant.ts';
 import { addHostedTerritories } from '../members/actions.ts';
 import { activeMembers } from '../members/queries.ts';
 import { noteAttempts, readMembers } from '../members/refresh.actions.ts';
+import { exampleTerritoryId } from '../reading/example-territory.queries.ts';
 import type { Reach } from '../reading/site-client.queries.ts';
 import { refreshOffice } from './actions.ts';
 import { freezeBaselines } from './baselines.actions.ts';
@@ -28,7 +29,9 @@ export async function readWhatIsDue(ctx: Ctx, reach: Reach, hasWrites = true): P
   const outcomes = await readMembers(
     ctx,
     reach,
-    members.filter((one) => due.has(one.id) || (hasWrites && one.kind === 'hosted')),
+    members.filter(
+      (one) => due.has(one.id) || (hasWrites && (one.kind === 'hosted' || one.id === exampleTerritoryId)),
+    ),
   );
   await noteAttempts(
     ctx,

@@ -1,0 +1,143 @@
+// Three fictitious applications, which wait for the office, an expert and the authority.
+
+import { readFile } from 'node:fs/promises';
+import { type JournalEvent, record } from '#journal/record.ts';
+import { addAssignments } from '#jury/writes.ts';
+import type { Said } from '#kit/base/i18n.ts';
+import { exampleId } from '#kit/base/ids.ts';
+import { assert, ok, present, type Result } from '#kit/base/result.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { lastEdition } from '../calls/queries.ts';
+import { findCandidature } from '../candidatures/queries.ts';
+import { type OutsideOpinion, storeOutsideAdvice } from '../committee/advice.actions.ts';
+import { proposeCandidature } from '../committee/proposal.actions.ts';
+import { signature } from '../core/permissions.ts';
+import { writeDecision } from '../decisions/draft.actions.ts';
+import { awaitedMail } from '../decisions/mail.messages.ts';
+import { signDecision } from '../decisions/signing.actions.ts';
+import { acceptCompleteness } from '../examination/completeness.actions.ts';
+import { answerInvitation, inviteExpert } from '../jury/experts.actions.ts';
+import { placeDossier } from '../jury/sessions.actions.ts';
+import type { CriterionReason } from '../model/advice.rules.ts';
+import { fileRehearsal } from '../rehearsal/actions.ts';
+import { waveWords } from '../rehearsal/messages.ts';
+import { invitationsOf } from '../scoring/expertise.queries.ts';
+import { examplePerson } from './candidature.example.ts';
+
+/** The shape of `example/waiting.json`. */
+interface Content {
+  readonly call: string;
+  readonly about: Said;
+  readonly basis: Said;
+  readonly blank: string;
+  readonly applications: readonly {
+    readonly slug: string;
+    readonly name: string;
+    readonly awaits: 'office' | 'expert' | 'authority';
+    readonly firstAnswer: string;
+  }[];
+  readonly otherAnswers: readonly string[];
+  readonly assignment: Said;
+  readonly opinion: Omit<OutsideOpinion, 'held_on'>;
+  readonly reasons: readonly CriterionReason[];
+}
+
+interface Application {
+  readonly ctx: Ctx;
+  readonly office: Viewer;
+  readonly content: Content;
+  readonly slug: string;
+  readonly title: Said;
+}
+
+/** Answers how many were added. Their actions queue mail, which the caller must not let leave. */
+export async function addWaitingApplications(ctx: Ctx): Promise<number> {
+  const content: Content = JSON.parse(
+    await readFile(new URL('../../../example/waiting.json', import.meta.url), 'utf8'),
+  );
+  const call = present(await lastEdition(ctx, content.call), 'the example has its call');
+  const office = await examplePerson(ctx, 'programme-office');
+  for (const { slug, name, awaits, firstAnswer } of content.applications) {
+    const title = { fr: waveWords.title.fr(name), en: waveWords.title.en(name) };
+    const file = {
+      ...content,
+      call,
+      slug,
+      title,
+      territory: `${name} (fictif)`,
+      lead: `Porteur de ${name} (fictif)`,
+      grantedBy: exampleId('mandate/programme-office'),
+      answers: [firstAnswer, ...content.otherAnswers],
+      rehearses: 'example',
+    };
+    await record<JournalEvent, never>(
+      ctx,
+      (filed) => filed,
+      async (tx) => ok(await fileRehearsal(ctx, tx, file)),
+    );
+    if (awaits === 'office') continue;
+    const application = { ctx, office, content, slug, title };
+    await propose(application);
+    await (awaits === 'expert' ? assignToExpert : prepareDecision)(application);
+  }
+  return content.applications.length;
+}
+
+async function propose({ ctx, office, slug }: Application): Promise<void> {
+  const input = { slug, linkTo: (path: string): string => path };
+  const contactId = exampleId('person/programme-office');
+  check(await acceptCompleteness(ctx, office, { ...input, contactId, once: `${slug}/complete` }));
+  check(await proposeCandidature(ctx, office, { ...input, seen: '1', once: `${slug}/proposal` }));
+}
+
+async function assignToExpert({ ctx, office, content, slug }: Application): Promise<void> {
+  const session = 'repetition';
+  const expertId = exampleId('person/expert');
+  check(
+    await placeDossier(ctx, office, { session, candidature: slug, sirens: [], territories: [], needs: [] }),
+  );
+  check(await inviteExpert(ctx, office, { session, expertId, seen: 0, publicUrl: '' }));
+  const invitation = present((await invitationsOf(ctx, expertId))[0], 'the expert was invited');
+  const answer = { invitationId: invitation.id, answer: 'accepted', promises: 'yes' } as const;
+  check(await answerInvitation(ctx, await examplePerson(ctx, 'expert'), answer));
+  const assignment = {
+    dossier: present(await findCandidature(ctx, slug), 'the application was filed').id,
+    expert: expertId,
+    session_id: exampleId(`session/${session}`),
+    why_fr: content.assignment.fr,
+    why_en: content.assignment.en,
+    seed: null,
+    ...signature(office, ctx.now()),
+  };
+  const event = { event: 'session.assigned', subject: `label/session/${assignment.session_id}` };
+  await record(ctx, event, async (tx) => ok(await addAssignments(tx, 'label', [assignment], ctx.now())));
+}
+
+async function prepareDecision({ ctx, office, content, slug, title }: Application): Promise<void> {
+  const { id } = present(await findCandidature(ctx, slug), 'the application was filed');
+  const opinion = { ...content.opinion, held_on: civilDay(ctx.now()) };
+  await record(ctx, { event: 'advice.given', subject: `label/candidature/${id}` }, async (tx) =>
+    ok(await storeOutsideAdvice(tx, ctx.now(), office, id, opinion)),
+  );
+  const { reasons } = content;
+  const text = {
+    outcome: 'labelled',
+    considerations: '',
+    reasons,
+    recommendations: [],
+    until: null,
+  } as const;
+  check(await writeDecision(ctx, office, { slug, seen: 0, text }));
+  const place = { title, link: { fr: '', en: '' } };
+  const next = { mail: awaitedMail(place), sentTo: new Set<string>() };
+  const approval = { slug, version: 1, answer: 'approved', comment: '', place, next } as const;
+  const issueAct = (): Promise<never> =>
+    Promise.reject(new Error('The authority signs last, not the office'));
+  check(await signDecision(ctx, office, approval, issueAct));
+}
+
+function check(done: Result<unknown, unknown>): void {
+  assert(done.ok, `example/waiting.json was refused: ${JSON.stringify(done.ok || done.refusals)}`);
+}
