@@ -47,10 +47,6 @@ export const commandWords = {
     fr: 'Installation de l’exemple Digital Grenoble…',
     en: 'Installing the Digital Grenoble example…',
   },
-  examplePart: {
-    fr: (part: string, rows: number) => `  ${part} : ${rows} lignes`,
-    en: (part: string, rows: number) => `  ${part}: ${rows} rows`,
-  },
   serving: { fr: (url: string) => `Totem est prêt : ${url}`, en: (url: string) => `Totem is ready: ${url}` },
   metrics: { fr: (url: string) => `Métriques : ${url}`, en: (url: string) => `Metrics: ${url}` },
   proxyNotTrusted: {

@@ -117,6 +117,9 @@ export async function serve(
   const stopped = options.untilStopped();
   io.out(w.serving(url));
   await printEntryLink(ctx, io, publicUrl, options.administrator, content === 'own');
+  // Not on standard output, where programs read the address and the entry link.
+  if (content === 'example')
+    io.err(`  En français : ${publicUrl}\n  In English:   ${publicUrl}${addressIn('en', '/')}`);
   home.supervised?.allowLastSpace(false);
   await stopped;
   io.err(w.stopping);
@@ -278,7 +281,7 @@ async function prepare(home: Home, settings: Settings, io: Io, empty: boolean): 
 }
 
 /**
- * Loads what is missing of the example, telling each part that brought rows. `isAsked` is false at a later start, which must not
+ * Loads what is missing of the example, and answers the rows added. `isAsked` is false at a later start, which must not
  * add the fictitious year to an example that people already use.
  */
 export async function installExample(
@@ -293,12 +296,10 @@ export async function installExample(
   const author = { kind: 'system', id: 'example', mandateId: null } as const;
   const ctx = { ...keysContext(home, settings), live: silent, author };
   let total = 0;
-  const tell = (part: string, rows: number): void => {
+  await loadExample(ctx, (_part, rows) => {
     total += rows;
-    if (rows > 0) io.err(w.examplePart(part, rows));
-  };
-  await loadExample(ctx, tell);
-  if (isAsked && settings.exampleYear !== false) tell('year', await loadExampleYear(ctx));
+  });
+  if (isAsked && settings.exampleYear !== false) total += await loadExampleYear(ctx);
   return total;
 }
 
