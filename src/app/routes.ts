@@ -8,6 +8,7 @@ import { withPasskeys } from '#app/passkey-routes.ts';
 import { webhookSources } from '#app/webhook-sources.ts';
 import { homesOf } from '#app/workspace.ts';
 import { showWaitingCounts } from '#app/workspace-menu.ts';
+import { latestCohortTitles } from '#champions/cohorts/queries.ts';
 import { ruleSetsUsing } from '#champions/public.ts';
 import { championsRoutes } from '#champions/routes.ts';
 import { championSection } from '#champions/showcase/membership.component.tsx';
@@ -159,6 +160,7 @@ export function routesWith(
       [inArea('champions', championSection), acceleratorSection(networkSupport)],
       ruleSetsUsing,
       historySources,
+      latestCohortTitles,
     ),
   ];
   const all = withPasskeys([

@@ -105,6 +105,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'joining',
     'discovery',
     'introductions',
+    'monthly-mail',
     'shortlist',
     'access',
     'inbox',
