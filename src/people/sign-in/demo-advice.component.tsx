@@ -11,8 +11,8 @@ import { demoWords, suggestions } from './demo.messages.ts';
 /** Where to begin, for the roles whose suggestion is not among their tasks. */
 const firstPages: Readonly<Partial<Record<Role, string>>> = {
   territory_editor: '/territoire/acteurs',
-  auditor: '/financements',
-  administrator: '/mandats',
+  auditor: `/financements/dossiers/${exampleId('application/forum')}`,
+  administrator: '/mandats/nouveau',
 };
 
 /** The example names its first holder of a role after that role. Rehearsals add others. */

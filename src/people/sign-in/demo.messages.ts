@@ -14,52 +14,52 @@ export const demoWords = {
 /** What a visitor of the demo can try first in each role. */
 export const suggestions: Readonly<Record<Role, Said>> = {
   territory_lead: {
-    fr: 'Commencez ici : cochez un rappel du jour, acceptez une réponse à l’enquête, puis écrivez aux adhérents qui n’ont pas payé.',
-    en: 'Start here: tick off one of today’s follow-ups, accept a survey answer, then write to the members who have not paid.',
+    fr: 'Commencez ici : cochez un rappel du jour, puis acceptez une réponse à l’enquête.',
+    en: 'Start here: tick off one of today’s follow-ups, then accept a survey answer.',
   },
   territory_editor: {
     fr: 'Modifiez une cellule du tableau des organisations, ou importez votre propre liste.',
     en: 'Edit a cell in the table of organisations, or import a list of your own.',
   },
   company_manager: {
-    fr: 'Répondez à une demande de mise en relation, remplissez l’enquête et dites ce que cherche votre entreprise.',
-    en: 'Answer a request for an introduction, fill in the survey and say what your company is looking for.',
+    fr: 'Répondez à une demande de mise en relation, puis dites ce que cherche votre entreprise.',
+    en: 'Answer a request for an introduction, then say what your company is looking for.',
   },
   company_member: {
     fr: 'Consultez la page de votre entreprise, son historique et les appels ouverts.',
     en: 'Look at your company’s page, its history and the open calls.',
   },
   council_secretariat: {
-    fr: 'Préparez une séance de répétition, puis notez les présences et les pouvoirs.',
-    en: 'Prepare a rehearsal meeting, then record attendance and proxies.',
+    fr: 'À la première séance de répétition, les sièges 119 à 124 sont vides. Notez une arrivée, puis un pouvoir.',
+    en: 'Seats 119 to 124 are empty at the first rehearsal meeting. Record an arrival, then a proxy.',
   },
   council_president: {
-    fr: 'Ouvrez la séance préparée par le secrétariat, et mettez un point aux voix.',
-    en: 'Open the meeting that the clerk prepared, and put an item to the vote.',
+    fr: 'Le quorum est atteint : ouvrez la première séance de répétition, et mettez un point aux voix.',
+    en: 'There is a quorum: open the first rehearsal meeting, and put an item to the vote.',
   },
   council_member: {
-    fr: 'Pendant une séance, demandez la parole et votez depuis une autre fenêtre.',
-    en: 'During a meeting, ask to speak and vote from another window.',
+    fr: 'Un scrutin est ouvert à la séance de répétition n° 2 : votez.',
+    en: 'A vote is open at rehearsal meeting no. 2: cast yours.',
   },
   programme_office: {
-    fr: 'Répétez la vague de candidatures de 2014, puis comparez les territoires du réseau.',
-    en: 'Rehearse the 2014 round of applications, then compare the network’s territories.',
+    fr: 'Déclarez complet le dossier qui vient d’arriver, puis comparez les territoires du réseau.',
+    en: 'Confirm that the new application is complete, then compare the network’s territories.',
   },
   expert: {
-    fr: 'Déclarez vos intérêts, puis notez un dossier que la mission vous a confié.',
-    en: 'Declare your interests, then score an application that the office assigned to you.',
+    fr: 'Notez le dossier que la mission vous a confié.',
+    en: 'Score the application that the office assigned to you.',
   },
   deciding_authority: {
-    fr: 'Une fois l’avis du comité rendu, signez la décision qui accorde ou refuse le label.',
-    en: 'Once the committee has given its opinion, sign the decision that awards or refuses the label.',
+    fr: 'Le comité a rendu son avis : signez la décision qui accorde le label.',
+    en: 'The committee has given its opinion: sign the decision that awards the label.',
   },
   beneficiary: {
-    fr: 'Suivez votre demande de financement, sa convention et ses versements.',
-    en: 'Follow your application for funding, its agreement and its payments.',
+    fr: 'Remettez le rapport dont dépend votre prochain versement.',
+    en: 'Submit the report on which your next payment depends.',
   },
   fund_manager: {
-    fr: 'Instruisez une demande de financement, ou préparez un paiement.',
-    en: 'Review an application for funding, or prepare a payment.',
+    fr: 'Une demande de financement vient d’arriver : proposez ses conditions.',
+    en: 'An application for funding has just arrived: propose its terms.',
   },
   operator: {
     fr: 'Approuvez le paiement préparé par le gestionnaire, et voyez ce qui reste dans l’enveloppe.',
