@@ -70,7 +70,7 @@ export const fundingItems: MailedSource = async (visit) => {
     if (answered.has(call.id)) return [];
     if (own.some((one) => one.call.id === call.id && stateOf(one) !== 'withdrawn')) return [];
     const details = [w.call, call.isRehearsal ? w.rehearsal : null];
-    return [{ ...shown, section: 'open', details, path: call.path }];
+    return [{ ...shown, section: 'open', details, path: call.path, isRehearsal: call.isRehearsal }];
   });
   return [
     ...[...applicantRequestTasks(own), ...own.flatMap((one) => applicantTasks(context, one))].map(toDo),

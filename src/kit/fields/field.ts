@@ -85,6 +85,8 @@ export interface ExportName extends Said {
   readonly values?: Readonly<Record<string, Said>>;
   /** Another released heading. The file repeats the column under it, after the others. */
   readonly formerly?: Said;
+  /** It was added after those repeated columns were released, so it follows them. */
+  readonly isLast?: boolean;
 }
 
 export interface FieldOptions {

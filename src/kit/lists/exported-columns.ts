@@ -13,14 +13,16 @@ export function exportedColumns<Row>(
   lang: Lang,
 ): DataColumn<Row>[] {
   const repeated: DataColumn<Row>[] = [];
-  const named = columns.map((column) => {
+  const last: DataColumn<Row>[] = [];
+  const named = columns.flatMap((column) => {
     const name = nameOf(column, names ?? {});
     const exported = { ...withValues(column, name, lang), head: headOf(column, name, lang) };
     const former = name?.formerly?.[lang];
     if (former && former !== exported.head) repeated.push({ ...exported, head: former });
-    return exported;
+    if (name?.isLast) last.push(exported);
+    return name?.isLast ? [] : [exported];
   });
-  return [...named, ...repeated];
+  return [...named, ...repeated, ...last];
 }
 
 /** The list's name for it comes before its field's. */

@@ -26,6 +26,7 @@ export const nationalCallItems: MailedSource = async ({ ctx, lang, company }) =>
       call.isRehearsal ? fromOfficeWords.rehearsal[lang] : null,
     ],
     due: call.closesOn,
+    isRehearsal: call.isRehearsal,
     path: withApplicantDetails(addressIn(lang, call.path), details),
   }));
 };

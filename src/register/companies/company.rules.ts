@@ -78,6 +78,8 @@ export interface CompanyItem {
   /** In place of `path`: the survey that the button opens. */
   readonly surveyId?: string;
   readonly area?: Area;
+  /** The monthly mail leaves it out. */
+  readonly isRehearsal?: boolean;
 }
 
 /** What a module shows on a company's first page. It must itself leave out what this reader may not see. */

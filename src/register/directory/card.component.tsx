@@ -81,7 +81,7 @@ export function ActorCard(props: CardProps): VNode {
         <PurchaseTag purchase={marks?.purchases.get(actor.slug)} lang={lang} />
         {cohort && (
           <li class="tag" data-state="stage" lang={untranslated(cohort, lang)}>
-            {cohort[lang]}
+            {/champion/i.test(cohort[lang]) ? cohort[lang] : `Champion · ${cohort[lang]}`}
           </li>
         )}
         {memberIn && (

@@ -5,6 +5,7 @@ import { unsubscribeUrlIn } from '#people/outbox/bulk.rules.ts';
 import { erasePerson } from '#people/privacy/actions.ts';
 import { searchSubjects } from '#people/privacy/subject.queries.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
+import { addFact } from '../../../test/harness/fact-steps.ts';
 import { askAndConfirm, askFor, mailedLink } from '../../../test/harness/introduction-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { runTask } from '../../../test/harness/scheduler.ts';
@@ -220,4 +221,16 @@ onPeople('erasing a confirmed request for an introduction erases its address’s
   await press(world, await mailedLink(world, { to: ann }), requestWords.eraseNow);
   assert.deepEqual(await followers(), [bob]);
   assert.deepEqual(await tablesWith(world, ann), []);
+});
+
+onPeople('a follower is mailed a public round, and no confidential one', async (world) => {
+  await add(await leadAt(world, '2026-11-23T09'), 'Algolab');
+  await follow(world, '2026-11-23T10', 'q=robots');
+  const lead = await leadAt(world, '2026-12-01T09');
+  await addFact(lead, 'algolab', 'round', { date: '2026-11', value: '4 M€' });
+  await addFact(lead, 'algolab', 'round', { date: '2026-08', value: '9 M€', confidential: 'yes' });
+  world.at('2026-12-24T09:00:00Z');
+  await runTask(world, 'followed-searches');
+  const { body } = (await outbox(world, { to: ann })).at(-1);
+  assert.deepEqual([...new Set(body.match(/\d,000,000/g))], ['4,000,000']);
 });

@@ -74,7 +74,7 @@ export async function readLines(reading: CompanyReading, sources: MonthlySources
   for (const topic of sourceTopics) {
     const items = (await Promise.all(sources[topic].map((source) => source(reading)))).flat();
     for (const item of offered(reading.ctx, items))
-      if (item.section === 'open' || item.section === 'missing')
+      if ((item.section === 'open' && !item.isRehearsal) || item.section === 'missing')
         lines.push({ ...item, topic, company: reading.company });
   }
   return lines;

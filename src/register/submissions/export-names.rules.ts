@@ -8,6 +8,7 @@ export const submissionExportNames = {
     en: 'Type of organisation',
     formerly: { fr: 'Type d’acteur', en: 'Type of organisation' },
   },
+  summary_en: { fr: 'Résumé en anglais', en: 'Summary in English', isLast: true },
   demandeur: { fr: 'Demandeur', en: 'Requested by' },
   courriel: { fr: 'Adresse électronique', en: 'E-mail address' },
   date: { fr: 'Date', en: 'Date' },

@@ -53,7 +53,7 @@ export async function submissionList(visit: Visit): Promise<List<Submission>> {
         type: 'text',
         value: (row) => row.company,
       },
-      ...columns.filter(({ id }) => id !== 'summary_en'),
+      ...columns,
       { id: 'demandeur', head: w.author, type: 'text', value: (row) => row.name },
       { id: 'courriel', head: contactWords.email[lang], type: 'text', value: (row) => row.email },
       { id: 'date', head: answerWords.date[lang], type: 'date', value: (row) => civilDay(row.at) },
@@ -65,7 +65,6 @@ export async function submissionList(visit: Visit): Promise<List<Submission>> {
         choices: stateChoices(inLang(answerStates, lang), answerMeanings, ['waiting', 'accepted', 'refused']),
         value: (row) => row.state,
       },
-      ...columns.filter(({ id }) => id === 'summary_en'),
     ],
     empty: { title: w.empty, text: w.emptyHint },
   };

@@ -61,6 +61,7 @@ onPeople(
     );
     assert.ok(kinds[0]?.includes('PME'));
     assert.deepEqual(kinds[1], kinds[0]);
+    assert.deepEqual(headings.slice(-2), ['Type d’acteur', 'Résumé en anglais']);
     const form = await lead.get('/territoire/demandes/selection/decision?selection=tout');
     await lead.send(form.form(answerWords.refuse));
     assert.ok((await readSubmissions(world.ctx)).every((one) => one.state !== 'waiting'));
