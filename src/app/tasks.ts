@@ -19,7 +19,7 @@ import { discoveryTask } from '#register/discovery/tasks.ts';
 import { followUpsTask } from '#register/follow-ups/tasks.ts';
 import { followedSearchesTask } from '#register/following/tasks.ts';
 import { introductionsTask, unansweredIntroductionsTask } from '#register/introductions/tasks.ts';
-import { membershipsTask } from '#register/memberships/tasks.ts';
+import { duesRemindersTask, membershipsTask } from '#register/memberships/tasks.ts';
 import { monthlyMailTask } from '#register/monthly-mail/tasks.ts';
 import { needsTask } from '#register/needs/tasks.ts';
 import { claimContactsTask } from '#register/updates/tasks.ts';
@@ -54,6 +54,7 @@ export function recurringTasks(parts: TaskParts): RecurringTask[] {
     draftsTask([closingGrantDrafts, closingPlaceDrafts]),
     endingsTask,
     membershipsTask,
+    duesRemindersTask,
     introductionsTask,
     unansweredIntroductionsTask(Boolean(parts.smtp || parts.demo)),
     monthlyMailTask(monthlySources, siteState),

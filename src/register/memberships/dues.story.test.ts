@@ -94,7 +94,7 @@ onPeople(
 
     const next = async () => (await api.all('/memberships?year=2027'))[0];
     const renewal = `${membersPath}/selection/renouvellement?ligne=${id}`;
-    const kept = await saveForm(team, renewal, { price: 'last' });
+    const kept = await team.send((await team.get(renewal)).form(memberWords.renew), { price: 'last' });
     assert.equal((await next()).duesCents, 15_000);
     await team.send(kept.form(memberWords.undo));
     const fromTable = await saveForm(team, '/territoire/acteurs/selection/adhesion?selection=tout', {
@@ -102,13 +102,10 @@ onPeople(
     });
     assert.equal((await next()).duesCents, 18_000);
     await team.send(fromTable.form(memberWords.undo));
-    await saveForm(team, renewal, {});
+    await team.send((await team.get(renewal)).form(memberWords.renew));
     assert.partialDeepStrictEqual(await next(), { duesCents: 18_000, paid: false, ...noPayment });
-    const marked = await saveForm(
-      team,
-      `${membersPath}/selection/paiement?annee=2027&selection=tout`,
-      payment,
-    );
+    const marking = await team.get(`${membersPath}/selection/paiement?annee=2027&selection=tout`);
+    const marked = await team.send(marking.form(memberWords.markPaid), payment);
     assert.partialDeepStrictEqual(await next(), payment);
     await team.send(marked.form(memberWords.undo));
     await storedRow(world, 'register.membership', { year: 2027, paid: false });
