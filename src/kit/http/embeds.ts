@@ -54,5 +54,6 @@ export const frameHeight = 700;
 export function frameCode({ publicUrl, address, title, width, height = frameHeight }: FrameCode): string {
   const [source, script] = [address, hostScriptPath].map((path) => attributeText(publicUrl + path));
   const size = `width="${width ?? '100%'}" height="${height}"`;
-  return `<iframe src="${source}" title="${attributeText(title)}" ${size} style="border:0" loading="lazy"></iframe><script src="${script}" async></script>`;
+  // WordPress drops `style`, and keeps `frameborder`.
+  return `<iframe src="${source}" title="${attributeText(title)}" ${size} style="border:0" frameborder="0" loading="lazy"></iframe><script src="${script}" async></script>`;
 }
