@@ -16,7 +16,7 @@ import { found } from '#kit/http/stop.ts';
 import { forgetChoices } from '#kit/imports/memory.ts';
 import type { ImportResult, ImportWrite } from '#kit/imports/spec.ts';
 import { contactRetentionYears, undoDays } from '#people/public.ts';
-import { addMessage, countMailboxRequest, revokeLinksWhere } from '#people/writes.ts';
+import { addMessage, countMailboxRequest, revokeLinksWhere, undoImportedRefusals } from '#people/writes.ts';
 import { eventPermissions } from '../core/permissions.ts';
 import { lockEvent } from '../core/queries.ts';
 import { givesSeats, publicEventPath, type TerritoryEvent } from '../core/rules.ts';
@@ -287,6 +287,8 @@ export function undoChange(sender: Sender, eventId: string, changeId: string, on
     async (locked, held) => {
       const changed = held.filter((row) => row.changeId === changeId);
       if (changed.length > 0) await forgetChoices(locked.tx, changeId);
+      const { territory } = sender.ctx;
+      if (changed.length > 0 && territory) await undoImportedRefusals(locked.tx, territory.id, changeId);
       const added = changed.filter((row) => row.earlier === null).map((row) => row.id);
       await sql`delete from events.registration where id = any(${added}::uuid[])`.execute(locked.tx);
       await store(

@@ -6,6 +6,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { inviteAction, type List } from '#kit/lists/list.ts';
 import { stateChoices } from '#kit/lists/states.ts';
 import type { NoticeProps } from '#kit/ui/notice.tsx';
+import { mailStatusColumn } from '#people/parts.tsx';
 import { ownEvent } from '../core/access.page.ts';
 import { eventWords } from '../core/messages.ts';
 import { registrationsPath, type TerritoryEvent } from '../core/rules.ts';
@@ -24,7 +25,14 @@ export function personName({ name }: Registration, lang: Lang): string {
 export async function registrationList(visit: Visit, event: TerritoryEvent): Promise<List<Registration>> {
   const held = await readRegistrations(visit.ctx, event.id);
   const list = listOf(visit, event, held);
-  return { ...list, columns: [...list.columns, ...(await questionColumns(visit, event.id, held))] };
+  return {
+    ...list,
+    columns: [
+      ...list.columns,
+      ...(await questionColumns(visit, event.id, held)),
+      await mailStatusColumn(visit, held),
+    ],
+  };
 }
 
 export function listOf(

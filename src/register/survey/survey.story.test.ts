@@ -303,3 +303,26 @@ onPeople(
     assert.match((await press(lead, inviteAll, invitationWords.download.fr)).body, /Maël Fictif/);
   },
 );
+
+onPeople(
+  'a waiting reminder is dropped once its company has answered, or the survey has closed',
+  async (world) => {
+    const lead = await start(world);
+    for (const slug of ['algolab', 'bioxa'])
+      await saveForm(lead, `/acteurs/${slug}/contacts/nouveau`, { email: `${slug}@exemple.invalid` });
+    const survey = await createSurvey(lead, { ...dates, message: 'Merci de **répondre**.' });
+    await press(lead, inviteAll, invitationWords.send.fr);
+    const first = (await deliver(world)).find((one) => one.to.startsWith('algolab'));
+    assert.match(first?.html ?? '', /<strong>répondre</);
+    const remind = () => press(lead, `${survey}/invitations/relance?selection=tout`, invitationWords.send.fr);
+    await remind();
+    await answerSurvey(world.visitor(), linkIn(first), { headcount: '4' });
+    assert.deepEqual(
+      (await deliver(world)).map((one) => one.to),
+      ['bioxa@exemple.invalid'],
+    );
+    assert.equal((await remind()).status, 200);
+    world.at('2028-01-01T10:00:00Z');
+    assert.deepEqual(await deliver(world), []);
+  },
+);
