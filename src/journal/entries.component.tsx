@@ -36,7 +36,7 @@ function Sentence({ visit: { lang }, row, names }: RowProps & { names: Names }):
   if (row.isPrivate || row.closedDebate)
     return (
       <>
-        {row.isPrivate ? w.privateAction : w.closedDebate}. <small class="muted">{w.withheld}</small>
+        {row.isPrivate ? w.privateAction : w.closedDebate}. <small class="muted">({w.withheld})</small>
       </>
     );
   const ids = idsToName(row);
@@ -48,7 +48,7 @@ function Sentence({ visit: { lang }, row, names }: RowProps & { names: Names }):
       {author ? <strong>{author.name}</strong> : w[isWithheld(row) ? 'person' : row.authorKind]}{' '}
       {actionText(row.event, lang) ?? w.otherAction}
       {about && w.about([about.name, about.role].filter(Boolean).join(', '))}.{' '}
-      {note && <small class="muted">{note}</small>}
+      {note && <small class="muted">({note})</small>}
     </>
   );
 }

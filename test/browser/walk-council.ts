@@ -30,6 +30,7 @@ export async function quorumIsMissing(street: Street): Promise<void> {
   );
   await president.reads('Quorum de 63 non atteint (62 présents). (L2121-17 CGCT)');
 
+  await secretariat.unfolds('Liste des membres');
   await secretariat.presses('Arrivée du siège 63');
   // The desk follows by itself: nobody pressed anything there.
   await president.reads('63 présents sur 124. Quorum atteint (63 requis).');

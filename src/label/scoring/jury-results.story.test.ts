@@ -76,7 +76,7 @@ story(
       .execute();
     assert.ok(journal.length > 0);
     const shown = await world.visitor().get('/journal?sujet=label/review');
-    assert.match(shown.text, /Auteur non publié\s*review\.given/);
+    assert.ok(shown.rows().some((row) => /Auteur non publié.*review\.given/.test(row.content)));
     assert.doesNotMatch(shown.body, /<code>[0-9a-f]{8}<\/code>/, 'neither author nor mandate');
     assert.deepEqual(
       [...new Set(journal.flatMap((row) => Object.keys(row.data ?? {})))].sort(),
