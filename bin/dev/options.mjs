@@ -1,7 +1,8 @@
 // Half-written code must not reach real data, or send real mail, because of a variable left in a shell.
 import { join } from 'node:path';
 
-const realServices = /^(DATABASE_(LISTEN_)?URL|TOTEM_(DATA|KEY_FILE|TIMESTAMP_URL)|PUBLIC_URL|(S3|SMTP)_.*)$/;
+const realServices =
+  /^(DATABASE_(LISTEN_)?URL|TOTEM_(DATA|KEY_FILE|TIMESTAMP_URL)|PUBLIC_URL|(S3|SMTP|TOTEM_BACKUP)_.*)$/;
 
 /**
  * @typedef {object} Options

@@ -47,7 +47,7 @@ function totem(env: Variables, ...args: string[]): Promise<{ error?: string; int
 
 /** A new site with a clock that the test moves. It is on a PostgreSQL server where there is one, which is quicker. */
 async function newSite(t: TestContext, env: Variables) {
-  const server = await postgresServer();
+  const server = await postgresServer({ tuned: true });
   const settings = settingsWith({ ...env, ...(server && { DATABASE_URL: await freshDatabase(server) }) });
   const home = await openHome(settings, () => {});
   let closing: Promise<unknown> | undefined;

@@ -123,10 +123,12 @@ export const healthWords = {
   },
 } as const;
 
-/** By the part of a task's name before the dot. */
+/** By a task's name, or its part before the dot. */
 const taskLabels: Readonly<Record<string, Said>> = {
   outbox: { fr: 'Envoi des e-mails', en: 'Sending email' },
-  webhooks: { fr: 'Webhooks', en: 'Webhooks' },
+  events: { fr: 'Rappels des événements', en: 'Event reminders' },
+  'monthly-mail': { fr: 'E-mail mensuel aux entreprises', en: 'Monthly email to companies' },
+  'outbox.webhooks': { fr: 'Webhooks', en: 'Webhooks' },
   discovery: { fr: 'Recherche dans les données publiques', en: 'Searching open data' },
   deadlines: { fr: 'Échéances des labels', en: 'Label deadlines' },
   conflicts: { fr: 'Conflits d’intérêts', en: 'Conflicts of interest' },
@@ -148,5 +150,5 @@ const taskLabels: Readonly<Record<string, Said>> = {
 };
 
 export function taskLabel(name: string): Said {
-  return taskLabels[name.replace(/\..*/, '')] ?? { fr: name, en: name };
+  return taskLabels[name] ?? taskLabels[name.replace(/\..*/, '')] ?? { fr: name, en: name };
 }
