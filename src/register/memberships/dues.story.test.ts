@@ -76,7 +76,7 @@ onPeople(
     assert.equal((await manager.raw(request)).status, 404);
     const rows = await exported(team, await team.get(membersPath), 'csv');
     assert.deepEqual(
-      rows.map((row) => Object.values(row).slice(-3)),
+      rows.map((row) => Object.values(row).slice(8, 11)),
       [Object.values(payment), Object.values(payment)],
     );
 
