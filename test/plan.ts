@@ -34,7 +34,24 @@ export function isPlanned({ first, only, except }: Plan, story: Story): boolean 
   return !except?.includes(storyId(story));
 }
 
-const filesWithStory = new Set<string>();
+/** Their stories try every case, or random ones, and are no feature's main path. They all run with the later stories. */
+const exhaustiveFiles = [
+  'src/app/api/public-api',
+  'src/council/desks/buttons',
+  'src/council/overview/coherence',
+  'src/council/overview/lives',
+  'src/funding/awards/real-calls',
+  'src/funding/overview/lives',
+  'src/funding/past/later-files',
+  'src/label/jury/jury-secrecy',
+  'src/register/imports/batches/batch-size',
+  'src/register/imports/export-again',
+  'src/register/search/search',
+  'src/register/table/new-year',
+  'src/register/workspace/caches',
+].map((name) => `${name}.story.test.ts`);
+
+const filesWithStory = new Set<string>(exhaustiveFiles);
 
 /** Declares the story as a test, if the plan has it. */
 export function declareStory(name: string, work: (t: TestContext, story: Story) => Promise<void>): void {
