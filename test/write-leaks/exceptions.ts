@@ -9,6 +9,7 @@ export const readOnlyRoutes: Readonly<Record<string, string>> = {
   '/conseil/membres/renouvellement': 'previews a file',
   '/territoire/adherents/import': 'previews a file',
   '/territoire/evenements/:id/import': 'previews a file',
+  '/territoire/personnes/refus': 'previews a file',
   '/reseau/territoires/import': 'previews a file',
   '/journal/point-de-controle': 'checks a saved checkpoint',
   '/mon-compte/identites': 'leads to the identity provider',

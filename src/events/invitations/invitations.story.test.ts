@@ -45,7 +45,7 @@ async function deliver(world: World): Promise<Mail[]> {
   const sent: Mail[] = [];
   await deliverOutbox(world.ctx, {
     send: async (mail) => {
-      if (mail.to === address('accueil')) throw new MailError('550 5.1.1 Unknown', 'permanent');
+      if (mail.to === address('accueil')) throw new MailError('552 5.2.2 Mailbox full', 'permanent');
       sent.push(mail);
     },
   });

@@ -1,8 +1,10 @@
 import { sql } from 'kysely';
+import { sha256 } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { inBatches } from '#kit/formats/csv-stream.ts';
 import type { MailRefusal } from '#kit/imports/mail-refusals/rows.ts';
+import { mailboxOf } from './mailbox.rules.ts';
 import { type HashedAddress, hashedAddress, type MailStatus } from './rules.ts';
 
 /** An unsubscription holds for the whole site. Objections and dead addresses are those of `territory`. */
@@ -50,6 +52,15 @@ export async function withMailStatus<Address extends HashedAddress>(
   });
 }
 
+/** For a long list, reading the refusals is quicker than sending every address to the database. */
+async function possiblyRefused({ db }: Reader, addresses: readonly string[]): Promise<readonly string[]> {
+  if (addresses.length <= batchSize) return addresses;
+  const { rows } = await sql<{ hash: string }>`select mailbox_hash as hash from people.unsubscription
+    union select mailbox_hash from people.mail_refusal`.execute(db);
+  const hashes = new Set(rows.map((row) => row.hash));
+  return hashes.size === 0 ? [] : addresses.filter((address) => hashes.has(sha256(mailboxOf(address))));
+}
+
 async function hasRefusals({ db }: Reader): Promise<boolean> {
   const { rows } =
     await sql`select 1 from people.unsubscription union all select 1 from people.mail_refusal limit 1`.execute(
@@ -66,7 +77,7 @@ export async function mailStatusesOf(
   const found = new Map<string, MailStatus>();
   const given = addresses.filter((one) => one !== null);
   if (given.length === 0 || !(await hasRefusals(ctx))) return found;
-  for (const batch of inBatches(given, batchSize)) {
+  for (const batch of inBatches(await possiblyRefused(ctx, given), batchSize)) {
     const hashed = batch.map((email) => ({ email, ...hashedAddress(email) }));
     for (const { email, status, since, source } of await withMailStatus(ctx, hashed))
       found.set(email, { status, since, source });

@@ -1,8 +1,9 @@
 import type { VNode } from 'preact';
-import type { Lang } from '#kit/base/i18n.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { DataColumn } from '#kit/lists/list.ts';
+import { stateChoices } from '#kit/lists/states.ts';
 import { mailSourceNames, mailStatusNames, mailStatusTitle } from './messages.ts';
 import { mailStatusesOf } from './queries.ts';
 import { type MailStatus, mailStatusExportName } from './rules.ts';
@@ -21,11 +22,12 @@ export async function mailStatusColumn<Row extends { readonly email: string | nu
     head: mailStatusTitle[lang],
     exportName: mailStatusExportName,
     type: 'choice',
-    choices: Object.entries(mailStatusNames).map(([value, label]) => ({
-      value,
-      label: label[lang],
-      plain: value === 'allowed',
-    })),
+    choices: stateChoices(inLang(mailStatusNames, lang), {
+      allowed: 'neutral',
+      unsubscribed: 'failed',
+      objected: 'failed',
+      dead: 'waiting',
+    }),
     value: ({ email }) => (email === null ? null : (statuses.get(email)?.status ?? 'allowed')),
     searchable: false,
     exportOnly: statuses.size === 0,
