@@ -1,10 +1,10 @@
 import type { ComponentChildren, VNode } from 'preact';
-import type { Repeated } from '#journal/action.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import type { Result } from '#kit/base/result.ts';
 import { type ActionContext, actionContextOf } from '#kit/context/action-context.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldForm, hiddenField } from '#kit/fields/field-form.ts';
+import type { FormRefusal } from '#kit/forms/faults.ts';
 import { Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
@@ -20,7 +20,7 @@ interface Owner {
   answer(
     hand: ActionContext,
     answer: ContactAnswer,
-  ): Promise<Result<unknown, keyof typeof contactRefusals | Repeated>>;
+  ): Promise<Result<unknown, FormRefusal<keyof typeof contactRefusals>>>;
 }
 
 export interface ContactForm {

@@ -24,7 +24,7 @@ const terms = { 'rates-1-category': 'Start-up', 'rates-1-cents': '150', paymentU
 const site = 'http://localhost:3000';
 
 onPeople(
-  'the public form is offered once the team opens it, waits, and gives nobody an account',
+  'the public form is offered once the team opens it, waits, and gives no account unasked',
   async (world) => {
     const [visitor, team] = [world.visitor(), await world.enter('mandate/territory-lead')];
     const email = 'ana@thau.invalid';
@@ -40,7 +40,7 @@ onPeople(
       [[], []],
     );
 
-    const done = await decide(team, await openItem(team, 'ajouts'), 'accept');
+    const done = await decide(team, await openItem(team, 'ajouts'), 'accept', { invitesAuthor: false });
     assert.partialDeepStrictEqual(await storedRow(world, 'register.membership', { email }), {
       year: 2026,
       category: 'Start-up',

@@ -6,8 +6,8 @@ export const submissionWords = {
     en: 'Invite the sender to the company’s pages',
   },
   invitesHint: {
-    fr: 'Si vous acceptez, il reçoit un lien de connexion, et devient responsable s’il n’y en a aucun. Pour une fiche qui existe déjà, vérifiez d’abord qu’il fait partie de l’entreprise.',
-    en: 'If you accept, they get a sign-in link, and become a manager if there is none. For a profile that already exists, first check that they belong to the company.',
+    fr: 'Si vous acceptez, il reçoit un lien de connexion, et devient responsable s’il n’y en a aucun. Si l’entreprise est déjà dans l’annuaire, vérifiez d’abord qu’il en fait partie.',
+    en: 'If you accept, they get a sign-in link, and become a manager if there is none. If the company is already in the directory, first check that they belong to it.',
   },
   lead: {
     fr: 'Votre entreprise n’est pas dans l’annuaire ? Décrivez-la : l’équipe examinera votre demande.',
