@@ -129,7 +129,7 @@ function Kept({ visit, status }: Props): VNode {
   return (
     <Fold title={`${w.kept} (${rows.length})`} open={mayDownload}>
       <DataTable
-        caption={w.title}
+        caption={w.kept}
         note={mayDownload ? w.downloadHint : w.noDownload}
         rows={rows}
         columns={[

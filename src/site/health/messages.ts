@@ -126,6 +126,7 @@ export const healthWords = {
 /** By a task's name, or its part before the dot. */
 const taskLabels: Readonly<Record<string, Said>> = {
   outbox: { fr: 'Envoi des e-mails', en: 'Sending email' },
+  api: { fr: 'Suivi des modifications pour l’API', en: 'Tracking changes for the API' },
   events: { fr: 'Rappels des événements', en: 'Event reminders' },
   'monthly-mail': { fr: 'E-mail mensuel aux entreprises', en: 'Monthly email to companies' },
   'outbox.webhooks': { fr: 'Webhooks', en: 'Webhooks' },
