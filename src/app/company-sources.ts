@@ -6,6 +6,7 @@ import { placeItems } from '#outreach/review/company.page.ts';
 import { championItems } from '#proof/credentials/company.component.ts';
 import { introductionItems } from '#register/introductions/company.component.ts';
 import { duesItems } from '#register/joining/company.component.ts';
+import { waitingIntroductionItems } from '#register/monthly-mail/introductions.component.ts';
 import type { MonthlySources } from '#register/monthly-mail/rules.ts';
 import { needItems } from '#register/needs/company.component.ts';
 import { ownPageItems } from '#register/own-page/company.component.ts';
@@ -31,6 +32,7 @@ export const companySources: readonly CompanySource[] = [
 
 /** The monthly mail repeats what these offer or find missing. */
 export const monthlySources: MonthlySources = {
+  introductions: [waitingIntroductionItems],
   calls: [placeItems, fundingItems, nationalCallItems],
   events: [eventItems],
   gaps: [gapItems],

@@ -114,7 +114,7 @@ export { figureTotals, latestTotals } from './dashboards/numbers.queries.ts';
 export { publicSupportLinks } from './dashboards/support-links.queries.ts';
 export { listedTerms } from './dashboards/terms.queries.ts';
 export { type RegisterTotal, type RegisterYear, registerYear } from './dashboards/year.queries.ts';
-export type { FindCohorts } from './directory/marks.queries.ts';
+export type { FindCohorts } from './directory/marks.rules.ts';
 export { confidentialColumns } from './fields/confidential-answers.queries.ts';
 export { shippedField } from './fields/describe.rules.ts';
 export type { Field, StoredActor } from './fields/field.rules.ts';

@@ -8,7 +8,7 @@ import { columnRoutes } from './columns/routes.ts';
 import { companyFactsRoutes } from './company-facts/routes.ts';
 import { contactRoutes } from './contacts/routes.ts';
 import { dashboardsRoutes } from './dashboards/routes.ts';
-import type { FindCohorts } from './directory/marks.queries.ts';
+import type { FindCohorts } from './directory/marks.rules.ts';
 import { directoryRoutes } from './directory/routes.ts';
 import { discoveryRoutes } from './discovery/routes.ts';
 import { downloadRoutes } from './download/routes.ts';

@@ -1,5 +1,6 @@
 import { sql } from 'kysely';
 import { authorOf } from '#journal/record.ts';
+import type { Lang } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { present } from '#kit/base/result.ts';
 import type { CompanyRole } from '#kit/context/viewer.ts';
@@ -8,7 +9,6 @@ import { rowsAsJson } from '#kit/db/parameters.ts';
 import type { SiteFrame } from '#kit/http/visit.ts';
 import { aboutRole, isDemoAddress, signInLinkKind } from '#people/public.ts';
 import { addMessages, grantCompanyRoles, newLink, storeLinks } from '#people/writes.ts';
-import { contactLanguages } from '../contacts/language.queries.ts';
 import { companyPath, type ListedCompany } from './company.rules.ts';
 import { invitationDays, invitationMail } from './invitation.rules.ts';
 
@@ -47,6 +47,15 @@ async function addContacts(tx: Tx, guests: readonly Guest[], at: Date): Promise<
     where not exists (${known} and email = given.email) on conflict do nothing`.execute(tx);
 }
 
+/** By address, the language in which these guests last asked to be listed. */
+async function requestLanguages(tx: Tx, guests: readonly Guest[]): Promise<Map<string, Lang>> {
+  const { rows } = await sql<{ email: string; lang: Lang }>`select email, lang from register.submission
+    where email = any(${guests.map((one) => one.email)}::text[]) and state <> 'refused' order by at`.execute(
+    tx,
+  );
+  return new Map(rows.map((row) => [row.email, row.lang]));
+}
+
 async function authorAddress(tx: Tx): Promise<string | null> {
   const { rows } = await sql<{ email: string | null }>`select p.email from people.mandate as m
     join people.person as p on p.id = m.person_id where m.id = ${authorOf(tx)?.mandateId ?? null}::uuid`.execute(
@@ -63,10 +72,7 @@ export async function invitePeople(tx: Tx, guests: readonly Guest[], inviter: In
   if (guests.length === 0) return [];
   const { at, site, note } = inviter;
   await addContacts(tx, guests, at);
-  const languages = await contactLanguages(
-    tx,
-    guests.map((one) => one.email),
-  );
+  const languages = await requestLanguages(tx, guests);
   const grants = guests.map(({ company, name, email, role }) => ({
     companyId: company.id,
     companyName: company.name,

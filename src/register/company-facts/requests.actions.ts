@@ -26,6 +26,7 @@ import { publicFacts, withListedParties } from './facts.queries.ts';
 import { type FactFaultCode, factAsGiven, type GivenFact, readFact } from './read-fact.rules.ts';
 import { requestWords } from './requests.messages.ts';
 import { type FactRequest, findRequest } from './requests.queries.ts';
+import type { RequestContent } from './requests.rules.ts';
 import { hiderOfRequest } from './visibility.queries.ts';
 
 const requestsPerLink = 50;
@@ -44,8 +45,6 @@ export interface GivenRequest extends TypedRequest {
   readonly token: string;
   readonly once: string;
 }
-
-export type RequestContent = Pick<FactRequest, 'disputes' | 'proposed' | 'reason'>;
 
 export type SendRefusal = Objection<
   | FactFaultCode

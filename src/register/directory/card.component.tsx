@@ -18,7 +18,7 @@ import type { Need } from '../need-data/need.rules.ts';
 import { NeedTags, PurchaseTag } from '../need-data/tags.component.tsx';
 import { Marked, MatchingNotes } from '../search/matches.component.tsx';
 import { ShortlistToggle } from '../shortlist-links/links.component.tsx';
-import type { CardMarks } from './marks.queries.ts';
+import type { CardMarks } from './marks.rules.ts';
 
 interface CardProps {
   readonly visit: Visit;
@@ -80,7 +80,7 @@ export function ActorCard(props: CardProps): VNode {
         )}
         <PurchaseTag purchase={marks?.purchases.get(actor.slug)} lang={lang} />
         {cohort && (
-          <li class="tag" data-state="stage" lang={untranslated(cohort, lang)}>
+          <li class="tag" data-state="champion" lang={untranslated(cohort, lang)}>
             {/champion/i.test(cohort[lang]) ? cohort[lang] : `Champion · ${cohort[lang]}`}
           </li>
         )}

@@ -39,7 +39,8 @@ import { untranslatedNotice } from '../settings/translations.page.tsx';
 import { ShortlistBar, shortlistFields, withShortlist } from '../shortlist-links/links.component.tsx';
 import { ActorCard } from './card.component.tsx';
 import { directoryFrame, LandscapeTable, ReuseNotes, SortLinks } from './list.component.tsx';
-import { type CardMarks, type FindCohorts, readCardMarks } from './marks.queries.ts';
+import { readCardMarks } from './marks.queries.ts';
+import type { CardMarks, FindCohorts } from './marks.rules.ts';
 import { NeedLinks } from './need-links.component.tsx';
 import { countOutsideYear } from './outside-year.queries.ts';
 

@@ -1,17 +1,7 @@
-import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { publicPurchases } from '../need-data/purchase.queries.ts';
-import type { Purchase } from '../need-data/purchase.rules.ts';
-
-/** By slug, the title of each company's latest cohort. `champions` has them, and `app/` passes this in. */
-export type FindCohorts = (ctx: Ctx, slugs: readonly string[]) => Promise<ReadonlyMap<string, Said>>;
-
-/** What the cards of a page say of their companies' standing, by slug. */
-export interface CardMarks {
-  readonly purchases: ReadonlyMap<string, Purchase>;
-  readonly cohorts?: ReadonlyMap<string, Said> | undefined;
-}
+import type { CardMarks, FindCohorts } from './marks.rules.ts';
 
 export async function readCardMarks(
   ctx: Ctx,

@@ -4,7 +4,7 @@ import { at, everybody } from '#kit/http/route-line.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import { showActivities } from './activities.page.tsx';
 import { showActors, showDirectoryFrame } from './list.page.tsx';
-import type { FindCohorts } from './marks.queries.ts';
+import type { FindCohorts } from './marks.rules.ts';
 import { showFrame, showPicture, showPictureCsv, showPictureSvg } from './pictures.page.tsx';
 
 const steady = { steady: true } as const;

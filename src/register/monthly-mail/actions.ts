@@ -11,8 +11,9 @@ import { addBulkMessages, type Message } from '#people/writes.ts';
 import { contactLanguages } from '../contacts/language.queries.ts';
 import { territoryOf } from '../core/territory.queries.ts';
 import { editors } from '../table/change.actions.ts';
+import { monthlyMail } from './messages.ts';
 import { type DuePerson, duePeople, mailingTerritories, readingsOf, readLines } from './queries.ts';
-import { lineKey, linesToSend, type MonthlySources, monthlyMail } from './rules.ts';
+import { lineKey, linesToSend, type MonthlySources } from './rules.ts';
 
 const batchSize = 50;
 /** A mail that could not leave by then is dropped: what it names may be over. */

@@ -1,4 +1,10 @@
 import { counted } from '#kit/base/grammar.ts';
+import { addressIn, inLang, type Lang } from '#kit/base/i18n.ts';
+import type { MailText } from '#kit/base/mail-text.ts';
+import { scopedPath } from '#kit/context/scope.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import type { ListedCompany } from '../companies/company.rules.ts';
+import { isOffer, type MonthlyLine, topics } from './rules.ts';
 
 export const monthlyWords = {
   subject: {
@@ -19,3 +25,34 @@ export const monthlyWords = {
     en: 'You get this message at most once a month, because you have access to “My company”.',
   },
 } as const;
+
+interface Writing {
+  readonly lang: Lang;
+  readonly publicUrl: string;
+  readonly territory: ListedCompany['territory'];
+  readonly companyNames: readonly string[];
+}
+
+export function monthlyMail(
+  lines: readonly MonthlyLine[],
+  { lang, publicUrl, territory, companyNames }: Writing,
+): MailText {
+  const w = inLang(monthlyWords, lang);
+  const urlOf = (path: string): string =>
+    path.startsWith('/') ? publicUrl + addressIn(lang, scopedPath('territory', territory, path)) : path;
+  const textOf = (line: MonthlyLine): string => {
+    const { title, details = [], due, company } = line;
+    const owner = companyNames.length > 1 && !isOffer(line) && company.name;
+    return `- ${[title, owner, ...details, due && w.until(formatPartialDate(due, lang))].filter(Boolean).join(' · ')}`;
+  };
+  const sections = topics.flatMap((topic) => {
+    const own = lines.filter((line) => line.topic === topic);
+    const byPage = Map.groupBy(own, ({ path = '' }) => path.replace(/#.*/, ''));
+    const entries = [...byPage].flatMap(([path, same]) => [...same.map(textOf), urlOf(path)]);
+    return own.length === 0 ? [] : [w[topic], ...entries].join('\n');
+  });
+  return {
+    subject: w.subject(territory.name, companyNames.join(', ')).slice(0, 150).toWellFormed(),
+    body: [...sections, `-- \n${territory.name}\n${w.why}`].join('\n\n'),
+  };
+}

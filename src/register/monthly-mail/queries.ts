@@ -6,14 +6,11 @@ import { companyRoles } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { mandatesInForce } from '#people/public.ts';
 import { companiesOf } from '../companies/company.queries.ts';
-import { type CompanyReading, companyPath, introductionsTab } from '../companies/company.rules.ts';
+import type { CompanyReading } from '../companies/company.rules.ts';
 import { asReadBy } from '../companies/reader.queries.ts';
 import { isClosedOn } from '../core/closure.rules.ts';
 import { owned } from '../core/territory.queries.ts';
-import { introductionsSentTo } from '../introductions/queries.ts';
-import { isForCompany, isPending } from '../introductions/rules.ts';
-import { monthlyWords } from './messages.ts';
-import { type MonthlyLine, type MonthlySources, sourceTopics } from './rules.ts';
+import { type MonthlyLine, type MonthlySources, topics } from './rules.ts';
 
 export async function mailingTerritories({ db }: Ctx): Promise<string[]> {
   const { rows } = await sql<{ id: string }>`select territory_id as id from register.company_settings
@@ -60,18 +57,9 @@ export async function readingsOf(
   );
 }
 
-/** It only counts them: a visitor's name must not outlive its erasure in the outbox. */
-async function introductionLines({ ctx, lang, company }: CompanyReading): Promise<MonthlyLine[]> {
-  const { length } = (await introductionsSentTo(ctx, company.ids)).filter(isForCompany).filter(isPending);
-  const path = companyPath(company, introductionsTab);
-  return length === 0
-    ? []
-    : [{ topic: 'introductions', company, title: monthlyWords.waiting[lang](length), path }];
-}
-
 export async function readLines(reading: CompanyReading, sources: MonthlySources): Promise<MonthlyLine[]> {
-  const lines = await introductionLines(reading);
-  for (const topic of sourceTopics) {
+  const lines: MonthlyLine[] = [];
+  for (const topic of topics) {
     const items = (await Promise.all(sources[topic].map((source) => source(reading)))).flat();
     for (const item of offered(reading.ctx, items))
       if ((item.section === 'open' && !item.isRehearsal) || item.section === 'missing')

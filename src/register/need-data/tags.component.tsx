@@ -30,7 +30,7 @@ export function PurchaseTag({
 }): VNode | null {
   if (!purchase) return null;
   return (
-    <li class="tag" data-state="stage">
+    <li class="tag" data-state="bought">
       {purchaseText(purchase, lang)}
     </li>
   );

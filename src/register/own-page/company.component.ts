@@ -1,9 +1,9 @@
 import { type CompanyItem, type CompanySource, companyPath } from '../companies/company.rules.ts';
 import { ownFigureWords } from './figures.messages.ts';
-import { sentFigures } from './figures.queries.ts';
 import { ownPageWords as w } from './messages.ts';
 import { sentLogos, waitingChanges, waitingListingRequests } from './queries.ts';
 import { ownFiguresTab, ownPageTab } from './rules.ts';
+import { sentFigures } from './sent-figures.component.ts';
 
 const answerShownMs = 30 * 86_400_000;
 

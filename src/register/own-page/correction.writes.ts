@@ -8,7 +8,7 @@ import { rowsAsJson } from '#kit/db/parameters.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { newLink, storeLinks } from '#people/writes.ts';
 import type { CompanyVisit } from '../companies/company.rules.ts';
-import type { RequestContent } from '../company-facts/requests.actions.ts';
+import type { RequestContent } from '../company-facts/requests.rules.ts';
 import { claimLinkKind } from '../core/link-kinds.rules.ts';
 import type { AskedChange } from '../updates/corrections.rules.ts';
 import { storeCorrection } from '../updates/corrections.writes.ts';

@@ -1,4 +1,5 @@
 // A company proposes a figure from its account, or cancels its request. The journal is public, so its rows do not name the company.
+
 import { sql } from 'kysely';
 import { runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
@@ -8,13 +9,9 @@ import { hidden } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import { holdValues } from '../actors/values.queries.ts';
 import { type CompanyVisit, companyPermissions } from '../companies/company.rules.ts';
-import {
-  type RequestContent,
-  readRequest,
-  type SendRefusal,
-  type TypedRequest,
-} from '../company-facts/requests.actions.ts';
+import { readRequest, type SendRefusal, type TypedRequest } from '../company-facts/requests.actions.ts';
 import { ownRequests, waitingOwnRequests } from '../company-facts/requests.queries.ts';
+import type { RequestContent } from '../company-facts/requests.rules.ts';
 import { subjectOf } from '../publishing/rules.ts';
 import { addWaitingFigures } from './correction.writes.ts';
 import { mayCancel, readableFacts } from './figures.queries.ts';

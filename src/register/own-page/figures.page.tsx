@@ -1,4 +1,5 @@
 // /mon-entreprise/chiffres: the form of a claim link, with the state of each request.
+
 import type { VNode } from 'preact';
 import { isOffered } from '#kit/context/areas.ts';
 import { civilDay, formatDay } from '#kit/dates/instant.ts';
@@ -23,8 +24,9 @@ import { groupOf } from '../publishing/rules.ts';
 import { claimWords } from '../updates/claims.messages.ts';
 import { cancelOwnFigure, proposeOwnFigure } from './figures.actions.ts';
 import { ownFigureRefusals, ownFigureWords as w } from './figures.messages.ts';
-import { readableFacts, type SentFigure, sentFigures } from './figures.queries.ts';
+import { readableFacts } from './figures.queries.ts';
 import { ownFiguresTab } from './rules.ts';
+import { type SentFigure, sentFigures } from './sent-figures.component.ts';
 
 const usualTypes = ['round', 'headcount', 'turnover'] as const;
 const answeredShown = 5;

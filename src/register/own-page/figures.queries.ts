@@ -1,13 +1,8 @@
-// What one of a company's people reads of its figures and of its requests about them.
-import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { CompanyVisit } from '../companies/company.rules.ts';
-import { factText } from '../company-facts/display.rules.ts';
-import { requestWords } from '../company-facts/requests.messages.ts';
-import { type FactRequest, ownRequests } from '../company-facts/requests.queries.ts';
-import { allReports, type FactContent, type FactReport, factTypes } from '../figure-data/fact.rules.ts';
+import type { FactRequest } from '../company-facts/requests.queries.ts';
+import { allReports, type FactReport } from '../figure-data/fact.rules.ts';
 import { readFacts } from '../figure-data/figures.queries.ts';
 import { readCompanyChoices } from '../publishing/queries.ts';
-import { isDeclared, subjectOf } from '../publishing/rules.ts';
 import { declarationTitle } from '../updates/corrections.rules.ts';
 
 /** The public facts, latest first. A manager also reads those that the company declared and hid, without remarks, which may be the team's. */
@@ -21,58 +16,6 @@ export async function readableFacts({ ctx, company }: CompanyVisit): Promise<Fac
   return [...shown, ...hidden].sort((a, b) => b.date.localeCompare(a.date) || b.rank - a.rank);
 }
 
-export interface SentFigure extends Pick<FactRequest, 'id' | 'at' | 'answeredAt'> {
-  /** Without its value, unless the reader may read it. */
-  readonly title: string;
-  readonly state: 'waiting' | 'published' | 'unpublished' | 'accepted' | 'refused' | 'withdrawn';
-  readonly refusal: string | null;
-  readonly mayCancel: boolean;
-}
-
 export function mayCancel({ company: { reader } }: CompanyVisit, { answer, email }: FactRequest): boolean {
   return answer === null && (reader.isManager || email === reader.email);
-}
-
-function valueKey(fact: FactContent): string {
-  return [subjectOf(fact), fact.cents, fact.number].join(' ');
-}
-
-function stateOf({ answer, proposed }: FactRequest, isPublic: boolean): SentFigure['state'] {
-  if (answer !== 'accepted' || proposed === null) return answer ?? 'waiting';
-  return isPublic ? 'published' : 'unpublished';
-}
-
-/** The latest first. */
-export async function sentFigures(visit: CompanyVisit): Promise<SentFigure[]> {
-  const { ctx, company, lang } = visit;
-  const requests = await ownRequests(ctx.db, company.ids);
-  if (requests.length === 0) return [];
-  const facts = new Map((await readableFacts(visit)).map((one) => [valueKey(one), one]));
-  const choices = (await readCompanyChoices(ctx.db, [company.id])).get(company.id);
-  const titleOf = (request: FactRequest): string => {
-    const { proposed, answer } = request;
-    if (proposed === null) return requestWords.removal[lang];
-    const { type, date, confidential } = proposed;
-    const isHidden =
-      confidential || isDeclared({ type, measure: null, subject: subjectOf(proposed) }, choices);
-    const isReadable =
-      answer === null ? !isHidden || mayCancel(visit, request) : facts.has(valueKey(proposed));
-    return isReadable
-      ? factText(proposed, lang)
-      : `${factTypes[type][lang]}, ${formatPartialDate(date, lang)}`;
-  };
-  return requests.toReversed().map((request) => {
-    const { id, at, answeredAt, proposed, answer, answerReason } = request;
-    const fact = proposed && facts.get(valueKey(proposed));
-    return {
-      id,
-      at,
-      answeredAt,
-      title: titleOf(request),
-      state: stateOf(request, fact?.confidential === false && !company.isTeamOnly),
-      // The reason may quote a confidential value. The sender gets it by mail.
-      refusal: answer === 'refused' && company.reader.isManager ? answerReason : null,
-      mayCancel: mayCancel(visit, request),
-    };
-  });
 }

@@ -8,7 +8,8 @@ import { backedCompanies, portraitFacts } from '../company-facts/facts.queries.t
 import { factWords } from '../company-facts/messages.ts';
 import type { Actor } from '../core/actor.rules.ts';
 import { ActorCard } from '../directory/card.component.tsx';
-import { type CardMarks, readCardMarks } from '../directory/marks.queries.ts';
+import { readCardMarks } from '../directory/marks.queries.ts';
+import type { CardMarks } from '../directory/marks.rules.ts';
 import type { FactsByType } from '../figure-data/fact.rules.ts';
 import type { StoredLogo } from '../logos/rules.ts';
 import { listedActors, pageSize } from '../search/list.queries.ts';

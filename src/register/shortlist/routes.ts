@@ -1,6 +1,6 @@
 import type { Route } from '#kit/http/route.ts';
 import { at, everybody } from '#kit/http/route-line.ts';
-import type { FindCohorts } from '../directory/marks.queries.ts';
+import type { FindCohorts } from '../directory/marks.rules.ts';
 import { shortlistPath } from '../shortlist-links/rules.ts';
 import { showShortlist } from './page.tsx';
 

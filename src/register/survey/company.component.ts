@@ -1,7 +1,7 @@
 import { inLang } from '#kit/base/i18n.ts';
 import type { CompanySource } from '../companies/company.rules.ts';
 import { openSurveysOf } from './company.queries.ts';
-import { titleIn } from './language.rules.ts';
+import { titleIn } from './language.messages.ts';
 
 const words = {
   survey: { fr: 'Enquête', en: 'Survey' },

@@ -24,7 +24,7 @@ import { recordSentMail } from '../contacts/sent-mail.actions.ts';
 import { surveyLinkKind } from '../core/link-kinds.rules.ts';
 import { editors } from '../table/change.actions.ts';
 import { lockCampaign } from './campaign.actions.ts';
-import { surveyMail } from './language.rules.ts';
+import { surveyMail } from './language.messages.ts';
 import { surveyTopic } from './mail-topic.queries.ts';
 import { type Invitation, readInvitations } from './queries.ts';
 import type { Campaign } from './questions.rules.ts';

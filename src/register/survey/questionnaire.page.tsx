@@ -34,7 +34,7 @@ import { waitingTexts } from '../own-page/answers.queries.ts';
 import { withPitchInItsLanguage } from '../own-page/pitch.rules.ts';
 import { formValues, joinSorted, readTyped, sortValues, type TypedFault } from './answer.rules.ts';
 import { type Holdings, readHoldings } from './held.queries.ts';
-import { titleIn } from './language.rules.ts';
+import { titleIn } from './language.messages.ts';
 import { questionnaireWords, surveyRefusals } from './messages.ts';
 import { needsContent, readNeedAnswers } from './needs.component.ts';
 import { readOutdated, withoutOutdated } from './outdated.queries.ts';
