@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { overviewWords } from '#council/overview/messages.ts';
+import { actionText } from '#journal/sentences/messages.ts';
 import { type Street, type Walker, wordsOf } from './walk.ts';
 
 // Part 6 of the journey: the rehearsal sitting, from the first arrivals to the deliberation; part 7: the journal.
@@ -147,7 +148,7 @@ export async function journalIsVerified(street: Street): Promise<void> {
   await citizen.follows(/^Journal/);
   await citizen.heading('Journal des actes');
   for (const done of ['vote.proclaimed', 'deliberation.recorded', 'ballots.simulated', 'ballot.cast'])
-    await citizen.reads(done);
+    await citizen.reads(actionText(done, 'fr') ?? done);
   const names = await wordsOf(citizen.page.getByRole('main'));
   assert.doesNotMatch(names, /Responsable 1|Siège \d|exemple\.invalid/, 'the journal names nobody');
   // Every sealed table is read again, which is long on a busy host.
