@@ -82,6 +82,7 @@ const samples: Readonly<Record<string, readonly [string, string]>> = {
   jsonb: [`'{"b": 1.0, "a": []}'`, `'{}'`],
   boolean: ['true', 'false'],
   date: [`'2001-02-03'`, `'2002-01-01'`],
+  'date[]': [`'{2001-02-03}'`, `'{2002-01-01}'`],
   'timestamp with time zone': [`'2001-02-03 23:30:00.000001Z'`, `'2001-02-03 23:30:00.000002Z'`],
   'double precision': ['0.1234567890123456', '0.1234567890123457'],
   ...Object.fromEntries(['smallint', 'integer', 'bigint', 'numeric'].map((type) => [type, ['1', '2']])),

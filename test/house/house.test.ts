@@ -187,6 +187,7 @@ const writesWithoutRequester = [
   'people/outbox/delivery.actions.ts',
   'people/sign-in/operator.actions.ts',
   'people/tokens/requests.actions.ts',
+  'people/tokens/versions.actions.ts',
   'people/webhooks/changes.actions.ts',
   'people/webhooks/delivery.actions.ts',
   'proof/credentials/actions.ts',

@@ -19,7 +19,7 @@ export const noteWords = {
 export const noteRefusals = {
   ACTOR_UNKNOWN: actorRefusals.ACTOR_UNKNOWN,
   CONTACT_UNKNOWN: {
-    fr: 'Cet acteur n’a aucun contact avec cet id.',
+    fr: 'Cette organisation n’a aucun contact avec cet id.',
     en: 'This organisation has no contact with this id.',
   },
   OWNER_UNKNOWN: {
@@ -44,10 +44,10 @@ export const needWords = {
 
 export const apiNeedRefusals = {
   NEED_EXISTS: {
-    fr: 'Cet acteur a déjà un besoin de ce type. Modifiez-le par PATCH.',
+    fr: 'Cette organisation a déjà un besoin de ce type. Modifiez-le par PATCH.',
     en: 'This organisation already has a need of this type. Edit it with PATCH.',
   },
-  ACTOR_CLOSED: { fr: 'Cet acteur a cessé son activité.', en: 'This organisation has closed.' },
+  ACTOR_CLOSED: { fr: 'Cette organisation a cessé son activité.', en: 'This organisation has closed.' },
   PARTNERS_ONLY: {
     fr: 'Les pays ne valent que pour une recherche de partenaires.',
     en: 'Countries only apply to a search for partners.',

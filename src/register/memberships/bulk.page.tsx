@@ -2,10 +2,14 @@ import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { newId, sha256 } from '#kit/base/ids.ts';
 import { formatAmount } from '#kit/base/money.ts';
-import { ok, refuse } from '#kit/base/result.ts';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { fieldQuestion } from '#kit/fields/form.ts';
+import { formChanges } from '#kit/fields/record-form.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
-import { FormReader } from '#kit/forms/form-reader.ts';
+import type { FormRefusal } from '#kit/forms/faults.ts';
+import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
 import { choicesOf, type Question } from '#kit/forms/questions.tsx';
+import type { Form } from '#kit/http/form.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { List } from '#kit/lists/list.ts';
 import { listWords } from '#kit/lists/messages.ts';
@@ -16,13 +20,13 @@ import type { Rate } from '../companies/settings.rules.ts';
 import { contactRefusals } from '../contacts/messages.ts';
 import { closedAmong } from '../core/closure.queries.ts';
 import { changeMemberships, type Plan } from './actions.ts';
+import { memberFields } from './fields.rules.ts';
 import { askedYear, memberName, yearPath } from './list.page.tsx';
 import { ifNews, toMembers, toPayers } from './mailed.component.ts';
 import { memberRefusals, memberWords } from './messages.ts';
-import { type Price, priceText, renewalPrice } from './offer.rules.ts';
-import type { Payment } from './payment.rules.ts';
+import { type Price, priceOf, priceText, renewalPrice } from './offer.rules.ts';
+import { noPayment, type Payment } from './payment.rules.ts';
 import { additions, type Member, MemberIndex, type Membership, withoutDuplicates } from './rules.ts';
-import { chosenRates, paymentQuestions, priceQuestions, readPayment } from './terms.component.ts';
 
 const refusals = { ...memberRefusals, SELECTION_CHANGED: contactRefusals.SELECTION_CHANGED };
 
@@ -33,6 +37,39 @@ const changes = {
       .map((row) => ({ ...row, ...payment, paid: true })),
   delete: (rows) => rows.map((row) => ({ ...row, deleted: true })),
 } satisfies Record<string, (rows: readonly Membership[], payment: Payment) => ReturnType<Plan>>;
+
+const { paidOn, paymentMethod, paymentReference } = memberFields;
+const paymentFields = { paidOn, paymentMethod, paymentReference };
+
+function paymentQuestions(lang: Lang): Question[] {
+  return Object.values(paymentFields).map((field) => ({ ...fieldQuestion(field, lang), when: undefined }));
+}
+
+function readPayment(form: Form, lang: Lang): Result<Payment, FormRefusal<FieldRefusal>> {
+  const { values, faults } = formChanges(paymentFields, form, lang);
+  if (faults.length === 0) return ok({ ...noPayment, ...values });
+  return refuse(...faults.map(({ field, code, message }) => ({ field, code, sentence: message[lang] })));
+}
+
+function priceQuestions(rates: readonly Rate[], lang: Lang): Question[] {
+  if (rates.length === 0) return [];
+  const w = inLang(memberWords, lang);
+  const hint = w.ratesHint(rates.map((rate) => priceText(priceOf(rate), lang)).join(', '));
+  return [
+    {
+      kind: 'radio',
+      name: 'price',
+      label: w.price,
+      hint,
+      choices: choicesOf({ rate: w.todaysRate, last: w.lastDues }),
+    },
+  ];
+}
+
+/** None for a post without that question, which keeps the last dues. */
+function chosenRates(form: Form, rates: readonly Rate[]): readonly Rate[] {
+  return form.text('price') === 'rate' ? rates : [];
+}
 
 /** With its dues, and today's rate where that differs. */
 function memberLine(row: Membership, rates: readonly Rate[], lang: Lang): string {

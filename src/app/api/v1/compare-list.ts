@@ -29,7 +29,8 @@ export function wholeList(
   const filters = resource.otherLists?.find(isAsked) ?? {};
   const { ctx, viewer, hasLimitedToken = false } = request;
   const mandates = viewer.mandates.map((one) => one.id).sort();
-  const key = sha256(JSON.stringify([resource.name, filters, ctx.territory?.id, mandates, hasLimitedToken]));
+  const rights = [mandates, hasLimitedToken];
+  const key = sha256(JSON.stringify([resource.name, filters, ctx.territory?.id, rights]));
   // A comparison may run after its request, and must then read the journal's state again.
   return {
     key: key.slice(0, 24),
