@@ -176,6 +176,7 @@ test('one throat: transactions open in the journal and in migrations only', () =
 
 /** Jobs, commands, start-up and bookkeeping: nobody asks for these writes, so there is no permission or key to check. */
 const writesWithoutRequester = [
+  'events/reminders/actions.ts',
   'evidence/pieces/retention.actions.ts',
   'funding/applications/deadlines.actions.ts',
   'intake/drafts/reminders.actions.ts',
@@ -197,7 +198,6 @@ const writesWithoutRequester = [
   'register/fields/history.actions.ts',
   'register/follow-ups/morning-mail.actions.ts',
   'register/needs/link.actions.ts',
-  'events/reminders/actions.ts',
   'sirene/online/actions.ts',
   'sirene/stock/import.actions.ts',
   'site/backups/runs.actions.ts',
