@@ -7,8 +7,6 @@ import { notifies, notifyQuestion } from '#kit/forms/notify-question.ts';
 import { choicesOf } from '#kit/forms/questions.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { UnstoredImportSpec } from '#kit/imports/unstored-routes.ts';
-import { unrecordedRefusals } from '#people/public.ts';
-import { storeImportedRefusals } from '#people/writes.ts';
 import { ownEvent } from '../core/access.page.ts';
 import { eventWords } from '../core/messages.ts';
 import { eventsPath, registrationsPath, type TerritoryEvent } from '../core/rules.ts';
@@ -20,6 +18,7 @@ import type { ImportedRegistration } from '../registrations/rules.ts';
 import type { Sender } from '../registrations/seats.actions.ts';
 import { newPrefix, planImport } from './import.rules.ts';
 import { attendeesTarget } from './import-target.rules.ts';
+import { importedRefusals } from './mail-refusals.actions.ts';
 import { attendanceWords } from './messages.ts';
 
 interface Place {
@@ -31,7 +30,7 @@ interface Place {
 export const attendeesImport: UnstoredImportSpec<Place, ImportedRegistration, never> = {
   names: { file: 'files', post: 'apercu' },
   refusals: registrationRefusals,
-  mailRefusals: { unrecorded: unrecordedRefusals, store: storeImportedRefusals },
+  mailRefusals: importedRefusals,
   words: { apply: attendanceWords.importCount },
   load: async (visit) => ({ event: await ownEvent(visit), site: visit.site }),
   path: ({ event }) => `${eventsPath}/${event.id}/import`,

@@ -13,9 +13,8 @@ import { unclaimedTranches } from '../model/application-state.rules.ts';
 import { entryEvent } from '../model/entry.rules.ts';
 import { applicationSubject } from '../model/paths.rules.ts';
 import type { FundingTables } from '../model/tables.ts';
-import { duesOf } from './deadlines.rules.ts';
+import { aboutOf, duesOf, dueTopicName } from './deadlines.rules.ts';
 import { holdApplications } from './locking.queries.ts';
-import { aboutOf, awardDueTopic } from './mail-topic.queries.ts';
 import { tell } from './notify.actions.ts';
 import { readAwards } from './queries.ts';
 
@@ -65,7 +64,7 @@ async function settle(
       says: reminderWords[what][stage],
       day,
       text: String(rank),
-      about: lapses ? undefined : mailAbout(awardDueTopic, award.id, about),
+      about: lapses ? undefined : mailAbout({ name: dueTopicName }, award.id, about),
     },
   ]);
   const subject = applicationSubject(award.id);

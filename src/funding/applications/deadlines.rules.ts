@@ -50,3 +50,10 @@ export const duesOf = memoize((application: Application, today: string): readonl
 export function hasLapsed(application: Application, today: string): boolean {
   return duesOf(application, today).some((one) => one.what === 'agreement' && one.stage === 'late');
 }
+
+export function aboutOf({ what, rank, day }: Due): string {
+  return `${what}/${rank}/${day}`;
+}
+
+/** The mail topic of a reminder. */
+export const dueTopicName = 'award.due';

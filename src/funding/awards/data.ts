@@ -1,6 +1,6 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 import { grantDraftTopic } from '../applicants/closing-drafts.queries.ts';
-import { awardDueTopic } from '../applications/mail-topic.queries.ts';
+import { awardDueTopic } from './mail-topic.queries.ts';
 
 export const awardsData: DataDeclaration = {
   download: 'financements/',

@@ -13,6 +13,7 @@ export interface IssuedLink {
   readonly name: string | null;
   readonly email: string;
   readonly token: string;
+  readonly hash: string;
   readonly expiresAt: Date;
 }
 

@@ -1,5 +1,5 @@
 import { addressIn } from '#kit/base/i18n.ts';
-import { newId, sha256 } from '#kit/base/ids.ts';
+import { newId } from '#kit/base/ids.ts';
 import { translatedMail } from '#kit/base/mail-text.ts';
 import { mailAbout } from '#kit/context/mail-topic.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
@@ -38,7 +38,12 @@ export async function issueLinks(tx: Tx, at: Date, jurors: readonly Juror[]): Pr
     tx,
     links.map(({ id, link }) => ({ link, juror_id: id })),
   );
-  return links.map(({ link, ...juror }) => ({ ...juror, token: link.secret, expiresAt: link.expiresAt }));
+  return links.map(({ link, ...juror }) => ({
+    ...juror,
+    token: link.secret,
+    hash: link.hash,
+    expiresAt: link.expiresAt,
+  }));
 }
 
 /** Mails each of these jurors a new link. Their earlier links keep working until they expire. */
@@ -55,7 +60,7 @@ export async function mailJurors(
   const { call, panel } = jury;
   const from = sender?.acting ? { mandateId: sender.acting.id } : call.office;
   const signature = [sender?.name, sender?.acting?.organisationName].filter(Boolean).join('\n');
-  const messages = sent.map(({ id, email, token, expiresAt }) => {
+  const messages = sent.map(({ id, email, token, hash, expiresAt }) => {
     const pending = panel.closedAt ? 0 : tasksOf(id).filter(isPending).length;
     const facts = { title: call.title, signature, pending, dueOn: panel.closedAt ? null : panel.dueOn };
     const mail = translatedMail((lang) =>
@@ -63,7 +68,7 @@ export async function mailJurors(
     );
     const asksReviews = (kind === 'reminder' || kind === 'assigned') && pending > 0;
     const about = [
-      aboutLink({ kind: jurorLinkKind, hash: sha256(token) }),
+      aboutLink({ kind: jurorLinkKind, hash }),
       mailAbout({ name: jurorTopicName }, id, asksReviews ? String(pending) : null),
     ];
     return { ...mail, recipient: email, from, about, usefulUntil: expiresAt, at };

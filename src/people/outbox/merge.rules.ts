@@ -7,7 +7,7 @@ import { tidyValue } from '#kit/base/text.ts';
 import { formatOf, literalValue, type MailFormat, withFullLinks } from '#kit/formats/mail-markdown.ts';
 import { asMarkdown, withoutLiteralMarks } from '#kit/formats/plain-text.ts';
 import type { MergeField, Recipient } from '#kit/lists/list.ts';
-import { greetedWithoutName, shownFirstName, withoutName } from './first-name.rules.ts';
+import { greetedWithoutName, shownFirstName, withoutName } from '../core/first-name.rules.ts';
 import type { Addressee } from './mailing.rules.ts';
 
 export interface Draft {

@@ -33,8 +33,9 @@ onPeople(
     await deliverOutbox(ctx, mailer);
     const stored = await storedRows(world, 'people.outbox_message', { recipient: 'a@exemple.invalid' });
     assert.deepEqual(
-      stored.filter((one) => one['failure'] !== 'outdated'),
-      [],
+      stored.filter((one) => one['failure'] !== 'outdated').map((one) => [one['subject'], one['state']]),
+      // It announces that the event is gone.
+      [['event.cancellation', 'sent']],
     );
     assert.deepEqual(await countMail(ctx), { waiting: 0, failed: 0 });
   },

@@ -6,7 +6,7 @@ export const contactWords = {
   mailStatus: { fr: 'Refus des envois groupés', en: 'Refusal of mailings' },
   allPersons: { fr: 'Toutes les personnes', en: 'All people' },
   importRefusals: { fr: 'Importer des désabonnements', en: 'Import unsubscriptions' },
-  card: { fr: 'Fiche de la personne', en: 'Person’s card' },
+  card: { fr: 'Voir la personne', en: 'View the person' },
   title: { fr: 'Contacts', en: 'Contacts' },
   notes: { fr: 'Notes', en: 'Notes' },
   private: { fr: 'Visible par votre équipe seulement.', en: 'Visible to your team only.' },

@@ -4,9 +4,8 @@ import { formatAmount } from '#kit/base/money.ts';
 import { ok } from '#kit/base/result.ts';
 import { found } from '#kit/http/stop.ts';
 import type { UnstoredImportSpec } from '#kit/imports/unstored-routes.ts';
-import { unrecordedRefusals } from '#people/public.ts';
-import { storeImportedRefusals } from '#people/writes.ts';
 import { actorFinder } from '../actors/finder.queries.ts';
+import { importedRefusals } from '../contacts/mail-refusals.actions.ts';
 import { importMemberships, storeMemberships } from './actions.ts';
 import { type ImportedMembership, newPrefix, planImport } from './import.rules.ts';
 import { membersTarget } from './import-target.rules.ts';
@@ -25,7 +24,7 @@ interface Years {
 export const membersImport: UnstoredImportSpec<Years, ImportedMembership, never> = {
   names: { file: 'files', post: 'apercu' },
   refusals: memberRefusals,
-  mailRefusals: { unrecorded: unrecordedRefusals, store: storeImportedRefusals },
+  mailRefusals: importedRefusals,
   words: { apply: memberWords.importCount },
   load: (visit) => ({ suggested: askedYear(visit), choices: yearChoices(thisYear(visit), askedYear(visit)) }),
   path: () => `${membersPath}/import`,

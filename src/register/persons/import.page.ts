@@ -11,8 +11,8 @@ import type { ImportFile, ImportPlan } from '#kit/imports/spec.ts';
 import type { ImportTarget } from '#kit/imports/target.ts';
 import type { UnstoredImportSpec } from '#kit/imports/unstored-routes.ts';
 import { unrecordedRefusals } from '#people/public.ts';
-import { storeImportedRefusals } from '#people/writes.ts';
 import { isTeam } from '../contacts/forms.page.tsx';
+import { importedRefusals } from '../contacts/mail-refusals.actions.ts';
 import { contactWords } from '../contacts/messages.ts';
 import { personsPath, refusalsImportPath } from '../contacts/paths.rules.ts';
 import { importRefusals } from './actions.ts';
@@ -74,7 +74,7 @@ export const refusalsImport: UnstoredImportSpec<string, MailRefusal, never> = {
   plan: ({ ctx }, _, file) => planRefusals(ctx, file),
   write: ({ ctx }, write) => importRefusals(ctx, write),
   apply: async (tx, { ctx }, { id }, items) => {
-    await storeImportedRefusals(tx, ctx, items, id);
+    await importedRefusals.store(tx, ctx, items, id);
     return ok({ added: [], events: [] });
   },
   next: ({ id }) => `${personsPath}?import=${id}`,

@@ -15,8 +15,9 @@ import { personsPath, refusalsImportPath } from '../contacts/paths.rules.ts';
 import type { OpenPanel } from '../core/panel.page.ts';
 import { undoRefusalsImport } from './actions.ts';
 import { personWords, statusWords } from './messages.ts';
-import { type Registrants, searchPersons } from './queries.ts';
+import { searchPersons } from './queries.ts';
 import { personResults, personsTable } from './results.component.tsx';
+import type { Registrants } from './rules.ts';
 
 const size = 50;
 

@@ -6,7 +6,7 @@ import { registerPermissions } from '../core/permissions.ts';
 import { personCard } from './card.page.tsx';
 import { refusalsImport } from './import.page.ts';
 import { personsPage } from './list.page.tsx';
-import type { Registrants } from './queries.ts';
+import type { Registrants } from './rules.ts';
 import { selectionStatusForm } from './status-forms.page.ts';
 
 const team = those(registerPermissions, 'actor.edit');

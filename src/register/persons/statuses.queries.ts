@@ -9,7 +9,8 @@ import {
   readMailRefusals,
   withMailStatus,
 } from '#people/public.ts';
-import { addressesToCheck, isKnownAddress, type Registrants } from './queries.ts';
+import { addressesToCheck, isKnownAddress } from './queries.ts';
+import type { Registrants } from './rules.ts';
 
 export interface StatusAddress extends HashedAddress {
   readonly id: string;
