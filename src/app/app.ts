@@ -185,8 +185,10 @@ function createRouter(routes: readonly Route[]): Router {
         c.res.headers.set('cross-origin-resource-policy', 'cross-origin');
       });
   // Other sites load the embed script, and a frame in a sandbox has no origin of its own.
-  const mapLayers = languages.map((lang) => addressIn(lang, '/acteurs/carte/couches'));
-  for (const path of ['/assets/*', '/logos/acteurs/*', '/fond-de-carte/*', ...mapLayers])
+  const inFrames = ['/acteurs/carte/couches', '/agenda/:id/image.jpg'].flatMap((path) =>
+    languages.map((lang) => addressIn(lang, path)),
+  );
+  for (const path of ['/assets/*', '/logos/acteurs/*', '/fond-de-carte/*', ...inFrames])
     app.use(path, async (c, next) => {
       await next();
       openToAll(c.res).headers.set('cross-origin-resource-policy', 'cross-origin');

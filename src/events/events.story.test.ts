@@ -415,7 +415,9 @@ onPeople('a picture is public with its event, and can be described again or remo
   const { root } = await visitor.get(`/agenda/${id}`);
   const source = root.querySelector('main img[alt="La salle"]').getAttribute('src');
   assert.ok(root.querySelector('[property="og:image"]').getAttribute('content').endsWith(source));
-  assert.equal((await visitor.raw(source)).headers.get('content-type'), 'image/jpeg');
+  const { headers } = await visitor.raw(source);
+  assert.equal(headers.get('content-type'), 'image/jpeg');
+  assert.equal(headers.get('cross-origin-resource-policy'), 'cross-origin');
   const copy = await saveForm(lead, `${events}/nouveau?depuis=${id}`, { day: '12/01/2027' });
   await save({ remove: true });
   assert.equal((await visitor.raw(source)).status, 404);
