@@ -42,7 +42,7 @@ async function madeFromAccount(
 
 /** Those that the reader may read and, for a manager, those that colleagues made from the company's account. */
 export async function companyApplications(
-  { ctx, company }: CompanyVisit,
+  { ctx, company }: Pick<CompanyVisit, 'ctx' | 'company'>,
   sources: readonly SummarySource[],
 ): Promise<CompanyApplication[]> {
   const { isManager, applicantIds } = company.reader;
@@ -75,7 +75,10 @@ export async function companyApplications(
 }
 
 /** The ids of the calls that the reader knows a colleague to have answered. */
-export async function answeredByColleagues(visit: CompanyVisit, source: SummarySource): Promise<Set<string>> {
+export async function answeredByColleagues(
+  visit: Pick<CompanyVisit, 'ctx' | 'company'>,
+  source: SummarySource,
+): Promise<Set<string>> {
   const all = visit.company.reader.isManager ? await companyApplications(visit, [source]) : [];
   return new Set(all.filter((one) => !one.isReadable).map((one) => one.call.id));
 }
