@@ -181,7 +181,7 @@ export {
   type HistorySubject,
   withOlderEntries,
 } from './panel/history.rules.ts';
-export type { Registrants } from './persons/rules.ts';
+export type { Registrants } from './persons/queries.ts';
 export { territoryAbroad } from './places/abroad.queries.ts';
 export type { PlaceAbroad } from './places/abroad.rules.ts';
 export { gazetteerCredit } from './places/gazetteer.rules.ts';

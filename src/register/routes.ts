@@ -33,7 +33,6 @@ import type { HistorySources } from './panel/panel.page.tsx';
 import { panelRoutes } from './panel/routes.ts';
 import { contactsAndOthers } from './persons/list.page.tsx';
 import { personRoutes } from './persons/routes.ts';
-import type { Registrants } from './persons/rules.ts';
 import type { ProfileSection } from './profile/profile.page.tsx';
 import { profileRoutes } from './profile/routes.ts';
 import { reconciliationRoutes } from './reconciliation/routes.ts';
@@ -51,7 +50,7 @@ import { checkOwner } from './workspace/owner-guard.page.ts';
 /** `online` is the register that matching may ask about legal units; null for none. `profileSections` are what higher modules add to an actor's page, and `historySources` to its history. */
 export function registerRoutes(
   online: OnlineRegister | null,
-  registrants: Registrants,
+  registrants: Parameters<typeof personRoutes>[0],
   profileSections: readonly ProfileSection[] = [],
   findRuleSets: FindRuleSets = async () => [],
   historySources: HistorySources = [],

@@ -22,8 +22,8 @@ import { SentCopies } from '../panel/sent-copies.component.tsx';
 import { setMailStatus } from './actions.ts';
 import { contactsById, type PersonDues, type PersonMail, readDues, readPersonMail } from './card.queries.ts';
 import { personWords, statusRefusals } from './messages.ts';
-import { readPerson } from './queries.ts';
-import type { PersonEvent, PersonRow, Registrants } from './rules.ts';
+import { type PersonEvent, type Registrants, readPerson } from './queries.ts';
+import type { PersonRow } from './rules.ts';
 import { statusFields } from './status-forms.page.ts';
 
 interface Person {

@@ -15,9 +15,8 @@ import { personsPath, refusalsImportPath } from '../contacts/paths.rules.ts';
 import type { OpenPanel } from '../core/panel.page.ts';
 import { undoRefusalsImport } from './actions.ts';
 import { personWords, statusWords } from './messages.ts';
-import { searchPersons } from './queries.ts';
+import { type Registrants, searchPersons } from './queries.ts';
 import { personResults, personsTable } from './results.component.tsx';
-import type { Registrants } from './rules.ts';
 
 const size = 50;
 

@@ -1,10 +1,27 @@
 // The territory's people, read from its contacts, memberships and registrations. No table holds them.
 import { type RawBuilder, sql } from 'kysely';
+import type { Said } from '#kit/base/i18n.ts';
 import { isId } from '#kit/base/ids.ts';
 import { hasArea } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { owned, type Reader, territoryOf } from '../core/territory.queries.ts';
-import type { FoundPerson, PersonRow, Registrants } from './rules.ts';
+import type { FoundPerson, PersonRow } from './rules.ts';
+
+export interface PersonEvent {
+  readonly title: string;
+  readonly startsAt: Date;
+  readonly path: string;
+  /** As given at the registration. */
+  readonly name: string | null;
+  readonly state: Said;
+}
+
+/** The registrations, which are in a higher module. */
+export interface Registrants {
+  /** Selects the `id`, `email`, `name` and `organisation` of each. */
+  rows(territoryId: RawBuilder<string>): RawBuilder<unknown>;
+  eventsOf(ctx: Pick<Ctx, 'db'>, ids: readonly string[]): Promise<PersonEvent[]>;
+}
 
 type PersonReader = Reader & Pick<Ctx, 'areasOff'>;
 

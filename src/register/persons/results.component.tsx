@@ -9,8 +9,8 @@ import { mailStatusesOf } from '#people/public.ts';
 import { personPath, personsPath } from '../contacts/paths.rules.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { personWords } from './messages.ts';
-import { searchPersons } from './queries.ts';
-import type { FoundPerson, Registrants } from './rules.ts';
+import { type Registrants, searchPersons } from './queries.ts';
+import type { FoundPerson } from './rules.ts';
 
 export async function personsTable(
   visit: Visit,

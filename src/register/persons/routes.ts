@@ -6,12 +6,11 @@ import { registerPermissions } from '../core/permissions.ts';
 import { personCard } from './card.page.tsx';
 import { refusalsImport } from './import.page.ts';
 import { personsPage } from './list.page.tsx';
-import type { Registrants } from './rules.ts';
 import { selectionStatusForm } from './status-forms.page.ts';
 
 const team = those(registerPermissions, 'actor.edit');
 
-export function personRoutes(registrants: Registrants): Route[] {
+export function personRoutes(registrants: Parameters<typeof personCard>[0]): Route[] {
   return [
     ...form(personsPath, team, personsPage(registrants)),
     ...form(personPath(':id'), team, personCard(registrants)),

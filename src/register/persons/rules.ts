@@ -1,7 +1,3 @@
-import type { RawBuilder } from 'kysely';
-import type { Said } from '#kit/base/i18n.ts';
-import type { Ctx } from '#kit/context/ctx.ts';
-
 /** A contact, a membership or a registration. Those of one address are one person's. */
 export interface PersonRow {
   readonly id: string;
@@ -20,20 +16,4 @@ export interface StatusChange {
   readonly status: 'objected' | 'dead' | 'allowed';
   /** Null for today. */
   readonly since: string | null;
-}
-
-export interface PersonEvent {
-  readonly title: string;
-  readonly startsAt: Date;
-  readonly path: string;
-  /** As given at the registration. */
-  readonly name: string | null;
-  readonly state: Said;
-}
-
-/** The registrations, which are in a higher module. */
-export interface Registrants {
-  /** Selects the `id`, `email`, `name` and `organisation` of each. */
-  rows(territoryId: RawBuilder<string>): RawBuilder<unknown>;
-  eventsOf(ctx: Pick<Ctx, 'db'>, ids: readonly string[]): Promise<PersonEvent[]>;
 }

@@ -9,8 +9,7 @@ import {
   readMailRefusals,
   withMailStatus,
 } from '#people/public.ts';
-import { addressesToCheck, isKnownAddress } from './queries.ts';
-import type { Registrants } from './rules.ts';
+import { addressesToCheck, isKnownAddress, type Registrants } from './queries.ts';
 
 export interface StatusAddress extends HashedAddress {
   readonly id: string;
