@@ -17,10 +17,16 @@ CREATE TABLE events.event (
   updated_at timestamptz NOT NULL,
   all_day boolean NOT NULL DEFAULT false,
   price text,
+  members_only boolean NOT NULL DEFAULT false,
+  sends_reminder boolean NOT NULL DEFAULT false,
+  reminded_for date,
+  picture_sha256 text,
+  picture jsonb,
   PRIMARY KEY (id),
   FOREIGN KEY (territory_id) REFERENCES people.organisation(id),
   CHECK (capacity > 0),
   CHECK (ends_at > starts_at),
+  CONSTRAINT event_picture_whole CHECK ((picture IS NULL) = (picture_sha256 IS NULL)),
   CHECK (state IN ('draft', 'published', 'cancelled')),
   CHECK (venue IN ('own', 'elsewhere', 'online'))
 );
@@ -35,11 +41,13 @@ CREATE TABLE events.invitation (
   name text,
   organisation text,
   at timestamptz NOT NULL,
+  lang text,
   PRIMARY KEY (id),
   UNIQUE (token_hash),
   FOREIGN KEY (event_id) REFERENCES events.event(id) ON DELETE CASCADE,
   FOREIGN KEY (message_id) REFERENCES people.outbox_message(id),
-  CHECK (email = lower(email))
+  CHECK (email = lower(email)),
+  CHECK (lang IN ('fr', 'en'))
 );
 CREATE INDEX invitation_event ON events.invitation (event_id, email);
 
@@ -50,6 +58,15 @@ CREATE TABLE events.link (
   FOREIGN KEY (registration_id) REFERENCES events.registration(id) ON DELETE CASCADE
 );
 CREATE INDEX link_registration ON events.link (registration_id);
+
+CREATE TABLE events.questionnaire (
+  event_id uuid NOT NULL,
+  version integer NOT NULL,
+  questionnaire jsonb NOT NULL,
+  PRIMARY KEY (event_id, version),
+  FOREIGN KEY (event_id) REFERENCES events.event(id) ON DELETE CASCADE,
+  CHECK (version > 0)
+);
 
 CREATE TABLE events.registration (
   id uuid NOT NULL,
@@ -66,6 +83,8 @@ CREATE TABLE events.registration (
   change_id uuid,
   earlier jsonb,
   imported jsonb,
+  answers jsonb,
+  answers_version integer,
   PRIMARY KEY (id),
   CONSTRAINT registration_seat_once UNIQUE (event_id, seat),
   FOREIGN KEY (event_id) REFERENCES events.event(id) ON DELETE CASCADE,

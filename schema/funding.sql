@@ -665,6 +665,7 @@ CREATE TABLE funding.letter_template (
   subject text,
   other_subject text,
   other_body text,
+  is_markdown boolean,
   PRIMARY KEY (id),
   CONSTRAINT letter_template_title_once UNIQUE (organisation_id, kind, title),
   FOREIGN KEY (organisation_id) REFERENCES people.organisation(id),

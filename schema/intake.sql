@@ -1,6 +1,16 @@
 -- Generated from migrations/ by `npm run schema`. Do not edit or run it.
 -- The generated functions and triggers of seals and of keys checked by statement are left out.
 
+CREATE TABLE intake.company_application (
+  application_id uuid NOT NULL,
+  actor_id uuid NOT NULL,
+  asked_of_colleague uuid[] NOT NULL DEFAULT '{}'::uuid[],
+  asked_of_organiser uuid[] NOT NULL DEFAULT '{}'::uuid[],
+  PRIMARY KEY (application_id),
+  FOREIGN KEY (actor_id) REFERENCES register.actor(id)
+);
+CREATE INDEX company_application_asked ON intake.company_application (application_id) WHERE asked_of_organiser <> '{}'::uuid[];
+
 CREATE TABLE intake.draft_reminder (
   call text NOT NULL,
   organisation_id uuid NOT NULL,
@@ -95,6 +105,8 @@ CREATE TABLE intake.sign_up (
   call text NOT NULL,
   confirmed_at timestamptz,
   site text,
+  country text,
+  registration text,
   PRIMARY KEY (id),
   UNIQUE (token_hash),
   FOREIGN KEY (organisation_id) REFERENCES people.organisation(id),
@@ -124,4 +136,26 @@ AS $function$
     union all
     select organisation_id, name, siret, state <> 'draft', changed_at
     from outreach.application where organisation_id = any(organisation_ids)) as given
+$function$;
+
+CREATE OR REPLACE FUNCTION intake.given_registrations(organisation_ids uuid[])
+ RETURNS TABLE(organisation_id uuid, name text, country text, registration text, is_filed boolean, at timestamp with time zone)
+ LANGUAGE sql
+ STABLE
+AS $function$
+  select * from (
+    select organisation_id, fields ->> 'beneficiary' as name, fields ->> 'country' as country,
+      fields ->> 'registration' as registration, false as is_filed, at
+    from funding.draft where organisation_id = any(organisation_ids)
+    union all
+    select a.organisation_id, coalesce(v.content ->> 'beneficiary', a.beneficiary), coalesce(v.content ->> 'country', a.country),
+      coalesce(v.content ->> 'registration', a.registration), true, coalesce(v.at, a.at)
+    from funding.application as a left join lateral (
+      select content, at from funding.application_version where application_id = a.id order by version desc limit 1) as v on true
+    where a.organisation_id = any(organisation_ids)
+    union all
+    select organisation_id, name, coalesce(country, draft ->> 'country'), coalesce(registration, draft ->> 'registration'),
+      state <> 'draft', changed_at
+    from outreach.application where organisation_id = any(organisation_ids)) as given
+  where country not in ('', 'FR') and registration <> ''
 $function$;

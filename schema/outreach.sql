@@ -24,6 +24,8 @@ CREATE TABLE outreach.application (
   seat text,
   filed_at timestamptz,
   changed_at timestamptz NOT NULL,
+  country text,
+  registration text,
   PRIMARY KEY (id),
   UNIQUE (call_id, number),
   CONSTRAINT place_application_once UNIQUE (organisation_id, call_id),
@@ -33,9 +35,11 @@ CREATE TABLE outreach.application (
   FOREIGN KEY (organisation_id) REFERENCES people.organisation(id),
   CHECK ((state = 'draft') = (number IS NULL) AND (number IS NULL) = (filed_at IS NULL)),
   CHECK (contact_email = lower(contact_email)),
+  CHECK (country ~ '^[A-Z]{2}$'),
   CHECK (number > 0),
   CHECK (siret ~ '^\d{14}$'),
-  CHECK (state IN ('draft', 'filed', 'chosen', 'refused', 'withdrawn', 'renounced'))
+  CHECK (state IN ('draft', 'filed', 'chosen', 'refused', 'withdrawn', 'renounced')),
+  CONSTRAINT place_application_one_number CHECK ((country IS NULL) = (registration IS NULL) AND (country IS NULL OR siret IS NULL))
 );
 CREATE INDEX application_actor ON outreach.application (actor_id);
 

@@ -23,12 +23,21 @@ CREATE TABLE people.api_token (
   created_at timestamptz NOT NULL,
   expires_at timestamptz NOT NULL,
   last_used_at timestamptz,
+  limited boolean NOT NULL DEFAULT true,
   PRIMARY KEY (id),
   CONSTRAINT api_token_hash_once UNIQUE (token_hash),
   FOREIGN KEY (person_id) REFERENCES people.person(id),
   CHECK (scope IN ('read', 'write'))
 );
 CREATE INDEX api_token_person ON people.api_token (person_id);
+
+CREATE TABLE people.api_version (
+  list text NOT NULL,
+  record_id text NOT NULL,
+  version text,
+  changed_at timestamptz NOT NULL,
+  PRIMARY KEY (list, record_id)
+);
 
 CREATE TABLE people.closed_link (
   token_hash text NOT NULL,
@@ -103,6 +112,21 @@ CREATE TABLE people.letterhead_start (
   at timestamptz NOT NULL,
   PRIMARY KEY (at)
 );
+
+CREATE TABLE people.mail_refusal (
+  organisation_id uuid NOT NULL,
+  address_hash text NOT NULL,
+  status text NOT NULL,
+  mailbox_hash text NOT NULL,
+  since date NOT NULL,
+  source text NOT NULL,
+  import_id uuid,
+  PRIMARY KEY (organisation_id, address_hash, status),
+  FOREIGN KEY (organisation_id) REFERENCES people.organisation(id),
+  CHECK (source IN ('team', 'import', 'api', 'mail_server')),
+  CHECK (status IN ('objected', 'dead'))
+);
+CREATE INDEX mail_refusal_mailbox ON people.mail_refusal (mailbox_hash);
 
 CREATE TABLE people.mailbox_request (
   mailbox_hash text NOT NULL,
@@ -188,9 +212,13 @@ CREATE TABLE people.outbox_message (
   attachment jsonb,
   kept_text text,
   company_id uuid,
+  about jsonb,
+  format text,
+  mailing_id uuid,
   PRIMARY KEY (id),
   FOREIGN KEY (mandate_id) REFERENCES people.mandate(id),
-  CHECK (failure IN ('permanent', 'temporary', 'configuration', 'quota', 'unconfirmed', 'expired')),
+  CHECK (failure IN ('permanent', 'temporary', 'configuration', 'quota', 'unconfirmed', 'expired', 'outdated', 'stopped', 'refused')),
+  CHECK (format IN ('plain', 'markdown')),
   CHECK (state IN ('waiting', 'sending', 'sent', 'given_up')),
   CONSTRAINT outbox_sent_has_moment CHECK ((state = 'sent') = (sent_at IS NOT NULL))
 );
@@ -360,6 +388,7 @@ CREATE TABLE people.unsubscribe_link (
   PRIMARY KEY (token_hash),
   FOREIGN KEY (message_id) REFERENCES people.outbox_message(id) ON DELETE CASCADE
 );
+CREATE INDEX unsubscribe_link_mailbox ON people.unsubscribe_link (mailbox_hash);
 CREATE INDEX unsubscribe_link_message ON people.unsubscribe_link (message_id);
 
 CREATE TABLE people.unsubscription (
@@ -413,6 +442,21 @@ AS $function$
 begin
   insert into people.main_organisation (kind, organisation_id) values (new.kind, new.id) on conflict do nothing;
   return null;
+end $function$;
+
+CREATE OR REPLACE FUNCTION people.present_name(p_id uuid, p_name text)
+ RETURNS text
+ LANGUAGE plpgsql
+ STABLE
+AS $function$
+begin
+  return coalesce(
+    (select name from register.actor where id = (select register.holder(p_id)) and state = 'listed'),
+    (select a.name from register.actor as a
+      where a.id = (select register.holder(actor_id) from register.applicant_link where organisation_id = p_id and state = 'confirmed')
+        and a.state = 'listed' and a.visibility = 'public'
+        and exists (select from register.former_name as former where former.actor_id = a.id and lower(former.name) = lower(p_name))),
+    p_name);
 end $function$;
 
 CREATE OR REPLACE FUNCTION people.refuse_mandate_change()

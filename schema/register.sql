@@ -250,6 +250,9 @@ CREATE TABLE register.campaign (
   closes_on date NOT NULL,
   questions jsonb NOT NULL,
   questionnaire jsonb,
+  title_en text,
+  message_en text,
+  is_markdown boolean,
   PRIMARY KEY (id),
   CONSTRAINT campaign_once_a_year UNIQUE (territory_id, year),
   FOREIGN KEY (territory_id) REFERENCES people.organisation(id)
@@ -442,13 +445,17 @@ CREATE TABLE register.company_fact_request (
   proposed jsonb,
   reason text NOT NULL,
   at timestamptz NOT NULL,
+  reopens uuid,
   PRIMARY KEY (id),
+  CONSTRAINT company_fact_request_reopened_once UNIQUE (reopens),
   FOREIGN KEY (actor_id) REFERENCES register.actor(id),
   FOREIGN KEY (claim_id) REFERENCES register.claim(id),
   FOREIGN KEY (disputes) REFERENCES register.company_fact(id),
+  FOREIGN KEY (reopens) REFERENCES register.company_fact_request(id),
   CONSTRAINT company_fact_request_content CHECK (num_nonnulls(disputes, proposed) > 0),
   CHECK (length(reason) <= 2000)
 );
+CREATE INDEX company_fact_request_actor ON register.company_fact_request (actor_id);
 CREATE INDEX company_fact_request_claim ON register.company_fact_request (claim_id);
 CREATE INDEX company_fact_request_disputes ON register.company_fact_request (disputes) WHERE disputes IS NOT NULL;
 CREATE TRIGGER company_fact_request_only_added BEFORE DELETE OR UPDATE OR TRUNCATE ON register.company_fact_request FOR EACH STATEMENT EXECUTE FUNCTION journal.refuse_change();
@@ -663,6 +670,7 @@ CREATE TABLE register.dues_receipt (
   cents bigint NOT NULL,
   document text NOT NULL,
   at timestamptz NOT NULL,
+  payment jsonb,
   PRIMARY KEY (id),
   CONSTRAINT receipt_number_once UNIQUE (territory_id, number),
   FOREIGN KEY (actor_id) REFERENCES register.actor(id),
@@ -1080,6 +1088,8 @@ CREATE TABLE register.introduction (
   company_outcome text,
   team_outcome text,
   mission text,
+  reminded_at timestamptz,
+  closed_at timestamptz,
   PRIMARY KEY (id),
   CONSTRAINT introduction_company_once UNIQUE (request_id, actor_id),
   FOREIGN KEY (actor_id) REFERENCES register.actor(id),
@@ -1100,6 +1110,7 @@ CREATE TABLE register.introduction (
 CREATE INDEX introduction_actor ON register.introduction (actor_id);
 CREATE INDEX introduction_territory ON register.introduction (territory_id, at);
 CREATE INDEX introduction_to_ask ON register.introduction (answered_at) WHERE answer = 'accepted' AND asked_at IS NULL;
+CREATE INDEX introduction_unanswered ON register.introduction (decided_at) WHERE state = 'forwarded' AND answer IS NULL AND closed_at IS NULL;
 
 CREATE TABLE register.introduction_link (
   token_hash text NOT NULL,
@@ -1245,6 +1256,10 @@ CREATE TABLE register.membership (
   earlier jsonb,
   imported jsonb,
   announced text NOT NULL DEFAULT 'nothing',
+  paid_on date,
+  payment_method text,
+  payment_reference text,
+  reminded_on date[],
   PRIMARY KEY (id),
   FOREIGN KEY (actor_id) REFERENCES register.actor(id),
   FOREIGN KEY (territory_id) REFERENCES people.organisation(id),
@@ -1256,6 +1271,7 @@ CREATE TABLE register.membership (
 CREATE INDEX membership_actor ON register.membership (actor_id);
 CREATE INDEX membership_holder ON register.membership (holder);
 CREATE UNIQUE INDEX membership_once ON register.membership (territory_id, year, holder) WHERE deleted_at IS NULL;
+CREATE INDEX membership_unlinked ON register.membership (territory_id) WHERE actor_id IS NULL AND organisation IS NOT NULL AND deleted_at IS NULL;
 
 CREATE TABLE register.membership_display (
   territory_id uuid NOT NULL,
@@ -1295,6 +1311,16 @@ CREATE TABLE register.merge_undo (
 );
 CREATE TRIGGER merge_undo_applied AFTER INSERT ON register.merge_undo FOR EACH ROW EXECUTE FUNCTION register.apply_merge_undo();
 CREATE TRIGGER merge_undo_only_added BEFORE DELETE OR UPDATE OR TRUNCATE ON register.merge_undo FOR EACH STATEMENT EXECUTE FUNCTION journal.refuse_change();
+
+CREATE TABLE register.monthly_mail (
+  territory_id uuid NOT NULL,
+  person_id uuid NOT NULL,
+  checked_on date NOT NULL,
+  told text[] NOT NULL,
+  PRIMARY KEY (person_id, territory_id),
+  FOREIGN KEY (person_id) REFERENCES people.person(id),
+  FOREIGN KEY (territory_id) REFERENCES people.organisation(id)
+);
 
 CREATE TABLE register.moved_link (
   relation_id uuid NOT NULL,
@@ -1604,7 +1630,7 @@ CREATE TABLE register.sent_mail (
   actor_id uuid NOT NULL,
   message_id uuid NOT NULL,
   at timestamptz NOT NULL,
-  mandate_id uuid NOT NULL,
+  mandate_id uuid,
   list text NOT NULL,
   view_id uuid,
   is_reminder boolean NOT NULL,

@@ -1,6 +1,34 @@
 -- Generated from migrations/ by `npm run schema`. Do not edit or run it.
 -- The generated functions and triggers of seals and of keys checked by statement are left out.
 
+CREATE TABLE totem.backup (
+  name text NOT NULL,
+  place text NOT NULL,
+  state text NOT NULL,
+  started_at timestamptz NOT NULL,
+  ended_at timestamptz,
+  report jsonb,
+  failure text,
+  error text,
+  PRIMARY KEY (name),
+  CHECK (state IN ('running', 'checked', 'failed', 'found'))
+);
+
+CREATE TABLE totem.backup_settings (
+  is_only boolean NOT NULL DEFAULT true,
+  series text NOT NULL DEFAULT "left"(gen_random_uuid()::text, 8),
+  state text NOT NULL,
+  changed_at timestamptz NOT NULL,
+  bucket jsonb,
+  public_key text,
+  is_requested boolean NOT NULL DEFAULT false,
+  sends_alerts boolean NOT NULL,
+  alerted jsonb NOT NULL DEFAULT '{}'::jsonb,
+  PRIMARY KEY (is_only),
+  CHECK (is_only),
+  CHECK (state IN ('on', 'off', 'restored'))
+);
+
 CREATE TABLE totem.file_store (
   only_row boolean NOT NULL DEFAULT true,
   marker text NOT NULL,
