@@ -2,13 +2,17 @@ import assert from 'node:assert/strict';
 import { verifyAll } from '#journal/public.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { readNetwork } from '#network/public.ts';
+import { readWhatIsDue } from '#network/territory/nightly.actions.ts';
 import { findScopeBySlug } from '#people/public.ts';
+import { demoWords } from '#people/sign-in/demo.messages.ts';
 import { issueCredentials } from '#proof/credentials/actions.ts';
 import { sendMorningMail } from '#register/follow-ups/morning-mail.actions.ts';
 import { askForOutcomes } from '#register/introductions/outcome-mail.actions.ts';
 import { announceMemberships } from '#register/memberships/announcements.actions.ts';
 import { askAboutNeeds } from '#register/needs/link.actions.ts';
 import { registerYear } from '#register/public.ts';
+import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { lastEntry, storedRow, storedRows } from '../../../test/harness/stored.ts';
 import { story, type World } from '../../../test/harness/world.ts';
@@ -47,10 +51,8 @@ async function assertNoMail(world: World): Promise<void> {
   const inThatWeek = { ...world.ctx, now: () => new Date('2026-11-24T09:00:00Z') };
   assert.ok((await issueCredentials(inThatWeek, world.parts.publicUrl)) > 0);
   const mail = await storedRows(world, 'people.outbox_message');
-  assert.deepEqual(
-    mail.map((one) => one['state']),
-    ['sent', 'sent', 'sent'],
-  );
+  assert.deepEqual([...new Set(mail.map((one) => one['state']))], ['sent']);
+  assert.equal(mail.filter((one) => one['kept_text']).length, 3);
   assert.ok(mail.some((one) => String(one['kept_text']).startsWith('Bonjour Paul,')));
   await storedRow(world, 'funding.letter_template', { kind: 'message' });
 }
@@ -124,3 +126,22 @@ story('an example whose fictitious lead has left gets no year', async (world) =>
   assert.equal(await loadExampleYear(world.ctx), 0);
   assert.deepEqual(await storedRows(world, 'events.event'), []);
 });
+
+story(
+  'an example in use gets no waiting work, and its row in the network follows its directory',
+  async (world) => {
+    const expert = await world.enter('mandate/expert');
+    await loadExampleYear(world.ctx);
+    assert.deepEqual(await storedRows(world, 'label.decision'), []);
+    (await expert.get('/mon-espace')).lacks(demoWords.toTry);
+
+    const companies = async () =>
+      (await readNetwork(world.ctx)).territories.find((one) => one.departments.includes('38'))?.figures
+        .companies?.value;
+    assert.equal(await companies(), 10);
+    const lead = await world.enter('mandate/territory-lead');
+    await saveForm(lead, '/acteurs/sarclune-fictive/modifier', { name: 'Sarclune' });
+    await readWhatIsDue(world.ctx, world.parts);
+    assert.equal(await companies(), 9);
+  },
+);

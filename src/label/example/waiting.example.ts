@@ -13,7 +13,6 @@ import { lastEdition } from '../calls/queries.ts';
 import { findCandidature } from '../candidatures/queries.ts';
 import { type OutsideOpinion, storeOutsideAdvice } from '../committee/advice.actions.ts';
 import { proposeCandidature } from '../committee/proposal.actions.ts';
-import { signature } from '../core/permissions.ts';
 import { writeDecision } from '../decisions/draft.actions.ts';
 import { awaitedMail } from '../decisions/mail.messages.ts';
 import { signDecision } from '../decisions/signing.actions.ts';
@@ -109,7 +108,8 @@ async function assignToExpert({ ctx, office, content, slug }: Application): Prom
     why_fr: content.assignment.fr,
     why_en: content.assignment.en,
     seed: null,
-    ...signature(office, ctx.now()),
+    person_id: exampleId('person/programme-office'),
+    mandate_id: exampleId('mandate/programme-office'),
   };
   const event = { event: 'session.assigned', subject: `label/session/${assignment.session_id}` };
   await record(ctx, event, async (tx) => ok(await addAssignments(tx, 'label', [assignment], ctx.now())));

@@ -20,32 +20,43 @@ const picture = async (width: number, background: string) => ({
     .toBuffer(),
 });
 
-story('the example’s home page leads with figures that their source pages repeat', async (world) => {
-  await publishEvent(await world.enter('mandate/territory-lead'), {});
-  const visitor = world.visitor();
-  const home = await visitor.get('/en');
-  assert.deepEqual(kindsOn(home), [
-    'totals',
-    'champions',
-    'calls',
-    'map',
-    'rounds',
-    'events',
-    'posts',
-    'join',
-  ]);
-  assert.equal(home.root.querySelector('[data-kind=events] li a')?.getAttribute('lang'), 'fr');
-  assert.ok(home.root.querySelector('[data-kind=champions] img.logo'));
-  const figures = home.root.querySelectorAll('.territory-figures a');
-  assert.equal(figures.length, 4);
-  for (const figure of figures.slice(0, 2)) {
-    const source = await visitor.get(figure.getAttribute('href') ?? '');
-    assert.ok(source.text.includes(figure.querySelector('strong')?.text ?? '?'), figure.text);
-  }
-  const post = await visitor.get('/actualites/grenoble-parmi-les-neuf');
-  const data = JSON.parse(post.root.querySelector('script[type="application/ld+json"]')?.rawText ?? '');
-  assert.deepEqual([data['@type'], data.headline], ['NewsArticle', post.root.querySelector('h1')?.text]);
-});
+story(
+  'the example’s home page tells its story, with figures that their source pages repeat',
+  async (world) => {
+    await publishEvent(await world.enter('mandate/territory-lead'), {});
+    const visitor = world.visitor();
+    const home = await visitor.get('/en');
+    assert.deepEqual(kindsOn(home), [
+      'champions',
+      'totals',
+      'calls',
+      'map',
+      'rounds',
+      'events',
+      'posts',
+      'join',
+    ]);
+    assert.equal(home.root.querySelector('[data-kind=events] li a')?.getAttribute('lang'), 'fr');
+    assert.ok(home.root.querySelector('[data-kind=champions] img.logo'));
+    for (const path of [
+      '/programme',
+      '/territoire',
+      '/conseil/deliberations/soutien-digital-grenoble-2014',
+      '/engagements',
+    ])
+      assert.ok(home.root.querySelector(`main h3 a[href="/en${path}"]`), path);
+    assert.match(home.root.querySelector('.axes')?.text ?? '', /200.*15/);
+    const figures = home.root.querySelectorAll('.territory-figures a');
+    assert.equal(figures.length, 4);
+    for (const figure of figures.slice(0, 2)) {
+      const source = await visitor.get(figure.getAttribute('href') ?? '');
+      assert.ok(source.text.includes(figure.querySelector('strong')?.text ?? '?'), figure.text);
+    }
+    const post = await visitor.get('/actualites/grenoble-parmi-les-neuf');
+    const data = JSON.parse(post.root.querySelector('script[type="application/ld+json"]')?.rawText ?? '');
+    assert.deepEqual([data['@type'], data.headline], ['NewsArticle', post.root.querySelector('h1')?.text]);
+  },
+);
 
 onEmpty('an unedited home page grows with the register, and shows no confidential round', async (world) => {
   const anna = await setUpWith(world, { 'Un territoire': true });

@@ -1,0 +1,72 @@
+// The whole example, as a first start loads it, on three dates a year apart.
+import assert from 'node:assert/strict';
+import { loadExample } from '#app/example.ts';
+import { loadExampleYear } from '#app/example-year/example.ts';
+import { isFictitiousName, listCohorts } from '#champions/public.ts';
+import { readShowcase } from '#champions/showcase/queries.ts';
+import { verifyAll } from '#journal/public.ts';
+import { readNetwork } from '#network/public.ts';
+import { findScopeBySlug } from '#people/public.ts';
+import { readEditions } from '#reports/core/queries.ts';
+import { championsOf, entriesOf } from '#reports/core/rules.ts';
+import { sqlOn } from '../harness/other-file.ts';
+import { onEmpty, type World } from '../harness/world.ts';
+
+async function assertFacts(world: World, day: string): Promise<void> {
+  const facts = await sqlOn<{ name: string; type: string; date: string; values: number }>(
+    world,
+    `select a.name, f.type, f.date, count(distinct (f.cents, f.number))::int as values
+     from register.company_fact f join register.actor a on a.id = f.actor_id group by 1, 2, 3 order by 3`,
+    [],
+  );
+  assert.deepEqual(
+    facts.filter((one) => one.values > 1 || one.date > day),
+    [],
+  );
+  assert.deepEqual(
+    facts.filter((one) => !isFictitiousName(one.name)).map((one) => one.date),
+    ['2014-07-22', '2017-06'],
+  );
+}
+
+async function assertChampions(world: World, day: string, lastYear: number): Promise<void> {
+  const territory = (await findScopeBySlug(world.ctx, 'territory', 'digital-grenoble')) ?? assert.fail();
+  const ctx = { ...world.ctx, territory };
+  const [cohort = assert.fail()] = await listCohorts(ctx);
+  assert.equal(cohort.asOf, `${lastYear}-12-31`);
+  const { champions } = await readShowcase(ctx, cohort, day);
+  assert.equal(champions.length, 6);
+  const [report = assert.fail()] = await readEditions(ctx);
+  assert.equal(report.year, lastYear);
+  assert.equal(championsOf(report.content).length, champions.length);
+  assert.ok(entriesOf(report.content).some((one) => one.key === 'round'));
+  for (const path of ['/', `/rapports-annuels/${lastYear}`])
+    assert.match((await world.visitor().get(path)).text, /182\sM\s?€/);
+}
+
+async function assertNetwork(world: World, lastYear: number): Promise<void> {
+  for (let year = lastYear - 3; year <= lastYear; year += 1) {
+    const { totals } = await readNetwork(world.ctx, { year });
+    assert.equal(totals.jobs.territories, 7);
+    assert.ok(totals.raised.territories >= 5);
+  }
+  const own = (await readNetwork(world.ctx)).territories.find((one) => one.departments.includes('38'));
+  assert.partialDeepStrictEqual(own?.figures, {
+    companies: { value: 10 },
+    champions: { value: 6 },
+    raised: { year: lastYear, value: 182_000_000_00 },
+  });
+}
+
+for (const year of [2027, 2028, 2029])
+  onEmpty(`loaded on 2 January ${year}, the example agrees with itself`, async (world) => {
+    const day = `${year}-01-02`;
+    world.at(`${day}T09:00:00Z`);
+    const ctx = { ...world.ctx, author: { kind: 'system', id: 'example', mandateId: null } } as const;
+    await loadExample(ctx, () => {});
+    await loadExampleYear(ctx);
+    await assertFacts(world, day);
+    await assertChampions(world, day, year - 1);
+    await assertNetwork(world, year - 1);
+    assert.partialDeepStrictEqual((await verifyAll(world.ctx)).records, { intact: true, faults: [] });
+  });
