@@ -20,7 +20,7 @@ interface Owner {
   answer(
     hand: ActionContext,
     answer: ContactAnswer,
-  ): Promise<Result<unknown, FormRefusal<keyof typeof contactRefusals>>>;
+  ): Promise<Result<unknown, FormRefusal<keyof typeof contactRefusals | 'ALREADY_DONE'>>>;
 }
 
 export interface ContactForm {
