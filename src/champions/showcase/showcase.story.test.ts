@@ -116,3 +116,20 @@ story('a champion’s card names its cohort in the directory, and its buyer in t
     .get(`/champions?cohort=${cohort.slug}&q=${encodeURIComponent(name)}`);
   showcase.shows((lang) => purchaseText({ buyer: 'Zorgcorp', date: '2026', isLinkOnly: false }, lang));
 });
+
+story(
+  'the home page’s card and the profile name a buyer, unless the purchase is confidential',
+  async (world) => {
+    const [visitor, team] = [world.visitor(), await world.enter('mandate/territory-lead')];
+    const cards = (await visitor.get('/')).root.querySelectorAll('.home-companies .card-title a');
+    const [sold, soldInSecret] = cards.map((link) => link.getAttribute('href').split('/').at(-1));
+    const exit = { date: '2026', kind: 'acquisition' };
+    await addFact(team, sold, 'exit', { ...exit, parties: 'Zorgcorp' });
+    await addFact(team, soldInSecret, 'exit', { ...exit, parties: 'Hushcorp', confidential: 'yes' });
+    const purchase = { buyer: 'Zorgcorp', date: '2026', isLinkOnly: false };
+    for (const path of ['/', `/acteurs/${sold}`])
+      (await visitor.get(path)).shows((lang) => purchaseText(purchase, lang));
+    for (const path of ['/', `/acteurs/${soldInSecret}`])
+      assert.doesNotMatch((await visitor.get(path)).body, /Hushcorp/);
+  },
+);

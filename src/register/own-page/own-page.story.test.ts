@@ -6,12 +6,13 @@ import { someSource } from '../../../test/harness/import-steps.ts';
 import { decide, itemKeys, openItem, undo } from '../../../test/harness/inbox-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { ownFigures, proposeFigure, waitAMinute } from '../../../test/harness/publishing-steps.ts';
-import { lastEntry, storedRow } from '../../../test/harness/stored.ts';
+import { lastEntry, outbox, storedRow } from '../../../test/harness/stored.ts';
 import { answerSurvey, createSurvey, downloadLinks } from '../../../test/harness/survey-steps.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { companySettingsPath } from '../companies/settings.rules.ts';
 import { figuresToChange } from '../company-facts/visibility.rules.ts';
+import { domains } from '../core/vocabulary.rules.ts';
 import { domainBox } from '../editing/rules.ts';
 import { readFigures } from '../figure-data/figures.queries.ts';
 import { inboxPath } from '../inbox/decision.rules.ts';
@@ -265,6 +266,7 @@ onPeople(
     await manager.send(changed.form(w.send), { summary_fr: 'Du biogaz.' });
     await decide(team, await openItem(team, 'corrections'), 'accept');
     assert.deepEqual((await storedRow(world, 'register.actor', { id }))['domains'], ['energy']);
+    assert.ok((await outbox(world, { to: email })).some((mail) => mail.body.includes(domains.food.fr)));
     const earlier = await manager.post(tab, {
       act: 'texts',
       filled: 'yes',

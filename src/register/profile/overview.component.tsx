@@ -14,6 +14,7 @@ import { Logo } from '../logos/logo.component.tsx';
 import type { StoredLogo } from '../logos/rules.ts';
 import { memberWords } from '../memberships/messages.ts';
 import { addressOf, everyActor } from '../model/filters.rules.ts';
+import { type Purchase, purchaseText } from '../need-data/purchase.rules.ts';
 import { ownPageWords } from '../own-page/messages.ts';
 import { RecordMenu } from '../panel/menu.component.tsx';
 import type { TeamRecord } from '../panel/record.component.ts';
@@ -32,6 +33,7 @@ interface OverviewProps {
   /** The year on its member's badge. */
   readonly memberIn?: number | undefined;
   readonly stage: Stage | null;
+  readonly purchase: Purchase | undefined;
   /** For the team, whose main button is « Modifier ». */
   readonly record: TeamRecord | null;
   /** It can be asked for an introduction. */
@@ -48,6 +50,7 @@ export function ProfileOverview({
   figures,
   memberIn,
   stage,
+  purchase,
   record,
   takesRequests,
   ownPath,
@@ -62,6 +65,11 @@ export function ProfileOverview({
           <p class="page-kicker">{kindText(actor, lang)}</p>
           <h1>{actor.name}</h1>
           <ClosedTag visit={visit} of={actor} />
+          {purchase && !purchase.isLinkOnly && (
+            <span class="tag" data-state="bought">
+              {purchaseText(purchase, lang)}
+            </span>
+          )}{' '}
           {memberIn && (
             <span class="tag" data-kind="member">
               {memberWords.badge[lang](memberIn)}

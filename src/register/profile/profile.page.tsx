@@ -44,6 +44,7 @@ import { logoPath } from '../logos/rules.ts';
 import { ActorUnitsSection, unitsJson } from '../matching/units.component.tsx';
 import { actorUnits } from '../matching/units.queries.ts';
 import { memberBadges } from '../memberships/queries.ts';
+import { publicPurchases } from '../need-data/purchase.queries.ts';
 import { publicNeeds } from '../need-data/queries.ts';
 import { PublicNeeds } from '../needs/list.component.tsx';
 import { teamOnlyNotice } from '../open-data/still-published.page.tsx';
@@ -192,6 +193,7 @@ async function drawProfile(
             logo={logo}
             figures={figures}
             memberIn={memberIn}
+            purchase={(await publicPurchases(visit.ctx, [slug], today)).get(slug)}
             stage={furthestStage([stageOf(facts), stored?.values[declaredStageKey]])}
             record={record}
             takesRequests={record === null && (await takesRequests(visit.ctx, slug))}

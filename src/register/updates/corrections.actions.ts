@@ -22,6 +22,7 @@ import {
 import { holdValues } from '../actors/values.queries.ts';
 import { livingPermissions } from '../core/permissions.ts';
 import { isDenial } from '../model/actor-fields.rules.ts';
+import { fieldText } from '../model/subdomain.rules.ts';
 import type { LivingTables } from '../model/tables.ts';
 import { publishingWords } from '../publishing/messages.ts';
 import { eraseContacts } from './claims.actions.ts';
@@ -221,7 +222,8 @@ async function tell(
 function changeText({ field, after }: AskedChange, lang: Lang): string {
   const name = correctedFieldNames[field][lang];
   if (typeof after === 'string' || !isDenial(after)) return name;
-  return inLang(claimMailWords, lang).takenOff(name, after.not);
+  const removed = field === 'domains' && after.not !== null ? fieldText(after.not, lang) : after.not;
+  return inLang(claimMailWords, lang).takenOff(name, removed);
 }
 
 export type UndoCorrectionRefusal = Repeated | 'ALREADY_UNDONE' | 'NOT_ANSWERED';

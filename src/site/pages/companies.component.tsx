@@ -17,6 +17,8 @@ import {
   headlineText,
   listedActors,
   placeText,
+  publicPurchases,
+  purchaseText,
   type StoredLogo,
   summaryIn,
   youngestCompanies,
@@ -52,7 +54,7 @@ export async function champions(visit: Visit): Promise<Highlight | null> {
     const shown = members.toSorted((a, b) => Number(!a.logo) - Number(!b.logo)).slice(0, companiesShown);
     return {
       title: w.champions,
-      body: <CompanyCards visit={visit} companies={shown} first="round" />,
+      body: await companyCards({ visit, companies: shown, first: 'round' }),
       more: { path: '/champions', label: w.allChampions },
     };
   }
@@ -72,7 +74,7 @@ export async function champions(visit: Visit): Promise<Highlight | null> {
   );
   return {
     title: w[by],
-    body: <CompanyCards visit={visit} companies={shown} first={by === 'headcount' ? by : 'round'} />,
+    body: await companyCards({ visit, companies: shown, first: by === 'headcount' ? by : 'round' }),
     more: { path: '/acteurs', label: w.directory },
   };
 }
@@ -84,13 +86,16 @@ interface CardsProps {
   readonly first: HeadlineType;
 }
 
-function CompanyCards({ visit, companies, first }: CardsProps): VNode {
+async function companyCards({ visit, companies, first }: CardsProps): Promise<VNode> {
   const { lang } = visit;
   const day = civilDay(visit.ctx.now());
+  const local = companies.filter((one) => !one.url).map((one) => one.actor.slug);
+  const purchases = await publicPurchases(visit.ctx, local, day);
   return (
     <ul class="home-companies" data-count={companies.length}>
       {companies.map(({ actor, logo, facts, url }) => {
         const summary = summaryIn(actor, lang);
+        const purchase = url ? undefined : purchases.get(actor.slug);
         const figures = [...new Set([first, 'round', 'headcount', 'turnover'] as const)]
           .map((type) => headlineOf(facts, type, day))
           .filter((one) => one.quantity !== null)
@@ -104,6 +109,7 @@ function CompanyCards({ visit, companies, first }: CardsProps): VNode {
                   <a href={visit.href(url ?? `/acteurs/${actor.slug}`)}>{actor.name}</a>
                 </h3>
                 {placeText(actor, lang) && <p class="card-meta">{placeText(actor, lang)}</p>}
+                {purchase && <p class="card-meta">{purchaseText(purchase, lang)}</p>}
               </div>
             </div>
             {summary && (
