@@ -24,6 +24,7 @@ import { onPeople, type World } from '../../../test/harness/world.ts';
 import { agendaWords } from '../agenda/messages.ts';
 import { editWords } from '../editing/messages.ts';
 import { stepPaths } from '../editing/rules.ts';
+import { viewOnlySentence } from '../registrations/messages.ts';
 import { guestMailWords, inviteeWords } from './messages.ts';
 
 const address = (name: string) => `${name}@exemple.invalid`;
@@ -186,7 +187,8 @@ onPeople('neither an invitation nor a confirmation leaves for a cancelled event'
   const { lead, id, guests, take, expectMail } = await teamWithGuests(world);
   await world.visitor().post(`/agenda/${id}`, { name: 'Ana', email: address('ana') });
   await take('cancel');
-  await expectMail('cancelled', ['ana']);
+  const [notice] = await expectMail('cancelled', ['ana']);
+  assert.ok(notice.text.includes(viewOnlySentence.fr));
   (await lead.get(guests)).shows(inviteeWords.empty);
 });
 

@@ -142,6 +142,11 @@ export const linkSentence = {
   en: 'To view or cancel your registration, open this personal link. Do not forward it.',
 } as const;
 
+export const viewOnlySentence = {
+  fr: 'Pour voir votre inscription, ouvrez ce lien personnel. Ne le transférez pas.',
+  en: 'To view your registration, open this personal link. Do not forward it.',
+} as const;
+
 export const ticketSentence = {
   fr: 'Vous y trouverez le QR code à présenter à l’entrée.',
   en: 'It has the QR code to show at the door.',

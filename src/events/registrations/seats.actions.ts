@@ -9,7 +9,7 @@ import { addMessages, newLink, storeLinks } from '#people/writes.ts';
 import { givesSeats, isOver, type TerritoryEvent } from '../core/rules.ts';
 import { registrationLinkKind } from './link-kind.rules.ts';
 import { eventMail, urlOf } from './mail.rules.ts';
-import { linkSentence, mailWords, ticketSentence } from './messages.ts';
+import { linkSentence, mailWords, ticketSentence, viewOnlySentence } from './messages.ts';
 import { readRegistrations } from './queries.ts';
 import { hasTicket, placed, promotions, type RegistrationValues } from './rules.ts';
 import { aboutRegistration } from './waiting-mail.queries.ts';
@@ -71,7 +71,8 @@ export async function tell(
   );
   const messages = reached.map((row, index) => {
     const { lang } = row;
-    const lines = [linkSentence[lang], urlOf(locked, links[index] ?? '', lang)];
+    const sentence = kind === 'eventCancelled' ? viewOnlySentence : linkSentence;
+    const lines = [sentence[lang], urlOf(locked, links[index] ?? '', lang)];
     if (hasTicket(event, row)) lines.push(ticketSentence[lang]);
     const details = { note, closing: lines.join('\n'), hasSeat: row.state === 'registered' };
     return {

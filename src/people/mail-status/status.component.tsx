@@ -12,11 +12,9 @@ import { type MailStatus, mailStatusExportName } from './rules.ts';
 export async function mailStatusColumn<Row extends { readonly email: string | null }>(
   { ctx, lang }: Visit,
   rows: readonly Row[],
+  addressOf: (row: Row) => string | null = (row) => row.email,
 ): Promise<DataColumn<Row>> {
-  const statuses = await mailStatusesOf(
-    ctx,
-    rows.map((row) => row.email),
-  );
+  const statuses = await mailStatusesOf(ctx, rows.map(addressOf));
   return {
     id: 'envois',
     head: mailStatusTitle[lang],
@@ -28,7 +26,10 @@ export async function mailStatusColumn<Row extends { readonly email: string | nu
       objected: 'failed',
       dead: 'waiting',
     }),
-    value: ({ email }) => (email === null ? null : (statuses.get(email)?.status ?? 'allowed')),
+    value: (row) => {
+      const email = addressOf(row);
+      return email === null ? null : (statuses.get(email)?.status ?? 'allowed');
+    },
     searchable: false,
     exportOnly: statuses.size === 0,
   };

@@ -199,8 +199,8 @@ export const unsubscribeWords = {
   },
   done: { fr: 'Désabonnement enregistré', en: 'You are unsubscribed' },
   doneLead: {
-    fr: 'Vous ne recevrez plus les envois groupés de ce site. Vous recevrez toujours les réponses à vos demandes.',
-    en: 'This site will send you no more mailings. You will still get replies to your own requests.',
+    fr: 'Vous ne recevrez plus les envois groupés de ce site. Vous recevrez toujours les rappels de cotisation et les réponses à vos demandes.',
+    en: 'This site will send you no more mailings. You will still get dues reminders and replies to your own requests.',
   },
   subscribe: { fr: 'Se réabonner', en: 'Subscribe again' },
   unknown: {

@@ -68,6 +68,7 @@ export function joinOrRenew(visit: CompanyVisit, { seen, rate }: Joining, once: 
         at: ctx.now(),
         publicUrl: site.publicUrl,
         paymentUrl: settings.paymentUrl,
+        paymentDetails: settings.paymentDetails,
       });
       return ok(null);
     },

@@ -61,6 +61,7 @@ interface Sending {
   readonly at: Date;
   readonly publicUrl: string;
   readonly paymentUrl: string | null;
+  readonly paymentDetails: string | null;
 }
 
 /** To those who get the company's mail about dues, with the receipt if it has paid. */
@@ -124,7 +125,7 @@ const batchSize = 100;
 
 async function announceIn(tx: Tx, ctx: Ctx, publicUrl: string): Promise<number> {
   const [reader, at] = [{ db: tx, territory: ctx.territory }, ctx.now()];
-  const { mailsMembers, paymentUrl } = await readCompanySettings(reader);
+  const { mailsMembers, paymentUrl, paymentDetails } = await readCompanySettings(reader);
   const { rows } = await sql<{ id: string; announced: string }>`select id, announced from register.membership
     where territory_id = ${ctx.territory?.id} and ${isUntold} order by id limit ${batchSize}`.execute(tx);
   const thisYear = Number(civilDay(at).slice(0, 4));
@@ -134,7 +135,7 @@ async function announceIn(tx: Tx, ctx: Ctx, publicUrl: string): Promise<number> 
     if (!membership || !company?.isActive) continue;
     // An earlier year's new row is history, but its late payment earns a receipt.
     const isNews = announced === 'nothing' ? membership.year >= thisYear : earnsReceipt(membership);
-    if (isNews) await mailMember(tx, company, membership, { at, publicUrl, paymentUrl });
+    if (isNews) await mailMember(tx, company, membership, { at, publicUrl, paymentUrl, paymentDetails });
   }
   await sql`update register.membership set announced = case when paid then 'paid' else 'member' end
     where id = any(${rows.map((row) => row.id)}::uuid[])`.execute(tx);

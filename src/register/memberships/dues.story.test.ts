@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import type { Mail } from '#kit/context/mail.ts';
+import { mailStatusNames } from '#people/mail-status/messages.ts';
 import { deliverOutbox } from '#people/outbox/delivery.actions.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { apiAs, faultyFields } from '../../../test/harness/api-client.ts';
@@ -35,6 +36,7 @@ onPeople(
       'rates-1-category': 'Start-up',
       'rates-1-cents': '180',
       paymentUrl,
+      paymentDetails: 'Par virement',
     });
     const { id } = await api.done('POST', '/memberships', {
       organisation: name,
@@ -49,6 +51,7 @@ onPeople(
     await sendMail(team, await openMail(team, await team.get(membersPath), 'tout'), 'Relance');
     await storedMail(world, { to: email, subject: 'Relance', body: paymentUrl });
     await runTask(world, 'memberships');
+    await storedMail(world, { to: email, body: 'Par virement' });
 
     const order = {
       COMPANY: name,
@@ -91,6 +94,9 @@ onPeople(
     assert.equal(await receiptStatus(), 200);
     await saveForm(team, `${membersPath}/${id}`, { paidOn: '15/03/2026' });
     assert.equal(await receiptStatus(), 404);
+    await team.send((await team.get(`${membersPath}/${id}`)).form(memberWords.issueReceipt));
+    assert.equal(await receiptStatus(), 200);
+    await storedRow(world, 'register.dues_receipt', { number: 2 });
 
     const next = async () => (await api.all('/memberships?year=2027'))[0];
     const renewal = `${membersPath}/selection/renouvellement?ligne=${id}`;
@@ -168,3 +174,12 @@ onPeople(
     assert.equal((await storedRows(world, 'register.sent_mail', { dues_year: 2027 })).length, 3);
   },
 );
+
+onPeople('a member without an address has the mail status of its main contact', async (world) => {
+  const { id: actorId, email, team } = await companyWithManager(world);
+  const api = await apiAs(world, 'territory-lead');
+  await api.done('POST', '/memberships', { actorId, year: 2026 });
+  await api.done('POST', '/mail-statuses', { email, status: 'objected' });
+  const [row] = await exported(team, await team.get(membersPath), 'csv');
+  assert.equal(Object.values(row).at(-1), mailStatusNames.objected.fr);
+});

@@ -1,11 +1,12 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { isId } from '#kit/base/ids.ts';
 import { ask } from '#kit/fields/ask.ts';
-import { fieldScreens } from '#kit/fields/field-form.ts';
+import { fieldForm, fieldScreens } from '#kit/fields/field-form.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
+import { byField, type DeclaredForm } from '#kit/forms/declare-form.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import { found } from '#kit/http/stop.ts';
-import type { Screen } from '#kit/http/visit.ts';
+import type { Screen, Visit } from '#kit/http/visit.ts';
 import { isTeam } from '../contacts/forms.page.tsx';
 import { contactRefusals } from '../contacts/messages.ts';
 import { linkFaultWords } from '../links/messages.ts';
@@ -17,10 +18,11 @@ import { mailedByMembership } from './mailed.component.ts';
 import { memberRefusals, memberWords } from './messages.ts';
 import { hasAmountDue } from './payment-request.rules.ts';
 import { findMembership, membershipYears, publicYear, readMemberships } from './queries.ts';
+import { issueReceiptAsTeam } from './receipt.actions.ts';
 import { duesDownload } from './receipt.page.ts';
 import { readReceipts } from './receipt.queries.ts';
-import { currentReceipt } from './receipt.rules.ts';
-import { membersPath } from './rules.ts';
+import { currentReceipt, earnsReceipt } from './receipt.rules.ts';
+import { type Membership, membersPath } from './rules.ts';
 
 export const refusals = {
   ...memberRefusals,
@@ -28,7 +30,24 @@ export const refusals = {
   ACTOR_AMBIGUOUS: linkFaultWords.OTHER_AMBIGUOUS,
 };
 
-/** /territoire/adherents/nouvelle and /territoire/adherents/:id */
+async function askedMembership(visit: Visit): Promise<Membership> {
+  const id = visit.params['id'] ?? '';
+  return found(isTeam(visit) && isId(id) ? await findMembership(visit.ctx, id) : null);
+}
+
+const receiptForm: DeclaredForm<Membership> = fieldForm({
+  load: askedMembership,
+  form: ({ lang }, { id }) => ({
+    path: `${membersPath}/${id}`,
+    hidden: { act: 'receipt' },
+    button: { label: memberWords.issueReceipt[lang], kind: 'secondary' },
+  }),
+  act: ({ ctx }, { id }, { once }) => issueReceiptAsTeam(ctx, id, once),
+  refusals: { NO_RECEIPT: memberWords.noReceipt },
+  back: (_, { id }) => `${membersPath}/${id}`,
+});
+
+/** /territoire/adherents/nouvelle */
 export const membershipForm: ActScreens = fieldScreens({
   fields: (visit) => ask.record(memberFields, { organisation: { data: actorSuggestions(visit) } }),
   load: async (visit) => {
@@ -47,12 +66,13 @@ export const membershipForm: ActScreens = fieldScreens({
       saved: row,
       button: w.save,
       after: row && (
-        <p class="row">
+        <div class="row">
           {hasAmountDue(row) && (
             <a href={visit.href(`${membersPath}/${row.id}/recu?document=appel`)} download>
               {w.request}
             </a>
           )}
+          {!receipt && row.slug && earnsReceipt(row) && <receiptForm.Form visit={visit} thing={row} />}
           {receipt && (
             <a href={visit.href(`${membersPath}/${row.id}/recu`)} download>
               {w.receipt}
@@ -61,7 +81,7 @@ export const membershipForm: ActScreens = fieldScreens({
           <a href={visit.href(`${membersPath}/selection/suppression?annee=${year}&ligne=${row.id}`)}>
             {w.delete}
           </a>
-        </p>
+        </div>
       ),
     };
   },
@@ -72,11 +92,14 @@ export const membershipForm: ActScreens = fieldScreens({
   next: ({ year }) => `${yearPath(year)}&fait=enregistrement`,
 });
 
-/** GET /territoire/adherents/:id/recu */
-export const showReceipt: Screen = async (visit) => {
-  const id = visit.params['id'] ?? '';
-  return duesDownload(visit, found(isTeam(visit) && isId(id) ? await findMembership(visit.ctx, id) : null));
+/** /territoire/adherents/:id */
+export const savedMembershipForms: ActScreens = {
+  ...membershipForm,
+  post: byField('act', { receipt: receiptForm.postOn(membershipForm.show), '': membershipForm.post }),
 };
+
+/** GET /territoire/adherents/:id/recu */
+export const showReceipt: Screen = async (visit) => duesDownload(visit, await askedMembership(visit));
 
 /** /territoire/adherents/affichage */
 export const displayForm: ActScreens = actScreens({

@@ -54,34 +54,45 @@ export interface MemberNews {
   readonly territory: string;
   readonly membership: Pick<Membership, 'year' | 'duesCents' | 'paid'>;
   readonly paymentUrl: string | null;
+  readonly paymentDetails: string | null;
 }
 
 /** That the company is a member, and what it owes or paid. */
-export function memberText({ company, territory, membership, paymentUrl }: MemberNews, lang: Lang): string {
+export function memberText(
+  { company, territory, membership, paymentUrl, paymentDetails }: MemberNews,
+  lang: Lang,
+): string {
   const w = inLang(words, lang);
   const { year, duesCents, paid } = membership;
   const amount = duesCents ? formatAmount(duesCents, lang) : null;
-  const link = !paid && duesCents !== 0n && paymentUrl && `${w.pay}\n${paymentUrl}`;
-  return [w.member(territory, company, year), amount && w[paid ? 'paid' : 'due'](amount), link]
+  const waysToPay = paid || duesCents === 0n ? [] : [paymentUrl && `${w.pay}\n${paymentUrl}`, paymentDetails];
+  return [w.member(territory, company, year), amount && w[paid ? 'paid' : 'due'](amount), ...waysToPay]
     .filter(Boolean)
     .join('\n\n');
 }
 
-interface MemberMail extends Pick<MemberNews, 'membership' | 'paymentUrl'> {
+interface MemberMail extends Pick<MemberNews, 'membership' | 'paymentUrl' | 'paymentDetails'> {
   readonly company: ListedCompany;
   /** Of the person to greet. */
   readonly name: string | null;
   readonly publicUrl: string;
 }
 
-export function memberMail({ company, name, publicUrl, membership, paymentUrl }: MemberMail): TranslatedMail {
+export function memberMail({
+  company,
+  name,
+  publicUrl,
+  membership,
+  paymentUrl,
+  paymentDetails,
+}: MemberMail): TranslatedMail {
   const territory = company.territory.name;
   const { year, paid, duesCents } = membership;
   return translatedMail((lang) => {
     const w = inLang(words, lang);
     const texts = [
       name && w.greeting(name),
-      memberText({ company: company.name, territory, membership, paymentUrl }, lang),
+      memberText({ company: company.name, territory, membership, paymentUrl, paymentDetails }, lang),
       `${w.page}\n${publicUrl}${addressIn(lang, companyPath(company, membershipTab))}`,
     ];
     return {

@@ -44,6 +44,11 @@ export const memberWords = {
     en: 'Used if not specified in the file.',
   },
   save: { fr: 'Enregistrer', en: 'Save' },
+  issueReceipt: { fr: 'Établir le reçu', en: 'Issue the receipt' },
+  noReceipt: {
+    fr: 'Pour établir un reçu, il faut une organisation de l’annuaire, une cotisation payée et son montant.',
+    en: 'A receipt needs an organisation in the directory, paid dues and their amount.',
+  },
   receipt: { fr: 'Télécharger le reçu', en: 'Download the receipt' },
   request: { fr: 'Appel de cotisation (PDF)', en: 'Request for payment (PDF)' },
   price: { fr: 'Montant demandé', en: 'Amount to ask for' },

@@ -2,7 +2,7 @@ import type { Route } from '#kit/http/route.ts';
 import { at, form, those } from '#kit/http/route-line.ts';
 import { unstoredImportRoutes } from '#kit/imports/unstored-routes.ts';
 import { registerPermissions } from '../core/permissions.ts';
-import { displayForm, membershipForm, showReceipt } from './forms.page.tsx';
+import { displayForm, membershipForm, savedMembershipForms, showReceipt } from './forms.page.tsx';
 import { membersImport } from './import.page.tsx';
 import { membersPath } from './rules.ts';
 
@@ -13,5 +13,5 @@ export const membershipRoutes: readonly Route[] = [
   ...form(`${membersPath}/affichage`, edit, displayForm),
   ...form(`${membersPath}/nouvelle`, edit, membershipForm),
   at('GET', `${membersPath}/:id/recu`, edit, showReceipt),
-  ...form(`${membersPath}/:id`, edit, membershipForm),
+  ...form(`${membersPath}/:id`, edit, savedMembershipForms),
 ];

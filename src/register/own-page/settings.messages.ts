@@ -65,8 +65,8 @@ export const companySettingsWords = {
   },
   paymentDetails: { fr: 'Autres moyens de paiement', en: 'Other ways to pay' },
   paymentDetailsHint: {
-    fr: 'Par exemple, votre IBAN. Ce texte figure sur l’appel de cotisation et dans les relances automatiques.',
-    en: 'For example, your IBAN. This text is in the request for payment and in automatic reminders.',
+    fr: 'Par exemple, votre IBAN. Ce texte figure sur l’appel de cotisation, dans le courriel d’adhésion et dans les relances automatiques.',
+    en: 'For example, your IBAN. This text is in the request for payment, the membership email and automatic reminders.',
   },
   reminderDays: { fr: 'Jours entre les relances automatiques', en: 'Days between automatic reminders' },
   reminderHint: {

@@ -32,7 +32,7 @@ export async function enrolMembers(
   const texts = new Map<string, string>();
   if (wanted.length === 0) return texts;
   await lockMemberships(writer.db, writer);
-  const { paymentUrl } = await readCompanySettings(writer);
+  const { paymentUrl, paymentDetails } = await readCompanySettings(writer);
   const all = await readMemberships(writer);
   const before = all.length;
   for (const { submission, row } of wanted) {
@@ -43,6 +43,7 @@ export async function enrolMembers(
       territory: writer.acting.organisationName,
       membership: row,
       paymentUrl,
+      paymentDetails,
     };
     const { id, lang } = submission;
     texts.set(id, added.length > 0 ? memberText(news, lang) : replyWords.alreadyMember[lang](row.year));

@@ -101,6 +101,12 @@ async function memberRows(
   });
 }
 
+/** The membership's own address, or else its main contact's. */
+function shownAddress({ email, values }: MemberRow): string | null {
+  const contact = values['contact_email'];
+  return email ?? (typeof contact === 'string' ? contact : null);
+}
+
 function withClosure(visit: Visit, column: ListColumn<MemberRow> | false): ListColumn<MemberRow> | false {
   if (!column || column.type === 'links' || column.id !== 'adherent') return column;
   return {
@@ -145,7 +151,7 @@ export async function memberTable(visit: Visit): Promise<MemberTable> {
           !field.own,
         pageOnly: true,
       })),
-      { ...(await mailStatusColumn(visit, rows)), exportOnly: true },
+      { ...(await mailStatusColumn(visit, rows, shownAddress)), exportOnly: true },
     ],
     alsoSearched: (row) => foldedText(former.get(row.slug)?.join(' ') ?? ''),
     filters: await choiceFilters(visit, others),
