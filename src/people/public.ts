@@ -43,6 +43,7 @@ export { hasSecret, isClosedLink, readLink } from './links/queries.ts';
 export { isLinkSecret, lifetimeMs, linkState } from './links/rules.ts';
 export { mailboxOf } from './mail-status/mailbox.rules.ts';
 export {
+  hasRefusals,
   mailStatusesOf,
   readMailRefusals,
   unrecordedRefusals,
@@ -54,6 +55,7 @@ export {
   type HashedRefusal,
   hashedAddress,
   type MailStatus,
+  mailStatusExportName,
   mailStatuses,
   mailStatusSources,
 } from './mail-status/rules.ts';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { defaultTimeZone, setTimeZone } from '#kit/dates/instant.ts';
-import { closingHourFault, hasClosed } from './rules.ts';
+import { closingHourFault, closingText, hasClosed } from './rules.ts';
 
 const closed = (closesOn, closesAt, ...moments) =>
   moments.map((at) => hasClosed({ closesOn, closesAt }, new Date(at)));
@@ -31,4 +31,11 @@ test('the hour is that of the instance, in summer and when the clocks change', (
 test('an hour needs a day, and is not midnight', () => {
   assert.equal(closingHourFault({ closesOn: null, closesAt: '12:00' }), 'HOUR_WITHOUT_DAY');
   assert.equal(closingHourFault({ closesOn: '2027-02-02', closesAt: '00:00' }), 'CLOSES_AT_MIDNIGHT');
+});
+
+test('a deadline without an hour names its last minute and the time zone', () => {
+  setTimeZone('America/Martinique');
+  const text = closingText({ closesOn: '2027-02-02', closesAt: null }, 'en');
+  setTimeZone(defaultTimeZone);
+  assert.match(text, /23:59.*Martinique/);
 });

@@ -61,7 +61,7 @@ async function possiblyRefused({ db }: Reader, addresses: readonly string[]): Pr
   return hashes.size === 0 ? [] : addresses.filter((address) => hashes.has(sha256(mailboxOf(address))));
 }
 
-async function hasRefusals({ db }: Reader): Promise<boolean> {
+export async function hasRefusals({ db }: Reader): Promise<boolean> {
   const { rows } =
     await sql`select 1 from people.unsubscription union all select 1 from people.mail_refusal limit 1`.execute(
       db,

@@ -1,13 +1,14 @@
 // Tells companies of their memberships and payments, and issues their receipts.
 
 import { sql } from 'kysely';
-import { runAction } from '#journal/action.ts';
+import { type Repeated, runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
-import { ok, present } from '#kit/base/result.ts';
+import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { those } from '#kit/http/route-line.ts';
+import { found } from '#kit/http/stop.ts';
 import { findScope } from '#people/public.ts';
 import { addMessages } from '#people/writes.ts';
 import { companiesById } from '../companies/company.queries.ts';
@@ -161,4 +162,25 @@ export async function announceMemberships(job: Ctx, publicUrl: string): Promise<
       work: async (tx) => ok(await announceIn(tx, ctx, publicUrl)),
     });
   }
+}
+
+/** For a payment that was imported, corrected or recorded without mail. It mails nobody. */
+export function issueReceiptAsTeam(
+  ctx: Ctx,
+  id: string,
+  once: string,
+): Promise<Result<null, 'NO_RECEIPT' | Repeated>> {
+  return runAction<null, 'NO_RECEIPT', unknown>(ctx, {
+    allowed: those(registerPermissions, 'actor.edit'),
+    once,
+    events: { event: 'membership.receipt_issued', subject: 'register/memberships' },
+    lock: (tx) => lockMemberships(tx, ctx),
+    work: async (tx) => {
+      const reader = { db: tx, territory: ctx.territory };
+      const membership = found(await findMembership(reader, id));
+      const [company] = await companiesById(reader, membership.actorId ? [membership.actorId] : []);
+      const receipt = company && (await issueReceipt(tx, company, membership, ctx.now()));
+      return receipt ? ok(null) : refuse('NO_RECEIPT');
+    },
+  });
 }

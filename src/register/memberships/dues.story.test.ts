@@ -52,6 +52,9 @@ onPeople(
     await storedMail(world, { to: email, subject: 'Relance', body: paymentUrl });
     await runTask(world, 'memberships');
     await storedMail(world, { to: email, body: 'Par virement' });
+    const neverReminded = async (): Promise<number> =>
+      (await (await team.raw('/territoire/acteurs/lignes.json?last_reminder-vide=oui')).json()).total;
+    assert.equal(await neverReminded(), 0);
 
     const order = {
       COMPANY: name,
@@ -72,6 +75,7 @@ onPeople(
       [1],
       'only the receipt leaves',
     );
+    assert.equal(await neverReminded(), 1);
     assert.match(
       String((await storedRow(world, 'register.dues_receipt'))['document']),
       /14\smars\s2026.*Carte.*PAY-77/,
@@ -175,11 +179,19 @@ onPeople(
   },
 );
 
-onPeople('a member without an address has the mail status of its main contact', async (world) => {
-  const { id: actorId, email, team } = await companyWithManager(world);
-  const api = await apiAs(world, 'territory-lead');
-  await api.done('POST', '/memberships', { actorId, year: 2026 });
-  await api.done('POST', '/mail-statuses', { email, status: 'objected' });
-  const [row] = await exported(team, await team.get(membersPath), 'csv');
-  assert.equal(Object.values(row).at(-1), mailStatusNames.objected.fr);
-});
+onPeople(
+  'exports give the main contact’s mail status, which does not pass to a new address',
+  async (world) => {
+    const { id: actorId, email, team } = await companyWithManager(world);
+    const api = await apiAs(world, 'territory-lead');
+    await api.done('POST', '/memberships', { actorId, year: 2026 });
+    await api.done('POST', '/mail-statuses', { email, status: 'objected' });
+    const [row] = await exported(team, await team.get(membersPath), 'csv');
+    assert.equal(Object.values(row).at(-1), mailStatusNames.objected.fr);
+    const [company] = await exported(team, await team.get('/territoire/acteurs'), 'csv');
+    assert.equal(Object.values(company).at(-1), mailStatusNames.objected.fr);
+    const file = await (await team.raw('/territoire/acteurs.csv')).text();
+    await confirmImport(team, await judgeList(team, file.replace(email, 'new@exemple.invalid')));
+    assert.equal((await api.all('/contacts?email=new@exemple.invalid'))[0].mailStatus, 'allowed');
+  },
+);

@@ -2,10 +2,10 @@
 
 import { inLang, type Lang, readyOrTyped } from '#kit/base/i18n.ts';
 import type { MailText } from '#kit/base/mail-text.ts';
-import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { formatOf, literalValue, type MailFormat, withFullLinks } from '#kit/formats/mail-markdown.ts';
 import { withoutLiteralMarks } from '#kit/formats/plain-text.ts';
 import { languageOf } from '../imports/proposals/summaries.rules.ts';
+import { deadlineText } from './deadline.rules.ts';
 import { campaignWords, mailWords } from './messages.ts';
 import type { Campaign } from './questions.rules.ts';
 
@@ -32,7 +32,7 @@ export function surveyMail(campaign: Campaign, mail: SurveyMail): MailText & { r
   const typed = campaign.message.replaceAll('\r\n', '\n');
   const message = (lang === 'en' && campaign.messageEn) || readyOrTyped(typed, [usualMessage])[lang];
   const format = formatOf(message);
-  const link = `${w.link(literalValue(company), formatPartialDate(campaign.closesOn, lang))}\n${url}`;
+  const link = `${w.link(literalValue(company), deadlineText(campaign.closesOn, lang))}\n${url}`;
   const paragraphs =
     message === typed && isForeign(typed)
       ? [usualMessage[lang], link, w.personal, '---', typed]

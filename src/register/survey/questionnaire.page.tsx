@@ -4,7 +4,6 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { Result } from '#kit/base/result.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import { civilDay, formatDay } from '#kit/dates/instant.ts';
-import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { fieldQuestion } from '#kit/fields/form.ts';
 import { type ActPage, type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import type { FormRefusal } from '#kit/forms/faults.ts';
@@ -33,6 +32,7 @@ import { needRefusals } from '../needs/messages.ts';
 import { waitingTexts } from '../own-page/answers.queries.ts';
 import { withPitchInItsLanguage } from '../own-page/pitch.rules.ts';
 import { formValues, joinSorted, readTyped, sortValues, type TypedFault } from './answer.rules.ts';
+import { deadlineText } from './deadline.rules.ts';
 import { type Holdings, readHoldings } from './held.queries.ts';
 import { titleIn } from './language.messages.ts';
 import { questionnaireWords, surveyRefusals } from './messages.ts';
@@ -244,7 +244,7 @@ function questionnairePage(visit: Visit, thing: Questionnaire): ActPage {
   if (closed) return { ...frame, closed: surveyRefusals[closed][lang] };
   return {
     ...frame,
-    lead: w.lead(link.team, formatPartialDate(campaign.closesOn, lang)),
+    lead: w.lead(link.team, deadlineText(campaign.closesOn, lang)),
     before:
       last?.state === 'refused' ? (
         <Notice kind="warning" text={w.refused} />

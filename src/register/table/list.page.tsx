@@ -19,6 +19,7 @@ import {
 } from '#kit/lists/list.ts';
 import { type ListQuery, queryParameters, readQuery, withParameters } from '#kit/lists/query.ts';
 import { stateChoices } from '#kit/lists/states.ts';
+import { hasRefusals } from '#people/public.ts';
 import { hasFollowUps, readTeam } from '../contacts/follow-up.queries.ts';
 import { followUpColumns, followUpFilters, isFollowUpKey } from '../contacts/follow-up-cells.rules.ts';
 import { contactWords } from '../contacts/messages.ts';
@@ -42,6 +43,7 @@ import { tablePath } from './change.rules.ts';
 import { fieldsByKey, isExportedByDefault, listChoices, listId, tableFields } from './columns.rules.ts';
 import { tableExportNames } from './export-names.rules.ts';
 import { closureOf, type GridSource, pageColumn } from './grid-data.component.tsx';
+import { contactStatusColumn, withContactStatus } from './mail-status.page.ts';
 import { type TableOrder, tableOrder } from './matching.queries.ts';
 import { tableWords } from './messages.ts';
 import { actorBatches, actorRecipients, listedIds, readActors, readTableYears } from './rows.queries.ts';
@@ -80,8 +82,19 @@ function NameCell({ visit, actor }: { visit: Visit; actor: StoredActor }): VNode
   );
 }
 
-export function actorTable(visit: Visit): Promise<ActorTable> {
-  return tableWith(visit, null);
+export async function actorTable(visit: Visit): Promise<ActorTable> {
+  const { ctx, lang } = visit;
+  const table = await tableWith(visit, null);
+  const hasAddress = table.query.columns?.includes('contact_email') ?? true;
+  if (!hasAddress || !(await hasRefusals(ctx))) return table;
+  return {
+    ...table,
+    columns: [...table.columns, contactStatusColumn(lang)],
+    async *batches(ticked) {
+      for await (const batch of table.batches?.(ticked) ?? [])
+        yield await withContactStatus(ctx, batch, lang);
+    },
+  };
 }
 
 /** For an action on a selection, which may be a whole register: each row holds only its name and these values. */

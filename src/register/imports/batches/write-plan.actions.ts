@@ -6,7 +6,6 @@ import type { Tx } from '#kit/db/database.ts';
 import { CompactList } from '#kit/files/compact-list.ts';
 import { GroupedList } from '#kit/files/grouped-list.ts';
 import { TemporaryFile } from '#kit/files/temporary-file.ts';
-import { refusalsOfRow } from '#kit/imports/mail-refusals/rows.ts';
 import { hashedAddress } from '#people/public.ts';
 import { storeMailRefusals } from '#people/writes.ts';
 import { takenSlugs } from '../../actors/lookup.queries.ts';
@@ -27,6 +26,7 @@ import type { Indicator } from '../../model/indicator.rules.ts';
 import type { Writer } from '../../table/change.actions.ts';
 import { contactsOfRow, type GivenContact, writeContacts } from '../changes/contacts.actions.ts';
 import { isContactColumn, withoutContact } from '../changes/contacts.rules.ts';
+import { refusalsOfActorRow } from '../changes/mail-refusals.rules.ts';
 import { EditedCells } from '../changes/raised.actions.ts';
 import { ownEdits } from '../own.actions.ts';
 import { type PlacedRows, PlanPlacer } from '../place-plan.rules.ts';
@@ -141,7 +141,7 @@ async function writeRows(run: Run, placed: PlacedRows): Promise<void> {
   await showValues(tx, placed.touched);
   await writeOwnValues(tx, ownEdits(columns, placed.rows), author);
   const refusals = placed.rows
-    .flatMap((row) => refusalsOfRow(row.cells, columns))
+    .flatMap((row) => refusalsOfActorRow(row.cells, columns))
     .map(({ email, ...one }) => ({ ...one, ...hashedAddress(email) }));
   await storeMailRefusals(tx, refusals, { ...origin, organisationId: held.territoryId, source: 'import' });
   if (!run.storesAgain) await nameCreatedActors(tx, held.id, placed.rowsOfCreated);

@@ -8,10 +8,11 @@ import { PackedTexts, type TextColumn } from '#kit/cache/text-column.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { type CellValue, valueList } from '#kit/fields/field.ts';
 import { isFollowUpKey } from '../../contacts/follow-up-cells.rules.ts';
+import { lastRemindersByRank } from '../../contacts/sent-mail.queries.ts';
 import { plainText } from '../../core/plain-text.rules.ts';
 import type { Reader } from '../../core/territory.queries.ts';
 import type { Field, StoredActor } from '../../fields/field.rules.ts';
-import { statusKey } from '../../memberships/cells.rules.ts';
+import { reminderColumn, statusKey } from '../../memberships/cells.rules.ts';
 import { membershipYears } from '../../memberships/queries.ts';
 import { isNeedKey } from '../../need-data/cells.rules.ts';
 import { needValues } from '../../need-data/queries.ts';
@@ -70,6 +71,7 @@ export async function cellsByRank<Value>(
   read: (actor: StoredActor) => Value,
 ): Promise<(rank: number) => Value> {
   if (isFollowUpKey(key)) return fromRows(await followUpValues(ctx), read);
+  if (key === reminderColumn.key) return fromRows(await reminderValues(ctx), read);
   if (isNeedKey(key)) return fromRows(await needValues(ctx, civilDay(ctx.now())), read);
   const column = await columnOf(ctx, key, currentYear(ctx));
   const { stored, rowAt } = column;
@@ -94,6 +96,12 @@ export async function cellsByRank<Value>(
     const position = stored.positionAt(rank);
     return position < values.length ? (values[position] as Value) : read(rowAt(position));
   };
+}
+
+/** Not cached with the register, which does not change when a waiting reminder is dropped. */
+async function reminderValues(ctx: Reader): Promise<StoredActor[]> {
+  const reminders = await lastRemindersByRank(ctx);
+  return reminders.map(({ rank, day }) => ({ ...rowWith({ [reminderColumn.key]: day }), rank }));
 }
 
 /** For the columns that few organisations have, and whose rows are cached elsewhere. */

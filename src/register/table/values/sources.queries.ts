@@ -1,6 +1,5 @@
 // Where each column of the table is read from, for every actor at once.
 import { type RawBuilder, sql } from 'kysely';
-import { civilDay } from '#kit/dates/instant.ts';
 import type { CellValue } from '#kit/fields/field.ts';
 import { contactKeys, isContactKey } from '../../contacts/cells.rules.ts';
 import type { Reader } from '../../core/territory.queries.ts';
@@ -11,7 +10,6 @@ import {
   membershipCells,
   membershipKeys,
   membershipKeyYear,
-  reminderColumn,
   statusKey,
   statusKeyYear,
 } from '../../memberships/cells.rules.ts';
@@ -28,7 +26,6 @@ export async function valueSource(ctx: Reader, key: string, year: number): Promi
   const membersOf = membershipKeyYear(key) ?? statusKeyYear(key);
   if (membersOf !== null) return membershipSource(membersOf);
   if (isContactKey(key)) return contactSource;
-  if (key === reminderColumn.key) return reminderSource;
   if (key === 'kind') return kindSource;
   if (key === 'commune') return townSource;
   if (key === 'domains') return sectorSource;
@@ -87,14 +84,6 @@ const contactSource: ValueSource<readonly (string | null)[]> = {
   ) => sql`select actor_id, to_json(array[${sql.join(Object.values(contactKeys).map((one) => sql.ref(one)))}])::text
     from register.contact where main and deleted_at is null and ${those('actor_id')}`,
   values: ([row]) => Object.fromEntries(contactSource.keys.map((key, at) => [key, row?.[at] ?? null])),
-};
-
-const reminderSource: ValueSource<string> = {
-  family: 'stored',
-  keys: [reminderColumn.key],
-  select: (those) => sql`select actor_id, to_json(max(at))::text from register.sent_mail
-    where is_reminder and ${those('actor_id')} group by actor_id`,
-  values: ([at]) => ({ [reminderColumn.key]: at ? civilDay(new Date(at)) : null }),
 };
 
 type MembershipRow = readonly [

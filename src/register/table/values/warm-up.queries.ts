@@ -10,7 +10,7 @@ import type { Reader } from '../../core/territory.queries.ts';
 import { teamReader } from '../../core/visibility.queries.ts';
 import type { Field } from '../../fields/field.rules.ts';
 import { actorFields } from '../../fields/queries.ts';
-import { isMembershipKey } from '../../memberships/cells.rules.ts';
+import { isMembershipKey, reminderColumn } from '../../memberships/cells.rules.ts';
 import { isNeedKey } from '../../need-data/cells.rules.ts';
 import { currentNeeds } from '../../need-data/queries.ts';
 import { loadGlossary } from '../../search-index/glossary.rules.ts';
@@ -67,7 +67,7 @@ export async function* loadColumns(tables: readonly TableReader[]): AsyncGenerat
     const shown = tableFields(await actorFields(ctx), years).filter(
       (field) => isMembershipKey(field.key) || !listColumn(field, 'fr', years).exportOnly,
     );
-    const stored = shown.filter(({ key }) => !isNeedKey(key));
+    const stored = shown.filter(({ key }) => !isNeedKey(key) && key !== reminderColumn.key);
     const ordered = stored.toSorted((a, b) => priority(a) - priority(b));
     const steps = [
       ...ordered.map((field) => () => loadColumn(ctx, field.key)),
