@@ -5,7 +5,7 @@ import { memoize } from '#kit/base/memoize.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { listNetwork } from '#label/public.ts';
-import { cachedMembers } from '../members/queries.ts';
+import { membersOn } from '../members/label-on-day.queries.ts';
 import { directories, sharedCompanies } from '../members/shared.queries.ts';
 import { type Company, type CompanyRow, companiesOf } from './companies.rules.ts';
 import { membersIn, type Network, networkOf, type Question } from './network.rules.ts';
@@ -17,7 +17,7 @@ const cachedNetwork = cached({
   ignoredEvents: commitmentOnlyEvents,
   load: async (ctx: Reader, question: Question): Promise<Network> =>
     networkOf(
-      await cachedMembers(ctx),
+      await membersOn(ctx, question.day),
       await listNetwork(ctx, question.day, { withEnded: question.scope === 'results' }),
       [...(await sharedCompanies(ctx)).values()],
       question,

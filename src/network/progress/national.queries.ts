@@ -15,7 +15,7 @@ import {
   type Tally,
   tallyOf,
 } from '#register/public.ts';
-import { cachedMembers } from '../members/queries.ts';
+import { membersOn } from '../members/label-on-day.queries.ts';
 import type { Member } from '../model/member.rules.ts';
 import { compared, type Followed, progressOf, resultDay, type TerritoryProgress } from './progress.rules.ts';
 import { frozenKeys, memberDirectory, withBaseline } from './queries.ts';
@@ -80,7 +80,7 @@ const memberVersion = memoize((member: Member) =>
 );
 
 async function readProgress(ctx: Reader, day: string): Promise<NetworkProgress> {
-  const members = new Map((await cachedMembers(ctx)).map((one) => [one.labelSlug, one]));
+  const members = new Map((await membersOn(ctx, day)).map((one) => [one.labelSlug, one]));
   const counted = new Set(
     (await cachedLabelsOn(ctx, day))
       .filter((one) => isMember(one.standing) || (hasEnded(one) && members.has(one.slug)))

@@ -1,0 +1,32 @@
+import { isMember, type LabelRow, type LabelStart } from '#label/public.ts';
+import type { Member } from '../model/member.rules.ts';
+
+type Start = Pick<LabelStart, 'slug' | 'organisationId' | 'since'>;
+
+/**
+ * A member is linked to one label, but its territory may have had several. `given` are the labels given by some day.
+ * Each member takes its territory's label in force on that day, or else the latest, but never another member's.
+ */
+export function withLabelsOfDay<M extends Pick<Member, 'labelSlug'>>(
+  members: readonly M[],
+  starts: readonly Start[],
+  given: readonly Pick<LabelRow, 'slug' | 'standing'>[],
+): M[] {
+  const inForce = new Map(given.map((one) => [one.slug, isMember(one.standing)]));
+  const holders = new Map(starts.map((one) => [one.slug, one.organisationId]));
+  const latestFirst = starts
+    .filter((one) => inForce.has(one.slug))
+    .sort((a, b) => (b.since ?? '').localeCompare(a.since ?? ''));
+  const byHolder = Map.groupBy(latestFirst, (one) => one.organisationId);
+  const taken = new Set(members.map((one) => one.labelSlug));
+  return members.map((member) => {
+    const linked = member.labelSlug ?? '';
+    const holder = holders.get(linked);
+    if (!holder || inForce.get(linked)) return member;
+    const free = (byHolder.get(holder) ?? []).filter(({ slug }) => slug === linked || !taken.has(slug));
+    const label = free.find(({ slug }) => inForce.get(slug)) ?? free[0];
+    if (!label || label.slug === linked) return member;
+    taken.add(label.slug);
+    return { ...member, labelSlug: label.slug };
+  });
+}
