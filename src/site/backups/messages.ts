@@ -68,10 +68,15 @@ export const backupWords = {
     fr: 'Les sauvegardes sont sur un disque que l’hébergeur vide à chaque redémarrage. Choisissez un compartiment S3.',
     en: 'Backups are on a disk that the host empties at each restart. Choose an S3 bucket.',
   },
+  formerSettings: {
+    fr: 'La dernière sauvegarde a été faite avec les anciens réglages. La destination et le chiffrement ci-dessous s’appliqueront à la prochaine.',
+    en: 'The last backup was made with the previous settings. The destination and encryption below apply from the next one.',
+  },
   now: { fr: 'Sauvegarder maintenant', en: 'Back up now' },
   running: { fr: 'Une sauvegarde est en cours.', en: 'A backup is in progress.' },
   refresh: { fr: 'Actualiser', en: 'Refresh' },
   last: { fr: 'Dernière sauvegarde', en: 'Last backup' },
+  inProgress: { fr: 'En cours', en: 'In progress' },
   noneYet: {
     fr: 'Aucune pour l’instant. La prochaine est prévue à 3 h.',
     en: 'None yet. The next one is due at 3:00.',

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { backupName, backupsAmong, namesToKeep } from './rules.ts';
+import { backupName, backupsAmong, matchesTarget, namesToKeep } from './rules.ts';
 
 const series = '0123abcd';
 const dayMs = 86_400_000;
@@ -16,6 +16,16 @@ test('over a year, the last seven nights and one a week are kept, and none for 3
     assert.deepEqual(ages.slice(-7), [6, 5, 4, 3, 2, 1, 0]);
     assert.ok(ages.length === 11 && Math.max(...ages) >= 28, `${ages}`);
   }
+});
+
+test('a backup made before a move or before encryption does not match the new settings', () => {
+  const target = { place: 'bucket', publicKey: 'age1' };
+  const matches = (place: string, isEncrypted: boolean): boolean =>
+    matchesTarget({ place, name: backupName(series, new Date(0), isEncrypted) }, target);
+  assert.deepEqual(
+    [matches('bucket', true), matches('folder', true), matches('bucket', false)],
+    [true, false, false],
+  );
 });
 
 test('backups asked for during a day leave the night’s, and other files are not counted', () => {

@@ -93,6 +93,14 @@ export function isBackupDue(settings: BackupSettings, last: Backup | undefined, 
   );
 }
 
+/** False after a change of destination, or once encryption is turned on or off, until the next backup succeeds. */
+export function matchesTarget(
+  { name, place }: Pick<Backup, 'name' | 'place'>,
+  target: { readonly place: string; readonly publicKey: string | null },
+): boolean {
+  return place === target.place && name.endsWith('.age') === (target.publicKey !== null);
+}
+
 export function backupFault(
   settings: BackupSettings | null,
   newestFirst: readonly Backup[],

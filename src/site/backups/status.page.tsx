@@ -17,7 +17,7 @@ import { requireFreshSignIn } from '#people/public.ts';
 import { downloadBackup, requestBackup } from './actions.ts';
 import { backupRefusals, backupWords } from './messages.ts';
 import type { BackupStatus } from './queries.ts';
-import { type Backup, healthPath } from './rules.ts';
+import { type Backup, healthPath, matchesTarget } from './rules.ts';
 import { isPublicDemo } from './settings.page.tsx';
 
 export const backUpNowForm: DeclaredForm<null> = fieldForm({
@@ -71,13 +71,17 @@ export function Backups({ visit, status }: Props): VNode {
   if (isPublicDemo(visit)) return <p>{w.inDemo}</p>;
   if (!visit.ctx.hosting?.backups) return <p>{w.unavailable}</p>;
   const isRunning = settings?.isRequested || backups.some(({ state }) => state === 'running');
+  const noBackup = isRunning ? w.inProgress : w.noneYet;
   return (
     <>
       {!target && <Notice kind={settings ? 'info' : 'warning'} text={w.off} />}
       {target && target.disk !== 'other' && <Notice kind="warning" text={w[target.disk]} />}
+      {target && lastGood && !matchesTarget(lastGood, target) && (
+        <Notice kind="warning" text={w.formerSettings} />
+      )}
       {target && (
         <dl class="facts">
-          <Fact term={w.last}>{lastGood ? formatInstant(lastGood.startedAt, lang) : w.noneYet}</Fact>
+          <Fact term={w.last}>{lastGood ? formatInstant(lastGood.startedAt, lang) : noBackup}</Fact>
           {lastGood?.report && (
             <Fact term={w.check}>
               <Check lang={lang} backup={lastGood} />{' '}
