@@ -59,9 +59,10 @@ onPeople(
     const search = '/donnees-personnelles?q=zoe@exemple.invalid';
     (await (await before.enter('mandate/administrator')).get(search)).shows(privacyWords.nobody);
     const administrator = await world.enter('mandate/administrator');
-    const path = (await administrator.get(search)).link(privacyWords.noAccount);
+    const named = filled(privacyWords.namedWithoutAccount, 'Zoé Quenardel');
+    const path = (await administrator.get(search)).link(named);
     const byName = await administrator.get('/donnees-personnelles?q=zoé+quenardel');
-    assert.equal(byName.link(privacyWords.noAccount), path);
+    assert.equal(byName.link(named), path);
     byName.shows(about, filled(retentionWords.daysKept, 365));
 
     const copy = await administrator.raw(`${path}/export`, { method: 'POST', body: new URLSearchParams() });

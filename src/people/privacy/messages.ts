@@ -44,6 +44,10 @@ export const privacyWords = {
   nobody: { fr: 'Personne ne correspond à cette recherche.', en: 'Nobody matches this search.' },
   name: { fr: 'Nom', en: 'Name' },
   email: { fr: 'Adresse électronique', en: 'E-mail address' },
+  namedWithoutAccount: {
+    fr: (name: string) => `${name} (sans compte)`,
+    en: (name: string) => `${name} (no account)`,
+  },
   noAccount: { fr: 'Personne sans compte', en: 'Person without an account' },
   erasedName: { fr: 'Personne effacée', en: 'Erased person' },
   noEmail: { fr: 'Aucune adresse', en: 'No address' },

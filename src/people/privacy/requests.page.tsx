@@ -36,7 +36,8 @@ function searchCrumb(lang: Lang): Crumb {
   return { path: base, label: privacyWords.title[lang] };
 }
 
-function nameOf({ name, personId }: Subject, lang: Lang): string {
+function nameOf({ name, recordedName, personId }: Subject, lang: Lang): string {
+  if (recordedName) return privacyWords.namedWithoutAccount[lang](recordedName);
   return name ?? privacyWords[personId === null ? 'noAccount' : 'erasedName'][lang];
 }
 

@@ -17,6 +17,8 @@ export interface Subject {
   readonly id: string;
   readonly personId: string | null;
   readonly name: string | null;
+  /** Without an account: a name recorded beside the address, for display only. */
+  readonly recordedName?: string | null;
   readonly email: string | null;
   readonly erasedAt: Date | null;
 }
@@ -42,10 +44,10 @@ async function withoutAccount(
   which: RawBuilder<unknown>,
   demoOnly: boolean,
 ): Promise<Subject[]> {
-  const { rows } = await sql<{ id: string; email: string }>`
-    select distinct on (email) id, email from ${knownAddresses(ctx)}
+  const { rows } = await sql<{ id: string; email: string; recordedName: string | null }>`
+    select distinct on (email) id, email, nullif(name, '') as "recordedName" from ${knownAddresses(ctx)}
     where ${which} and email <> '' and not exists (select from people.person where email = known.email)
-    order by email, id limit ${foundMax}`.execute(ctx.db);
+    order by email, nullif(name, '') is null, id limit ${foundMax}`.execute(ctx.db);
   return rows
     .filter((row) => !demoOnly || isDemoAddress(row.email))
     .map((row) => ({ ...row, personId: null, name: null, erasedAt: null }));
