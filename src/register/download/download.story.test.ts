@@ -132,6 +132,8 @@ story(
     for (const name of ['faits-publics.csv', 'archives/faits-publics.csv'])
       assert.doesNotMatch(files[name] ?? assert.fail(name), /,7654,/);
     for (const name of ['faits.csv', 'chiffres.csv']) assert.doesNotMatch(files[name] ?? '', /^kalray,/m);
+    for (const name of ['organisations.xlsx', 'besoins.csv', 'missions.json'])
+      assert.equal(files['README.txt']?.includes(name), name in files, name);
     for (const name of Object.keys(files).filter((one) => !/^(README|enquete-)/.test(one)))
       for (const lang of languages)
         assert.ok(

@@ -38,7 +38,7 @@ sources.csv: the sources of organisations and figures
 logos/, imports/: the logos shown and the lists imported`,
   },
   format: {
-    fr: 'Les fichiers CSV sont en UTF-8, séparés par des virgules. Une cellule vide est une valeur non connue.',
-    en: 'CSV files are UTF-8, separated by commas. An empty cell is a value that is not known.',
+    fr: 'Un fichier ou un dossier qui serait vide peut être absent. Les fichiers CSV sont en UTF-8, séparés par des virgules. Une cellule vide est une valeur non connue.',
+    en: 'A file or folder that would be empty may be left out. CSV files are UTF-8, separated by commas. An empty cell is a value that is not known.',
   },
 } as const;

@@ -179,10 +179,14 @@ export async function* registerFiles(visit: Visit): AsyncGenerator<ZipEntry> {
 
 async function* entries(visit: Visit): AsyncGenerator<ZipEntry> {
   const w = inLang(downloadWords, visit.lang);
-  const declared = declaredFiles(visit.ctx.data);
-  const contents = declared.map((files) => files.contents[visit.lang]).join('\n');
+  const lines = new Set<string>();
+  for (const files of declaredFiles(visit.ctx.data))
+    for await (const entry of files.write(visit)) {
+      lines.add(files.contents[visit.lang]);
+      yield entry;
+    }
+  const contents = [...lines].join('\n');
   yield { path: ['README.txt'], content: `${w.lead}\n\n${contents}\n\n${w.format}\n` };
-  for (const files of declared) yield* files.write(visit);
 }
 
 /** /territoire/donnees */
