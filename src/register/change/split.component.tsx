@@ -126,8 +126,10 @@ export function FoldedChangeLines(props: Omit<LinesProps, 'caption'>): VNode {
   return (
     <details open={props.visit.url.searchParams.has(linesId)}>
       <summary>{w.byCompany}</summary>
-      <p class="muted">{w.method}</p>
-      <ChangeLines {...props} caption={w.byCompany} />
+      <div class="stack">
+        <p class="muted">{w.method}</p>
+        <ChangeLines {...props} caption={w.byCompany} />
+      </div>
     </details>
   );
 }
