@@ -34,7 +34,7 @@ export function certificateDocument(certificate: IssuedCertificate, lang: Lang):
   const numbering = worded(documentWords.numbering, { text: reference }, lang);
   const causes = (content.accountWarnings ?? (['unknown'] as const)).map((one) => accountCauses[one][lang]);
   const notes = [
-    ...(envelope.standing === 'rehearsal' ? [names.rehearsal] : []),
+    ...(envelope.standing === 'rehearsal' ? [names.rehearsalInDocument] : []),
     ...(order.approval?.accountReason
       ? [worded(documentWords.accountChecked, { day: order.approval.day, text: causes.join(' ') }, lang)]
       : []),
