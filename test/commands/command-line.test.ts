@@ -79,7 +79,7 @@ test('migrate, example load twice, verify: on an embedded database of their own'
   const loaded = await totem(['example', 'load', '--data', folder, '--json']);
   assert.ok((JSON.parse(loaded.out) as { rows: number }).rows > 300);
   assert.match(loaded.err, /Installation de l’exemple/);
-  assert.match(loaded.err, /^ {2}year\b/m);
+  assert.doesNotMatch(loaded.err, /^ {2}\w+/m);
   const again = await totem(['example', 'load', '--data', folder, '--json']);
   assert.deepEqual(JSON.parse(again.out), { rows: 0 });
   const verified = await totem(['verify', '--data', folder]);
@@ -88,8 +88,9 @@ test('migrate, example load twice, verify: on an embedded database of their own'
   assert.match(verified.out, /Comptes intacts.*Enregistrements intacts.*Fichiers intacts : [1-9]/s);
 });
 
-test('while a Totem holds the folder: a second one is refused, verify and export ask the first', async () => {
+test('while a Totem holds the folder: a second one is refused, verify and export ask the first', async (t) => {
   const app = await startApp({ dataFolder: folder });
+  t.after(() => app.stop());
   const second = await totem(['start', '--data', folder, '--port', '0', '--lang', 'en']);
   assert.equal(second.code, 3);
   assert.match(second.err, /already used by another Totem/);
@@ -106,10 +107,13 @@ test('while a Totem holds the folder: a second one is refused, verify and export
   const alone = join(folder, 'registre');
   const register = await totem(['register', 'export', '--data', folder, '--out', alone]);
   assert.equal(register.code, 0, register.err);
-  assert.deepEqual(readdirSync(alone).sort(), registerDataFiles.map((one) => one.file).sort());
+  // The fictitious year was loaded: its applicants are other territories.
+  assert.deepEqual(
+    readdirSync(alone).sort(),
+    [...registerDataFiles.map((one) => one.file), 'territoires'].sort(),
+  );
   for (const { file } of registerDataFiles)
     assert.ok(readFileSync(join(alone, file)).equals(readFileSync(join(out, file))), file);
-  await app.stop();
 });
 
 test('verify names a record that was changed and a file that was deleted, and exits with 1', async () => {

@@ -3,6 +3,7 @@ import { after, test } from 'node:test';
 import { sql } from 'kysely';
 import pg from 'pg';
 import { hostingWords } from '#cli/hosting.messages.ts';
+import { commandWords } from '#cli/messages.ts';
 import { databaseAnswers, openDatabase } from '#kit/db/database.ts';
 import { DatabaseUnavailable } from '#kit/db/database-error.ts';
 import { openServer } from '#kit/db/server-source.ts';
@@ -22,7 +23,7 @@ test('a Totem outlives its PostgreSQL server', async (t) => {
   await other.stop();
 
   await t.test('of two first starts at once, one installs the example', () => {
-    assert.equal([app, other].filter((one) => /people ?: \d+/.test(one.log())).length, 1);
+    assert.equal([app, other].filter((one) => one.log().includes(commandWords.loadingExample.fr)).length, 1);
   });
 
   await t.test('the log says that the server holds the example, and how to start without it', () => {
