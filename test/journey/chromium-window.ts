@@ -21,6 +21,8 @@ export function chromiumWindow(page: Page, direct: string): Window {
     ]);
     status = response.status();
     await page.locator('html:not([aria-busy],[data-turbo-preview]) main:not([data-left])').waitFor();
+    // On a busy machine, a job shows its progress first.
+    if (page.url().includes('/traitements/')) await page.locator('main:not(:has(#progress))').waitFor();
     await page.waitForLoadState();
   };
 

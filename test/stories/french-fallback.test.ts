@@ -32,9 +32,15 @@ async function removeEnglish({ source }: World): Promise<void> {
     from information_schema.columns join information_schema.tables using (table_schema, table_name)
     where table_type = 'BASE TABLE' and table_schema not in ('pg_catalog', 'information_schema', 'journal')
       and (column_name ~ '_en$' or data_type = 'jsonb')`);
+  const all = await run(
+    `select concat_ws('.', table_schema, table_name, column_name) as name from information_schema.columns`,
+  );
+  const known = new Set(all.map((one) => one.name));
   for (const { table = '', name = '', nullable } of columns) {
     if (generated.includes(table)) continue;
-    const fr = name.replace(/_en$/, '_fr');
+    // A text that gained its English later has no suffix.
+    const suffixed = name.replace(/_en$/, '_fr');
+    const fr = known.has(`${table}.${suffixed}`) ? suffixed : name.replace(/_en$/, '');
     const en = nullable === 'YES' && /^(summary|wording|words|title)/.test(name) ? 'null' : prefixed(fr);
     if (fr !== name)
       await run(`update ${table} set ${fr} = ${prefixed(fr)}, ${name} = ${en} where ${fr} <> ''`);
