@@ -76,6 +76,8 @@ export async function probe(
   try {
     const fresh = (): AppParts => ({
       ...parts,
+      // It reads through the story's database, whose connection is held here.
+      hostingProblems: undefined,
       live: createLive(),
       database: openDatabase(borrowed(source, connection), { sandbox: true }),
     });

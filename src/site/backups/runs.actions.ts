@@ -67,7 +67,7 @@ export async function runDueBackup(ctx: Ctx, host: BackupHost, { signal, log }: 
   } catch (error) {
     const failure = signal.aborted ? 'INTERRUPTED' : failureOf(error);
     const detail = error instanceof Error ? error.message : String(error);
-    log({ level: 'error', part: 'backups', failure, error: detail });
+    log({ level: signal.aborted ? 'warn' : 'error', part: 'backups', failure, error: detail });
     await storeFailure(ctx, name, failure, detail);
   }
   return true;
