@@ -48,7 +48,7 @@ test('the first champion is on a phone’s first screen, and the home page passe
 
 /** What WordPress does with an oEmbed answer from a site that it does not know, and with the frame's messages. */
 function asWordPress(html: string): string {
-  const frame = /<iframe.*<\/iframe>/.exec(html)?.[0] ?? '';
+  const frame = /<iframe.*<\/iframe>/.exec(html)?.[0].replace(' loading="lazy"', '') ?? '';
   const sandboxed = frame.replace(
     /src="([^"]+)"/,
     'sandbox="allow-scripts" style="position:absolute;clip:rect(1px,1px,1px,1px);visibility:hidden" src="$1#?secret=a1b2"',
