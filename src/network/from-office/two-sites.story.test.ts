@@ -7,6 +7,7 @@ import { acceleratorWords } from '#outreach/accelerators/messages.ts';
 import { pressWords } from '#outreach/missions/messages.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { criteriaFields, publishCohort, writeRules } from '../../../test/harness/champions-steps.ts';
+import { publishEvent } from '../../../test/harness/community-steps.ts';
 import { companyWithManager } from '../../../test/harness/company-steps.ts';
 import { addFact } from '../../../test/harness/fact-steps.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
@@ -19,6 +20,9 @@ import {
   startSite,
 } from '../../../test/harness/network-site.ts';
 import { ownProgramme } from '../../../test/harness/own-programme.ts';
+import { openPlaceCall } from '../../../test/harness/place-steps.ts';
+import { runTask } from '../../../test/harness/scheduler.ts';
+import { outbox } from '../../../test/harness/stored.ts';
 import { night, serve, withOtherSite } from '../../../test/harness/two-sites.ts';
 import { filled } from '../../../test/harness/wording.ts';
 import { onEmpty, story } from '../../../test/harness/world.ts';
@@ -42,10 +46,12 @@ const details = {
 
 story('the office’s calls and awards reach a territory’s companies, and stay while it is down', (world) =>
   withOtherSite(world, async (home) => {
+    const organiser = await world.enter('mandate/programme-office');
+    const place = await openPlaceCall(organiser, '/places', { places: '2', prize: 'list' });
     const [office, own] = [await serve(world), await serve(home)];
     const { person } = await ownProgramme(home);
     const team = await person('Léa', ['territory_lead', 'armor']);
-    const { manager, slug } = await companyWithManager(home, {
+    const { manager, slug, email } = await companyWithManager(home, {
       team,
       name: 'Brassik & Cie',
       fields: { siren: '000000125' },
@@ -112,6 +118,14 @@ story('the office’s calls and awards reach a territory’s companies, and stay
       visibility: 'team',
     });
     (await home.visitor().get('/acteurs/ruche')).lacks('Abeille');
+
+    const colleague = await person('Inès', ['territory_lead', 'armor']);
+    await publishEvent(colleague, { title: 'Café Armor' });
+    await saveForm(colleague, '/territoire/espace-entreprises', { mailsMonthly: 'yes' });
+    await runTask(home, 'monthly-mail');
+    const { body } = (await outbox(home, { to: email })).at(-1);
+    for (const news of [`\n${office.url}${place}`, 'Café Armor']) assert.ok(body.includes(news), body);
+    assert.ok(!body.includes(call.path), 'a rehearsal is not mailed');
   }),
 );
 
