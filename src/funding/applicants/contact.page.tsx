@@ -17,9 +17,9 @@ function examinedOf({ id, organisationId, call }: Application): ExaminedApplicat
 
 export const grantContactForm: ContactForm = contactForm({
   load: async (visit) => {
-    const hand = actionContextOf(visit);
-    const application = found(await findApplication(hand, visit.params['id']));
-    return examinedOf(found(mayQuestion(hand, application) ? application : null));
+    const context = actionContextOf(visit);
+    const application = found(await findApplication(context, visit.params['id']));
+    return examinedOf(found(mayQuestion(context, application) ? application : null));
   },
   answer: answerGrantContact,
 });

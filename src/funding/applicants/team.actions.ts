@@ -120,8 +120,8 @@ export function decideLateFiling(
 }
 
 export function answerGrantContact(
-  hand: ActionContext,
+  context: ActionContext,
   answer: ContactAnswer,
 ): ReturnType<typeof answerContact> {
-  return answerContact(hand, those(fundingPermissions, 'envelope.manage'), answer);
+  return answerContact(context, those(fundingPermissions, 'envelope.manage'), answer);
 }

@@ -92,11 +92,11 @@ export async function applyingTasks(
   return [...applicantRequestTasks(filed), ...toApply];
 }
 
-async function contactTasks(hand: ActionContext, applications: readonly Application[]): Promise<Task[]> {
-  const needs = await contactNeeds(hand.ctx, applications);
+async function contactTasks(context: ActionContext, applications: readonly Application[]): Promise<Task[]> {
+  const needs = await contactNeeds(context.ctx, applications);
   return applications.flatMap((one) => {
     const need = needs.get(one.id);
-    if (!need || !mayQuestion(hand, one)) return [];
+    if (!need || !mayQuestion(context, one)) return [];
     const isUnderWay = one.decision === null || stateOf(one) === 'running' || needsClosureReview(one);
     if (!isUnderWay && !need.isAsked) return [];
     const name = `${one.title} (${presentName(one)})`;

@@ -18,7 +18,7 @@ interface Owner {
   load(visit: Visit): Promise<ExaminedApplication>;
   /** `answerContact`, with the module's permission. */
   answer(
-    hand: ActionContext,
+    context: ActionContext,
     answer: ContactAnswer,
   ): Promise<Result<unknown, FormRefusal<keyof typeof contactRefusals | 'ALREADY_DONE'>>>;
 }

@@ -25,25 +25,25 @@ type Refusal = 'NO_LONGER_WAITING';
 
 /** The caller has checked that this person examines the application. `move` is for an organiser who may not open the account's other ones. */
 export async function answerContact(
-  hand: ActionContext,
+  context: ActionContext,
   allowed: Gate,
   { application, isGiven, once, findContact }: ContactAnswer,
   move?: MoveApplication,
 ): Promise<Result<unknown, Refusal | Repeated>> {
-  const at = hand.ctx.now();
+  const at = context.ctx.now();
   const { id, callTitle } = application;
-  return runAction<JournalEvent[], Refusal>(hand.ctx, {
+  return runAction<JournalEvent[], Refusal>(context.ctx, {
     allowed,
     once,
     events: (events) => [...events, accessEvent('answered', at)],
     work: async (tx) => {
-      const ctx = { ...hand.ctx, db: readOnly(tx) };
+      const ctx = { ...context.ctx, db: readOnly(tx) };
       const seen = await findContact(ctx);
       if (seen) await lockCompany(tx, seen.company);
       const contact = seen && (await findContact(ctx));
       if (!contact || !(isGiven || contact.hasAsked)) return refuse('NO_LONGER_WAITING');
       await removeAsker(tx, id, isGiven ? askedParties : ['organiser'], contact.personId);
-      if (isGiven) return giveAccess(tx, hand, application, contact, move);
+      if (isGiven) return giveAccess(tx, context, application, contact, move);
       const mail = translatedMail((lang) => ({
         subject: callMailSubject('application', callTitle)[lang],
         body: accessMails.declined[lang](callTitle[lang]),
@@ -56,20 +56,20 @@ export async function answerContact(
 
 async function giveAccess(
   tx: Tx,
-  hand: ActionContext,
+  context: ActionContext,
   application: ExaminedApplication,
   contact: PossibleContact,
   move?: MoveApplication,
 ): Promise<Result<JournalEvent[], Refusal>> {
-  const at = hand.ctx.now();
+  const at = context.ctx.now();
   const moved = await move?.(tx, contact.company);
   if (moved === null) return refuse('NO_LONGER_WAITING');
   const organisationId = present((moved ?? application).organisationId, 'a company filed it');
-  const grantedBy = present(hand.viewer.acting, 'an organiser has a mandate').id;
+  const grantedBy = present(context.viewer.acting, 'an organiser has a mandate').id;
   const { personId, name, email } = contact;
   const id = await entrustMandate(
     tx,
-    { personId, organisationId, role: 'beneficiary', startsOn: hand.today, grantedBy },
+    { personId, organisationId, role: 'beneficiary', startsOn: context.today, grantedBy },
     at,
   );
   const team = {
@@ -77,7 +77,7 @@ async function giveAccess(
     roles: ['beneficiary'] as const,
     subject: callMailSubject('newMember', application.callTitle),
     path: application.path,
-    publicUrl: hand.publicUrl,
+    publicUrl: context.publicUrl,
   };
   await mailTeams(tx, at, team, accessMails.given, { text: `${name} (${email})` });
   return ok([...(moved?.events ?? []), { event: 'mandate.granted', subject: `people/mandate/${id}` }]);

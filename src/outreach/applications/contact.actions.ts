@@ -21,12 +21,12 @@ interface HeldRole {
 
 /** The account may also hold grants and their bank details, which this call's team must not open: the application gets its own. */
 export function answerPlaceContact(
-  hand: ActionContext,
+  context: ActionContext,
   answer: ContactAnswer,
 ): ReturnType<typeof answerContact> {
   const { id, organisationId: formerId } = answer.application;
-  return answerContact(hand, those(outreachPermissions, 'call.manage'), answer, async (tx, company) => {
-    const [reader, at] = [{ db: readOnly(tx) }, hand.ctx.now()];
+  return answerContact(context, those(outreachPermissions, 'call.manage'), answer, async (tx, company) => {
+    const [reader, at] = [{ db: readOnly(tx) }, context.ctx.now()];
     await lockCall(tx, found(await findApplication(reader, id)).callId);
     if ((await findApplication(reader, id))?.organisationId !== formerId) return null;
     const organisationId = await enterApplicant(tx, company.name, at);
