@@ -277,6 +277,7 @@ export const previewWords = {
       updated: 'À mettre à jour',
       merged: 'Regroupées avec une autre ligne',
       unchanged: 'Déjà enregistrées',
+      empty: 'Rien à enregistrer',
     },
     en: {
       skipped: 'Not imported',
@@ -284,6 +285,7 @@ export const previewWords = {
       updated: 'To update',
       merged: 'Combined with another row',
       unchanged: 'Already recorded',
+      empty: 'Nothing to record',
     },
   },
   otherSkipped: {

@@ -16,12 +16,12 @@ import type { Review } from './review.ts';
 import type { Choices } from './target.ts';
 import { unitRow } from './units.ts';
 
-const outcomes = ['added', 'updated', 'merged', 'unchanged', 'skipped'] as const;
+const outcomes = ['added', 'updated', 'merged', 'unchanged', 'empty', 'skipped'] as const;
 
 export interface PreviewRow {
   readonly line: number;
   readonly name: string;
-  /** `merged`: it adds to another row of the file, as an instalment does. */
+  /** `merged`: it adds to another row of the file, as an instalment does. `empty`: it is valid, and holds nothing to record. */
   readonly outcome: (typeof outcomes)[number];
   readonly detail: string;
 }
@@ -66,7 +66,7 @@ function PreviewRows({ lang, rows: all }: RowsProps): VNode {
     const shown = rows.slice(0, isSkipped ? rowsInSight : rowsShown);
     const rest = rows.slice(shown.length);
     const title = `${w.outcomes[outcome]} (${rows.length})`;
-    const isOpen = isSkipped || (outcome !== 'unchanged' && all.length <= rowsInSight);
+    const isOpen = isSkipped || (outcome !== 'unchanged' && outcome !== 'empty' && all.length <= rowsInSight);
     return (
       <FoldedRows key={outcome} title={title} isOpen={isOpen}>
         <RowsTable lang={lang} id={outcome} title={title} rows={shown} />

@@ -50,7 +50,7 @@ async function planRefusals(ctx: Ctx, file: ImportFile): Promise<ImportPlan<Mail
       return { ...named, outcome: 'skipped', detail: w.noAddress[file.lang] };
     return {
       ...named,
-      outcome: 'unchanged',
+      outcome: own.length > 0 ? 'unchanged' : 'empty',
       detail: (own.length > 0 ? w.known : refusalWords.allowed)[file.lang],
     };
   });

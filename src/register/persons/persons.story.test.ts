@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { sql } from 'kysely';
 import { type Mail, MailError } from '#kit/context/mail.ts';
 import { refusalWords } from '#kit/imports/mail-refusals/messages.ts';
+import { previewWords } from '#kit/imports/messages.ts';
 import { mailStatusNames } from '#people/mail-status/messages.ts';
 import { deliverOutbox } from '#people/outbox/delivery.actions.ts';
 import { mailingWords, templateWords, unsubscribeWords } from '#people/outbox/mailing.messages.ts';
@@ -115,6 +116,7 @@ onPeople(
       await lead.get(refusalsImportPath),
       `EMAIL;Opt-in\n${lena.toUpperCase()};non\n${maeva};oui\n`,
     );
+    preview.shows((lang) => `${previewWords.outcomes[lang].empty} (1)`);
     const done = await lead.send(preview.form(refusalWords.record), {});
     assert.equal(await statuses(lead), 'No refusal,Objected,Invalid address,Objected');
     await lead.send(done.form(statusWords.undo), {});
