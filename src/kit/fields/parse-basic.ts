@@ -1,5 +1,6 @@
 // The types of field whose reading needs no library, so that the browser can test conditions on them too.
 import { type DecimalMark, parseDecimal } from '../base/decimal.ts';
+import type { Lang } from '../base/i18n.ts';
 import { readAmount } from '../base/money.ts';
 import { ok, type Result, refuse } from '../base/result.ts';
 import { parseSiren, parseSiret } from '../base/siren.ts';
@@ -26,6 +27,13 @@ export function parser(
 function markOf(text: string, { lang, decimalMark }: Notation): DecimalMark | null {
   // French has no decimal point, but French keypads do: « 1.234 » stays ambiguous.
   return decimalMark ?? (lang === 'en' ? '.' : lang === 'fr' && text.includes(',') ? ',' : null);
+}
+
+/** For an answer to a questionnaire: on an English page, "300,000" has thousands, even as an amount. */
+export function answerNotation(text: string, lang: Lang | undefined): Notation {
+  const hasThousands =
+    lang === 'en' && /^(€|eur)? ?[1-9]\d{0,2},\d{3} ?(€|eur|euros?)?$/i.test(tidyValue(text));
+  return { lang, decimalMark: hasThousands ? '.' : null };
 }
 
 function parseNumber(text: string, notation: Notation): Parsed {

@@ -45,16 +45,18 @@ export function readValues(
   return faults.length === 0 ? ok(values) : refuse(...faults);
 }
 
-/** The same with who typed them, from `author` and `email`. */
+/** The same with who typed them, from `author` and `email`. `knownEmail` stands for a blank address. */
 export function readTyped(
   form: Form,
   fields: readonly Field[],
   shown: Values,
   lang: Lang,
+  knownEmail: string | null = null,
 ): Result<Typed, TypedFault> {
   const values = readValues(form, fields, shown, lang);
   const reader = new FormReader<'ADDRESS_INVALID'>(form);
-  const [name, email] = [reader.text('author'), reader.text('email').toLowerCase()];
+  const name = reader.text('author');
+  const email = knownEmail && !reader.has('email') ? knownEmail : reader.text('email').toLowerCase();
   if (addressFaults(email, null).length > 0) reader.object('email', 'ADDRESS_INVALID');
   const typed = reader.result({ name, email, values: values.ok ? values.value : {} });
   return values.ok ? typed : refuse(...values.refusals, ...(typed.ok ? [] : typed.refusals));

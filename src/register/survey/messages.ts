@@ -223,6 +223,10 @@ export const questionnaireWords = {
   youHint: { fr: 'Elles ne sont pas publiées.', en: 'They are not published.' },
   author: { fr: 'Votre nom', en: 'Your name' },
   email: { fr: 'Votre adresse électronique', en: 'Your email address' },
+  knownEmailHint: {
+    fr: 'Laissez vide si l’équipe vous a adressé ce lien. Si on vous l’a transféré, ou si vous changez le nom, saisissez votre adresse.',
+    en: 'Leave blank if the team sent you this link. If it was forwarded to you, or you change the name, enter your address.',
+  },
   send: { fr: 'Envoyer ma réponse', en: 'Send my answer' },
   saved: {
     fr: (day: string) => `Une réponse a été enregistrée le ${day}. Merci. Vous pouvez fermer cette page.`,

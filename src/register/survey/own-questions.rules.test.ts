@@ -10,6 +10,7 @@ import {
   rowItem,
   valuesOf,
 } from './own-questions.rules.ts';
+import { type Campaign, figureFields } from './questions.rules.ts';
 
 const choices = [{ code: 'choice_1', name: 'Amorçage', removed: false }];
 const stage = { key: 'question_3', label: 'Stade', type: 'choice', choices } as const;
@@ -43,4 +44,21 @@ test('an answered question may be reworded, but keeps its type and choices', () 
   assert.equal(keeps(stage), false);
   assert.equal(keeps(stage, { ...since, type: 'text' }), false);
   assert.equal(keeps({ ...stage, choices: [] }, since), false);
+});
+
+test('a comma groups the thousands of an amount in English only', () => {
+  const turnover = figureFields({ year: 2026 } as Campaign).find((one) => one.key === 'turnover');
+  const asked = { ...stored, items: [{ ...rowItem(since), type: 'amount' as const }] };
+  for (const [text, lang, cents] of [
+    ['300,000', 'en', '30000000'],
+    ['€ 1,200', 'en', '120000'],
+    ['300,50', 'en', '30050'],
+    ['0,125', 'en', null],
+    ['300.000', 'en', null],
+    ['300,000', 'fr', null],
+  ] as const) {
+    const read = turnover?.parseAnswer(text, lang);
+    assert.equal(read?.ok ? read.value : null, cents, text);
+    assert.equal(evaluate(asked, { reply5: text }, { lang }).answers['5'] ?? null, cents, text);
+  }
 });

@@ -170,6 +170,8 @@ export interface SurveyLink extends Invited {
   readonly hasContact: boolean;
   /** Of the person to whom the link was sent. */
   readonly contactName: string | null;
+  /** Never shown: the link may have been forwarded. */
+  readonly contactEmail: string | null;
   /** The last answer sent through this invitation. */
   readonly last:
     | (Pick<Answer, 'id' | 'answers' | 'confidential' | 'logo' | 'state'> & {
@@ -185,6 +187,7 @@ export async function findLink(ctx: Reader, token: string): Promise<SurveyLink |
     select i.id as "invitationId", i.campaign_id as "campaignId", ${invited}, l.decision_id is not null as "isAccepted",
       l.contact_id is not null as "hasContact",
       (select name from register.contact where id = l.contact_id and deleted_at is null) as "contactName",
+      (select email from register.contact where id = l.contact_id and deleted_at is null) as "contactEmail",
       (select name from people.organisation where id = a.territory_id) as team,
       (select to_jsonb(r) from (select id, answers, confidential, logo, state, at, original is not null as "isCorrected" from register.survey_answer
         where invitation_id = i.id order by rank desc limit 1) as r) as last

@@ -144,11 +144,16 @@ export function surveyQuestion(field: Field, lang: Lang, hint: string): Question
   return field.type === 'number' ? { ...question, kind: 'number' } : question;
 }
 
-export function authorSection(lang: Lang): Question {
+export function authorSection(lang: Lang, isEmailKnown = false): Question {
   const w = inLang(questionnaireWords, lang);
   const questions: Question[] = [
     { kind: 'text', name: 'author', label: w.author, autocomplete: 'name' },
-    { kind: 'email', name: 'email', label: w.email },
+    {
+      kind: 'email',
+      name: 'email',
+      label: w.email,
+      ...(isEmailKnown && { optional: true, hint: w.knownEmailHint }),
+    },
   ];
   return { kind: 'section', name: 'you', label: w.you, hint: w.youHint, questions };
 }
@@ -161,7 +166,7 @@ export async function sirenFaults({ ctx, lang }: Visit, values: Values): Promise
 
 function questionsOf(
   lang: Lang,
-  { campaign, profile, columns, link, hasLogo, filling, needs, figureChoices }: Questionnaire,
+  { campaign, profile, columns, link, hasLogo, filling, needs, figureChoices, respondent }: Questionnaire,
 ): Question[] {
   const w = inLang(questionnaireWords, lang);
   const kept = link.last?.confidential ?? {};
@@ -215,7 +220,7 @@ function questionsOf(
     },
     ...(needs.questions ?? []),
     ...(Object.keys(kept).length > 0 ? [forget] : []),
-    authorSection(lang),
+    authorSection(lang, link.contactEmail !== null && !respondent),
   ];
 }
 
@@ -287,7 +292,9 @@ export const questionnaireForm: ActScreens = actScreens<Questionnaire, keyof typ
   act: async (visit, loaded, { form, files: [file] }) => {
     const { link, campaign, profile, held, shown, closed, filling, figureChoices } = loaded;
     if (closed) return refuse(closed);
-    const typed = readTyped(form, [...profile, ...figureFields(campaign)], shown, visit.lang);
+    const isAddressee = !loaded.respondent && (!link.contactName || form.text('author') === link.contactName);
+    const knownEmail = isAddressee ? link.contactEmail : null;
+    const typed = readTyped(form, [...profile, ...figureFields(campaign)], shown, visit.lang, knownEmail);
     const own = readOwnAnswers(form, filling);
     const kept = form.text('forget') === '' ? (link.last?.confidential ?? {}) : {};
     const needs = await readNeedAnswers({ form, lang: visit.lang, today: civilDay(visit.ctx.now()) }, held, {

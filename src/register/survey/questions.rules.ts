@@ -4,6 +4,7 @@ import type { Lang, Said } from '#kit/base/i18n.ts';
 import { decimalEuros, formatAmount, readAmount } from '#kit/base/money.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import type { CellValue } from '#kit/fields/field.ts';
+import { answerNotation } from '#kit/fields/parse-basic.ts';
 import { fieldRefusals } from '#kit/forms/messages.ts';
 import type { Questionnaire } from '#kit/questionnaire/definition.ts';
 import { ownField } from '../fields/describe.rules.ts';
@@ -45,10 +46,11 @@ const centsMax = 10n ** 15n;
 function amountField(key: string, label: Said): Field {
   return {
     ...ownField({ key, label, type: 'number', choices: [], public: true }),
-    parse: (text) => {
+    parse: (text, notation) => {
       const read = readAmount(text);
       if (read.ok) return ok(read.value?.toString() ?? null);
-      const short = readNumber(text, 'money');
+      const lang = typeof notation === 'string' ? notation : notation?.lang;
+      const short = readNumber(text, 'money', 0, answerNotation(text, lang).decimalMark);
       if (short.ok && short.value.is === 'money' && short.value.cents >= 0n && short.value.cents < centsMax)
         return ok(short.value.cents.toString());
       return refuse(...read.refusals.map((code) => ({ code, message: fieldRefusals[code] })));

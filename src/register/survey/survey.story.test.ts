@@ -9,6 +9,7 @@ import { importFacts } from '../../../test/harness/fact-steps.ts';
 import { checkColumns, confirmImport, judgeList, sendOwnFile } from '../../../test/harness/import-steps.ts';
 import { exported, mailedTo, openMail, sendMail } from '../../../test/harness/list-steps.ts';
 import { runTask } from '../../../test/harness/scheduler.ts';
+import { storedRow } from '../../../test/harness/stored.ts';
 import { answerSurvey, createSurvey, downloadLinks, respondent } from '../../../test/harness/survey-steps.ts';
 import { tablesWith } from '../../../test/harness/tables-with.ts';
 import { territoryLead } from '../../../test/harness/territories.ts';
@@ -326,3 +327,16 @@ onPeople(
     assert.deepEqual(await deliver(world), []);
   },
 );
+
+onPeople('the addressee of a link need not type their address, which the page never shows', async (world) => {
+  const [lead, company] = [await start(world), world.visitor()];
+  const contact = { name: 'Ana (fictive)', email: 'ana@algolab.invalid' };
+  await saveForm(lead, '/acteurs/algolab/contacts/nouveau', contact);
+  await createSurvey(lead, dates);
+  await press(lead, inviteAll, invitationWords.send.fr);
+  const link = linkIn((await deliver(world))[0]);
+  assert.equal((await answerSurvey(company, link, { author: 'Léo (fictif)', email: '' })).status, 422);
+  await answerSurvey(company, link, { author: contact.name, email: '' });
+  await storedRow(world, 'register.survey_answer', contact);
+  assert.ok(!(await company.get(link)).body.includes(contact.email));
+});
