@@ -78,7 +78,7 @@ export {
 } from './companies/reader.queries.ts';
 export { representativeOf } from './companies/representative.queries.ts';
 export { accessRequestsOf, findLinkHolder, type LinkHolder } from './companies/requests.queries.ts';
-export { companySiret, siretFacts } from './companies/siret.queries.ts';
+export { companySiret, registrationCountry, siretFacts } from './companies/siret.queries.ts';
 export {
   type Confidentiality,
   companiesWithPublicFacts,

@@ -305,3 +305,16 @@ onPeople('a company of Papeete applies for a place with its own number, and type
   assert.equal((await visitor.send(correction, { country: '', registration: '' })).status, 422);
   (await visitor.send(correction, { registration: 'Z90003002' })).shows('Z90003001', 'Z90003002');
 });
+
+onPeople('a listed company of Papeete finds its country chosen', async (world) => {
+  const { name, manager, team } = await companyWithManager(world, { fields: { commune: 'Papeete' } });
+  const place = await openPlaceCall(team, '/places', places);
+  await openCall(world);
+  const choice = await manager.get(`${place}/inscription`);
+  const opened = await manager.send(choice.form(filled(signUpWords.applyFor, name)));
+  assert.partialDeepStrictEqual((await manager.get(grantForm)).form(callWords.apply).fields, {
+    country: 'PF',
+  });
+  await manager.send(opened.form(applicationWords.submit), { registration: 'Z90003001', reply1: 'Exporter' });
+  await storedRow(world, 'outreach.application', { state: 'filed', country: 'PF' });
+});

@@ -110,11 +110,13 @@ function identityTexts(last: Statements | undefined, known: KnownIdentity, fallb
       territory,
     };
   }
+  const hasNoCompany = last && awaitsSiret(last) && !known.siret && !known.abroad;
   return {
     beneficiary: known.name ?? known.presentName(last?.beneficiary ?? fallbackName),
+    ...(known.country && !hasNoCompany && { country: known.country }),
     ...known.abroad,
     siret: known.siret ?? '',
-    noCompany: last && awaitsSiret(last) && !known.siret && !known.abroad ? 'yes' : '',
+    noCompany: hasNoCompany ? 'yes' : '',
     territory,
   };
 }

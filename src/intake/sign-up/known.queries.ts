@@ -14,6 +14,7 @@ import {
   formerNames,
   nameKey,
   presentCompanies,
+  registrationCountry,
 } from '#register/public.ts';
 
 interface GivenIdentity {
@@ -64,6 +65,8 @@ export interface KnownIdentity {
   readonly name: string | null;
   readonly siret: string | null;
   readonly abroad: Registration | null;
+  /** From the directory, for a company that has given no number yet and would have no SIRET. */
+  readonly country: string | null;
   /** Replaces a name that the company has given up. A legal name that was never the directory's stays. */
   presentName(given: string): string;
   /** These two are only for one of the company's own people. */
@@ -89,6 +92,7 @@ export async function knownIdentity(visit: Visit, organisationId: string): Promi
     name: name ? presentName(name) : null,
     siret: given?.siret ?? (own && !abroad ? await siretOfCompany(own) : null),
     abroad: registrationOf(abroad ?? {}),
+    country: own && !given && !abroad ? await registrationCountry(own.ctx, own.company) : null,
     presentName,
     companyVisit: own,
     company,

@@ -165,6 +165,7 @@ async function load(visit: Visit): Promise<Applying> {
       suggested: {
         name: known.name ?? viewer.acting?.organisationName ?? '',
         siret: known.siret ?? '',
+        ...(known.country && { country: known.country }),
         ...known.abroad,
       },
       company: known.company,

@@ -1,9 +1,11 @@
 // What the site knows of a SIRET, and the SIRET of a company.
 import { sql } from 'kysely';
+import { countriesAbroad } from '#kit/base/registration.ts';
 import { isCompanyRole } from '#kit/context/viewer.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { UnitFacts } from '#kit/questionnaire/prefill.ts';
 import { findUnits, unitFacts } from '#sirene/public.ts';
+import { overseasDepartments } from '../core/country.rules.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import { listedFor, publicReader } from '../core/visibility.queries.ts';
 import type { ListedCompany } from './company.rules.ts';
@@ -44,4 +46,18 @@ export async function companySiret(ctx: Reader, { id, sirens }: ListedCompany): 
   const { rows } = await sql<{ siret: string }>`select distinct siret from register.standing_site
     where actor_id = ${id} and left(siret, 9) = ${siren} and until_date is null`.execute(ctx.db);
   return rows.length === 1 ? (rows[0]?.siret ?? null) : null;
+}
+
+/** Where the directory places a company without a SIREN, if companies there have another kind of number. */
+export async function registrationCountry(
+  ctx: Reader,
+  { id, sirens }: ListedCompany,
+): Promise<string | null> {
+  if (sirens.length > 0) return null;
+  const { rows } = await sql<{ country: string | null; commune: string | null }>`
+    select country, commune_code as commune from register.actor where id = ${id}`.execute(ctx.db);
+  const [place] = rows;
+  const overseas = Object.entries(overseasDepartments).find(([, code]) => place?.commune?.startsWith(code));
+  const country = overseas?.[0] ?? place?.country;
+  return country && countriesAbroad().includes(country) ? country : null;
 }
