@@ -63,7 +63,7 @@ export const backupWords = {
   },
   WRONG_KEY: {
     fr: (path: string) =>
-      `Le fichier --identity ne contient pas la clé privée de ${path}. Rien n’a été écrit.`,
+      `Le fichier --identity ne contient pas la clé privée qui ouvre ${path}. Rien n’a été écrit.`,
     en: (path: string) =>
       `The --identity file does not hold the private key of ${path}. Nothing was written.`,
   },

@@ -1,3 +1,4 @@
+import { de } from '#kit/base/grammar.ts';
 import { companyWords } from '../core/messages.ts';
 
 export const peopleWords = {
@@ -128,13 +129,13 @@ export const noticeMail = {
   },
   shared: {
     fr: (by: string, company: string) =>
-      `${by} a partagé avec vous les candidatures et les aides de ${company}.`,
+      `${by} a partagé avec vous les candidatures et les aides ${de(company)}.`,
     en: (by: string, company: string) =>
       `${by} has shared the applications and awards of ${company} with you.`,
   },
   takesOver: {
     fr: (leaver: string, company: string) =>
-      `Vous prenez la suite de ${leaver} pour ${company}, et recevrez désormais ses courriels.`,
+      `Vous prenez la suite ${de(leaver)} pour ${company}, et recevrez désormais ses courriels.`,
     en: (leaver: string, company: string) =>
       `You are taking over from ${leaver} for ${company}, and will get their mail from now on.`,
   },

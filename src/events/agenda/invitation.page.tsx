@@ -7,7 +7,7 @@ import { ask } from '#kit/fields/ask.ts';
 import { fieldForm } from '#kit/fields/field-form.ts';
 import { markdownHtml } from '#kit/formats/markdown.ts';
 import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
-import { toOne } from '#kit/forms/mailed.ts';
+import { toSelf } from '#kit/forms/mailed.ts';
 import { Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import type { NoticeProps } from '#kit/ui/notice.tsx';
@@ -59,7 +59,7 @@ const invitationForm: DeclaredForm<Invited> = fieldForm({
     values: { person: { name: invitee.name ?? '', organisation: invitee.organisation } },
     button: agendaWords[seatsLeft(event) === 0 ? 'wait' : 'register'][lang],
   }),
-  mails: toOne,
+  mails: toSelf,
   act: async (visit, { event, invitee }, { values: { person, answered }, once }) => {
     // Somebody else may hold a forwarded link, and must not think that they were added.
     if (hasRegistered(invitee)) {

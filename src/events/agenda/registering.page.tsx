@@ -6,7 +6,7 @@ import { sha256 } from '#kit/base/ids.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldForm } from '#kit/fields/field-form.ts';
 import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
-import { toOne } from '#kit/forms/mailed.ts';
+import { toSelf } from '#kit/forms/mailed.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { addressesOf, contactRetentionYears } from '#people/public.ts';
@@ -71,7 +71,7 @@ export const publicForm: DeclaredForm<Registering> = fieldForm({
     const person = { name: '', email: '', organisation: details?.organisation ?? null };
     return { path, values: { person }, folded: w.somebodyElse, button: w.registerThem };
   },
-  mails: toOne,
+  mails: toSelf,
   // With its content in the key, a form that is sent again with a colleague's name is not taken for a second click.
   // Hashed whole, the stored key cannot confirm a guess of what was typed.
   act: (visit, { event, email }, { values: { person, answered }, key }) => {

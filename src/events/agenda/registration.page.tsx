@@ -5,6 +5,7 @@ import { ask } from '#kit/fields/ask.ts';
 import { fieldForm } from '#kit/fields/field-form.ts';
 import { markdownHtml } from '#kit/formats/markdown.ts';
 import { byField, type DeclaredForm } from '#kit/forms/declare-form.tsx';
+import { toSelf } from '#kit/forms/mailed.ts';
 import { Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
@@ -53,7 +54,7 @@ const cancellationForm: DeclaredForm<Linked> = fieldForm({
     intro: agendaWords.notYours[lang],
     button: { label: agendaWords.cancel[lang], kind: 'danger' },
   }),
-  mails: toRegistrant,
+  mails: (visit, ticket) => toRegistrant(visit, ticket) && toSelf,
   act: async (visit, { event, row }) =>
     isActive(row) ? cancelRegistration(visit, event.id, row.id) : refuse('ALREADY_DONE' as const),
   refusals: registrationRefusals,

@@ -30,6 +30,9 @@ export const mailConditions = {
 
 export const toOne: Mailed = { to: 1 };
 
+/** For a form that mails the person who fills it in. */
+export const toSelf: Mailed = { to: { fr: 'votre adresse', en: 'your address' } };
+
 export const toEachAddress: Mailed = { to: { fr: 'chaque adresse saisie', en: 'each address entered' } };
 
 function peopleText(count: number, atMost: boolean, lang: Lang): string {
@@ -40,7 +43,9 @@ function peopleText(count: number, atMost: boolean, lang: Lang): string {
 }
 
 export function mailedText({ to, when, atMost = false }: Mailed, lang: Lang): string {
-  const people = typeof to === 'number' ? peopleText(to, atMost, lang) : to[lang];
-  if (lang === 'fr') return `${when ? `${when.fr}, un` : 'Un'} e-mail sera envoyé à ${people}.`;
-  return `${when ? `${when.en}, an` : 'An'} email will be sent to ${people}.`;
+  const isOneOrNone = atMost && to === 1;
+  const verb = isOneOrNone ? { fr: 'pourra être', en: 'may be' } : { fr: 'sera', en: 'will be' };
+  const people = typeof to === 'number' ? peopleText(to, atMost && !isOneOrNone, lang) : to[lang];
+  if (lang === 'fr') return `${when ? `${when.fr}, un` : 'Un'} e-mail ${verb.fr} envoyé à ${people}.`;
+  return `${when ? `${when.en}, an` : 'An'} email ${verb.en} sent to ${people}.`;
 }

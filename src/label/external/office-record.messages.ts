@@ -1,8 +1,10 @@
+import { de } from '#kit/base/grammar.ts';
+
 export const officeRecordWords = {
   title: { fr: 'Sur le site du programme', en: 'On the programme’s site' },
   lead: {
     fr: (office: string) =>
-      `Lu chaque nuit sur le site de ${office}. La décision et les dates du label se mettent à jour sans saisie.`,
+      `Lu chaque nuit sur le site ${de(office)}. La décision et les dates du label se mettent à jour sans saisie.`,
     en: (office: string) =>
       `Read every night on the site of ${office}. The decision and the label’s dates are updated for you.`,
   },

@@ -159,7 +159,7 @@ export const fileRefusals: Readonly<Record<FileFault['code'], Said>> = {
     en: 'This application is not signed with the key that is known for your site. Download it again. If your site has a new key, ask the organiser to confirm it.',
   },
   OTHER_SITE: {
-    fr: 'Ce dossier vient de {text}, et non du site déclaré pour votre territoire. Vérifiez le fichier, ou corrigez l’adresse de votre site.',
+    fr: 'Ce dossier vient du site {text}, et non de celui déclaré pour votre territoire. Vérifiez le fichier, ou corrigez l’adresse de votre site.',
     en: 'This application comes from {text}, not from the site given for your territory. Check the file, or correct your site’s address.',
   },
   OTHER_CALL: {

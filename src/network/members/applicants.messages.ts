@@ -1,3 +1,5 @@
+import { de } from '#kit/base/grammar.ts';
+
 export const applicantWords = {
   territory: { fr: 'Territoire inscrit ici', en: 'Territory with an account here' },
   territoryHint: {
@@ -17,7 +19,7 @@ export const applicantWords = {
   link: { fr: 'Rattacher à ce territoire', en: 'Link to this territory' },
   linked: {
     fr: (name: string) =>
-      `Ce site est celui de ${name}, qui a un compte ici. Il reçoit ses décisions et son label.`,
+      `Ce site est celui ${de(name)}, qui a un compte ici. Il reçoit ses décisions et son label.`,
     en: (name: string) =>
       `This is the site of ${name}, which has an account here. It receives its decisions and its label.`,
   },

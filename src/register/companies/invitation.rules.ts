@@ -1,3 +1,4 @@
+import { de } from '#kit/base/grammar.ts';
 import { addressIn, inLang, type Lang } from '#kit/base/i18n.ts';
 import { type TranslatedMail, translatedMail } from '#kit/base/mail-text.ts';
 import { scopedPath } from '#kit/context/scope.ts';
@@ -8,13 +9,13 @@ export const invitationDays = 7;
 
 const mailWords = {
   subject: {
-    fr: (company: string, territory: string) => `${territory} : l’espace de ${company} vous attend`,
+    fr: (company: string, territory: string) => `${territory} : l’espace ${de(company)} vous attend`,
     en: (company: string, territory: string) => `${territory}: your access to ${company}`,
   },
   greeting: { fr: (name: string) => `Bonjour ${name},`, en: (name: string) => `Hello ${name},` },
   invited: {
     fr: (inviter: string, company: string, territory: string) =>
-      `${inviter} vous ouvre l’espace de ${company} sur le site de ${territory}. Vous y trouverez ce qui attend votre réponse, vos candidatures et les appels ouverts.`,
+      `${inviter} vous ouvre l’espace ${de(company)} sur le site ${de(territory)}. Vous y trouverez ce qui attend votre réponse, vos candidatures et les appels ouverts.`,
     en: (inviter: string, company: string, territory: string) =>
       `${inviter} has given you access to ${company} on the site of ${territory}. It shows what needs your reply, your applications and the open calls.`,
   },

@@ -1,3 +1,4 @@
+import { de } from '#kit/base/grammar.ts';
 import { addressIn, inLang, type Lang } from '#kit/base/i18n.ts';
 import { type TranslatedMail, translatedMail } from '#kit/base/mail-text.ts';
 import { formatAmount } from '#kit/base/money.ts';
@@ -7,7 +8,8 @@ import type { Membership } from './rules.ts';
 
 const words = {
   memberSubject: {
-    fr: (territory: string, company: string, year: number) => `${territory} : adhésion ${year} de ${company}`,
+    fr: (territory: string, company: string, year: number) =>
+      `${territory} : adhésion ${year} ${de(company)}`,
     en: (territory: string, company: string, year: number) =>
       `${territory}: ${year} membership for ${company}`,
   },
@@ -17,7 +19,7 @@ const words = {
   },
   cancelledSubject: {
     fr: (territory: string, company: string, year: number) =>
-      `${territory} : adhésion ${year} de ${company} annulée`,
+      `${territory} : adhésion ${year} ${de(company)} annulée`,
     en: (territory: string, company: string, year: number) =>
       `${territory}: ${year} membership for ${company} cancelled`,
   },
