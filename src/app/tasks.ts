@@ -3,6 +3,7 @@ import { duesTask } from '#funding/awards/tasks.ts';
 import { closingGrantDrafts } from '#funding/public.ts';
 import { draftsTask } from '#intake/drafts/tasks.ts';
 import { timestampsTask } from '#journal/checkpoints/tasks.ts';
+import { type Area, hasArea } from '#kit/context/areas.ts';
 import type { Mailer } from '#kit/context/mail.ts';
 import type { RecurringTask } from '#kit/jobs/recurring-task.ts';
 import { deadlinesTask } from '#label/deadlines/tasks.ts';
@@ -40,6 +41,17 @@ export interface TaskParts extends AppParts {
   readonly uploadPause?: () => Promise<void>;
 }
 
+/** Gives the task `ctx.areasOff`. It does nothing while its own area, if it has one, is off. */
+function withAreas(task: RecurringTask, area?: Area): RecurringTask {
+  return {
+    ...task,
+    run: async (ctx, run) => {
+      const { areasOff } = await siteState(ctx);
+      if (!area || hasArea({ areasOff }, area)) await task.run({ ...ctx, areasOff }, run);
+    },
+  };
+}
+
 /** The recurring tasks of an instance. Those that are due together start in this order. */
 export function recurringTasks(parts: TaskParts): RecurringTask[] {
   const { mailer, timestampUrl, onlineRegister } = parts;
@@ -51,16 +63,16 @@ export function recurringTasks(parts: TaskParts): RecurringTask[] {
     deadlinesTask,
     conflictsTask,
     duesTask,
-    draftsTask([closingGrantDrafts, closingPlaceDrafts]),
+    withAreas(draftsTask([closingGrantDrafts, closingPlaceDrafts])),
     endingsTask,
     membershipsTask,
-    duesRemindersTask,
+    withAreas(duesRemindersTask, 'members'),
     introductionsTask,
     unansweredIntroductionsTask(Boolean(parts.smtp || parts.demo)),
-    monthlyMailTask(monthlySources, siteState),
+    withAreas(monthlyMailTask(monthlySources)),
     followUpsTask,
     needsTask,
-    eventRemindersTask,
+    withAreas(eventRemindersTask, 'events'),
     followedSearchesTask,
     credentialsTask,
     ...(timestampUrl ? [timestampsTask(timestampUrl)] : []),

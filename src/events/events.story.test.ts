@@ -16,6 +16,7 @@ import { exported, mailedTo, openMail, rowNames, sendMail } from '../../test/har
 import { sqlOn } from '../../test/harness/other-file.ts';
 import { replyAddresses } from '../../test/harness/reply-addresses.ts';
 import { runTask } from '../../test/harness/scheduler.ts';
+import { switchArea } from '../../test/harness/site-steps.ts';
 import { storedRow, storedRows } from '../../test/harness/stored.ts';
 import { tablesWith } from '../../test/harness/tables-with.ts';
 import { territoryLead } from '../../test/harness/territories.ts';
@@ -437,6 +438,9 @@ onPeople('those who have a seat get one reminder, if the team asked for it', asy
     return toldOf(world, 'reminder');
   };
   assert.deepEqual(await remindedAt('2026-12-09T07:45:00Z'), []);
+  await switchArea(world, 'events', false);
+  assert.deepEqual(await remindedAt('2026-12-09T08:00:00Z'), []);
+  await switchArea(world, 'events', true);
   for (const hour of ['08', '15'])
     assert.deepEqual(await remindedAt(`2026-12-09T${hour}:00:00Z`), [address('ana')]);
   await saveForm(await world.enter('mandate/territory-lead'), `${events}/${id}/modifier`, {

@@ -1,8 +1,12 @@
+import assert from 'node:assert/strict';
 import { createApp } from '#app/app.ts';
 import { record } from '#journal/record.ts';
 import { ok, present } from '#kit/base/result.ts';
 import { slugOf } from '#kit/base/slug-of.ts';
+import type { Area } from '#kit/context/areas.ts';
 import { enterOrganisation, enterPerson, entrustMandate, openSession } from '#people/writes.ts';
+import { areaField } from '#site/settings/form.rules.ts';
+import { settingsWords } from '#site/settings/messages.ts';
 import { issueSetUpLink } from '#site/settings/set-up.actions.ts';
 import { windowOf } from '../journey/in-process.ts';
 import { type Answer, User } from '../journey/user.ts';
@@ -61,4 +65,10 @@ export function menuOf(user: User): string[] {
 export function typedIn(user: User, field: string): string | undefined {
   const control = user.root.querySelector(`form [name="${field}"]`);
   return control?.getAttribute('value') ?? control?.text;
+}
+
+export async function switchArea(world: World, area: Area, isOn: boolean): Promise<void> {
+  const administrator = await world.enter('mandate/administrator');
+  const form = (await administrator.get('/site/reglages')).form(settingsWords.save);
+  assert.equal((await administrator.send(form, { [areaField(area)]: isOn })).status, 200);
 }

@@ -1,3 +1,4 @@
+import { offered } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { RecurringTask } from '#kit/jobs/recurring-task.ts';
 import { remindOfDrafts } from './reminders.actions.ts';
@@ -12,7 +13,7 @@ export function draftsTask(kinds: readonly ClosingDrafts[]): RecurringTask {
     every: { minutes: 1 },
     run: async (ctx, { publicUrl }) => {
       const drafts = await Promise.all(kinds.map((closing) => closing(ctx)));
-      await remindOfDrafts(ctx, publicUrl, drafts.flat());
+      await remindOfDrafts(ctx, publicUrl, offered(ctx, drafts.flat()));
     },
   };
 }

@@ -43,7 +43,8 @@ export interface FailedMessage {
   readonly canBeReaddressed: boolean;
   /** For its author alone. Null when it is confidential. */
   readonly subject: string | null;
-  readonly bulk: boolean;
+  /** Bulk mail, or a reminder written from a list of contacts: its author keeps the address. */
+  readonly isToContact: boolean;
 }
 
 const listedMax = 200;
@@ -71,7 +72,8 @@ async function listFailedMessages(
   const now = ctx.now();
   const { rows } = await sql<FailedMessage & { total: number }>`
     select id, recipient, state, created_at as "createdAt", next_attempt_at as "nextAttemptAt", failure,
-      nullif(last_error, 'TOO_LATE') as answer, ${canBeResent(now)} as "canBeResent", bulk,
+      nullif(last_error, 'TOO_LATE') as answer, ${canBeResent(now)} as "canBeResent",
+      bulk or (mailing_id is not null and kept_text is not null) as "isToContact",
       ${canBeReaddressed} as "canBeReaddressed", case when not confidential then subject end as subject,
       count(*) over ()::int as total
     from people.outbox_message where ${among} and ${hasFailed(now, false)}

@@ -42,8 +42,8 @@ const showOwnMail: Screen = async (visit) => {
   const causes = await listCauses(ctx, own);
   const { delayed, failed } = await listUnsent(ctx, own);
   const readable = delayed.total + failed.total > 0 ? await readableAddresses(visit) : new Set<string>();
-  const recipientOf = ({ bulk, recipient }: FailedMessage): string =>
-    bulk || readable.has(recipient.toLowerCase()) ? recipient : w.hidden;
+  const recipientOf = ({ isToContact, recipient }: FailedMessage): string =>
+    isToContact || readable.has(recipient.toLowerCase()) ? recipient : w.hidden;
   const columns: Column<FailedMessage>[] = [
     { head: shared.recipient, cell: (one) => <WithAddress text={recipientOf(one)} /> },
     { head: w.subject, text: true, cell: (one) => one.subject ?? w.hidden },

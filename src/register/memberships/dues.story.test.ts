@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
-import type { Mail } from '#kit/context/mail.ts';
+import { type Mail, MailError } from '#kit/context/mail.ts';
+import { ownMailPath } from '#kit/lists/list.ts';
 import { mailStatusNames } from '#people/mail-status/messages.ts';
 import { deliverOutbox } from '#people/outbox/delivery.actions.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
@@ -9,6 +10,7 @@ import { companyWithManager } from '../../../test/harness/company-steps.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
 import { exported, openMail, sendMail } from '../../../test/harness/list-steps.ts';
 import { runTask } from '../../../test/harness/scheduler.ts';
+import { switchArea } from '../../../test/harness/site-steps.ts';
 import { storedMail, storedRow, storedRows } from '../../../test/harness/stored.ts';
 import { rowsOf, save } from '../../../test/harness/table-steps.ts';
 import { onPeople, type World } from '../../../test/harness/world.ts';
@@ -171,6 +173,9 @@ onPeople(
       paymentDetails: 'Par chèque',
     });
     assert.deepEqual(await remindedOn('2026-12-12'), []);
+    await switchArea(world, 'members', false);
+    assert.deepEqual(await remindedOn('2026-12-13'), []);
+    await switchArea(world, 'members', true);
     assert.deepEqual(await remindedOn('2026-12-13'), ['ana@exemple.invalid', email].sort());
     assert.deepEqual(await remindedOn('2026-12-31'), []);
     for (const day of ['2027-01-02', '2027-03-01']) assert.deepEqual(await remindedOn(day), [email]);
@@ -195,3 +200,17 @@ onPeople(
     assert.equal((await api.all('/contacts?email=new@exemple.invalid'))[0].mailStatus, 'allowed');
   },
 );
+
+onPeople('the author of a reminder that failed reads its recipient', async (world) => {
+  const team = await world.enter('mandate/territory-lead');
+  await saveForm(team, '/acteurs/nouveau', { name: 'Brassik', kind: 'startup' });
+  const email = 'compta@brassik.invalid';
+  await saveForm(team, '/acteurs/brassik/contacts/nouveau', { email });
+  const api = await apiAs(world, 'territory-lead');
+  await api.done('POST', '/memberships', { organisation: 'Brassik', year: 2026, duesCents: 15_000 });
+  await delivered(world);
+  await sendMail(team, await openMail(team, await team.get(membersPath), 'tout'), 'Relance');
+  await storedRow(world, 'people.outbox_message', { recipient: email, subject: 'Relance', bulk: false });
+  await deliverOutbox(world.ctx, { send: () => Promise.reject(new MailError('550 5.1.1', 'permanent')) });
+  (await team.get(ownMailPath)).shows(email, 'Relance');
+});
