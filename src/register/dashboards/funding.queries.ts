@@ -1,8 +1,10 @@
+import { memoize } from '#kit/base/memoize.ts';
+import { rowCounter } from '#kit/cache/row-counter.ts';
 import { keptByArguments } from '../core/last-change.queries.ts';
-import type { ListedRow } from '../core/listed.queries.ts';
+import { byName, type ListedRow } from '../core/listed.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
-import { roundKinds } from '../figure-data/fact.rules.ts';
-import { stages } from '../figure-data/stage.rules.ts';
+import { type FactsByType, roundKinds } from '../figure-data/fact.rules.ts';
+import { type Stage, stages } from '../figure-data/stage.rules.ts';
 import type { ActorFilters } from '../model/filters.rules.ts';
 import { figuresByRank } from '../search/figure-filters.queries.ts';
 import { passingRows } from '../search/passing-rows.queries.ts';
@@ -14,19 +16,29 @@ export const yearFunding = keptByArguments(readFunding);
 
 async function readFunding(ctx: Reader, filters: ActorFilters, year: number): Promise<YearFunding> {
   const [rows, facts] = await Promise.all([passingRows(ctx, filters), figuresByRank(ctx)]);
-  const companies = rows.flatMap(({ slug, name, rank }) => {
-    const rounds = facts.get(rank)?.round;
-    return rounds?.length ? { slug, name, rounds } : [];
-  });
+  const funded = ranksFundedIn(facts, year);
+  const companies = (funded.size === 0 ? [] : rows)
+    .filter(({ rank }) => funded.has(rank))
+    .map(({ slug, name, rank }) => ({ slug, name, rounds: facts.get(rank)?.round ?? [] }));
   return fundingOfYear(companies, year);
 }
 
+const ranksFundedIn = memoize((facts: ReadonlyMap<number, FactsByType>, year: number): Set<number> => {
+  const ranks = new Set<number>();
+  for (const [rank, { round }] of facts)
+    if (round?.some(({ date }) => date.startsWith(String(year)))) ranks.add(rank);
+  return ranks;
+});
+
+const stageCounter = memoize((byRank: ReadonlyMap<number, Stage>) =>
+  rowCounter<ListedRow>(byName, ({ rank }) => [byRank.get(rank) ?? '']),
+);
+
 /** How many of these are at each stage today, as the directory's filter counts them. A stage that none is at is absent. */
 export async function countStages(ctx: Reader, rows: readonly ListedRow[]): Promise<TermCount[]> {
-  const byRank = await stagesByRank(ctx);
-  const byStage = Map.groupBy(rows, (row) => byRank.get(row.rank));
+  const byStage = stageCounter(await stagesByRank(ctx))(rows);
   return stages.flatMap((code) => {
-    const count = byStage.get(code)?.length;
+    const count = byStage.get(code);
     return count ? { code, name: roundKinds[code], isOwn: false, count } : [];
   });
 }

@@ -72,9 +72,9 @@ test('a key figure covers a fifth of the companies; rounds, a hundredth or thirt
 test('small sectors are grouped, and an organisation counts once among them', () => {
   const counts = { a: 1, b: 2, c: 4, 'c.big': 3, 'c.small': 1, d: 1, e: 1, f: 1 };
   const lines = Object.entries(counts).map(([key, count]) => ({ key, count, label: { fr: key, en: key } }));
-  const rows = [['a', 'd', 'e'], ['f', 'c'], ['b']].map((domains) => ({ domains, subdomains: [] }));
+  const rows = [['a', 'd', 'e'], ['f', 'c'], ['b']].map((codes) => ({ codes, count: 2 }));
   const { leading, others } = leadingSectors(lines, rows);
-  assert.deepEqual([leading.map((one) => one.key), others.count], [['c', 'c.big', 'b'], 2]);
+  assert.deepEqual([leading.map((one) => one.key), others.count], [['c', 'c.big', 'b'], 4]);
   assert.equal(leadingSectors(lines.slice(0, 5), rows).others, null);
 });
 

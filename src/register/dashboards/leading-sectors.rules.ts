@@ -9,9 +9,10 @@ export interface SectorLine {
   readonly count: number;
 }
 
-interface InSectors {
-  readonly domains: readonly string[];
-  readonly subdomains: readonly string[];
+/** How many organisations have exactly these sectors. */
+export interface SectorSet {
+  readonly codes: readonly string[];
+  readonly count: number;
 }
 
 const sectorsMax = 10;
@@ -31,7 +32,7 @@ function leadersOf<Line extends SectorLine>(sectors: readonly Line[]): readonly 
  */
 export function leadingSectors<Line extends SectorLine>(
   lines: readonly Line[],
-  organisations: readonly InSectors[],
+  organisations: readonly SectorSet[],
 ): { leading: Line[]; others: SectorLine | null } {
   const keys = new Set(lines.map((one) => one.key));
   const parentOf = ({ key }: Line): string => key.slice(0, Math.max(0, key.indexOf('.')));
@@ -46,9 +47,7 @@ export function leadingSectors<Line extends SectorLine>(
   const leading = leaders.flatMap((one) => [one, ...parts.filter((part) => parentOf(part) === one.key)]);
   if (rest.size === 0) return { leading, others: null };
   const isOther = (code: string): boolean => rest.has(code);
-  const count = organisations.filter(
-    (one) => one.domains.some(isOther) || one.subdomains.some(isOther),
-  ).length;
+  const count = organisations.reduce((sum, one) => (one.codes.some(isOther) ? sum + one.count : sum), 0);
   const label = {
     fr: counted(rest.size, 'fr', 'autre domaine', 'autres domaines'),
     en: counted(rest.size, 'en', 'other sector'),

@@ -6,6 +6,7 @@ import { type BoardLine, facetLines, withOwnTerms } from './dashboard.rules.ts';
 import { countStages } from './funding.queries.ts';
 import { leadingSectors } from './leading-sectors.rules.ts';
 import { dashboardNumbers } from './numbers.queries.ts';
+import { sectorSets } from './sector-sets.queries.ts';
 
 export type LeadingLines = Readonly<Record<'sectors' | 'stages', readonly BoardLine[]>>;
 
@@ -20,7 +21,7 @@ async function readLeadingLines(ctx: Reader, filters: ActorFilters): Promise<Lea
   const lines = withOwnTerms('domain', facetLines('domain', groups.domain, filters), terms);
   const { leading, others } = leadingSectors(
     lines.filter((one) => !one.unknown),
-    rows,
+    sectorSets(rows),
   );
   const otherFilters = (filters.own ?? []).filter(([key]) => key !== 'stage');
   return {

@@ -23,6 +23,7 @@ import { countStages, yearFunding } from './funding.queries.ts';
 import type { YearFunding } from './funding.rules.ts';
 import { leadingSectors, type SectorLine } from './leading-sectors.rules.ts';
 import { latestTotals } from './numbers.queries.ts';
+import { sectorSets } from './sector-sets.queries.ts';
 import { countTermLines, type TermLines } from './terms.queries.ts';
 
 export interface RegisterTotal {
@@ -93,7 +94,7 @@ async function countCompanies(ctx: Reader, rows: readonly ListedRow[], year: num
   );
   const terms = await countTermLines(ctx, companies);
   const lines = terms.domain.map(({ code, name, count }) => ({ key: code, label: name, count }));
-  const { leading, others: rest } = leadingSectors(lines, companies);
+  const { leading, others: rest } = leadingSectors(lines, sectorSets(companies));
   const sectors = rest ? [...leading, rest] : leading;
   return { ...counts, terms, sectors, stages: await countStages(ctx, companies), leftOut, byCommune };
 }
