@@ -3,6 +3,7 @@ import { callKinds } from '#app/call-kinds.ts';
 import { companySources } from '#app/company-sources.ts';
 import { historySources } from '#app/history-sources.ts';
 import { withJobs } from '#app/job-routes.ts';
+import { readableRecords } from '#app/journal-records.ts';
 import { openDataFiles } from '#app/open-data/files.ts';
 import { withPasskeys } from '#app/passkey-routes.ts';
 import { webhookSources } from '#app/webhook-sources.ts';
@@ -104,7 +105,7 @@ const steady = { steady: true } as const;
 const fixedRoutes: readonly Route[] = [
   at('GET', '/en-direct', everybody(), streamLive),
   at('GET', `${jobsPath}/:id`, everybody(), showJob),
-  at('GET', '/journal', everybody(), (visit) => showJournal(visit, readableNames)),
+  at('GET', '/journal', everybody(), (visit) => showJournal(visit, readableNames, readableRecords)),
   at('GET', '/journal/verification', everybody(), showVerification),
   ...checkpointRoutes,
   ...evidenceRoutes,

@@ -1,5 +1,6 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
+import { isId } from '#kit/base/ids.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
@@ -11,6 +12,18 @@ import { actionText } from './sentences/messages.ts';
 
 /** By the id of a person or of a mandate, the names that this reader may read. */
 export type Names = ReadonlyMap<string, { readonly name: string; readonly role: string | null }>;
+
+/** A record that entries are about. `id` is the one in their subject. */
+export interface NamedRecord {
+  readonly id: string;
+  readonly name: string;
+  readonly path: string;
+}
+
+interface Named {
+  readonly names: Names;
+  readonly records: readonly NamedRecord[];
+}
 
 interface RowProps {
   readonly visit: Visit;
@@ -31,7 +44,15 @@ export function idsToName(row: JournalRow): { readonly author?: string; readonly
   };
 }
 
-function Sentence({ visit: { lang }, row, names }: RowProps & { names: Names }): VNode {
+/** The id of the record that an entry is about, unless it is private or was taken behind closed doors. */
+export function recordIdOf(row: JournalRow): string | null {
+  const id = row.subject.split('/')[2] ?? '';
+  const isBehindClosedDoors = row.closedDebate || (row.veiled && !withholdsAuthor(row.subject));
+  return row.isPrivate || isBehindClosedDoors || !isId(id) ? null : id;
+}
+
+function Sentence({ visit, row, names, records }: RowProps & Named): VNode {
+  const { lang } = visit;
   const w = inLang(journalWords, lang);
   if (row.isPrivate || row.closedDebate)
     return (
@@ -42,12 +63,16 @@ function Sentence({ visit: { lang }, row, names }: RowProps & { names: Names }):
   const ids = idsToName(row);
   const author = names.get(ids.author ?? '');
   const about = names.get(ids.about ?? '');
+  const recordId = recordIdOf(row);
+  const record = records.find((one) => one.id === recordId);
   const note = isWithheld(row) ? w.withheld : author?.role;
   return (
     <>
       {author ? <strong>{author.name}</strong> : w[isWithheld(row) ? 'person' : row.authorKind]}{' '}
       {actionText(row.event, lang) ?? w.otherAction}
-      {about && w.about([about.name, about.role].filter(Boolean).join(', '))}.{' '}
+      {about && w.about([about.name, about.role].filter(Boolean).join(', '))}
+      {record && w.about('')}
+      {record && <a href={visit.href(record.path)}>{record.name}</a>}.{' '}
       {note && <small class="muted">({note})</small>}
     </>
   );
@@ -94,8 +119,8 @@ function StoredValues({ visit, row }: RowProps): VNode {
   );
 }
 
-export function EntryTable(props: { visit: Visit; rows: readonly JournalRow[]; names: Names }): VNode {
-  const { visit, rows, names } = props;
+export function EntryTable(props: { visit: Visit; rows: readonly JournalRow[] } & Named): VNode {
+  const { visit, rows, ...named } = props;
   const w = inLang(journalWords, visit.lang);
   return (
     <div class="journal">
@@ -106,7 +131,7 @@ export function EntryTable(props: { visit: Visit; rows: readonly JournalRow[]; n
         scroll
         rows={rows}
         columns={[
-          { head: w.act, cell: (row) => <Sentence visit={visit} row={row} names={names} /> },
+          { head: w.act, cell: (row) => <Sentence visit={visit} row={row} {...named} /> },
           {
             head: w.when,
             cell: ({ at }) => <time datetime={at.toISOString()}>{formatInstant(at, visit.lang)}</time>,

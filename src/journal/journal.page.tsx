@@ -4,7 +4,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { ProofLimits } from './checkpoints/limits.component.tsx';
 import { checkpointWords } from './checkpoints/messages.ts';
-import { EntryTable, idsToName, type Names } from './entries.component.tsx';
+import { EntryTable, idsToName, type NamedRecord, type Names, recordIdOf } from './entries.component.tsx';
 import { listEntries } from './entries.queries.ts';
 import { journalWords } from './messages.ts';
 import { VerificationResult, verificationFor } from './verification.component.tsx';
@@ -12,10 +12,11 @@ import { fullVerification, isIntact, verdictAsData } from './verification.querie
 
 const pageSize = 50;
 
-/** GET /journal?sujet=…&avant=…: who did what, newest first. It is public, so `namesFor` says whom this reader may see named. */
+/** GET /journal?sujet=…&avant=…: who did what, newest first. It is public, so `namesFor` and `recordsFor` say what this reader may see named. */
 export async function showJournal(
   visit: Visit,
   namesFor: (visit: Visit, ids: readonly string[]) => Promise<Names>,
+  recordsFor: (visit: Visit, ids: readonly string[]) => Promise<NamedRecord[]>,
 ): Promise<Response> {
   const w = inLang(journalWords, visit.lang);
   const subject = visit.url.searchParams.get('sujet') ?? undefined;
@@ -29,6 +30,10 @@ export async function showJournal(
   const names = await namesFor(
     visit,
     rows.flatMap((row) => Object.values(idsToName(row))),
+  );
+  const records = await recordsFor(
+    visit,
+    rows.flatMap((row) => recordIdOf(row) ?? []),
   );
   const last = rows.at(-1);
   const older = last && rows.length === pageSize ? last.seq : null;
@@ -49,7 +54,7 @@ export async function showJournal(
             <p>{w.noneHint}</p>
           </div>
         ) : (
-          <EntryTable visit={visit} rows={rows} names={names} />
+          <EntryTable visit={visit} rows={rows} names={names} records={records} />
         )}
         <nav class="pagination" aria-label={w.older}>
           {before !== undefined && <a href={visit.href(`/journal?${query}`)}>{w.newest}</a>}

@@ -57,6 +57,27 @@ story('entries are sentences, which name their author only to those who may read
   (await administrator.get('/journal?sujet=label/review')).lacks(expert);
 });
 
+story('an auditor follows an entry to its record, which is not named to others', async (world) => {
+  const auditor = await world.enter('mandate/auditor');
+  const others = [world.visitor(), await world.enter('mandate/territory-lead')];
+  const sitting = await storedRow(world, 'council.sitting', { slug: 'repetition' });
+  const [application] = await storedRows(world, 'funding.application');
+  const subjects = [
+    `funding/application/${application?.['id']}`,
+    `council/sitting/${sitting['id']}`,
+    `label/candidature/${exampleId('candidature/digital-grenoble-2014')}`,
+  ];
+  for (const subject of subjects)
+    await record(world.ctx, { event: 'note.added', subject }, async () => ok(null));
+  for (const kind of ['funding/entry', 'funding/application', 'label/candidature', 'council/sitting']) {
+    const path = `/journal?sujet=${kind}`;
+    const link = (await auditor.get(path)).root.querySelector('.journal th a');
+    assert.ok(link, kind);
+    assert.equal((await auditor.get(link.getAttribute('href') ?? '')).status, 200, kind);
+    for (const other of others) (await other.get(path)).lacks(link.text);
+  }
+});
+
 onEmpty('a refused act leaves nothing behind, neither row nor write', async (world) => {
   const result = await record(world.ctx, { event: 'thing.done', subject: 'test/thing/1' }, async (tx) => {
     await sql`insert into journal.once values ('key-of-refusal', now())`.execute(tx);

@@ -1,5 +1,6 @@
 import { isCompanyRole, roleNames, type Viewer } from '#kit/context/viewer.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { roleWithOrganisation } from '#kit/ui/organisation-name.ts';
 import { hiddenFromDemo } from '../core/demo.queries.ts';
 import { listsMandatesOf } from '../core/permissions.ts';
 import { type NamedMandate, namedMandates } from './names.queries.ts';
@@ -24,7 +25,7 @@ export async function readableNames(visit: Visit, ids: readonly string[]): Promi
     const { id, personId, name, role, organisation } = mandate;
     if (hidden.has(personId) || !mayReadName(viewer, mandate)) continue;
     names.set(personId, { name, role: null });
-    names.set(id, { name, role: `${roleNames[role][lang]}, ${organisation}` });
+    names.set(id, { name, role: roleWithOrganisation(roleNames[role][lang], organisation) });
   }
   return names;
 }
