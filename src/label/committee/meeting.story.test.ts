@@ -23,6 +23,8 @@ story('a label jury is invited by pasted addresses, reads everything, and meets 
   await propose(world, 'lille', 'douai');
   const office = await world.enter('mandate/programme-office');
   for (const slug of ['lille', 'douai']) await place(office, slug);
+  const desk = await office.get('/instruction/lille');
+  assert.equal((await office.follow(desk, outsideAdviceWords.openSession)).path, session);
   await seat(world, office, 2, 4, 5);
   const known = String((await storedRow(world, 'people.person', { id: expertId(2) }))['email']);
   const invited = await office.send((await office.get(session)).form(juryWords.invite), {

@@ -5,6 +5,7 @@ export const outsideAdviceWords = {
     en: 'For a committee that met outside Totem. The opinion cannot be edited afterwards. The team will read it with the decision, so do not name any expert.',
   },
   toSession: { fr: 'Inscrire à une séance du comité', en: 'Add to a committee meeting' },
+  openSession: { fr: 'Voir la séance du comité', en: 'View the committee meeting' },
   heldOn: { fr: 'Date de la réunion', en: 'Meeting date' },
   outcome: { fr: 'Sens de l’avis', en: 'Outcome' },
   synthesis: { fr: 'Motifs de l’avis', en: 'Reasons for the opinion' },

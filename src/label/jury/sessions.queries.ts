@@ -30,6 +30,16 @@ export async function findSession(ctx: Db, slug: string): Promise<JurySession | 
   return row ? sessionOf(row) : null;
 }
 
+/** The session that looks at this candidature now, or null. */
+export async function sessionOfCandidature(ctx: Db, candidatureId: string): Promise<JurySession | null> {
+  const row = await sessions(ctx)
+    .innerJoin('label.session_candidature as place', 'place.session_id', 'session.id')
+    .where('place.candidature_id', '=', candidatureId)
+    .where('place.ended_at', 'is', null)
+    .executeTakeFirst();
+  return row ? sessionOf(row) : null;
+}
+
 function sessions(ctx: Db) {
   return ctx.db
     .withTables<JuryTables & LabelTables>()

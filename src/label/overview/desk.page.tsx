@@ -17,6 +17,7 @@ import { actionInput, contactsOf, deskOf } from '../examination/access.page.ts';
 import { changeContact } from '../examination/contact.actions.ts';
 import { DeskHead } from '../examination/desk.component.tsx';
 import { DepositList } from '../filing/deposit-list.component.tsx';
+import { sessionOfCandidature } from '../jury/sessions.queries.ts';
 import type { CandidatureEvent } from '../model/candidature-states.rules.ts';
 import { eventsFor } from '../model/candidature-steps.rules.ts';
 import { notedCandidature } from './files-desk.component.ts';
@@ -59,6 +60,7 @@ export const showDesk: Screen = async (visit) => {
   const file = await deskOf(visit);
   const deposits = await listDeposits(ctx, file.id);
   const office = mayInstruct(viewer) ? await contactsOf(visit, file) : [];
+  const session = file.state === 'proposed' ? await sessionOfCandidature(ctx, file.id) : null;
   const names = await personName(ctx, file.contactId === null ? [] : [file.contactId]);
   return page(visit, {
     title: file.title[lang],
@@ -75,8 +77,12 @@ export const showDesk: Screen = async (visit) => {
                 {outsideAdviceWords.title[lang]}
               </a>
             )}
-            <a class="button" data-kind="secondary" href={visit.href('/jury')}>
-              {outsideAdviceWords.toSession[lang]}
+            <a
+              class="button"
+              data-kind="secondary"
+              href={visit.href(session ? `/jury/${session.slug}` : '/jury')}
+            >
+              {outsideAdviceWords[session ? 'openSession' : 'toSession'][lang]}
             </a>
           </p>
         )}
