@@ -86,7 +86,7 @@ export function copyMessage(draft: Draft, page: string): TranslatedMail {
 }
 
 function inEnglish(draft: Draft, when: string, to: 'member' | 'substitute'): string[] {
-  const sitting = `a sitting of ${draft.assembly.name} on ${when} (${draft.place})`;
+  const sitting = `a meeting of ${draft.assembly.name} on ${when} (${draft.place})`;
   if (to === 'member')
     return [
       `You are invited to attend ${sitting}.`,

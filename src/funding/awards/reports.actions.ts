@@ -82,7 +82,7 @@ export async function publishResults(
   const { standing } = call.envelope;
   const whose =
     standing === 'rehearsal'
-      ? { fr: 'répétition, chiffres fictifs', en: 'practice run, fictitious figures' }
+      ? { fr: 'répétition, chiffres fictifs', en: 'rehearsal, fictitious figures' }
       : { fr: 'projets financés', en: 'funded projects' };
   for (const [measure, value] of given) {
     const { name, definition, unit } = measures[measure];

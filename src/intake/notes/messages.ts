@@ -2,7 +2,7 @@ export const noteWords = {
   notes: { fr: 'Notes internes', en: 'Internal notes' },
   hint: {
     fr: 'Ni les candidats ni le jury ne les voient.',
-    en: 'Applicants and the jury cannot see them.',
+    en: 'Neither applicants nor those who score can see them.',
   },
   none: { fr: 'Aucune note.', en: 'No notes.' },
   erased: { fr: 'compte supprimé', en: 'deleted account' },

@@ -31,7 +31,7 @@ export const roleDeeds: Readonly<Record<Role, Said>> = {
   },
   programme_office: {
     fr: 'Pilote le programme : ouvre les appels, instruit les candidatures, réunit le jury.',
-    en: 'Runs the programme: opens calls, reviews applications and convenes the jury.',
+    en: 'Runs the programme: opens calls, reviews applications and convenes the committee.',
   },
   expert: {
     fr: 'Lit les dossiers qui lui sont confiés, déclare ses intérêts, rend un avis motivé.',
