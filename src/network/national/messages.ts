@@ -26,8 +26,8 @@ export const nationalWords = {
   none: { fr: 'Aucun territoire à cette date.', en: 'No territories on that date.' },
   ownNetwork: { fr: 'Ce territoire dans son réseau', en: 'This territory in its network' },
   fictitious: {
-    fr: 'Les territoires marqués « fictif », leurs entreprises et leurs chiffres sont inventés pour l’exemple.',
-    en: 'Territories marked “fictif”, with their companies and figures, were made up for the example.',
+    fr: 'Les territoires marqués « fictif », leurs entreprises et leurs chiffres sont inventés pour l’exemple. Ils ne comptent aucune entreprise réelle de l’annuaire.',
+    en: 'Territories marked “fictif”, with their companies and figures, were made up for the example. They count none of the directory’s real companies.',
   },
   otherDay: {
     fr: (day: string) =>
