@@ -3,6 +3,7 @@ import { memoize } from '#kit/base/memoize.ts';
 import { shareNext } from '#kit/base/shared-reads.ts';
 import { createPinnedCache } from '#kit/cache/cache.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { prepared } from '#kit/db/connection.ts';
 import type { ReadDb } from '#kit/db/database.ts';
 import { listEntries } from './entries.queries.ts';
 
@@ -116,7 +117,7 @@ interface RecentEntry extends LatestEntry {
 
 /** The last few rows from this one on, oldest first. They say whether the journal moved and how, in one statement. */
 async function recentEntries(db: ReadDb, from: bigint): Promise<RecentEntry[]> {
-  const { rows } = await sql<RecentEntry>`
+  const { rows } = await sql<RecentEntry>`${prepared}
     select seq, hash, at, subject from journal.entry where seq >= ${from} order by seq desc limit 16`.execute(
     db,
   );

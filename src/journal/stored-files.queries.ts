@@ -118,12 +118,12 @@ export async function namedInRecords(
   exceptTables: readonly string[],
 ): Promise<Set<string>> {
   const columns = await sql<{ schema: string; table: string; column: string }>`
-    select tables.schemaname::text as schema, tables.tablename::text as table, attname::text as column
-    from pg_tables as tables
-    join pg_attribute on attrelid = format('%I.%I', schemaname, tablename)::regclass and attnum > 0 and not attisdropped
-    where schemaname in ('evidence', 'register', 'council', 'label', 'funding', 'outreach', 'reports', 'site')
-      and schemaname || '.' || tablename not in (${sql.join(exceptTables)})
-      and (attname ~ 'sha256|piece|file|logo|photo' or atttypid = 'jsonb'::regtype and schemaname <> 'register')`.execute(
+    select nspname::text as schema, relname::text as table, attname::text as column
+    from pg_class join pg_namespace on pg_namespace.oid = relnamespace
+    join pg_attribute on attrelid = pg_class.oid and attnum > 0 and not attisdropped
+    where relkind in ('r', 'p') and nspname in ('evidence', 'register', 'council', 'label', 'funding', 'outreach', 'reports', 'site')
+      and nspname || '.' || relname not in (${sql.join(exceptTables)})
+      and (attname ~ 'sha256|piece|file|logo|photo' or atttypid = 'jsonb'::regtype and nspname <> 'register')`.execute(
     ctx.db,
   );
   const texts = columns.rows.map(

@@ -30,7 +30,17 @@ export const controls = 'input,textarea,select';
 
 export function withRole(root: HTMLElement, role: AriaRole): HTMLElement[] {
   const selectors = [...implicitRoles[role].map((one) => `${one}:not([role])`), `[role=${role}]`];
-  return root.querySelectorAll(selectors.join()).filter((one) => !one.closest('[hidden],template'));
+  return root.querySelectorAll(selectors.join()).filter((one) => !nearest(one, isHidden));
+}
+
+function isHidden(element: HTMLElement): boolean {
+  return element.tagName === 'TEMPLATE' || element.hasAttribute('hidden');
+}
+
+/** The element or its first ancestor that passes. The parser's `closest` compiles its selector again for each ancestor. */
+export function nearest(element: HTMLElement, passes: (one: HTMLElement) => boolean): HTMLElement | null {
+  if (passes(element)) return element;
+  return element.parentNode ? nearest(element.parentNode, passes) : null;
 }
 
 export function documentOf(element: HTMLElement): HTMLElement {
@@ -87,5 +97,5 @@ function labelOf(element: HTMLElement): HTMLElement | null {
   if (['NAV', 'SECTION'].includes(element.tagName)) return null;
   if (!element.matches(controls)) return element;
   const label = element.id ? documentOf(element).querySelector(`label[for="${element.id}"]`) : null;
-  return label ?? element.closest('label');
+  return label ?? nearest(element, (one) => one.tagName === 'LABEL');
 }

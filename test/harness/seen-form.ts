@@ -1,6 +1,6 @@
 import type { HTMLElement } from 'node-html-parser';
 import type { Lang } from '#kit/base/i18n.ts';
-import { controls, documentOf, namesOf, textOf } from './elements.ts';
+import { controls, documentOf, namesOf, nearest, textOf } from './elements.ts';
 import { equalTo, textIn, type Wording } from './wording.ts';
 
 /** By field name: a text, a choice's value, the values to tick, whether to tick a lone box, or files. */
@@ -113,7 +113,7 @@ export class SeenForm {
 /** The form to which a field or a button belongs. */
 export function formOf(element: HTMLElement): HTMLElement | null {
   const id = element.getAttribute('form');
-  return id ? documentOf(element).getElementById(id) : element.closest('form');
+  return id ? documentOf(element).getElementById(id) : nearest(element, (one) => one.tagName === 'FORM');
 }
 
 /** What a field holds: nothing for a box that is not ticked. */

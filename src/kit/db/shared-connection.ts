@@ -11,9 +11,9 @@ const pauseMs = 10;
 /** Readers get as much time as the transaction took, and no more than this at once. */
 const readersTurnMaxMs = 500;
 
-/** Totem's volatile functions take a new snapshot, which holds the transaction's writes. */
+/** Totem's volatile functions take a new snapshot, which holds the transaction's writes. PostgreSQL's own have oids under 16384. */
 const volatileFunctions = `select nspname || '.' || proname as name from pg_proc join pg_namespace as n on n.oid = pronamespace
-  where provolatile = 'v' and prorettype <> 'trigger'::regtype and nspname not in ('pg_catalog', 'information_schema')`;
+  where pg_proc.oid >= 16384 and provolatile = 'v' and prorettype <> 'trigger'::regtype`;
 
 const select = /^(?:\s|\(|\/\*.*?\*\/)*(?:select|with)\b/i;
 
