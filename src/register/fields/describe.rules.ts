@@ -5,7 +5,6 @@ import { memoize } from '#kit/base/memoize.ts';
 import { describeField } from '#kit/fields/describe.ts';
 import {
   type Field as BaseField,
-  type CellValue,
   type FieldChoice,
   isChoice,
   type Parser,
@@ -22,7 +21,7 @@ import type { FormerSector } from '../model/sector-names.rules.ts';
 import { type ShippedKey, shippedFields } from '../model/shipped-fields.rules.ts';
 import { isStartupDomain, readDomain } from '../model/taxonomy.rules.ts';
 import { frenchCommunes } from '../places/communes.rules.ts';
-import type { Field, OwnChoice, OwnColumn, StoredActor } from './field.rules.ts';
+import type { Field, OwnChoice, OwnColumn } from './field.rules.ts';
 import { actorChoiceParser, communeContent, fieldFault, shippedParsers, townParser } from './parse.rules.ts';
 
 type Declared = Pick<
@@ -181,7 +180,7 @@ function describe(declared: Declared, special?: Parser): Field {
     parseAnswer(text, notation) {
       return this.parse(text, notation);
     },
-    read: (actor) => read(field, actor),
+    read: readerOf(field),
   };
 }
 
@@ -192,16 +191,25 @@ const choicesByCode = memoize(
     ),
 );
 
+function readerOf({ key, choices, many, type }: BaseField): Field['read'] {
+  const isChoice = type === 'choice' || type === 'choices';
+  return (actor) => {
+    const value = actor.values[key] ?? null;
+    if (value === null || !isChoice) return value;
+    const kept = keptCodes(choices, valueList(value));
+    return many && kept.length > 0 ? kept : (kept[0] ?? null);
+  };
+}
+
 /** A choice that was removed is left out; a shipped sector or kind is left out when one of the territory's own under it says more. */
-function read({ key, choices, many, type }: BaseField, actor: Pick<StoredActor, 'values'>): CellValue {
-  const value = actor.values[key] ?? null;
-  if (value === null || (type !== 'choice' && type !== 'choices')) return value;
+function keptCodes(choices: readonly FieldChoice[], codes: readonly string[]): string[] {
   const byCode = choicesByCode(choices);
-  const held = valueList(value).flatMap((code) => byCode.get(code) ?? []);
-  const kept = held
+  const only = codes.length === 1 && byCode.get(codes[0] ?? '');
+  if (only) return [only.code];
+  const held = codes.flatMap((code) => byCode.get(code) ?? []);
+  return held
     .filter((one, at) => held.indexOf(one) === at && !held.some(({ parent }) => parent === one.code))
     .map(({ code }) => code);
-  return many && kept.length > 0 ? kept : (kept[0] ?? null);
 }
 
 function isSame({ key, type, choices }: Declared, held: string, wanted: string): boolean {

@@ -14,12 +14,19 @@ function hashOf(text: string, start = 0x811c9dc5 | 0): number {
   return hash;
 }
 
-const pairs = Array.from({ length: 1024 }, (_, bits) => bits.toString(32).padStart(2, '0'));
+const digits = '0123456789abcdefghijklmnopqrstuv';
 
-/** Six characters. */
-function shortHash(text: string, start?: number): string {
-  const hash = hashOf(text, start);
-  return `${pairs[hash >>> 22]}${pairs[(hash >>> 12) & 1023]}${pairs[(hash ^ (hash >>> 10)) & 1023]}`;
+/** Writes 30 bits of the hash as six character codes. */
+function writeHash(codes: number[], at: number, hash: number): void {
+  const bits = ((hash >>> 12) << 10) | ((hash ^ (hash >>> 10)) & 1023);
+  for (let place = 0; place < 6; place += 1)
+    codes[at + place] = digits.charCodeAt((bits >>> (25 - 5 * place)) & 31);
+}
+
+function shortHash(text: string): string {
+  const codes: number[] = [];
+  writeHash(codes, 0, hashOf(text));
+  return String.fromCharCode(...codes);
 }
 
 /** Most texts have none of this, and are already as `tidy` would make them. */
@@ -38,17 +45,21 @@ function keyHash(key: string): string {
   return shortHash(key).slice(2);
 }
 
-const keyHashes = memoize((fields: readonly Field[]) => fields.map((field) => keyHash(field.key)));
+/** A version with the hash of each key, and room after it for that of the cell. Every row of a file is written over it. */
+const templateOf = memoize((fields: readonly Field[]): number[] =>
+  Array.from(`v${fields.map(({ key }) => keyHash(key).padEnd(10)).join('')}`, (one) => one.charCodeAt(0)),
+);
 
 /** Give only the fields that the file holds: a short hash does not hide a value. */
 export function rowVersion(actor: StoredActor, fields: readonly Field[]): string {
   const start = hashOf(`${actor.slug} `);
-  const [keys, ofEmpty] = [keyHashes(fields), shortHash('', start)];
-  const cells = fields.map((field, at) => {
-    const value = field.read(actor);
-    return keys[at] + (value === null ? ofEmpty : shortHash(comparable(value), start));
-  });
-  return `v${cells.join('')}`;
+  const codes = templateOf(fields);
+  let at = 5;
+  for (const field of fields) {
+    writeHash(codes, at, hashOf(comparable(field.read(actor)), start));
+    at += 10;
+  }
+  return String.fromCharCode(...codes);
 }
 
 export interface RowVersion {
