@@ -5,6 +5,7 @@ import type { Settings } from '#app/settings.ts';
 import { recurringTasks } from '#app/tasks.ts';
 import { Scheduler } from '#journal/scheduler/actions.ts';
 import { addressIn, inLang } from '#kit/base/i18n.ts';
+import { runStepsWithPauses } from '#kit/base/steps.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { smtpMailer } from '#kit/context/mail.ts';
 import { mailWarnings } from '#kit/context/mail-settings.ts';
@@ -23,6 +24,7 @@ import { appointAdministrator, endDemo, issuePersonalLinks } from '#people/sign-
 import { runTokenOrder, type TokenOrder } from '#people/tokens/operator.actions.ts';
 import { foldStoredDistricts } from '#register/actors/districts.actions.ts';
 import { restoreKeptValues } from '#register/duplicates/upgrade.actions.ts';
+import { preloadPlaces } from '#register/places/preload.rules.ts';
 import { startBackups } from '#site/backups/runs.actions.ts';
 import { followTimeZone } from '#site/public.ts';
 import { issueSetUpLink } from '#site/settings/set-up.actions.ts';
@@ -46,6 +48,11 @@ const onlinePatience = 4_000;
 
 /** How long a stop waits for interrupted jobs to roll back, and for the forms behind them. */
 const jobsStopMs = 10_000;
+
+/** Reads the files that the example and its home page need, while another process creates the database. */
+export function preloadForExample(): Promise<void> {
+  return runStepsWithPauses(preloadPlaces());
+}
 
 /** Installs the example on a first start, then serves until told to stop. */
 export async function serve(
