@@ -9,6 +9,7 @@ import { promisify } from 'node:util';
 import { parse } from 'csv-parse/sync';
 import type { Page } from 'playwright-core';
 import { exampleId } from '#kit/base/ids.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import { listWords } from '#kit/lists/messages.ts';
 import { columnWords, typeNames } from '#register/columns/messages.ts';
 import { settingsWords } from '#register/core/settings.messages.ts';
@@ -33,7 +34,7 @@ const laureates = sharedData('ilab_laureats/ilab_laureats_sans_donnees_personnel
 const skip =
   (laureates === null && 'the i-Lab laureates are not here') ||
   (spawnSync('soffice', ['--version']).status !== 0 && 'LibreOffice is not installed');
-const year = new Date().getFullYear() - 1;
+const year = Number(civilDay(new Date()).slice(0, 4)) - 1;
 const headcount = `Effectif ${year}`;
 
 /** Opens a workbook in LibreOffice, has `edit` change its cells in the flat form, and has LibreOffice save it as a workbook again. */
