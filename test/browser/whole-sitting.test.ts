@@ -52,6 +52,7 @@ moment('arrivals: the desk is warned until the code of the hall brings the quoru
   await seats[9].presses('Je suis arrivé');
   await seats[9].reads('Présent depuis');
   await president.reads('Attention : le quorum est tout juste atteint.');
+  await secretariat.unfolds('Liste des membres');
   await secretariat.presses('Arrivée du siège 64');
   await secretariat.presses('Arrivée du siège 65');
   await screen.reads('65 présents sur 124.');
