@@ -72,7 +72,7 @@ function Sentence({ visit, row, names, records }: RowProps & Named): VNode {
       {actionText(row.event, lang) ?? w.otherAction}
       {about && w.about([about.name, about.role].filter(Boolean).join(', '))}
       {record && w.about('')}
-      {record && <a href={visit.href(record.path)}>{record.name}</a>}.{' '}
+      {record ? <a href={visit.href(record.path)}>{record.name}</a> : '.'}{' '}
       {note && <small class="muted">({note})</small>}
     </>
   );
