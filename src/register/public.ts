@@ -14,11 +14,10 @@ export { readPlace } from './actors/read-place.rules.ts';
 export { type SirenHolder, sharedSirenHolders } from './actors/shared-sirens.queries.ts';
 export {
   comparedSince,
+  datedHeadcount,
   type Employer,
   type Headcount,
-  headcountIn,
   headcountOn,
-  isActiveOn,
   type ListedEmployer,
 } from './change/headcounts.rules.ts';
 export { formerlyListed, publicEmployers } from './change/queries.ts';
@@ -93,6 +92,7 @@ export {
 export type { Actor, ActorName, ActorRelation, FactSource, Mark } from './core/actor.rules.ts';
 export { cachedForActors } from './core/cache.queries.ts';
 export { closureWords, isClosedOn } from './core/closure.rules.ts';
+export { type Counting, countingChoices } from './core/counting.rules.ts';
 export { placeText } from './core/country.rules.ts';
 export { surveyLinkKind } from './core/link-kinds.rules.ts';
 export { registerPermissions } from './core/permissions.ts';
@@ -129,11 +129,13 @@ export {
   type FactType,
   factKinds,
   factTypes,
+  isCompanyKind,
   isYearly,
   isYearTotal,
   lacksAmount,
 } from './figure-data/fact.rules.ts';
 export { factText } from './figure-data/fact-text.rules.ts';
+export { headcountIn } from './figure-data/headcount-choice.rules.ts';
 export { latestHeadcount } from './figure-data/latest-headcount.rules.ts';
 export {
   receivedFacts,
@@ -149,6 +151,19 @@ export { coversEnough, isHeadline } from './figures/headline.rules.ts';
 export { totalledIndicators } from './figures/indicators.queries.ts';
 export { ageDetail, ageText, type LatestTotal, latestWords } from './figures/latest.rules.ts';
 export { lowerBoundWords } from './figures/lower-bounds.rules.ts';
+export { measuredActors, measureTerritory, standingsBySlug } from './figures/measure.queries.ts';
+export {
+  addJobs,
+  countsAsCompany,
+  isActiveOn,
+  isBasedHere,
+  jobsIn,
+  type Measurable,
+  measure,
+  measuredDay,
+  type Standing,
+  standingOf,
+} from './figures/measure.rules.ts';
 export { asMinimum, latestTotal, sumSaid, sumShort, sumText } from './figures/totals.rules.ts';
 export { introductionYear, missionIntroductions } from './introductions/funnel.queries.ts';
 export type { FindMissions } from './introductions/rules.ts';
@@ -185,6 +200,8 @@ export type { Registrants } from './persons/queries.ts';
 export { territoryAbroad } from './places/abroad.queries.ts';
 export type { PlaceAbroad } from './places/abroad.rules.ts';
 export { gazetteerCredit } from './places/gazetteer.rules.ts';
+export { type CountedPerimeter, perimeterOf } from './places/in-perimeter.rules.ts';
+export { countedPerimeter } from './places/local-rows.queries.ts';
 export { departmentOf, outlinesCredit } from './places/outlines.rules.ts';
 export { territoryPerimeter } from './places/perimeter.queries.ts';
 export {

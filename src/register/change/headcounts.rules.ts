@@ -2,11 +2,11 @@
 import { timeOfId } from '#kit/base/ids.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
-import { bracketCounts } from '../figure-data/bracket.rules.ts';
 import type { YearFigures } from '../figure-data/figures.rules.ts';
-import { bracketOf } from '../figures/lower-bounds.rules.ts';
-import { sumText, yearQuantity } from '../figures/totals.rules.ts';
-import { type ComparedCompany, isExact, type Measured } from './split.rules.ts';
+import { headcountIn } from '../figure-data/headcount-choice.rules.ts';
+import { isActiveOn } from '../figures/measure.rules.ts';
+import { type SourcedHeadcount, sourcedHeadcounts } from '../figures/measured-figures.rules.ts';
+import type { ComparedCompany, Measured } from './split.rules.ts';
 
 export interface Headcount extends Measured {
   /** The day on which it entered the directory, where that is known. */
@@ -29,27 +29,14 @@ export function dayOfId(id: string): string | null {
   return time && civilDay(time);
 }
 
-export function headcountsIn(years: readonly YearFigures[]): Headcount[] {
-  const headcounts = years.flatMap((one): Headcount | [] => {
-    const [figure] = one.shown;
-    if (one.type !== 'headcount' || !figure) return [];
-    const dated = { year: one.year, enteredOn: dayOfId(figure.id) ?? figure.readOn };
-    const [bracket, quantity] = [bracketOf(one), yearQuantity(one)];
-    if (bracket) return { ...dated, value: bracket.low, high: bracket.high < Infinity ? bracket.high : null };
-    if (quantity === null) return [];
-    const value = Number(sumText(quantity, 'number'));
-    return { ...dated, value, high: value };
-  });
-  return headcounts.sort((a, b) => a.year - b.year);
+/** With the day on which it was entered, in place of its sources. */
+export function datedHeadcount({ year, value, high, figures }: SourcedHeadcount): Headcount {
+  const [figure] = figures.shown;
+  return { year, enteredOn: figure ? (dayOfId(figure.id) ?? figure.readOn) : null, value, high };
 }
 
-/** The latest exact headcount up to this year, unless a later bracket excludes it. */
-export function headcountIn(headcounts: readonly Headcount[], year: number): Headcount | null {
-  const exact = headcounts.findLast((one) => one.year <= year && isExact(one)) ?? null;
-  const bracket = headcounts.findLast((one) => one.year <= year && !isExact(one));
-  if (!bracket) return exact;
-  const ends = { low: bracket.value, high: bracket.high ?? Infinity, year: bracket.year };
-  return bracketCounts(ends, exact) ? bracket : exact;
+export function headcountsIn(years: readonly YearFigures[]): Headcount[] {
+  return sourcedHeadcounts(years).map(datedHeadcount);
 }
 
 /** A figure of the day's own year may describe a later month, so it counts only if it was entered by `knownOn`. */
@@ -59,11 +46,6 @@ export function headcountOn(headcounts: readonly Headcount[], day: string, known
     (one) => one.year < year || day.endsWith('-12-31') || (one.enteredOn ?? '') <= knownOn,
   );
   return headcountIn(usable, year);
-}
-
-/** A founding or a closure that is dated by a year or a month counts from its start. */
-export function isActiveOn({ foundedOn, closedOn }: Employer, day: string): boolean {
-  return (foundedOn ?? '') <= day && (closedOn === null || closedOn > day);
 }
 
 export interface ListedEmployer extends Employer {

@@ -5,6 +5,7 @@ import { compareTexts } from '#kit/cache/sorted-rows.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { ActorName } from './actor.rules.ts';
 import { cachedRows, type Those } from './cache.queries.ts';
+import { type Counting, countingKey } from './counting.rules.ts';
 import { owned, type Reader } from './territory.queries.ts';
 import { listedFor } from './visibility.queries.ts';
 import type { Kind } from './vocabulary.rules.ts';
@@ -20,6 +21,8 @@ export interface ListedRow extends ActorName {
   readonly subdomains: readonly string[];
   readonly commune: string | null;
   readonly communeCode: string | null;
+  readonly country: string | null;
+  readonly counting: Counting | null;
   readonly activeFrom: PartialDate | null;
   readonly activeUntil: PartialDate | null;
 }
@@ -35,7 +38,9 @@ export const listedRows = cachedRows(
   async (ctx: Reader, those: Those): Promise<ListedRow[]> => {
     const { rows } = await sql<ListedRow>`
       select id, rank, slug, name, sort_name as "sortName", kind, layer, domains, subdomains, commune, commune_code as "communeCode",
-        active_from as "activeFrom", active_until as "activeUntil"
+        active_from as "activeFrom", active_until as "activeUntil", country,
+        (select jsonb_object_agg(actor_id, value) from register.standing_own_value
+          where field = ${sql.lit(countingKey)} and ${those('actor_id')}) ->> id::text as counting
       from register.actor where ${listedFor(ctx)} and ${owned(ctx)} and ${those('id')}`.execute(ctx.db);
     return rows;
   },

@@ -7,6 +7,7 @@ import type { Form } from '#kit/http/form.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { isNoName } from '#sirene/public.ts';
 import { addsUp, type ShownFacts } from '../actors/values.rules.ts';
+import { countingKey } from '../core/counting.rules.ts';
 import { abroadKeys } from '../core/country.rules.ts';
 import { visibilityKey } from '../core/visibility.rules.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
@@ -169,9 +170,9 @@ export function shippedKind(code: string): string {
   return code.split('.')[0] ?? '';
 }
 
-/** The fields that `writeFields` saves: own columns, the kind, which may be an own one, the visibility and the declared stage. */
+/** The fields that `writeFields` saves: own columns, the kind, which may be an own one, the visibility, the declared stage and how it counts. */
 export function isWrittenByField({ key, own }: Pick<Field, 'key' | 'own'>): boolean {
-  return own || key === 'kind' || key === visibilityKey || key === declaredStageKey;
+  return own || ['kind', visibilityKey, declaredStageKey, countingKey].includes(key);
 }
 
 /**

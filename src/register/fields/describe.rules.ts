@@ -10,6 +10,7 @@ import {
   type Parser,
   valueList,
 } from '#kit/fields/field.ts';
+import { countingChoices, countingKey, countingLabel } from '../core/counting.rules.ts';
 import { plainText } from '../core/plain-text.rules.ts';
 import { visibilities, visibilityKey } from '../core/visibility.rules.ts';
 import { codesOf, domains } from '../core/vocabulary.rules.ts';
@@ -155,6 +156,20 @@ export const declaredStageField: Field = describe({
   required: false,
   own: false,
   public: true,
+});
+
+/** Stored as an own column's value is. Its effect is public, on the pages that list who counts in a total. */
+export const countingField: Field = describe({
+  key: countingKey,
+  label: countingLabel,
+  exportName: actorExportNames.counting,
+  type: 'choice',
+  choices: codesOf(countingChoices).map((code) => ({ code, label: countingChoices[code], parent: null })),
+  many: false,
+  long: false,
+  required: false,
+  own: false,
+  public: false,
 });
 
 function describe(declared: Declared, special?: Parser): Field {

@@ -17,6 +17,7 @@ import { codesOf } from '../core/vocabulary.rules.ts';
 import { shippedFields } from '../model/shipped-fields.rules.ts';
 import { perimeterCodesValue } from '../places/perimeter.queries.ts';
 import {
+  countingField,
   declaredStageField,
   ownField,
   sectorField,
@@ -47,7 +48,7 @@ export async function ownFields(ctx: Reader): Promise<Field[]> {
   return fieldsOf(await ownColumns(ctx));
 }
 
-/** The territory's fields: the shipped ones, the declared stage, the visibility, then its own columns. Private ones are included: a public page keeps those that are `public`. */
+/** The territory's fields: the shipped ones, the declared stage, how it counts, the visibility, then its own columns. Private ones are included: a public page keeps those that are `public`. */
 export async function actorFields(ctx: Reader): Promise<Field[]> {
   return (await fieldsAndSectors(ctx)).fields;
 }
@@ -90,7 +91,7 @@ export function readFieldsRow(row: FieldsRow): FieldsAndSectors {
     return key === 'kind' && row.kinds.length > 0 ? shippedField(key, row.kinds) : plain;
   });
   return {
-    fields: [...shipped, declaredStageField, visibilityField, ...fieldsOf(row.columns)],
+    fields: [...shipped, declaredStageField, countingField, visibilityField, ...fieldsOf(row.columns)],
     sectors,
     perimeter,
   };

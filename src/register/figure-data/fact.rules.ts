@@ -171,6 +171,10 @@ export interface Company {
 
 export const companyKinds: readonly Kind[] = ['startup', 'sme', 'large_company'];
 
+export function isCompanyKind(kind: string): boolean {
+  return (companyKinds as readonly string[]).includes(kind);
+}
+
 export interface ListedReport {
   readonly report: FactReport;
   /** Those that count add up to the totals. Where a year's total counts, the rounds that it includes do not. */

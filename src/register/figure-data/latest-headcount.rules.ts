@@ -1,20 +1,23 @@
-import { earliestDay } from '#kit/dates/partial-date.ts';
 import { yearOf } from '../model/indicator.rules.ts';
-import { bracketCounts, bracketIn } from './bracket.rules.ts';
+import { bracketIn } from './bracket.rules.ts';
 import type { CompanyFact } from './fact.rules.ts';
-import { asReport, type FactsWithWords, headcountsInWords } from './figures.rules.ts';
+import { asReport, type FactsWithWords, headcountsInWords, type IndicatorFigure } from './figures.rules.ts';
+import { headcountIn } from './headcount-choice.rules.ts';
 
-/** The headcount to show for a company, exact or a bracket, chosen as in totals. With `day`, later years are left out. */
+function bracketAsFact(figure: IndicatorFigure): CompanyFact[] {
+  const bracket = bracketIn(figure.content);
+  if (!bracket) return [];
+  const reports = asReport({ ...figure, content: { is: 'number', number: String(bracket.low) } });
+  return reports.map((report) => ({ ...report, repeats: [], bracket }));
+}
+
+/** The result of `headcountIn` as a fact, to show on a company's page. With `day`, later years are left out. */
 export function latestHeadcount(facts: FactsWithWords, day?: string): CompanyFact | null {
-  const hasBegun = (period: string): boolean => day === undefined || earliestDay(period.slice(0, 4)) <= day;
-  const exact = facts.headcount.findLast((one) => hasBegun(one.date)) ?? null;
-  const figure = facts[headcountsInWords]
-    ?.filter((one) => hasBegun(one.period) && bracketIn(one.content))
-    .sort((a, b) => yearOf(b.period) - yearOf(a.period))[0];
-  const bracket = figure && bracketIn(figure.content);
-  if (!bracket) return exact;
-  const known = exact && { year: yearOf(exact.date), value: Number(exact.number) };
-  if (!bracketCounts({ ...bracket, year: yearOf(figure.period) }, known)) return exact;
-  const [report] = asReport({ ...figure, content: { is: 'number', number: String(bracket.low) } });
-  return report ? { ...report, repeats: [], bracket } : exact;
+  const headcounts = [...facts.headcount, ...(facts[headcountsInWords] ?? []).flatMap(bracketAsFact)]
+    .map((fact) => {
+      const value = Number(fact.number);
+      return { fact, year: yearOf(fact.date), value, high: fact.bracket?.high ?? value };
+    })
+    .sort((a, b) => a.year - b.year);
+  return headcountIn(headcounts, day === undefined ? Infinity : yearOf(day))?.fact ?? null;
 }

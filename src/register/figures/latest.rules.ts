@@ -3,12 +3,13 @@
 import type { Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
-import { bracketCounts } from '../figure-data/bracket.rules.ts';
 import type { YearFigures } from '../figure-data/figures.rules.ts';
+import { headcountIn } from '../figure-data/headcount-choice.rules.ts';
 import { yearOf } from '../model/indicator.rules.ts';
 import type { TypedIndicator } from './built-in.rules.ts';
-import { atLowerBound, bracketOf, type CountedYear } from './lower-bounds.rules.ts';
-import { type FigureTotal, sumText, totalOfYear, yearQuantity, yearsOf } from './totals.rules.ts';
+import { atLowerBound, type CountedYear } from './lower-bounds.rules.ts';
+import { sourcedHeadcounts } from './measured-figures.rules.ts';
+import { type FigureTotal, totalOfYear, yearQuantity, yearsOf } from './totals.rules.ts';
 
 interface Organisation {
   readonly activeUntil: PartialDate | null;
@@ -50,12 +51,7 @@ export function latestKnown(
   year: number,
 ): YearFigures | undefined {
   const usable = usableYears(organisation, indicator, year);
-  const [latest, inBracket] = [latestExact(usable), usable.find(bracketOf)];
-  const bracket = inBracket && bracketOf(inBracket);
-  if (!latest || !bracket) return latest;
-  const quantity = yearQuantity(latest);
-  const exact = quantity === null ? null : { year: latest.year, value: Number(sumText(quantity, 'number')) };
-  return bracketCounts({ ...bracket, year: inBracket.year }, exact) ? inBracket : latest;
+  return headcountIn(sourcedHeadcounts(usable), year)?.figures ?? latestExact(usable);
 }
 
 export function latestKnownTotal(

@@ -98,6 +98,16 @@ export const actorExportNames = {
       late_stage: { fr: 'Série D ou suivante', en: 'Series D or later' },
     },
   },
+  counting: {
+    fr: 'Compte dans le territoire',
+    en: 'Counts in the territory',
+    values: {
+      whole: { fr: 'Oui, en entier', en: 'Yes, in full' },
+      local_site: { fr: 'Site local seulement', en: 'Local site only' },
+      no: { fr: 'Non', en: 'No' },
+      by_town: { fr: 'Selon sa commune, une fois connue', en: 'By its town, once known' },
+    },
+  },
   visibility: {
     fr: 'Visibilité de la fiche',
     en: 'Profile visibility',

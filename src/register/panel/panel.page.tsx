@@ -8,6 +8,7 @@ import type { Panel } from '#kit/lists/list.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { isTeam } from '../contacts/forms.page.tsx';
 import { closureText } from '../core/closed-tag.component.tsx';
+import { countingKey } from '../core/counting.rules.ts';
 import { visibilityKey } from '../core/visibility.rules.ts';
 import { editWords } from '../editing/messages.ts';
 import type { Field } from '../fields/field.rules.ts';
@@ -108,6 +109,7 @@ async function panelFields(visit: Visit, record: TeamRecord): Promise<Field[]> {
     'kind',
     'domains',
     'commune',
+    countingKey,
     ...(await latestFigureKeys(visit, record.id)),
     declaredStageKey,
     'website',

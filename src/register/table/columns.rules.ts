@@ -7,6 +7,7 @@ import { valueList } from '#kit/fields/field.ts';
 import type { DataColumn, ListChoice, NumberRange } from '#kit/lists/list.ts';
 import { contactColumns, isContactKey } from '../contacts/cells.rules.ts';
 import { followUpColumns } from '../contacts/follow-up-cells.rules.ts';
+import { countingKey } from '../core/counting.rules.ts';
 import { visibilityKey } from '../core/visibility.rules.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
 import { nameFault } from '../fields/names.rules.ts';
@@ -43,6 +44,8 @@ function isAmountKey(key: string): boolean {
 }
 
 export function isExportedByDefault(key: string, years: TableYears): boolean {
+  // It would move the released columns that follow it.
+  if (key === countingKey) return false;
   const amount = yearlyAmountOf(key);
   return amount === null || !years[amount.type].spare.includes(amount.year);
 }
@@ -73,7 +76,7 @@ export function tableFields(fields: readonly Field[], years: TableYears): Field[
       ...usual,
       ...all.filter((one) => one.own),
       ...all.filter((one) => one.key === 'website'),
-      ...all.filter((one) => one.key !== visibilityKey && one.key !== declaredStageKey),
+      ...all.filter((one) => ![visibilityKey, declaredStageKey, countingKey].includes(one.key)),
     ]),
     ...years.turnover.all.map((year) => yearlyAmountField({ type: 'turnover', year })),
     ...years.raised.all.map((year) => yearlyAmountField({ type: 'raised', year })),
@@ -85,6 +88,7 @@ export function tableFields(fields: readonly Field[], years: TableYears): Field[
     ...needColumns(),
     ...all.filter((one) => one.key === declaredStageKey),
     ...all.filter((one) => one.key === visibilityKey),
+    ...all.filter((one) => one.key === countingKey),
   ];
 }
 

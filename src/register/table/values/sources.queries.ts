@@ -2,6 +2,7 @@
 import { type RawBuilder, sql } from 'kysely';
 import type { CellValue } from '#kit/fields/field.ts';
 import { contactKeys, isContactKey } from '../../contacts/cells.rules.ts';
+import { countingKey } from '../../core/counting.rules.ts';
 import type { Reader } from '../../core/territory.queries.ts';
 import { communeValue } from '../../fields/parse.rules.ts';
 import { isColumnKey, kindValue, otherValueRows } from '../../fields/queries.ts';
@@ -30,7 +31,7 @@ export async function valueSource(ctx: Reader, key: string, year: number): Promi
   if (key === 'commune') return townSource;
   if (key === 'domains') return sectorSource;
   if (isColumnKey(key)) return oneValue(key, (those) => inActorRow(sql`to_json(${sql.ref(key)})`, those));
-  if (key === declaredStageKey || key.startsWith('col_'))
+  if (key === declaredStageKey || key === countingKey || key.startsWith('col_'))
     return oneValue(key, (those) => ownValues(key, those));
   return oneValue(
     key,

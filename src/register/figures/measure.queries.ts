@@ -1,0 +1,119 @@
+import { memoize } from '#kit/base/memoize.ts';
+import { recentResults } from '#kit/base/recent-results.ts';
+import { differenceOf } from '#kit/cache/sorted-rows.ts';
+import type { ListedRow } from '../core/listed.queries.ts';
+import type { Reader } from '../core/territory.queries.ts';
+import { publicReader } from '../core/visibility.queries.ts';
+import { type FiguresRow, publicFigureRows } from '../figure-data/cache.queries.ts';
+import type { YearFigures } from '../figure-data/figures.rules.ts';
+import { type ActorFilters, everyActor } from '../model/filters.rules.ts';
+import type { CountedPerimeter } from '../places/in-perimeter.rules.ts';
+import { countedPerimeter } from '../places/local-rows.queries.ts';
+import { passingRows } from '../search/passing-rows.queries.ts';
+import {
+  type Measurable,
+  measure,
+  type Standing,
+  standingOf,
+  type TerritoryMeasure,
+} from './measure.rules.ts';
+import { type MeasuredFigures, measuredFigures, type SourcedHeadcount } from './measured-figures.rules.ts';
+
+/** It has no name, so that renaming an organisation adds nothing up again. */
+export interface MeasuredActor extends Measurable<SourcedHeadcount> {
+  readonly id: string;
+  readonly slug: string;
+  readonly years: readonly YearFigures[];
+}
+
+type Rows = readonly ListedRow[];
+type Actors = readonly MeasuredActor[];
+
+const noYears: readonly YearFigures[] = [];
+const keptFigures = memoize((years: readonly YearFigures[]): MeasuredFigures => measuredFigures(years));
+
+function measuredActor(row: ListedRow, years: readonly YearFigures[]): MeasuredActor {
+  const { id, slug, kind, communeCode, country, counting } = row;
+  const { headcounts, localJobs, raised } = keptFigures(years);
+  return {
+    id,
+    slug,
+    kind,
+    communeCode,
+    country,
+    counting,
+    foundedOn: row.activeFrom,
+    closedOn: row.activeUntil,
+    headcounts,
+    localJobs,
+    raised,
+    years,
+  };
+}
+
+/** Equal for two lists that `measure` cannot tell apart. */
+function measuredText(rows: Rows): string {
+  return rows
+    .map((row) => JSON.stringify(measuredActor(row, noYears)))
+    .sort()
+    .join();
+}
+
+const joinedWith = memoize((figures: readonly FiguresRow[]) => ({
+  years: new Map(figures.map((one) => [one.id, one.years])),
+  lists: new WeakMap<Rows, Actors>(),
+}));
+
+/** The array stays the same after an edit that changes nothing which is measured. */
+function withFigures(rows: Rows, figures: readonly FiguresRow[]): Actors {
+  const { years, lists } = joinedWith(figures);
+  const known = lists.get(rows);
+  if (known) return known;
+  const difference = differenceOf(rows);
+  const before = lists.get(difference?.before.deref() ?? []);
+  const actors =
+    difference && before && measuredText(difference.removed) === measuredText(difference.added)
+      ? before
+      : rows.map((row) => measuredActor(row, years.get(row.id) ?? noYears));
+  lists.set(rows, actors);
+  return actors;
+}
+
+/** The public organisations that pass the filters, with their public figures. */
+export async function measuredActors(reader: Reader, filters: ActorFilters = everyActor): Promise<Actors> {
+  const ctx = publicReader(reader);
+  const [rows, figures] = await Promise.all([passingRows(ctx, filters), publicFigureRows(ctx)]);
+  return withFigures(rows, figures);
+}
+
+export interface DirectoryMeasure extends TerritoryMeasure<MeasuredActor> {
+  readonly perimeter: CountedPerimeter;
+}
+
+const measuresOf = memoize((_actors: Actors) => recentResults<DirectoryMeasure>(3));
+
+/** The territory's figures on a day. A candidature may give a perimeter of its own. */
+export async function measureTerritory(
+  ctx: Reader,
+  day: string,
+  options: { readonly filters?: ActorFilters; readonly perimeter?: CountedPerimeter } = {},
+): Promise<DirectoryMeasure> {
+  const [actors, perimeter] = await Promise.all([
+    measuredActors(ctx, options.filters),
+    options.perimeter ?? countedPerimeter(ctx),
+  ]);
+  return measuresOf(actors)(`${day} ${perimeter.codes}`, () => ({
+    ...measure(actors, perimeter, day),
+    perimeter,
+  }));
+}
+
+const standingsOf = memoize(
+  (actors: Actors, perimeter: CountedPerimeter) =>
+    new Map(actors.map((one) => [one.slug, standingOf(one, perimeter)])),
+);
+
+/** How each public organisation counts, by slug. */
+export async function standingsBySlug(ctx: Reader): Promise<ReadonlyMap<string, Standing>> {
+  return standingsOf(await measuredActors(ctx), await countedPerimeter(ctx));
+}
