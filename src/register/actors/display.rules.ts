@@ -4,6 +4,7 @@ import { domains, kinds } from '../core/vocabulary.rules.ts';
 import { reconciliationTypes } from '../model/entity-types.rules.ts';
 import type { FacetNames } from '../model/facet-label.rules.ts';
 import { domainOfOwn, isParentless } from '../model/subdomain.rules.ts';
+import { isSizeUnknown } from './unknown-size.rules.ts';
 
 /**
  * Is this a research unit, which has supervisors (« tutelles ») and no legal person of its own? Whoever is merely carried by
@@ -62,6 +63,7 @@ export function fieldsInOrder(actor: Pick<Actor, 'domains' | 'subdomains'>): Own
 
 /** The shipped kind, then the territory's own if the actor has one. */
 export function kindText({ kind, ownKind }: Pick<Actor, 'kind' | 'ownKind'>, lang: Lang): string {
+  if (ownKind && isSizeUnknown({ ownKind })) return ownKind.name[lang];
   return ownKind ? `${kinds[kind][lang]} · ${ownKind.name[lang]}` : kinds[kind][lang];
 }
 

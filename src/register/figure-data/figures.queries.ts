@@ -14,7 +14,14 @@ import { namesPublicActor } from '../core/visibility.queries.ts';
 import { type ContentColumns, contentOf } from '../model/figure.rules.ts';
 import { batchesByCount, factsAtOnce } from './batches.rules.ts';
 import type { FactReport, FactsByType, Party } from './fact.rules.ts';
-import { type ActorFigures, combineFigures, type IndicatorFigure, type YearlyType } from './figures.rules.ts';
+import {
+  type ActorFigures,
+  combineFigures,
+  type IndicatorFigure,
+  raisedToDate,
+  raisedToDateCode,
+  type YearlyType,
+} from './figures.rules.ts';
 import { SharedFacts } from './shared-facts.rules.ts';
 
 /** The team also reads confidential facts and figures. */
@@ -49,6 +56,15 @@ function repeatsConfidentialFact(actors: Actors): RawBuilder<boolean> {
       from register.actor as a join register.company_fact as c on c.actor_id = a.id
       where ${actors} and c.confidential
         and (c.type in ('turnover', 'net_turnover', 'headcount') or (c.kind = 'year_total' and c.cents is not null)))
+    else false end`;
+}
+
+/** Whether the figure is a total raised to date from which a reader could work out a confidential round. */
+function includesConfidentialRound(actors: Actors): RawBuilder<boolean> {
+  return sql`case when i.code = ${sql.lit(raisedToDateCode)} then coalesce(a.survivor_id, a.id) in (
+      select coalesce(a.survivor_id, a.id)
+      from register.actor as a join register.standing_company_fact as c on c.actor_id = a.id
+      where ${actors} and c.confidential and c.type = 'round')
     else false end`;
 }
 
@@ -131,7 +147,7 @@ async function readIndicatorFigures(db: ReadDb, actors: Actors, audience: Audien
   const { rows } = await sql<FigureRow>`select * from (
     select coalesce(a.survivor_id, a.id) as "actorId", f.id, i.code, ${indicatorType('a.territory_id')} as type, f.period,
       f.number::text, f.amount_cents, f.words, f.unknown_reason, f.note, f.source_id as "sourceId", f.mark, f.read_on as "readOn",
-      f.rank::int, ${keptConfidential} or ${repeatsConfidentialFact(actors)} as confidential
+      f.rank::int, ${keptConfidential} or ${repeatsConfidentialFact(actors)} or ${includesConfidentialRound(actors)} as confidential
     from register.actor as a join register.actor_figure as f on f.actor_id = a.id
     join register.indicator as i on i.id = f.indicator_id
     where ${actors} and not exists (select from register.figure_withdrawal as w where w.figure_id = f.id)
@@ -303,6 +319,6 @@ export function readFacts(
   ids: readonly string[] | 'all',
 ): Promise<Map<string, FactsByType>> {
   return readFiguresAs(ctx, audience, ids, ({ facts }) =>
-    Object.values(facts).some((one) => one.length > 0) ? facts : null,
+    raisedToDate in facts || Object.values(facts).some((one) => one.length > 0) ? facts : null,
   );
 }

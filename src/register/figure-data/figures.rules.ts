@@ -38,15 +38,24 @@ export interface YearFigures {
 
 /** One actor's data in two forms, which agree: as facts, and year by year. */
 export interface ActorFigures {
-  readonly facts: FactsByType;
+  readonly facts: FactsWithWords;
   readonly years: readonly YearFigures[];
 }
 
 /** A symbol, so that the exports and totals that go through every type of fact leave these out. */
 export const headcountsInWords = Symbol('headcounts in words');
 
+/** The indicator of all that a company has raised since it was founded. It belongs to no year's total. */
+export const raisedToDateCode = 'fonds-leves-depuis-la-creation';
+
+/** The latest such amount, for `totalRaised`. */
+export const raisedToDate = Symbol('raised to date');
+
 /** With the figure shown for each year that has no exact headcount, for `latestHeadcount`. */
-export type FactsWithWords = FactsByType & { readonly [headcountsInWords]?: readonly IndicatorFigure[] };
+export type FactsWithWords = FactsByType & {
+  readonly [headcountsInWords]?: readonly IndicatorFigure[];
+  readonly [raisedToDate]?: Figure;
+};
 
 const peopleMax = 1e9;
 
@@ -111,6 +120,14 @@ function trimmed(figures: readonly Figure[]): readonly Figure[] {
   return figures.length === 0 ? noFigures : figures.slice();
 }
 
+function withRaisedToDate(facts: FactsWithWords, years: readonly YearFigures[]): FactsWithWords {
+  const [latest] = years
+    .flatMap(({ shown }) => shown)
+    .filter(({ code, content }) => code === raisedToDateCode && content.is === 'money' && content.cents > 0n)
+    .sort((a, b) => b.period.localeCompare(a.period));
+  return latest ? { ...facts, [raisedToDate]: latest } : facts;
+}
+
 /**
  * Gives an actor one headcount and one turnover a year, whichever way they were entered, and one figure of each other indicator.
  * `share` may give equal facts to keep instead.
@@ -157,7 +174,7 @@ export function combineFigures(
   const whole: FactsWithWords =
     inWords.length === 0 ? facts : { ...facts, [headcountsInWords]: inWords.slice() };
   return {
-    facts: whole,
+    facts: withRaisedToDate(whole, years),
     years: years.map(({ type, year, shown, competing }) => ({
       type,
       year,

@@ -10,6 +10,7 @@ import {
   isYearly,
   measures,
 } from './fact.rules.ts';
+import { type FactsWithWords, raisedToDate } from './figures.rules.ts';
 import { latestHeadcount } from './latest-headcount.rules.ts';
 
 export interface FactTotal {
@@ -36,11 +37,28 @@ export function totalOf(facts: readonly CompanyFact[]): FactTotal {
   };
 }
 
+/**
+ * All that a company has raised, until `day` if given: its rounds, or a stated total to date plus the later rounds if that is more.
+ * A round that may be part of the stated total is not added to it.
+ */
+export function totalRaised(facts: FactsWithWords, day?: string): FactTotal {
+  const rounds = day === undefined ? facts.round : facts.round.filter((one) => earliestDay(one.date) <= day);
+  const ofRounds = totalOf(rounds);
+  const stated = facts[raisedToDate];
+  if (stated?.content.is !== 'money') return ofRounds;
+  const [statedOn = stated.readOn] = [stated.readOn, lastDay(stated.period)].sort();
+  if (day !== undefined && day < statedOn) return ofRounds;
+  const later = totalOf(rounds.filter((one) => earliestDay(one.date) > statedOn));
+  const euroCents = stated.content.cents + (later.euroCents ?? 0n);
+  if (euroCents <= (ofRounds.euroCents ?? 0n)) return ofRounds;
+  return { ...later, euroCents, count: rounds.length, isComplete: later.count === 0 || later.isComplete };
+}
+
 export interface LatestFigures {
   /** Of the latest year known, however old: `number` people, or a `bracket`, in the year `date`. */
   readonly headcount: CompanyFact | null;
   readonly turnover: CompanyFact | null;
-  /** All rounds together. */
+  /** Since the company was founded. */
   readonly raised: FactTotal;
 }
 
@@ -48,7 +66,7 @@ export function latestOf(facts: FactsByType): LatestFigures {
   return {
     headcount: latestHeadcount(facts),
     turnover: facts.turnover.at(-1) ?? null,
-    raised: totalOf(facts.round),
+    raised: totalRaised(facts),
   };
 }
 

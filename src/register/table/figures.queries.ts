@@ -8,7 +8,8 @@ import type { StoredActor } from '../fields/field.rules.ts';
 import type { CompanyFact } from '../figure-data/fact.rules.ts';
 import { indicatorType, kindOf, readFigures } from '../figure-data/figures.queries.ts';
 import type { ActorFigures, YearlyType } from '../figure-data/figures.rules.ts';
-import { totalOf } from '../figure-data/summary.rules.ts';
+import { raisedToDate } from '../figure-data/figures.rules.ts';
+import { totalOf, totalRaised } from '../figure-data/summary.rules.ts';
 import {
   bracketsField,
   bracketsOf,
@@ -42,6 +43,9 @@ function figureValues({ facts, years }: ActorFigures, columns: TableYears): Reco
   for (const [year, rounds] of Map.groupBy(facts.round, (one) => one.date.slice(0, 4)))
     setRaised(`raised_${year}`, rounds);
   setRaised('funds_raised', facts.round);
+  const stated = facts[raisedToDate];
+  const total = totalRaised(facts).euroCents?.toString() ?? null;
+  if (stated && total !== values['funds_raised']) set('funds_raised', total, stated.confidential);
   const headcounts = columns.headcount.all.map((year) => `headcount_${year}`);
   if (headcounts.some((key) => isConfidential(key, { values }) && !isExact(values[key] ?? null)))
     values[confidentialKey(bracketsField.key)] = 'yes';
