@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
@@ -47,3 +47,27 @@ test('on Linux, a folder held under another version of Node or by a released Tot
     await (await lockFolder(folder))();
   }
 });
+
+for (const [system, setUp] of [
+  ['with flock', 'true'],
+  ['without flock', 'mount --bind /dev/null /usr/bin/flock'],
+])
+  test(`two network namespaces ${system} exclude each other until the holder is killed`, async (t) => {
+    const container = ['-rnm', 'sh', '-c', `${setUp} && exec "$@"`, 'sh'];
+    if (spawnSync('unshare', [...container, 'true']).status !== 0)
+      return t.skip('no namespace can be created here');
+    const folder = mkdtempSync(join(tmpdir(), `totem-lock-${'long'.repeat(30)}`));
+    t.after(() => rmSync(folder, { recursive: true }));
+    const script = `import(process.argv[1]).then((lock) => lock.lockFolder(process.argv[2])
+      .then(() => 'locked', (error) => error instanceof lock.FolderInUse ? 'in use' : String(error)))
+      .then((answer) => { process.stdout.write(answer); process.stdin.resume(); });`;
+    const module = await builtUrl(new URL('./folder-lock.ts', import.meta.url));
+    const args = [...container, process.execPath, '-e', script, module, folder];
+    const holder = spawn('unshare', args);
+    t.after(() => holder.kill());
+    assert.equal(String(await once(holder.stdout, 'data')), 'locked');
+    assert.equal(String(spawnSync('unshare', args).stdout), 'in use');
+    holder.kill('SIGKILL');
+    await once(holder, 'exit');
+    assert.equal(String(spawnSync('unshare', args).stdout), 'locked');
+  });

@@ -1,4 +1,7 @@
+import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
+import { once } from 'node:events';
+import { closeSync, openSync } from 'node:fs';
 import { realpath, rm } from 'node:fs/promises';
 import { connect, createServer, type Server } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -15,7 +18,7 @@ export class FolderInUse extends Error {
 
 /**
  * Takes the data folder for this process, until the answer is called or the process ends, however it ends.
- * The lock is an abstract socket on Linux and a named pipe on Windows: the system frees both when the process dies.
+ * The lock is on the folder itself on Linux, and is a named pipe on Windows: the system frees both when the process dies.
  * Elsewhere it is a socket file in the temporary folder, taken over when nobody listens on it any more.
  */
 export async function lockFolder(
@@ -37,13 +40,62 @@ export async function lockFolder(
 /** The size of a socket's address. Node 20 pads a shorter abstract name with zeros and later versions do not, which makes two names. */
 const addressBytes = 108;
 
-/** The full-length name is the same for every version of Node. The short one is that of released versions of Totem. */
+/** Released versions of Totem lock with these abstract sockets alone. The full-length name is the same for every version of Node. */
 async function lockOnLinux(folder: string, name: string): Promise<() => Promise<void>> {
   const full = await listenOn(`\0${name}`.padEnd(addressBytes, '.'));
   const short = full && (await listenOn(`\0${name}`));
-  if (full && short) return () => close(short).then(() => close(full));
-  if (full) await close(full);
-  throw new FolderInUse(folder);
+  const closeSockets = async (): Promise<void> => {
+    for (const server of [short, full]) if (server) await close(server);
+  };
+  try {
+    const unlock = short && (await lockAcrossContainers(folder));
+    if (!unlock) throw new FolderInUse(folder);
+    return () => unlock().then(closeSockets);
+  } catch (error) {
+    await closeSockets();
+    throw error;
+  }
+}
+
+/** Each container has its own abstract sockets, so the folder is locked too. Null when it is taken. */
+async function lockAcrossContainers(folder: string): Promise<(() => Promise<void>) | null> {
+  const descriptor = openSync(folder, 'r');
+  const outcome = await flock(descriptor);
+  // Through the descriptor, since the folder's path may be too long for a socket's address.
+  const file = `/proc/self/fd/${descriptor}/lock.sock`;
+  const server = outcome === 'unavailable' ? await socketInFolder(file) : null;
+  let isOpen = true;
+  const unlock = async (): Promise<void> => {
+    if (!isOpen) return;
+    isOpen = false;
+    if (server && server !== 'unavailable') await close(server);
+    closeSync(descriptor);
+  };
+  if (outcome === 'locked' || server) return unlock;
+  await unlock();
+  return null;
+}
+
+/** Node has no flock(2). The program of that name locks our descriptor and exits: the lock lasts until we close it, or die. */
+async function flock(descriptor: number): Promise<'locked' | 'taken' | 'unavailable'> {
+  // Without variables, it is looked for in the system's default folders, whatever PATH says.
+  const child = spawn('flock', ['-n', '3'], { env: {}, stdio: ['ignore', 'ignore', 'pipe', descriptor] });
+  let hasError = false;
+  child.stderr?.on('data', () => {
+    hasError = true;
+  });
+  const [status] = await once(child, 'close').catch(() => [null]);
+  if (status === 0) return 'locked';
+  return status === 1 && !hasError ? 'taken' : 'unavailable';
+}
+
+/** Only without `flock`, since some programs cannot copy a folder that holds a socket. Null when it is taken. */
+async function socketInFolder(file: string): Promise<Server | 'unavailable' | null> {
+  try {
+    return (await listenOn(file)) ?? (await takeOver(file));
+  } catch {
+    return 'unavailable';
+  }
 }
 
 function close(server: Server): Promise<void> {
