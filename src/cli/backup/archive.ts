@@ -8,6 +8,7 @@ import { createGunzip, createGzip } from 'node:zlib';
 import { extract, pack } from 'tar-stream';
 import { z } from 'zod';
 import { piecesOf, TemporaryFile, temporaryCopy } from '#kit/files/temporary-file.ts';
+import { parseBoundedJson } from '#kit/formats/bounded-json.ts';
 
 export interface Entry {
   readonly name: string;
@@ -36,6 +37,8 @@ const sqlName = z.string().regex(/^(\w+\.)?(\w+|"\w+")$/);
 const manifestSchema = z.object({
   format: z.literal(formatVersion),
   createdAt: z.string(),
+  /** Of the program that wrote it. Absent before 0.7.0. */
+  version: z.string().optional(),
   /** The hash of each applied migration. */
   migrations: z.record(z.string(), z.string()),
   tables: z.array(z.object({ name: sqlName, columns: z.array(sqlName) })),
@@ -135,7 +138,7 @@ async function* onDisk(
 export function parseManifest(bytes: Entry['bytes']): Manifest {
   let data: { format?: unknown } | null = null;
   try {
-    data = JSON.parse(bytes.toString());
+    data = parseBoundedJson(bytes.toString()) as { format?: unknown } | null;
     return manifestSchema.parse(data);
   } catch {
     throw new BadBackup(Number(data?.format) > formatVersion ? 'NEWER' : 'DAMAGED', manifestName);

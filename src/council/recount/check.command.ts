@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { isPlainDate } from '#kit/dates/calendar.ts';
+import { parseBoundedJson } from '#kit/formats/bounded-json.ts';
 import { closedSession } from '../debate/closed-session.rules.ts';
 import { scdlFaults } from '../deliberations/scdl/row.rules.ts';
 import { proxyUsable } from '../law/ballot-admission.rules.ts';
@@ -177,7 +178,7 @@ function answerTo(input: CheckInput): object {
 
 function parsed(line: string): unknown {
   try {
-    return JSON.parse(line);
+    return parseBoundedJson(line);
   } catch {
     return undefined;
   }

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { jsonLimits, parseBoundedJson } from '#kit/formats/bounded-json.ts';
 import { itemKinds, postsMax } from '../law/item-kind.rules.ts';
 import { profileNames } from '../law/profile.rules.ts';
 import { rulesOf } from '../law/profiles.rules.ts';
@@ -217,7 +218,7 @@ const first = z.object({
 export function readVotesFile(text: string): Read {
   let value: unknown;
   try {
-    value = JSON.parse(text);
+    value = parseBoundedJson(text, { valuesMax: jsonLimits.commandValues });
   } catch {
     return { kind: 'unreadable', where: 'JSON' };
   }

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { entryHash } from '#journal/public.ts';
+import { parseBoundedJson } from '#kit/formats/bounded-json.ts';
 import { stampOf } from '../core/wording.rules.ts';
 import { type LawInFile, type OpeningFacts, type QuorumPublished, rulesOfLaw } from './facts.rules.ts';
 import { readVotesFile, type VotesRead } from './file-input.command.ts';
@@ -196,7 +197,7 @@ function scalar(value: Value): Flat {
 
 function rowOf(row: JournalRowInFile): Row | null {
   try {
-    const read = entry.safeParse(JSON.parse(row.text));
+    const read = entry.safeParse(parseBoundedJson(row.text));
     if (!read.success) return null;
     const [at, , , , event, , data] = read.data;
     return { at: stampOf(new Date(at)), event, data };

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Said } from '#kit/base/i18n.ts';
+import { parseBoundedJson } from '#kit/formats/bounded-json.ts';
 import type { PdfDocument } from '#kit/pdf/pdf-document.ts';
 import { isSignedBy, keyIdOf, type PublicKey, type Signer } from './keys.rules.ts';
 
@@ -90,7 +91,7 @@ function fromLine(text: string): Checkpoint | ReadFault {
 function fromFile(text: string): Checkpoint | ReadFault {
   let file: Record<string, unknown>;
   try {
-    file = JSON.parse(text);
+    file = parseBoundedJson(text) as Record<string, unknown>;
   } catch {
     return 'DAMAGED';
   }

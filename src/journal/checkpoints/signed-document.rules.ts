@@ -1,5 +1,6 @@
 // A JSON document signed with the instance's key, for another instance that has pinned one of its keys.
 import { z } from 'zod';
+import { firstIssueOnly } from '#kit/formats/bounded-json.ts';
 import { canonicalJson, type Json } from '#kit/formats/canonical-json.ts';
 import { isSignedBy, type PublicKey, publicKeySchema, type Signer } from './keys.rules.ts';
 
@@ -68,7 +69,7 @@ export interface SignatureCheck {
 
 /** Null unless the document, as it was received, is signed by the key that it gives as active. */
 export function checkDocument(document: unknown, pinned: string | null): SignatureCheck | null {
-  const { keys = [], rotations = [], signature } = signedShape.safeParse(document).data ?? {};
+  const { keys = [], rotations = [], signature } = signedShape.safeParse(document, firstIssueOnly).data ?? {};
   const key = keys.findLast((one) => one.state === 'active');
   if (!key || !signature) return null;
   try {

@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { en, fr } from 'zod/locales';
 import type { Lang } from '../base/i18n.ts';
+import { firstIssueIfLarge, parseBoundedJson } from '../formats/bounded-json.ts';
 import { apiLimits } from './messages.ts';
 import { type ApiFault, apiFault, Problem } from './problem.ts';
 
@@ -42,7 +43,7 @@ export function parseIn<Value>(
   shape: z.ZodType<Value>,
   given: unknown,
 ): z.ZodSafeParseResult<Value> {
-  return shape.safeParse(given, { error: errorMaps[lang] });
+  return shape.safeParse(given, { ...firstIssueIfLarge(given), error: errorMaps[lang] });
 }
 
 function readField(read: Read, name: string, shape: z.ZodType, given: unknown, lang: Lang): void {
@@ -97,7 +98,7 @@ export async function readJson(request: Request): Promise<JsonBody> {
   if (!/^application\/(merge-patch\+)?json\s*(;|$)/i.test(request.headers.get('content-type') ?? ''))
     throw new Problem('NOT_JSON');
   try {
-    const value: unknown = JSON.parse(
+    const value: unknown = parseBoundedJson(
       new TextDecoder('utf-8', { fatal: true }).decode(await bytesOf(request)),
     );
     const sorted = (_: string, one: unknown): unknown =>

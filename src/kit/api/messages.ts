@@ -36,8 +36,8 @@ export const problems = {
   ),
   BAD_JSON: problem(
     400,
-    'Le corps de la requête n’est pas du JSON valide en UTF-8.',
-    'The request body is not valid JSON in UTF-8.',
+    'Le corps de la requête n’est pas du JSON valide en UTF-8, ou dépasse 100 niveaux ou 300 000 valeurs.',
+    'The request body is not valid JSON in UTF-8, or has over 100 levels or 300,000 values.',
   ),
   BAD_IDEMPOTENCY_KEY: problem(
     400,

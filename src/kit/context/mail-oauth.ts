@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { outsideFetch } from '../base/outside-fetch.ts';
 import { wallClock } from '../dates/clock.ts';
+import { boundedJsonText } from '../formats/bounded-json.ts';
 
 /** How to get the access token that replaces the mail server's password (SASL XOAUTH2). */
 export interface MailOAuth {
@@ -65,7 +66,10 @@ export function tokenSource(settings: MailOAuth): () => Promise<AccessToken> {
     }).catch(() => {
       throw new TokenError(`no answer from ${new URL(settings.tokenUrl).origin}`, true);
     });
-    const answer = answerSchema.safeParse(await response.json().catch(() => null)).data ?? {};
+    const json: unknown = await boundedJsonText(response)
+      .then(JSON.parse)
+      .catch(() => null);
+    const answer = answerSchema.safeParse(json).data ?? {};
     if (!response.ok || !answer.access_token) {
       const why = [`status ${response.status}`, answer.error ?? 'no token', answer.error_description];
       throw new TokenError(why.filter(Boolean).join(', '), response.status >= 500 || response.status === 429);

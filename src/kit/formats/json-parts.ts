@@ -2,11 +2,13 @@
 
 const [quote, backslash, comma, openBracket, closeBracket, openBrace, closeBrace] = Buffer.from('"\\,[]{}');
 const spaces = [...Buffer.from(' \t\r\n')];
+const membersMax = 10_000;
 
 /** The values of an object, by name. Whether each is valid is known only when it is parsed. */
 export function jsonMembers(object: Buffer): Map<string, Buffer> {
   const members = new Map<string, Buffer>();
   for (const member of partsOf(object, '{}')) {
+    if (members.size >= membersMax) throw new SyntaxError(`a JSON object has over ${membersMax} members`);
     const afterName = endOfString(member, 0) + 1;
     const rest = trimmed(member.subarray(afterName));
     if (member[0] !== quote || rest.toString('latin1', 0, 1) !== ':')

@@ -1,5 +1,6 @@
 import type { Said } from '#kit/base/i18n.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { jsonLimits, parseBoundedJson } from '#kit/formats/bounded-json.ts';
 import type { Json } from '#kit/formats/canonical-json.ts';
 import { emptyQuestionnaire, type Questionnaire, questionnaireShape } from '#kit/questionnaire/definition.ts';
 import { frameFields } from '../calls/call-fields.rules.ts';
@@ -59,7 +60,7 @@ export interface DraftFileFault {
 export function readDraftFile(text: string): Result<JsonObject, DraftFileFault> {
   let value: JsonObject;
   try {
-    value = JSON.parse(text) as JsonObject;
+    value = parseBoundedJson(text, { valuesMax: jsonLimits.smallValues }) as JsonObject;
   } catch (error) {
     return refuse({ code: 'NOT_JSON', at: (error as Error).message });
   }

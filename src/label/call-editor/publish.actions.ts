@@ -4,6 +4,7 @@ import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { parseBoundedJson } from '#kit/formats/bounded-json.ts';
 import { those } from '#kit/http/route-line.ts';
 import { checkCallFile, nextVersion, type PublishFault } from '../calls/call-file.queries.ts';
 import { type ReadEdition, readCallFile } from '../calls/call-file.rules.ts';
@@ -22,7 +23,7 @@ export async function checkCall(
 
 function readJson(text: string): Result<unknown, PublishFault> {
   try {
-    return ok(JSON.parse(text));
+    return ok(parseBoundedJson(text));
   } catch (error) {
     return refuse({ code: 'NOT_JSON', at: (error as Error).message });
   }

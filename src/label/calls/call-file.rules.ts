@@ -4,6 +4,7 @@ import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { isPlainDate } from '#kit/dates/calendar.ts';
 import { parseHour } from '#kit/dates/parse-hour.ts';
 import { isPartialDate } from '#kit/dates/partial-date.ts';
+import { firstIssueIfLarge } from '#kit/formats/bounded-json.ts';
 import { allItems, isFile, questionnaireShape } from '#kit/questionnaire/definition.ts';
 import { publishable } from '#kit/questionnaire/editor/edits.ts';
 import { type CallContent, measureKeys, type SourceRef } from '../model/call-content.rules.ts';
@@ -149,7 +150,7 @@ const faultsMax = 1000;
  * does not say what it changes, weights and thresholds that cannot hold together (`scoringFaults`), rules that contradict themselves or their worked cases (`ruleFaults`).
  */
 export function readCallFile(value: unknown): Result<ReadEdition, CallFault> {
-  const parsed = callFile.safeParse(value);
+  const parsed = callFile.safeParse(value, firstIssueIfLarge(value));
   if (!parsed.success) {
     return refuse(
       ...parsed.error.issues
@@ -182,9 +183,9 @@ const weights = z.object({ criteria: z.array(scored.omit({ threshold: true })).m
 
 /** A draft that still lacks something else is already told of weights, a scale or thresholds that do not agree. */
 function unfinishedScoringFaults(value: unknown): ScoringFault[] {
-  const whole = scoring.safeParse(value).data;
+  const whole = scoring.safeParse(value, firstIssueIfLarge(value)).data;
   if (whole) return scoringFaults(whole);
-  const criteria = (weights.safeParse(value).data?.criteria ?? []).map((one) => ({
+  const criteria = (weights.safeParse(value, firstIssueIfLarge(value)).data?.criteria ?? []).map((one) => ({
     ...one,
     threshold: null,
   }));

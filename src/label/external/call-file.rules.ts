@@ -1,5 +1,6 @@
 import type { Said } from '#kit/base/i18n.ts';
 import { present, type Result, refuse } from '#kit/base/result.ts';
+import { parseBoundedJson } from '#kit/formats/bounded-json.ts';
 import { type CallFault, callFileOf, type ReadEdition, readCallFile } from '../calls/call-file.rules.ts';
 import type { CallContent } from '../model/call-content.rules.ts';
 
@@ -12,7 +13,7 @@ interface FileFault {
 export function readCallText(text: string): Result<ReadEdition, FileFault> {
   let value: unknown;
   try {
-    value = JSON.parse(text.replace(/^\ufeff/, ''));
+    value = parseBoundedJson(text.replace(/^\ufeff/, ''));
   } catch (error) {
     return refuse({ code: 'NOT_JSON', at: (error as Error).message });
   }

@@ -138,6 +138,10 @@ export const fileRefusals: Readonly<Record<FileFault['code'], Said>> = {
     fr: 'Ce dossier n’est pas signé. Demandez à l’administrateur de votre site de vérifier sa clé de signature, puis téléchargez de nouveau le zip.',
     en: 'This application is not signed. Ask your site’s administrator to check its signing key, then download the zip again.',
   },
+  TOO_MANY_VALUES: {
+    fr: 'Le fichier dossier.json contient trop de valeurs, ou trop de niveaux. Téléchargez de nouveau le zip depuis votre site.',
+    en: 'dossier.json has too many values or too many levels. Download the zip from your site again.',
+  },
   ALTERED: {
     fr: 'Le fichier dossier.json a été modifié depuis sa signature. Corrigez le dossier sur votre site, puis téléchargez de nouveau le zip.',
     en: 'dossier.json was changed after it was signed. Edit the application on your site, then download the zip again.',

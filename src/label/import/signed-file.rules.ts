@@ -1,5 +1,6 @@
 import { checkDocument } from '#journal/public.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { firstIssueOnly, JsonTooLarge, parseBoundedJson } from '#kit/formats/bounded-json.ts';
 import {
   type DossierFile,
   dossierFileShape,
@@ -14,6 +15,7 @@ export interface FileFault {
     | 'ZIP_DAMAGED'
     | 'ZIP_ENCRYPTED'
     | 'ZIP_TOO_LARGE'
+    | 'TOO_MANY_VALUES'
     | 'NO_DOSSIER'
     | 'SEVERAL_DOSSIERS'
     | 'NEWER_FORMAT'
@@ -41,6 +43,7 @@ export interface SignedFile {
 /** Reads dossier.json. Its spacing and the order of its members are not signed. */
 export function readSignedFile(bytes: Uint8Array, pinned: string | null): Result<SignedFile, FileFault> {
   const value = parseJson(bytes);
+  if (value instanceof JsonTooLarge) return refuse({ code: 'TOO_MANY_VALUES' });
   if (!value) return refuse({ code: 'ALTERED' });
   if (value['kind'] !== 'totem-dossier') return refuse({ code: 'NO_DOSSIER' });
   const { format, signature } = value;
@@ -48,7 +51,7 @@ export function readSignedFile(bytes: Uint8Array, pinned: string | null): Result
   if (!signature) return refuse({ code: 'UNSIGNED' });
   const check = checkDocument(value, pinned);
   if (!check) return refuse({ code: 'ALTERED' });
-  const { data: file, error } = dossierFileShape.safeParse(value);
+  const { data: file, error } = dossierFileShape.safeParse(value, firstIssueOnly);
   if (error)
     return refuse({ code: 'INVALID_MEMBER', text: error.issues[0]?.path.join('.').slice(0, 200) ?? '' });
   const changed = file.letters.findIndex((one) => {
@@ -60,16 +63,17 @@ export function readSignedFile(bytes: Uint8Array, pinned: string | null): Result
 }
 
 /** Null also for a text that the database could not store. */
-function parseJson(bytes: Uint8Array): Record<string, unknown> | null {
+function parseJson(bytes: Uint8Array): Record<string, unknown> | JsonTooLarge | null {
   const isStorable = (text: unknown): boolean =>
     typeof text !== 'string' || (text.isWellFormed() && !text.includes('\0'));
+  const reviver = (key: string, value: unknown): unknown => {
+    if (!isStorable(key) || !isStorable(value)) throw new SyntaxError('not a text');
+    return value;
+  };
   try {
-    return JSON.parse(new TextDecoder().decode(bytes), (key, value: unknown) => {
-      if (!isStorable(key) || !isStorable(value)) throw new SyntaxError('not a text');
-      return value;
-    });
-  } catch {
-    return null;
+    return parseBoundedJson(new TextDecoder().decode(bytes), { reviver }) as Record<string, unknown> | null;
+  } catch (error) {
+    return error instanceof JsonTooLarge ? error : null;
   }
 }
 

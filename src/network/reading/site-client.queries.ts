@@ -1,6 +1,7 @@
 // Requests to one other site, within limits of time and size.
 import type { z } from 'zod';
 import { checkDocument, type PublicKey } from '#journal/public.ts';
+import { firstIssueOnly, JsonTooLarge, parseBoundedJson } from '#kit/formats/bounded-json.ts';
 import { guardedRequest, type RequestFailure } from '#kit/http/guarded-client.ts';
 import { literalAddress } from '#kit/http/outside-address.ts';
 import { isLoopbackUrl } from '#people/public.ts';
@@ -100,14 +101,14 @@ export class SiteClient {
 
 function jsonOf(body: Buffer): unknown {
   try {
-    return JSON.parse(body.toString());
-  } catch {
-    throw new ReadError('INVALID');
+    return parseBoundedJson(body.toString());
+  } catch (error) {
+    throw new ReadError(error instanceof JsonTooLarge ? 'TOO_LARGE' : 'INVALID');
   }
 }
 
 function validated<Shape extends z.ZodType>(value: unknown, shape: Shape): z.output<Shape> {
-  const parsed = shape.safeParse(value);
+  const parsed = shape.safeParse(value, firstIssueOnly);
   if (!parsed.success) throw new ReadError('INVALID');
   return parsed.data;
 }

@@ -6,6 +6,7 @@ import { newSecret } from '#kit/base/ids.ts';
 import { outsideFetch } from '#kit/base/outside-fetch.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Clock } from '#kit/dates/clock.ts';
+import { boundedJsonText } from '#kit/formats/bounded-json.ts';
 import type { Log } from '#kit/ui/handle.ts';
 import type { Checks, Identity, IdentityProvider, OidcSettings, ProviderRefusal } from './provider.rules.ts';
 
@@ -68,7 +69,7 @@ function discover(
       const response = await outsideFetch(url, options as RequestInit).catch((cause: unknown) => {
         throw new Unreachable(`no answer from ${new URL(url).origin}`, { cause });
       });
-      if (response.status < 500) return response;
+      if (response.status < 500) return new Response((await boundedJsonText(response)) || null, response);
       await response.body?.cancel();
       throw new Unreachable(`status ${response.status} from ${new URL(url).origin}`);
     },

@@ -1,5 +1,6 @@
 // Builds WebAuthn options and checks an authenticator's answers. The library is loaded on first use.
 import type { AuthenticationResponseJSON, RegistrationResponseJSON } from '@simplewebauthn/server';
+import { parseBoundedJson } from '#kit/formats/bounded-json.ts';
 import { challengeMs } from './rules.ts';
 
 export interface Options {
@@ -59,7 +60,7 @@ export async function authenticationOptions(
 /** The credential that an answer names; null when the text is no answer. */
 export function credentialIdOf(answer: string): string | null {
   try {
-    const { id } = JSON.parse(answer) as { id?: unknown };
+    const { id } = parseBoundedJson(answer) as { id?: unknown };
     return typeof id === 'string' && isCredentialId(id) ? id : null;
   } catch {
     return null;
@@ -79,7 +80,7 @@ export async function verifyRegistration(
   const { decodeAttestationObject, decodeClientDataJSON } = await import('@simplewebauthn/server/helpers');
   // The library throws on every malformed or wrong answer.
   try {
-    const response = JSON.parse(answer) as RegistrationResponseJSON;
+    const response = parseBoundedJson(answer) as RegistrationResponseJSON;
     const attestation = decodeAttestationObject(
       new Uint8Array(Buffer.from(response.response.attestationObject, 'base64url')),
     );
@@ -113,7 +114,7 @@ export async function verifyAuthentication(
     counter: Number(stored.counter),
   };
   try {
-    const response = JSON.parse(answer) as AuthenticationResponseJSON;
+    const response = parseBoundedJson(answer) as AuthenticationResponseJSON;
     const { challenge } = decodeClientDataJSON(response.response.clientDataJSON);
     const checked = await verifyAuthenticationResponse({
       response,

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { firstIssueOnly, JsonTooLarge, parseBoundedJson } from '#kit/formats/bounded-json.ts';
 import { utf16Of } from '#kit/tables/encoding.ts';
 import {
   type Credential,
@@ -32,12 +33,12 @@ const bundleShape = z.object({
   statusLists: z.array(statusListShape).max(2),
 });
 
-/** Undefined when the bytes are not JSON. PowerShell saves a download as UTF-16. */
+/** Undefined when the bytes are not JSON, null when it is too large. PowerShell saves a download as UTF-16. */
 export function parseJson(bytes: Uint8Array): unknown {
   try {
-    return JSON.parse(new TextDecoder(utf16Of(bytes) ?? 'utf-8').decode(bytes));
-  } catch {
-    return undefined;
+    return parseBoundedJson(new TextDecoder(utf16Of(bytes) ?? 'utf-8').decode(bytes));
+  } catch (error) {
+    return error instanceof JsonTooLarge ? null : undefined;
   }
 }
 
@@ -52,7 +53,7 @@ export function readSubmission(bytes: Uint8Array): Result<Bundle, Finding> {
   }
   const credential = readCredential(value['credential']);
   if (!credential.ok) return credential;
-  const bundle = bundleShape.safeParse(value);
+  const bundle = bundleShape.safeParse(value, firstIssueOnly);
   return bundle.success ? ok({ ...bundle.data, credential: credential.value }) : malformed(bundle.error);
 }
 
@@ -68,7 +69,7 @@ function readCredential(value: unknown): Result<Credential, Finding> {
   }
   const type = (Object.keys(credentialShapes) as CredentialType[]).find((one) => types.includes(one));
   if (!type) return refuse({ reason: 'UNKNOWN_TYPE' });
-  const parsed = credentialShapes[type].safeParse(value);
+  const parsed = credentialShapes[type].safeParse(value, firstIssueOnly);
   return parsed.success ? ok(parsed.data) : malformed(parsed.error);
 }
 

@@ -1,5 +1,6 @@
 // Reads a downloaded file as a stream: the file of ratios has millions of lines, of which a territory keeps a few.
 import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { jsonLimits, parseBoundedJson } from '#kit/formats/bounded-json.ts';
 import { CsvQuoteOpen, type CsvRecord, CsvRecords } from '#kit/formats/csv-records.ts';
 import { detectSeparator } from '#kit/tables/separator.ts';
 import type { Finding, Service } from './finding.rules.ts';
@@ -55,7 +56,9 @@ function jsonSplitter(): Splitter {
       else if (sign === '}') {
         depth -= 1;
         if (depth > 0) continue;
-        const object = fieldsOf(JSON.parse(held + text.slice(start, at + 1)));
+        const object = fieldsOf(
+          parseBoundedJson(held + text.slice(start, at + 1), { valuesMax: jsonLimits.largeValues }),
+        );
         records.push(Array.isArray(object['results']) ? object['results'] : [object]);
         held = '';
       }

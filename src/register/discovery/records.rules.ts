@@ -3,6 +3,7 @@ import { parseSiren } from '#kit/base/siren.ts';
 import { tidyValue } from '#kit/base/text.ts';
 import { isPlainDate } from '#kit/dates/calendar.ts';
 import { parseDate } from '#kit/dates/parse-date.ts';
+import { parseBoundedJson } from '#kit/formats/bounded-json.ts';
 import { foldDistrict } from '#sirene/public.ts';
 import { frenchCommunes } from '../places/communes.rules.ts';
 import { readActivity } from './activities.rules.ts';
@@ -29,7 +30,7 @@ const yearsBack = 4;
 export function fieldsOf(value: unknown): Fields {
   if (typeof value !== 'string') return typeof value === 'object' && value !== null ? (value as Fields) : {};
   try {
-    return value.startsWith('{') ? (JSON.parse(value) as Fields) : {};
+    return value.startsWith('{') ? (parseBoundedJson(value) as Fields) : {};
   } catch {
     return {};
   }

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { ok, type Result } from '#kit/base/result.ts';
+import { jsonLimits, parseBoundedJson } from '#kit/formats/bounded-json.ts';
 import { jsonItems, jsonMembers } from '#kit/formats/json-parts.ts';
 import { communesByDistrict, foldDistrict } from '#sirene/public.ts';
 
@@ -159,7 +160,7 @@ export class ContourReader {
       for (const feature of featuresOf(this.#file)) {
         rank += 1;
         this.position += feature.length;
-        yield this.#read(JSON.parse(feature.toString()), rank);
+        yield this.#read(parseBoundedJson(feature.toString(), { valuesMax: jsonLimits.largeValues }), rank);
         if (this.#faults.length >= faultsMax) return;
       }
     } catch (error) {
@@ -225,7 +226,10 @@ export function contourBytes(text: string): Buffer {
 /** Throws a `SyntaxError` unless the file is a collection of features, or a lone one. */
 function featuresOf(file: Buffer): Iterable<Buffer> {
   const members = jsonMembers(file);
-  const [type, features] = [JSON.parse(members.get('type')?.toString() ?? 'null'), members.get('features')];
+  const [type, features] = [
+    parseBoundedJson(members.get('type')?.toString() ?? 'null'),
+    members.get('features'),
+  ];
   if (type === 'Feature') return [file];
   if (type !== 'FeatureCollection' || !features) throw new SyntaxError('this JSON has no features');
   return jsonItems(features);

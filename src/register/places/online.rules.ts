@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { firstIssueOnly, parseBoundedJson } from '#kit/formats/bounded-json.ts';
 import type { BasemapStyle } from '#kit/http/basemap.ts';
 import type { OnlineMaps } from '#kit/http/online-maps.ts';
 import { foldDistrict } from '#sirene/public.ts';
@@ -81,7 +82,7 @@ const scoreMin = 0.5;
 /** A weak match, or one of the commune alone, is `none`: the commune's disc already says as much. */
 export function readGeocoded(answer: string): Geocoded | 'none' | 'unreadable' {
   try {
-    const [best] = geocodingAnswer.parse(JSON.parse(answer)).features;
+    const [best] = geocodingAnswer.parse(parseBoundedJson(answer), firstIssueOnly).features;
     if (!best || best.properties.score < scoreMin || best.properties.type === 'municipality') return 'none';
     return {
       centre: best.geometry.coordinates,

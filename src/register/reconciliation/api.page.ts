@@ -1,5 +1,6 @@
 import type { z } from 'zod';
 import { inLang, type Said } from '#kit/base/i18n.ts';
+import { parseBoundedJson } from '#kit/formats/bounded-json.ts';
 import { json } from '#kit/http/answers.ts';
 import { createQueue } from '#kit/http/in-turn.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -99,7 +100,7 @@ function readJson<S extends z.ZodType>(
     return refused(413, 'TOO_MANY_VALUES', w.TOO_MANY_VALUES(valuesMax));
   let value: unknown;
   try {
-    value = JSON.parse(text);
+    value = parseBoundedJson(text);
   } catch {
     return refused(400, 'NOT_JSON', w.NOT_JSON(field));
   }

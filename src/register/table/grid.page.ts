@@ -2,6 +2,7 @@
 
 import { z } from 'zod';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { firstIssueOnly, jsonLimits, parseBoundedJson } from '#kit/formats/bounded-json.ts';
 import { unguarded } from '#kit/formats/csv.ts';
 import { idempotencyKey } from '#kit/forms/idempotency-key.tsx';
 import { mailedText } from '#kit/forms/mailed.ts';
@@ -75,7 +76,7 @@ const typedRows = z.array(z.object({ id: z.string().nullable(), cells: z.array(t
 
 function readRows(json: string): TypedRow[] {
   try {
-    return typedRows.parse(JSON.parse(json));
+    return typedRows.parse(parseBoundedJson(json, { valuesMax: jsonLimits.largeValues }), firstIssueOnly);
   } catch {
     throw new Stop('BODY_UNREADABLE');
   }

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import type { Result } from '#kit/base/result.ts';
 import { isSiren } from '#kit/base/siren.ts';
+import { firstIssueOnly } from '#kit/formats/bounded-json.ts';
 import { foldDistrict } from '../core/districts.rules.ts';
 import { foldName } from '../core/fold-name.rules.ts';
 import { joiningWords, legalForms } from '../matching/name-form.rules.ts';
@@ -168,7 +169,7 @@ type Place = z.infer<typeof establishment>;
 
 /** Reads an answer; null when it is none. Natural persons, and what may be one, are left at the door. */
 export function readOnlineAnswer(body: unknown): OnlineAnswer | null {
-  const read = answer.safeParse(body);
+  const read = answer.safeParse(body, firstIssueOnly);
   if (!read.success) return null;
   const units = read.data.results.map(unitOf).filter((unit) => unit !== null);
   return { units, total: read.data.total_results };
@@ -228,7 +229,7 @@ const recordPage = z.object({
 
 /** A reply of API recherche-entreprises or of an Opendatasoft dataset; null for anything else. */
 export function readRecordPage(body: unknown): RecordPage | null {
-  const page = recordPage.safeParse(body).data;
+  const page = recordPage.safeParse(body, firstIssueOnly).data;
   const total = page?.total_results ?? page?.total_count;
   return page && total !== undefined ? { records: page.results, total } : null;
 }

@@ -1,4 +1,5 @@
 import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { parseBoundedJson } from '#kit/formats/bounded-json.ts';
 import {
   type OnlineRegister,
   questionAddress,
@@ -178,7 +179,7 @@ async function hear({ fetch, now, patience = 8_000 }: OnlineTools, url: URL): Pr
 
 function parsed(body: string): unknown {
   try {
-    return JSON.parse(body);
+    return parseBoundedJson(body);
   } catch {
     return null;
   }
