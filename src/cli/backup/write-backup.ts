@@ -9,6 +9,7 @@ import { linesOf, portableSettings, sequencesOf, tablesOf } from '#kit/db/table-
 import { schemasOf } from '#kit/db/table-load.ts';
 import type { FileStore } from '#kit/files/file-store.ts';
 import { hashOf, temporaryCopy } from '#kit/files/temporary-file.ts';
+import { totemVersion } from '../version.ts';
 import {
   type ArchiveTarget,
   type Entry,
@@ -103,6 +104,7 @@ async function* databaseEntries(
   const manifest: Manifest = {
     format: formatVersion,
     createdAt: now.toISOString(),
+    version: totemVersion(),
     migrations: Object.fromEntries(migrations),
     tables,
     sequences: await sequencesOf(connection, schemas),

@@ -98,6 +98,11 @@ export const healthWords = {
     en: (wanted: string): string =>
       `This version of Node has known security flaws. Ask your host for version ${wanted} or later.`,
   },
+  nodeListOld: {
+    fr: 'Cette liste est trop ancienne pour dire qu’une version est sûre : installez la dernière mise à jour publiée sur nodejs.org.',
+    en: 'That list is too old to call any version safe: install the latest update published on nodejs.org.',
+  },
+  nodeUnknown: { fr: 'Sécurité de Node non vérifiée', en: 'Node’s security not checked' },
   nodeAsOf: {
     fr: (day: string): string => `Totem connaît les avis de sécurité de Node jusqu’au ${day}.`,
     en: (day: string): string => `Totem knows of Node’s security advisories up to ${day}.`,

@@ -25,3 +25,10 @@ export function nodeFault(version: string, today: string): NodeFault | null {
   const isOlder = version.localeCompare(line.patched, 'en', { numeric: true }) < 0;
   return isOlder ? { kind: 'nodeUnpatched', wanted: line.patched } : null;
 }
+
+const listValidMs = 30 * 86_400_000;
+
+/** Past this age, a version that the list accepts may have known flaws. */
+export function isNodeListOld(today: string): boolean {
+  return Date.parse(today) - Date.parse(nodeAdvisoriesUpTo) > listValidMs;
+}

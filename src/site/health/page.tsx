@@ -5,7 +5,6 @@ import { formatBytes, formatNumber } from '#kit/base/numbers.ts';
 import { refuse } from '#kit/base/result.ts';
 import type { Hosting } from '#kit/context/hosting.ts';
 import { civilDay, formatInstant } from '#kit/dates/instant.ts';
-import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { fieldForm } from '#kit/fields/field-form.ts';
 import { byField } from '#kit/forms/declare-form.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -23,8 +22,8 @@ import { isPublicDemo } from '../backups/settings.page.tsx';
 import { Backups, backUpNowForm, downloadForm } from '../backups/status.page.tsx';
 import { sendTestMail } from './actions.ts';
 import { healthWords, taskLabel } from './messages.ts';
-import { nodeAdvisoriesUpTo } from './node.rules.ts';
-import { nodeProblems, serverProblems } from './problems.messages.ts';
+import { isNodeListOld } from './node.rules.ts';
+import { nodeProblems, sayNodeList, serverProblems } from './problems.messages.ts';
 import { currentTasks, databaseBytes, lastMailSentAt } from './queries.ts';
 import { isFailing, type Problem } from './rules.ts';
 
@@ -64,8 +63,8 @@ async function readHealth(visit: Visit): Promise<Health> {
   };
 }
 
-function isAllWell({ site }: Visit, { hosting, problems, status, mail }: Health): boolean {
-  const isBackedUp = !hosting?.backups || status.settings?.state === 'off' || status.target?.disk === 'other';
+function isAllWell({ site }: Visit, { problems, status, mail }: Health): boolean {
+  const isBackedUp = status.target?.disk === 'other';
   return problems.length === 0 && isBackedUp && mail.failed === 0 && site.mail !== 'none';
 }
 
@@ -82,7 +81,8 @@ export const showHealth: Screen = async (visit) => {
         <p>
           <span class="badge" data-tone={isWell ? 'success' : 'warning'}>
             {isWell ? w.allWell : w.toCheck}
-          </span>
+          </span>{' '}
+          {isWell && isNodeListOld(civilDay(visit.ctx.now())) && <a href="#versions">{w.nodeUnknown}</a>}
         </p>
       ),
     },
@@ -180,7 +180,7 @@ function Tasks({ visit: { lang }, health: { tasks, status } }: Props): VNode {
   );
 }
 
-function Server({ visit: { lang }, health }: Props): VNode | null {
+function Server({ visit: { ctx, lang }, health }: Props): VNode | null {
   const { hosting, keyId, status } = health;
   if (!hosting) return null;
   const w = inLang(healthWords, lang);
@@ -210,7 +210,7 @@ function Server({ visit: { lang }, health }: Props): VNode | null {
           <Fact term="Totem">{hosting.versions.totem}</Fact>
           <Fact term="Node">{hosting.versions.node}</Fact>
         </dl>
-        <p class="muted">{w.nodeAsOf(formatPartialDate(nodeAdvisoriesUpTo, lang))}</p>
+        <p class="muted">{sayNodeList(civilDay(ctx.now()), lang)}</p>
       </Section>
     </>
   );

@@ -1,11 +1,12 @@
 import type { TaskState } from '#journal/public.ts';
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { formatBytes } from '#kit/base/numbers.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { HostingProblem } from '#kit/http/workspace.ts';
 import { backupFaults, backupWords } from '../backups/messages.ts';
 import type { Backup, BackupFault } from '../backups/rules.ts';
 import { taskLabel, healthWords as w } from './messages.ts';
-import { nodeFault } from './node.rules.ts';
+import { isNodeListOld, nodeAdvisoriesUpTo, nodeFault } from './node.rules.ts';
 import { lowDiskBytes, type Problem } from './rules.ts';
 
 const said = (say: (lang: Lang) => string): Said => ({ fr: say('fr'), en: say('en') });
@@ -42,7 +43,12 @@ export function serverProblems(failing: readonly TaskState[], freeBytes: number 
 
 export function nodeProblems(version: string, today: string): Problem[] {
   const fault = nodeFault(version, today);
-  return fault
-    ? [{ code: 'node', title: w.nodeTitle, text: said((lang) => w[fault.kind][lang](fault.wanted)) }]
-    : [];
+  if (!fault) return [];
+  const text = said((lang) => `${w[fault.kind][lang](fault.wanted)} ${sayNodeList(today, lang)}`);
+  return [{ code: 'node', title: w.nodeTitle, text }];
+}
+
+export function sayNodeList(today: string, lang: Lang): string {
+  const date = w.nodeAsOf[lang](formatPartialDate(nodeAdvisoriesUpTo, lang));
+  return isNodeListOld(today) ? `${date} ${w.nodeListOld[lang]}` : date;
 }
