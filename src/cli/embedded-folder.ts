@@ -1,10 +1,11 @@
 // The embedded database's folder: created whole or not at all, and copied while it is open. The caller holds the data folder's lock.
 import { randomUUID } from 'node:crypto';
 import { constants, existsSync, readdirSync } from 'node:fs';
-import { copyFile, mkdir, readdir, rm, rmdir } from 'node:fs/promises';
+import { copyFile, mkdir, readdir, rm, rmdir, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import type { ConnectionSource } from '#kit/db/connection.ts';
 import { minimumFreeBytes, requireFreeBytes } from '#kit/db/disk-space.ts';
+import { migrationFiles } from '#kit/db/migrate.ts';
 import { openPgliteApart } from '#kit/db/pglite-source.ts';
 import { createFolder, renameSynced, syncTree } from '#kit/files/sync.ts';
 
@@ -68,6 +69,20 @@ export async function keepCopyBefore(
     await rm(folder, { recursive: true, force: true });
   });
   return folder;
+}
+
+const copyKeptMs = 35 * 86_400_000;
+
+/** These copies hold people who have been erased since, so they expire like backups. */
+export async function deleteOldUpgradeCopies(dataFolder: string, now: Date): Promise<void> {
+  const folder = join(dataFolder, 'backups');
+  for (const name of existsSync(folder) ? await readdir(folder) : []) {
+    const [, migration, unfinished] = /^before-([\w-]+)(\.unfinished-[\w-]+)?$/.exec(name) ?? [];
+    if (!migration || !(await migrationFiles()).includes(`${migration}.sql`)) continue;
+    const copy = join(folder, name);
+    if (unfinished || now.getTime() - (await stat(copy)).mtimeMs > copyKeptMs)
+      await rm(copy, { recursive: true, force: true });
+  }
 }
 
 async function inOneStep<T>(folder: string, write: (unfinished: string) => Promise<T>): Promise<T> {

@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import type { Settings } from '#app/settings.ts';
 import type { Scheduler } from '#journal/scheduler/actions.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -7,7 +6,9 @@ import type { ConnectionSource } from '#kit/db/connection.ts';
 import { freeBytes } from '#kit/db/disk-space.ts';
 import { supportsPasskeys } from '#people/passkeys/rules.ts';
 import { createBackupHost } from './backup/host.ts';
+import { deleteOldUpgradeCopies } from './embedded-folder.ts';
 import { placeOfFiles } from './file-store-checks.ts';
+import { totemVersion } from './version.ts';
 
 export interface ServerHosting extends Hosting {
   /** Set once the site has its port, which the tasks need. */
@@ -20,13 +21,12 @@ export function createHosting(
   source: ConnectionSource,
   isExample: boolean,
 ): ServerHosting {
-  const manifest = readFileSync(new URL('../../package.json', import.meta.url), 'utf8');
   const isEmbedded = settings.databaseUrl === null;
   const backups = createBackupHost(ctx, settings, source);
   const isDemo = isExample && settings.demo;
   const hosting: ServerHosting = {
     scheduler: null,
-    versions: { totem: (JSON.parse(manifest) as { version: string }).version, node: process.versions.node },
+    versions: { totem: totemVersion(), node: process.versions.node },
     isExample,
     isEmbedded,
     signIn: {
@@ -42,6 +42,7 @@ export function createHosting(
       const free = freeBytes(settings.dataFolder);
       return (isEmbedded || !settings.s3) && Number.isFinite(free) ? free : null;
     },
+    deleteOldUpgradeCopies: (now) => deleteOldUpgradeCopies(settings.dataFolder, now),
     taskNames: () => hosting.scheduler?.taskNames ?? [],
     runSoon: (name) => hosting.scheduler?.runSoon(name),
   };

@@ -10,8 +10,14 @@ export const commandWords = {
   creating: { fr: 'Création de la base…', en: 'Creating the database…' },
   migrating: { fr: (file: string) => `Mise à niveau : ${file}`, en: (file: string) => `Migrating: ${file}` },
   copied: {
-    fr: (folder: string) => `Copie de la base avant sa mise à niveau : ${folder}`,
-    en: (folder: string) => `Copy of the database before its upgrade: ${folder}`,
+    fr: (folder: string) => `Copie de la base avant sa mise à niveau, gardée 35 jours : ${folder}`,
+    en: (folder: string) => `Copy of the database before its upgrade, kept for 35 days: ${folder}`,
+  },
+  upgradeFailed: {
+    fr: (why: string): string =>
+      `La mise à niveau est annulée, et la version précédente ouvre toujours cette base. Corrigez la cause, puis recommencez. ${why}`,
+    en: (why: string): string =>
+      `The upgrade was rolled back, and the previous version still opens this database. Correct the cause, then try again. ${why}`,
   },
   vacuumFailed: {
     fr: (why: string) => `Le nettoyage de la base a échoué : ${why}`,

@@ -1,6 +1,12 @@
 import { debuglog } from 'node:util';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
-import { asDiskFull, type DiskFull, NewerDatabase, NoDatabase } from '#kit/db/database-error.ts';
+import {
+  asDiskFull,
+  type DiskFull,
+  MigrationFailed,
+  NewerDatabase,
+  NoDatabase,
+} from '#kit/db/database-error.ts';
 import { FolderInUse } from '#kit/db/folder-lock.ts';
 import { embeddedMajor, OtherPostgresVersion } from '#kit/db/pglite-version.ts';
 import { BasemapFault } from '#kit/http/basemap.ts';
@@ -107,6 +113,7 @@ export async function runCommand(call: Call, around: Surroundings): Promise<Exit
       return fail(io, 1, 'POSTGRES_VERSION', w.otherPostgres(error.folder, error.found, embeddedMajor));
     const full = asDiskFull(error);
     if (full) return fail(io, 1, 'DISK_FULL', sayDiskFull(full, call.lang));
+    if (error instanceof MigrationFailed) return fail(io, 1, 'FAILED', w.upgradeFailed(error.message));
     if (error instanceof BasemapFault) return fail(io, 2, 'BASEMAP', w.basemapRefused(error.message));
     const { code, message, port } = error as NodeJS.ErrnoException & { port?: number };
     if (code === 'EADDRINUSE') return fail(io, 3, 'PORT_IN_USE', w.portInUse(port ?? call.settings.port));

@@ -12,6 +12,7 @@ export interface Hosting {
   readonly backups: BackupHost | null;
   /** On the data folder's disk. Null when it holds no data, or does not say. */
   freeBytes(): number | null;
+  deleteOldUpgradeCopies(now: Date): Promise<void>;
   taskNames(): readonly string[];
   /** Starts a recurring task without waiting for its period. */
   runSoon(name: string): void;

@@ -71,3 +71,6 @@ export class NewerDatabase extends Error {
 
 /** A command that only reads was pointed at a place where Totem never ran; the message is that place. */
 export class NoDatabase extends Error {}
+
+/** Its transaction is rolled back, with the other migrations of the same upgrade. */
+export class MigrationFailed extends Error {}

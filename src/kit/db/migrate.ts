@@ -1,7 +1,7 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { sha256 } from '../base/ids.ts';
 import { type Connection, type ConnectionSource, inTransaction } from './connection.ts';
-import { NewerDatabase } from './database-error.ts';
+import { MigrationFailed, NewerDatabase } from './database-error.ts';
 
 const folder = new URL('../../../migrations/', import.meta.url);
 
@@ -20,8 +20,8 @@ export const createMigrationTable = `
   );`;
 
 /**
- * Brings the database to this version of the program: plain SQL files in order, forward only, each in its own
- * transaction with the row that remembers it. A file changed after it was applied is refused by name.
+ * Brings the database to this version of the program: plain SQL files in order, forward only. An upgrade is one
+ * transaction, so the earlier version still opens the database if it fails. A file changed after it was applied is refused by name.
  */
 export async function migrate(
   source: ConnectionSource,
@@ -33,23 +33,37 @@ export async function migrate(
     return appliedMigrations(connection);
   });
   const applied: string[] = [];
-  for (const file of await pendingMigrations(known)) {
-    const text = await migrationText(file);
+  const pending = await pendingMigrations(known);
+  const isNew = known.size === 0;
+  // A new database has no version to go back to, and one transaction would hold a lock for each of its tables and indexes.
+  for (const files of isNew ? pending.map((file) => [file]) : [pending])
     await inTransaction(source, async (connection) => {
-      await connection.exec(lockMigrations);
-      const { affectedRows } = await connection.query(
-        'insert into totem.migration values ($1, $2, $3) on conflict do nothing',
-        [file, sha256(text), now],
-      );
-      if (affectedRows === 0) return;
-      tell(file, known.size === 0);
-      await connection.exec(text).catch((error: Error) => {
-        throw new Error(`Migration ${file} failed: ${error.message}`, { cause: error });
-      });
-      applied.push(file);
+      for (const file of files)
+        if (await applyMigration(connection, file, now, () => tell(file, isNew))) applied.push(file);
     });
-  }
   return { applied, already: known.size };
+}
+
+/** Inside a transaction. False if another process has applied it. */
+export async function applyMigration(
+  connection: Connection,
+  file: string,
+  now: Date,
+  onStart: () => void = () => {},
+): Promise<boolean> {
+  const text = await migrationText(file);
+  // No file inherits the batch of seals of the one before it.
+  await connection.exec(`${lockMigrations}; set local totem.transaction = ''`);
+  const { affectedRows } = await connection.query(
+    'insert into totem.migration values ($1, $2, $3) on conflict do nothing',
+    [file, sha256(text), now],
+  );
+  if (affectedRows === 0) return false;
+  onStart();
+  await connection.exec(text).catch((error: Error) => {
+    throw new MigrationFailed(`Migration ${file} failed: ${error.message}`, { cause: error });
+  });
+  return true;
 }
 
 /** The hash of each applied migration by its name; none in a database that Totem never opened. */

@@ -6,4 +6,7 @@ export const backupsData: DataDeclaration = {
     'totem.backup': { plain: 'name place state report failure error' },
     'totem.backup_settings': { plain: 'series state bucket public_key alerted' },
   },
+  retention: [
+    { name: 'upgrade-copies', run: async ({ hosting, now }) => hosting?.deleteOldUpgradeCopies(now()) },
+  ],
 };
