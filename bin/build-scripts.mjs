@@ -1,9 +1,10 @@
-// Bundles tests, benchmarks and other TypeScript scripts, so that any supported Node runs them. Packages stay in node_modules.
+// Bundles benchmarks and other TypeScript scripts, so that any supported Node runs them. Packages stay in node_modules.
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { build } from 'esbuild';
 import { commonOptions, entryPoints, sourceLocations } from './bundle.mjs';
+import { tsconfigRaw } from './compile-source.mjs';
 
 const root = fileURLToPath(new URL('../', import.meta.url));
 const builds = join(root, '.cache/scripts');
@@ -23,23 +24,24 @@ export function buildFolder() {
 
 /**
  * Writes each script as `NAME.js` in `folder`, with its source map, beside the files that Totem starts as a thread or a process.
- * @type {(folder: string, scripts: Record<string, string>) => Promise<void>}
+ * Answers the sources read. `located` narrows the files searched for `import.meta`, which pays in a large build.
+ * @type {(folder: string, scripts: Record<string, string>, located?: string[]) => Promise<string[]>}
  */
-export async function buildScripts(folder, scripts) {
-  await build({
+export async function buildScripts(folder, scripts, located = ['.ts', '.tsx']) {
+  const { metafile } = await build({
     ...commonOptions(root, folder),
     entryPoints: [
       ...Object.entries(scripts).map(([out, path]) => ({ in: path, out })),
       ...entryPoints.slice(1),
     ],
     packages: 'external',
-    tsconfigRaw: {
-      compilerOptions: { jsx: 'react-jsx', jsxImportSource: 'preact', verbatimModuleSyntax: true },
-    },
+    tsconfigRaw,
+    metafile: true,
     sourcemap: true,
     sourcesContent: false,
-    plugins: [plainModules, sourceLocations(root, folder, scriptsWithLocation())],
+    plugins: [plainModules, sourceLocations(root, folder, located)],
   });
+  return Object.keys(metafile.inputs);
 }
 
 /**
@@ -48,7 +50,7 @@ export async function buildScripts(folder, scripts) {
  */
 export async function buildScript(path) {
   const folder = buildFolder();
-  await buildScripts(folder, { script: path });
+  await buildScripts(folder, { script: path }, scriptsWithLocation());
   return join(folder, 'script.js');
 }
 

@@ -3,6 +3,12 @@
 /** Starts the name of the test that stands for loading a file. It is counted only when it fails. */
 export const loadingMark = 'load file ';
 
+/** The name of the test that ends a run of `--watch`. */
+export const endMark = `${loadingMark}(none left)`;
+
+/** Why Node 20 skips the tests that `--name` leaves out. Later versions do not report them. */
+export const otherName = 'test name does not match pattern';
+
 /** `file` is the test file whose tests are being declared, from the root. */
 export const loading = { file: '' };
 

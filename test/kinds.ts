@@ -1,5 +1,6 @@
 // The kinds of tests, and which of their files the arguments of `npm test` select.
-import { join, relative, resolve, sep } from 'node:path';
+import { readFileSync } from 'node:fs';
+import { join, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { globSync } from 'tinyglobby';
 
@@ -139,14 +140,13 @@ function onceEach(files: Files): Files {
 }
 
 export function isQuick({ quick }: Kind, file: string): boolean {
-  return quick === true || (quick?.some((one) => `${file}${sep}`.startsWith(one + sep)) ?? false);
+  return quick === true || (quick?.some((one) => `${file}/`.startsWith(`${one}/`)) ?? false);
 }
 
 function selectNamed(args: readonly string[], cwd: string): Selection {
+  const prefixes = new Map(args.map((arg) => [arg, join(resolve(cwd, arg), sep)]));
   const matches = (arg: string, kind: Kind, file: string): boolean =>
-    kindNames.includes(arg)
-      ? arg === kind.name
-      : relative(resolve(cwd, arg), join(root, file)).split(sep)[0] !== '..';
+    kindNames.includes(arg) ? arg === kind.name : join(root, file, sep).startsWith(prefixes.get(arg) ?? '');
   const isNamed = (kind: Kind, file: string): boolean =>
     args.length === 0 || args.some((arg) => matches(arg, kind, file));
   const everyStory = filesOf(writeLeaks).some((file) => isNamed(writeLeaks, file));
@@ -176,9 +176,21 @@ export function withoutServer(files: Files): Files {
   return new Map([[stories, embedded], ...[...files].filter(([kind]) => kind !== stories)]);
 }
 
+/** The test files that contain this text, in any case, as absolute paths. */
+export function filesWithText(text: string): string[] {
+  return [...new Set(kinds.flatMap(filesOf))]
+    .map((file) => join(root, file))
+    .filter((path) => readFileSync(path, 'utf8').toLowerCase().includes(text.toLowerCase()));
+}
+
+const found = new Map<Kind['files'], string[]>();
+
+/** Paths from the root, with forward slashes on every system. Throws if there is none: the run would pass without them. */
 export function filesOf(kind: Kind): string[] {
-  return globSync([...kind.files], { cwd: root })
+  const all = found.get(kind.files) ?? globSync([...kind.files], { cwd: root }).sort();
+  found.set(kind.files, all);
+  if (all.length === 0) throw new Error(`No file of ${labelOf(kind)} matches ${kind.files.join(', ')}.`);
+  return all
     .filter((file) => kind.name !== 'rules' || !file.endsWith('.story.test.ts'))
-    .filter((file) => kind !== stories || !onOneDatabase.test(file))
-    .sort();
+    .filter((file) => kind !== stories || !onOneDatabase.test(file));
 }

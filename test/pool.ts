@@ -7,6 +7,8 @@ export interface Job {
   readonly seconds: number;
   /** Jobs of the same pool that must end before it starts. */
   readonly needs?: readonly Job[];
+  /** Its test files. */
+  readonly files?: { done: number; readonly total: number };
   run(): Promise<void>;
 }
 

@@ -1,5 +1,5 @@
 // Prints one line per file's worth of success (a dot each) and every failure whole.
-import { loadingMark } from './current-test.ts';
+import { endMark, loadingMark, otherName } from './current-test.ts';
 import { withSourceLines } from './source-lines.ts';
 
 interface TestEvent {
@@ -17,14 +17,21 @@ interface TestEvent {
 
 export default async function* quietReporter(source: AsyncIterable<TestEvent>): AsyncGenerator<string> {
   let file = '';
+  let counts = { passed: 0, failed: 0 };
   for await (const { type, data } of source) {
-    if (data?.details?.type === 'suite') continue;
+    if (data?.details?.type === 'suite' || data?.skip === otherName) continue;
+    if (type === 'test:pass' && data.name === endMark) {
+      yield `\n${counts.passed} passed, ${counts.failed} failed\n`;
+      counts = { passed: 0, failed: 0 };
+    }
     const isLoading = data?.name?.startsWith(loadingMark);
     if (type === 'test:start' && isLoading) file = data.name?.slice(loadingMark.length) ?? '';
     if (type === 'test:pass' && isLoading) continue;
+    if (type === 'test:pass' && data.skip === undefined) counts.passed += 1;
     if (type === 'test:pass')
       yield data.skip === undefined ? '.' : `\nskipped: ${data.name} (${String(data.skip)})\n`;
     else if (type === 'test:fail') {
+      counts.failed += 1;
       const cause = data.details?.error?.cause ?? data.details?.error;
       const text = cause instanceof Error ? (cause.stack ?? cause.message) : String(cause);
       yield `\n✖ ${data.name} — ${file}\n${withSourceLines(text)}\n`;

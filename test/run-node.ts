@@ -17,14 +17,14 @@ export async function runNode(
   const started = performance.now();
   const child = spawn(process.execPath, args, {
     cwd: root,
-    stdio: ['ignore', 'pipe', 'pipe'],
+    // A debugger's address must show at once.
+    stdio: args.includes('--inspect-brk') ? 'inherit' : ['ignore', 'pipe', 'pipe'],
     env: { ...process.env, ...env },
   });
   const output: Buffer[] = [];
-  for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk: Buffer) => output.push(chunk));
-  const progress = setInterval(() => print(`still running: ${title}\n`), 60_000);
+  for (const stream of [child.stdout, child.stderr])
+    stream?.on('data', (chunk: Buffer) => output.push(chunk));
   const code = await new Promise<number>((resolve) => child.on('close', (status) => resolve(status ?? 1)));
-  clearInterval(progress);
   const seconds = (performance.now() - started) / 1000;
   print(`── ${title} (${seconds.toFixed(1)} s) ──\n${Buffer.concat(output)}`);
   return { code, seconds };

@@ -2,40 +2,50 @@
 // The hook runs for every promise, stories make millions, and no option turns it off.
 // An uncaught error still fails the run but names no test, and `describe` does not group tests.
 import { type AsyncHook, createHook } from 'node:async_hooks';
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { url as debuggerUrl } from 'node:inspector';
+import { join } from 'node:path';
 import { afterEach, beforeEach, test } from 'node:test';
 import { setFlagsFromString } from 'node:v8';
+import { importSource, useWorkersIn } from '../bin/source-loader.mjs';
 import { loading, loadingMark, takeSetUpMs } from './current-test.ts';
 
-type TestFile = readonly [path: string, load: () => Promise<unknown>];
-
+const fewFiles = 3;
 const longestTestMs = 900_000;
 /** Tests may replace the global timers. */
 const timers = { setTimeout, clearTimeout };
 const seconds: Record<string, number> = {};
 let runningFile = '';
 
-/** The seconds of each file's tests, without set-up, go to `timesFile`. */
-export async function runFiles(files: readonly TestFile[], timesFile: string): Promise<void> {
+const [folder = ''] = process.argv.slice(2);
+useWorkersIn(folder);
+await runFiles(JSON.parse(readFileSync(join(folder, 'files.json'), 'utf8')), join(folder, 'times.json'));
+
+/** The seconds of each file's tests, without set-up, go to `timesFile` as the files end. */
+async function runFiles(files: readonly string[], timesFile: string): Promise<void> {
   // Stories last minutes, long enough to gain from optimising more of the embedded database than bin/engine.mjs does.
-  if (files.some(([path]) => /\.story\.|\bstories\b/.test(path)))
+  if (files.length > fewFiles && files.some((path) => /\.story\.|\bstories\b/.test(path)))
     setFlagsFromString('--wasm-tiering-budget=13000000');
   // V8's default: bin/engine.mjs saves memory with more collections.
   setFlagsFromString('--heap-growing-percent=0');
-  process.on('exit', () => writeFileSync(timesFile, JSON.stringify(seconds)));
-  withoutAsyncHook(timeTests);
+  const saveTimes = (): void => writeFileSync(timesFile, JSON.stringify(seconds));
+  process.on('exit', saveTimes);
+  // A test may stay at a breakpoint for any time.
+  if (!debuggerUrl()) withoutAsyncHook(timeTests);
 
   // No test starts before every file is loaded, or the `after` hooks would run as soon as the first files had ended.
   const allLoaded = Promise.withResolvers<void>();
-  for (const [path, load] of files) {
+  for (const path of files) {
     const errors: unknown[] = [];
     void test(loadingMark + path, async () => {
       await allLoaded.promise;
+      saveTimes();
       runningFile = path;
+      seconds[path] = 0;
       if (errors.length > 0) throw errors[0];
     });
     loading.file = path;
-    await load().catch((error: unknown) => errors.push(error));
+    await importSource(path).catch((error: unknown) => errors.push(error));
   }
   allLoaded.resolve();
 }

@@ -1,4 +1,5 @@
-// `run.ts [--all|--rest [--share]] [--shard i/n] [KIND|PATH...]`: runs the selected checks and tests, then prints the real counts.
+// `run.ts [--all|--rest [--share]] [--shard i/n] [--name TEXT] [--watch] [--debug] [KIND|PATH...]`:
+// runs the selected checks and tests, then prints the real counts.
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -7,6 +8,7 @@ import { readChanges } from './changes.ts';
 import { withoutPdftotext } from './harness/pdf-text.ts';
 import {
   filesOf,
+  filesWithText,
   isQuick,
   type Kind,
   kindNames,
@@ -18,14 +20,14 @@ import {
   withoutServer,
   writeLeaks,
 } from './kinds.ts';
+import { type Options, readOptions } from './options.ts';
 import type { Plan } from './plan.ts';
-import { inPool, type Job, longestFirst, processesAtOnce } from './pool.ts';
-import { postgresServer } from './postgres/server.ts';
-import { variablesFor } from './prepared.ts';
+import { type Job, longestFirst, processesAtOnce } from './pool.ts';
 import { installDebian } from './programs.ts';
+import { withProgress } from './progress.ts';
 import { gathered, inQueueOrder } from './queue.ts';
 import { runNode } from './run-node.ts';
-import { readShard, shardOf } from './shards.ts';
+import { shardOf } from './shards.ts';
 import {
   firstSenders,
   type LoggedStory,
@@ -35,9 +37,10 @@ import {
   sourcesVersion,
 } from './story-log.ts';
 import { leftOutList, type Run, summary } from './summary.ts';
-import { runTestFiles, testNodeOptions } from './test-process.ts';
+import { type ProcessOptions, runTestFiles } from './test-process.ts';
 import { recordedSeconds, split, type Timings, writeTimings } from './timings.ts';
 import { fewerCollections, keepFreedMemory } from './v8-flags.ts';
+import { watchTests } from './watch.ts';
 
 /**
  * Each counts as one test. Scripts are named from `node_modules`. Types go first, while the example is cached. One checker takes a quarter
@@ -60,13 +63,10 @@ const secondsWorthSplitting = 8;
 const secondsOfRepeats = 150;
 const minutesOfQueue = 60;
 
-const [args, shardText] = withoutShard(process.argv.slice(2));
-const shard =
-  shardText === null
-    ? null
-    : (readShard(shardText) ?? refuse('Give a shard as i/n, such as --shard 2/3.', 1));
+const { args, shard, watch, ...focus } = givenOptions();
+const processes = focus.debug ? 1 : processesAtOnce;
 // npm runs scripts from the root, and tells where it was called.
-const named = select(args, process.env['INIT_CWD'] ?? process.cwd());
+const named = select([...args, ...filesForName()], process.env['INIT_CWD'] ?? process.cwd());
 if (named.unmatched.length > 0)
   refuse(
     `No test matches ${named.unmatched.join(', ')}. Give a test file, a folder, or one of: ${kindNames.join(', ')}.`,
@@ -76,6 +76,13 @@ const selection = shard ? shardOf(named, shard) : named;
 const changes = args.includes('--share') ? readChanges(root, process.env['TOTEM_TEST_BASE']) : null;
 const deadline = Number(process.env['TOTEM_TEST_DEADLINE']) * 1000 || Date.now() + minutesOfQueue * 60_000;
 const kinds = [...selection.files.keys()];
+if (focus.name && kinds.includes(writeLeaks))
+  refuse('The write-leak tests need every story. With --name, give a file, a folder or nothing.', 1);
+if (watch) {
+  if (selection.checks || kinds.some((kind) => kind.server || kind.apart))
+    refuse('--watch runs rules, and stories on the embedded database. Give a file or a folder of those.', 1);
+  await watchTests([...selection.files.values()].flat(), focus);
+}
 const scratch = mkdtempSync(join(tmpdir(), 'totem-test-'));
 const runs: Run[] = [];
 const timings: Timings = {};
@@ -84,7 +91,9 @@ const timings: Timings = {};
 if (kinds.some((kind) => kind.browser)) process.stdout.write(`Chromium for the tests: ${findChromium()}\n`);
 if (withoutPdftotext && selection.checks && kinds.includes(stories)) installDebian(['poppler-utils']);
 const needsServer = kinds.some((kind) => kind.server);
-const server = needsServer ? await postgresServer({ tuned: true }) : null;
+const server = needsServer
+  ? await (await import('./postgres/server.ts')).postgresServer({ tuned: true })
+  : null;
 if (needsServer)
   process.stdout.write(`PostgreSQL server for the tests: ${server?.version.split(' on ')[0] ?? 'none'}\n`);
 const selected = server ? selection.files : withoutServer(selection.files);
@@ -98,13 +107,28 @@ try {
 }
 writeResults();
 const { text, succeeded } = summary(runs);
+if (focus.name && runs.every((run) => run.passed + run.skipped + run.failures.length === 0))
+  refuse(`No test of these files has "${focus.name}" in its name.`, 1);
 process.stdout.write(text);
 process.exitCode = succeeded ? 0 : 1;
 
-function withoutShard(all: readonly string[]): [others: string[], shard: string | null] {
-  const words = all.flatMap((arg) => (arg.startsWith('--shard=') ? arg.split('=') : arg));
-  const at = words.indexOf('--shard');
-  return at < 0 ? [words, null] : [words.toSpliced(at, 2), words[at + 1] ?? ''];
+function givenOptions(): Options {
+  try {
+    return readOptions(process.argv.slice(2));
+  } catch (error) {
+    return refuse((error as Error).message, 1);
+  }
+}
+
+/** `--name` without a path or a kind loads only the files where that text is written. */
+function filesForName(): string[] {
+  if (!focus.name || args.some((arg) => !arg.startsWith('--'))) return [];
+  const files = filesWithText(focus.name);
+  return files.length > 0 ? files : refuse(`No test file contains "${focus.name}".`, 1);
+}
+
+function runJobs(jobs: readonly Job[]): Promise<void> {
+  return withProgress(jobs, processes);
 }
 
 function refuse(reason: string, failures: number): never {
@@ -116,8 +140,9 @@ function refuse(reason: string, failures: number): never {
 /** The checks, the stories on the embedded database, and the kinds that never wait in the queue. Answers the stories' log, if whole. */
 async function runFirstTests(): Promise<readonly LoggedStory[] | null> {
   const storyFiles = repeatedLater.length > 0 ? [] : (selected.get(stories) ?? []);
-  const isQuickRun = args.length === 0;
+  const isQuickRun = args.length === 0 && !focus.name;
   const isLogged =
+    !focus.name &&
     !usesProbes(stories) &&
     filesOf(stories).every((file) => storyFiles.includes(file) || (isQuickRun && !isQuick(stories, file)));
   const done =
@@ -128,7 +153,7 @@ async function runFirstTests(): Promise<readonly LoggedStory[] | null> {
   const example = storyJobs.length > 1 && isLogged ? [exampleJob()] : [];
   const checkJobs = checks.map((check): Job => ({ seconds: check.seconds, run: () => runCheck(check) }));
   const others = [...selected].filter(([kind]) => kind.name !== 'stories' && !kind.queued);
-  await inPool(
+  await runJobs(
     longestFirst([
       ...example,
       ...storyJobs.map((job) => ({ ...job, needs: example })),
@@ -146,7 +171,7 @@ async function runLaterTests(log: readonly LoggedStory[] | null): Promise<void> 
   if (!changes) {
     const probing = jobsOf(serverStories, onServer, { probedBy: log ? firstSenders(log) : undefined });
     const others = queued.flatMap(([kind, files]) => jobsOf(kind, files));
-    return inPool(longestFirst([...probing, ...writeLeakJobs(probing), ...others]));
+    return runJobs(longestFirst([...probing, ...writeLeakJobs(probing), ...others]));
   }
   const probing = jobsOf(serverStories, onServer, planAfterFirstStories(readStoryLog() ?? []));
   const items = [...queued, [stories, repeatedLater] as const].flatMap(([kind, files]) =>
@@ -161,7 +186,7 @@ async function runLaterTests(log: readonly LoggedStory[] | null): Promise<void> 
     ({ kind, file }) => secondsOf(kind, [file]),
     secondsOfRepeats,
   );
-  await inPool([...probing, ...writeLeakJobs(probing), ...queue.flatMap(queuedJob)]);
+  await runJobs([...probing, ...writeLeakJobs(probing), ...queue.flatMap(queuedJob)]);
 }
 
 function writeLeakJobs(needs: readonly Job[]): Job[] {
@@ -219,7 +244,7 @@ function jobsOf(
   const canSplit = kind.split && (!usesProbes(kind) || plan.probedBy);
   const groups =
     canSplit && secondsOf(kind, files) >= secondsWorthSplitting
-      ? split(files, processesAtOnce, (file) => secondsOf(kind, [file]))
+      ? split(files, processes, (file) => secondsOf(kind, [file]))
       : [files];
   const titleOf = (index: number): string =>
     groups.length > 1 ? `${labelOf(kind)} ${index + 1} of ${groups.length}` : labelOf(kind);
@@ -233,12 +258,17 @@ function processJob(
   plan: Plan,
   env: Record<string, string> = {},
 ): Job {
+  const progress = { done: 0, total: files.length };
+  const onProgress = (done: number): void => {
+    progress.done = done;
+  };
   return {
+    files: progress,
     browser: kind.browser === true,
     seconds: secondsOf(kind, files),
     // The build or the example may fail: the other kinds still run, and the summary names the cause.
     run: () =>
-      runTests(kind, title, files, plan, env).catch((error: unknown) => {
+      runTests(kind, title, files, { plan, env, onProgress }).catch((error: unknown) => {
         const failure = {
           file: title,
           name: 'could not be prepared',
@@ -264,7 +294,10 @@ function exampleJob(): Job {
   return {
     seconds: Infinity,
     run: async () => {
-      await runNode('the example', [...testNodeOptions, 'bin/with-types.mjs', 'test/cache-example.ts'], {});
+      await runTestFiles('the example', ['test/cache-example.ts'], {
+        nodeOptions: fewerCollections,
+        env: keepFreedMemory,
+      });
     },
   };
 }
@@ -284,18 +317,20 @@ async function runTests(
   kind: Kind,
   title: string,
   files: readonly string[],
-  plan: Plan,
-  env: Record<string, string>,
+  { env, ...options }: ProcessOptions,
 ): Promise<void> {
   const isLong = kind.name === 'stories';
   const { seconds, times, result } = await runTestFiles(title, files, {
-    plan,
+    ...options,
+    ...focus,
     nodeOptions: isLong ? fewerCollections : [],
     env: {
       ...(isLong ? keepFreedMemory : {}),
       ...env,
       ...(needsServer && !server ? { TOTEM_TEST_NO_SERVER: '1' } : {}),
-      ...(await variablesFor(kind, server, scratch)),
+      ...(kind.server || kind.prepared
+        ? await (await import('./prepared.ts')).variablesFor(kind, server, scratch)
+        : {}),
       ...(usesProbes(kind) ? { TOTEM_TEST_PROBES: join(scratch, 'probes.jsonl') } : {}),
     },
   });

@@ -1,12 +1,14 @@
 // Tells which files changed. System events only trigger a comparison of the folders: editors save in many ways, and
 // Node 20's recursive watch on Linux loses a file that was replaced by a rename.
-import { readdirSync, statSync, watch } from 'node:fs';
+import { readdirSync, watch } from 'node:fs';
 import { join } from 'node:path';
+import { versionOf } from '../compile-source.mjs';
 
 /** Saves closer together than this count as one. */
 const quietMs = 100;
-/** Hidden files, editors' own files, tests, and the READMEs of the modules. */
-const ignored = /^[.#]|(~|\.(swp|tmp|test\.tsx?))$|^README\.md$/;
+/** Hidden files, editors' own files, and the READMEs of the modules. */
+const ignored = /^[.#]|(~|\.(swp|tmp))$|^README\.md$/;
+const testFile = /\.test\.tsx?$/;
 
 /**
  * @typedef {object} Watcher
@@ -15,8 +17,10 @@ const ignored = /^[.#]|(~|\.(swp|tmp|test\.tsx?))$|^README\.md$/;
  * @property {() => void} requireUpdate Makes `nextChanges` answer even if nothing changed after all.
  */
 
-/** @type {(root: string, folders: string[], onEvent: () => void) => Watcher} */
-export function watchFolders(root, folders, onEvent) {
+/** @type {(root: string, folders: string[], onEvent: () => void, options?: { withTests?: boolean }) => Watcher} */
+export function watchFolders(root, folders, onEvent, { withTests = false } = {}) {
+  /** @type {(name: string) => boolean} */
+  const isWatched = (name) => !ignored.test(name) && (withTests || !testFile.test(name));
   /** @type {import('node:fs').FSWatcher[]} */
   let watchers = [];
   /** @type {number | null} */
@@ -26,7 +30,7 @@ export function watchFolders(root, folders, onEvent) {
 
   /** @type {(event: string, name: string | null) => void} */
   const notice = (_event, name) => {
-    if (ignored.test(name ?? '')) return;
+    if (!isWatched(name ?? '')) return;
     lastEventAt = performance.now();
     onEvent();
     wake();
@@ -64,22 +68,13 @@ export function watchFolders(root, folders, onEvent) {
         const before = known;
         known = scan();
         const paths = new Set([...before.keys(), ...known.keys()]);
-        const changed = [...paths].filter((path) => before.get(path) !== known.get(path));
+        const changed = [...paths].filter((path) => isWatched(path) && before.get(path) !== known.get(path));
         if (changed.length === 0 && !isRequired) continue;
         isRequired = false;
         return changed;
       }
     },
   };
-}
-
-/**
- * Changes whenever the file is written or replaced; empty for a missing file.
- * @type {(path: string) => string}
- */
-function versionOf(path) {
-  const stats = statSync(path, { throwIfNoEntry: false });
-  return stats ? `${stats.ino} ${stats.size} ${stats.mtimeMs}` : '';
 }
 
 /** @type {(root: string, folder: string, versions: Map<string, string>, onFolder: (path: string) => void) => void} */

@@ -6,9 +6,9 @@ import { nobody } from '#kit/context/viewer.ts';
 import { wallClock } from '#kit/dates/clock.ts';
 import { openDatabase } from '#kit/db/database.ts';
 import { createDiskStore } from '#kit/files/disk-store.ts';
-import { gatherAssets } from '#kit/http/assets.ts';
 import { createLive } from '#kit/live/live.ts';
 import { loadPeopleExample } from '#people/example/example.ts';
+import { assets } from '../harness/assets.ts';
 import { filesFolder } from '../harness/files-folder.ts';
 import { openForServing } from '../harness/test-database.ts';
 
@@ -31,7 +31,7 @@ export async function startPeople(more?: (url: string) => Promise<Partial<AppPar
     files: createDiskStore(filesFolder()),
     live: createLive(),
     log: (line) => process.stderr.write(`${JSON.stringify(line)}\n`),
-    assets: gatherAssets(new URL('../../src/app/client.ts', import.meta.url)),
+    assets,
     demo: true,
     example: true,
     publicUrl: url,

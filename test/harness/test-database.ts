@@ -11,6 +11,7 @@ import { openServer } from '#kit/db/server-source.ts';
 import { asSetUp } from '../current-test.ts';
 import { analyzeFilled, freshDatabase, postgresServer } from '../postgres/server.ts';
 import { keptIn } from './example-cache.ts';
+import { filesFolder } from './files-folder.ts';
 import { atFixedDate, fixedDate } from './fixed-date.ts';
 
 const cache = fileURLToPath(new URL('../../node_modules/.cache/totem/', import.meta.url));
@@ -22,6 +23,13 @@ type Load = (source: ConnectionSource) => Promise<void>;
 
 const opened = new Map<string, Promise<ConnectionSource>>();
 const sources: ConnectionSource[] = [];
+let uploads: string | undefined;
+
+/** The files that go with this process's databases. */
+export function uploadsFolder(): string {
+  uploads ??= filesFolder();
+  return uploads;
+}
 
 /**
  * One migrated database of this name for the whole process, filled once by `load`: on a server under TOTEM_TEST_SERVER, else embedded.
@@ -53,13 +61,17 @@ export async function writeLoadedArchive(file: string, load: Load): Promise<void
   try {
     await useGenericPlans(source);
     await fill(source, load);
-    const connection = await source.acquire();
-    // Otherwise each start replays the whole loading.
-    await connection.exec('checkpoint').finally(() => source.release(connection));
-    writeFileSync(file, await source.dump());
+    writeFileSync(file, await archiveOf(source));
   } finally {
     await source.close();
   }
+}
+
+async function archiveOf(source: PgliteSource): Promise<Uint8Array> {
+  const connection = await source.acquire();
+  // Otherwise each start replays all that was written.
+  await connection.exec('checkpoint').finally(() => source.release(connection));
+  return source.dump();
 }
 
 async function useGenericPlans(source: ConnectionSource): Promise<void> {
@@ -155,7 +167,7 @@ export async function cachedArchive(
   try {
     await fill?.(source);
     const unfinished = `${file}.${process.pid}`;
-    writeFileSync(unfinished, await source.dump());
+    writeFileSync(unfinished, await archiveOf(source));
     renameSync(unfinished, file);
   } finally {
     await source.close();

@@ -6,22 +6,25 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { ConnectionSource } from '#kit/db/connection.ts';
 import { openDatabase } from '#kit/db/database.ts';
 import { createDiskStore } from '#kit/files/disk-store.ts';
-import { gatherAssets } from '#kit/http/assets.ts';
 import { createLive } from '#kit/live/live.ts';
 import { loadPeopleExample } from '#people/example/example.ts';
 import { declareStory, type Story, storyId, testAmongStories } from '../plan.ts';
 import { MissingProgram } from '../programs.ts';
 import { probe } from '../write-leaks/probe.ts';
+import { assets } from './assets.ts';
 import { cachedExample, copyFiles } from './example-cache.ts';
-import { filesFolder } from './files-folder.ts';
 import { memoryKeyFile } from './key-file.ts';
 import { sharedData } from './shared-data.ts';
 import { StoryRecorder } from './story-recorder.ts';
-import { closeTestDatabases, inSandbox, testDatabase, writeLoadedArchive } from './test-database.ts';
+import {
+  closeTestDatabases,
+  inSandbox,
+  testDatabase,
+  uploadsFolder,
+  writeLoadedArchive,
+} from './test-database.ts';
 import { Visitor } from './visitor.ts';
 
-const assets = gatherAssets(new URL('../../src/app/client.ts', import.meta.url));
-const folder = filesFolder();
 const landed = new Set<string>();
 const probesFile = process.env['TOTEM_TEST_PROBES'];
 const logFile = process.env['TOTEM_TEST_STORY_LOG'];
@@ -41,7 +44,7 @@ export interface World {
   enter(mandate: string): Promise<Visitor>;
 }
 
-after(closeTestDatabases);
+if (!process.env['TOTEM_TEST_WATCH']) after(closeTestDatabases);
 
 type Work = (world: World) => Promise<void>;
 
@@ -97,7 +100,11 @@ async function play(t: TestContext, story: Story, content: keyof typeof loaders,
   }
 }
 
-async function load(source: ConnectionSource, content: keyof typeof loaders, files = folder): Promise<void> {
+async function load(
+  source: ConnectionSource,
+  content: keyof typeof loaders,
+  files = uploadsFolder(),
+): Promise<void> {
   const { ctx } = worldOn(source, { example: content === 'example', sandbox: false });
   const author = { kind: 'system', id: 'example', mandateId: null } as const;
   await loaders[content]({ ...ctx, files: createDiskStore(files), author });
@@ -108,7 +115,7 @@ export async function exampleArchive(): Promise<string> {
   const cached = await cachedExample(({ archive, files }) =>
     writeLoadedArchive(archive, (source) => load(source, 'example', files)),
   );
-  copyFiles(cached, folder);
+  copyFiles(cached, uploadsFolder());
   return cached.archive;
 }
 
@@ -130,7 +137,7 @@ export function worldOn(
   const parts: AppParts = {
     database,
     now: () => clock.now,
-    files: createDiskStore(folder),
+    files: createDiskStore(uploadsFolder()),
     keyFile: memoryKeyFile(),
     live: createLive(),
     log: (line) => process.stderr.write(`${JSON.stringify(line)}\n`),

@@ -6,13 +6,11 @@ import { openDatabase } from '#kit/db/database.ts';
 import { migrate } from '#kit/db/migrate.ts';
 import { openServer } from '#kit/db/server-source.ts';
 import { createDiskStore } from '#kit/files/disk-store.ts';
-import { gatherAssets } from '#kit/http/assets.ts';
 import { createLive } from '#kit/live/live.ts';
+import { assets } from '../harness/assets.ts';
 import { filesFolder } from '../harness/files-folder.ts';
 import { Visitor } from '../harness/visitor.ts';
 import { freshDatabase, postgresServer } from '../postgres/server.ts';
-
-const assets = gatherAssets(new URL('../../src/app/client.ts', import.meta.url));
 
 /** The whole program on a real server, with many connections and nothing rolled back: locks are really contended. */
 export interface ServerWorld {
