@@ -118,7 +118,7 @@ onEmpty(
         places: '5',
       }),
     );
-    assert.match((await visitor.get('/champions')).text, /Effectif 2025 1 363/);
+    assert.match((await visitor.get('/champions')).text, /Effectif 2025–2026 1 370/);
 
     const office = await programme.person('Bruno (fictif)', ['programme_office', 'office']);
     await sqlOn(

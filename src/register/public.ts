@@ -12,6 +12,7 @@ export { actorNames, actorSirens, holderOf, survivorOf } from './actors/lookup.q
 export { slugInLink } from './actors/name-index.rules.ts';
 export { readPlace } from './actors/read-place.rules.ts';
 export { type SirenHolder, sharedSirenHolders } from './actors/shared-sirens.queries.ts';
+export { unknownSizeKind } from './actors/unknown-size.rules.ts';
 export {
   comparedSince,
   datedHeadcount,
@@ -135,6 +136,7 @@ export {
   lacksAmount,
 } from './figure-data/fact.rules.ts';
 export { factText } from './figure-data/fact-text.rules.ts';
+export { type FactsWithWords, raisedToDate } from './figure-data/figures.rules.ts';
 export { headcountIn } from './figure-data/headcount-choice.rules.ts';
 export { latestHeadcount } from './figure-data/latest-headcount.rules.ts';
 export {
@@ -145,7 +147,14 @@ export {
   sharedFacts,
 } from './figure-data/shared-fact.rules.ts';
 export type { Stage } from './figure-data/stage.rules.ts';
-export { currentFact, isStale, latestFact, openOffices, totalOf } from './figure-data/summary.rules.ts';
+export {
+  currentFact,
+  isStale,
+  latestFact,
+  openOffices,
+  totalOf,
+  totalRaised,
+} from './figure-data/summary.rules.ts';
 export { actorFigures, portraitFigures } from './figures/figures.queries.ts';
 export { coversEnough, isHeadline } from './figures/headline.rules.ts';
 export { totalledIndicators } from './figures/indicators.queries.ts';

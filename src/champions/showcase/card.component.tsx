@@ -178,7 +178,8 @@ function CardFigure({ lang, headline }: { lang: Lang; headline: Headline }): VNo
 
 function CardSources({ lang, champion }: { lang: Lang; champion: Champion }): VNode | null {
   const facts = [...headlineTypes.flatMap((type) => champion.headlines[type].basis), ...champion.offices];
-  if (facts.length === 0) return null;
+  const { stated } = champion.headlines.round;
+  if (facts.length === 0 && !stated) return null;
   return (
     <details>
       <summary>
@@ -186,6 +187,15 @@ function CardSources({ lang, champion }: { lang: Lang; champion: Champion }): VN
         <span class="visually-hidden">, {champion.name}</span>
       </summary>
       <ul class="champion-sources">
+        {stated && (
+          <li>
+            {showcaseWords.raisedToDate[lang]} —{' '}
+            <SourceLink source={stated.source} title={stated.source.title}>
+              {stated.source.publisher}
+            </SourceLink>
+            , {showcaseWords.readOn[lang](formatPartialDate(stated.readOn, lang))}
+          </li>
+        )}
         {facts.map((fact) => (
           <li key={fact.id}>
             {factTypes[fact.type][lang]}, {formatPartialDate(fact.date, lang)},{' '}

@@ -13,7 +13,8 @@ import {
 } from '#register/public.ts';
 import { cohortCompanies, cohortDependencies, membersOf } from '../cohorts/queries.ts';
 import type { Cohort } from '../core/cohort.rules.ts';
-import { type Champion, type CohortTotal, championOf, cohortTotal, sourcesOf } from './rules.ts';
+import { type Champion, championOf, sourcesOf } from './rules.ts';
+import { type CohortTotal, cohortTotal } from './totals.rules.ts';
 
 type Reader = Pick<Ctx, 'db' | 'territory'>;
 
@@ -78,7 +79,12 @@ export const readShowcase: (ctx: Reader, cohort: Cohort, day: string) => Promise
     const totals = { round: total('round'), turnover: total('turnover'), headcount: total('headcount') };
     const hidden = new Set(unnamed.flatMap(({ facts }) => [...facts.turnover, ...facts.headcount]));
     const facts = [
-      ...champions.flatMap((one) => [...one.headlines.round.facts, ...one.offices]),
+      ...champions.flatMap((one) => one.headlines.round.stated ?? []),
+      ...champions.flatMap((one) => [
+        ...one.headlines.round.facts,
+        ...one.headlines.headcount.facts,
+        ...one.offices,
+      ]),
       ...[...totals.turnover.years, ...totals.headcount.years].flatMap((one) =>
         one.facts.filter((fact) => !hidden.has(fact)),
       ),

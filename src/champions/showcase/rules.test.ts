@@ -2,8 +2,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { noFacts } from '#register/figure-data/count-once.rules.ts';
 import { shortAmount } from '#register/figure-data/short-amount.rules.ts';
-import { type Actor, type CompanyFact, headlineText, yearText } from '#register/public.ts';
-import { type Champion, championOf, cohortTotal, filtered, readFilters } from './rules.ts';
+import { type Actor, type CompanyFact, headlineText, raisedToDate, yearText } from '#register/public.ts';
+import { type Champion, championOf, filtered, readFilters } from './rules.ts';
+import { cohortTotal } from './totals.rules.ts';
 
 const today = '2026-06-01';
 const millions = (count: number): bigint => BigInt(count) * 100_000_000n;
@@ -23,6 +24,7 @@ function company(name: string, turnover: Amounts, round: Amounts = {}): Champion
     name,
     otherNames: [],
     commune: null,
+    activeUntil: null,
     kind: 'startup',
     domains: [],
     subdomains: [],
@@ -98,4 +100,13 @@ test('unknown sorts after zero and after a fall; search ignores accents', () => 
     cohort.map((one) => one.fictitious),
     [false, true, false],
   );
+});
+
+test('a stated total to date is on the card and in the cohort’s funds, and in no year', () => {
+  const { actor, facts } = company('A', {}, { 2024: 2 });
+  const stated = { period: '2025', readOn: today, content: { is: 'money', cents: millions(31) } };
+  const champion = championOf(actor, { ...facts, [raisedToDate]: stated }, undefined, today);
+  assert.equal(headlineText(champion.headlines.round, 'en').value, '€31M');
+  const { total, years } = cohortTotal([champion], 'round', today);
+  assert.deepEqual([total, years.at(-1).total], [millions(31), millions(2)]);
 });

@@ -1,25 +1,19 @@
-import { type Cents, sumCents } from '#kit/base/money.ts';
 import {
   type Actor,
   type CompanyFact,
   domains,
   type FactSource,
   type FactsByType,
-  growthOf,
   type Headline,
   type HeadlineType,
   headlineOf,
   isClosedOn,
   kinds,
-  lacksAmount,
   type Matches,
   type Need,
   openOffices,
-  quantityOf,
   type SearchedItem,
   type StoredLogo,
-  type YearTotal,
-  yearTotals,
 } from '#register/public.ts';
 import type { CohortMember } from '../core/cohort.rules.ts';
 import { searchChampions } from './search.rules.ts';
@@ -176,59 +170,7 @@ function isInactive({ closed, archived = false }: Champion): boolean {
   return closed || archived;
 }
 
-export interface CohortTotal {
-  readonly total: Cents | null;
-  /** How many companies it covers. */
-  readonly companies: number;
-  /** Null for rounds, which are summed over all years. */
-  readonly year: number | null;
-  /** Since the year before, over the companies known in both years. */
-  readonly growth: number | null;
-  /** Some amounts are not known in euros. */
-  readonly isMinimum: boolean;
-  readonly years: readonly YearTotal[];
-}
-
-const earlierYearsMax = 2;
-
-/** A yearly total is that of the latest complete year known for at least half as many companies as the best-known year. */
-export function cohortTotal(champions: readonly Champion[], type: HeadlineType, day: string): CohortTotal {
-  const years = yearTotals(
-    champions.map((one) => one.facts),
-    type,
-    day,
-    champions.map((one) => one.actor.activeUntil),
-  );
-  if (type === 'round') {
-    const known = champions.flatMap((one) => one.headlines.round.quantity ?? []);
-    const isMinimum = champions.some((one) => one.headlines.round.facts.some(lacksAmount));
-    return {
-      total: known.length === 0 ? null : sumCents(known),
-      companies: known.length,
-      year: null,
-      growth: null,
-      isMinimum,
-      years,
-    };
-  }
-  const best = Math.max(1, ...years.map((one) => one.companies));
-  const widelyKnown = years.filter((one) => one.companies * 2 >= best);
-  const isRecent = (one: YearTotal): boolean => one.year >= (widelyKnown.at(-1)?.year ?? 0) - earlierYearsMax;
-  const chosen =
-    widelyKnown.findLast((one) => one.expected === undefined && isRecent(one)) ?? widelyKnown.at(-1);
-  if (!chosen) return { total: null, companies: 0, year: null, growth: null, isMinimum: false, years };
-  const pairs = champions.flatMap(({ facts }) => {
-    const [before, after] = [chosen.year - 1, chosen.year].flatMap((year) =>
-      facts[type].filter((one) => Number(one.date) === year).flatMap((one) => quantityOf(one) ?? []),
-    );
-    return before === undefined || after === undefined ? [] : { before, after };
-  });
-  const growth = growthOf(sumCents(pairs.map((one) => one.before)), sumCents(pairs.map((one) => one.after)));
-  const isMinimum = chosen.facts.some((one) => quantityOf(one) === null);
-  return { total: chosen.total, companies: chosen.companies, year: chosen.year, growth, isMinimum, years };
-}
-
-export function sourcesOf(facts: readonly CompanyFact[]): FactSource[] {
+export function sourcesOf(facts: readonly Pick<CompanyFact, 'source'>[]): FactSource[] {
   return [...new Map(facts.map((one) => [one.source.slug, one.source])).values()];
 }
 

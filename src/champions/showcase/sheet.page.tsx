@@ -180,7 +180,10 @@ function blocksOf({ champion: { actor, facts, headlines, offices }, day, lang }:
     ...headlines[type].basis,
     ...yearTotals([facts], type, day).flatMap((one) => one.facts),
   ]);
-  const sources = sourcesOf([...shown, ...offices]).filter((one) => one.slug !== actor.source.slug);
+  const stated = headlines.round.stated ? [headlines.round.stated] : [];
+  const sources = sourcesOf([...shown, ...stated, ...offices]).filter(
+    (one) => one.slug !== actor.source.slug,
+  );
   const citations = [actor.source, ...sources].map((one) => {
     const name = sourceName(one);
     const publisher = name === one.title ? `, ${shortened(one.publisher, 60)}` : '';

@@ -29,13 +29,14 @@ export function CohortTotals({ lang, cohort, showcase: { totals } }: Props): VNo
         <a href="#entreprises">{cohort.callPath ? w.winners : w.examined(cohort.examined)}</a>
       </li>
       {headlineTypes.map((type) => {
-        const { total, companies, year, growth, isMinimum } = totals[type];
+        const { total, companies, year, firstYear, growth, isMinimum } = totals[type];
         if (total === null || !isHeadline(type, { known: companies, companies: cohort.selected }))
           return null;
         return (
           <li key={type}>
             <span>
-              {type === 'round' ? w.raisedToDate : headlineWords[type][lang]} {year}
+              {type === 'round' ? w.raisedToDate : headlineWords[type][lang]}{' '}
+              {firstYear ? `${firstYear}–${year}` : year}
             </span>{' '}
             <strong>
               {isMinimum && '≥\u00a0'}

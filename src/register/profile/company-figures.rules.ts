@@ -4,9 +4,10 @@ import { formatNumber } from '#kit/base/numbers.ts';
 import { earliestDay } from '#kit/dates/partial-date.ts';
 import { type CompanyFact, type FactsByType, isYearTotal, lacksAmount } from '../figure-data/fact.rules.ts';
 import { factText, undisclosed } from '../figure-data/fact-text.rules.ts';
+import { type FactsWithWords, type Figure, raisedToDate } from '../figure-data/figures.rules.ts';
 import { latestHeadcount } from '../figure-data/latest-headcount.rules.ts';
 import { shortAmount } from '../figure-data/short-amount.rules.ts';
-import { isStale, latestFact, totalOf } from '../figure-data/summary.rules.ts';
+import { isStale, latestFact, totalOf, totalRaised } from '../figure-data/summary.rules.ts';
 import { incompleteYears, type YearlyValues } from '../figures/coverage.rules.ts';
 
 /** What a profile, the showcase and its PDF say first of a company. */
@@ -26,6 +27,7 @@ export const headlineWords = {
     fr: (count: number) => (count === 1 ? '1 levée publiée' : `${count} levées publiées`),
     en: (count: number) => (count === 1 ? '1 published round' : `${count} published rounds`),
   },
+  statedTotal: { fr: 'total déclaré', en: 'stated total' },
   yearTotals: {
     fr: (count: number) => (count === 1 ? '1 total annuel' : `${count} totaux annuels`),
     en: (count: number) => (count === 1 ? '1 yearly total' : `${count} yearly totals`),
@@ -62,13 +64,18 @@ export interface Headline {
   /** Since the year before. */
   readonly growth: number | null;
   readonly stale: boolean;
+  /** A total raised to date, where it gives more than the rounds. */
+  readonly stated?: Figure;
 }
 
 /** The sum of a company's rounds, or its latest yearly figure, on this day. Give it public facts only. */
-export function headlineOf(all: FactsByType, type: HeadlineType, day: string): Headline {
+export function headlineOf(all: FactsWithWords, type: HeadlineType, day: string): Headline {
   if (type === 'round') {
     const facts = all.round.filter((one) => earliestDay(one.date) <= day);
-    return { type, facts, basis: facts, quantity: totalOf(facts).euroCents, growth: null, stale: false };
+    const ofRounds = totalOf(facts).euroCents;
+    const quantity = all[raisedToDate] ? totalRaised(all, day).euroCents : ofRounds;
+    const stated = quantity !== ofRounds && all[raisedToDate];
+    return { type, facts, basis: facts, quantity, growth: null, stale: false, ...(stated && { stated }) };
   }
   const latest = type === 'headcount' ? latestHeadcount(all, day) : latestFact(all, type, day);
   if (latest === null) return { type, facts: [], basis: [], quantity: null, growth: null, stale: false };
@@ -88,11 +95,21 @@ export interface HeadlineText {
   readonly note: string;
 }
 
-export function headlineText({ type, facts, quantity, growth, stale }: Headline, lang: Lang): HeadlineText {
+export function headlineText(
+  { type, facts, quantity, growth, stale, stated }: Headline,
+  lang: Lang,
+): HeadlineText {
   const w = inLang(headlineWords, lang);
   const last = facts.at(-1);
+  const atLeast = facts.some(lacksAmount) ? '≥\u00a0' : '';
+  if (stated && quantity !== null)
+    return {
+      label: w[type],
+      value: atLeast + shortAmount(quantity, lang),
+      growth: null,
+      note: w.statedTotal,
+    };
   if (!last) return { label: w[type], value: null, growth: null, note: '' };
-  const isMinimum = facts.some(lacksAmount);
   const totals = facts.filter(isYearTotal).length;
   const unsummed =
     facts.length === 1 || facts.every((one) => one.cents === null) ? factText(last, lang) : null;
@@ -104,10 +121,7 @@ export function headlineText({ type, facts, quantity, growth, stale }: Headline,
   ];
   return {
     label: w[type],
-    value:
-      quantity === null || last.bracket
-        ? unsummed
-        : `${isMinimum ? '≥\u00a0' : ''}${quantityText(type, quantity, lang)}`,
+    value: quantity === null || last.bracket ? unsummed : atLeast + quantityText(type, quantity, lang),
     growth: growth === null ? null : growthText(growth, lang),
     note: notes.filter(Boolean).join(', '),
   };

@@ -60,7 +60,7 @@ export function keyFigures(
           value,
           detail: growth,
           note,
-          source: last?.bracket ? '/chiffres' : `/faits#fait-${last?.id}`,
+          source: last?.bracket || one.stated ? '/chiffres' : `/faits#fait-${last?.id}`,
           trend: last?.bracket ? [] : trendOf(facts, one.type, day),
         };
   });
@@ -70,7 +70,7 @@ export function keyFigures(
   );
   const own = indicators.flatMap(({ indicator, years }) => {
     const shown = years[0]?.figures[0];
-    if (!shown || used.has(shown.id)) return [];
+    if (!shown || used.has(shown.id) || headlines.some((one) => one.stated?.id === shown.id)) return [];
     const { content } = shown;
     const told = {
       label: indicator.name[lang],
