@@ -163,7 +163,7 @@ onPeople(
     assert.match(shown.text, /Version des règles ?2.*Places : 2\./);
     assert.match(
       (await follow(visitor, shown, 'Recalculer')).text,
-      /identique à la liste publiée.*correspondent à l’empreinte publiée.*Version des formules ?4/,
+      /identique à la liste publiée.*correspondent à l’empreinte publiée.*Version des formules ?5/,
     );
     const [published] = JSON.parse((await visitor.get('/champions/cohortes.json')).body).cohorts;
     assert.deepEqual([published.selected, published.undecided, published.examined], [2, 1, 5]);

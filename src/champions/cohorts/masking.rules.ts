@@ -16,10 +16,19 @@ function maskedMeasure(
   { confidential, publicFacts }: Confidentiality,
 ): Measure {
   const usedNoFact = frozen.value === null && frozen.sources === undefined;
-  if (frozen.confidential || usedNoFact || !confidential.some((one) => readsFact(fact, reference, one)))
+  const read = fact === 'headcount' ? { ...reference, year: frozen.year ?? reference.year } : reference;
+  if (frozen.confidential || usedNoFact || !confidential.some((one) => readsFact(fact, read, one)))
     return frozen;
   const today = measurerOf(fact, reference)({ facts: publicFacts, activeFrom: null, activeUntil: null });
-  return today.value === frozen.value && today.gap === frozen.gap ? today : { ...frozen, confidential: true };
+  const isSame =
+    today.value === frozen.value &&
+    today.gap === frozen.gap &&
+    today.year === frozen.year &&
+    (!frozen.range || today.range?.low === frozen.range.low);
+  if (!isSame) return { ...frozen, confidential: true };
+  // The frozen range, or its absence, decided the result.
+  const { range: _range, ...cited } = today;
+  return frozen.range ? { ...cited, range: frozen.range } : cited;
 }
 
 /** Values are kept, so the decisions stay the same; `traceOf` removes those marked confidential. */

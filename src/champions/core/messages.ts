@@ -27,6 +27,10 @@ export const refusals = {
     fr: 'Pour ce champ, choisissez « égal à ».',
     en: 'For this field, choose “equal to”.',
   },
+  EQUALS_ONLY_LIST: {
+    fr: 'Pour une liste de valeurs, choisissez « égal à ».',
+    en: 'For a list of values, choose “equal to”.',
+  },
   UNKNOWN_FACT: {
     fr: 'La donnée « {text} » n’existe pas. Choisissez dans la liste.',
     en: 'There is no data field named “{text}”. Choose one from the list.',

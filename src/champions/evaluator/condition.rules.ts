@@ -24,6 +24,8 @@ export type Condition =
 export interface Range {
   readonly low: string;
   readonly high: string | null;
+  /** Its lower end can take a place. Absent in snapshots of formulas before version 5, which keep their result. */
+  readonly isRanked?: true;
 }
 
 /** Holds, by fact, the range of a value that is not known exactly. A symbol, since a fact may have any name. */
@@ -39,6 +41,13 @@ export type Truth = boolean | null;
 
 export function factOf(facts: Facts, name: string): string | null {
   return Object.hasOwn(facts, name) ? (facts[name] ?? null) : null;
+}
+
+/** What a company is ranked by: its exact value, or else the least that it can be. */
+export function rankedValue(facts: Facts, name: string): string | null {
+  const known = knownOf(facts, name);
+  if (known === null || typeof known === 'string') return known;
+  return known.isRanked ? known.low : null;
 }
 
 function knownOf(facts: Facts, name: string): string | Range | null {

@@ -1,5 +1,5 @@
 // Shares out the places of one ranked track.
-import { type Facts, factOf } from './condition.rules.ts';
+import { type Facts, factOf, rankedValue } from './condition.rules.ts';
 import { compareDecimals } from './decimal.rules.ts';
 
 export interface SortKey {
@@ -24,12 +24,16 @@ export interface Placing {
 }
 
 /** Best first; the companies of one tier cannot be told apart. A key that one of them lacks separates none of them. */
-function tiersOf(companies: readonly Competitor[], keys: readonly SortKey[]): (readonly Competitor[])[] {
+function tiersOf(
+  companies: readonly Competitor[],
+  keys: readonly SortKey[],
+  read: typeof factOf,
+): (readonly Competitor[])[] {
   const [key, ...next] = keys;
   if (!key || companies.length < 2) return companies.length > 0 ? [companies] : [];
   const valued: { company: Competitor; text: string; near: number }[] = [];
   for (const company of companies) {
-    const text = factOf(company.facts, key.fact);
+    const text = read(company.facts, key.fact);
     if (text === null) return [companies];
     valued.push({ company, text, near: Number(text) });
   }
@@ -42,7 +46,7 @@ function tiersOf(companies: readonly Competitor[], keys: readonly SortKey[]): (r
     else tiers.push([company]);
     previous = text;
   }
-  return next.length === 0 ? tiers : tiers.flatMap((tier) => tiersOf(tier, next));
+  return next.length === 0 ? tiers : tiers.flatMap((tier) => tiersOf(tier, next, factOf));
 }
 
 /** The highest take the places. A tier that lies across the last place is tied, and its places stay empty. */
@@ -52,7 +56,7 @@ export function rank(
   places: number,
 ): Placing[][] {
   let ahead = 0;
-  return tiersOf(companies, keys).map((tier) => {
+  return tiersOf(companies, keys, rankedValue).map((tier) => {
     const first = ahead + 1;
     ahead += tier.length;
     const outcome = ahead <= places ? 'admitted' : first <= places ? 'tied' : 'outranked';

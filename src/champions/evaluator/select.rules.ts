@@ -4,6 +4,7 @@ import {
   type Condition,
   evaluate,
   factOf,
+  rankedValue,
   type Truth,
   unmetComparisons,
 } from './condition.rules.ts';
@@ -93,7 +94,11 @@ function runTrack(track: Track, entries: readonly Entry[]): void {
     const { facts } = entry.company;
     const required = evaluate(track.requires, facts);
     if (required === false) note(entry, { track, outcome: 'unmet' });
-    else if (required === null || entry.eligible === null || (ranking && factOf(facts, ranking.by) === null))
+    else if (
+      required === null ||
+      entry.eligible === null ||
+      (ranking && rankedValue(facts, ranking.by) === null)
+    )
       note(entry, { track, outcome: 'unknown' });
     else if (!ranking) note(entry, { track, outcome: 'admitted' });
     else if (ranking.places === null) note(entry, { track, outcome: 'places_unknown' });
@@ -103,16 +108,26 @@ function runTrack(track: Track, entries: readonly Entry[]): void {
   const { by, places, tieBreak, minimumPerGroup: minimum } = ranking;
   const tiers = rank([...competing.keys()], [{ fact: by, order: 'highest' }, ...tieBreak], places);
   const last = tiers.findLast(([one]) => one?.outcome !== 'outranked')?.[0];
-  const cutoff = (last && factOf(last.company.facts, by)) ?? undefined;
+  const cutoff = (last && rankedValue(last.company.facts, by)) ?? undefined;
   if (minimum > 0) {
     const earlier = entries.filter((one) => one.verdict === 'in').map((one) => one.company);
     applyMinimum(tiers, { minimum, places, earlier });
   }
   for (const tier of tiers)
-    for (const { company, outcome, rank, counterpart } of tier) {
+    for (const placing of tier) {
+      const { company, rank, counterpart } = placing;
       const entry = competing.get(company);
+      const outcome = mayTakePlace(placing, ranking, cutoff) ? 'unknown' : placing.outcome;
       if (entry) note(entry, { track, outcome, rank, cutoff, counterpart });
     }
+}
+
+/** Whether a company whose lower bound takes no place could take one with its exact value. */
+function mayTakePlace({ company: { facts }, outcome }: Placing, ranking: Ranking, cutoff?: string): boolean {
+  if (verdicts[outcome] !== 'out' || cutoff === undefined || factOf(facts, ranking.by) !== null) return false;
+  return (
+    ranking.minimumPerGroup > 0 || evaluate({ fact: ranking.by, op: '<', value: cutoff }, facts) !== true
+  );
 }
 
 function note(entry: Entry, standing: Standing): void {

@@ -2,7 +2,7 @@
 import type { Said } from '#kit/base/i18n.ts';
 
 /** Raise it when a formula changes: a cohort's snapshot records the version that computed its facts. */
-export const formulaVersion = 4;
+export const formulaVersion = 5;
 
 export type Unit = 'EUR' | 'USD' | 'percent' | 'count' | 'year' | 'yes_no';
 
@@ -28,6 +28,14 @@ const latest: Said = {
 };
 
 const table = {
+  counts_here: {
+    name: { fr: 'Compte dans le territoire', en: 'Counts in the territory' },
+    unit: 'yes_no',
+    definition: {
+      fr: 'Entreprise comptée dans les chiffres du territoire, d’après sa commune ou le choix de l’équipe. Les écoles, les laboratoires et les sites locaux d’entreprises extérieures sont exclus.',
+      en: 'A company that is counted in the territory’s figures, by its town or by the team’s choice. Schools, laboratories and local sites of companies based elsewhere are excluded.',
+    },
+  },
   turnover: { name: { fr: 'Chiffre d’affaires', en: 'Turnover' }, unit: 'EUR' },
   previous_turnover: {
     name: { fr: 'Chiffre d’affaires de l’exercice précédent', en: 'Previous year’s turnover' },
@@ -65,8 +73,8 @@ const table = {
     unit: 'EUR',
     period: 'optional',
     definition: {
-      fr: 'Somme des levées de fonds enregistrées jusqu’à la date de référence, hors subventions. Non connue si aucune levée n’est enregistrée sur la période.',
-      en: 'Total of the funding rounds recorded up to the reference date, excluding grants. Not known if no round is recorded in the period.',
+      fr: 'Somme des levées de fonds enregistrées jusqu’à la date de référence, hors subventions. Non connue si aucune levée n’est enregistrée sur la période. Si un montant manque, les autres donnent un minimum. Sans période, un total déclaré compte s’il est plus élevé.',
+      en: 'Total of the funding rounds recorded up to the reference date, excluding grants. Not known if no round is recorded in the period. If an amount is missing, the others give a minimum. Without a period, a stated total counts if it is higher.',
     },
   },
   resources: {
@@ -77,8 +85,8 @@ const table = {
     unit: 'EUR',
     period: 'window',
     definition: {
-      fr: 'Le chiffre d’affaires de chaque exercice doit être connu. Seules les levées et les dettes enregistrées sont ajoutées à ce chiffre d’affaires.',
-      en: 'The turnover must be known for every financial year. Only recorded funding rounds and debts are added to it.',
+      fr: 'Le total n’est exact que si le chiffre d’affaires de chaque exercice est connu. Seules les levées et les dettes enregistrées sont ajoutées à ce chiffre d’affaires.',
+      en: 'The total is exact only if the turnover is known for every financial year. Only recorded funding rounds and debts are added to it.',
     },
   },
   valuation: {

@@ -5,12 +5,19 @@ import { earliestDay } from '#kit/dates/partial-date.ts';
 import {
   type CompanyFact,
   currentFact,
+  type FactsWithWords,
   type FactType,
+  headcountIn,
+  isBasedHere,
   isYearly,
   type Company as Listed,
   lacksAmount,
   latestFact,
   openOffices,
+  raisedToDate,
+  type Standing,
+  totalOf,
+  totalRaised,
   type YearBracket,
 } from '#register/public.ts';
 import { type Facts, type Range, ranges } from '../evaluator/condition.rules.ts';
@@ -33,9 +40,9 @@ export type Gap =
 export interface Measure {
   readonly value: string | null;
   readonly gap?: Gap;
-  /** What is known of a value that was given as a bracket. */
+  /** What is known of a value that is not exact: a bracket, or a sum that lacks a part. */
   readonly range?: Range;
-  /** The year that the gap is about. */
+  /** The year that the gap is about, or that of a headcount which is not of the financial year. */
   readonly year?: number;
   /** Computed from at least one confidential figure. */
   readonly confidential?: true;
@@ -72,7 +79,7 @@ interface Window {
   readonly to: string;
 }
 
-/** The function that measures one fact. Assessed facts are left unknown, for the caller to fill in. */
+/** The function that measures one fact. Assessed facts and `counts_here` are left unknown, for the caller to fill in. */
 export function measurerOf(fact: FactName, { asOf, year }: Reference): Measurer {
   const { key, period } = splitFact(fact);
   const years = yearsOf(period, year);
@@ -80,22 +87,23 @@ export function measurerOf(fact: FactName, { asOf, year }: Reference): Measurer 
   switch (key) {
     case 'turnover':
     case 'net_turnover':
-      return (company) => fromAccounts(company, key, [year], total);
+      return (company) => fromAccounts(company, key, [year], amount);
     case 'previous_turnover':
-      return (company) => fromAccounts(company, 'turnover', [year - 1], total);
+      return (company) => fromAccounts(company, 'turnover', [year - 1], amount);
     case 'total_turnover':
-      return (company) => fromAccounts(company, 'turnover', years, total);
+      return (company) => sumOf([turnoverIn(company, years)]);
     case 'growth':
     case 'net_growth':
       return (company) => growth(company, key === 'growth' ? 'turnover' : 'net_turnover', years, meanRate);
     case 'lowest_growth':
       return (company) => growth(company, 'turnover', years, lowestRate);
     case 'headcount':
-      return (company) => headcount(company, year);
+      return (company) => headcount(company, { asOf, year });
     case 'raised':
-      return ({ facts }) => raised(facts.round, window);
+      return ({ facts }) => (period === null ? raisedInAll(facts, window) : raised(facts.round, window));
     case 'resources':
-      return (company) => resources(company, years, window);
+      return (company) =>
+        sumOf([turnoverIn(company, years), dealsIn([...company.facts.round, ...company.facts.debt], window)]);
     case 'valuation':
     case 'valuation_usd':
       return (company) => fromState(company, 'valuation', asOf, key === 'valuation' ? inEuros : inDollars);
@@ -108,13 +116,15 @@ export function measurerOf(fact: FactName, { asOf, year }: Reference): Measurer 
     case 'acquired':
       return (company) => acquired(company, asOf);
     case 'ipo_amount':
-      return (company) => fromDeals(exitsOf(company, 'ipo'), window);
+      return (company) => sumOf([dealsIn(exitsOf(company, 'ipo'), window)]);
     case 'offices_abroad':
       return (company) => offices(company, asOf);
     case 'company_age':
       return (company) => companyAge(company, asOf);
     case 'founded':
       return ({ activeFrom }) => (activeFrom ? { value: activeFrom.slice(0, 4) } : unknown('not_recorded'));
+    case 'counts_here':
+      return () => unknown('not_recorded');
     default:
       return () => unknown('not_assessed');
   }
@@ -173,7 +183,7 @@ function unknown(gap: Gap): Measure {
   return { value: null, gap };
 }
 
-function citing(used: readonly CompanyFact[], measure: Measure): Measure {
+function citing(used: readonly Pick<CompanyFact, 'source' | 'confidential'>[], measure: Measure): Measure {
   if (used.length === 0) return measure;
   const sources = [...new Set(used.map((one) => one.source.title))];
   return used.some((one) => one.confidential)
@@ -181,13 +191,12 @@ function citing(used: readonly CompanyFact[], measure: Measure): Measure {
     : { ...measure, sources };
 }
 
-function total(amounts: readonly bigint[]): Measure {
-  return {
-    value: decimalOf(
-      amounts.reduce((sum, one) => sum + one, 0n),
-      2,
-    ),
-  };
+function amount([cents = 0n]: readonly bigint[]): Measure {
+  return { value: decimalOf(cents, 2) };
+}
+
+function rangeOf(low: number | string, high: number | string | null): Range {
+  return { low: String(low), high: high === null ? null : String(high), isRanked: true };
 }
 
 function fromAccounts(
@@ -234,19 +243,52 @@ function lowestRate(rates: readonly Rate[]): string {
   return rates.map((rate) => quotient(...rate)).reduce((a, b) => (compareDecimals(a, b) <= 0 ? a : b));
 }
 
-function headcount({ facts, brackets }: Company, year: number): Measure {
-  const fact = facts.headcount.find((one) => Number(one.date) === year);
-  if (fact) return citing([fact], { value: String(fact.number) });
-  const bracket = brackets?.find((one) => one.year === year);
-  if (!bracket) return { value: null, gap: 'missing_year', year };
-  const { low, high, source, confidential } = bracket;
-  const range = { low: String(low), high: Number.isFinite(high) ? String(high) : null };
-  return { value: null, gap: 'bracket', range, sources: [source], ...(confidential && { confidential }) };
+/** The headcount that stands for the financial year. A company that has none takes that of the reference date. */
+function headcount({ facts, brackets = [] }: Company, { asOf, year }: Reference): Measure {
+  const exact = facts.headcount.map(({ date, number, source, confidential }) => {
+    const value = Number(number);
+    return { year: Number(date), value, high: value, source: source.title, confidential };
+  });
+  const all = [
+    ...exact,
+    ...brackets.map((one) => ({ ...one, value: one.low, high: one.high < Infinity ? one.high : null })),
+  ].sort((a, b) => a.year - b.year);
+  const chosen = headcountIn(all, year) ?? headcountIn(all, Number(asOf.slice(0, 4)));
+  if (!chosen) return { value: null, gap: 'missing_year', year };
+  const { value, high, source, confidential } = chosen;
+  return {
+    ...(value === high ? { value: String(value) } : { ...unknown('bracket'), range: rangeOf(value, high) }),
+    ...(chosen.year !== year && { year: chosen.year }),
+    sources: [source],
+    ...(confidential && { confidential }),
+  };
+}
+
+export function countsHere(standing: Standing): Measure {
+  if (standing === 'unknown_town') return unknown('not_recorded');
+  return { value: isBasedHere(standing) ? '1' : '0' };
 }
 
 /** Rounds outside the period do not say that there was none in it. */
 function raised(rounds: readonly CompanyFact[], window: Window): Measure {
-  return rounds.some((one) => mayFallIn(one, window)) ? fromDeals(rounds, window) : unknown('not_recorded');
+  return rounds.some((one) => mayFallIn(one, window))
+    ? sumOf([dealsIn(rounds, window)])
+    : unknown('not_recorded');
+}
+
+/** The rounds, unless a stated total to date gives more. */
+function raisedInAll(facts: FactsWithWords, window: Window): Measure {
+  const [ofRounds, stated] = [raised(facts.round, window), facts[raisedToDate]];
+  if (!stated) return ofRounds;
+  const round = facts.round.filter((one) => latestDayOf(one) <= window.to);
+  const { euroCents, isComplete } = totalRaised({ ...facts, round }, window.to);
+  if (euroCents === null || euroCents === totalOf(round).euroCents) return ofRounds;
+  const cited = facts.round.filter((one) => mayFallIn(one, window));
+  const atLeast = { ...ofRounds, range: rangeOf(decimalOf(euroCents, 2), null) };
+  return citing(
+    [stated, ...cited],
+    isComplete && cited.length === round.length ? amount([euroCents]) : atLeast,
+  );
 }
 
 /** Formulas before version 4 stored zero for a period without a recorded round. A snapshot keeps that zero, and pages show it as unknown. */
@@ -259,21 +301,43 @@ function mayFallIn(deal: CompanyFact, { from, to }: Window): boolean {
   return earliestDay(deal.date) <= to && latestDayOf(deal) >= from;
 }
 
-/** The sum of the deals of a period, added to `base` cents. */
-function fromDeals(
-  deals: readonly CompanyFact[],
-  { from, to }: Window,
-  base: readonly bigint[] = [],
-): Measure {
-  const used = deals.filter((one) => mayFallIn(one, { from, to }));
-  for (const one of used) {
-    if (earliestDay(one.date) < from || latestDayOf(one) > to) return citing(used, unknown('imprecise_date'));
-    if (lacksAmount(one))
-      return citing(used, unknown(one.cents === null ? 'undisclosed' : 'foreign_currency'));
-  }
-  // An empty period is known to be empty only through the deals outside it.
-  const cited = used.length > 0 || deals.some((one) => !one.confidential) ? used : deals;
-  return citing(cited, total([...base, ...used.map((one) => one.euroCents ?? 0n)]));
+/** The facts of one kind that enter a sum. */
+interface Terms {
+  readonly counted: readonly CompanyFact[];
+  readonly cited: readonly CompanyFact[];
+  /** Why the sum may be higher. */
+  readonly missing: Measure | null;
+}
+
+function dealsIn(deals: readonly CompanyFact[], window: Window): Terms {
+  const used = deals.filter((one) => mayFallIn(one, window));
+  const gapOf = (deal: CompanyFact): Gap | null => {
+    if (earliestDay(deal.date) < window.from || latestDayOf(deal) > window.to) return 'imprecise_date';
+    if (!lacksAmount(deal)) return null;
+    return deal.cents === null ? 'undisclosed' : 'foreign_currency';
+  };
+  const gap = used.map(gapOf).find((one) => one !== null);
+  return {
+    counted: used.filter((one) => gapOf(one) === null),
+    // An empty period is known to be empty only through the deals outside it.
+    cited: used.length > 0 || deals.some((one) => !one.confidential) ? used : deals,
+    missing: gap ? unknown(gap) : null,
+  };
+}
+
+function turnoverIn(company: Company, years: readonly number[]): Terms {
+  const used = years.flatMap((year) => company.facts.turnover.find((one) => Number(one.date) === year) ?? []);
+  const checked = fromAccounts(company, 'turnover', years, amount);
+  return { counted: used, cited: used, missing: checked.value === null ? checked : null };
+}
+
+/** Where a term is missing, the others give a lower bound. */
+function sumOf(terms: readonly Terms[]): Measure {
+  const cents = totalOf(terms.flatMap((one) => one.counted)).euroCents ?? 0n;
+  const cited = terms.flatMap((one) => one.cited);
+  const missing = terms.find((one) => one.missing)?.missing;
+  if (!missing) return citing(cited, amount([cents]));
+  return citing(cited, cents > 0n ? { ...missing, range: rangeOf(decimalOf(cents, 2), null) } : missing);
 }
 
 /** A deal of a year or a month that was recorded during that period had taken place by the day on which it was recorded. */
@@ -290,16 +354,6 @@ function endOf(date: string): string {
   const end = monthEnds.get(date) ?? lastDay(date);
   monthEnds.set(date, end);
   return end;
-}
-
-function resources(company: Company, years: readonly number[], window: Window): Measure {
-  const { round, debt } = company.facts;
-  let deals: Measure = unknown('not_recorded');
-  const sum = fromAccounts(company, 'turnover', years, (cents) => {
-    deals = fromDeals([...round, ...debt], window, cents);
-    return deals;
-  });
-  return deals.sources ? { ...sum, sources: [...new Set([...(sum.sources ?? []), ...deals.sources])] } : sum;
 }
 
 function fromState(
@@ -354,10 +408,7 @@ function companyAge({ activeFrom }: Company, asOf: string): Measure {
   const since = (day: string): number =>
     Number(asOf.slice(0, 4)) - Number(day.slice(0, 4)) - Number(asOf.slice(5) < day.slice(5));
   const most = since(earliestDay(activeFrom));
-  return most === Math.max(since(endOf(activeFrom)), 0) ? { value: String(most) } : unknown('imprecise_date');
-}
-
-/** False for a company known to have closed before that day, or to have been founded after it. */
-export function isActiveOn({ activeFrom, activeUntil }: Company, day: string): boolean {
-  return (!activeFrom || earliestDay(activeFrom) <= day) && (!activeUntil || endOf(activeUntil) >= day);
+  const least = Math.max(since(endOf(activeFrom)), 0);
+  if (most === least) return { value: String(most) };
+  return { ...unknown('imprecise_date'), ...(least < most && { range: rangeOf(least, most) }) };
 }

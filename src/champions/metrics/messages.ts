@@ -1,7 +1,7 @@
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { words } from '../core/messages.ts';
 import type { Operator } from '../evaluator/condition.rules.ts';
-import { type FactName, isYear, metrics, splitFact, type Unit } from './catalogue.rules.ts';
+import { type FactName, isYear, metricOf, metrics, splitFact, type Unit } from './catalogue.rules.ts';
 import type { Gap, Measure } from './measure.rules.ts';
 
 export const operatorNames: Readonly<Record<Operator, Said>> = {
@@ -36,12 +36,18 @@ const gaps: Readonly<Record<Gap, Said>> = {
 
 const openBracket: Said = { fr: '{low} ou plus', en: '{low} or more' };
 
-export function gapText({ gap, year, range }: Measure, lang: Lang): string {
-  if (range) {
-    const text = range.high === null ? openBracket : gaps.bracket;
-    return text[lang].replace('{low}', range.low).replace('{high}', range.high ?? '');
-  }
-  return gap ? gaps[gap][lang].replace('{year}', String(year)) : words.unknown[lang];
+/** What is known of a fact: its value, its range, or why it is unknown. */
+export function knownText(fact: FactName, { value, gap, year, range }: Measure, lang: Lang): string {
+  const text = (number: string): string => valueText(number, metricOf(fact).unit, lang);
+  const ofYear = fact === 'headcount' && year ? ` (${year})` : '';
+  if (value !== null) return text(value) + ofYear;
+  const reason = gap ? gaps[gap][lang].replace('{year}', String(year)) : words.unknown[lang];
+  if (!range) return reason;
+  const { low, high } = range;
+  const ends = (high === null ? openBracket : gaps.bracket)[lang]
+    .replace('{low}', text(low))
+    .replace('{high}', text(high ?? low));
+  return gap === 'bracket' ? ends + ofYear : `${ends}, ${reason}`;
 }
 
 /** « Fonds levés sur 3 ans ». */

@@ -4,18 +4,25 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { Submitted } from '#kit/fields/submitted.ts';
 import { type Saved, saveChange } from '../core/actions.ts';
 import type { Owner } from '../core/cohort.rules.ts';
-import type { Edition, Heading, RuleContent, RuleSet, TrackContent } from './rule-set.rules.ts';
+import {
+  countsHereCriterion,
+  type Edition,
+  type NewRuleSet,
+  type RuleContent,
+  type RuleSet,
+  type TrackContent,
+} from './rule-set.rules.ts';
 
 /** An empty rule set, or a copy of an edition. */
 export function createRuleSet(
   ctx: Ctx,
   { owner, edition, id = newId(ctx.now()) }: { owner: Owner; edition: Edition | null; id?: string },
-  { values, key }: Submitted<Heading>,
+  { values: { isLocalOnly, ...heading }, key }: Submitted<NewRuleSet>,
 ): Saved<RuleSet> {
   const content: RuleContent = {
-    ...values,
+    ...heading,
     edition: edition?.id ?? null,
-    eligibility: edition?.eligibility ?? [],
+    eligibility: [...(edition?.eligibility ?? []), ...(isLocalOnly ? [countsHereCriterion] : [])],
     tracks: edition?.tracks ?? [],
   };
   return saveVersion(ctx, { id, owner, version: 1, content }, key);

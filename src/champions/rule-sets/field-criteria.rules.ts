@@ -1,9 +1,18 @@
 // Criteria on an actor's field, such as its town or one of the territory's own columns. The evaluator sees each as a yes/no fact.
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
-import { type Field, meets, type StoredActor } from '#register/public.ts';
+import { valueList } from '#kit/fields/field.ts';
+import {
+  type CellValue,
+  companyKinds,
+  type Field,
+  meets,
+  type StoredActor,
+  unknownSizeKind,
+} from '#register/public.ts';
 import type { Measure } from '../metrics/measure.rules.ts';
 import type { Criteria, Criterion, FieldTest } from './rule-set.rules.ts';
+import { isTownAmong, testedValuesText } from './tested-values.rules.ts';
 
 export function fieldCriterion(test: FieldTest): Criterion {
   const number = Number.parseInt(sha256(JSON.stringify(test)).slice(0, 12), 16);
@@ -15,8 +24,27 @@ export function testedField(fields: readonly Field[], { key, type }: FieldTest):
   return fields.find((field) => field.key === key && field.type === type);
 }
 
+function acceptsUnknownSize(wanted: readonly string[]): boolean | null {
+  const sizes = companyKinds.filter((kind) => wanted.includes(kind));
+  if (sizes.length === companyKinds.length || wanted.includes(unknownSizeKind.code)) return true;
+  return sizes.length > 0 ? null : false;
+}
+
+function passes(field: Field, held: CellValue, test: FieldTest): boolean | null {
+  if (held === null) return null;
+  const wanted = valueList(test.value);
+  if (field.key === 'commune') return isTownAmong(String(held), wanted);
+  if (field.key === 'kind' && held === unknownSizeKind.code) return acceptsUnknownSize(wanted);
+  // A text may itself contain a semicolon.
+  return meets(
+    field,
+    held,
+    field.type === 'text' ? { ...test, value: [...wanted, wanted.join(' ; ')] } : test,
+  );
+}
+
 export function measureField(field: Field | undefined, actor: StoredActor, test: FieldTest): Measure {
-  const holds = field ? (meets(field, field.read(actor), test) ?? (test.blankFails ? false : null)) : null;
+  const holds = field ? (passes(field, field.read(actor), test) ?? (test.blankFails ? false : null)) : null;
   return holds === null ? { value: null, gap: 'not_recorded' } : { value: holds ? '1' : '0' };
 }
 
@@ -29,9 +57,9 @@ export function withFieldLabels<Rules extends Criteria>(rules: Rules, fields: re
     const field = test && testedField(fields, test);
     if (!test || !field) return criterion;
     // A choice that was removed since is left out.
-    const value = field.read({ values: { [field.key]: test.value } });
+    const value = valueList(test.value).flatMap((one) => field.read({ values: { [field.key]: one } }) ?? []);
     const text = (lang: Lang): string =>
-      `${field.label[lang]}${lang === 'fr' ? '\u00a0' : ''}: ${signs[test.op]}${field.show(value, lang) || '—'}`;
+      `${field.label[lang]}${lang === 'fr' ? '\u00a0' : ''}: ${signs[test.op]}${testedValuesText(field, value, lang) || '—'}`;
     const label: Said = { fr: text('fr'), en: text('en') };
     return { ...criterion, label };
   };

@@ -4,6 +4,7 @@ import { ok } from '#kit/base/result.ts';
 import { ask } from '#kit/fields/ask.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
 import type { Field } from '#register/public.ts';
+import type { Owner } from '../core/cohort.rules.ts';
 import { type FactName, type MetricKey, metricKeys, metrics } from '../metrics/catalogue.rules.ts';
 import { operatorNames } from '../metrics/messages.ts';
 import { type CriterionAnswers, criterionAnswers, criterionOf, factAnswers, factOf } from './form.rules.ts';
@@ -12,6 +13,7 @@ import {
   alternatives,
   type Criterion,
   type Heading,
+  type NewRuleSet,
   placesMax,
   type TrackContent,
   type TrackRules,
@@ -31,6 +33,14 @@ export const headingFields: FormField<Heading> = ask
     year: ask.year(w.year, { hint: w.yearHint, min: 1990 }),
   })
   .check(({ asOf, year }) => year > Number(asOf.slice(0, 4)) && { field: 'year', code: 'YEAR_AFTER_DATE' });
+
+export function creationFields(owner: Owner): FormField<NewRuleSet> {
+  if (owner.kind !== 'territory') return headingFields;
+  return ask.group({ heading: headingFields, localOnly: ask.tick(w.localOnly) }).map<NewRuleSet>(
+    ({ heading, localOnly }) => ({ ...heading, isLocalOnly: localOnly }),
+    ({ isLocalOnly = false, ...heading }) => ({ heading, localOnly: isLocalOnly }),
+  );
+}
 
 function periodField(label: Said, hint?: Said): FormField<string> {
   return ask.text(label, { hint, width: 'short' }).or('');
@@ -59,7 +69,7 @@ function criterionField(fields: readonly Field[]): FormField<Criterion> {
       fact: ask.text(w.fact).askedAs(ask.choice(w.fact, { ...metricNames, ...Object.fromEntries(tested) })),
       period: periodField(w.period, w.periodHint),
       op: ask.choice(w.operator, operatorNames),
-      value: ask.text(w.threshold, { hint: w.thresholdHint, max: 500 }).ifBlank(''),
+      value: ask.text(w.threshold, { hint: w.thresholdHint, max: 5000 }).ifBlank(''),
       ...ask.section(w.more, details, folded),
     })
     .resolve(

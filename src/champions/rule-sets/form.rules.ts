@@ -15,6 +15,7 @@ import {
 } from '../metrics/catalogue.rules.ts';
 import { fieldCriterion, testedField } from './field-criteria.rules.ts';
 import type { Criterion } from './rule-set.rules.ts';
+import { parseTestedValues, testedValuesText } from './tested-values.rules.ts';
 import { parseThreshold, thresholdText } from './threshold.rules.ts';
 
 export interface FactAnswers {
@@ -92,13 +93,14 @@ function metricCriterionOf(answers: CriterionAnswers, lang: Lang): Result<Criter
 
 function fieldCriterionOf(answers: CriterionAnswers, field: Field, lang: Lang): Result<Criterion, Objection> {
   const { op, period, blankFails } = answers;
-  const parsed = field.parse(answers.value, lang);
+  const parsed = parseTestedValues(field, answers.value, lang);
   const value = parsed.ok ? parsed.value : null;
   const faults: Objection[] = [];
   if (op !== '=' && !isOrdered(field)) faults.push({ field: 'op', code: 'EQUALS_ONLY_FIELD' });
+  else if (op !== '=' && Array.isArray(value)) faults.push({ field: 'op', code: 'EQUALS_ONLY_LIST' });
   if (period !== '') faults.push({ field: 'period', code: 'PERIOD_UNUSED' });
   if (!parsed.ok && answers.value !== '')
-    faults.push({ field: 'value', code: 'FIELD_VALUE', text: parsed.refusals[0]?.message[lang] });
+    faults.push({ field: 'value', code: 'FIELD_VALUE', text: parsed.refusals[0] });
   else if (value === null) faults.push({ field: 'value', code: 'REQUIRED' });
   if (faults.length > 0) return refuse(...faults);
   return ok(fieldCriterion({ key: field.key, type: field.type, op, value, blankFails }));
@@ -122,6 +124,7 @@ export function criterionAnswers(
   lang: Lang,
 ): CriterionAnswers {
   const [first, second] = thresholds ?? [];
+  const field = test && testedField(fields, test);
   const typed = (one?: Reading): string => (one ? thresholdText(one.value, metricOf(fact).unit, lang) : '');
   return {
     ...factAnswers(fact),
@@ -137,7 +140,7 @@ export function criterionAnswers(
       fact: `field:${test.key}`,
       period: '',
       op: test.op,
-      value: testedField(fields, test)?.show(test.value, lang) ?? '',
+      value: field ? testedValuesText(field, test.value, lang) : '',
     }),
   };
 }

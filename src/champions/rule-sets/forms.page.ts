@@ -11,7 +11,7 @@ import { ownerOf, toolCrumb } from '../core/layout.page.tsx';
 import { refusals } from '../core/messages.ts';
 import { ruleSetPath } from '../core/paths.rules.ts';
 import { createRuleSet, reviseRuleSet, saveTrack } from './actions.ts';
-import { criteriaField, headingFields, trackFields } from './fields.component.ts';
+import { creationFields, criteriaField, headingFields, trackFields } from './fields.component.ts';
 import { ruleWords } from './messages.ts';
 import { findEdition, findRuleSet, testableFields } from './queries.ts';
 import { type RuleSet, tracksMax } from './rule-set.rules.ts';
@@ -50,16 +50,18 @@ export const creationForm: ActScreens = fieldScreens({
     const id = visit.params['edition'];
     return { owner: ownerOf(visit), edition: id === undefined ? null : found(await findEdition(id)) };
   },
-  fields: headingFields,
+  fields: (_, { owner }) => creationFields(owner),
   page: ({ lang, ctx }, { owner, edition }) => {
     const w = inLang(ruleWords, lang);
-    const year = edition?.year ?? Number(civilDay(ctx.now()).slice(0, 4)) - 1;
+    const today = civilDay(ctx.now());
+    const year = edition?.year ?? Number(today.slice(0, 4)) - 1;
+    const asOf = edition ? (edition.asOf ?? `${year}-12-31`) : today;
     return {
       kicker: edition?.title[lang] ?? owner.name,
       title: edition ? w.start : w.create,
       lead: edition ? w.newVersion : w.createLead,
       crumbs: [toolCrumb(owner, lang)],
-      values: { asOf: edition?.asOf ?? `${year}-12-31`, year },
+      values: { asOf, year, isLocalOnly: true },
       button: w.save,
     };
   },

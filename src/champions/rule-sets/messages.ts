@@ -16,8 +16,12 @@ export const ruleWords = {
     en: 'Funds raised, valuation and company age are calculated as of this date.',
   },
   yearHint: {
-    fr: 'L’année du chiffre d’affaires et de l’effectif, par exemple 2024.',
-    en: 'The year of the turnover and headcount, for example 2024.',
+    fr: 'L’année du chiffre d’affaires et de l’effectif, par exemple 2024. Sans effectif cette année-là, le dernier connu est utilisé.',
+    en: 'The year of the turnover and headcount, for example 2024. If that year has no headcount, the latest known is used.',
+  },
+  localOnly: {
+    fr: 'Seulement les entreprises qui comptent dans le territoire',
+    en: 'Only companies that count in the territory',
   },
   editHeading: { fr: 'Modifier le titre et les dates', en: 'Edit the title and dates' },
   newVersion: {
@@ -52,8 +56,8 @@ export const ruleWords = {
   operator: { fr: 'Comparaison', en: 'Comparison' },
   threshold: { fr: 'Seuil', en: 'Threshold' },
   thresholdHint: {
-    fr: 'Par exemple 5 M€, 25 %, 50, oui ou Sète.',
-    en: 'For example €5 M, 25%, 50, yes or Sète.',
+    fr: 'Par exemple 5 M€, 25 %, 50, oui, une métropole, ou une liste : Sète ; Mèze.',
+    en: 'For example €5 M, 25%, 50, yes, a group of towns, or a list: Sète; Mèze.',
   },
   profileField: { fr: (name: string) => `Annuaire : ${name}`, en: (name: string) => `Directory: ${name}` },
   blankFails: {

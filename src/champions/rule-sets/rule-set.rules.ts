@@ -35,6 +35,12 @@ export interface Criterion {
   readonly label?: Said;
 }
 
+export const countsHereCriterion: Criterion = {
+  fact: 'counts_here',
+  op: '=',
+  thresholds: [{ value: '1', source: '' }],
+};
+
 export interface TrackRules {
   readonly id: string;
   readonly title: Said;
@@ -62,6 +68,11 @@ export interface RuleContent extends Criteria, Reference {
 }
 
 export type Heading = Pick<RuleContent, 'title' | 'asOf' | 'year'>;
+
+export interface NewRuleSet extends Heading {
+  /** Adds `countsHereCriterion` to its eligibility. */
+  readonly isLocalOnly?: boolean;
+}
 
 export interface RuleSet {
   readonly id: string;

@@ -2,7 +2,7 @@ import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
 import { handTrack } from '../core/cohort.rules.ts';
 import type { Reason, Standing, Verdict } from '../evaluator/select.rules.ts';
 import { type FactName, metricOf } from '../metrics/catalogue.rules.ts';
-import { factText, gapText, valueText } from '../metrics/messages.ts';
+import { factText, knownText, valueText } from '../metrics/messages.ts';
 import { criterionText, ruleWords } from '../rule-sets/messages.ts';
 import type { Check, Shown, Trace, TrackTrace } from './trace.rules.ts';
 
@@ -150,9 +150,7 @@ export const outcomeNames: Readonly<Record<Standing['outcome'], Said>> = {
 
 export function measureText({ fact, measure }: Shown, lang: Lang): string {
   if (measure.confidential) return selectionWords.confidential[lang];
-  return measure.value === null
-    ? gapText(measure, lang)
-    : valueText(measure.value, metricOf(fact).unit, lang);
+  return knownText(fact, measure, lang);
 }
 
 /** Null where a distance means nothing. */

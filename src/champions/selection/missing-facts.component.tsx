@@ -34,6 +34,7 @@ export function missingFactLabel(
 function columnOf({ metric, column }: MissingFact, year: number, thisYear: number): string | null {
   if (metric === 'headcount') return year >= thisYear - 2 && year <= thisYear ? `headcount_${year}` : null;
   if (metric === 'turnover') return year >= thisYear - 3 && year <= thisYear ? `turnover_${year}` : null;
+  if (metric === 'counts_here') return 'commune';
   if (column === 'member') return null;
   return metric === 'founded' ? 'active_from' : column;
 }
@@ -86,7 +87,7 @@ function surveyRemedies(fact: MissingFact, surveys: Surveys, lang: Lang): Remedy
 function remediesFor(fact: MissingFact, surveys: Surveys, lang: Lang): Remedy[] {
   const w = inLang(missingWords, lang);
   const column = columnOf(fact, surveys.year, Number(surveys.today.slice(0, 4)));
-  const isFigure = fact.column === null && fact.metric !== 'founded';
+  const isFigure = fact.column === null && !['founded', 'counts_here'].includes(fact.metric);
   const remedies: (Remedy | false)[] = [
     column !== null && [w.table, `${tablePath}?colonne=name&colonne=${column}&${column}-vide=oui`],
     ...surveyRemedies(fact, surveys, lang),

@@ -9,15 +9,17 @@ import {
   actorFields,
   type Company,
   columnValues,
+  isActiveOn,
   membershipFields,
   placeOf,
   selectableCompanies,
   sharedSirenHolders,
+  standingsBySlug,
 } from '#register/public.ts';
 import type { Owner } from '../core/cohort.rules.ts';
 import type { Decision } from '../evaluator/select.rules.ts';
 import { type FactName, metricOf } from '../metrics/catalogue.rules.ts';
-import { isActiveOn, type Measure, measurerOf } from '../metrics/measure.rules.ts';
+import { countsHere, type Measure, measurerOf } from '../metrics/measure.rules.ts';
 import { companiesOfSites } from '../other-sites/queries.ts';
 import { type NetworkCompany, withNetworkCompanies } from '../other-sites/rules.ts';
 import { measureField, testedField, withFieldLabels } from '../rule-sets/field-criteria.rules.ts';
@@ -59,7 +61,11 @@ async function computeRun(
   const listed = inOrder(owner, await companiesOf(ctx, owner), others);
   const sharedSirens = await readSharedSirens(ctx, owner);
   const leftOut = new Set(sharedSirens.flatMap(leftOutHolders).map((one) => one.id));
-  const companies = listed.filter((one) => !leftOut.has(one.id) && isActiveOn(one, content.asOf));
+  const companies = listed.filter(
+    (one) =>
+      !leftOut.has(one.id) &&
+      isActiveOn({ foundedOn: one.activeFrom, closedOn: one.activeUntil }, content.asOf),
+  );
   const isAssessed = factsNamed(content).some((fact) => metricOf(fact).assessed);
   const assessed = isAssessed ? await readAssessments(ctx, owner) : null;
   const fields = await testableFields(ctx, owner);
@@ -101,7 +107,7 @@ function companyMeasurer(content: RuleSet['content']): (company: Company) => Mea
   });
 }
 
-/** The results of the criteria on fields, by actor id and fact. */
+/** The results of the criteria on fields and of `counts_here`, by actor id and fact. */
 async function measureFields(
   { db }: Reader,
   owner: Owner,
@@ -109,11 +115,20 @@ async function measureFields(
 ): Promise<Map<string, Measured['measures']>> {
   const tests = everyCriterion(rules).flatMap(({ fact, test }) => (test ? [{ fact, test }] : []));
   const measures = new Map<string, Measured['measures']>();
-  if (tests.length === 0) return measures;
+  const needsStanding = factsNamed(rules).includes('counts_here');
+  if (tests.length === 0 && !needsStanding) return measures;
   const keys = [...new Set(tests.map(({ test }) => test.key))];
   for (const { id, kind } of owner.kind === 'territory' ? [owner] : await listOrganisations({ db })) {
     const territory = kind === 'territory' ? await findScope({ db }, 'territory', id) : null;
     if (!territory) continue;
+    if (needsStanding) {
+      const standings = await standingsBySlug({ db, territory });
+      for (const company of await selectableCompanies({ db, territory })) {
+        const standing = standings.get(company.slug);
+        if (standing) measures.set(company.id, { counts_here: countsHere(standing) });
+      }
+    }
+    if (tests.length === 0) continue;
     const [fields, actors] = [
       [...(await actorFields({ db, territory })), ...(await membershipFields({ db, territory }))],
       await columnValues({ db, territory }, keys, Number(rules.asOf.slice(0, 4))),

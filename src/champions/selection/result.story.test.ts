@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { criteriaFields, publishCohort, writeRules } from '../../../test/harness/champions-steps.ts';
-import { importFacts } from '../../../test/harness/fact-steps.ts';
+import { addFact, importFacts } from '../../../test/harness/fact-steps.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
+import { storedRows } from '../../../test/harness/stored.ts';
 import { territoryLead } from '../../../test/harness/territories.ts';
 import type { SeenPage } from '../../../test/harness/visitor.ts';
 import { filled } from '../../../test/harness/wording.ts';
@@ -107,5 +108,53 @@ onPeople(
     const later = await office.get(cohort.path);
     assert.equal(ranking(later)[1], 'Zeta — —');
     later.lacks('Omega');
+  },
+);
+
+onPeople(
+  'as proposed, a selection ranks the territory’s companies, by a lower bound if need be',
+  async (world) => {
+    const lead = await world.enter('mandate/territory-lead');
+    const list = `Nom;Type;Commune;Effectif 2024;Effectif 2025;Fonds levés 2025 (€)
+Arvelune;PME;Grenoble;;20;1000
+Belcadre;PME;Meylan;12;;2000
+Cimorane;Start-up;Eybens;;50-99;25000
+Dorsavel;PME;Lyon;;200;90000
+École des cimes;Acteur académique;Grenoble;;900;80000`;
+    await confirmImport(lead, await judgeList(lead, list));
+    await addFact(lead, 'cimorane', 'round', { date: '2024-01-20' });
+    const { path } = await writeRules(lead, 'Promotion', { 'rank-fact': 'raised', places: '3' });
+    const selected = async (): Promise<string> => {
+      const rows = ranking(await lead.get(path));
+      const names = rows.slice(0, rows.indexOf('cut-off')).map((row) => row.split(' ')[1]);
+      return names.join(' ');
+    };
+    assert.equal(await selected(), 'Dorsavel Cimorane Belcadre');
+    await saveForm(lead, '/territoire/perimetre/modifier', { perimeter: '200040715' });
+    assert.equal(await selected(), 'Cimorane Belcadre Arvelune');
+    await publishCohort(lead, await lead.get(path));
+    const totals = (await world.visitor().get('/champions')).root.querySelectorAll('.showcase-totals strong');
+    assert.deepEqual(
+      totals.map((one) => one.text.replace(/\s/g, '')),
+      ['3', '≥28k€', '≥82'],
+    );
+
+    for (const [towns, names] of [
+      ['Grenoble ; Meylan', 'Belcadre Arvelune'],
+      ['Grenoble-Alpes-Métropole', 'Cimorane Belcadre Arvelune'],
+    ]) {
+      const town = { 'criterion-2-fact': 'field:commune', 'criterion-2-op': '=', 'criterion-2-value': towns };
+      (await saveForm(lead, `${path}/eligibilite`, town)).withStatus(200);
+      (await saveForm(lead, `${path}/eligibilite`, {})).withStatus(200);
+      assert.equal(await selected(), names);
+      (await lead.get(`${path}?voir=regles`)).shows(towns);
+    }
+
+    const released = { titleFr: 'Sans la case', asOf: '2025-12-31', year: '2025', once: 'released-form' };
+    const created = await lead.post(path.replace(/[^/]+$/, 'nouvelle'), released);
+    const [stored] = await storedRows(world, 'champions.rule_version', {
+      rule_set_id: created.path.slice(-36),
+    });
+    assert.deepEqual(stored['content'].eligibility, []);
   },
 );

@@ -2,7 +2,7 @@
 
 import { memoize } from '#kit/base/memoize.ts';
 import { handTrack } from '../core/cohort.rules.ts';
-import { evaluate, factOf, mayHold } from '../evaluator/condition.rules.ts';
+import { evaluate, mayHold, rankedValue } from '../evaluator/condition.rules.ts';
 import { type Company, type Decision, type Rules, select, type Verdict } from '../evaluator/select.rules.ts';
 import type { FactName } from '../metrics/catalogue.rules.ts';
 import { factsOf, type Measure } from '../metrics/measure.rules.ts';
@@ -49,7 +49,7 @@ export function contendersOf({ rules, decisions, measured }: Run): Decision[] {
       (mayHold(rules.eligibility, facts) &&
         rules.tracks.some(
           ({ requires, ranking }) =>
-            mayHold(requires, facts) && (!ranking || factOf(facts, ranking.by) !== null),
+            mayHold(requires, facts) && (!ranking || rankedValue(facts, ranking.by) !== null),
         )),
   );
 }

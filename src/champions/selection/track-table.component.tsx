@@ -3,9 +3,9 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { type Column, DataTable } from '#kit/ui/data-table.tsx';
 import type { Decision } from '../evaluator/select.rules.ts';
-import { type FactName, metricOf } from '../metrics/catalogue.rules.ts';
+import type { FactName } from '../metrics/catalogue.rules.ts';
 import type { Measure } from '../metrics/measure.rules.ts';
-import { factText, gapText, valueText } from '../metrics/messages.ts';
+import { factText, knownText } from '../metrics/messages.ts';
 import { criterionText } from '../rule-sets/messages.ts';
 import { distanceText, outcomeNames, selectionWords, verdictNames } from './messages.ts';
 import { resultWords } from './result.messages.ts';
@@ -98,7 +98,7 @@ function cutOffText({ track, selected, next }: TrackResult, lang: Lang): string 
 function Figure({ lang, fact, measure }: { lang: Lang; fact: FactName; measure: Measure }): VNode {
   const w = inLang(selectionWords, lang);
   const { value, sources, confidential } = measure;
-  const text = value === null ? gapText(measure, lang) : valueText(value, metricOf(fact).unit, lang);
+  const text = knownText(fact, measure, lang);
   if (value === null && !sources) return <span class="muted">{confidential ? w.confidential : text}</span>;
   const label = resultWords.teamOnlyFigure[lang];
   const figure = (

@@ -77,7 +77,9 @@ export const keptConfidential: RawBuilder<boolean> = sql`coalesce((select v.conf
  * `actor_id`, `type` and `date`.
  */
 export const confidentialYearlyFigures: RawBuilder<unknown> = sql`select * from (
-  select f.actor_id, ${indicatorType('a.territory_id')} as type, left(f.period, 4) as date
+  select f.actor_id,
+    case when i.code = ${sql.lit(raisedToDateCode)} then 'round' else ${indicatorType('a.territory_id')} end as type,
+    left(f.period, 4) as date
   from register.actor_figure as f join register.actor as a on a.id = f.actor_id join register.indicator as i on i.id = f.indicator_id
   where f.id in (select figure_id from register.figure_visibility where confidential) and ${keptConfidential}
   ) as one where type is not null`;
