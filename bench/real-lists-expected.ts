@@ -105,6 +105,7 @@ interface Round {
   /** `seed` or a series' letter; empty if the row claims neither. */
   readonly stage: string;
   readonly host: string;
+  readonly isFromTracker: boolean;
 }
 
 function roundOf(row: Row): Round | null {
@@ -116,18 +117,19 @@ function roundOf(row: Row): Round | null {
     company: letters(company ?? name),
     month: day.getUTCFullYear() * 12 + day.getUTCMonth(),
     date,
+    isFromTracker: company !== undefined,
     euros: Math.round(Number.parseFloat(amount) * (amount.includes('k') ? 1e3 : 1e6)),
     stage: /seed|amorçage/i.test(round) ? 'seed' : (/^s[eé]ries? (\w)/i.exec(round)?.[1] ?? ''),
     host: URL.parse(website)?.hostname.replace('www.', '') ?? '',
   };
 }
 
-/** One day; amounts within a tenth and a month of each other; or one month, unless the stages differ. */
+/** Amounts within a tenth and a month of each other; or one month, unless the stages differ or one file gives both on one date. */
 function isSameRound(a: Round, b: Round): boolean {
   const isNear = Math.min(a.euros, b.euros) >= 0.9 * Math.max(a.euros, b.euros);
   const differ = (key: 'stage' | 'host'): boolean => a[key] !== '' && b[key] !== '' && a[key] !== b[key];
   if (a.company !== b.company || differ('host')) return false;
-  if (a.date !== '' && a.date === b.date) return true;
+  if (!isNear && a.isFromTracker === b.isFromTracker && a.date === b.date) return false;
   return isNear ? Math.abs(a.month - b.month) <= 1 : a.month === b.month && !differ('stage');
 }
 

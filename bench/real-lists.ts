@@ -1,10 +1,12 @@
 // The seven published lists of ../shared/data/startup_lists, imported unedited into an empty instance on PostgreSQL.
-// Options: PEER=0 leaves Directus out, STAY=1 keeps the instance running until Ctrl-C, and those of peer.ts for Directus.
+// First for each of three perimeters, then without one. Options: ONLY=territories, or the start of one's name; PEER=0 leaves Directus
+// out; STAY=1 keeps the last instance running until Ctrl-C; and those of peer.ts for Directus.
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { parse } from 'csv-parse/sync';
 import { stringify } from 'csv-stringify/sync';
 import pg from 'pg';
 import { factImportWords } from '#register/imports/facts.messages.ts';
@@ -25,6 +27,7 @@ import {
   readLists,
   townFinder,
 } from './real-lists-expected.ts';
+import { localFigures, territories } from './real-lists-territories.ts';
 
 type Say = (line: string) => void;
 
@@ -36,6 +39,26 @@ export async function benchRealLists(say: Say): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), 'totem-real-lists-'));
   try {
     const lists = readLists(data);
+    const only = process.env['ONLY'] ?? '';
+    const chosen = Object.entries(territories).filter(
+      ([name]) => only === 'territories' || name.startsWith(only),
+    );
+    assert.ok(chosen.length > 0, `ONLY=${only} names no territory`);
+    for (const [rank, [name, codes]] of chosen.entries()) {
+      const url = await freshDatabase(server);
+      const site = await startTotem(process.execPath, join(folder, `data-${rank}`), { DATABASE_URL: url });
+      try {
+        await compareTerritory(
+          say,
+          { name, codes, url: site.url, lead: signedIn(site, await setUp(site)) },
+          lists,
+        );
+        if (only !== '' && rank === chosen.length - 1) await stayIfAsked(say, site.url, url);
+      } finally {
+        await site.stop();
+      }
+    }
+    if (only !== '') return;
     const hasPeer = process.env['PEER'] !== '0';
     const kept = resolve(process.env['TOTEM_BENCH_PEER'] ?? folder);
     mkdirSync(kept, { recursive: true });
@@ -54,16 +77,19 @@ export async function benchRealLists(say: Say): Promise<void> {
       const theirs = await timeDirectus(place, lists);
       say(`Totem ${seconds(ours)}, Directus ${seconds(theirs)}: ratio ${(ours / theirs).toFixed(2)}`);
     }
-    if (process.env['STAY'] === '1') {
-      say(`The instance is at ${program.url} until Ctrl-C. To sign in:`);
-      say(`DATABASE_URL=${databaseUrl} PUBLIC_URL=${program.url} npx totem sign-in-link ${leadEmail}`);
-      await once(process, 'SIGINT');
-    }
+    await stayIfAsked(say, program.url, databaseUrl);
     await program.stop();
   } finally {
     await server.stop();
     rmSync(folder, { recursive: true, force: true });
   }
+}
+
+async function stayIfAsked(say: Say, url: string, databaseUrl: string): Promise<void> {
+  if (process.env['STAY'] !== '1') return;
+  say(`The instance is at ${url} until Ctrl-C. To sign in:`);
+  say(`DATABASE_URL=${databaseUrl} PUBLIC_URL=${url} npx totem sign-in-link ${leadEmail}`);
+  await once(process, 'SIGINT');
 }
 
 function percent(share: number): string {
@@ -177,21 +203,71 @@ interface Totals {
   readonly organisations: number;
   readonly jobs: { readonly atLeast: number | string } | null;
   readonly raised: readonly { readonly year: number | string; readonly amountCents: string }[];
+  readonly territory: {
+    readonly companies: number;
+    readonly jobs: { readonly minimum: number | null };
+    readonly raised: Totals['raised'];
+  };
+}
+
+async function publishedTotals(url: string): Promise<Totals> {
+  return ((await (await fetch(`${url}/acteurs/chiffres.json?faits=oui`)).json()) as { totals: Totals })
+    .totals;
+}
+
+type Comparison = readonly [what: string, published: number, expected: number];
+
+function comparedFunds(raised: Totals['raised'], expected: ReadonlyMap<number, number>): Comparison[] {
+  const published = new Map(raised.map((one) => [Number(one.year), Number(one.amountCents) / 100]));
+  const years = [...new Set([...expected.keys(), ...published.keys()])].sort();
+  return years.map((year) => [`Euros raised in ${year}`, published.get(year) ?? 0, expected.get(year) ?? 0]);
+}
+
+function sayComparisons(say: Say, title: string, lines: readonly Comparison[]): void {
+  say(`\n| ${title} | Published | Separate calculation | Difference |`);
+  say('|---|---|---|---|');
+  for (const [what, published, expected] of lines)
+    say(`| ${[what, published, expected, published - expected].join(' | ')} |`);
 }
 
 async function compareTotals(say: Say, url: string, lists: readonly RealList[]): Promise<void> {
-  const { totals } = (await (await fetch(`${url}/acteurs/chiffres.json?faits=oui`)).json()) as {
-    totals: Totals;
-  };
-  const compare = (what: string, published: number, expected: number): void =>
-    say(`| ${[what, published, expected, published - expected].join(' | ')} |`);
-  say(`\n| For ${totals.organisations} organisations | Published | Separate calculation | Difference |`);
-  say('|---|---|---|---|');
-  compare('Jobs, at least', Number(totals.jobs?.atLeast), leastJobs(lists));
-  const expected = fundsRaised(lists);
-  const published = new Map(totals.raised.map((one) => [Number(one.year), Number(one.amountCents) / 100]));
-  for (const year of [...new Set([...expected.keys(), ...published.keys()])].sort())
-    compare(`Euros raised in ${year}`, published.get(year) ?? 0, expected.get(year) ?? 0);
+  const { organisations, jobs, raised } = await publishedTotals(url);
+  sayComparisons(say, `For ${organisations} organisations`, [
+    ['Jobs, at least', Number(jobs?.atLeast), leastJobs(lists)],
+    ...comparedFunds(raised, fundsRaised(lists)),
+  ]);
+}
+
+interface TerritorySite {
+  readonly name: string;
+  readonly codes: readonly string[];
+  readonly url: string;
+  readonly lead: Visitor;
+}
+
+async function compareTerritory(
+  say: Say,
+  { name, codes, url, lead }: TerritorySite,
+  lists: readonly RealList[],
+): Promise<void> {
+  const saved = await lead.post('/territoire/perimetre/modifier', { perimeter: codes.join('\n') });
+  assert.equal(saved.status, 200, saved.text);
+  const questions: number[] = [];
+  for (const list of lists) questions.push(await importList(lead, list));
+  const { organisations, territory } = await publishedTotals(url);
+  const expected = localFigures(lists, codes);
+  sayComparisons(say, name, [
+    ['Companies', territory.companies, expected.names.size],
+    ['Jobs, at least', Number(territory.jobs.minimum), expected.jobs],
+    ...comparedFunds(territory.raised, expected.euros),
+  ]);
+  const file = await (await fetch(`${url}/acteurs.csv?local=yes`)).text();
+  const names = parse<{ name: string }>(file, { bom: true, columns: true }).map((row) => letters(row.name));
+  say(`${organisations} organisations are listed. Questions in each file: ${questions.join(', ')}.`);
+  say(
+    `Only in Totem: ${names.filter((one, at) => !expected.names.has(one) || names.indexOf(one) < at).join(', ')}`,
+  );
+  say(`Only in the calculation: ${[...expected.names].filter((one) => !names.includes(one)).join(', ')}\n`);
 }
 
 /** Each file goes to a table of its own, as text. */

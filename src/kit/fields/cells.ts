@@ -56,3 +56,12 @@ export function readDate(cell: string): ReadDate {
   const read = parseDate(cell);
   return read.ok ? { date: read.value, from: 'text' } : { date: parseDayNumber(cell), from: 'number' };
 }
+
+/** What programs write for a missing date: the first or the last day that they can count. */
+export function isPlaceholderDate(cell: string): boolean {
+  if (!/000[01]|1753|1899|190[04]|1970|[29]999/.test(cell)) return false;
+  const read = parseDate(cell);
+  return /^(?:0000-00-00|00\/0[01]\/(?:0000|1900)|(?:0001|1753|190[04]|1970)-01-01|01\/01\/(?:0001|1753)|1899-12-3[01]|[29]999-12-31|31\/12\/[29]999)/.test(
+    read.ok ? read.value : cell,
+  );
+}

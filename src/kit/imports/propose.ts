@@ -158,6 +158,14 @@ function isMultiple(cell: string): boolean {
   return isUnit(cell) && /^(?:en |in )?[km]|milli|thousand/i.test(cell);
 }
 
+/** A column of records is read through the columns of its keys, so it is hidden from the guess. */
+function suggestedFields(target: ImportTarget, sheet: SheetHead, headerLine: number): (string | null)[] {
+  const visible = (cells: readonly string[]): string[] =>
+    cells.map((cell, index) => (sheet.unpacked?.records.includes(index) ? '' : cell));
+  const rows = sampleRows(sheet, headerLine).map((row) => ({ ...row, cells: visible(row.cells) }));
+  return guessFields(target, visible(headingsOf(sheet, headerLine)), rows);
+}
+
 /** The columns as their headings and values suggest them, or as they were chosen for an `earlier` file. */
 export function proposeColumns(
   target: ImportTarget,
@@ -166,7 +174,7 @@ export function proposeColumns(
   earlier?: Choices,
 ): ColumnChoice[] {
   const headings = headingsOf(sheet, headerLine);
-  const suggested = guessFields(target, headings, sampleRows(sheet, headerLine));
+  const suggested = suggestedFields(target, sheet, headerLine);
   const isSameList = earlier !== undefined && likeness(headings, earlier) === 1;
   const before = new Map(memoryKeys(earlier?.columns ?? []).map((key, at) => [key, earlier?.columns[at]]));
   const keys = memoryKeys(headings.map((heading) => ({ heading })));
@@ -176,7 +184,7 @@ export function proposeColumns(
     const isKept =
       last !== undefined &&
       (isSameList || last.field !== headingField(target, heading)) &&
-      !(fieldOf(target, last)?.creates && suggested[index]) &&
+      !((fieldOf(target, last)?.creates || fieldOf(target, last)?.fallbackFor) && suggested[index]) &&
       (last.field === null || fieldOf(target, last) !== undefined);
     const column = { index, heading, field: isKept ? last.field : (suggested[index] ?? null) };
     const remembered = isSameList ? { ...column, keep: last?.keep } : column;

@@ -102,6 +102,11 @@ export function withoutPageLinks(cell: string): string {
   );
 }
 
+/** After a name, any web address in brackets is such a link. */
+export function withoutNameLinks(cell: string): string {
+  return withoutPageLinks(cell).replace(/\s\((?:https?:\/\/|www\.)[^\s)]*\)/g, '');
+}
+
 /** Crunchbase writes 2016 as 2016-01-01, with "year" in a column of precision. */
 function atPrecision(cell: string, precision = ''): string {
   const length = { year: 4, month: 7 }[precision.toLowerCase()];
@@ -133,6 +138,7 @@ export function cellWriter(target: ImportTarget, { columns }: Choices): (row: Ch
       const full = fields[index]?.isRecent ? withCentury(written) : written;
       const cell = row.decimals?.includes(index) ? written : inNotation(full, notation);
       if (type === 'date') return atPrecision(cell, row.cells[precisions[index] ?? -1]);
+      if (fields[index]?.holds === 'name') return withoutNameLinks(cell);
       if (type !== 'amount' && type !== 'number') return withoutPageLinks(cell);
       // A workbook's 1.275 is a decimal: a fourth digit keeps it from being taken for thousands.
       const isDoubtful = row.decimals?.includes(index) && !parseDecimal(cell.replace(/[-%]/g, '')).ok;

@@ -66,6 +66,8 @@ export interface TargetField {
   readonly label: Said;
   /** How its column may be headed. Case, accents and punctuation do not count. */
   readonly headings?: readonly string[];
+  /** Instead of `headings`: it takes a column so headed only if no other field reads it. */
+  readonly fallbackFor?: readonly string[];
   /** An `amount` has a multiple and a currency, a `number` a multiple. A `unit` column gives them for the amounts of its row. */
   readonly type?: 'date' | 'amount' | 'number' | 'unit';
   /** What its values look like. A column is then suggested for its values, and not for a heading that they contradict. */
@@ -143,8 +145,12 @@ export interface ColumnChoice {
   readonly refusals?: RefusalReading;
   /** The year of its values, where it was asked for. */
   readonly year?: string;
+  /** Its amounts are totals up to that year, as was answered. */
+  readonly isToDate?: boolean;
   /** It had values and was left out, where unknown columns are kept by default. */
   readonly isDeclined?: boolean;
+  /** For a private column: true if it is created because no field reads it, false if it was preferred to one that does. */
+  readonly isLeftOver?: boolean;
   /** Set where only some rows are imported: the values to keep, separated by semicolons. */
   readonly keep?: string;
   /** The option chosen for each unknown value, by its `valueKey`. An empty one leaves the value out. */

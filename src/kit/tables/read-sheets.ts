@@ -88,6 +88,8 @@ export interface SheetHead {
   readonly separator?: string;
   /** The last rows that hold one cell: a note there may give the unit. */
   readonly footnotes?: readonly string[];
+  /** Set by `unpackSheets`, with the columns of records whose keys now have their own. */
+  readonly unpacked?: { readonly records: readonly number[] };
 }
 
 export interface SheetsSeen {
@@ -128,15 +130,22 @@ export async function storeSheets(bytes: FileBytes, only?: string): Promise<Stor
   }
 }
 
+function startOf(cell: string): string {
+  return cell.slice(0, headCellLength).toWellFormed();
+}
+
+/** Cloned, because a part of a text keeps the whole text in memory. */
+export function headRow(row: SheetRow): SheetRow {
+  return structuredClone({ ...row, cells: row.cells.map(startOf) });
+}
+
 async function storeSheet(sheet: Sheet, file: TemporaryFile): Promise<{ head: SheetHead; rows: StoredRows }> {
   const head: SheetRow[] = [];
   let footnotes: string[] = [];
-  const startOf = (cell: string): string => cell.slice(0, headCellLength).toWellFormed();
   async function* read(): AsyncGenerator<SheetRow, void, undefined> {
     for await (const row of sheet.rows()) {
       footnotes = filledCount(row.cells) === 1 ? [...footnotes.slice(-5), row.cells.join('')] : [];
-      // Cloned, because a part of a text keeps the whole text in memory.
-      if (head.length < headRows) head.push(structuredClone({ ...row, cells: row.cells.map(startOf) }));
+      if (head.length < headRows) head.push(headRow(row));
       yield row;
     }
   }

@@ -14,7 +14,7 @@ import { otherLinks } from './links.queries.ts';
 import { facetNames } from './subdomains.queries.ts';
 
 // Each `exists` is computed once in a statement, so an instance without own kinds or public columns pays nothing for them.
-const ownKind: RawBuilder<unknown> = sql`case when exists (select from register.own_kind) then (
+export const ownKindOfActor: RawBuilder<unknown> = sql`case when exists (select from register.own_kind) then (
   select jsonb_build_object('code', k.code, 'name', jsonb_build_object('fr', k.name_fr, 'en', k.name_en))
   from register.standing_own_value as v join register.own_kind as k on to_jsonb(k.code) = v.value
   where v.actor_id = a.id and v.field = 'kind' and k.territory_id = a.territory_id and k.kind = a.kind and k.removed_at is null) end`;
@@ -28,7 +28,7 @@ const publicColumns: RawBuilder<unknown> = sql`case when exists (select from reg
     where v.actor_id = a.id and c.territory_id = a.territory_id and c.public and c.removed_at is null
   ) as shown where value is not null) end`;
 const unsourced: RawBuilder<unknown> = sql`a.slug, ${sql.join(storedColumns.map((name) => sql.ref(`a.${name}`)))},
-  ${ownKind} as own_kind, ${publicColumns} as columns`;
+  ${ownKindOfActor} as own_kind, ${publicColumns} as columns`;
 const sourced: RawBuilder<unknown> = sql`to_jsonb(ss) as siren_source, to_jsonb(s) as source`;
 const own: RawBuilder<unknown> = sql`${unsourced}, ${sourced}`;
 // In two parts: PostgreSQL cannot pass an `or` with subqueries into the view, and would read every link for each actor.

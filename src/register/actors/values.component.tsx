@@ -12,6 +12,7 @@ import { inclusionText } from '../model/inclusion.rules.ts';
 import { fieldText } from '../model/subdomain.rules.ts';
 import { SourceLink } from '../sources/citation.component.tsx';
 import { actorFieldNames } from './fields.messages.ts';
+import { unknownSizeKind } from './unknown-size.rules.ts';
 import { valueWords } from './values.messages.ts';
 import { differentContents, type FieldTold, isDeniedNow, type ToldValue } from './values.queries.ts';
 
@@ -135,6 +136,7 @@ export function contentText(field: ActorField, content: ValueContent, lang: Lang
     return content.not === null ? w.denied : w.deniedOne(contentText(field, content.not, lang));
   }
   if (typeof content !== 'string') return `${content.name} (${content.code})`;
+  if (field === 'kind' && content === unknownSizeKind.code) return unknownSizeKind.label[lang];
   if (field === 'kind') return nameOf(kinds, content)?.[lang] ?? content;
   if (field === 'layer') return nameOf(layers, content)?.[lang] ?? content;
   if (field === 'domains') return fieldText(content, lang);

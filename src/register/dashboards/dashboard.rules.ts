@@ -1,5 +1,6 @@
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { activeIn, createdIn } from '../actors/active-years.rules.ts';
+import { smeOrUnknownLabel, unknownSizeKind } from '../actors/unknown-size.rules.ts';
 import { unknownValue } from '../core/vocabulary.rules.ts';
 import { lowerBoundWords } from '../figures/lower-bounds.rules.ts';
 import { type FigureTotal, sumRaw } from '../figures/totals.rules.ts';
@@ -79,7 +80,8 @@ export function withOwnTerms(
         unknown: false,
       }),
     );
-    return isCovered ? ownLines : [line, ...ownLines];
+    const label = own.some(({ code }) => code === unknownSizeKind.code) ? smeOrUnknownLabel : line.label;
+    return isCovered ? ownLines : [{ ...line, label }, ...ownLines];
   });
 }
 

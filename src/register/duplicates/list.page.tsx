@@ -3,9 +3,9 @@ import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { findActor } from '../actors/actor.queries.ts';
+import { broadKindName } from '../actors/unknown-size.rules.ts';
 import type { Actor } from '../core/actor.rules.ts';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
-import { kinds } from '../core/vocabulary.rules.ts';
 import { everyActor } from '../model/filters.rules.ts';
 import { listActors } from '../search/list.queries.ts';
 import { mergeActWords } from './merge.messages.ts';
@@ -76,7 +76,7 @@ function Others({ visit, slug, id, title, others }: OthersProps) {
               <bdi>{w.compareWith(one.name)}</bdi>
             </a>{' '}
             <small class="muted">
-              {[kinds[one.kind][visit.lang], one.commune].filter((fact) => fact !== null).join(', ')}
+              {[broadKindName(one.kind)[visit.lang], one.commune].filter((fact) => fact !== null).join(', ')}
             </small>
           </li>
         ))}

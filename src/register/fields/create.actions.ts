@@ -19,6 +19,8 @@ import type { FieldAuthor } from './values.actions.ts';
 export interface NewTerm {
   /** For a caller whose journal entry names it. */
   readonly id?: string;
+  /** For a kind that Totem knows by its code. By default it follows from the name. */
+  readonly code?: string;
   readonly field: 'domains' | 'kind';
   /** The code of the shipped sector or kind that it belongs to; `noParent` for a sector under none. */
   readonly parent: string;
@@ -30,7 +32,7 @@ export interface NewTerm {
 export async function createTerm(
   tx: Tx,
   { territory }: Pick<Reader, 'territory'>,
-  { id: givenId, field, parent, label, definition }: NewTerm,
+  { id: givenId, code: givenCode, field, parent, label, definition }: NewTerm,
   { acting, at }: FieldAuthor,
 ): Promise<Result<string, NameFault | 'PARENT_UNKNOWN'>> {
   if (field === 'kind' ? nameOf(kinds, parent) === null : !isSectorParent(parent))
@@ -44,7 +46,7 @@ export async function createTerm(
   );
   if (fault) return refuse(fault);
   const key = headingKey(label.fr);
-  const code = `${parent}.${key.replaceAll(' ', '-')}`;
+  const code = givenCode ?? `${parent}.${key.replaceAll(' ', '-')}`;
   // A renamed one keeps the code of its first name.
   if (choices.some((choice) => choice.code === code)) return refuse('NAME_TAKEN');
   const [id, nameEn] = [givenId ?? newId(at), label.en || label.fr];

@@ -21,6 +21,7 @@ function announcedBy(date: string): string {
 /** A fact without a source is taken to come from another source than any other. */
 export interface SourcedFact extends FactContent {
   readonly source?: Parameters<typeof sourceKey>[0];
+  readonly readOn?: string;
 }
 
 /** Whether two facts of one company report the same thing. */
@@ -49,6 +50,19 @@ function areNearRounds(a: SourcedFact, b: SourcedFact): boolean {
   return isNear && (!a.source || !b.source || sourceKey(a.source) !== sourceKey(b.source));
 }
 
+/** A source that is read again on another day may have corrected its amount. */
+function readingOf({ source, readOn }: SourcedFact): string | null {
+  return source ? `${sourceKey(source)} ${readOn}` : null;
+}
+
+/** Two known amounts of one date are two rounds if their stages differ, or if one list gives both and they are not near. */
+function areTwoRounds(a: SourcedFact, b: SourcedFact): boolean {
+  if (a.type !== 'round' || a.date !== b.date || a.cents === null || b.cents === null) return false;
+  if (a.kind !== null && b.kind !== null && a.kind !== b.kind) return true;
+  const isOneList = readingOf(a) !== null && readingOf(a) === readingOf(b);
+  return isOneList && a.currency === b.currency && !areNear(a.cents, b.cents);
+}
+
 function isSameDeal(a: SourcedFact, b: SourcedFact): boolean {
   const [first, second] = a.date <= b.date ? [a.date, b.date] : [b.date, a.date];
   const overlap = second.startsWith(first);
@@ -56,7 +70,7 @@ function isSameDeal(a: SourcedFact, b: SourcedFact): boolean {
     (a.euroCents !== null && a.euroCents === b.euroCents) ||
     (a.cents !== null && a.cents === b.cents && a.currency === b.currency);
   if (sameAmount || areNearRounds(a, b)) return overlap || (first.length > 4 && announcedBy(first) >= second);
-  if (!overlap) return false;
+  if (!overlap || areTwoRounds(a, b)) return false;
   const oneUndisclosed = a.cents === null || b.cents === null;
   // Two funders may each give a grant or a loan on one day.
   if (a.type === 'grant' || a.type === 'debt') return oneUndisclosed && first.length > 4;
@@ -116,7 +130,7 @@ function bandsOf(deal: FactContent): Band[] {
 function bandSlots(deal: SourcedFact): Slot[] {
   return bandsOf(deal).flatMap(({ currency, rank, amount }): Slot[] => {
     const bucket = `near ${currency} ${rank} ${yearOf(deal.date)}`;
-    const variant = `${deal.date} ${deal.source ? sourceKey(deal.source) : ''}`;
+    const variant = `${deal.date} ${deal.kind} ${readingOf(deal)}`;
     const cents = deal[amount] ?? 0n;
     return [
       [bucket, `smallest ${variant}`, (kept) => cents < (kept[amount] ?? 0n)],
@@ -136,7 +150,7 @@ function dealSlots(deal: SourcedFact): Slot[] {
   const { date } = deal;
   const variant = `${deal.kind} ${deal.cents === null}`;
   return [
-    [`on ${date}`, variant],
+    [`on ${date}`, deal.type === 'round' ? `${variant} ${deal.currency} ${readingOf(deal)}` : variant],
     ...periodsAround(date).map((period): Slot => [`during ${period}`, variant]),
     ...amountsOf(deal).map((amount): Slot => [`${amount} ${monthOf(date)}`, date]),
     ...bandSlots(deal),

@@ -1,5 +1,6 @@
 import type { Said } from '#kit/base/i18n.ts';
 import type { TotalledType, YearFigures } from '../figure-data/figures.rules.ts';
+import { raisedToDateCode } from '../figure-data/figures.rules.ts';
 import type { Indicator } from '../model/indicator.rules.ts';
 
 /** An indicator, with the type of company fact that it also counts. */
@@ -69,6 +70,31 @@ export function withBuiltIn(own: readonly TypedIndicator[]): TypedIndicator[] {
     );
   });
   return [...first, ...own.filter((one) => !first.includes(one))];
+}
+
+const raisedToDate: TypedIndicator = {
+  id: raisedToDateCode,
+  code: raisedToDateCode,
+  type: null,
+  name: { fr: 'Fonds levés depuis la création', en: 'Total raised to date' },
+  definition: {
+    fr: 'Tout ce que l’entreprise a levé depuis sa création.',
+    en: 'All that the company has raised since it was founded.',
+  },
+  counted: {
+    fr: 'Sert à filtrer et à classer. N’entre dans le total d’aucune année.',
+    en: 'Used to filter and rank. It is part of no year’s total.',
+  },
+  unit: euros,
+  measure: 'money',
+  kind: 'on_date',
+  beside: null,
+  source: null,
+};
+
+/** The same with the total raised to date, which a territory has only once a list has given one. */
+export function importedIndicators(own: readonly TypedIndicator[]): TypedIndicator[] {
+  return withBuiltIn(own.some(({ code }) => code === raisedToDateCode) ? own : [...own, raisedToDate]);
 }
 
 const alsoFacts: Said = {

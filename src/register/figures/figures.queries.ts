@@ -20,9 +20,9 @@ import { type ActorFigure, type ContentColumns, contentOf } from '../model/figur
 import { type ActorFilters, countFilters } from '../model/filters.rules.ts';
 import { matchedActors } from '../search/filters.queries.ts';
 import { passingRows } from '../search/passing-rows.queries.ts';
-import { indicatorOfYear, type TypedIndicator, withBuiltIn } from './built-in.rules.ts';
+import { asTotalled, indicatorOfYear, type TypedIndicator, withBuiltIn } from './built-in.rules.ts';
 import type { FileFigure } from './export.rules.ts';
-import { readIndicators, totalledIndicators } from './indicators.queries.ts';
+import { readIndicators } from './indicators.queries.ts';
 
 /** How a figure came into the register. */
 interface FigureEntry {
@@ -242,7 +242,8 @@ async function* figuresOf(
   audience: Audience,
   withFacts: boolean,
 ): AsyncGenerator<FileFigure[]> {
-  const indicators = withFacts ? await totalledIndicators(ctx) : await readIndicators(ctx.db, ctx.territory);
+  const own = await readIndicators(ctx.db, ctx.territory);
+  const indicators = withFacts ? withBuiltIn(own).map(asTotalled) : own;
   for await (const some of withProgress(ctx, actors.length, inBatches(actors, 500))) {
     const ids = some.map((one) => one.id);
     const read = await readFigures(ctx, audience, ids);

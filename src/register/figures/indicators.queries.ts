@@ -5,6 +5,7 @@ import { cachedByActor, keptDuringEdits } from '../core/cache.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { indicatorTables } from '../figure-data/cache.queries.ts';
 import { indicatorType } from '../figure-data/figures.queries.ts';
+import { raisedToDateCode } from '../figure-data/figures.rules.ts';
 import type { FigureKind, Measure } from '../model/indicator.rules.ts';
 import { asTotalled, type TypedIndicator, withBuiltIn } from './built-in.rules.ts';
 
@@ -38,11 +39,13 @@ export async function readIndicators(db: ReadDb, territory?: Reader['territory']
   return rows.map(indicatorOf);
 }
 
-/** The same with the built-in ones, each described as its totals count it. */
+/** The same with the built-in ones, each described as its totals count it. A total raised to date is never added up. */
 export const totalledIndicators = cachedByActor({
   reloadOn: indicatorTables,
   load: async (ctx: Reader): Promise<readonly TypedIndicator[]> =>
-    withBuiltIn(await readIndicators(ctx.db, ctx.territory)).map(asTotalled),
+    withBuiltIn(await readIndicators(ctx.db, ctx.territory))
+      .filter(({ code }) => code !== raisedToDateCode)
+      .map(asTotalled),
   update: async (before) => before,
 });
 

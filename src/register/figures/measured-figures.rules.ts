@@ -8,6 +8,9 @@ import { sumText, yearQuantity } from './totals.rules.ts';
 /** The indicator whose figures are an organisation's jobs in the territory. */
 export const localJobsCode = 'emplois-salaries';
 
+/** Stored with a list's headcount, where the territory has no other indicator to file it under. Do not reword it. */
+export const wholeHeadcountNote = 'Effectif total / Total headcount';
+
 export interface SourcedHeadcount extends YearHeadcount {
   readonly figures: YearFigures;
 }
@@ -30,7 +33,8 @@ export function sourcedHeadcounts(years: readonly YearFigures[]): SourcedHeadcou
 }
 
 /** Where that indicator also stands for the headcount, the table files the whole company's bracket under it. */
-function isLocal({ code, content }: Figure, { type }: YearFigures): boolean {
+function isLocal({ code, content, note }: Figure, { type }: YearFigures): boolean {
+  if (note === wholeHeadcountNote) return false;
   return code === localJobsCode && (content.is === 'number' || (content.is === 'words' && type === null));
 }
 

@@ -19,7 +19,7 @@ const roughly =
 const between =
   /^\d[\d\s\u00a0\u202f.,]*(?:-|–|à|a|to|et|\/)\s*\d[\d\s\u00a0\u202f.,]*(?:\s*[\p{L}€%. ]+)?$/iu;
 const written =
-  /^([-−+]?)(€ ?)?(\d(?:[\d .,'’]*\d)?) ?(k|m|mds?|milliers?|millions?|milliards?)? ?((?:d['’])?(?:€|eur|euros?))?$/i;
+  /^([-−+]?)(€ ?)?(\d(?:[\d .,'’]*\d)?) ?(k|m|bn?|mds?|milliers?|millions?|milliards?)? ?((?:d['’])?(?:€|eur|euros?))?$/i;
 
 /**
  * Reads a number as French tables write it: « 1 234,5 », « 1 234 », « 12.5 »; an amount with or without « € », « k€ », « M€ »,
@@ -44,7 +44,8 @@ export function readNumber(
   if (!read.ok) return read;
   const decimal = read.value;
   // A cell that says its own unit is not of the column's.
-  const shift = before || multiple || after ? (unitPower(`${multiple} €`) ?? 0) : powerOfTen;
+  const shift =
+    before || multiple || after ? (unitPower(`${multiple.replace(/^b$/i, 'bn')} €`) ?? 0) : powerOfTen;
   const negative = sign === '-' || sign === '−';
   if (measure === 'number') return numberOf(decimal, shift, negative);
   return moneyOf(decimal, shift, negative);

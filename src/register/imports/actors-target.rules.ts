@@ -16,8 +16,11 @@ import {
 import type { SheetRow } from '#kit/tables/sheet.ts';
 import type { StoredRows } from '#kit/tables/stored-rows.ts';
 import { withPlaceColumns } from '../actors/town-column.rules.ts';
+import { unknownSizeKind, unknownSizeLabel } from '../actors/unknown-size.rules.ts';
 import { kinds } from '../core/vocabulary.rules.ts';
 import type { Field } from '../fields/field.rules.ts';
+import { companyKinds } from '../figure-data/fact.rules.ts';
+import { raisedToDateCode } from '../figure-data/figures.rules.ts';
 import type { TypedIndicator } from '../figures/built-in.rules.ts';
 import {
   fieldHeadings,
@@ -30,9 +33,10 @@ import {
 } from '../model/import-fields.rules.ts';
 import type { Indicator } from '../model/indicator.rules.ts';
 import { readKind } from '../model/taxonomy.rules.ts';
-import { holdsDates, raisedField } from './column-values.rules.ts';
+import { holdsDates, raisedField, raisedToDateField } from './column-values.rules.ts';
 import { contactColumns, holdsPeople, namesColleagues, namesContacts } from './contact-columns.rules.ts';
-import { keptAddress, noYear, withYear } from './new-columns.rules.ts';
+import { suggestedKind } from './kinds/words.rules.ts';
+import { allYears, keptAddress, noYear, withYear } from './new-columns.rules.ts';
 import { ownOf, ownTargetFields } from './own-columns.rules.ts';
 import { termVocabulary } from './own-terms.rules.ts';
 import { type PlacedColumn, withPlaceRoles } from './places/columns.rules.ts';
@@ -46,6 +50,8 @@ export interface TerritoryTerms {
   readonly names: Readonly<Record<ImportField, Said>>;
   readonly indicators: readonly TypedIndicator[];
   readonly fields: readonly Field[];
+  /** The keys of the own columns that an import created only because no field read them. */
+  readonly leftOver?: readonly string[];
   readonly thisYear: number;
 }
 
@@ -104,6 +110,10 @@ function review(
     );
   const fields = guessed.map((field, index) => {
     const [heading = '', cells] = [headings[index], samplesOf(rows, index)];
+    const own =
+      isExport &&
+      target.fields.find(({ fallbackFor }) => fallbackFor?.map(headingKey).includes(headingKey(heading)));
+    if (own) return own.name;
     if (field === 'active_from' && isRecordDate(headings, rows, index)) return null;
     // An export's « Fonds levés » is the sum of all years.
     if (isExport && field === raisedField && yearsOfHeading(heading).length === 0) return null;
@@ -149,32 +159,31 @@ export const kindWords = {
   noKind: { fr: 'Aucun : refuser ces lignes', en: 'None: reject these rows' },
 } as const;
 
-/** Asks for the kind of the rows that give none. It suggests the one that the list names most. */
+/** The kind of other rows says nothing of these. Where all of those are schools or the like, even a company is not assumed. */
+function suggestedDefault(nameHeading: string, cells: readonly string[]): string | undefined {
+  const named = [...new Set(cells)].map((cell) => readKind(cell) ?? suggestedKind(cell));
+  const known = named.filter(Boolean);
+  if (known.length === 0) return suggestedKind(nameHeading) || unknownSizeKind.code;
+  const hasCompanies = known.some((code) => companyKinds.some((kind) => code.startsWith(kind)));
+  return hasCompanies || known.length === named.length ? unknownSizeKind.code : undefined;
+}
+
+/** Asks for the kind of the rows that give none. */
 function askKind(target: ImportTarget, columns: readonly ColumnChoice[], rows: StoredRows, ask: Ask): void {
   const [name, kind] = ['name', 'kind'].map((field) => columns.find((one) => one.field === field));
   const cells = rows.column(kind?.index ?? -1);
   const vocabulary = fieldOf(target, { field: 'kind' })?.vocabulary;
   if (withFewerRepeats(cells).every((cell) => /\p{L}{3}/u.test(cell) && vocabulary?.knows(cell))) return;
-  const named = kind
-    ? cells.slice(0, 1000)
-    : headingKey(name?.heading ?? '')
-        .split(' ')
-        .filter((word) => /^(?:invest|labo|asso|incub|acceler|pme)/.test(word));
-  const [usual] = [
-    ...Map.groupBy(
-      named.flatMap((cell) => readKind(cell) ?? []),
-      (one) => one,
-    ),
-  ].sort((a, b) => b[1].length - a[1].length);
   ask({
     name: 'kind',
     label: kindWords.defaultKind,
     hint: kindWords.defaultKindHint,
     options: [
+      { value: unknownSizeKind.code, label: unknownSizeLabel },
       ...Object.entries(kinds).map(([value, label]) => ({ value, label })),
       { value: '', label: kindWords.noKind },
     ],
-    suggested: usual?.[0] ?? 'startup',
+    suggested: suggestedDefault(name?.heading ?? '', cells.slice(0, 1000)),
     released: '',
   });
 }
@@ -214,13 +223,36 @@ function suggestedField(
   return kept ?? (indicator ? `figure:${indicator.code}` : raisedField);
 }
 
+/** Gives a year to a column of figures whose heading has none. A total to date is today's. */
+function withPeriod(
+  target: ImportTarget,
+  column: ColumnChoice,
+  rows: StoredRows,
+  thisYear: number,
+  ask: Ask,
+): ColumnChoice {
+  const { field, heading, index } = column;
+  if (!field?.startsWith('figure:') || yearsOfHeading(heading).length === 1) return column;
+  if (field === raisedToDateField) return { ...column, year: String(thisYear) };
+  const dated = withYear(
+    column,
+    thisYear,
+    ask,
+    true,
+    holdsHeadcountBrackets(target, column, rows.filled(index)),
+  );
+  return dated.year === allYears
+    ? { ...dated, year: String(thisYear), isToDate: true }
+    : { ...dated, isToDate: undefined };
+}
+
 export function actorsTarget(terms: TerritoryTerms): ImportTarget {
   const words = new Map(
     terms.fields
       .filter(({ key }) => key === 'kind' || key === 'domains')
       .map((one) => [one.key, termVocabulary(one)]),
   );
-  const own = ownTargetFields(terms.fields);
+  const own = ownTargetFields(terms.fields, terms.leftOver);
   const shipped = importFields.map(
     (name): TargetField => ({
       name,
@@ -240,6 +272,7 @@ export function actorsTarget(terms: TerritoryTerms): ImportTarget {
       repeats: true,
       creates: source === null,
       isWhole: type === 'headcount',
+      expectsTotal: () => code === raisedToDateCode,
     }),
   );
   const unit: TargetField = {
@@ -274,15 +307,7 @@ export function actorsTarget(terms: TerritoryTerms): ImportTarget {
     settle: (columns, rows, ask) => {
       askKind(target, columns, rows, ask);
       return withPlaceRoles(columns, rows, ask).map((column) =>
-        column.field?.startsWith('figure:') && yearsOfHeading(column.heading).length !== 1
-          ? withYear(
-              column,
-              terms.thisYear,
-              ask,
-              true,
-              holdsHeadcountBrackets(target, column, rows.filled(column.index)),
-            )
-          : column,
+        withPeriod(target, column, rows, terms.thisYear, ask),
       );
     },
   };
@@ -314,8 +339,21 @@ function indicatorOfHeading(heading: string, indicators: readonly Indicator[]): 
 /** The chosen columns, as the planner reads them and as an import keeps them. */
 export function mappedColumns({ columns }: { readonly columns: readonly PlacedColumn[] }): MappedColumn[] {
   return columns.map(
-    ({ index, heading, field, power, keep, dateOrder, values, placeRole, refusals, year: asked }) => {
-      const code = /^figure:(.+)/.exec(field ?? '')?.[1];
+    ({
+      index,
+      heading,
+      field,
+      power,
+      keep,
+      dateOrder,
+      values,
+      placeRole,
+      refusals,
+      isLeftOver,
+      isToDate,
+      year: asked,
+    }) => {
+      const code = isToDate ? raisedToDateCode : /^figure:(.+)/.exec(field ?? '')?.[1];
       const year = asked ?? yearsOfHeading(heading)[0] ?? '';
       const figure = code === undefined ? undefined : { code, year, power: power ?? 0 };
       return {
@@ -328,6 +366,7 @@ export function mappedColumns({ columns }: { readonly columns: readonly PlacedCo
         values,
         placeRole,
         refusals,
+        isLeftOver,
         isBilingual: field === bilingualSummary.name || undefined,
         own: ownOf(field === keptAddress ? 'column:text:new' : field),
       };

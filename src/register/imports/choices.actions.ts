@@ -1,18 +1,22 @@
 import { sql } from 'kysely';
 import { newId } from '#kit/base/ids.ts';
+import { memoize } from '#kit/base/memoize.ts';
 import { present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { unpackSheets } from '#kit/imports/packed-columns.ts';
 import { type ChosenRows, readRows } from '#kit/imports/rows.ts';
 import type { Choices, ImportTarget } from '#kit/imports/target.ts';
-import type { StoredSheets } from '#kit/tables/read-sheets.ts';
+import type { SheetHead, StoredSheets } from '#kit/tables/read-sheets.ts';
 import { recentSheets } from '#kit/tables/recent-files.ts';
 import { importFieldNames } from '../actors/fields.messages.ts';
 import { actorFields } from '../fields/queries.ts';
-import { withBuiltIn } from '../figures/built-in.rules.ts';
+import { importedIndicators } from '../figures/built-in.rules.ts';
 import { readIndicators } from '../figures/indicators.queries.ts';
+import { fieldOfHeading } from '../model/import-fields.rules.ts';
 import { actorsTarget } from './actors-target.rules.ts';
+import { leftOverColumns } from './choices.queries.ts';
 import type { ImportNow } from './queries.ts';
 
 /** The sheets of a kept file, or at least the one named `only`. Throws a `SheetFault`. */
@@ -21,6 +25,16 @@ export function sheetsOfFile(ctx: Ctx, sha256: string, only?: string): Promise<S
     present(await ctx.files.get(sha256), 'the file of an import is in the store');
   return recentSheets(sha256, open, only);
 }
+
+/** The cells of an export are compared with what is stored, so they stay as they are. */
+function isExportSheet({ head }: SheetHead): boolean {
+  return head[0]?.cells.some((cell) => cell === 'kind_fr' || fieldOfHeading(cell) === 'version') ?? false;
+}
+
+/** The sheets with their lists and records unpacked, kept as long as the file's rows are. */
+export const unpackedSheets = memoize(
+  (file: StoredSheets): Promise<StoredSheets> => unpackSheets(file, isExportSheet),
+);
 
 /** The rows of an import's file below the chosen header. Throws a `SheetFault` when there are too many. */
 export async function rowsOfFile(
@@ -33,7 +47,8 @@ export async function rowsOfFile(
     draft.seen.sheets.find((one) => one.name === sheet),
     'the chosen sheet is in the file',
   );
-  return readRows(await sheetsOfFile(ctx, draft.fileSha256, sheet), target, head, headerLine);
+  const file = await sheetsOfFile(ctx, draft.fileSha256, sheet);
+  return readRows(head.unpacked ? await unpackedSheets(file) : file, target, head, headerLine);
 }
 
 /** Keeps the choices of a draft, which are suggested for the territory's next files once it is applied. */
@@ -66,10 +81,11 @@ export function thisYear(ctx: Ctx): number {
 export async function actorsTargetOf(ctx: Ctx): Promise<ImportTarget> {
   return actorsTarget({
     names: importFieldNames,
-    indicators: withBuiltIn(await readIndicators(ctx.db, ctx.territory)).filter(
+    indicators: importedIndicators(await readIndicators(ctx.db, ctx.territory)).filter(
       ({ type }) => type !== 'round',
     ),
     fields: await actorFields(ctx),
+    leftOver: await leftOverColumns(ctx),
     thisYear: thisYear(ctx),
   });
 }

@@ -1,7 +1,7 @@
 import { sql } from 'kysely';
 import type { ReadDb } from '#kit/db/database.ts';
 import type { Choices } from '#kit/imports/target.ts';
-import { owned, type Reader } from '../core/territory.queries.ts';
+import { owned, type Reader, territoryOf } from '../core/territory.queries.ts';
 import { sourceWords } from '../sources/rules.ts';
 import type { ImportNow } from './queries.ts';
 
@@ -59,4 +59,13 @@ export async function earlierChoices(ctx: Reader, { id, source }: ImportNow): Pr
       isSameSource: true,
     })),
   ];
+}
+
+/** The keys of the private columns that an import created because no field read them, and that the team never preferred to a field. */
+export async function leftOverColumns(ctx: Reader): Promise<string[]> {
+  const { rows } = await sql<{ key: string }>`
+    select one #>> '{own,key}' as key from register.import as i, jsonb_array_elements(i.columns) as one
+    where i.organisation_id = ${territoryOf(ctx)} and i.state in ('applied', 'undone') and one #>> '{own,key}' is not null
+    group by 1 having bool_and((one ->> 'isLeftOver')::boolean)`.execute(ctx.db);
+  return rows.map(({ key }) => key);
 }

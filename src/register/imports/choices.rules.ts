@@ -4,6 +4,7 @@ import type { Choices, ImportTarget } from '#kit/imports/target.ts';
 import type { SheetHead } from '#kit/tables/read-sheets.ts';
 import { fieldOfHeading, headingKey } from '../model/import-fields.rules.ts';
 import { factsTarget } from './facts-target.rules.ts';
+import { perimeterFields } from './perimeter/questions.rules.ts';
 
 /** What the address asks for; anything else is suggested. */
 export interface AskedReading {
@@ -53,9 +54,9 @@ export function proposeChoices<Earlier extends Choices & { readonly isSameSource
   const followed = follows?.isSameSource && (target !== factsTarget || isSameList) ? follows.answers : {};
   // This file may hold prospects although the last one had none, so « all public » is not carried over.
   const answers = Object.fromEntries(
-    Object.entries(followed).filter(
-      ([name, answer]) => name !== 'visibility' || (isSameList && answer !== 'public'),
-    ),
+    Object.entries(followed)
+      .filter(([name, answer]) => name !== 'visibility' || (isSameList && answer !== 'public'))
+      .filter(([name]) => isSameList || !perimeterFields.includes(name)),
   );
   const confidential = follows?.answers['confidential'];
   return {

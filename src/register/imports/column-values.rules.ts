@@ -1,6 +1,7 @@
 import { readLink, readWebsite } from '#kit/base/web-address.ts';
 import { parseDate } from '#kit/dates/parse-date.ts';
 import { type ChosenRow, type ChosenRows, splitNames } from '#kit/imports/rows.ts';
+import { raisedToDateCode } from '../figure-data/figures.rules.ts';
 import type { ImportField, MappedColumn } from '../model/import-fields.rules.ts';
 import type { RowRemark } from '../model/import-row.rules.ts';
 import { unitOf, withoutUnit } from './column-types.rules.ts';
@@ -8,6 +9,7 @@ import { unitOf, withoutUnit } from './column-types.rules.ts';
 /** A year's funds raised are chosen and dated like a figure. No indicator has this code, since theirs have no underscore. */
 export const raisedCode = 'funds_raised';
 export const raisedField = `figure:${raisedCode}`;
+export const raisedToDateField = `figure:${raisedToDateCode}`;
 
 const dateFields: readonly (ImportField | null)[] = [
   'active_from',

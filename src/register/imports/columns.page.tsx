@@ -10,6 +10,7 @@ import { choiceWords } from '#kit/imports/messages.ts';
 import { sampleRows } from '#kit/imports/propose.ts';
 import { answeredChoices, type Given, type Review, reviewChoices } from '#kit/imports/review.ts';
 import type { ChosenRows } from '#kit/imports/rows.ts';
+import { withoutNameLinks } from '#kit/imports/rows.ts';
 import type { Choices, ImportTarget } from '#kit/imports/target.ts';
 import { progressField } from '#kit/jobs/job-request.ts';
 import { redirectProgramsTo, reportProgress } from '#kit/jobs/progress.ts';
@@ -20,6 +21,7 @@ import { territoryUrl } from '../core/territory.page.ts';
 import { codesOf } from '../core/vocabulary.rules.ts';
 import { mayImport } from '../model/import-row.rules.ts';
 import { inclusionContent, inclusionReasons } from '../model/inclusion.rules.ts';
+import { perimeterCodes } from '../places/perimeter.queries.ts';
 import { importWords } from '../sources/messages.ts';
 import { takeImportTurn } from './batches/job.page.ts';
 import { isPublicFile, withOwnSlugsOnly, withPublicSources } from './changes/other-site.rules.ts';
@@ -33,7 +35,9 @@ import { askAboutFacts } from './facts-questions.rules.ts';
 import { factsTarget } from './facts-target.rules.ts';
 import { FileNotes, SameFile } from './file-notes.component.tsx';
 import { importCrumbs, importsPath, ownImport } from './layout.page.tsx';
-import { finalColumns, withPrivateColumns } from './new-columns.rules.ts';
+import { finalColumns, withLeftOver, withPrivateColumns } from './new-columns.rules.ts';
+import { perimeterOffer } from './perimeter/offer.page.tsx';
+import { askPerimeter, asksPerimeterField, perimeterFields } from './perimeter/questions.rules.ts';
 import { judgeImport } from './preview.actions.ts';
 import { looksLikeFacts } from './proposals/file-content.rules.ts';
 import { privateAmountNotes } from './proposals/private-amounts.rules.ts';
@@ -71,7 +75,7 @@ async function likeliestTarget({ ctx }: Visit, { one, actors, earlier }: Draft):
   const { sheet, choices } = asActors;
   const nameAt = choices.columns.findIndex(({ field }) => field === 'name');
   const index = await actorIndex(ctx);
-  const names = samplesOf(sampleRows(sheet, choices.headerLine), nameAt);
+  const names = samplesOf(sampleRows(sheet, choices.headerLine), nameAt).map(withoutNameLinks);
   const namesListed = nameAt < 0 || names.some((name) => index.named(name).length > 0);
   return looksLikeFacts(asFacts, choices, actors, namesListed) ? factsTarget : actors;
 }
@@ -99,7 +103,14 @@ export async function reviewOf(
     isPublicSource: citesPublicSource(one.source),
     asks: (name) => form === undefined || form.text(asksVisibilityField) !== '' || form.text(name) !== '',
   });
-  return review;
+  if (form && perimeterFields.every((name) => form.text(name) === '')) return review;
+  const perimeter = await perimeterCodes(ctx);
+  const index = perimeter.length > 0 ? await actorIndex(ctx) : null;
+  return askPerimeter(review, {
+    perimeter,
+    title: `${one.fileName} ${one.source.title}`,
+    isListed: (name) => index?.named(name).some(({ state }) => state !== 'withdrawn') ?? false,
+  });
 }
 
 /** A new list of organisations, with private columns suggested for what no field keeps. */
@@ -119,6 +130,7 @@ async function firstReview(
   const suggested = await withPrivateColumns(withPublicSources(file.choices), rows, {
     target,
     follows,
+    records: file.sheet.unpacked?.records,
     isListed,
   });
   const choices = isPublicFile(suggested)
@@ -219,7 +231,7 @@ export const postColumns: Screen = async (visit) => {
       visit.ctx,
       visit.viewer,
       one.id,
-      await finalColumns(answeredChoices(review), review.rows),
+      await finalColumns(await withLeftOver(review, answeredChoices(review)), review.rows),
       review.rows,
     );
     if (done.ok) return redirect(visit, `${importsPath}/${one.id}`);
@@ -256,7 +268,10 @@ async function draw(
     sheets: one.seen.sheets,
     faults,
     sent,
-    form: { path: visit.path, hidden: { ...progressField, [asksVisibilityField]: 'yes' } },
+    form: {
+      path: visit.path,
+      hidden: { ...progressField, [asksVisibilityField]: 'yes', [asksPerimeterField]: 'yes' },
+    },
     actions: [
       {
         path: `${visit.path}?${otherQuery}`,
@@ -266,6 +281,7 @@ async function draw(
     notes: (
       <>
         <SameFile visit={visit} before={await importOfFile(visit.ctx, one.territoryId, one.fileSha256)} />
+        {await perimeterOffer(visit, one.id)}
         <FileNotes visit={visit} seen={one.seen} />
         {privateAmountNotes(view).map((note) => (
           <Notice key={note.en} kind="info" text={note[lang]} />

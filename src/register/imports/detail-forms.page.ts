@@ -9,7 +9,7 @@ import { rowsInSight } from '#kit/imports/folded-rows.tsx';
 import { refusalWords } from '#kit/imports/mail-refusals/messages.ts';
 import { progressField } from '#kit/jobs/job-request.ts';
 import { redirectProgramsTo } from '#kit/jobs/progress.ts';
-import { isAcceptable, isAlert } from '../model/import-row.rules.ts';
+import { isAcceptable, isAlert, isNotLocal } from '../model/import-row.rules.ts';
 import { applyImport } from './apply.actions.ts';
 import { takeImportTurn } from './batches/job.page.ts';
 import { type DoubtfulRow, rowsRemarked } from './changes/same-list.queries.ts';
@@ -21,7 +21,7 @@ import { type RowPairs, rowPairs } from './identity/pairs.queries.ts';
 import { doubtQuestions, linesWithReasons, matchQuestions } from './identity/questions.page.ts';
 import { importsPath, ownImport } from './layout.page.tsx';
 import { judgeImport } from './preview.actions.ts';
-import { type ImportNow, type ImportRow, listImportRows } from './queries.ts';
+import { type ImportNow, type ImportRow, listRemarkedRows } from './queries.ts';
 import { remarkWords } from './rows.messages.ts';
 import { importRefusals, importStepsWords } from './steps.messages.ts';
 import { abandonImport, undoImport } from './undo.actions.ts';
@@ -32,6 +32,8 @@ export interface Preview {
   readonly draft: ImportNow;
   /** The rows set aside that the team may tick to import them anyway. */
   readonly acceptable: readonly ImportRow[];
+  /** How many others are set aside for their name, and not shown. */
+  readonly moreAlerts: number;
   readonly doubtful: RowPairs;
   /** The rows that were taken for a known organisation by its website or its name. */
   readonly matched: RowPairs;
@@ -46,8 +48,12 @@ export function unseenRows(remarks: readonly RemarkCount[]): number {
 }
 
 export async function previewOf({ ctx }: Visit, draft: ImportNow): Promise<Preview> {
-  const alerts = await listImportRows(ctx, draft.id, ['alert'], { limit: alertsMax, offset: 0 });
   const remarks = await countRemarks(ctx, draft.id);
+  const codes = remarks.map(({ code }) => code).filter((code) => isAlert({ code }) && !isNotLocal(code));
+  const alerts =
+    codes.length > 0
+      ? await listRemarkedRows(ctx, draft.id, codes, { limit: alertsMax, offset: 0 })
+      : { rows: [], total: 0 };
   const asked: DoubtfulRow[] = [];
   for (const { code } of remarks)
     if (code === 'TYPED_KEPT' || code === 'ACTOR_AMBIGUOUS')
@@ -55,7 +61,8 @@ export async function previewOf({ ctx }: Visit, draft: ImportNow): Promise<Previ
   return {
     draft,
     asked,
-    acceptable: alerts.filter((row) => isAcceptable(row.remarks)),
+    acceptable: alerts.rows.filter((row) => row.outcome === 'alert' && isAcceptable(row.remarks)),
+    moreAlerts: alerts.total - alerts.rows.length,
     doubtful: await rowPairs(ctx, draft, ['MAY_BE_KNOWN']),
     matched: await rowPairs(ctx, draft, ['MATCHED', 'FOUND_AGAIN']),
   };
@@ -90,7 +97,10 @@ function replaceQuestions({ lang }: Visit, { draft: { judged }, asked }: Preview
     : [];
 }
 
-function confirmQuestions({ lang }: Visit, { draft: { judged }, acceptable }: Preview): Question[] {
+function confirmQuestions(
+  { lang }: Visit,
+  { draft: { judged }, acceptable, moreAlerts: more }: Preview,
+): Question[] {
   if (judged === null || acceptable.length === 0) return [];
   const w = inLang(importStepsWords, lang);
   const choices = acceptable.map(({ line, cells, remarks }) => ({
@@ -101,7 +111,6 @@ function confirmQuestions({ lang }: Visit, { draft: { judged }, acceptable }: Pr
       .map(({ code }) => remarkWords[code][lang])
       .join(', '),
   }));
-  const more = judged.counts.alert - alertsMax;
   const hint = more > 0 ? `${w.acceptHint} ${w.moreAlerts(formatNumber(more, lang))}` : w.acceptHint;
   return [{ kind: 'ticks', name: 'accept', label: w.acceptTitle, hint, choices }];
 }

@@ -7,14 +7,17 @@ import { DataTable } from '#kit/ui/data-table.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
 import { Fingerprint } from '#kit/ui/fingerprint.tsx';
 import { formatSiret } from '#sirene/public.ts';
+import { unknownSizeKind } from '../actors/unknown-size.rules.ts';
 import { datePhrase } from '../core/date-phrase.rules.ts';
 import { relationTypes } from '../core/vocabulary.rules.ts';
 import { siteWords } from '../links/messages.ts';
 import type { MappedColumn } from '../model/import-fields.rules.ts';
 import { type DifferenceKind, type Outcome, outcomes } from '../model/import-plan.rules.ts';
+import type { RowRemark } from '../model/import-row.rules.ts';
 import { SourceLine } from '../sources/citation.component.tsx';
 import { importWords } from '../sources/messages.ts';
 import { summaryWords } from './changes/summary.messages.ts';
+import { withoutAssumedSize } from './kinds/plan.rules.ts';
 import type { ImportNow, ImportRow } from './queries.ts';
 import { ChangeList, RemarkList } from './remarks.component.tsx';
 import { differenceCounts, linkKindNames, outcomeNames, rowSourceWords } from './rows.messages.ts';
@@ -164,6 +167,10 @@ export function rowsTitle(outcome: RowsProps['outcome'], lang: Lang): string {
   return (outcome === 'doubtful' ? summaryWords.doubtful : outcomeNames[outcome])[lang];
 }
 
+function isShownAsChange({ edit, own }: RowRemark): boolean {
+  return edit !== undefined || own?.value === unknownSizeKind.code;
+}
+
 /** The rows that share one outcome: their line, their name, what was noticed, what changes. */
 export function ImportRows({ visit, outcome, columns, rows }: RowsProps) {
   const w = inLang(importStepsWords, visit.lang);
@@ -193,7 +200,7 @@ export function ImportRows({ visit, outcome, columns, rows }: RowsProps) {
               <RemarkList visit={visit} remarks={row.remarks.filter(({ edit }) => edit)} />
               {(row.changes.length > 0 ||
                 (row.links.length === 0 && row.site === null && !row.remarks.some(({ edit }) => edit))) && (
-                <ChangeList visit={visit} changes={row.changes} />
+                <ChangeList visit={visit} changes={withoutAssumedSize(row)} />
               )}
               <LinkList visit={visit} row={row} />
             </>
@@ -202,10 +209,10 @@ export function ImportRows({ visit, outcome, columns, rows }: RowsProps) {
         {
           head: w.remarks,
           cell: (row) =>
-            row.remarks.every(({ edit }) => edit) ? (
+            row.remarks.every(isShownAsChange) ? (
               <span class="muted">–</span>
             ) : (
-              <RemarkList visit={visit} remarks={row.remarks.filter(({ edit }) => !edit)} />
+              <RemarkList visit={visit} remarks={row.remarks.filter((one) => !isShownAsChange(one))} />
             ),
         },
       ]}

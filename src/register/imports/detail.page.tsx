@@ -39,6 +39,7 @@ import {
 } from './detail-forms.page.ts';
 import { FileLeftOut, SameFile } from './file-notes.component.tsx';
 import { factsImportPath, importCrumbs, importsPath, ownImport } from './layout.page.tsx';
+import { PerimeterCounts } from './perimeter/counts.component.tsx';
 import {
   countChanges,
   type ImportNow,
@@ -218,6 +219,11 @@ async function drawSummary(
         counts={judged.counts}
         chosen={outcomes.find((outcome) => outcome === visit.url.searchParams.get('voir')) ?? null}
         unseen={unseenRows(remarks)}
+      />
+      <PerimeterCounts
+        lang={visit.lang}
+        counts={new Map(remarks.map(({ code, rows }) => [code, rows]))}
+        isDraft={draft}
       />
       {draft && (
         <PreviewTotals

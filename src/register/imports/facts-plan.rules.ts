@@ -26,6 +26,7 @@ import {
   measures,
 } from '../figure-data/fact.rules.ts';
 import type { ImportSource } from '../model/import-plan.rules.ts';
+import { isNotLocal, type NotLocalCode } from '../model/import-row.rules.ts';
 import { type CompanyChoices, isDeclared, subjectOf } from '../publishing/rules.ts';
 import { readOrigin, sourceOfRow } from '../sources/rules.ts';
 import type { Gain } from './facts/gains.rules.ts';
@@ -50,6 +51,7 @@ import {
 export type RowFaultCode =
   | FactFaultCode
   | TableFaultCode
+  | NotLocalCode
   | 'COMPANY_MISSING'
   | 'COMPANY_UNKNOWN'
   | 'COMPANY_NOT_CREATED'
@@ -73,16 +75,19 @@ export type PlannedFact = FileFact & Decision;
 export class LeftOut {
   readonly errors = new CompactList<FactFileFault>();
   readonly notCompleted = new CompactList<FactFileFault>();
+  readonly notLocal = new CompactList<FactFileFault>();
   /** The lines that give neither a fact nor a fault. Known only while the file is read. */
   readonly linesWithoutValue = new Set<number>();
 
   add(fault: FactFileFault): void {
-    (fault.code === 'NOT_COMPLETED' ? this.notCompleted : this.errors).add(fault);
+    if (isNotLocal(fault.code)) this.notLocal.add(fault);
+    else (fault.code === 'NOT_COMPLETED' ? this.notCompleted : this.errors).add(fault);
   }
 
   *[Symbol.iterator](): Generator<FactFileFault, void, undefined> {
     yield* this.errors;
     yield* this.notCompleted;
+    yield* this.notLocal;
   }
 }
 
@@ -116,6 +121,8 @@ export interface Directory {
   readonly contacts?: ContactOwners;
   /** Set if the import creates unlisted companies: the one that it plans for a line. */
   readonly createdAt?: (line: number) => string | undefined;
+  /** The lines whose company is not created, as the team chose. */
+  readonly notLocal?: ReadonlyMap<number, NotLocalCode> | undefined;
 }
 
 export type FactsRegister = Directory &
@@ -169,7 +176,7 @@ function companyOfRow(
   const name = cell('company');
   if (found !== 'COMPANY_UNKNOWN' || !directory.createdAt || saysNothing(name)) return found;
   const id = directory.createdAt(line);
-  return id === undefined ? 'COMPANY_NOT_CREATED' : { id, name };
+  return id === undefined ? (directory.notLocal?.get(line) ?? 'COMPANY_NOT_CREATED') : { id, name };
 }
 
 /** The type of the fact that a row describes in its general columns; `none` when only columns such as « CA 2024 » hold facts. */

@@ -6,6 +6,7 @@ import { TextCounts } from '#kit/base/text-counts.ts';
 import { unguarded } from '#kit/formats/csv.ts';
 import { yearsOfHeading } from '#kit/imports/periods.ts';
 import type { Review } from '#kit/imports/review.ts';
+import { withoutNameLinks } from '#kit/imports/rows.ts';
 import { isSummaryRow } from '#kit/tables/layout.ts';
 import type { ActorClues, FoundActor } from '../actors/name-index.rules.ts';
 import { type FactType, factTypes, isYearly } from '../figure-data/fact.rules.ts';
@@ -89,7 +90,8 @@ async function askCompanies(
   const unlisted = { count: 0, examples: [] as string[] };
   const doubts: [cell: (field: string) => string, found: FoundActor][] = [];
   for await (const { cells } of withPauses(review.rows)) {
-    const cell = (field: string): string => unguarded(tidyValue(cells[places.get(field) ?? -1] ?? ''));
+    const cell = (field: string): string =>
+      unguarded(tidyValue(withoutNameLinks(cells[places.get(field) ?? -1] ?? '')));
     const clues = {
       name: cell('company'),
       siren: cell('siren'),

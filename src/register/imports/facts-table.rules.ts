@@ -4,6 +4,7 @@ import { type Sequence, withPauses } from '#kit/base/sequence.ts';
 import { plainWords, tidyValue } from '#kit/base/text.ts';
 import { TextCounts } from '#kit/base/text-counts.ts';
 import { lacksYear, parseDate } from '#kit/dates/parse-date.ts';
+import { isPlaceholderDate } from '#kit/fields/cells.ts';
 import { CompactList } from '#kit/files/compact-list.ts';
 import { unguarded } from '#kit/formats/csv.ts';
 import { yearsOfHeading } from '#kit/imports/periods.ts';
@@ -175,6 +176,7 @@ const quarter =
 
 /** A quarter gives its year, and a financial year the year in which it ends. */
 function plainDate(text: string): string {
+  if (isPlaceholderDate(text)) return '';
   const [, after, before] = quarter.exec(plainWords(text)) ?? [];
   const isYears =
     /^(?:fy|exercice)? ?(?:\d{4} ?[/–-] ?\d{2,4}|\d{4})$|^fy ?\d\d$/i.test(text) && !parseDate(text).ok;

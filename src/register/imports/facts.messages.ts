@@ -132,6 +132,14 @@ export const rowFaultWords: Readonly<Record<RowFaultCode, Said>> = {
     fr: 'D’après son statut, cette opération n’a pas eu lieu.',
     en: 'According to its status, this deal did not take place.',
   },
+  OUTSIDE_PERIMETER: {
+    fr: 'Hors du périmètre, et absente de l’annuaire.',
+    en: 'Outside the territory, and not in the directory.',
+  },
+  NO_LOCAL_TOWN: {
+    fr: 'Sans commune reconnue, et absente de l’annuaire.',
+    en: 'No recognised town, and not in the directory.',
+  },
   COMPANY_MISSING: {
     fr: 'Saisissez le nom de l’entreprise ou un SIREN valide.',
     en: 'Enter the company’s name or a valid SIREN.',

@@ -53,6 +53,9 @@ import { type FactsLayout, namedMax } from './facts-table.rules.ts';
 import { factsTarget } from './facts-target.rules.ts';
 import { FactsLayouts, FileLeftOut } from './file-notes.component.tsx';
 import { factsImportPath, importCrumbs, importsPath } from './layout.page.tsx';
+import { NotLocalRows, PerimeterCounts } from './perimeter/counts.component.tsx';
+import { perimeterOffer } from './perimeter/offer.page.tsx';
+import { asksPerimeterField } from './perimeter/questions.rules.ts';
 import { findImport, type ImportNow } from './queries.ts';
 import { importRefusals, importStepsWords } from './steps.messages.ts';
 import { undoBlockers } from './undo/blockers.queries.ts';
@@ -67,15 +70,23 @@ export const showTemplate: Screen = ({ lang }) =>
 
 /** /acteurs/faits-entreprises/import: a file of facts and its source in one post. It goes straight to the preview when nothing is in doubt. */
 export const uploadForm: ActScreens = actScreens({
-  load: async ({ ctx }: Visit) => ({ sources: await listedSources(ctx) }),
-  page: (visit, { sources }) => {
+  load: async (visit: Visit) => ({
+    sources: await listedSources(visit.ctx),
+    offer: await perimeterOffer(visit),
+  }),
+  page: (visit, { sources, offer }) => {
     const { lang } = visit;
     const w = inLang(factImportWords, lang);
     return {
       title: w.title,
       lead: w.lead,
       crumbs: importCrumbs(visit),
-      before: <FactsLayouts visit={visit} />,
+      before: (
+        <>
+          {offer}
+          <FactsLayouts visit={visit} />
+        </>
+      ),
       questions: [
         { kind: 'files', name: 'files', label: w.file, hint: w.fileHint, accept: tableExtensions },
         {
@@ -92,6 +103,7 @@ export const uploadForm: ActScreens = actScreens({
         [asksField]: 'yes',
         [asksAmountsField]: 'yes',
         [asksVisibilityField]: 'yes',
+        [asksPerimeterField]: 'yes',
       },
       button: w.preview,
     };
@@ -191,6 +203,7 @@ function PlanSummary({ visit, plan, table }: { visit: Visit; plan: DraftPlan; ta
   return (
     <>
       <FactsTotals lang={lang} gains={plan.gains} />
+      <PerimeterCounts lang={lang} counts={plan.companies?.remarkCounts ?? new Map()} isDraft />
       <Counts lang={lang} plan={plan} table={table} />
       <PagedTable<PlannedFact>
         visit={visit}
@@ -341,6 +354,7 @@ export const previewForm: ActScreens = actScreens({
         {draft.plan && <FactsPublication lang={visit.lang} plan={draft.plan} upload={draft.upload} />}
         <FileLeftOut lang={visit.lang} one={draft.upload} choices={draft.choices} />
         <Preview visit={visit} draft={draft} />
+        <NotLocalRows visit={visit} rows={draft.leftOut.notLocal} />
       </>
     );
     const draftButtons = draft.upload?.state === 'draft' && (

@@ -124,7 +124,11 @@ async function planImport(ctx: JobReader, one: StoredImport, today: string): Pro
   const upload = draft.table.profileColumns ? await findImport(ctx.db, one.territoryId, one.id) : null;
   const companies = upload && (await planNewCompanies(ctx, upload, draft, directory, today));
   const createdAt = (line: number): string | undefined => companies?.actors.get(line);
-  const register = await readRegister(ctx, upload ? { ...directory, createdAt } : directory, companies);
+  const register = await readRegister(
+    ctx,
+    upload ? { ...directory, createdAt, notLocal: companies?.notLocal } : directory,
+    companies,
+  );
   return { ...(await planFacts(draft, register, today, { advance })), companies };
 }
 

@@ -15,9 +15,11 @@ import { TextCounts } from '#kit/base/text-counts.ts';
 import { readWebsite } from '#kit/base/web-address.ts';
 import { cleanCell } from '#kit/fields/cells.ts';
 import { columnName } from '#kit/imports/answers.ts';
-import { mostly } from '#kit/imports/column-values.ts';
+import { mostly, testedMax, type ValueKind } from '#kit/imports/column-values.ts';
 import { yearsOfHeading } from '#kit/imports/periods.ts';
+import { proposeColumns } from '#kit/imports/propose.ts';
 import { type Ask, questionName } from '#kit/imports/questions.ts';
+import type { Review } from '#kit/imports/review.ts';
 import { type ChosenRows, splitNames, withoutPageLinks } from '#kit/imports/rows.ts';
 import { type Choices, type ColumnChoice, fieldOf, type ImportTarget } from '#kit/imports/target.ts';
 import { isSummaryRow } from '#kit/tables/layout.ts';
@@ -26,13 +28,17 @@ import { nameKey } from '../actors/identity-names.rules.ts';
 import { headingKey, linkTypes } from '../model/import-fields.rules.ts';
 import { readLayer } from '../model/taxonomy.rules.ts';
 import { columnType, holdsNumbers, unitOf } from './column-types.rules.ts';
-import { raisedField } from './column-values.rules.ts';
+import { raisedField, raisedToDateField } from './column-values.rules.ts';
 import { isHeaderAgain } from './plan-import.rules.ts';
 import { mayBeYearly } from './proposals/figure-columns.rules.ts';
+import { holdsEuros } from './proposals/raised-to-date.rules.ts';
+import { saysMissing } from './proposals/samples.rules.ts';
 import { withSummaryLanguage } from './proposals/summary-columns.rules.ts';
 
 /** The year of a figure's column that is kept as a private column instead. */
 export const noYear = 'none';
+/** The answer that funds raised are a total to date. */
+export const allYears = 'all';
 /** An address is checked, but stored nowhere: this field also keeps it in a private column. */
 export const keptAddress = 'address:kept';
 
@@ -62,6 +68,8 @@ export interface ListContext {
   readonly target: ImportTarget;
   /** The applied import whose choices are suggested. */
   readonly follows?: Choices | undefined;
+  /** The columns of records, whose keys have their own columns. */
+  readonly records?: readonly number[] | undefined;
   isListed(name: string): boolean;
 }
 
@@ -95,12 +103,18 @@ async function isRead(
   const { field, heading } = column;
   const most = (test: (cell: string) => boolean): Promise<boolean> => atLeastHalf(cells, test);
   const { vocabulary } = fieldOf(context.target, column) ?? {};
-  if (field === 'kind') return someWithPauses(withFewerRepeats(cells), (cell) => vocabulary?.knows(cell));
+  if (field === 'kind')
+    return someWithPauses(
+      withFewerRepeats(cells),
+      (cell) => vocabulary?.knows(cell) || vocabulary?.propose?.(cell),
+    );
   if (field === 'layer') return most((cell) => readLayer(cell) !== null);
   if (field === 'source_url') return most((cell) => readWebsite(cell) !== null);
   if (field === 'active_from' || field === 'active_until') return most((cell) => /\d/.test(cell));
   if (field === 'domains') return !mostly('number', cells);
   if (linkTypes.some((one) => one.field === field)) return namesListed(cells, names, context);
+  if (field === raisedToDateField)
+    return holdsEuros({ heading, cells: cells.filter((cell) => !saysMissing(cell)).slice(0, testedMax) });
   if (!field?.startsWith('figure:')) return true;
   if (fieldOf(context.target, column)?.isWhole && (await most((cell) => /\d/.test(cell)))) return true;
   const isUndated = yearsOfHeading(heading).length === 0;
@@ -123,19 +137,39 @@ function isTotems({ index, heading }: ColumnChoice, { columns }: Choices): boole
   return columns.some((one) => one.field !== null && heading === `${one.heading} Precision`);
 }
 
+const valueKinds: Readonly<Record<string, ValueKind>> = {
+  number: 'number',
+  date: 'date',
+  boolean: 'yes-no',
+  link: 'website',
+  email: 'email',
+  phone: 'phone',
+};
+
+/** A column of numbers that one file left would lose the next file's texts. */
+function mayHold(ownField: string, cells: Sequence<string>): boolean {
+  const [, type = ''] = ownField.split(':');
+  const kind = valueKinds[type];
+  const fits = (cell: string): boolean =>
+    kind === undefined || mostly(kind, [cell]) || (kind === 'date' && mostly('year', [cell]));
+  return !cells.some(Boolean) || cells.slice(0, testedMax).some(fits) || columnType('', cells) === type;
+}
+
 /** A column that an earlier file created may have been given a number, or a shorter name. */
 function createdFor(
   { heading }: ColumnChoice,
   target: ImportTarget,
   taken: ReadonlySet<string | null>,
+  cells: Sequence<string>,
 ): string | undefined {
   const key = headingKey(heading.slice(0, 90));
   return target.fields.find(
-    ({ name, headings: [label = ''] = [] }) =>
+    ({ name, fallbackFor, headings = fallbackFor ?? [] }) =>
       name.startsWith('column:') &&
       !taken.has(name) &&
       key !== '' &&
-      headingKey(label.replace(/ \(\d+\)$/, '')) === key,
+      headings.some((label) => [label, label.replace(/ \(\d+\)$/, '')].map(headingKey).includes(key)) &&
+      (!fallbackFor || mayHold(name, cells)),
   )?.name;
 }
 
@@ -150,26 +184,63 @@ export async function withPrivateColumns(
   const nameAt = choices.columns.findIndex(({ field }) => field === 'name');
   const names = cellsOf(rows, nameAt);
   const taken = new Set(choices.columns.map(({ field }) => field));
-  const columns = await mapWithPauses(choices.columns, async (column): Promise<ColumnChoice> => {
+  const inEarlierColumn = (column: ColumnChoice): ColumnChoice | undefined => {
+    const { index, heading, keep } = column;
+    const field = createdFor(column, target, taken, cellsOf(rows, index));
+    taken.add(field ?? null);
+    return field === undefined ? undefined : { index, heading, keep, field };
+  };
+  const read = await mapWithPauses(choices.columns, async (column): Promise<ColumnChoice> => {
     const { index, heading, field } = column;
+    if (context.records?.includes(index)) return { index, heading, field: null };
     if (isTotems(column, choices) || (field?.startsWith('column:') && !field.endsWith(':new'))) return column;
     const cells = cellsOf(rows, index);
     const last = follows?.columns.find((one) => headingKey(one.heading) === headingKey(heading));
     const isNew = field === null || field === keptAddress || field.startsWith('column:');
     const isChosen = field === null ? last?.isDeclined : !isNew && last?.field === field;
-    if (isChosen || !cells.some(Boolean)) return column;
+    if (isChosen) return column;
+    if (!cells.some(Boolean)) return (isNew && inEarlierColumn(column)) || column;
     if (field === null && !taken.has('siret') && !taken.has('siren') && cells.every(parseSiret)) {
       taken.add('siret');
       return { ...column, field: 'siret' };
     }
     if (!isNew && field !== 'address' && (await isRead(column, cells, names, context))) return column;
-    const created = createdFor(column, target, taken);
-    taken.add(created ?? null);
-    if (created) return { index, heading, keep: column.keep, field: created };
+    const earlier = inEarlierColumn(column);
+    if (earlier) return earlier;
     if (field === 'address') return { ...column, field: keptAddress };
-    return isNew && field !== null ? column : asPrivate(column, cells);
+    return isNew && field !== null && mayHold(field, cells) ? column : asPrivate(column, cells);
+  });
+  // Without a column of links, a day of joining would date nothing.
+  const hasLinks = read.some(({ field }) => linkTypes.some((one) => one.field === field));
+  const columns = read.map((column) => {
+    const cells = cellsOf(rows, column.index);
+    const isLone = !hasLinks && column.field?.startsWith('link_') && cells.some(Boolean);
+    return isLone ? (inEarlierColumn(column) ?? asPrivate(column, cells)) : column;
   });
   return { ...choices, columns: withSummaryLanguage(columns, rows) };
+}
+
+/** Notes on each private column whether a field would have read it: if so the team chose to keep it private, for later files too. */
+export async function withLeftOver({ target, sheet, rows }: Review, choices: Choices): Promise<Choices> {
+  const isPrivate = ({ field }: ColumnChoice): boolean => field?.startsWith('column:') === true;
+  if (!choices.columns.some(isPrivate)) return choices;
+  const proposed = proposeColumns(target, sheet, choices.headerLine);
+  const names = cellsOf(
+    rows,
+    choices.columns.findIndex(({ field }) => field === 'name'),
+  );
+  const columns = await mapWithPauses(choices.columns, async (column): Promise<ColumnChoice> => {
+    const guess = proposed[column.index];
+    if (!isPrivate(column) || !guess) return column;
+    const isOther = guess.field !== null && guess.field !== column.field;
+    if (
+      isOther &&
+      (await isRead(guess, cellsOf(rows, column.index), names, { target, isListed: () => true }))
+    )
+      return { ...column, isLeftOver: false };
+    return column.field?.endsWith(':new') ? { ...column, isLeftOver: true } : column;
+  });
+  return { ...choices, columns };
 }
 
 /** The choices to import with. They also note the filled columns that the team left out, so that the next file does too. */
@@ -196,6 +267,10 @@ const yearWords = {
     fr: 'Un chiffre daté rejoint les chiffres de l’organisation. S’il est public, il compte dans les totaux.',
     en: 'A figure with a year joins the organisation’s figures. If it is public, it counts in the totals.',
   },
+  allYears: {
+    fr: 'Toutes : c’est le total levé à ce jour (public)',
+    en: 'All years: it is the total raised to date (public)',
+  },
   noYear: {
     fr: 'Année inconnue : les garder dans une colonne privée',
     en: 'Year unknown: keep them in a private column',
@@ -213,15 +288,19 @@ export function withYear(
   isCurrent = false,
 ): ColumnChoice {
   const years = Array.from({ length: yearsOffered }, (_, back) => String(thisYear - back));
+  const isRaised = column.field === raisedField;
+  // "Fundraising" and « Levée de fonds » may be a round that the company is still seeking.
+  const undated = isRaised && /\b(?:raised|leves?)\b/.test(headingKey(column.heading)) ? allYears : noYear;
   const year = ask({
     name: questionName('year', column.index, column.heading),
     label: yearWords.year(columnName(column)),
     hint: mayBePrivate ? yearWords.yearHint : undefined,
     options: [
       ...(mayBePrivate ? [{ value: noYear, label: yearWords.noYear }] : []),
+      ...(isRaised ? [{ value: allYears, label: yearWords.allYears }] : []),
       ...years.map((value) => ({ value, label: { fr: value, en: value } })),
     ],
-    suggested: isCurrent ? String(thisYear) : mayBePrivate ? noYear : undefined,
+    suggested: isCurrent ? String(thisYear) : mayBePrivate ? undated : undefined,
   });
   return { ...column, year };
 }

@@ -1,9 +1,10 @@
 import type { Said } from '#kit/base/i18n.ts';
-import { cleanCell } from '#kit/fields/cells.ts';
+import { cleanCell, isPlaceholderDate } from '#kit/fields/cells.ts';
 import { type CellValue, sameValue } from '#kit/fields/field.ts';
 import type { TargetField, Vocabulary } from '#kit/imports/target.ts';
 import { chosenValue } from '#kit/imports/values.ts';
 import { columnLetters, notCalculated } from '#kit/tables/sheet.ts';
+import { unknownSizeKind } from '../actors/unknown-size.rules.ts';
 import { declaredStageField, ownField } from '../fields/describe.rules.ts';
 import type { Field, OwnColumn, StoredActor } from '../fields/field.rules.ts';
 import { nameFault, withChoices } from '../fields/names.rules.ts';
@@ -48,14 +49,18 @@ function vocabularyOf(type: string, field?: Field): Vocabulary | undefined {
 }
 
 /** The territory's own columns, and a new one of each type, as things that a file's column may hold. */
-export function ownTargetFields(fields: readonly Field[]): TargetField[] {
+export function ownTargetFields(fields: readonly Field[], leftOver: readonly string[] = []): TargetField[] {
   const existing = fields
     .filter((one) => one.own)
     .map(
       (field): TargetField => ({
         name: `column:${field.type}:${field.key}`,
         label: { fr: `colonne : ${field.label.fr}`, en: `column: ${field.label.en}` },
-        headings: [field.label.fr, field.label.en, field.key],
+        [leftOver.includes(field.key) && !field.public ? 'fallbackFor' : 'headings']: [
+          field.label.fr,
+          field.label.en,
+          field.key,
+        ],
         holds: holdsOf(field.type),
         vocabulary: vocabularyOf(field.type, field),
       }),
@@ -210,6 +215,10 @@ export function withOwnValues(
       const { from, field } = column;
       const cell = row.cells[from.index] ?? '';
       if (cell === notCalculated) continue;
+      if (field.type === 'date' && isPlaceholderDate(cell)) {
+        remarks.push({ code: 'DATE_PLACEHOLDER', text: `${from.heading} : ${cell}`.slice(0, 120) });
+        continue;
+      }
       const read = field.parse(textOf(column, cell, remarks));
       if (read.ok)
         give(from, read.value, stored.get(actor)?.[field.key] ?? null, (value) => field.show(value, 'fr'));
@@ -219,7 +228,7 @@ export function withOwnValues(
     const code = kind.codes.get(headingKey(word));
     const held = stored.get(actor)?.['kind'];
     // Beside its shipped kind, an actor's own kind comes second.
-    if (kind.column && code?.includes('.'))
+    if (kind.column && code?.includes('.') && code !== unknownSizeKind.code)
       give(kind.column, code, Array.isArray(held) ? held[1] : null, (value) =>
         value === code ? word : String(value),
       );

@@ -1,11 +1,13 @@
 import type { Said } from '#kit/base/i18n.ts';
 import { cleanCell } from '#kit/fields/cells.ts';
 import type { Vocabulary } from '#kit/imports/target.ts';
+import { unknownSizeKind, unknownSizeLabel } from '../actors/unknown-size.rules.ts';
 import type { Field } from '../fields/field.rules.ts';
 import { headingKey, type MappedColumn } from '../model/import-fields.rules.ts';
 import { sectorKey } from '../model/sector-labels.rules.ts';
 import { noParent } from '../model/subdomain.rules.ts';
 import { isDomainName, isStartupDomain, readKind } from '../model/taxonomy.rules.ts';
+import { suggestedKind } from './kinds/words.rules.ts';
 import { sectorSuggester } from './sector-suggestions.rules.ts';
 
 const groups: Readonly<Record<'existing' | 'domains' | 'kind', Said>> = {
@@ -30,7 +32,10 @@ export function termVocabulary(field: Field): Vocabulary {
       label: { fr: `Créer, dans « ${label.fr} »`, en: `Create under “${label.en}”` },
       group: isSector ? groups.domains : groups.kind,
     }));
-  const existing = field.choices.map(({ code, label }) => ({ value: code, label, group: groups.existing }));
+  const existing = [
+    ...field.choices.filter(({ code }) => code !== unknownSizeKind.code),
+    ...(isSector ? [] : [{ code: unknownSizeKind.code, label: unknownSizeLabel }]),
+  ].map(({ code, label }) => ({ value: code, label, group: groups.existing }));
   // The sectors shipped last are suggested rather than known, so that a program's answer about one of their names still counts.
   const names = new Set(
     field.choices
@@ -45,7 +50,7 @@ export function termVocabulary(field: Field): Vocabulary {
       names.has(headingKey(text)) ||
       cleanCell(text).text === '' ||
       (isSector ? isDomainName(text) : readKind(text) !== null),
-    ...(isSector && { suggester: sectorSuggester(field) }),
+    ...(isSector ? { suggester: sectorSuggester(field) } : { propose: suggestedKind }),
   };
 }
 

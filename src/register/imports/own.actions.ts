@@ -1,9 +1,10 @@
 import { sql } from 'kysely';
 import { assert } from '#kit/base/result.ts';
-import { withPauses } from '#kit/base/sequence.ts';
+import { someWithPauses, withPauses } from '#kit/base/sequence.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { among } from '#kit/db/parameters.ts';
 import { sameValue, valueList } from '#kit/fields/field.ts';
+import { unknownSizeKind, unknownSizeLabel } from '../actors/unknown-size.rules.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import { createColumn, createTerm } from '../fields/create.actions.ts';
 import { withChoices } from '../fields/names.rules.ts';
@@ -12,6 +13,7 @@ import { storeSectors } from '../fields/sectors.actions.ts';
 import { type FieldAuthor, writeOwnValues } from '../fields/values.actions.ts';
 import type { MappedColumn } from '../model/import-fields.rules.ts';
 import { isSectorParent, ownFieldContent } from '../model/subdomain.rules.ts';
+import { givesUnknownSize } from './kinds/plan.rules.ts';
 import { filledColumns } from './own-columns.rules.ts';
 import { chosenTerms } from './own-terms.rules.ts';
 import type { PlannedRow } from './plan-import.rules.ts';
@@ -53,6 +55,20 @@ async function usedNewTerms(
   return terms.filter(({ contents }) => contents.some((one) => !unused.has(one)));
 }
 
+/** Does nothing if no row uses it, or if it exists. */
+async function createUnknownSizeKind(
+  tx: Tx,
+  scope: Scope,
+  rows: Iterable<PlannedRow>,
+  author: FieldAuthor,
+): Promise<void> {
+  const usesIt = ({ remarks }: PlannedRow): boolean =>
+    remarks.some(({ own, edit }) => (own ?? edit)?.value === unknownSizeKind.code);
+  if (!(await someWithPauses(rows, usesIt))) return;
+  for (const label of [unknownSizeKind.label, unknownSizeLabel])
+    if ((await createTerm(tx, scope, { ...unknownSizeKind, field: 'kind', label }, author)).ok) return;
+}
+
 /** Creates the sectors and kinds that the rows use, and the columns and choices that were asked for. Answers the columns with their keys. */
 export async function createOwn(
   tx: Tx,
@@ -73,6 +89,7 @@ export async function createOwn(
   );
   // It is refused only if it exists already, perhaps under a later name.
   for (const kind of terms.filter(({ field }) => field === 'kind')) await createTerm(tx, scope, kind, author);
+  if (givesUnknownSize(columns)) await createUnknownSizeKind(tx, scope, rows, author);
   const reader = { db: tx, territory: scope.territory };
   const keys = new Map<number, string>();
   for (const { from, field, stored, newChoices } of filledColumns(

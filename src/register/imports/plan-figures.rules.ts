@@ -125,7 +125,7 @@ export function withFigures(
         replaced: shown && replacedOf(shown.content),
       });
       if (content.is === 'words') remarks.push(wordsRemark(indicator, text));
-      figures.push(plannedFigure(indicator, figure.year, content, confidential));
+      figures.push(plannedFigure(indicator, figure, content, confidential));
       above.push({ actor, code: figure.code, year: figure.year, content, sourceKey });
     }
     const outcome = row.outcome === 'unchanged' && figures.length > 0 ? 'updated' : row.outcome;
@@ -135,10 +135,10 @@ export function withFigures(
 
 function isHiddenBy(
   choices: CompanyChoices | undefined,
-  { id, type, measure }: TypedIndicator,
+  { id, type, measure, code }: TypedIndicator,
   year: string,
 ): boolean {
-  return isDeclared({ type, measure, subject: yearSubject(type ?? id, year) }, choices);
+  return isDeclared({ type, measure, code, subject: yearSubject(type ?? id, year) }, choices);
 }
 
 function readCell(text: string, indicator: TypedIndicator, power: number): Result<ReadNumber, NumberFault> {
@@ -152,11 +152,17 @@ function readCell(text: string, indicator: TypedIndicator, power: number): Resul
 
 function plannedFigure(
   { id, measure, kind }: TypedIndicator,
-  period: string,
+  { year: period, note }: FigureColumn,
   content: FigureContent,
   confidential: boolean,
 ): PlannedFigure {
-  return { indicator: { id, measure, kind }, period, content, ...(confidential && { confidential }) };
+  return {
+    indicator: { id, measure, kind },
+    period,
+    content,
+    ...(note && { note }),
+    ...(confidential && { confidential }),
+  };
 }
 
 /** The one that is shown comes first. */

@@ -10,8 +10,15 @@ import {
   type KnownActor,
   type Recognised,
 } from '../actors/name-index.rules.ts';
-import { deniedValues, differenceOf, type Standing } from '../actors/values.rules.ts';
+import {
+  deniedValues,
+  differenceOf,
+  type Standing,
+  shownContent,
+  shownValue,
+} from '../actors/values.rules.ts';
 import type { Kind } from '../core/vocabulary.rules.ts';
+import { companyKinds } from '../figure-data/fact.rules.ts';
 import { type ActorField, type FieldValue, isDenial, sourceKey } from '../model/actor-fields.rules.ts';
 import type { PlannedFigure } from '../model/figure.rules.ts';
 import { headingKey, type MappedColumn } from '../model/import-fields.rules.ts';
@@ -336,7 +343,10 @@ export function planRows(
     const given = givenTo(actor);
     const origin = source === null ? listOrigin : originOf(source);
     const standing = stored.values.get(actor) ?? nothingStored;
-    const values = withBetterKept(valuesOf(row, creates, terms), standing, origin.sourceKey, given.values);
+    // « Entreprise » adds nothing to a company that is known already.
+    const keepsKind = row.isSizeUnknown && creates === 'no' && isKnownCompany(standing, given.values);
+    const said = valuesOf(row, creates, terms).filter(({ field }) => !(keepsKind && field === 'kind'));
+    const values = withBetterKept(said, standing, origin.sourceKey, given.values);
     const changes = changesOf(values, standing, given.values, origin);
     const links = planLinks(found, [...(stored.links.get(actor) ?? []), ...given.links]);
     for (const { type, toId, fromDate } of links) given.links.push({ type, toId, fromDate });
@@ -347,6 +357,12 @@ export function planRows(
     const fate = creates !== 'no' ? 'created' : adds ? 'updated' : 'unchanged';
     return { line, cells, remarks, actor, source, outcome: fate, changes, links, site };
   });
+}
+
+function isKnownCompany({ values, choices }: Standing, above: readonly FieldValue[]): boolean {
+  const kinds = [...values, ...above].filter(({ field }) => field === 'kind');
+  const shown = shownContent(shownValue(kinds, choices.get('kind') ?? null));
+  return companyKinds.some((kind) => kind === shown);
 }
 
 const nothingStored: Standing = { values: [], choices: new Map() };

@@ -11,8 +11,10 @@ import type { Ask } from '#kit/imports/questions.ts';
 import { type ChosenRows, cellWriter, rowFilter } from '#kit/imports/rows.ts';
 import { type Choices, fieldOf, type ImportTarget } from '#kit/imports/target.ts';
 import { reportProgress } from '#kit/jobs/progress.ts';
+import { unknownSizeKind } from '../actors/unknown-size.rules.ts';
 import { importPermissions } from '../core/permissions.ts';
 import { codesOf, kinds } from '../core/vocabulary.rules.ts';
+import { localJobsCode, wholeHeadcountNote } from '../figures/measured-figures.rules.ts';
 import type { MappedColumn } from '../model/import-fields.rules.ts';
 import { mayImport } from '../model/import-row.rules.ts';
 import type { ImportTables } from '../model/tables.ts';
@@ -21,17 +23,33 @@ import { keepPlan } from './batches/kept-plan.actions.ts';
 import { storeRows } from './batches/stored-rows.actions.ts';
 import { actorsTargetOf, rowsOfFile, storeChoices } from './choices.actions.ts';
 import { asText, withUnits } from './column-values.rules.ts';
+import { chosenLocalRows } from './perimeter/questions.rules.ts';
 import { planOfImport } from './plan.queries.ts';
 import { withListingHosts } from './proposals/listing-links.rules.ts';
 import { withUsualLanguage } from './proposals/summary-columns.rules.ts';
 import { findImport, holdImport, type Judged } from './queries.ts';
 import { withVisibility } from './visibility/questions.rules.ts';
 
+/** « Effectif » is the whole company's, even where the indicator of local jobs stands for the headcount. */
+function withHeadcountNote(target: ImportTarget, column: MappedColumn): MappedColumn {
+  const { figure, heading } = column;
+  const isShared =
+    figure?.code === localJobsCode && fieldOf(target, { field: `figure:${figure.code}` })?.isWhole;
+  const isLocal = /\b(?:emplois?|jobs|loca(?:l|ux)|site|territo\w+)\b/i.test(heading);
+  return isShared && !isLocal ? { ...column, figure: { ...figure, note: wholeHeadcountNote } } : column;
+}
+
 /** The chosen columns with what the whole file says of them, as the planner reads them. */
 export function plannedColumns(target: ImportTarget, choices: Choices, all: ChosenRows): MappedColumn[] {
   const nameOf = ({ index, heading, own }: MappedColumn): string =>
     own?.key ? (fieldOf(target, choices.columns[index] ?? { field: null })?.label.fr ?? '') : heading;
-  const mapped = withVisibility(mappedColumns(choices), { target, choices, rows: all });
+  const ofNewRows = {
+    defaultsToUnknownSize: choices.answers['kind'] === unknownSizeKind.code || undefined,
+    localRows: chosenLocalRows(choices.answers),
+  };
+  const mapped = withVisibility(mappedColumns(choices), { target, choices, rows: all }).map((column) =>
+    column.field === 'name' ? { ...column, ...ofNewRows } : withHeadcountNote(target, column),
+  );
   return withUnits(withListingHosts(withUsualLanguage(mapped, all), all), all, nameOf);
 }
 
@@ -65,7 +83,9 @@ export async function judgeImport(
     steps += count;
     reportProgress(ctx, 'checking', steps, 3 * kept.length);
   };
-  const defaultKind = codesOf(kinds).find((kind) => kind === choices.answers['kind']) ?? null;
+  const answer =
+    choices.answers['kind'] === unknownSizeKind.code ? unknownSizeKind.parent : choices.answers['kind'];
+  const defaultKind = codesOf(kinds).find((kind) => kind === answer) ?? null;
   const chosen = { columns, defaultKind, defaultInclusion: choices.answers['inclusion'] || null };
   const plan = await planOfImport(ctx, draft, chosen, rows, { advance });
   const event = { event: 'import.judged', subject: `register/import/${id}`, data: { ...plan.counts } };

@@ -1,11 +1,12 @@
 import { readWebsite } from '#kit/base/web-address.ts';
 import { earliestDay, type PartialDate } from '#kit/dates/partial-date.ts';
-import { type CleanCell, cleanCell, readDate } from '#kit/fields/cells.ts';
+import { type CleanCell, cleanCell, isPlaceholderDate, readDate } from '#kit/fields/cells.ts';
 import type { ChosenRow } from '#kit/imports/rows.ts';
 import { notCalculated } from '#kit/tables/sheet.ts';
 import { isNoName } from '#sirene/public.ts';
 import { readSiren } from '../actors/identifier.rules.ts';
 import { splitFormerNames } from '../actors/identity-names.rules.ts';
+import { unknownSizeKind } from '../actors/unknown-size.rules.ts';
 import { isGarbled } from '../core/cells.rules.ts';
 import type { RelationType } from '../core/vocabulary.rules.ts';
 import type { ActorField, FieldContent } from '../model/actor-fields.rules.ts';
@@ -24,6 +25,7 @@ import type { GivenSite } from '../model/site.rules.ts';
 import { partsOf, readKind, readLayer } from '../model/taxonomy.rules.ts';
 import { type RowOrigin, readOrigin } from '../sources/rules.ts';
 import { dateText, holdsDates } from './column-values.rules.ts';
+import { type RowSide, sideOfRow } from './perimeter/side.rules.ts';
 import { rowPlace } from './places/row.rules.ts';
 import { withoutListing } from './proposals/listing-links.rules.ts';
 import { saysMissing } from './proposals/samples.rules.ts';
@@ -124,6 +126,10 @@ export interface ReadRow {
   readonly links: readonly GivenLink[];
   readonly site: GivenSite | null;
   readonly origin: RowOrigin;
+  /** Its kind says only that it is a company. */
+  readonly isSizeUnknown?: boolean;
+  /** Set if the import was asked about the perimeter. */
+  readonly side?: RowSide;
   readonly remarks: readonly RowRemark[];
 }
 
@@ -151,8 +157,11 @@ export function readRow(
   give('name', name);
   for (const other of [...formerNames, ...partsOf(cell('other_names'), 'bars only')])
     if (other !== name && !isNoName(other)) give('other_names', other.slice(0, nameLengthMax));
-  const chosenKind = ownKinds.get(headingKey(cell('kind')))?.split('.')[0];
-  give('kind', coded(readKind(chosenKind || cell('kind')), cell('kind'), 'KIND_UNKNOWN', remarks));
+  const chosenKind = ownKinds.get(headingKey(cell('kind')));
+  give(
+    'kind',
+    coded(readKind(chosenKind?.split('.')[0] || cell('kind')), cell('kind'), 'KIND_UNKNOWN', remarks),
+  );
   const identifier = readSiren(cell('siren'), cell('siret'));
   give('siren', identifier.siren);
   const place = rowPlace(cell, row.cells, columns, perimeter);
@@ -189,12 +198,14 @@ export function readRow(
     links: readLinks(cell, remarks),
     site: identifier.siret === null ? null : { siret: identifier.siret, commune: place.commune },
     origin: readOrigin(cell, remarks),
+    ...(chosenKind === unknownSizeKind.code && { isSizeUnknown: true }),
+    ...(columns.some(({ localRows }) => localRows) && { side: sideOfRow(place, cell, perimeter) }),
     remarks,
   };
 }
 
 /** The cleaned text of a field; several columns of one field are read one after the other. */
-function cellsOf(
+export function cellsOf(
   row: ChosenRow,
   columns: readonly MappedColumn[],
   remarks: RowRemark[],
@@ -207,6 +218,10 @@ function cellsOf(
     if (field === null || row.cells[index] === notCalculated) continue;
     const cleaned: CleanCell = cleanCell(row.cells[index] ?? '');
     if (field !== 'name' && saysMissing(cleaned.text)) continue;
+    if (holdsDates(column) && isPlaceholderDate(cleaned.text)) {
+      remarks.push({ code: 'DATE_PLACEHOLDER', field, text: cleaned.text.slice(0, 80) });
+      continue;
+    }
     if (cleaned.marks === 'removed') remarks.push({ code: 'HIDDEN_MARKS', field });
     if (markedFields.includes(field) && isGarbled(cleaned.text))
       remarks.push({ code: 'GARBLED', field, text: cleaned.text.slice(0, 80) });

@@ -279,6 +279,14 @@ export const remarkWords: Readonly<Record<RowCode, Said>> = {
   },
   COUNTRY_UNKNOWN: { fr: 'pays non reconnu, laissé de côté', en: 'country not recognised, ignored' },
   COMMUNE_MERGED: { fr: 'commune fusionnée, lue comme', en: 'merged town, read as' },
+  OUTSIDE_PERIMETER: { fr: 'hors du périmètre', en: 'outside the territory' },
+  NO_LOCAL_TOWN: { fr: 'commune absente ou non reconnue', en: 'town missing or not recognised' },
+  OUTSIDE_KEPT: { fr: 'hors du périmètre, comptée à part', en: 'outside the territory, counted separately' },
+  COUNTS_BY_TOWN: {
+    fr: 'ne compte pas dans le territoire tant que sa commune est inconnue',
+    en: 'not counted in the territory until its town is known',
+  },
+  DATE_PLACEHOLDER: { fr: 'date par défaut d’un logiciel, laissée de côté', en: 'placeholder date, ignored' },
   DATE_UNREAD: { fr: 'date illisible, laissée de côté', en: 'invalid date, ignored' },
   DATE_AMBIGUOUS: {
     fr: 'date laissée de côté, la colonne mêle jour/mois et mois/jour',

@@ -18,7 +18,7 @@ import { importPermissions } from '../core/permissions.ts';
 import type { ImportSource } from '../model/import-plan.rules.ts';
 import type { ImportTables } from '../model/tables.ts';
 import { type GivenSource, type SourceFault, sourceFaults, sourceOf, withOwnFile } from '../sources/rules.ts';
-import { sheetsOfFile } from './choices.actions.ts';
+import { sheetsOfFile, unpackedSheets } from './choices.actions.ts';
 import { findKeptFile, type ImportNow, type KeptFile } from './queries.ts';
 
 /**
@@ -131,7 +131,7 @@ async function lookAt(ctx: Ctx, file: KeptFile | null): Promise<Result<SheetsSee
   if (file === null || !(await isStored(ctx.files, file.sha256)))
     return { ok: false, refusals: [{ field: 'file', code: 'FILE_MISSING' }] };
   try {
-    return ok((await sheetsOfFile(ctx, file.sha256)).seen);
+    return ok((await unpackedSheets(await sheetsOfFile(ctx, file.sha256))).seen);
   } catch (error) {
     if (!(error instanceof SheetFault)) throw error;
     return { ok: false, refusals: [error] };

@@ -19,8 +19,10 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { givenSource, listSourceQuestions } from '../sources/form.page.ts';
 import { importFaultWords, importWords } from '../sources/messages.ts';
+import { unpackedSheets } from './choices.actions.ts';
 import { FactsLayouts, FileNotes, SameFile } from './file-notes.component.tsx';
 import { importCrumbs, importsPath } from './layout.page.tsx';
+import { perimeterOffer } from './perimeter/offer.page.tsx';
 import {
   draftOfFile,
   type EarlierSource,
@@ -93,8 +95,8 @@ const fileForm = declareForm<null, keyof typeof importFaultWords, ReadFile>({
 
 export async function readSheets(file: IncomingFile, lang: Lang): Promise<Result<SheetsSeen, WordedRefusal>> {
   try {
-    const { seen } = await uploadedSheets(file.sha256, () => createReadStream(file.path));
-    return ok(seen);
+    const sheets = await uploadedSheets(file.sha256, () => createReadStream(file.path));
+    return ok((await unpackedSheets(sheets)).seen);
   } catch (error) {
     if (!(error instanceof SheetFault)) throw error;
     return refuse({ field: 'file', code: error.code, sentence: sheetFaultSentence(error, lang) });
@@ -167,13 +169,14 @@ const sourceForm = declareForm<SourceStep, string, string>({
 });
 
 /** GET /acteurs/imports/nouveau */
-export const showNewImport: Screen = (visit) =>
+export const showNewImport: Screen = async (visit) =>
   page(visit, {
     title: importWords.fileTitle[visit.lang],
     heading: { lead: importWords.fileLead[visit.lang] },
     crumbs: importCrumbs(visit),
     body: (
       <>
+        {await perimeterOffer(visit)}
         <fileForm.Form visit={visit} thing={null} />
         <FactsLayouts visit={visit} />
       </>

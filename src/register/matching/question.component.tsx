@@ -3,8 +3,8 @@ import { formatNumber } from '#kit/base/numbers.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Fact, Unknown } from '#kit/ui/fact.tsx';
 import { formatSiren } from '#sirene/public.ts';
+import { broadKindName } from '../actors/unknown-size.rules.ts';
 import type { Actor } from '../core/actor.rules.ts';
-import { kinds } from '../core/vocabulary.rules.ts';
 import { SourceLine } from '../sources/citation.component.tsx';
 import { questionWords } from './question.messages.ts';
 import { rankKey } from './rank.rules.ts';
@@ -26,7 +26,7 @@ export function MatchActor({ visit, actor }: { visit: Visit; actor: Actor }) {
             <bdi>{actor.otherNames.join(', ')}</bdi>
           )}
         </Fact>
-        <Fact term={w.kind}>{kinds[actor.kind][lang]}</Fact>
+        <Fact term={w.kind}>{broadKindName(actor.kind)[lang]}</Fact>
         <Fact term={w.place}>{actor.commune ?? <Unknown text={w.unknown} />}</Fact>
         <Fact term={w.website}>
           {actor.website === null ? <Unknown text={w.unknown} /> : <bdi>{actor.website}</bdi>}

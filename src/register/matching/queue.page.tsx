@@ -14,10 +14,11 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { askedPage, PageLinks } from '#kit/ui/paged.tsx';
 import { type ReferenceStanding, referenceStanding } from '#sirene/public.ts';
+import { broadKindName } from '../actors/unknown-size.rules.ts';
 import { whoText } from '../core/author.component.ts';
 import { type WhoDecided, whoDecided } from '../core/author.queries.ts';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
-import { codesOf, kinds } from '../core/vocabulary.rules.ts';
+import { codesOf } from '../core/vocabulary.rules.ts';
 import { type MatchState, matchStates } from '../model/match-state.rules.ts';
 import { matchActors, matchingWork } from './automatic.actions.ts';
 import { scoreText } from './candidates.component.tsx';
@@ -91,7 +92,9 @@ export function QueueTable({ visit, path, state, queue, who, ticks }: QueueProps
                 <bdi>{one.name}</bdi>
               </a>
               <br />
-              <small class="muted">{[kinds[one.kind][lang], one.commune].filter(Boolean).join(', ')}</small>
+              <small class="muted">
+                {[broadKindName(one.kind)[lang], one.commune].filter(Boolean).join(', ')}
+              </small>
             </>
           ),
         },

@@ -96,6 +96,8 @@ export function figureSaid(content: FigureContent, indicator: Pick<Indicator, 'u
 
 /** A column that holds a figure: what it counts, of which year, and in thousands or millions of euros where its heading says so. */
 export interface FigureColumn {
+  /** Stored with each of its figures. */
+  readonly note?: string;
   readonly code: string;
   readonly year: string;
   /** Of ten: 3 for « (k€) ». */
@@ -105,6 +107,7 @@ export interface FigureColumn {
 
 /** A figure that a row of a list brings. */
 export interface PlannedFigure {
+  readonly note?: string;
   readonly indicator: Pick<Indicator, 'id' | 'measure' | 'kind'>;
   readonly period: string;
   readonly content: FigureContent;

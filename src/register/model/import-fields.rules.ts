@@ -393,4 +393,15 @@ export interface MappedColumn {
   readonly listingHosts?: readonly string[];
   /** Set on one column at most: a new organisation is public only if its cell has one of these values, by `statusKey`. */
   readonly publicValues?: readonly string[];
+  readonly isLeftOver?: ColumnChoice['isLeftOver'];
+  /** Set on the column of names: a new organisation without a kind is a company of unknown size. */
+  readonly defaultsToUnknownSize?: boolean;
+  /** Set on the column of names, unless a program posted the choices without it. */
+  readonly localRows?: LocalRows;
+}
+
+/** What becomes of the new organisations that are not known to be in the perimeter. */
+export interface LocalRows {
+  readonly outside: 'keep' | 'leave';
+  readonly noTown: 'local' | 'unknown' | 'leave';
 }

@@ -13,8 +13,17 @@ export type RowFaultCode =
   | 'SLUG_REPEATED'
   | 'ACTOR_AMBIGUOUS';
 
+/** The team chose to leave out the rows that are not known to be in its territory. */
+export const notLocalCodes = ['OUTSIDE_PERIMETER', 'NO_LOCAL_TOWN'] as const;
+export type NotLocalCode = (typeof notLocalCodes)[number];
+
+export function isNotLocal(code: string): code is NotLocalCode {
+  return notLocalCodes.some((one) => one === code);
+}
+
 /** Why a row is set aside until somebody says what it is. */
 export type RowAlertCode =
+  | NotLocalCode
   | 'NOT_AN_ACTOR'
   | 'ROW_HIDDEN'
   | 'NAME_IS_URL'
@@ -53,6 +62,9 @@ export type RowNoteCode =
   | 'CITY_ABROAD'
   | 'CITY_AMBIGUOUS'
   | 'COUNTRY_UNKNOWN'
+  | 'OUTSIDE_KEPT'
+  | 'COUNTS_BY_TOWN'
+  | 'DATE_PLACEHOLDER'
   | 'DATE_UNREAD'
   | 'DATE_AMBIGUOUS'
   | 'DATE_SHORT_YEAR'
@@ -156,6 +168,7 @@ export interface RowRemark<Code extends RowCode = RowCode> {
 }
 
 const held: readonly RowCode[] = [
+  ...notLocalCodes,
   'NOT_AN_ACTOR',
   'ROW_HIDDEN',
   'NAME_IS_URL',
@@ -185,7 +198,7 @@ export function isAlert(remark: RowRemark): boolean {
 }
 
 /** Neither a person in their own name nor who asked to leave enters because a list says so. */
-const never: readonly RowCode[] = ['NATURAL_PERSON', 'LEFT_ON_REQUEST', 'ARCHIVED'];
+const never: readonly RowCode[] = ['NATURAL_PERSON', 'LEFT_ON_REQUEST', 'ARCHIVED', ...notLocalCodes];
 
 /**
  * May the team import this row as it is, once it looked? A person in their own name enters only with a reason and their

@@ -80,13 +80,13 @@ export async function storedFigures(
   const actors = withMergedProfiles(actorIds);
   const dates = `${year ?? ''}%`;
   const { rows } = await sql<FigureRow>`
-    select f.id, coalesce(a.survivor_id, a.id) as "actorId", a.id as "profileId", f.type, null::uuid as "indicatorId",
+    select f.id, coalesce(a.survivor_id, a.id) as "actorId", a.id as "profileId", f.type, null::uuid as "indicatorId", null as code,
       ${kindOf('f')} as kind, null as measure, f.date, f.cents, f.country, f.confidential,
       not exists (select from register.company_fact_withdrawal where fact_id = f.id) as stands,
       f.entered_at as "enteredAt", f.rank::int
     from register.actor as a join register.company_fact as f on f.actor_id = a.id where ${actors} and f.date like ${dates}
     union all
-    select f.id, coalesce(a.survivor_id, a.id), a.id, ${indicatorType('a.territory_id')}, i.id,
+    select f.id, coalesce(a.survivor_id, a.id), a.id, ${indicatorType('a.territory_id')}, i.id, i.code,
       null, f.measure, f.period, null, null, ${keptConfidential}, ${figureStands}, f.entered_at, f.rank::int
     from register.actor as a join register.actor_figure as f on f.actor_id = a.id
     join register.indicator as i on i.id = f.indicator_id where ${actors} and f.period like ${dates}
@@ -106,6 +106,7 @@ export async function storedFigures(
       profileId,
       type,
       measure,
+      code: row.code,
       subject,
       stands,
       enteredAt,

@@ -1,6 +1,7 @@
 // Who may publish: see docs/reference/register-publishing.md.
 import { type FigureChoices, hidesGroup } from '../figure-data/choices.rules.ts';
 import { type FactType, isAccounts, measures } from '../figure-data/fact.rules.ts';
+import { raisedToDateCode } from '../figure-data/figures.rules.ts';
 import type { Measure } from '../model/indicator.rules.ts';
 
 export type Side = 'team' | 'company';
@@ -24,6 +25,8 @@ export interface StoredFigure {
   readonly type: FactType | null;
   /** Null for a company fact. */
   readonly measure: Measure | null;
+  /** Of its indicator. */
+  readonly code?: string | null;
   readonly year: string;
   readonly subject: string;
   /** Null while it is public. */
@@ -35,7 +38,12 @@ export interface StoredFigure {
   readonly enteredAt: Date;
 }
 
-export function groupOf({ type, measure }: Pick<StoredFigure, 'type' | 'measure'>): FigureGroup {
+export function groupOf({
+  type,
+  measure,
+  code,
+}: Pick<StoredFigure, 'type' | 'measure' | 'code'>): FigureGroup {
+  if (code === raisedToDateCode) return 'funding';
   if (type === null) return measure === 'money' ? 'accounts' : 'others';
   if (type === 'headcount') return 'headcount';
   if (isAccounts(type)) return 'accounts';
@@ -77,7 +85,7 @@ export interface CompanyChoices {
   readonly ids: ReadonlySet<string>;
 }
 
-type About = Pick<StoredFigure, 'type' | 'measure' | 'subject'>;
+type About = Pick<StoredFigure, 'type' | 'measure' | 'code' | 'subject'>;
 
 export function isDeclared(figure: About, choices: CompanyChoices | undefined): boolean {
   if (choices === undefined) return false;

@@ -6,9 +6,8 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { cardPage } from '#kit/ui/card-page.tsx';
 import { formatSiren } from '#sirene/public.ts';
 import { findActors } from '../actors/actor.queries.ts';
-import { summaryIn } from '../actors/display.rules.ts';
+import { kindText, summaryIn } from '../actors/display.rules.ts';
 import type { Actor } from '../core/actor.rules.ts';
-import { kinds } from '../core/vocabulary.rules.ts';
 import type { ServiceName } from '../model/entity-types.rules.ts';
 import { type ToldUnit, unitEntity } from './entities.rules.ts';
 import { viewOf } from './manifest.rules.ts';
@@ -58,7 +57,7 @@ function actorPreview(visit: Visit, actor: Actor): Response {
   const { lang, site } = visit;
   const w = inLang(reconciliationWords, lang);
   const facts = [
-    [w.kind, kinds[actor.kind][lang]],
+    [w.kind, kindText(actor, lang)],
     [w.commune, actor.commune ?? w.unknown],
     ['SIREN', actor.siren === null ? w.unknown : formatSiren(actor.siren)],
     [w.source, `${actor.source.publisher}, ${actor.source.title}`],

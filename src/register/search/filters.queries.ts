@@ -1,5 +1,6 @@
 import type { Said } from '#kit/base/i18n.ts';
 import { movedSectorCodes } from '../actors/subdomains.queries.ts';
+import { smeOrUnknownLabel, unknownSizeKind } from '../actors/unknown-size.rules.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import {
   type ActorFilters,
@@ -97,6 +98,9 @@ export function readCounts(
   own: readonly OwnFacet[],
 ): ActorCounts {
   const heard = withoutValues(filters, ignored);
+  const hasUnknownSizes = own.some(({ choices }) =>
+    choices.some(({ code }) => code === unknownSizeKind.code),
+  );
   const values = (facet: Facet): FacetValue[] => {
     const found = counts.facets[facet];
     // Who was filed under a field of the territory’s own keeps it; it is offered while it stands.
@@ -106,7 +110,10 @@ export function readCounts(
     // Values that would show somebody, and those that are chosen even so: a chosen value must stay in reach to be taken off.
     return [...new Set([...shown, ...heard[facet]])].map((value) => ({
       value,
-      label: nameOf(facet, value),
+      label:
+        hasUnknownSizes && facet === 'kind' && value === unknownSizeKind.parent
+          ? smeOrUnknownLabel
+          : nameOf(facet, value),
       count: found.get(value) ?? 0,
     }));
   };

@@ -8,6 +8,7 @@ import {
   actorSources,
   cardColumns,
   countedCardColumns,
+  ownKindOfActor,
   readActor,
 } from '../actors/actor.queries.ts';
 import { facetNames } from '../actors/subdomains.queries.ts';
@@ -146,6 +147,7 @@ export interface SuggestedActor {
   readonly slug: string;
   readonly name: string;
   readonly kind: Kind;
+  readonly ownKind: Actor['ownKind'] | null;
   readonly commune: string | null;
   readonly isTeamOnly: boolean;
   readonly activeUntil: string | null;
@@ -170,7 +172,7 @@ export async function suggestedActors(ctx: Reader, typed: string): Promise<Sugge
   const first = ranks('relevance', new Map(), 0, suggestedMax);
   const { rows } = await sql<Row>`
     select a.slug, a.name, a.other_names as "otherNames", a.kind, a.commune, a.siren, a.visibility = 'team' as "isTeamOnly",
-      a.active_until as "activeUntil"
+      a.active_until as "activeUntil", ${ownKindOfActor} as "ownKind"
     from unnest(${first}::int[]) with ordinality as cut (rank, place) join register.actor as a on a.rank = cut.rank
     order by cut.place`.execute(ctx.db);
   const namesakes = await namesakeForms(ctx, rows);

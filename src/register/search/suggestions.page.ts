@@ -4,6 +4,7 @@ import { mayWithAny } from '#kit/context/viewer.ts';
 import { json } from '#kit/http/answers.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import { legalFormName } from '../actors/display.rules.ts';
+import { isSizeUnknown, unknownSizeKind } from '../actors/unknown-size.rules.ts';
 import { closureText } from '../core/closed-tag.component.tsx';
 import { registerPermissions } from '../core/permissions.ts';
 import { teamReader } from '../core/visibility.queries.ts';
@@ -42,7 +43,7 @@ export const suggestActorsTyped: Screen = async (visit) => {
       href: visit.href(`/acteurs/${slug}`),
       name,
       also: matched === null ? null : w.also(matched),
-      kind: withNotes(kinds[kind][lang], [
+      kind: withNotes((isSizeUnknown(actor) ? unknownSizeKind.label : kinds[kind])[lang], [
         actor.isTeamOnly && visibilities.team[lang],
         closureText(visit, actor),
       ]),

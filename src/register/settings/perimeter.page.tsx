@@ -1,5 +1,6 @@
 import { countryName } from '#kit/base/countries.ts';
 import { inLang } from '#kit/base/i18n.ts';
+import { isId } from '#kit/base/ids.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { may } from '#kit/context/viewer.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
@@ -136,11 +137,13 @@ function PartTable({ visit, found, part }: { visit: Visit; found: Perimeter; par
 
 /** /territoire/perimetre/modifier */
 export const perimeterForm: ActScreens = actScreens({
-  load: async ({ ctx }) => ({
+  load: async ({ ctx, url }) => ({
     places: await territoryPerimeter(ctx, found(ctx.territory).id),
     abroad: await territoryAbroad(ctx, found(ctx.territory).id),
+    fromImport: url.searchParams.get('import') ?? '',
   }),
-  page: ({ lang }, { places, abroad }) => ({
+  page: ({ lang }, { places, abroad, fromImport }) => ({
+    path: `/territoire/perimetre/modifier${fromImport && `?${new URLSearchParams({ import: fromImport })}`}`,
     title: settingsWords.editPerimeter[lang],
     lead: settingsWords.perimeterLead[lang],
     crumbs: [{ path: '/territoire/perimetre', label: inclusionWords.title[lang] }],
@@ -169,4 +172,8 @@ export const perimeterForm: ActScreens = actScreens({
     return setPerimeter(ctx, viewer, form.text('perimeter'), abroad);
   },
   refusals: { ...perimeterRefusals, ...abroadRefusals },
+  next: (_done, _visit, { fromImport }) => {
+    if (isId(fromImport)) return `/acteurs/imports/${fromImport}/colonnes`;
+    return fromImport === '' ? '/territoire/perimetre' : '/acteurs/imports/nouveau';
+  },
 });

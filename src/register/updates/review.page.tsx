@@ -13,6 +13,7 @@ import { page } from '#kit/ui/page.tsx';
 import { askedPage, PageLinks } from '#kit/ui/paged.tsx';
 import { findActor } from '../actors/actor.queries.ts';
 import { actorFieldNames } from '../actors/fields.messages.ts';
+import { broadKindName } from '../actors/unknown-size.rules.ts';
 import { contentText } from '../actors/values.component.tsx';
 import { actorValues, type FieldTold, shownOf } from '../actors/values.queries.ts';
 import { ActorLink } from '../core/actor-link.component.tsx';
@@ -34,7 +35,7 @@ export const showStale: Screen = async (visit) => {
   const asked = visit.url.searchParams.get('kind');
   const kind = codesOf(kinds).find((one) => one === asked) ?? null;
   const list = await listStale(visit.ctx, civilDay(visit.ctx.now()), kind, askedPage(visit));
-  const months = codesOf(kinds).map((one) => `${kinds[one][lang]} ${monthsMax[one]}`);
+  const months = codesOf(kinds).map((one) => `${broadKindName(one)[lang]} ${monthsMax[one]}`);
   return page(visit, {
     title: w.title,
     heading: { lead: w.lead },
@@ -78,7 +79,7 @@ function KindLinks({ visit, list, kind }: ListProps & { kind: Kind | null }) {
     [null, w.all, total],
     ...codesOf(kinds).flatMap((one): [Kind, string, number][] => {
       const count = list.counts.get(one) ?? 0;
-      return count === 0 ? [] : [[one, kinds[one][lang], count]];
+      return count === 0 ? [] : [[one, broadKindName(one)[lang], count]];
     }),
   ];
   return (
@@ -107,7 +108,7 @@ function StaleTable({ visit, list }: ListProps) {
       rows={list.actors}
       columns={[
         { head: w.colActor, cell: (one) => <ActorLink visit={visit} actor={one} /> },
-        { head: w.colKind, cell: (one) => kinds[one.kind][lang] },
+        { head: w.colKind, cell: (one) => broadKindName(one.kind)[lang] },
         {
           head: w.colDay,
           cell: (one) =>

@@ -16,6 +16,7 @@ import type { TableReader } from '../../table/rows.queries.ts';
 import { type ExportReader, exportReader, isExport } from '../changes/edits.queries.ts';
 import { type EarlierFindings, findInEarlierEditions } from '../changes/same-list.queries.ts';
 import { doubtOf, lineOfActor } from '../identity/remarks.rules.ts';
+import { withLocalRows } from '../perimeter/rows.rules.ts';
 import {
   type ActorLines,
   type Directory,
@@ -84,7 +85,9 @@ export async function identifyRows(
     const remark = said.get(met.row.line);
     return remark ? { ...met, remarks: [...met.remarks, remark] } : met;
   };
-  return { rows: last.rows.map(withRenaming), repeated: last.repeated };
+  const matched = last.rows.map(withRenaming);
+  const chosen = terms.columns.find(({ localRows }) => localRows)?.localRows;
+  return { rows: chosen ? await withLocalRows(matched, actors, chosen) : matched, repeated: last.repeated };
 }
 
 /** A remark names namesakes in this order. */

@@ -2,6 +2,7 @@
 
 import { setImmediate } from 'node:timers/promises';
 import { sql } from 'kysely';
+import { present } from '#kit/base/result.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { ReadDb } from '#kit/db/database.ts';
 import { among, idArray } from '#kit/db/parameters.ts';
@@ -12,7 +13,7 @@ import { confidentialColumns, confidentialYears } from '../../fields/confidentia
 import type { Field } from '../../fields/field.rules.ts';
 import { actorFields, ownColumns, storedActors } from '../../fields/queries.ts';
 import { readFigures } from '../../figure-data/figures.queries.ts';
-import { type TypedIndicator, withBuiltIn } from '../../figures/built-in.rules.ts';
+import { importedIndicators, type TypedIndicator } from '../../figures/built-in.rules.ts';
 import { readIndicators } from '../../figures/indicators.queries.ts';
 import { standingLinks } from '../../links/links.queries.ts';
 import { standingSites } from '../../links/sites.queries.ts';
@@ -36,6 +37,7 @@ import { removedFigures } from '../changes/removed.queries.ts';
 import { withConfidentialKept } from '../changes/removed.rules.ts';
 import { importedValues } from '../changes/typed.queries.ts';
 import { type Imported, withTypedKept } from '../changes/typed.rules.ts';
+import { type SizeContext, withSize } from '../kinds/plan.rules.ts';
 import { type FilledColumn, filledColumns, withOwnValues } from '../own-columns.rules.ts';
 import { withFigures } from '../plan-figures.rules.ts';
 import { type MatchedRow, type PlannedRow, planRows, storedIds } from '../plan-import.rules.ts';
@@ -72,7 +74,7 @@ export async function* plannedBatches(
     ...planned,
     fields,
     filled: filledColumns(columns, await ownColumns(ctx), fields),
-    indicators: hasFigures ? withBuiltIn(await readIndicators(ctx.db, ctx.territory)) : [],
+    indicators: hasFigures ? importedIndicators(await readIndicators(ctx.db, ctx.territory)) : [],
     confidential: {
       years: hasFigures ? await confidentialYears(ctx) : new Set(),
       columns: await confidentialColumns(ctx),
@@ -107,7 +109,7 @@ async function planBatch(
   let rows: readonly PlannedRow[] = planRows(matched, terms, { values: standing, links, sites }, givenTo);
   await setImmediate();
   rows = await addFigures(ctx, planning, rows, ids);
-  rows = await addOwnValues(ctx, planning, rows, ids);
+  rows = await addOwnValues(ctx, planning, rows, matched);
   rows = await withContacts(ctx, rows, columns, ticked.replaced);
   rows = rows.map((row, at) => withExportEdits(row, matched[at]?.row.exportEdits));
   if (isOwnFile(one)) rows = await withOwnNews(ctx, rows, { ...planning, standing });
@@ -191,17 +193,26 @@ async function addFigures(
 
 async function addOwnValues(
   ctx: Reader,
-  { terms: { columns, ownKinds = new Map() }, filled, givenTo }: Planning,
+  { terms: { columns, ownKinds = new Map() }, fields, filled, givenTo }: Planning,
   rows: readonly PlannedRow[],
-  ids: readonly string[],
+  matched: readonly MatchedRow[],
 ): Promise<readonly PlannedRow[]> {
-  if (ownKinds.size === 0 && !columns.some((one) => one.own)) return rows;
-  return withOwnValues(rows, {
-    columns: filled,
-    kind: { column: columns.find((one) => one.field === 'kind'), codes: ownKinds },
-    actors: ids.length > 0 ? await storedActors(ctx, { ids }) : [],
+  if (ownKinds.size === 0 && !columns.some((one) => one.own || one.defaultsToUnknownSize)) return rows;
+  const ids = storedIds(matched);
+  const actors = ids.length > 0 ? await storedActors(ctx, { ids }) : [];
+  const kind = { column: columns.find((one) => one.field === 'kind'), codes: ownKinds };
+  const sizes: SizeContext = {
+    columns,
+    kindField: present(
+      fields.find(({ key }) => key === 'kind'),
+      'the kind is a shipped field',
+    ),
+    stored: new Map(actors.map((one) => [one.id, one])),
     givenTo,
-  });
+  };
+  return withOwnValues(rows, { columns: filled, kind, actors, givenTo }).map((row, at) =>
+    withSize(row, present(matched[at], 'each planned row was matched'), sizes),
+  );
 }
 
 async function keepConfidential(

@@ -10,12 +10,13 @@ import { hashedAddress } from '#people/public.ts';
 import { storeMailRefusals } from '#people/writes.ts';
 import { takenSlugs } from '../../actors/lookup.queries.ts';
 import { listAgain, showValues, storeActors, storeValues } from '../../actors/values.actions.ts';
+import { type Counting, countingKey } from '../../core/counting.rules.ts';
 import { visibilityKey } from '../../core/visibility.rules.ts';
 import { storeChangeInParts } from '../../fields/history.actions.ts';
 import type { FieldEdit } from '../../fields/queries.ts';
 import { type FieldAuthor, writeOwnValues } from '../../fields/values.actions.ts';
 import { storeVisibility } from '../../fields/visibility.actions.ts';
-import { withBuiltIn } from '../../figures/built-in.rules.ts';
+import { importedIndicators } from '../../figures/built-in.rules.ts';
 import { type NewFigure, storeFigures } from '../../figures/figures.actions.ts';
 import { storeBuiltIn } from '../../figures/indicators.actions.ts';
 import { readIndicators } from '../../figures/indicators.queries.ts';
@@ -125,7 +126,7 @@ function place({ plan, placer, sources, later }: Run, planned: readonly PlannedR
 
 function figuresOfRow({ actor, line, figures = [] }: PlannedRow): NewFigure[] {
   if (actor === null) return [];
-  return figures.map((one) => ({ ...one, actorId: actor, note: null, replaces: null, line }));
+  return figures.map((one) => ({ ...one, actorId: actor, note: one.note ?? null, replaces: null, line }));
 }
 
 async function writeRows(run: Run, placed: PlacedRows): Promise<void> {
@@ -139,12 +140,20 @@ async function writeRows(run: Run, placed: PlacedRows): Promise<void> {
   await storeValues(tx, placed.values, { sourceId: sources.listId, mark, readOn, ...origin });
   await storeSites(tx, placed.sites, origin);
   await showValues(tx, placed.touched);
-  await writeOwnValues(tx, ownEdits(columns, placed.rows), author);
+  await writeOwnValues(tx, [...ownEdits(columns, placed.rows), ...countingEdits(placed)], author);
   const refusals = placed.rows
     .flatMap((row) => refusalsOfActorRow(row.cells, columns))
     .map(({ email, ...one }) => ({ ...one, ...hashedAddress(email) }));
   await storeMailRefusals(tx, refusals, { ...origin, organisationId: held.territoryId, source: 'import' });
   if (!run.storesAgain) await nameCreatedActors(tx, held.id, placed.rowsOfCreated);
+}
+
+/** One that comes back after its import was undone does not keep that import's answer. */
+function countingEdits({ rows, listedAgain }: PlacedRows): FieldEdit[] {
+  const values = new Map<string, Counting | null>(listedAgain.map((id) => [id, null]));
+  for (const { actor, remarks } of rows)
+    if (actor !== null && remarks.some(({ code }) => code === 'COUNTS_BY_TOWN')) values.set(actor, 'by_town');
+  return [...values].map(([actorId, value]) => ({ actorId, key: countingKey, value }));
 }
 
 /** An actor that comes back after its import was undone is new again: this file decides who sees it. */
@@ -194,7 +203,7 @@ async function writeFigures(
   const { db: tx } = writer;
   const by = { mandateId: author.acting.id, at: author.at };
   const indicators = new Map<string, Indicator>();
-  for (const one of withBuiltIn(await readIndicators(tx, writer.territory)))
+  for (const one of importedIndicators(await readIndicators(tx, writer.territory)))
     if (one.source === null && later.indicatorIds.has(one.id))
       indicators.set(
         one.id,

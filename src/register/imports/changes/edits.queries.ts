@@ -3,6 +3,7 @@
 import { withPauses } from '#kit/base/sequence.ts';
 import type { ChosenRow } from '#kit/imports/rows.ts';
 import type { KnownActor } from '../../actors/name-index.rules.ts';
+import { unknownSizeKind } from '../../actors/unknown-size.rules.ts';
 import type { Standing } from '../../actors/values.rules.ts';
 import { sectorField, shippedField } from '../../fields/describe.rules.ts';
 import type { Field, StoredActor } from '../../fields/field.rules.ts';
@@ -23,6 +24,7 @@ import { isFigure } from '../../table/columns.rules.ts';
 import { withFigures } from '../../table/figures.queries.ts';
 import { readActors, readTableFields, readTableYears, type TableReader } from '../../table/rows.queries.ts';
 import type { ExportEdits } from '../batches/row-list.rules.ts';
+import { givesUnknownSize, withoutAssumedSize } from '../kinds/plan.rules.ts';
 import { filledColumns } from '../own-columns.rules.ts';
 import { chosenTerms } from '../own-terms.rules.ts';
 import type { PlannedRow } from '../plan-import.rules.ts';
@@ -47,7 +49,8 @@ function withNewTerms(field: Field, columns: readonly MappedColumn[]): Field {
     .filter(({ parent }) => parent !== null)
     .map(({ code, name, parent }) => ({ code, label: { fr: name, en: name }, parent }));
   const own = [...field.choices.filter(({ parent }) => parent !== null), ...created];
-  if (field.key === 'kind') return shippedField('kind', own);
+  const addsUnknownSize = givesUnknownSize(columns) && !own.some(({ code }) => code === unknownSizeKind.code);
+  if (field.key === 'kind') return shippedField('kind', addsUnknownSize ? [...own, unknownSizeKind] : own);
   const replaced = terms
     .filter(({ parent, code }) => parent === null && /^\S+$/.test(code))
     .map(({ key, name, code }) => ({ code: `.${key}`, label: { fr: name, en: name }, into: code }));
@@ -213,7 +216,7 @@ export async function withOwnNews(
     // Rows that disagree about one organisation are left to the usual rule.
     if (!actor || isRepeated(actor.id)) return row;
     const news = newsOf(row).filter(({ field }) => fields.some((one) => one.key === field && !one.many));
-    const edits = news.flatMap(({ field: key, after }) =>
+    const edits = withoutAssumedSize({ ...row, changes: news }).flatMap(({ field: key, after }) =>
       fields
         .filter((field) => field.key === key)
         .map((field) =>

@@ -1,4 +1,6 @@
 // What each value of a row does to what is shown, for the counts of a preview.
+
+import { unknownSizeKind } from '../../actors/unknown-size.rules.ts';
 import type { DifferenceKind } from '../../model/import-plan.rules.ts';
 import type { RowRemark } from '../../model/import-row.rules.ts';
 import type { PlannedRow } from '../plan-import.rules.ts';
@@ -7,7 +9,8 @@ function effectOf({ code, edit, own, replaced }: RowRemark): DifferenceKind | nu
   if (code === 'FIGURE_CONFIRMS') return 'confirms';
   if (code === 'FIGURE_ADDED') return replaced ? 'shown' : 'new';
   if (edit) return edit.shown.fr[1] === '' ? 'new' : 'shown';
-  if (own) return own.before === null ? 'new' : 'shown';
+  // An unknown size is counted with its kind.
+  if (own && own.value !== unknownSizeKind.code) return own.before === null ? 'new' : 'shown';
   return null;
 }
 

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { conversionNote } from '#kit/imports/pacific-francs.ts';
 import { totalWords } from '#kit/imports/preview-totals.tsx';
+import { questionName } from '#kit/imports/questions.ts';
 import { saveForm } from '../../../../test/harness/actor-steps.ts';
 import { importFacts } from '../../../../test/harness/fact-steps.ts';
 import { checkColumns, confirmImport, sendOwnFile } from '../../../../test/harness/import-steps.ts';
@@ -78,7 +79,8 @@ onPeople(
 
     for (const amount of ['1 M€', '2 M€']) {
       const text = `Nom;Site;Fonds levés;Cotisation 2026\nAlgolab;algolab.example;${amount};oui`;
-      await confirmImport(lead, await preview(lead, text));
+      const keptPrivate = { [questionName('year', 2, 'Fonds levés')]: 'none' };
+      await confirmImport(lead, await checkColumns(lead, await sendOwnFile(lead, text), keptPrivate));
       assert.deepEqual(await ownNames(world), ['Cotisation 2026 (2)', 'Fonds levés (2)']);
     }
     // The released form took such a name, so a post still does.

@@ -10,7 +10,7 @@ import { DataTable } from '#kit/ui/data-table.tsx';
 import { actorFieldNames } from '../../actors/fields.messages.ts';
 import { contentText } from '../../actors/values.component.tsx';
 import { ActorLink } from '../../core/actor-link.component.tsx';
-import { isAlert, isFault, type RowCode } from '../../model/import-row.rules.ts';
+import { isAlert, isFault, isNotLocal, type RowCode } from '../../model/import-row.rules.ts';
 import { tablePath } from '../../table/change.rules.ts';
 import { nameInRow } from '../detail.component.tsx';
 import type { ImportNow, ImportRow, Judged } from '../queries.ts';
@@ -99,7 +99,7 @@ export function Changes({ visit, one, path, judged, rows }: ChangesProps): VNode
 }
 
 const droppedCodes =
-  /_(?:UNREAD|UNKNOWN|UNRESOLVED|AMBIGUOUS|WRONG|TOO_LONG|TOO_FINE|REVERSED|UNPLACED)$|^(?:CELL_KEPT|TYPED_KEPT|CONFIDENTIAL_KEPT|RAISED_ZERO|FIGURE_BESIDE|FIGURE_REMOVED|CELL_READ_ONLY|PROFILE_MERGED|NOT_CALCULATED|TWO_IDENTIFIERS|DATE_SHORT_YEAR|SUMMARY_HAS_CONTACT|WEBSITE_OF_LISTING|COMMUNE_CODE_DIFFERS|LINK_TO_ITSELF|SIREN_(?:LENGTH|NOT_A_NUMBER|ROUNDED|IS_RNA|DIFFERS_FROM_SIRET))$/;
+  /_(?:UNREAD|UNKNOWN|UNRESOLVED|AMBIGUOUS|WRONG|TOO_LONG|TOO_FINE|REVERSED|UNPLACED|PLACEHOLDER)$|^(?:CELL_KEPT|TYPED_KEPT|CONFIDENTIAL_KEPT|RAISED_ZERO|FIGURE_BESIDE|FIGURE_REMOVED|CELL_READ_ONLY|PROFILE_MERGED|NOT_CALCULATED|TWO_IDENTIFIERS|DATE_SHORT_YEAR|SUMMARY_HAS_CONTACT|WEBSITE_OF_LISTING|COMMUNE_CODE_DIFFERS|LINK_TO_ITSELF|SIREN_(?:LENGTH|NOT_A_NUMBER|ROUNDED|IS_RNA|DIFFERS_FROM_SIRET))$/;
 const warningCodes: readonly RowCode[] = [
   'SUMMARY_SHORTENED',
   'CELL_CONFLICT',
@@ -110,6 +110,8 @@ const warningCodes: readonly RowCode[] = [
 ];
 
 function isDropped(code: RowCode): boolean {
+  // Those rows are counted under their own heading.
+  if (isNotLocal(code)) return false;
   return isFault({ code }) || isAlert({ code }) || droppedCodes.test(code);
 }
 

@@ -4,6 +4,7 @@ import { saysNothing } from '#kit/base/unknown-words.ts';
 import { lacksYear } from '#kit/dates/parse-date.ts';
 import { mostly, samplesOf } from '#kit/imports/column-values.ts';
 import { namesRunningTotal } from '#kit/imports/periods.ts';
+import { splitNames } from '#kit/imports/rows.ts';
 import type { SheetRow } from '#kit/tables/sheet.ts';
 import { readMoney } from '../../company-facts/read-fact.rules.ts';
 
@@ -18,6 +19,22 @@ function most(cells: readonly string[], test: (cell: string) => boolean): boolea
 
 function isMoney(cell: string): boolean {
   return /[\p{L}\p{Sc}]/u.test(cell) && readMoney(cell, { power: 0, mark: '.' }).ok;
+}
+
+const investorWords =
+  /\b(?:investors?|investisseurs?|backers?|backed|funders?|financeurs?|souscripteurs?|vcs)\b/;
+const aboutInvestors =
+  /\b(?:types?|pays|country|countries|nationalite|contacts?|notes?|comment\w*|cibles?|targets?|pressentis|approches|previous|historiques?|existing|source)\b/;
+const fundWords = /\b(?:capital|ventures?|partners|invest\w*|angels?|fonds|fund|bpi\w*|equity|gestion)\b/;
+
+/** By a word of the heading, or by names that are those of funds. */
+function holdsInvestors(cells: readonly string[], heading: string): boolean {
+  const words = plainWords(heading.replace(/(\p{Ll})(\p{Lu})/gu, '$1 $2'));
+  const names = cells.flatMap(splitNames);
+  const isName = (name: string): boolean => name.split(' ').length <= 5;
+  if (aboutInvestors.test(words) || !mostly('name', names) || !most(names, isName)) return false;
+  const hasLists = names.length > cells.length;
+  return investorWords.test(words) || (hasLists && most(cells, (cell) => fundWords.test(plainWords(cell))));
 }
 
 /** Gives the stage, the month and the amount the one free column whose values are such. `hasFigures`: other columns hold amounts. */
@@ -52,5 +69,13 @@ export function withColumnsByValues(
       hasStages && isDated && mostly('number', cells) && cells.some((cell) => /^\d+[.,]\d\d?$/.test(cell))
     );
   });
+  if (fields.includes('value') || fields.includes('round')) {
+    // Of the lead investor and all the investors, the longer list is taken.
+    give(
+      'parties',
+      (cells, heading) => !/lead|chef|princip/i.test(heading) && holdsInvestors(cells, heading),
+    );
+    give('parties', holdsInvestors);
+  }
   return fields;
 }

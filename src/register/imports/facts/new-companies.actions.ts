@@ -38,7 +38,12 @@ export async function withProfiles(
     'the chosen sheet is in the file',
   );
   const columns = withSummaryLanguage(asActorColumns(made.columns), all);
-  const asActors = { ...made, target: target.name, columns, answers: { ...made.answers, visibility } };
+  const asActors = {
+    ...made,
+    target: target.name,
+    columns,
+    answers: { ...made.answers, visibility, kind: 'startup' },
+  };
   const given = { made: asActors, earlier: await earlierChoices(ctx, upload) };
   const { choices } = await reviewChoices({ target, sheet, choices: asActors }, async () => all, given);
   const profileColumns = plannedColumns(target, choices, all);

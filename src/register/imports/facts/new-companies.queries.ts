@@ -3,6 +3,7 @@ import { type Sequence, withPauses } from '#kit/base/sequence.ts';
 import { CompactList } from '#kit/files/compact-list.ts';
 import type { ChosenRow } from '#kit/imports/rows.ts';
 import type { MappedColumn } from '../../model/import-fields.rules.ts';
+import { isNotLocal, type NotLocalCode, type RowCode } from '../../model/import-row.rules.ts';
 import type { TableReader } from '../../table/rows.queries.ts';
 import { inRowBatches } from '../batches/limits.rules.ts';
 import { type Directory, type FactsDraft, readFileFacts } from '../facts-plan.rules.ts';
@@ -28,6 +29,9 @@ export interface NewCompanies extends CompanyRows {
   /** By line, the actor as the plan names it. */
   readonly actors: ReadonlyMap<number, string>;
   readonly teamOnly: ReadonlySet<string>;
+  /** By line, why a company is not created. */
+  readonly notLocal: ReadonlyMap<number, NotLocalCode>;
+  readonly remarkCounts: ReadonlyMap<RowCode, number>;
 }
 
 /** A name that has a round or accounts is a company's, even if it looks like a person's or a web address. */
@@ -106,7 +110,13 @@ export async function planNewCompanies(
   const plan = await planCompanyRows(ctx, upload, given);
   const completed = new Set<string>();
   const [actors, teamOnly] = [new Map<number, string>(), new Set<string>()];
+  const notLocal = new Map<number, NotLocalCode>();
+  const remarkCounts = new Map<RowCode, number>();
   for await (const row of withPauses(plan.rows)) {
+    for (const { code } of row.remarks) {
+      remarkCounts.set(code, (remarkCounts.get(code) ?? 0) + 1);
+      if (isNotLocal(code)) notLocal.set(row.line, code);
+    }
     if (row.actor === null) continue;
     actors.set(row.line, row.actor);
     if (given.sameAs.has(row.line) && row.changes.length > 0) completed.add(row.actor);
@@ -119,5 +129,7 @@ export async function planNewCompanies(
     count: plan.counts.created,
     actors,
     teamOnly,
+    notLocal,
+    remarkCounts,
   };
 }

@@ -5,6 +5,7 @@ import { caseBytes } from '../../../../test/harness/cases.ts';
 import { proposedList } from '../../../../test/harness/proposed-list.ts';
 import { nameAlerts } from '../../actors/name-alerts.rules.ts';
 import { ownField } from '../../fields/describe.rules.ts';
+import { raisedToDateField } from '../column-values.rules.ts';
 import { chosenTerms } from '../own-terms.rules.ts';
 import { marksTeamRows, statusColumn } from '../visibility/rules.ts';
 import { stageField } from './figure-columns.rules.ts';
@@ -54,6 +55,7 @@ for (const [name, towns, columns] of [
     '69123 31555 59350',
     {
       'Organization Name': 'name',
+      'Total Funding Amount': raisedToDateField,
       homepage_url: 'website',
       short_description: 'summary_any',
       category_list: 'domains',
@@ -67,6 +69,7 @@ for (const [name, towns, columns] of [
     '38185 73065 74010',
     {
       Projet: 'name',
+      'Total levé': raisedToDateField,
       Porteur: 'contact_name',
       'En deux mots': 'summary_fr',
       Univers: 'domains',
@@ -123,14 +126,19 @@ for (const [heading, cells, field] of [
   ['Zorg', ['SaaS', 'Marketplace'], 'private'],
   ['Zorg', ['Financement', 'Recrutement', 'Financement, Recrutement'], 'private'],
   ['Zorg', ['Banque des Cimes', 'Alpes Énergie', 'Clinique du Lac'], 'private'],
-  ['Mots-clés', ['health', 'energy'], 'private'],
+  ['Mots-clés', ['health', 'energy'], 'domains'],
+  ['Tags', ['VIP, à relancer', 'Santé, VIP'], 'private'],
+  ['Zorg', ['PME', 'Grand compte', 'Laboratoire'], 'kind'],
+  ['Collège', ['Entreprises', 'Écoles et universités', 'Amis'], 'kind'],
+  ['Clients', ['PME', 'ETI'], 'private'],
   ['Zorg', ['Seed', 'Series B'], stageField],
   ['Zorg', ['A', 'B'], 'private'],
   ['Tour recherché', ['Seed', 'Series B'], 'private'],
   ['Zorg', ['Le fondateur part à la fin du mois', 'Ne paie plus son loyer depuis mars'], 'private'],
   ['Résumé en français', ['The bank for the builders'], 'summary_fr'],
   ['Summary', ['La banque des artisans'], 'summary_fr'],
-  ['Total raised', ['2 000 000 €', '500 000 €'], 'private'],
+  ['Total raised', ['2 000 000 €', '500 000 €'], raisedToDateField],
+  ['Raised to date', ['$2,000,000', '$500,000'], 'private'],
   ['Fundraising', ['1-2 M€', '500 000 €', 'Seed'], 'private'],
   ['Fonds levés 2025', ['2 000 000 €', '500 000 €'], 'figure:funds_raised'],
   ['url', ['https://salon.example/e/orvalys', 'https://salon.example/e/talvenor'], 'private'],
@@ -257,11 +265,11 @@ test('brands are not set aside, and people and addresses are', async () => {
 
 test('the page says why funds raised are kept in a private column', async () => {
   const { review } = await proposedList(
-    listOf('Fonds levés 2025 ($);Fonds levés 2023 (M€);Fonds levés cumulés', ['1000000;0,1;9000000']),
+    listOf('Fonds levés 2025 ($);Fonds levés 2023 (M€);Fonds levés depuis 2019', ['1000000;0,1;9000000']),
   );
   assert.deepEqual(privateAmountNotes(review), [
     privateAmountWords.currency('B Fonds levés 2025 ($)'),
-    privateAmountWords.runningTotal('D Fonds levés cumulés'),
+    privateAmountWords.runningTotal('D Fonds levés depuis 2019'),
   ]);
 });
 

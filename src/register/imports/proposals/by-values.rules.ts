@@ -2,10 +2,12 @@
 
 import { fieldOf, type ImportTarget } from '#kit/imports/target.ts';
 import type { SheetRow } from '#kit/tables/sheet.ts';
+import { kindColumn } from '../kinds/column.rules.ts';
 import { headcountColumns, stageColumn } from './figure-columns.rules.ts';
 import { formerNameColumns } from './former-names.rules.ts';
 import { foundingColumn } from './founding-column.rules.ts';
 import { websiteColumns } from './listing-links.rules.ts';
+import { raisedToDateColumn } from './raised-to-date.rules.ts';
 import { type Changes, type Sample, sampleOf } from './samples.rules.ts';
 import { sectorColumns } from './sector-columns.rules.ts';
 import { summaryColumns } from './summary-columns.rules.ts';
@@ -25,7 +27,7 @@ export function fieldsByValues(
   const [sectors, kinds] = ['domains', 'kind'].map((field) => fieldOf(target, { field })?.vocabulary);
   const known = {
     isSector: (text: string): boolean => sectors?.knows(text) === true,
-    isKind: (text: string): boolean => kinds?.knows(text) === true,
+    isKind: (text: string): boolean => kinds?.knows(text) === true || Boolean(kinds?.propose?.(text)),
   };
   const rules: readonly ((samples: readonly Sample[]) => Changes)[] = [
     formerNameColumns,
@@ -33,6 +35,8 @@ export function fieldsByValues(
     (samples) => headcountColumns(samples, target.fields.find(({ isWhole }) => isWhole)?.name),
     (samples) => foundingColumn(samples, thisYear),
     stageColumn,
+    raisedToDateColumn,
+    (samples) => kindColumn(samples, known),
     (samples) => sectorColumns(samples, known),
     summaryColumns,
   ];

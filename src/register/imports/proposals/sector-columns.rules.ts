@@ -3,6 +3,7 @@ import { plainWords } from '#kit/base/text.ts';
 import { mostly } from '#kit/imports/column-values.ts';
 import { headRows } from '#kit/tables/read-sheets.ts';
 import { isListedLabel, namesSector } from '../../model/sector-labels.rules.ts';
+import { partsOf } from '../../model/taxonomy.rules.ts';
 import { type Changes, type Sample, shareOf } from './samples.rules.ts';
 
 /** The territory's sectors and kinds, its own included. */
@@ -52,6 +53,20 @@ function fit(sample: Sample, known: KnownTerms): number {
   return share >= (cells.length < 20 ? 0.6 : 0.4) && cells.length > 1 ? (share * cells.length) / headRows : 0;
 }
 
+const tagWords = /\b(?:mots?|key ?words?|(?:hash)?tags?|etiquettes?)\b/g;
+
+/** Tags give the sectors where no other column does. A list with contacts may have the team's private tags, so more must name one. */
+function tagColumn(samples: readonly Sample[], known: KnownTerms): Sample | undefined {
+  const shareMin = samples.some(({ cells }) => mostly('email', cells)) ? 0.9 : 0.5;
+  return samples.find((sample) => {
+    const words = sample.words.replace(tagWords, 'sector');
+    const tags = sample.cells.flatMap((cell) => partsOf(cell));
+    return (
+      words !== sample.words && fit({ ...sample, words }, known) > 0 && shareOf(tags, namesSector) >= shareMin
+    );
+  });
+}
+
 /** "Field_1" and "Field_2" are one list, as are « Secteur » and « Secteur secondaire ». */
 function seriesOf({ words }: Sample): string {
   return words.replace(/\b(?:\d|principale?|secondaire|primary|secondary|main)\b| /g, '');
@@ -65,7 +80,9 @@ export function sectorColumns(samples: readonly Sample[], known: KnownTerms): Ch
   );
   const kept = headed.filter((one) => !models.includes(one));
   const fits = kept.length > 0 ? [] : samples.map((one) => fit(one, known));
-  const best = samples[fits.indexOf(Math.max(Number.MIN_VALUE, ...fits))];
+  const best =
+    samples[fits.indexOf(Math.max(Number.MIN_VALUE, ...fits))] ??
+    (kept.length > 0 ? undefined : tagColumn(samples, known));
   const series = (best ? [best] : kept).map(seriesOf).filter(Boolean);
   const found = samples.filter(
     (one) => one === best || (one.field === null && series.includes(seriesOf(one))),

@@ -11,7 +11,7 @@ import { type ColumnChoice, fieldOf, type ImportTarget } from '#kit/imports/targ
 import { chosenValue } from '#kit/imports/values.ts';
 import { isAccounts } from '../../figure-data/fact.rules.ts';
 import type { MappedColumn } from '../../model/import-fields.rules.ts';
-import { raisedField } from '../column-values.rules.ts';
+import { raisedField, raisedToDateField } from '../column-values.rules.ts';
 import { factsTarget, isFactType, readTypeOrKind } from '../facts-target.rules.ts';
 import { dataRows, noYear } from '../new-columns.rules.ts';
 import {
@@ -135,7 +135,11 @@ async function askCompanies(review: Review, { isPublicSource }: VisibilityContex
 
 /** Funds raised are no accounts: they are public, as when they are typed in the table. */
 function isAccountsColumn(target: ImportTarget, column: Pick<ColumnChoice, 'field'>): boolean {
-  return fieldOf(target, column)?.type === 'amount' && column.field !== raisedField;
+  return (
+    fieldOf(target, column)?.type === 'amount' &&
+    column.field !== raisedField &&
+    column.field !== raisedToDateField
+  );
 }
 
 function holdsAccounts({ target, choices: { columns, answers }, rows }: Review): boolean {

@@ -1,0 +1,54 @@
+// What the published lists hold for three territories, worked out with none of Totem's code.
+import assert from 'node:assert/strict';
+import { createRequire } from 'node:module';
+import { fundsRaised, letters, type RealList, townFinder } from './real-lists-expected.ts';
+
+/** The SIREN of each territory's intercommunalities. */
+export const territories: Readonly<Record<string, readonly string[]>> = {
+  'Grenoble, Grésivaudan, Voironnais': ['200040715', '200018166', '243800984'],
+  'Nantes Métropole': ['244400404'],
+  'Toulouse Métropole': ['243100518'],
+};
+
+interface Epci {
+  readonly code: string;
+  readonly membres: readonly { readonly code: string }[];
+}
+
+function communesOf(codes: readonly string[]): Set<string> {
+  const all: Epci[] = createRequire(import.meta.url)('@etalab/decoupage-administratif/data/epci.json');
+  const own = all.filter(({ code }) => codes.includes(code));
+  assert.equal(own.length, codes.length);
+  return new Set(own.flatMap(({ membres }) => membres.map(({ code }) => code)));
+}
+
+export interface LocalFigures {
+  /** By `letters`. */
+  readonly names: ReadonlySet<string>;
+  readonly jobs: number;
+  readonly euros: ReadonlyMap<number, number>;
+}
+
+const largeEmployer = 500;
+
+/**
+ * Companies are told by their name alone. One is local from the first row that places it inside, and brings the figures of that file
+ * and of later ones. The staff of a large employer is not counted.
+ */
+export function localFigures(lists: readonly RealList[], codes: readonly string[]): LocalFigures {
+  const [communes, townsOf] = [communesOf(codes), townFinder()];
+  const staff = new Map<string, number>();
+  const local = lists.map((list) => {
+    for (const row of list.rows) {
+      const name = letters(row[list.name] ?? '');
+      if (!staff.has(name) && townsOf(row[list.town ?? ''] ?? '').some((code) => communes.has(code)))
+        staff.set(name, Number.parseInt(row['employees'] ?? '', 10) || 0);
+    }
+    return { ...list, rows: list.rows.filter((row) => staff.has(letters(row[list.name] ?? ''))) };
+  });
+  return {
+    names: new Set(staff.keys()),
+    jobs: [...staff.values()].reduce((sum, count) => sum + (count < largeEmployer ? count : 0), 0),
+    euros: fundsRaised(local),
+  };
+}

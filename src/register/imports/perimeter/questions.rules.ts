@@ -1,0 +1,179 @@
+// Asks what becomes of a file's new organisations that are outside the perimeter, or have no town.
+
+import { counted } from '#kit/base/grammar.ts';
+import type { Said } from '#kit/base/i18n.ts';
+import { recentResults } from '#kit/base/recent-results.ts';
+import { withPauses } from '#kit/base/sequence.ts';
+import { plainWords } from '#kit/base/text.ts';
+import type { ImportQuestion } from '#kit/imports/questions.ts';
+import { answeredChoices, type Review } from '#kit/imports/review.ts';
+import { withoutNameLinks, withoutPageLinks } from '#kit/imports/rows.ts';
+import type { Choices } from '#kit/imports/target.ts';
+import { isSummaryRow } from '#kit/tables/layout.ts';
+import type { LocalRows, MappedColumn } from '../../model/import-fields.rules.ts';
+import { mappedColumns } from '../actors-target.rules.ts';
+import { newCompaniesField } from '../facts/new-companies.rules.ts';
+import { asActorColumns } from '../facts/profile-fields.rules.ts';
+import { factsTarget } from '../facts-target.rules.ts';
+import { withPlaceRoles } from '../places/columns.rules.ts';
+import { rowPlace } from '../places/row.rules.ts';
+import { cellsOf } from '../read-row.rules.ts';
+import { type RowSide, sideOfRow } from './side.rules.ts';
+
+const words = {
+  outside: (count: number): Said => ({
+    fr: `${counted(count, 'fr', 'ligne est', 'lignes sont')} hors de votre périmètre. Que faut-il en faire ?`,
+    en: `${counted(count, 'en', 'row is', 'rows are')} outside your territory. What do you want to do?`,
+  }),
+  noTown: (count: number): Said => ({
+    fr: `${counted(count, 'fr', 'ligne n’a', 'lignes n’ont')} pas de commune reconnue. Ces organisations sont-elles de votre territoire ?`,
+    en: `${counted(count, 'en', 'row has', 'rows have')} no recognised town. Are these organisations in your territory?`,
+  }),
+  hint: {
+    fr: 'Les lignes des organisations déjà dans l’annuaire sont importées dans tous les cas.',
+    en: 'Rows about organisations that are already in the directory are imported either way.',
+  },
+  leaveOutside: {
+    fr: 'Ne pas les importer (liste nationale ou régionale)',
+    en: 'Leave them out (a national or regional list)',
+  },
+  keep: {
+    fr: 'Les importer et les compter à part (adhérents situés ailleurs)',
+    en: 'Import them and count them separately (members based elsewhere)',
+  },
+  local: { fr: 'Oui : compter celles dont la commune est vide', en: 'Yes: count those whose town is blank' },
+  unknown: {
+    fr: 'Je ne sais pas : les importer, sans les compter tant que leur commune est inconnue',
+    en: 'Not sure: import them, but do not count them until their town is known',
+  },
+  leave: { fr: 'Non : ne pas les importer', en: 'No: leave them out' },
+} as const;
+
+/** Sent by the pages that ask these questions. A post with none of the three fields imports every row, as it used to. */
+export const asksPerimeterField = 'asksPerimeter';
+export const perimeterFields: readonly string[] = [asksPerimeterField, 'outside', 'noTown'];
+
+const noPerimeter = 'none';
+
+/** A namesake of a listed organisation may turn out to be new although nothing was asked: it is imported and not counted. */
+export function chosenLocalRows(answers: Choices['answers']): LocalRows | undefined {
+  if (!answers[asksPerimeterField]) return undefined;
+  if (answers[asksPerimeterField] === noPerimeter) return { outside: 'keep', noTown: 'local' };
+  const { outside, noTown } = answers;
+  return {
+    outside: outside === 'leave' ? outside : 'keep',
+    noTown: noTown === 'leave' || noTown === 'local' ? noTown : 'unknown',
+  };
+}
+
+export interface PerimeterContext {
+  readonly perimeter: readonly string[];
+  /** The names of the file and of its source. */
+  readonly title: string;
+  isListed(name: string): boolean;
+}
+
+interface SideCount {
+  rows: number;
+  /** Those whose name the directory lacks, and the first of them. */
+  unlisted: number;
+  readonly examples: string[];
+}
+
+type Sides = Readonly<Record<RowSide, SideCount>>;
+
+const placeFields = /^(?:commune|commune_code|postcode|department|address|city|country)$/;
+const examplesMax = 3;
+
+function columnsOf({ target, choices, rows }: Review): MappedColumn[] {
+  if (target !== factsTarget) return mappedColumns(choices);
+  return mappedColumns({ columns: withPlaceRoles(asActorColumns(choices.columns), rows, () => undefined) });
+}
+
+async function countSides(review: Review, { perimeter, isListed }: PerimeterContext): Promise<Sides> {
+  const columns = columnsOf(review);
+  const placing = columns.filter(({ field, placeRole }) => placeRole || placeFields.test(field ?? ''));
+  const [nameAt = -1, slugAt = -1] = ['name', 'slug'].map((name) =>
+    columns.findIndex(({ field }) => field === name),
+  );
+  const empty = (): SideCount => ({ rows: 0, unlisted: 0, examples: [] });
+  const sides = { inside: empty(), outside: empty(), unread: empty(), none: empty() };
+  const recent = recentResults<RowSide>(5_000);
+  for await (const row of withPauses(review.rows)) {
+    const name = withoutNameLinks(row.cells[nameAt] ?? '');
+    if (name === '' || row.ragged || isSummaryRow(row.cells)) continue;
+    const place = placing.map(({ index }) => row.cells[index] ?? '');
+    const side = recent(place.join('\t'), () => {
+      const cells = row.cells.map(withoutPageLinks);
+      const cell = cellsOf({ line: row.line, cells }, placing, []);
+      return sideOfRow(rowPlace(cell, cells, placing, perimeter), cell, perimeter);
+    });
+    const count = sides[side];
+    count.rows += 1;
+    if (side === 'inside' || row.cells[slugAt] || isListed(name)) continue;
+    count.unlisted += 1;
+    if (count.examples.length < examplesMax)
+      count.examples.push([name, ...place].filter(Boolean).join(', ').slice(0, 80).toWellFormed());
+  }
+  return sides;
+}
+
+const memberWords = /\b(?:adherente?s?|adhesions?|cotisations?|membres?|members?|memberships?)\b/;
+
+/** A list is taken as national when two rows in three are outside, or nine in ten if it speaks of members. */
+function suggestions({ target, choices }: Review, { inside, outside }: Sides, title: string): LocalRows {
+  const isFacts = target === factsTarget;
+  const texts = [title, choices.sheet, ...choices.columns.map(({ heading }) => heading)];
+  const isOwnList =
+    memberWords.test(plainWords(texts.join(' '))) || choices.columns.some(({ field }) => field === 'version');
+  const isNational = isOwnList
+    ? outside.rows >= 9 * Math.max(inside.rows, 1)
+    : outside.rows >= 2 * Math.max(inside.rows, 1);
+  if (isNational) return { outside: 'leave', noTown: 'leave' };
+  const isLocal = inside.rows >= 9 * outside.rows && (inside.rows > 0 || isOwnList);
+  // A round is no reason to list a company from elsewhere.
+  return { outside: isFacts && !isOwnList ? 'leave' : 'keep', noTown: isLocal ? 'local' : 'unknown' };
+}
+
+function askAbout({ questions }: Review, question: ImportQuestion, counts: readonly SideCount[]): void {
+  for (const example of counts.flatMap(({ examples }) => examples).slice(0, examplesMax))
+    questions.ask(question, example);
+}
+
+/** Nothing is asked without a perimeter, or of a file of facts that creates no company. */
+export async function askPerimeter(review: Review, context: PerimeterContext): Promise<Review> {
+  const { target, choices } = review;
+  const state = context.perimeter.length > 0 ? 'yes' : noPerimeter;
+  const marked = {
+    ...review,
+    choices: { ...choices, answers: { ...choices.answers, [asksPerimeterField]: state } },
+  };
+  const creates =
+    target !== factsTarget || (answeredChoices(review).answers[newCompaniesField] ?? 'no') !== 'no';
+  if (state === noPerimeter || !creates) return marked;
+  const sides = await countSides(review, context);
+  const { outside, unread, none } = sides;
+  const suggested = suggestions(review, sides, context.title);
+  const aboutOutside: ImportQuestion = {
+    name: 'outside',
+    label: words.outside(outside.unlisted),
+    hint: words.hint,
+    options: [
+      { value: 'leave', label: words.leaveOutside },
+      { value: 'keep', label: words.keep },
+    ],
+    suggested: suggested.outside,
+  };
+  askAbout(review, aboutOutside, [outside]);
+  const answers: readonly LocalRows['noTown'][] =
+    none.unlisted > 0 ? ['local', 'unknown', 'leave'] : ['unknown', 'leave'];
+  const aboutNoTown: ImportQuestion = {
+    name: 'noTown',
+    label: words.noTown(none.unlisted + unread.unlisted),
+    hint: words.hint,
+    options: answers.map((value) => ({ value, label: words[value] })),
+    suggested: answers.includes(suggested.noTown) ? suggested.noTown : 'unknown',
+  };
+  askAbout(review, aboutNoTown, [unread, none]);
+  return marked;
+}
