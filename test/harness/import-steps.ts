@@ -58,7 +58,7 @@ export async function checkColumns(
   return visitor.navigate(form.action, new URLSearchParams({ ...form.fields, ...fields }));
 }
 
-/** The page of the difference of a list, its columns taken as they are proposed; those of no known kind are companies, and days come first. */
+/** The page of the difference of a list, its columns taken as they are proposed; those of no known kind are companies, days come first, and no row is left out for its town. */
 export async function judgeList(
   visitor: Visitor,
   content: string | Uint8Array<ArrayBuffer>,
@@ -69,7 +69,12 @@ export async function judgeList(
   } = {},
 ): Promise<SeenPage> {
   const columns = await beginImport(visitor, content, given);
-  return checkColumns(visitor, columns, { kind: given.kind ?? 'sme', dates: 'day-first' });
+  return checkColumns(visitor, columns, {
+    kind: given.kind ?? 'sme',
+    dates: 'day-first',
+    outside: 'keep',
+    noTown: 'local',
+  });
 }
 
 /** Presses the button that writes, whatever its numbers, with these lines ticked. */
