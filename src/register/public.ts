@@ -111,9 +111,10 @@ export {
 export { websiteStanding } from './core/website.rules.ts';
 export { type DirectoryRow, publicDirectory } from './dashboards/directory.queries.ts';
 export { keyTotals } from './dashboards/key-totals.queries.ts';
-export { figureTotals, latestTotals } from './dashboards/numbers.queries.ts';
+export { countedCompaniesPath, territoryTotalPath } from './dashboards/request.rules.ts';
 export { publicSupportLinks } from './dashboards/support-links.queries.ts';
-export { listedTerms } from './dashboards/terms.queries.ts';
+export { listedTerms, localTerms } from './dashboards/terms.queries.ts';
+export { figureTotals, latestTotals } from './dashboards/totals.queries.ts';
 export { type RegisterTotal, type RegisterYear, registerYear } from './dashboards/year.queries.ts';
 export type { FindCohorts } from './directory/marks.rules.ts';
 export { confidentialColumns } from './fields/confidential-answers.queries.ts';
@@ -122,6 +123,7 @@ export type { Field, StoredActor } from './fields/field.rules.ts';
 export { actorFields } from './fields/queries.ts';
 export type { YearBracket } from './figure-data/bracket.rules.ts';
 export { bracketCounts } from './figure-data/bracket.rules.ts';
+export { noFacts } from './figure-data/count-once.rules.ts';
 export {
   type Company,
   type CompanyFact,
@@ -137,7 +139,7 @@ export {
 } from './figure-data/fact.rules.ts';
 export { factText } from './figure-data/fact-text.rules.ts';
 export { type FactsWithWords, raisedToDate } from './figure-data/figures.rules.ts';
-export { headcountIn } from './figure-data/headcount-choice.rules.ts';
+export { headcountIn, headcountText } from './figure-data/headcount-choice.rules.ts';
 export { latestHeadcount } from './figure-data/latest-headcount.rules.ts';
 export {
   receivedFacts,
@@ -160,7 +162,13 @@ export { coversEnough, isHeadline } from './figures/headline.rules.ts';
 export { totalledIndicators } from './figures/indicators.queries.ts';
 export { ageDetail, ageText, type LatestTotal, latestWords } from './figures/latest.rules.ts';
 export { lowerBoundWords } from './figures/lower-bounds.rules.ts';
-export { measuredActors, measureTerritory, standingsBySlug } from './figures/measure.queries.ts';
+export {
+  type DirectoryMeasure,
+  measuredActors,
+  measureTerritory,
+  slugsBasedHere,
+  standingsBySlug,
+} from './figures/measure.queries.ts';
 export {
   addJobs,
   countsAsCompany,
@@ -173,6 +181,8 @@ export {
   type Standing,
   standingOf,
 } from './figures/measure.rules.ts';
+export { territoryWords } from './figures/territory.messages.ts';
+export { perimeterName } from './figures/territory-totals.rules.ts';
 export { asMinimum, latestTotal, sumSaid, sumShort, sumText } from './figures/totals.rules.ts';
 export { introductionYear, missionIntroductions } from './introductions/funnel.queries.ts';
 export type { FindMissions } from './introductions/rules.ts';
@@ -183,6 +193,7 @@ export { membershipFields, membershipYear } from './memberships/queries.ts';
 export { figureSaid } from './model/figure.rules.ts';
 export { type ActorFilters, type ActorRequest, addressOf, everyActor } from './model/filters.rules.ts';
 export { periodSaid } from './model/indicator.rules.ts';
+export { localActors } from './model/local-filter.rules.ts';
 export { untilText } from './need-data/cells.rules.ts';
 export {
   type Need,
@@ -209,7 +220,7 @@ export type { Registrants } from './persons/queries.ts';
 export { territoryAbroad } from './places/abroad.queries.ts';
 export type { PlaceAbroad } from './places/abroad.rules.ts';
 export { gazetteerCredit } from './places/gazetteer.rules.ts';
-export { type CountedPerimeter, perimeterOf } from './places/in-perimeter.rules.ts';
+export { type CountedPerimeter, perimeterOf, townSide } from './places/in-perimeter.rules.ts';
 export { countedPerimeter } from './places/local-rows.queries.ts';
 export { departmentOf, outlinesCredit } from './places/outlines.rules.ts';
 export { territoryPerimeter } from './places/perimeter.queries.ts';

@@ -7,6 +7,7 @@ import type { FindRuleSets } from './columns/column.page.tsx';
 import { columnRoutes } from './columns/routes.ts';
 import { companyFactsRoutes } from './company-facts/routes.ts';
 import { contactRoutes } from './contacts/routes.ts';
+import { countingRoutes } from './counting/routes.ts';
 import { dashboardsRoutes } from './dashboards/routes.ts';
 import type { FindCohorts } from './directory/marks.rules.ts';
 import { directoryRoutes } from './directory/routes.ts';
@@ -73,6 +74,7 @@ export function registerRoutes(
     ...membershipRoutes,
     ...needRoutes,
     ...exposureRoutes,
+    ...countingRoutes,
     ...surveyRoutes,
     ...accessRoutes,
     ...submissionRoutes,

@@ -98,6 +98,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'imports',
     'columns',
     'exposures',
+    'counting',
     'own-page',
     'needs',
     'survey',

@@ -117,13 +117,18 @@ export const pressWords = {
   },
   figures: { fr: 'Le territoire en chiffres', en: 'The territory in figures' },
   counted: {
-    fr: 'Organisations inscrites dans l’annuaire le {day}, en activité ou non : {text}. Ce n’est pas un recensement.',
-    en: 'Organisations listed in the directory on {day}, active or not: {text}. This is not a census.',
+    fr: 'Organisations du territoire inscrites dans l’annuaire le {day}, en activité ou non : {text}. Ce n’est pas un recensement.',
+    en: 'Organisations in the territory listed in the directory on {day}, active or not: {text}. This is not a census.',
   },
   where: { fr: 'Principales communes : {text}.', en: 'Main municipalities: {text}.' },
-  byKind: { fr: 'Organisations de l’annuaire, par type', en: 'Organisations in the directory, by type' },
+  byKind: { fr: 'Organisations du territoire, par type', en: 'Organisations in the territory, by type' },
   kind: { fr: 'Type', en: 'Type' },
   perimeter: { fr: 'Périmètre', en: 'Scope' },
+  overCompanies: {
+    fr: (known: number, all: string) => `Total pour ${counted(known, 'fr', 'entreprise')} sur ${all}.`,
+    en: (known: number, all: string) =>
+      `This total covers ${known} of the ${counted(all, 'en', 'company', 'companies')}.`,
+  },
   over: {
     fr: (known: number, all: string) =>
       `Total pour ${counted(known, 'fr', 'organisation')} sur ${all}. Le chiffre des autres n’est pas connu.`,

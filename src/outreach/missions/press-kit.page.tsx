@@ -21,14 +21,19 @@ import { letterheadOf, ownSites, programmeLetterhead } from '#people/public.ts';
 import {
   ageDetail,
   asMinimum,
+  type DirectoryMeasure,
   figureSaid,
+  type HeadlineType,
   kindOf,
   latestWords,
   lowerBoundWords,
+  perimeterName,
   periodSaid,
   sectorsOf,
   summaryIn,
   sumSaid,
+  territoryWords,
+  townSide,
 } from '#register/public.ts';
 import { missionPath, outreachPermissions, pressPath } from '../core/access.rules.ts';
 import { missionCrumbs, whereAndWhen } from '../core/display.component.tsx';
@@ -181,8 +186,36 @@ export function pressDocument(
   };
 }
 
+function companyBlocks(
+  { companies, withoutTown, perimeter }: DirectoryMeasure,
+  day: string,
+  lang: Lang,
+): PdfBlock[] {
+  const w = inLang(territoryWords, lang);
+  if (companies.length === 0) return [];
+  const count = [formatNumber(companies.length, lang), withoutTown > 0 && w.withoutTown(withoutTown)];
+  return [
+    heading(2, w.companies),
+    ...said(w.companiesDefinition),
+    facts([
+      [formatPartialDate(day, lang), count.filter(Boolean).join(', ')],
+      [all.perimeter[lang], perimeterName(perimeter)[lang]],
+    ]),
+  ];
+}
+
+function companyCoverage(
+  type: HeadlineType,
+  known: number,
+  { companies }: DirectoryMeasure,
+  lang: Lang,
+): string {
+  const count = formatNumber(Math.max(known, companies.length), lang);
+  return `${all.overCompanies[lang](known, count)} ${territoryWords[type][lang]}`;
+}
+
 function territoryBlocks(
-  { counts, kindCounts, totals }: PressFacts,
+  { counts, kindCounts, totals, measured }: PressFacts,
   day: string,
   lang: Lang,
   name?: string,
@@ -190,6 +223,7 @@ function territoryBlocks(
   const w = inLang(all, lang);
   const listed = formatNumber(counts.total, lang);
   const communes = counts.facets.commune
+    .filter((one) => townSide({ communeCode: one.value }, measured.perimeter) === 'inside')
     .toSorted((a, b) => b.count - a.count)
     .flatMap(({ label, count }) => (label ? [`${label[lang]} (${formatNumber(count, lang)})`] : []));
   const rows = kindCounts.map(({ name, count }) => [name[lang], formatNumber(count, lang)]);
@@ -201,6 +235,7 @@ function territoryBlocks(
     ...(rows.length > 0
       ? [{ kind: 'table', caption: w.byKind, head: [w.kind, w.number], rows } as const]
       : []),
+    ...companyBlocks(measured, day, lang),
     ...totals.flatMap(({ indicator, total, latest: known, isHeadline }) => [
       {
         kind: 'heading',
@@ -217,7 +252,12 @@ function territoryBlocks(
             : periodSaid(indicator.kind, String(known?.ages[0]?.year ?? total.year), lang),
           asMinimum(sumSaid(total.sum, indicator, lang), total, lang),
         ],
-        [w.perimeter, w.over(total.known, listed)],
+        [
+          w.perimeter,
+          indicator.type === null
+            ? w.over(total.known, listed)
+            : companyCoverage(indicator.type, total.known, measured, lang),
+        ],
         [w.source, readIn(total.sources.join(' · '), total.readOn, lang)],
       ]),
       ...said(known && known.ages.length > 1 ? ageDetail(known, lang) : null),

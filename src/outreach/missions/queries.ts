@@ -17,7 +17,9 @@ import {
   formerNames,
   keyTotals,
   listActors,
-  listedTerms,
+  localActors,
+  localTerms,
+  measureTerritory,
   portraitFacts,
   portraitFigures,
   slugInLink,
@@ -235,10 +237,10 @@ async function pickedActors(ctx: Ctx, choice: CohortChoice): Promise<Actor[]> {
   return actors;
 }
 
-/** The register as it is now: its counts, its totals, and the actors to present. */
+/** The territory as it is now: its counts, its totals, and the actors to present. */
 export async function readPressFacts(ctx: Ctx, mission: Mission | null, choice: CohortChoice | null = null) {
-  const { counts, actors } = await listActors(ctx, { filters: everyActor, sort: 'linked', page: 1 });
-  const totals = await keyTotals(ctx, everyActor, Number(civilDay(ctx.now()).slice(0, 4)));
+  const { counts, actors } = await listActors(ctx, { filters: localActors, sort: 'linked', page: 1 });
+  const totals = await keyTotals(ctx, localActors, Number(civilDay(ctx.now()).slice(0, 4)));
   const mostLinked = actors.filter((one) => one.activeUntil === null).slice(0, portraitsMax);
   const shown = mission ? delegationOf(mission) : choice ? await pickedActors(ctx, choice) : mostLinked;
   const places = await cohortsByActor(ctx, shown);
@@ -255,7 +257,8 @@ export async function readPressFacts(ctx: Ctx, mission: Mission | null, choice: 
     mission,
     cohort: choice?.cohort ?? null,
     counts,
-    kindCounts: (await listedTerms(ctx)).kind,
+    kindCounts: (await localTerms(ctx)).kind,
+    measured: await measureTerritory(ctx, civilDay(ctx.now())),
     totals,
     portraits,
     settings: await readPressSettings(ctx),

@@ -16,7 +16,7 @@ export interface ActiveCount {
   readonly unknown: number;
 }
 
-/** Whether its dates show that it ended before this year or began after it. The directory and the annual report both ask this. */
+/** Whether its dates show that it ended before this year or began after it. */
 export function isOutsideYear(dates: Pick<Actor, 'activeFrom' | 'activeUntil'>, year: number): boolean {
   const yearOf = (date: string | null): number => (date === null ? year : Number.parseInt(date, 10));
   return yearOf(dates.activeFrom) > year || yearOf(dates.activeUntil) < year;

@@ -3,7 +3,10 @@ import { formatNumber } from '#kit/base/numbers.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { placeText } from '../core/country.rules.ts';
 import { everyActor } from '../model/filters.rules.ts';
+import { localActors } from '../model/local-filter.rules.ts';
 import { gazetteerCredit } from '../places/gazetteer.rules.ts';
+import { townSide } from '../places/in-perimeter.rules.ts';
+import { countedPerimeter } from '../places/local-rows.queries.ts';
 import { outlinesCredit } from '../places/outlines.rules.ts';
 import type { MapView } from '../places/views.rules.ts';
 import { abroadSketch, cityAddress, isMostlyAbroad } from './abroad.component.tsx';
@@ -14,7 +17,12 @@ const townsShown = 7;
 
 /** The main view of the map, beside the towns that have the most organisations. Null when no town can be placed. */
 export async function mapOverview({ ctx, lang, href }: Visit): Promise<VNode | null> {
-  const whole = await communeMap(ctx, everyActor);
+  const [local, perimeter] = await Promise.all([communeMap(ctx, localActors), countedPerimeter(ctx)]);
+  // A company that counts for its local site has the town of its head office.
+  const communes = local.communes.map((one) =>
+    townSide({ communeCode: one.code }, perimeter) === 'inside' ? one : { ...one, count: 0 },
+  );
+  const whole = { ...local, communes };
   const map = { ...whole, views: mainView(whole), actors: [] };
   const world = isMostlyAbroad(whole) ? abroadSketch(whole, lang) : null;
   const sketch = world ?? mapSketch({ map, filters: everyActor, lang, href });
@@ -55,9 +63,10 @@ export async function mapOverview({ ctx, lang, href }: Visit): Promise<VNode | n
   );
 }
 
-/** The territory's own view, or the wider one when it leaves out over a third of the organisations that have a town. */
+/** The territory's own view. Without a perimeter, the wider one when it leaves out over a third of the organisations that have a town. */
 export function mainView({ views, communes, total, unplaced }: CommuneMap): MapView[] {
   const [first, wider] = views;
+  if (first?.communes.some((one) => one.inPerimeter)) return [first];
   const near = new Set(first?.communes.map((one) => one.code));
   const shown = communes.reduce((sum, one) => sum + (near.has(one.code) ? one.count : 0), 0);
   const isTooNarrow = wider?.area === first?.area && shown * 3 < (total - unplaced) * 2;

@@ -7,7 +7,7 @@ import type { ReadDb } from '#kit/db/database.ts';
 import { namedActors } from '../actors/finder.queries.ts';
 import type { ActorName } from '../core/actor.rules.ts';
 import { cachedForActors, cachedRows, idsOfSlugs, type Those, thoseActors } from '../core/cache.queries.ts';
-import { byName, type ListedRow, listedRows } from '../core/listed.queries.ts';
+import { byName, type ListedRow } from '../core/listed.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { listedFor, publicReader, teamReader, visibleTo } from '../core/visibility.queries.ts';
 import { headcountBrackets, type YearBracket } from '../figure-data/bracket.rules.ts';
@@ -27,6 +27,7 @@ import {
   readFacts,
   readFiguresAs,
 } from '../figure-data/figures.queries.ts';
+import { localRows } from '../places/local-rows.queries.ts';
 import { type ListedSource, listedSources } from '../sources/queries.ts';
 
 type CompanyWithBrackets = Company & { readonly brackets?: readonly YearBracket[] };
@@ -81,12 +82,9 @@ export function companiesWithPublicFacts(ctx: Reader): Promise<readonly Company[
   return companies(ctx, 'public');
 }
 
-/** The active companies that began last, without their facts. */
-export async function youngestCompanies(
-  ctx: Reader,
-  count: number,
-): Promise<Pick<Company, 'slug' | 'facts'>[]> {
-  return youngestOf(await listedRows(ctx), count).map(({ slug }) => ({ slug, facts: noFacts }));
+/** The slugs of the territory's active companies that began last. */
+export async function youngestCompanies(ctx: Reader, count: number): Promise<string[]> {
+  return youngestOf(await localRows(ctx), count).map(({ slug }) => slug);
 }
 
 const youngestOf = memoize((rows: readonly ListedRow[], count: number): ListedRow[] =>

@@ -3,6 +3,8 @@ import type { Said } from '#kit/base/i18n.ts';
 
 export const countingKey = 'counting';
 
+export const countingPath = '/territoire/decompte';
+
 export const countingLabel: Said = { fr: 'Compte dans le territoire', en: 'Counts in the territory' };
 
 export const countingChoices = {

@@ -33,9 +33,9 @@ export const listWords = {
   },
   inYear: {
     fr: (count: string, year: number): string =>
-      `Les chiffres de ${year} portent sur ${count} de ces organisations : les autres avaient fermé ou n’existaient pas encore.`,
+      `En activité en ${year}, ${count} de ces organisations : les autres avaient fermé ou n’existaient pas encore.`,
     en: (count: string, year: number): string =>
-      `The figures for ${year} cover ${count} of these organisations: the others had closed or did not exist yet.`,
+      `Active in ${year}, ${count} of these organisations: the others had closed or did not exist yet.`,
   },
   onPage: {
     fr: (first: string, last: string) => `${first} à ${last}`,

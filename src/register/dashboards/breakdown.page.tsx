@@ -16,17 +16,32 @@ import type { TypedIndicator } from '../figures/built-in.rules.ts';
 import { ageDetail, ageText, carriesOver, latestWords } from '../figures/latest.rules.ts';
 import { lowerBoundWords } from '../figures/lower-bounds.rules.ts';
 import { definitionText, FigureCell } from '../figures/table.component.tsx';
+import { perimeterName } from '../figures/territory-totals.rules.ts';
 import { asMinimum, sumSaid } from '../figures/totals.rules.ts';
 import { periodSaid } from '../model/indicator.rules.ts';
 import { addressWith, picturePaths } from '../model/pictures.rules.ts';
 import { readLooking } from '../search/filters.queries.ts';
 import { SourceLink } from '../sources/citation.component.tsx';
 import { coverageSaid } from './cards.component.tsx';
+import { showCompanies } from './companies.page.tsx';
+import { CountedApart } from './counted.component.tsx';
+import { countedWords } from './counted.messages.ts';
+import { type AskedTotal, figureLines } from './counted-lines.rules.ts';
 import { type Board, readBoard, totalOf } from './dashboard.queries.ts';
 import { FundingTables } from './funding.component.tsx';
 import { yearFunding } from './funding.queries.ts';
 import { behindWords, dashboardWords } from './messages.ts';
-import { actorsBehind, type FigureBehind, figuresBehind, linesMax } from './numbers.queries.ts';
+import {
+  actorsBehind,
+  type FigureBehind,
+  figuresBehind,
+  firstLines,
+  linesMax,
+  type NamedLine,
+  namedLines,
+} from './numbers.queries.ts';
+import { companiesCode, territoryToken } from './request.rules.ts';
+import { measureYear } from './totals.queries.ts';
 
 /**
  * GET /acteurs/tableau/:mesure: who stands behind a number of the dashboard, with the same perimeter, year and filters.
@@ -35,19 +50,41 @@ import { actorsBehind, type FigureBehind, figuresBehind, linesMax } from './numb
 export const showBehind: Screen = async (visit) => {
   const { searchParams } = visit.url;
   const { request } = await readLooking(visit.ctx, searchParams);
-  const board = await readBoard(visit.ctx, searchParams, request.filters, civilDay(visit.ctx.now()));
   const code = visit.params['measure'] ?? '';
+  const token = code === companiesCode ? territoryToken : '';
+  const board = await readBoard(visit.ctx, searchParams, request.filters, civilDay(visit.ctx.now()), token);
+  if (code === companiesCode && !board.indicators.some((one) => one.code === code))
+    return showCompanies(visit, board);
   if (code === 'actives' || code === 'creations') return drawActors(visit, board, code);
   return drawFigures(visit, board, found(board.indicators.find((one) => one.code === code)));
 };
 
+interface Behind {
+  readonly lines: readonly FigureBehind[];
+  /** How many organisations the lines are taken from. */
+  readonly count: number;
+  readonly apart: readonly NamedLine[];
+}
+
+async function readBehind({ ctx }: Visit, board: Board, asked: AskedTotal): Promise<Behind> {
+  const { indicator, year, isLatest } = asked;
+  if (!board.measured || indicator.type === null) {
+    const lines = await figuresBehind(ctx, board.filters, indicator, year, isLatest);
+    return { lines, count: board.numbers.total, apart: [] };
+  }
+  const all = await namedLines(ctx, figureLines(await measureYear(ctx, board.filters, year), asked));
+  const counted = all.filter((one) => one.reason === null);
+  return { lines: firstLines(counted), count: counted.length, apart: all.filter((one) => one.reason) };
+}
+
 async function drawFigures(visit: Visit, board: Board, indicator: TypedIndicator): Promise<Response> {
   const { lang } = visit;
   const w = inLang(behindWords, lang);
-  const isLatest = visit.url.searchParams.get('derniers') === 'oui' && carriesOver(indicator);
+  const isJobs = board.measured !== null && indicator.type === 'headcount';
+  const isLatest = isJobs || (visit.url.searchParams.get('derniers') === 'oui' && carriesOver(indicator));
   const latest = isLatest ? found(board.latest.get(indicator.code)) : null;
   const total = latest ?? totalOf(board, indicator.code, board.year);
-  const lines = await figuresBehind(visit.ctx, board.filters, indicator, total.year, isLatest);
+  const { lines, count, apart } = await readBehind(visit, board, { indicator, year: total.year, isLatest });
   const told = lines.filter((one) => one.figure !== null);
   const funding =
     indicator.type === 'round' &&
@@ -80,10 +117,7 @@ async function drawFigures(visit: Visit, board: Board, indicator: TypedIndicator
         {silent.length > 0 && (
           <details>
             <summary>
-              {w.silent(
-                silent.length,
-                formatNumber(board.numbers.total - new Set(told.map((one) => one.slug)).size, lang),
-              )}
+              {w.silent(silent.length, formatNumber(count - new Set(told.map((one) => one.slug)).size, lang))}
             </summary>
             <ul>
               {silent.map((one) => (
@@ -94,6 +128,7 @@ async function drawFigures(visit: Visit, board: Board, indicator: TypedIndicator
             </ul>
           </details>
         )}
+        {board.measured && <CountedApart {...{ visit, indicator }} lines={apart} />}
       </>
     ),
   });
@@ -222,7 +257,12 @@ function drawPage(visit: Visit, board: Board, said: Said): Response {
         </>
       ),
       lead: said.said,
-      details: <p>{said.definition}</p>,
+      details: (
+        <p>
+          {said.definition}{' '}
+          {board.measured && countedWords.perimeter[lang](perimeterName(board.measured.perimeter)[lang])}
+        </p>
+      ),
     },
     body: (
       <>

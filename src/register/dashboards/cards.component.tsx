@@ -1,5 +1,5 @@
 import type { ComponentChildren, VNode } from 'preact';
-import { inLang, untranslated } from '#kit/base/i18n.ts';
+import { inLang, type Said, untranslated } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
@@ -9,15 +9,63 @@ import { activeIn, createdIn, isCountUnknown } from '../actors/active-years.rule
 import type { TypedIndicator } from '../figures/built-in.rules.ts';
 import { ageText, carriesOver, latestWords } from '../figures/latest.rules.ts';
 import { lowerBoundWords } from '../figures/lower-bounds.rules.ts';
+import { territoryWords } from '../figures/territory.messages.ts';
+import { perimeterName } from '../figures/territory-totals.rules.ts';
 import { asMinimum, type FigureTotal, sumSaid, sumShort } from '../figures/totals.rules.ts';
 import { unitAfter } from '../model/figure.rules.ts';
 import { addressOf } from '../model/filters.rules.ts';
 import { figureKinds, periodSaid } from '../model/indicator.rules.ts';
-import { type Board, totalOf } from './dashboard.queries.ts';
+import { addressWith, picturePaths } from '../model/pictures.rules.ts';
+import { countedWords } from './counted.messages.ts';
+import { type Board, coverageBase, fundsYear, totalOf } from './dashboard.queries.ts';
 import { behindAddress } from './drawing.component.tsx';
 import { dashboardWords } from './messages.ts';
+import { countedCompaniesPath } from './request.rules.ts';
 
 type Props = { visit: Visit; board: Board };
+
+function isKeyFigure({ measured }: Board, { type }: TypedIndicator): boolean {
+  return measured !== null && (type === 'headcount' || type === 'round');
+}
+
+function scopeName({ measured, perimeter }: Board): Said {
+  return measured && perimeter.kind === 'territory' ? perimeterName(measured.perimeter) : perimeter.name;
+}
+
+/** The territory's companies, jobs and funds, as on the home page. Any other dashboard says that it counts differently. */
+export function TerritoryCards({ visit, board }: Props): VNode {
+  const w = inLang({ ...territoryWords, ...countedWords }, visit.lang);
+  if (!board.measured)
+    return (
+      <p class="muted">
+        {w.notTerritory} <a href={visit.href(picturePaths.dashboard)}>{w.seeTerritory}</a>
+      </p>
+    );
+  const { companies, withoutTown, perimeter } = board.measured;
+  return (
+    <section class="stack" aria-labelledby="key-figures">
+      <h2 id="key-figures">
+        {w.keyFigures} {board.isYearAsked && board.year}
+      </h2>
+      <ul class="figures">
+        <OwnCard
+          {...{ visit, board }}
+          label={w.companies}
+          value={formatNumber(companies.length, visit.lang)}
+          unit={perimeter.codes.length > 0 ? w.inTerritory : w.inDirectory}
+          coverage={withoutTown > 0 ? w.withoutTown(withoutTown) : null}
+          definition={w.companiesDefinition}
+          path={addressWith(countedCompaniesPath, board.asked, board.extra)}
+        />
+        {board.indicators
+          .filter((indicator) => isKeyFigure(board, indicator))
+          .map((indicator) => (
+            <IndicatorCard key={indicator.code} {...{ visit, board, indicator }} />
+          ))}
+      </ul>
+    </section>
+  );
+}
 
 /** The numbers of the year chosen, each with its coverage, its definition, its perimeter, its sources and its date. */
 export function DashboardCards({ visit, board }: Props) {
@@ -55,9 +103,11 @@ export function DashboardCards({ visit, board }: Props) {
           definition={w.createdDefinition}
           path={behindAddress(board, 'creations', year)}
         />
-        {board.indicators.map((indicator) => (
-          <IndicatorCard key={indicator.code} {...{ visit, board, indicator }} />
-        ))}
+        {board.indicators
+          .filter((indicator) => !isKeyFigure(board, indicator))
+          .map((indicator) => (
+            <IndicatorCard key={indicator.code} {...{ visit, board, indicator }} />
+          ))}
       </ul>
     </section>
   );
@@ -67,13 +117,14 @@ type OwnProps = Props & {
   label: string;
   /** Null when it is not known. */
   value: string | null;
+  unit?: string;
   coverage: string | null;
   definition: string;
   path: string;
 };
 
 /** A count that the register makes by itself. */
-function OwnCard({ visit, board, label, value, coverage, definition, path }: OwnProps) {
+function OwnCard({ visit, board, label, value, unit, coverage, definition, path }: OwnProps) {
   const { lang } = visit;
   const w = inLang(dashboardWords, lang);
   return (
@@ -87,14 +138,16 @@ function OwnCard({ visit, board, label, value, coverage, definition, path }: Own
         ) : (
           <>
             <span class="figure-number">{value}</span>{' '}
-            <span class="figure-unit">{unitAfter(value, { unit: dashboardWords.organisations }, lang)}</span>
+            <span class="figure-unit">
+              {unit ?? unitAfter(value, { unit: dashboardWords.organisations }, lang)}
+            </span>
           </>
         )}
       </p>
       {coverage !== null && <p class="figure-perimeter">{coverage}</p>}
       <CardProof visit={visit} name={label}>
         <Fact term={w.definition}>{definition}</Fact>
-        <Fact term={w.within}>{board.perimeter.name[lang]}</Fact>
+        <Fact term={w.within}>{scopeName(board)[lang]}</Fact>
         <Fact term={w.sources}>{w.ownSource}</Fact>
         {board.at !== null && <Fact term={w.registerOn}>{formatPartialDate(civilDay(board.at), lang)}</Fact>}
       </CardProof>
@@ -105,7 +158,9 @@ function OwnCard({ visit, board, label, value, coverage, definition, path }: Own
 function IndicatorCard({ visit, board, indicator }: Props & { indicator: TypedIndicator }) {
   const { lang } = visit;
   const w = inLang(dashboardWords, lang);
-  const total = totalOf(board, indicator.code, board.year);
+  const isKey = isKeyFigure(board, indicator);
+  const jobs = isKey && indicator.type === 'headcount' ? board.latest.get(indicator.code) : undefined;
+  const total = jobs ?? totalOf(board, indicator.code, isKey ? fundsYear(board) : board.year);
   const said = sumSaid(total.sum, indicator, lang);
   // A sum to the cent is for the list behind it; here it must be read at a glance.
   const value = total.sum === null ? said : sumShort(total.sum, indicator.measure, lang);
@@ -114,8 +169,8 @@ function IndicatorCard({ visit, board, indicator }: Props & { indicator: TypedIn
   return (
     <li class="figure">
       <p class="figure-label">
-        <a href={visit.href(behindAddress(board, indicator.code, board.year))}>{indicator.name[lang]}</a>,{' '}
-        {periodSaid(indicator.kind, String(board.year), lang)}
+        <a href={visit.href(behindAddress(board, indicator.code, total.year))}>{indicator.name[lang]}</a>,{' '}
+        {jobs?.sum ? ageText(jobs, lang) : periodSaid(indicator.kind, String(total.year), lang)}
       </p>
       <p class="figure-value">
         {total.sum === null ? (
@@ -128,7 +183,7 @@ function IndicatorCard({ visit, board, indicator }: Props & { indicator: TypedIn
         )}
       </p>
       <p class="figure-perimeter">{coverageSaid(total, board, visit)}</p>
-      <LatestLine {...{ visit, board, indicator }} />
+      {!isKey && <LatestLine {...{ visit, board, indicator }} />}
       <CardProof visit={visit} name={indicator.name[lang]}>
         <Fact term={w.definition}>
           <span lang={untranslated(indicator.definition, lang)}>{indicator.definition[lang]}</span> (
@@ -137,7 +192,7 @@ function IndicatorCard({ visit, board, indicator }: Props & { indicator: TypedIn
         <Fact term={w.counted}>
           {indicator.counted[lang]} {total.inBrackets && lowerBoundWords.rule[lang]}
         </Fact>
-        <Fact term={w.within}>{board.perimeter.name[lang]}</Fact>
+        <Fact term={w.within}>{scopeName(board)[lang]}</Fact>
         <Fact term={w.sources}>
           {total.sources.length === 0 ? w.noSource : <span lang="fr">{total.sources.join(' ; ')}</span>}
         </Fact>
@@ -165,7 +220,7 @@ function LatestLine({ visit, board, indicator }: Props & { indicator: TypedIndic
       {dashboardWords.coverage[lang](
         latest.known,
         formatNumber(latest.known, lang),
-        formatNumber(board.numbers.total, lang),
+        formatNumber(coverageBase(board, latest), lang),
       )}
       )
     </p>
@@ -173,15 +228,14 @@ function LatestLine({ visit, board, indicator }: Props & { indicator: TypedIndic
 }
 
 /** « connu pour 12 organisations sur 85 ; 2 autres sont dites en mots, hors du total ». */
-export function coverageSaid(
-  total: FigureTotal,
-  board: Pick<Board, 'numbers'>,
-  { lang }: Pick<Visit, 'lang'>,
-): string {
+export function coverageSaid(total: FigureTotal, board: Board, { lang }: Pick<Visit, 'lang'>): string {
   const w = inLang(dashboardWords, lang);
   const number = (count: number) => formatNumber(count, lang);
+  const all = number(coverageBase(board, total));
+  const type = board.measured && board.indicators.find((one) => one.code === total.code)?.type;
+  const ofCompanies = type === 'round' && total.known > 0 ? territoryWords.raisedBy : territoryWords.coverage;
   return [
-    w.coverage(total.known, number(total.known), number(board.numbers.total)),
+    type ? ofCompanies[lang](total.known, all) : w.coverage(total.known, number(total.known), all),
     ...(total.inBrackets ? [w.inBrackets(number(total.inBrackets))] : []),
     ...(total.inWords > 0 ? [w.inWords(total.inWords, number(total.inWords))] : []),
     ...(total.foreign > 0 ? [w.foreign(total.foreign)] : []),

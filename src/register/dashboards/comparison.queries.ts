@@ -1,11 +1,10 @@
 import { activeIn, createdIn } from '../actors/active-years.rules.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import type { TypedIndicator } from '../figures/built-in.rules.ts';
-import { listedFigures } from '../figures/figures.queries.ts';
-import { totalledIndicators } from '../figures/indicators.queries.ts';
 import { noTotal, sumText, yearQuantity, yearsOf } from '../figures/totals.rules.ts';
-import type { ActorFilters } from '../model/filters.rules.ts';
+import { type ActorFilters, everyActor } from '../model/filters.rules.ts';
 import type { Indicator } from '../model/indicator.rules.ts';
+import { isLocalOnly, localActors } from '../model/local-filter.rules.ts';
 import {
   type ComparedLine,
   type CompareRefusal,
@@ -15,9 +14,10 @@ import {
   differenceOfYears,
   type Known,
 } from './comparison.rules.ts';
-import { type DashboardNumbers, dashboardNumbers, lastFigureYear } from './numbers.queries.ts';
+import { type DashboardNumbers, dashboardNumbers } from './numbers.queries.ts';
 import { findPerimeter, listPlaces, type Places } from './perimeters.queries.ts';
-import { type Perimeter, readYear } from './request.rules.ts';
+import { type Perimeter, readYear, territoryToken } from './request.rules.ts';
+import { indicatorsFor, lastFigureYear, totalledActors } from './totals.queries.ts';
 
 /** What the register counts by itself, beside the indicators that the territory defined. */
 export const ownCounts = ['actives', 'creations'] as const;
@@ -36,7 +36,7 @@ export interface ComparedSide extends SideChoice {
 }
 
 export interface ComparisonNotice {
-  readonly code: 'PERIMETER_UNKNOWN' | 'YEAR_INVALID' | 'FIGURE_UNKNOWN';
+  readonly code: 'PERIMETER_UNKNOWN' | 'YEAR_INVALID' | 'FIGURE_UNKNOWN' | 'DEFINITIONS_DIFFER';
   readonly text: string;
 }
 
@@ -60,7 +60,7 @@ export async function readComparison(
   today: string,
 ): Promise<Comparison> {
   const places = await listPlaces(ctx);
-  const indicators = await totalledIndicators(ctx);
+  const indicators = await indicatorsFor(ctx, params.get('a') === territoryToken ? localActors : everyActor);
   const thisYear = Number(today.slice(0, 4));
   const year = (await lastFigureYear(ctx, thisYear - 1)) ?? thisYear - 1;
   const notices: ComparisonNotice[] = [];
@@ -78,6 +78,8 @@ export async function readComparison(
   const kinds = indicators.filter((one) => [a.figure, b.figure].includes(one.code)).map((one) => one.kind);
   const refusals = compareRefusals(a, b, kinds, today);
   if (refusals.length > 0) return { ...base, asked, refusals, sides: null, lines: [] };
+  if (isLocalOnly(a.perimeter.filters) !== isLocalOnly(b.perimeter.filters))
+    notices.push({ code: 'DEFINITIONS_DIFFER', text: '' });
   const sides = [
     { ...a, numbers: await dashboardNumbers(ctx, a.perimeter.filters) },
     { ...b, numbers: await dashboardNumbers(ctx, b.perimeter.filters) },
@@ -123,7 +125,7 @@ async function knownTwice(
   first: number,
   second: number,
 ): Promise<ReadonlyMap<string, Twice>> {
-  const actors = await listedFigures(ctx, filters);
+  const actors = await totalledActors(ctx, filters);
   const twice = new Map<string, Twice>();
   for (const indicator of indicators) {
     const sums = { a: 0n, b: 0n, count: 0 };

@@ -9,12 +9,20 @@ import { activeIn, createdIn, isCountUnknown } from '../actors/active-years.rule
 import { type Drawing, type Href, PictureKey } from '../charts/drawing.component.tsx';
 import { lookingWords } from '../charts/messages.ts';
 import { readDescription } from '../core/description.queries.ts';
-import { asMinimum, latestTotal, sumSaid, sumShort } from '../figures/totals.rules.ts';
+import { asMinimum, sumSaid, sumShort } from '../figures/totals.rules.ts';
 import { type ActorFilters, addressOf } from '../model/filters.rules.ts';
 import { type Indicator, periodSaid } from '../model/indicator.rules.ts';
 import { addressWith } from '../model/pictures.rules.ts';
-import { DashboardCards } from './cards.component.tsx';
-import { type Board, type BoardNotice, readBoard, totalOf, yearsOfBoard } from './dashboard.queries.ts';
+import { DashboardCards, TerritoryCards } from './cards.component.tsx';
+import {
+  type Board,
+  type BoardNotice,
+  coverageBase,
+  fundsYear,
+  readBoard,
+  totalOf,
+  yearsOfBoard,
+} from './dashboard.queries.ts';
 import {
   type BoardLine,
   boardFile,
@@ -31,6 +39,7 @@ import { yearFunding } from './funding.queries.ts';
 import { leadingLines } from './leading.queries.ts';
 import { dashboardWords } from './messages.ts';
 import { viewPerimeters } from './perimeters.queries.ts';
+import { usualToken } from './request.rules.ts';
 
 type DashboardTablesProps = { visit: Visit; board: Board };
 
@@ -135,7 +144,7 @@ function TotalCell({
         <span class="visually-hidden"> ({period})</span>
       </a>{' '}
       <small class="muted nowrap">
-        {formatNumber(total.known, lang)}/{formatNumber(board.numbers.total, lang)}
+        {formatNumber(total.known, lang)}/{formatNumber(coverageBase(board, total), lang)}
       </small>
     </td>
   );
@@ -235,10 +244,9 @@ function GroupTable({ visit, id, title, note, lines, total }: GroupProps) {
   );
 }
 
-/** The rounds of the year asked for, or else of the year that the home page quotes. */
 async function fundingSection(visit: Visit, board: Board): Promise<VNode> {
   const code = board.indicators.find((one) => one.type === 'round')?.code ?? '';
-  const year = board.isYearAsked ? board.year : (latestTotal(board.numbers.totals, code)?.year ?? board.year);
+  const year = fundsYear(board);
   const funding = await yearFunding(visit.ctx, board.filters, year);
   return <FundingTables visit={visit} funding={funding} detailsPath={behindAddress(board, code, year)} />;
 }
@@ -270,10 +278,11 @@ function oursSaid(board: Board, slug: string, { lang }: Visit): string {
   const number = (count: number) => formatNumber(count, lang);
   if (indicator === undefined)
     return w.ours(w.listed.toLowerCase(), `${number(board.numbers.total)}\u00a0${w.organisations}`);
-  const total = totalOf(board, indicator.code, board.year);
-  const covered = w.coverage(total.known, number(total.known), number(board.numbers.total));
+  const jobs = board.measured && indicator.type === 'headcount' ? board.latest.get(indicator.code) : null;
+  const total = jobs ?? totalOf(board, indicator.code, board.year);
+  const covered = w.coverage(total.known, number(total.known), number(coverageBase(board, total)));
   return w.ours(
-    `${indicator.name[lang].toLowerCase()} ${board.year}`,
+    `${indicator.name[lang].toLowerCase()} ${total.year}`,
     `${asMinimum(sumSaid(total.sum, indicator, lang), total, lang)} (${covered})`,
   );
 }
@@ -283,7 +292,9 @@ export async function drawDashboard(visit: Visit, filters: ActorFilters, href: H
   const { lang } = visit;
   const w = inLang(dashboardWords, lang);
   const today = civilDay(visit.ctx.now());
-  const board = await readBoard(visit.ctx, visit.url.searchParams, filters, today);
+  // The released file holds the whole directory unless it is given a perimeter, as the page's link does.
+  const token = visit.path.endsWith('.csv') ? '' : usualToken(filters);
+  const board = await readBoard(visit.ctx, visit.url.searchParams, filters, today, token);
   const beside = (await readDescription(visit.ctx))?.beside;
   const slugs = [...(beside ? [beside] : []), ...board.indicators.flatMap((one) => one.beside ?? [])];
   const published = await figuresOf(visit.ctx, [...new Set(slugs)]);
@@ -296,6 +307,7 @@ export async function drawDashboard(visit: Visit, filters: ActorFilters, href: H
     controls: (
       <>
         <DashboardForm visit={visit} board={board} years={yearsOfBoard(board, today)} views={views} />
+        <TerritoryCards visit={visit} board={board} />
         <DashboardCards visit={visit} board={board} />
         {await fundingSection(visit, board)}
       </>
@@ -334,11 +346,9 @@ function noticeSaid({ code, text, perimeter }: BoardNotice, { lang }: Visit): st
 function factsOf(board: Board, { lang }: Visit): string[] {
   const w = inLang(dashboardWords, lang);
   const { unplaced } = board.places;
-  const geographic = board.perimeter.kind !== 'register';
+  const geographic = board.perimeter.filters.commune.length > 0;
   return [
-    ...(board.numbers.totals.length === 0
-      ? [w.noFigure]
-      : [w.columnNote(formatNumber(board.numbers.total, lang))]),
+    ...(board.numbers.totals.length === 0 ? [w.noFigure] : [w.columnNote]),
     ...(geographic && unplaced > 0 ? [w.placesFact(unplaced, formatNumber(unplaced, lang))] : []),
   ];
 }

@@ -1,14 +1,24 @@
 import { registerDate } from '../core/last-change.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import type { TypedIndicator } from '../figures/built-in.rules.ts';
-import { totalledIndicators } from '../figures/indicators.queries.ts';
 import type { LatestTotal } from '../figures/latest.rules.ts';
-import { type FigureTotal, noTotal, quoted } from '../figures/totals.rules.ts';
+import type { DirectoryMeasure } from '../figures/measure.queries.ts';
+import { type FigureTotal, latestTotal, noTotal, quoted } from '../figures/totals.rules.ts';
 import type { ActorFilters } from '../model/filters.rules.ts';
+import { isLocalOnly } from '../model/local-filter.rules.ts';
 import type { Extra } from '../model/pictures.rules.ts';
-import { type DashboardNumbers, dashboardNumbers, lastFigureYear, latestTotals } from './numbers.queries.ts';
+import { type DashboardNumbers, dashboardNumbers } from './numbers.queries.ts';
 import { findPerimeter, listPlaces, type Places } from './perimeters.queries.ts';
-import { dashboardExtra, type Perimeter, readYear, within } from './request.rules.ts';
+import {
+  dashboardExtra,
+  directoryToken,
+  type Perimeter,
+  readYear,
+  territoryToken,
+  usualToken,
+  within,
+} from './request.rules.ts';
+import { indicatorsFor, lastFigureYear, latestTotals, measureYear } from './totals.queries.ts';
 
 export interface BoardNotice {
   readonly code: 'PERIMETER_UNKNOWN' | 'PERIMETER_APART' | 'YEAR_INVALID';
@@ -31,6 +41,8 @@ export interface Board {
   /** By indicator's code, as of `year`, or as of today when the address names no year. */
   readonly latest: ReadonlyMap<string, LatestTotal>;
   readonly indicators: readonly TypedIndicator[];
+  /** On the territory's dashboard, as of the same day as `latest`. */
+  readonly measured: DirectoryMeasure | null;
   readonly notices: readonly BoardNotice[];
   /** What the addresses of this dashboard keep. */
   readonly extra: Extra;
@@ -46,10 +58,11 @@ export async function readBoard(
   params: URLSearchParams,
   asked: ActorFilters,
   today: string,
+  defaultToken = '',
 ): Promise<Board> {
   const notices: BoardNotice[] = [];
   const places = await listPlaces(ctx);
-  const token = params.get('perimetre') ?? '';
+  const token = params.get('perimetre') ?? (isLocalOnly(asked) ? territoryToken : defaultToken);
   const found = token.startsWith('vue-') ? null : await findPerimeter(ctx, token, places);
   if (found === null) notices.push({ code: 'PERIMETER_UNKNOWN', text: shown(token), perimeter: null });
   const narrowed = within(asked, found ?? places.register);
@@ -71,9 +84,10 @@ export async function readBoard(
     filters,
     numbers: await dashboardNumbers(ctx, filters),
     latest: new Map([...latest].map(([code, total]) => [code, quoted(total)])),
-    indicators: await totalledIndicators(ctx),
+    indicators: await indicatorsFor(ctx, filters),
+    measured: isLocalOnly(filters) ? await measureYear(ctx, filters, typed ?? thisYear) : null,
     notices,
-    extra: dashboardExtra(perimeter.token, typed),
+    extra: dashboardExtra(perimeter.token || (usualToken(asked) && directoryToken), typed),
     at: await registerDate(ctx),
   };
 }
@@ -97,4 +111,18 @@ export function yearsOfBoard({ numbers, year }: Board, today: string): number[] 
   const [first, last] = [Math.min(...told), Math.max(...told)];
   if (last - first > 200) return [...new Set(told)].sort((a, b) => b - a);
   return Array.from({ length: last - first + 1 }, (_one, rank) => last - rank);
+}
+
+/** The year whose funds raised are shown: the one asked for, or else the one that the home page quotes. */
+export function fundsYear({ indicators, numbers, latest, isYearAsked, year }: Board): number {
+  const code = indicators.find((one) => one.type === 'round')?.code ?? '';
+  const past = numbers.totals.filter((one) => one.year <= (latest.get(code)?.year ?? year));
+  return isYearAsked ? year : (latestTotal(past, code)?.year ?? year);
+}
+
+/** How many organisations a total could cover: on the territory's dashboard, its companies. */
+export function coverageBase({ measured, indicators, numbers }: Board, total: FigureTotal): number {
+  if (!measured || !indicators.some((one) => one.code === total.code && one.type !== null))
+    return total.companies ?? numbers.total;
+  return total.companies ?? Math.max(total.known, measured.companies.length);
 }

@@ -3,6 +3,7 @@ import { activeIn, createdIn } from '../actors/active-years.rules.ts';
 import { smeOrUnknownLabel, unknownSizeKind } from '../actors/unknown-size.rules.ts';
 import { unknownValue } from '../core/vocabulary.rules.ts';
 import { lowerBoundWords } from '../figures/lower-bounds.rules.ts';
+import { territoryWords } from '../figures/territory.messages.ts';
 import { type FigureTotal, sumRaw } from '../figures/totals.rules.ts';
 import { facetLabel, inReadingOrder } from '../model/facet-label.rules.ts';
 import { type ActorFilters, everyActor, type Facet } from '../model/filters.rules.ts';
@@ -160,6 +161,7 @@ interface Filed {
     }[];
     readonly totals: readonly FigureTotal[];
   };
+  readonly latest: ReadonlyMap<string, FigureTotal>;
 }
 
 const columns = [
@@ -225,8 +227,33 @@ export function boardFile(board: Filed): { columns: readonly string[]; rows: rea
       ...numbers.totals.flatMap(({ withBrackets }) =>
         withBrackets?.inBrackets ? totalRow(withBrackets, board, where) : [],
       ),
+      ...territoryRows(board, where),
     ],
   };
+}
+
+/** The key figures of the territory's dashboard; none on another. */
+function territoryRows(board: Filed, where: string): Row[] {
+  const jobs = [...board.latest.values()].find((one) => one.companies !== undefined);
+  if (!jobs) return [];
+  const count = String(jobs.companies);
+  const { companies, companiesDefinition } = territoryWords;
+  return [
+    [
+      'territory_companies',
+      '',
+      companies.fr,
+      String(jobs.year),
+      count,
+      'entreprises',
+      count,
+      count,
+      companiesDefinition.fr,
+      where,
+      null,
+    ],
+    ...totalRow(jobs, board, where).map((row) => row.with(0, 'territory_jobs')),
+  ];
 }
 
 function yearRows({ numbers, year }: Filed, where: string): Row[] {
@@ -268,7 +295,7 @@ function totalRow(total: FigureTotal, { indicators, numbers }: Filed, where: str
       sumRaw(total.sum, indicator.measure),
       indicator.measure === 'money' ? 'EUR' : indicator.unit.fr,
       String(total.known),
-      String(numbers.total),
+      String(total.companies ?? numbers.total),
       `${indicator.definition.fr} ${indicator.counted.fr}${total.inBrackets ? ` ${lowerBoundWords.rule.fr}` : ''}`,
       where,
       total.sources.join(' ; '),

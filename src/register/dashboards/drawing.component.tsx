@@ -8,7 +8,7 @@ import { asMinimum, type FigureTotal, sumSaid, sumShort } from '../figures/total
 import { addressOf } from '../model/filters.rules.ts';
 import { type Indicator, periodSaid } from '../model/indicator.rules.ts';
 import { addressWith } from '../model/pictures.rules.ts';
-import { type Board, totalOf } from './dashboard.queries.ts';
+import { type Board, coverageBase, totalOf } from './dashboard.queries.ts';
 import {
   type BoardLine,
   epciLines,
@@ -358,7 +358,7 @@ function indicatorColumns(board: Board, indicator: Indicator, lang: Lang, href: 
     height: total.sum === null ? null : Math.max(0, Number(total.sum)) / most,
     expectedHeight: total.expected === undefined ? undefined : Number(total.expected) / most,
     text: columnText(total, indicator, lang),
-    coverage: `${total.known}/${formatNumber(board.numbers.total, lang)}`,
+    coverage: `${total.known}/${formatNumber(coverageBase(board, total), lang)}`,
     said: columnSaid(total, indicator, board, lang),
     href: href(behindAddress(board, indicator.code, total.year)),
     chosen: total.year === board.year,
@@ -377,7 +377,7 @@ function columnSaid(total: FigureTotal, indicator: Indicator, board: Board, lang
   const covered = dashboardWords.coverage[lang](
     total.known,
     number(total.known),
-    number(board.numbers.total),
+    number(coverageBase(board, total)),
   );
   return `${dashboardWords.bar[lang](period, asMinimum(sumSaid(total.sum, indicator, lang), total, lang))}, ${covered}${mark}`;
 }

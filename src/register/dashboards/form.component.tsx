@@ -85,6 +85,7 @@ export function PerimeterSelect({ visit, name, places, chosen, views = [] }: Sel
   );
   return (
     <select id={name} name={name}>
+      {option(places.territory)}
       {option(places.register)}
       {places.each.length > 0 && (
         <optgroup label={w.groups}>

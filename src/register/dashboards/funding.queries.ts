@@ -5,7 +5,9 @@ import { byName, type ListedRow } from '../core/listed.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import { type FactsByType, roundKinds } from '../figure-data/fact.rules.ts';
 import { type Stage, stages } from '../figure-data/stage.rules.ts';
+import { slugsBasedHere } from '../figures/measure.queries.ts';
 import type { ActorFilters } from '../model/filters.rules.ts';
+import { isLocalOnly } from '../model/local-filter.rules.ts';
 import { figuresByRank } from '../search/figure-filters.queries.ts';
 import { passingRows } from '../search/passing-rows.queries.ts';
 import { stagesByRank } from '../search/value-rows.queries.ts';
@@ -17,8 +19,9 @@ export const yearFunding = keptByArguments(readFunding);
 async function readFunding(ctx: Reader, filters: ActorFilters, year: number): Promise<YearFunding> {
   const [rows, facts] = await Promise.all([passingRows(ctx, filters), figuresByRank(ctx)]);
   const funded = ranksFundedIn(facts, year);
+  const based = funded.size > 0 && isLocalOnly(filters) ? await slugsBasedHere(ctx) : null;
   const companies = (funded.size === 0 ? [] : rows)
-    .filter(({ rank }) => funded.has(rank))
+    .filter(({ rank, slug }) => funded.has(rank) && (based?.has(slug) ?? true))
     .map(({ slug, name, rank }) => ({ slug, name, rounds: facts.get(rank)?.round ?? [] }));
   return fundingOfYear(companies, year);
 }

@@ -6,12 +6,13 @@ import type { Reader } from '../core/territory.queries.ts';
 import { companyKinds } from '../figure-data/fact.rules.ts';
 import type { TypedIndicator } from '../figures/built-in.rules.ts';
 import { isHeadline } from '../figures/headline.rules.ts';
-import { totalledIndicators } from '../figures/indicators.queries.ts';
 import { carriesOver, type LatestTotal } from '../figures/latest.rules.ts';
+import { localJobsCode } from '../figures/measured-figures.rules.ts';
 import { type FigureTotal, latestTotal, quoted } from '../figures/totals.rules.ts';
 import type { ActorFilters } from '../model/filters.rules.ts';
+import { isLocalOnly } from '../model/local-filter.rules.ts';
 import { passingRows } from '../search/passing-rows.queries.ts';
-import { figureTotals, latestTotals } from './numbers.queries.ts';
+import { figureTotals, indicatorsFor, latestTotals, measureYear } from './totals.queries.ts';
 
 export interface KeyTotal {
   readonly indicator: TypedIndicator;
@@ -27,23 +28,29 @@ const companiesIn = memoize(
     rows.filter((row) => companyKinds.includes(row.kind) && !isOutsideYear(row, year)).length || rows.length,
 );
 
+async function countCompanies(ctx: Reader, filters: ActorFilters, year: number): Promise<number> {
+  if (isLocalOnly(filters)) return (await measureYear(ctx, filters, year)).companies.length;
+  return companiesIn(await passingRows(ctx, filters), year);
+}
+
 /** One for each indicator that has a sum. */
 export async function keyTotals(ctx: Reader, filters: ActorFilters, thisYear: number): Promise<KeyTotal[]> {
-  const [yearly, latestByCode, indicators, rows] = await Promise.all([
+  const [yearly, latestByCode, indicators, companies] = await Promise.all([
     figureTotals(ctx, filters),
     latestTotals(ctx, filters, thisYear),
-    totalledIndicators(ctx),
-    passingRows(ctx, filters),
+    indicatorsFor(ctx, filters),
+    countCompanies(ctx, filters, thisYear),
   ]);
   const past = yearly.filter((one) => one.year <= thisYear);
   return indicators.flatMap((indicator): KeyTotal[] => {
     const { code, type } = indicator;
+    // The territory's jobs already hold them.
+    if (type === null && code === localJobsCode && isLocalOnly(filters)) return [];
     const carried = carriesOver(indicator) ? latestByCode.get(code) : undefined;
     const latest = carried && quoted(carried);
     const total = latest ?? latestTotal(past, code);
     if (!total || total.sum === null) return [];
-    const isCovered =
-      type === null || isHeadline(type, { known: total.known, companies: companiesIn(rows, thisYear) });
+    const isCovered = type === null || isHeadline(type, { known: total.known, companies });
     // « au moins 0 » says nothing.
     return [{ indicator, total, latest, isHeadline: isCovered && !(total.inBrackets && total.sum === '0') }];
   });

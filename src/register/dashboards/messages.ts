@@ -129,10 +129,8 @@ export const dashboardWords = {
       `year known for ${known} of ${counted(total, 'en', 'organisation')}`,
   },
   columnNote: {
-    fr: (total: string) =>
-      `Le nombre sous chaque année indique pour combien d’organisations le chiffre est connu, sur ${total}.`,
-    en: (total: string) =>
-      `The number below each year shows how many organisations the figure covers, out of ${total}.`,
+    fr: 'Les nombres sous chaque année indiquent pour combien d’organisations le chiffre est connu, et sur combien.',
+    en: 'The numbers below each year show how many organisations the figure covers, and out of how many.',
   },
   bar: {
     fr: (label: string, count: string) => `${label} : ${count}`,
@@ -177,6 +175,12 @@ export const dashboardWords = {
   PERIMETER_APART: {
     fr: (name: string) => `Aucune des communes filtrées n’est dans « ${name} » : le périmètre a été ignoré.`,
     en: (name: string) => `None of the selected towns is in "${name}": the area was ignored.`,
+  },
+  DEFINITIONS_DIFFER: {
+    fr: () =>
+      'Les emplois et les montants des deux côtés ne se comparent pas : seul « Le territoire » laisse à part les écoles et l’effectif mondial des groupes.',
+    en: () =>
+      'Jobs and amounts on the two sides are not comparable: only “The territory” leaves out schools and the worldwide staff of groups.',
   },
   YEAR_INVALID: {
     fr: (text: string) => `« ${text} » n’est pas une année : elle a été ignorée.`,

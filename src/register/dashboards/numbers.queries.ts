@@ -1,5 +1,4 @@
 import { memoize } from '#kit/base/memoize.ts';
-import { recentResults } from '#kit/base/recent-results.ts';
 import { rowCounter } from '#kit/cache/row-counter.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { Span } from '../actors/active-years.rules.ts';
@@ -8,24 +7,19 @@ import { keptByArguments } from '../core/last-change.queries.ts';
 import { byName, communeCounts, type ListedRow, listedRows } from '../core/listed.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import { unknownValue } from '../core/vocabulary.rules.ts';
-import { type FiguresRow, publicFigureRows } from '../figure-data/cache.queries.ts';
-import type { Figure } from '../figure-data/figures.rules.ts';
+import type { Figure, YearFigures } from '../figure-data/figures.rules.ts';
 import type { TypedIndicator } from '../figures/built-in.rules.ts';
-import { type ActorWithFigures, listedFigures } from '../figures/figures.queries.ts';
-import { totalledIndicators } from '../figures/indicators.queries.ts';
-import { type LatestTotal, latestKnown, latestKnownTotal } from '../figures/latest.rules.ts';
+import { listedFigures } from '../figures/figures.queries.ts';
+import { latestKnown } from '../figures/latest.rules.ts';
 import { atLowerBound } from '../figures/lower-bounds.rules.ts';
-import { defaultYear, type FigureTotal, totalsOf, yearQuantity, yearsOf } from '../figures/totals.rules.ts';
-import {
-  type ActorFilters,
-  countFilters,
-  everyActor,
-  type Facet as FacetOfList,
-} from '../model/filters.rules.ts';
+import { type FigureTotal, yearQuantity, yearsOf } from '../figures/totals.rules.ts';
+import type { ActorFilters, Facet as FacetOfList } from '../model/filters.rules.ts';
 import { topSectors } from '../model/subdomain.rules.ts';
 import { passingRows } from '../search/passing-rows.queries.ts';
+import type { CountedLine } from './counted-lines.rules.ts';
 import type { TermCounts } from './dashboard.rules.ts';
 import { countTerms, hasOwnTerms } from './terms.queries.ts';
+import { figureTotals } from './totals.queries.ts';
 
 /** What a dashboard groups by: why an actor is listed is the matter of the page of the perimeter. */
 type Facet = Exclude<FacetOfList, 'inclusion'>;
@@ -93,56 +87,6 @@ function spanOf({ value, count }: GroupCount): Span {
   return { from: from === '' ? null : Number(from), until: until === '' ? null : Number(until), count };
 }
 
-/** The sums of the public figures shown of these actors, by indicator and year. */
-export const figureTotals = keptByArguments(readFigureTotals);
-
-async function readFigureTotals(ctx: Reader, filters: ActorFilters): Promise<FigureTotal[]> {
-  const [indicators, actors] = await Promise.all([totalledIndicators(ctx), totalledActors(ctx, filters)]);
-  return keptTotals(actors, indicators);
-}
-
-const keptTotals = memoize(totalsOf);
-
-type TotalledActor = Pick<ActorWithFigures, 'activeUntil' | 'years'>;
-
-/** Without a filter, the array is the same while the figures and the closing dates are, so an edit adds nothing up again. */
-async function totalledActors(ctx: Reader, filters: ActorFilters): Promise<readonly TotalledActor[]> {
-  if (countFilters(filters) > 0) return listedFigures(ctx, filters);
-  const [figures, rows] = await Promise.all([publicFigureRows(ctx), listedRows(ctx)]);
-  return withClosings(figures, [...closings(rows).keys()].join(','));
-}
-
-const closings = rowCounter<ListedRow>(byName, ({ id, activeUntil }) =>
-  activeUntil === null ? [] : [`${id} ${activeUntil}`],
-);
-
-const withClosings = memoize((figures: readonly FiguresRow[], closed: string): TotalledActor[] => {
-  const dates = new Map(closed.split(',').map((one) => one.split(' ') as [string, PartialDate]));
-  return figures.map(({ id, years }) => ({ years, activeUntil: dates.get(id) ?? null }));
-});
-
-/** By indicator's code, the sum of these actors' latest public figures up to this year. For a yearly flow, the year's total. */
-export const latestTotals = keptByArguments(readLatestTotals);
-
-type LatestTotals = ReadonlyMap<string, LatestTotal>;
-
-async function readLatestTotals(ctx: Reader, filters: ActorFilters, year: number): Promise<LatestTotals> {
-  const [indicators, actors] = await Promise.all([totalledIndicators(ctx), totalledActors(ctx, filters)]);
-  return latestByYear(actors, indicators)(String(year), () => {
-    const known = actors.filter((one) => one.years.length > 0);
-    return new Map(indicators.map((one) => [one.code, latestKnownTotal(known, one, year)]));
-  });
-}
-
-const latestByYear = memoize((_actors: readonly TotalledActor[], _indicators: readonly TypedIndicator[]) =>
-  recentResults<LatestTotals>(4),
-);
-
-/** The year that the register's figures are shown for by default, not after this one; null when it holds none. */
-export async function lastFigureYear(ctx: Reader, thisYear: number): Promise<number | null> {
-  return defaultYear(await figureTotals(ctx, everyActor), await totalledIndicators(ctx), thisYear);
-}
-
 /** As many lines as a page holds; files hold them all. */
 export const linesMax = 300;
 
@@ -166,13 +110,34 @@ async function readFiguresBehind(
   year: number,
   isLatest: boolean,
 ): Promise<FigureBehind[]> {
-  const lines = (await listedFigures(ctx, filters)).flatMap((actor): (FigureBehind & { size: number })[] => {
-    const { slug, name, years } = actor;
-    const counted = isLatest
-      ? latestKnown(actor, indicator, year)
-      : yearsOf(indicator, years).find((one) => one.year === year);
-    const size = Number((counted && yearQuantity(atLowerBound(counted))) ?? -Number.MAX_VALUE);
-    return (counted?.shown ?? [null]).map((figure) => ({ slug, name, figure, size }));
+  const lines = (await listedFigures(ctx, filters)).map((row) => ({
+    row,
+    figures: isLatest
+      ? latestKnown(row, indicator, year)
+      : yearsOf(indicator, row.years).find((one) => one.year === year),
+  }));
+  return firstLines(lines);
+}
+
+/** With each organisation's name and town, in the order of names. */
+export async function namedLines(ctx: Reader, lines: readonly CountedLine[]): Promise<NamedLine[]> {
+  const byId = new Map(lines.map((one) => [one.id, one]));
+  return (await listedRows(ctx)).flatMap((row) => {
+    const line = byId.get(row.id);
+    return line ? { id: row.id, reason: line.reason, figures: line.figures, row } : [];
+  });
+}
+
+export interface NamedLine extends CountedLine {
+  readonly row: ListedRow;
+}
+
+export function firstLines(
+  all: readonly { readonly row: ActorName; readonly figures: YearFigures | undefined }[],
+): FigureBehind[] {
+  const lines = all.flatMap(({ row: { slug, name }, figures }): (FigureBehind & { size: number })[] => {
+    const size = Number((figures && yearQuantity(atLowerBound(figures))) ?? -Number.MAX_VALUE);
+    return (figures?.shown ?? [null]).map((figure) => ({ slug, name, figure, size }));
   });
   const place = ({ figure }: FigureBehind): number => contentOrder[figure?.content.is ?? 'none'];
   const isCut = lines.filter((one) => one.figure !== null).length > linesMax;

@@ -3,15 +3,19 @@ import { findSavedView, listSavedViews } from '../charts/saved-views.queries.ts'
 import { keptByArguments } from '../core/last-change.queries.ts';
 import { communeCounts, listedRows } from '../core/listed.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
+import { territoryWords } from '../figures/territory.messages.ts';
 import { everyActor } from '../model/filters.rules.ts';
+import { localActors } from '../model/local-filter.rules.ts';
 import { epciOf } from '../places/epci.rules.ts';
+import { localRows } from '../places/local-rows.queries.ts';
 import { countActors } from '../search/filters.queries.ts';
 import { readFilters } from '../search/read-filters.rules.ts';
-import { type Perimeter, perimeterToken, readPerimeter } from './request.rules.ts';
+import { type Perimeter, perimeterToken, readPerimeter, territoryToken } from './request.rules.ts';
 
 /** The places where somebody is listed, as perimeters, the most numerous first; and how many actors have no known commune. */
 export interface Places {
   readonly register: Perimeter;
+  readonly territory: Perimeter;
   /** All the communes that belong to an EPCI; null while there is only one EPCI. */
   readonly epcis: Perimeter | null;
   readonly each: readonly Perimeter[];
@@ -52,6 +56,13 @@ async function readPlaces(ctx: Reader): Promise<Places> {
       filters: everyActor,
       count: rows.reduce((sum, one) => sum + one.count, 0),
     },
+    territory: {
+      kind: 'territory',
+      token: territoryToken,
+      name: territoryWords.territory,
+      filters: localActors,
+      count: (await localRows(ctx)).length,
+    },
     epcis: each.length > 1 ? place('epcis', '', together, all, total) : null,
     each,
     communes: held.map(({ code, name, count }) => {
@@ -83,8 +94,11 @@ export async function findPerimeter(ctx: Reader, text: string, places: Places): 
   const asked = readPerimeter(text);
   if (asked === null) return null;
   if (asked.kind === 'view') return viewPerimeter(ctx, asked.key);
-  const { register, epcis, each, communes } = places;
-  return [register, epcis, ...each, ...communes].find((one) => one?.token === perimeterToken(asked)) ?? null;
+  const { register, territory, epcis, each, communes } = places;
+  return (
+    [register, territory, epcis, ...each, ...communes].find((one) => one?.token === perimeterToken(asked)) ??
+    null
+  );
 }
 
 async function viewPerimeter(ctx: Reader, slug: string): Promise<Perimeter | null> {

@@ -1,10 +1,12 @@
 import type { Said } from '#kit/base/i18n.ts';
 import { foldDistrict } from '#sirene/public.ts';
+import { isCompanyKind } from '../figure-data/fact.rules.ts';
 import type { ActorFilters } from '../model/filters.rules.ts';
+import { localOnly } from '../model/local-filter.rules.ts';
 import type { Extra } from '../model/pictures.rules.ts';
 
-/** What a dashboard looks at: everything, a group of communes, all those groups, one commune, or a view that the team kept. */
-export type PerimeterKind = 'register' | 'epcis' | 'epci' | 'commune' | 'view';
+/** What a dashboard looks at: everything, the territory, a group of communes, all those groups, one commune, or a view that the team kept. */
+export type PerimeterKind = 'register' | 'territory' | 'epcis' | 'epci' | 'commune' | 'view';
 
 export interface AskedPerimeter {
   readonly kind: PerimeterKind;
@@ -25,6 +27,27 @@ export interface Perimeter {
   readonly hasLostFilter?: boolean;
 }
 
+export const territoryToken = 'territoire';
+/** The whole directory, where an address without a perimeter would mean the territory. */
+export const directoryToken = 'annuaire';
+
+/** In `/acteurs/tableau/<code>`. */
+export const companiesCode = 'entreprises-du-territoire';
+export const countedCompaniesPath = `/acteurs/tableau/${companiesCode}`;
+
+/** The page that lists who is in one of the territory's totals. */
+export function territoryTotalPath(
+  { code, year }: { code: string; year: number },
+  isLatest: boolean,
+): string {
+  return `/acteurs/tableau/${code}?perimetre=${territoryToken}&annee=${year}${isLatest ? '&derniers=oui' : ''}`;
+}
+
+/** The dashboard opens on the territory, unless its filters ask for towns or for other organisations than companies. */
+export function usualToken({ commune, kind }: ActorFilters): string {
+  return commune.length === 0 && kind.every(isCompanyKind) ? territoryToken : '';
+}
+
 const shapes: Readonly<Record<'epci' | 'commune' | 'view', RegExp>> = {
   epci: /^epci-(\d{9})$/,
   commune: /^commune-(\d{5}|2[AB]\d{3})$/,
@@ -33,7 +56,8 @@ const shapes: Readonly<Record<'epci' | 'commune' | 'view', RegExp>> = {
 
 /** Reads what an address asks; null for what has no meaning. */
 export function readPerimeter(text: string): AskedPerimeter | null {
-  if (text === '') return { kind: 'register', key: '' };
+  if (text === '' || text === directoryToken) return { kind: 'register', key: '' };
+  if (text === territoryToken) return { kind: 'territory', key: '' };
   if (text === 'epcis') return { kind: 'epcis', key: '' };
   for (const kind of ['epci', 'commune', 'view'] as const) {
     const key = shapes[kind].exec(text)?.[1];
@@ -44,6 +68,7 @@ export function readPerimeter(text: string): AskedPerimeter | null {
 
 export function perimeterToken({ kind, key }: AskedPerimeter): string {
   if (kind === 'register') return '';
+  if (kind === 'territory') return territoryToken;
   if (kind === 'epcis') return 'epcis';
   return `${kind === 'view' ? 'vue' : kind}-${key}`;
 }
@@ -53,6 +78,7 @@ export function perimeterToken({ kind, key }: AskedPerimeter): string {
  * commune is every commune.
  */
 export function within(filters: ActorFilters, perimeter: Perimeter): ActorFilters | null {
+  if (perimeter.kind === 'territory') return localOnly(filters);
   const { commune } = perimeter.filters;
   if (commune.length === 0) return filters;
   const kept =
@@ -78,6 +104,6 @@ export function dashboardExtra(token: string, year: number | null): Extra {
 export function readDashboardExtra(params: URLSearchParams): Extra {
   const year = readYear(params.get('annee') ?? '');
   const token = params.get('perimetre') ?? '';
-  const known = /^(?:epcis|epci-\d{9}|commune-(?:\d{5}|2[AB]\d{3}))$/.test(token);
+  const known = /^(?:annuaire|territoire|epcis|epci-\d{9}|commune-(?:\d{5}|2[AB]\d{3}))$/.test(token);
   return dashboardExtra(known ? token : '', typeof year === 'number' ? year : null);
 }

@@ -10,6 +10,7 @@ import type { Reader } from '../core/territory.queries.ts';
 import { everyActor } from '../model/filters.rules.ts';
 import { topSectors } from '../model/subdomain.rules.ts';
 import { isDomain } from '../model/taxonomy.rules.ts';
+import { localRows } from '../places/local-rows.queries.ts';
 import { facetLines, type TermCount, type TermCounts, withOwnTerms } from './dashboard.rules.ts';
 
 /** An actor that has an own kind or sector counts there, and not under the shipped one above it. */
@@ -65,6 +66,11 @@ export async function countTermLines(ctx: Reader, rows: readonly ListedRow[]): P
 /** The same for every listed actor. */
 export const listedTerms: (ctx: Reader) => Promise<TermLines> = keptUntilAct(async (ctx) =>
   countTermLines(ctx, await listedRows(ctx)),
+);
+
+/** The same for those that are in the territory. */
+export const localTerms: (ctx: Reader) => Promise<TermLines> = keptUntilAct(async (ctx) =>
+  countTermLines(ctx, await localRows(ctx)),
 );
 
 export async function hasOwnTerms(ctx: Reader): Promise<boolean> {

@@ -3,7 +3,7 @@ import { addActors } from '../../../bench/many-actors.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { story } from '../../../test/harness/world.ts';
 import { everyActor } from '../model/filters.rules.ts';
-import { figureTotals } from './numbers.queries.ts';
+import { figureTotals } from './totals.queries.ts';
 
 interface Plan {
   'Actual Rows': number;

@@ -1,30 +1,31 @@
 import { sql } from 'kysely';
 import { present } from '#kit/base/result.ts';
-import { isOutsideYear } from '../actors/active-years.rules.ts';
 import { keptByArguments } from '../core/last-change.queries.ts';
 import { communeCounts, type ListedRow, listedRows } from '../core/listed.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { listedFor } from '../core/visibility.queries.ts';
-import { publicFigureRows } from '../figure-data/cache.queries.ts';
 import { companyKinds, type FactsByType } from '../figure-data/fact.rules.ts';
 import { confidentialYearlyFigures, readFacts } from '../figure-data/figures.queries.ts';
 import type { TotalledType } from '../figure-data/figures.rules.ts';
 import { oncePublic } from '../figure-data/once-public.queries.ts';
 import type { TypedIndicator } from '../figures/built-in.rules.ts';
-import { totalledIndicators } from '../figures/indicators.queries.ts';
-import { type LatestTotal, latestKnown } from '../figures/latest.rules.ts';
+import type { LatestTotal } from '../figures/latest.rules.ts';
 import { atLowerBound } from '../figures/lower-bounds.rules.ts';
+import type { DirectoryMeasure } from '../figures/measure.queries.ts';
+import { amountCounts } from '../figures/territory-totals.rules.ts';
 import { compareYears, quoted, type YearComparison, yearQuantity } from '../figures/totals.rules.ts';
-import { everyActor } from '../model/filters.rules.ts';
 import type { Indicator } from '../model/indicator.rules.ts';
+import { localActors } from '../model/local-filter.rules.ts';
 import { topSectors } from '../model/subdomain.rules.ts';
+import { absenceOf, type CountedPerimeter, townSide } from '../places/in-perimeter.rules.ts';
+import { figureLines } from './counted-lines.rules.ts';
 import type { TermCount } from './dashboard.rules.ts';
 import { countStages, yearFunding } from './funding.queries.ts';
 import type { YearFunding } from './funding.rules.ts';
 import { leadingSectors, type SectorLine } from './leading-sectors.rules.ts';
-import { latestTotals } from './numbers.queries.ts';
 import { sectorSets } from './sector-sets.queries.ts';
 import { countTermLines, type TermLines } from './terms.queries.ts';
+import { indicatorsFor, latestTotals, measureYear, totalledActors } from './totals.queries.ts';
 
 export interface RegisterTotal {
   readonly type: TotalledType;
@@ -45,7 +46,7 @@ export interface RegisterTotal {
   readonly change: YearComparison | null;
 }
 
-/** Counts of companies, without those known to have started after the year or closed before it. */
+/** Counts of the companies that `measure` finds at the end of the year. */
 interface YearCompanies {
   readonly total: number;
   readonly terms: TermLines;
@@ -60,26 +61,28 @@ interface YearCompanies {
   /** Those that have a founding date. */
   readonly dated: number;
   readonly created: number;
+  readonly withoutTown: number;
 }
 
 export interface RegisterYear {
-  readonly listed: number;
+  readonly perimeter: CountedPerimeter;
   readonly companies: YearCompanies;
   readonly totals: readonly RegisterTotal[];
   /** From public rounds only. */
   readonly funding: YearFunding;
 }
 
-async function countCompanies(ctx: Reader, rows: readonly ListedRow[], year: number): Promise<YearCompanies> {
-  const counts = { total: 0, withDomain: 0, dated: 0, created: 0 };
+async function countCompanies(ctx: Reader, measured: DirectoryMeasure, year: number): Promise<YearCompanies> {
+  const counts = { total: 0, withDomain: 0, dated: 0, created: 0, withoutTown: measured.withoutTown };
+  const active = new Set(measured.companies.map((one) => one.organisation.id));
   const companies: ListedRow[] = [];
   const others: ListedRow[] = [];
-  for (const row of rows) {
+  for (const row of await listedRows(ctx)) {
     const { kind, activeFrom } = row;
     if (!companyKinds.includes(kind)) continue;
     const from = activeFrom === null ? null : Number.parseInt(activeFrom, 10);
-    if (from === year) counts.created += 1;
-    if (isOutsideYear(row, year)) {
+    if (from === year && absenceOf(row, measured.perimeter) === null) counts.created += 1;
+    if (!active.has(row.id)) {
       others.push(row);
       continue;
     }
@@ -90,7 +93,9 @@ async function countCompanies(ctx: Reader, rows: readonly ListedRow[], year: num
   }
   const leftOut = (await countTermLines(ctx, others)).kind.filter((one) => !one.isPart);
   const byCommune = new Map(
-    [...communeCounts(companies)].flatMap(([code, { count }]) => (code ? [[code, count] as const] : [])),
+    [...communeCounts(companies.filter((row) => townSide(row, measured.perimeter) === 'inside'))].flatMap(
+      ([code, { count }]) => (code ? [[code, count] as const] : []),
+    ),
   );
   const terms = await countTermLines(ctx, companies);
   const lines = terms.domain.map(({ code, name, count }) => ({ key: code, label: name, count }));
@@ -103,35 +108,40 @@ async function countCompanies(ctx: Reader, rows: readonly ListedRow[], year: num
 export const registerYear: (ctx: Reader, year: number) => Promise<RegisterYear> = keptByArguments(readYear);
 
 async function readYear(ctx: Reader, year: number): Promise<RegisterYear> {
-  const [rows, totals] = [await listedRows(ctx), await latestTotals(ctx, everyActor, year)];
+  const measured = await measureYear(ctx, localActors, year);
+  const measuredBefore = await measureYear(ctx, localActors, year - 1);
+  const totals = await latestTotals(ctx, localActors, year);
   const figures = [...(await withConfidentialFacts(ctx, year))];
   const seen = await oncePublic(
     ctx.db,
     figures.map(([id]) => id),
     year,
   );
-  const actors = await publicFigureRows(ctx);
-  const closings = new Map(
-    rows.flatMap(({ id, activeUntil }) => (activeUntil === null ? [] : [[id, activeUntil] as const])),
-  );
-  const quantitiesOf = (indicator: TypedIndicator, asOf: number): Map<string, bigint> =>
-    new Map(
-      actors.flatMap(({ id, years }) => {
-        const latest = latestKnown({ years, activeUntil: closings.get(id) ?? null }, indicator, asOf);
-        const quantity = latest ? yearQuantity(atLowerBound(latest)) : null;
+  const actors = await totalledActors(ctx, localActors);
+  const quantitiesOf = (indicator: TypedIndicator, asOf: number): Map<string, bigint> => {
+    const lines = figureLines(asOf === year ? measured : measuredBefore, {
+      indicator,
+      year: asOf,
+      isLatest: true,
+    });
+    return new Map(
+      lines.flatMap(({ id, reason, figures: latest }) => {
+        const quantity = latest && reason === null ? yearQuantity(atLowerBound(latest)) : null;
         return quantity === null ? [] : [[id, quantity] as const];
       }),
     );
+  };
   return {
-    listed: rows.length,
-    funding: await yearFunding(ctx, everyActor, year),
-    companies: await countCompanies(ctx, rows, year),
-    totals: (await totalledIndicators(ctx)).flatMap((indicator): RegisterTotal | [] => {
+    perimeter: measured.perimeter,
+    funding: await yearFunding(ctx, localActors, year),
+    companies: await countCompanies(ctx, measured, year),
+    totals: (await indicatorsFor(ctx, localActors)).flatMap((indicator): RegisterTotal | [] => {
       const { type, code } = indicator;
       if (type === null) return [];
       const total = quoted(present(totals.get(code), 'each indicator has a total'));
+      const added = idsAddedWhole(measured, type);
       const confidential = figures.flatMap(([actorId, own]) => {
-        const value = confidentialPart(own, type, year);
+        const value = added.has(actorId) ? confidentialPart(own, type, year) : null;
         return value === null ? [] : [{ actorId, value, wasPublic: seen.get(type)?.has(actorId) ?? false }];
       });
       const counted = quantitiesOf(indicator, year);
@@ -144,6 +154,18 @@ async function readYear(ctx: Reader, year: number): Promise<RegisterYear> {
       return { ...shared, replaced, change: { ...compareYears(actors, type, year - 1, year), isSameActors } };
     }),
   };
+}
+
+/** The companies for which a fact about the whole company enters the total. */
+function idsAddedWhole({ companies, apart }: DirectoryMeasure, type: TotalledType): Set<string> {
+  const lines =
+    type === 'headcount'
+      ? companies.filter(
+          ({ standing, jobs, organisation }) =>
+            standing === 'whole' && !(jobs && organisation.localJobs.includes(jobs)),
+        )
+      : [...companies, ...apart].filter((one) => amountCounts(type, one.standing));
+  return new Set(lines.map((one) => one.organisation.id));
 }
 
 async function withConfidentialFacts(ctx: Reader, year: number): Promise<Map<string, FactsByType>> {

@@ -10,7 +10,7 @@ const ranksOutside = keptByArguments(async (ctx: Reader, year: number): Promise<
   return rows.filter((row) => isOutsideYear(row, year)).map((row) => row.rank);
 });
 
-/** How many of the actors that pass these filters this year's annual report leaves out. */
+/** How many of the actors that pass these filters were not active at any time of this year. */
 export async function countOutsideYear(ctx: Reader, filters: ActorFilters, year: number): Promise<number> {
   const ranks = await ranksOutside(ctx, year);
   return ranks.length === 0 ? 0 : (await matchedActors(ctx, filters, ranks)).total;

@@ -1,5 +1,8 @@
 // The one choice of the headcount that stands for an organisation in a year.
-import { bracketCounts } from './bracket.rules.ts';
+
+import type { Lang } from '#kit/base/i18n.ts';
+import { formatNumber } from '#kit/base/numbers.ts';
+import { bracketCounts, shortBracket } from './bracket.rules.ts';
 
 /** `high` equals `value` for an exact headcount, and is null for a bracket without an upper end. */
 export interface YearHeadcount {
@@ -15,4 +18,11 @@ export function headcountIn<One extends YearHeadcount>(headcounts: readonly One[
   if (!bracket) return exact;
   const ends = { low: bracket.value, high: bracket.high ?? Infinity, year: bracket.year };
   return bracketCounts(ends, exact) ? bracket : exact;
+}
+
+/** « 42 », « 11–50 » or « 250+ ». */
+export function headcountText({ value, high }: YearHeadcount, lang: Lang): string {
+  return value === high
+    ? formatNumber(value, lang)
+    : shortBracket({ low: value, high: high ?? Infinity }, lang);
 }

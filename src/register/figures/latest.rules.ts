@@ -66,7 +66,7 @@ export function latestKnownTotal(
   return { ...totalWithAges(indicator, year, exact), withBrackets: total };
 }
 
-function totalWithAges(
+export function totalWithAges(
   indicator: TypedIndicator,
   year: number,
   counted: readonly CountedYear[],

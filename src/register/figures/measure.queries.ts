@@ -10,21 +10,8 @@ import { type ActorFilters, everyActor } from '../model/filters.rules.ts';
 import type { CountedPerimeter } from '../places/in-perimeter.rules.ts';
 import { countedPerimeter } from '../places/local-rows.queries.ts';
 import { passingRows } from '../search/passing-rows.queries.ts';
-import {
-  type Measurable,
-  measure,
-  type Standing,
-  standingOf,
-  type TerritoryMeasure,
-} from './measure.rules.ts';
-import { type MeasuredFigures, measuredFigures, type SourcedHeadcount } from './measured-figures.rules.ts';
-
-/** It has no name, so that renaming an organisation adds nothing up again. */
-export interface MeasuredActor extends Measurable<SourcedHeadcount> {
-  readonly id: string;
-  readonly slug: string;
-  readonly years: readonly YearFigures[];
-}
+import { isBasedHere, measure, type Standing, standingOf, type TerritoryMeasure } from './measure.rules.ts';
+import { type MeasuredActor, type MeasuredFigures, measuredFigures } from './measured-figures.rules.ts';
 
 type Rows = readonly ListedRow[];
 type Actors = readonly MeasuredActor[];
@@ -88,6 +75,7 @@ export async function measuredActors(reader: Reader, filters: ActorFilters = eve
 
 export interface DirectoryMeasure extends TerritoryMeasure<MeasuredActor> {
   readonly perimeter: CountedPerimeter;
+  readonly day: string;
 }
 
 const measuresOf = memoize((_actors: Actors) => recentResults<DirectoryMeasure>(3));
@@ -105,6 +93,7 @@ export async function measureTerritory(
   return measuresOf(actors)(`${day} ${perimeter.codes}`, () => ({
     ...measure(actors, perimeter, day),
     perimeter,
+    day,
   }));
 }
 
@@ -116,4 +105,13 @@ const standingsOf = memoize(
 /** How each public organisation counts, by slug. */
 export async function standingsBySlug(ctx: Reader): Promise<ReadonlyMap<string, Standing>> {
   return standingsOf(await measuredActors(ctx), await countedPerimeter(ctx));
+}
+
+const basedHereOf = memoize(
+  (standings: ReadonlyMap<string, Standing>) =>
+    new Set([...standings].flatMap(([slug, standing]) => (isBasedHere(standing) ? slug : []))),
+);
+
+export async function slugsBasedHere(ctx: Reader): Promise<ReadonlySet<string>> {
+  return basedHereOf(await standingsBySlug(ctx));
 }

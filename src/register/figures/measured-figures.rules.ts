@@ -17,6 +17,13 @@ export interface SourcedHeadcount extends YearHeadcount {
 
 export type MeasuredFigures = Pick<Measurable<SourcedHeadcount>, 'headcounts' | 'localJobs' | 'raised'>;
 
+/** It has no name, so that renaming an organisation adds nothing up again. */
+export interface MeasuredActor extends Measurable<SourcedHeadcount> {
+  readonly id: string;
+  readonly slug: string;
+  readonly years: readonly YearFigures[];
+}
+
 /** The exact headcounts and the brackets, oldest first. */
 export function sourcedHeadcounts(years: readonly YearFigures[]): SourcedHeadcount[] {
   const headcounts = years.flatMap((figures): SourcedHeadcount | [] => {

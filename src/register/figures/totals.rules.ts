@@ -37,6 +37,8 @@ export interface FigureTotal {
   readonly expected?: string;
   /** How many of `known` count at the lower end of a bracket, if any. The sum is then a minimum. */
   readonly inBrackets?: number;
+  /** On the territory's jobs: how many companies were active then. */
+  readonly companies?: number;
   /** On a total of exact headcounts, where there are brackets too: the total that also counts these. */
   readonly withBrackets?: FigureTotal;
 }

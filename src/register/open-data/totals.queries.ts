@@ -1,9 +1,10 @@
 import type { Lang } from '#kit/base/i18n.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import { type KeyTotal, keyTotals } from '../dashboards/key-totals.queries.ts';
-import { figureTotals, latestTotals } from '../dashboards/numbers.queries.ts';
+import { figureTotals, latestTotals, measureYear } from '../dashboards/totals.queries.ts';
 import { latestWords } from '../figures/latest.rules.ts';
 import { lowerBoundWords } from '../figures/lower-bounds.rules.ts';
+import { territoryWords } from '../figures/territory.messages.ts';
 import type { FigureTotal } from '../figures/totals.rules.ts';
 import type { ActorFilters } from '../model/filters.rules.ts';
 import { passingRows } from '../search/passing-rows.queries.ts';
@@ -18,7 +19,7 @@ function jobsOf(
   return {
     atLeast: Number(total.sum),
     inBrackets: total.inBrackets ?? 0,
-    exact: exact?.sum ? Number(exact.sum) : null,
+    exact: exact?.sum && !exact.inBrackets ? Number(exact.sum) : null,
     known: total.known,
     isHeadline,
     definition: { fr: definition('fr'), en: definition('en') },
@@ -45,7 +46,30 @@ function raisedOf(
   });
 }
 
-/** The jobs of the home page, and the funds raised each year. */
+async function territoryTotals(
+  ctx: Reader,
+  filters: ActorFilters,
+  thisYear: number,
+): Promise<FileTotals['territory']> {
+  const { perimeter, companies, withoutTown, jobs, funds } = await measureYear(ctx, filters, thisYear);
+  const w = territoryWords;
+  const definition = (lang: Lang): string =>
+    [w.companiesDefinition, w.jobsDefinition, w.headcount, lowerBoundWords.rule, w.publicOnly]
+      .map((one) => one[lang])
+      .join(' ');
+  return {
+    perimeter: [...perimeter.codes],
+    companies: companies.length,
+    withoutTown,
+    jobs,
+    raised: [...funds]
+      .sort(([a], [b]) => a - b)
+      .map(([year, { cents, known }]) => ({ year, amountCents: String(cents), known })),
+    definition: { fr: definition('fr'), en: definition('en') },
+  };
+}
+
+/** The directory's jobs and the funds raised each year, then the territory's. */
 export async function fileTotals(ctx: Reader, filters: ActorFilters, thisYear: number): Promise<FileTotals> {
   const totals = await keyTotals(ctx, filters, thisYear);
   const jobs = totals.find((one) => one.indicator.type === 'headcount');
@@ -55,5 +79,6 @@ export async function fileTotals(ctx: Reader, filters: ActorFilters, thisYear: n
     organisations: (await passingRows(ctx, filters)).length,
     jobs: jobs ? jobsOf(jobs, exact.get(jobs.indicator.code)) : null,
     raised: raised ? raisedOf(raised, await figureTotals(ctx, filters)) : [],
+    territory: await territoryTotals(ctx, filters, thisYear),
   };
 }

@@ -20,5 +20,25 @@ export const totalsShape = z.object({
     })
     .nullable(),
   raised: z.array(z.object({ year: z.int(), amountCents: z.string().regex(/^\d+$/), ...described })),
+  territory: z
+    .object({
+      perimeter: z
+        .array(z.string())
+        .describe('INSEE codes, or the country of a territory abroad; empty without a perimeter'),
+      companies: z.int(),
+      withoutTown: z.int().describe('How many of these have no known town'),
+      jobs: z.object({
+        minimum: z.number().nullable(),
+        maximum: z.number().nullable(),
+        known: described.known,
+        inBrackets: z.int(),
+        years: z.object({ first: z.int(), last: z.int() }).nullable(),
+      }),
+      raised: z.array(
+        z.object({ year: z.int(), amountCents: z.string().regex(/^\d+$/), known: described.known }),
+      ),
+      definition: described.definition,
+    })
+    .describe('The home page’s figures: of the organisations that match, those that count in the territory'),
 });
 export type FileTotals = z.output<typeof totalsShape>;

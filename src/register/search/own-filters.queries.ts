@@ -10,6 +10,7 @@ import type { Field } from '../fields/field.rules.ts';
 import { ownFields } from '../fields/queries.ts';
 import { roundKinds } from '../figure-data/fact.rules.ts';
 import { stages } from '../figure-data/stage.rules.ts';
+import { localKey } from '../model/local-filter.rules.ts';
 import type { OwnFacet, OwnFilter } from '../model/own-filters.rules.ts';
 import { countryChoices } from '../need-data/cells.rules.ts';
 import { needFilterLabels, needKinds, needLabels } from '../need-data/need.rules.ts';
@@ -30,6 +31,13 @@ const needField: Field = {
   choices: needKinds.map((code) => ({ code, label: needLabels[code], parent: null })),
 };
 
+const localField: Field = {
+  ...stageField,
+  key: localKey,
+  label: { fr: 'Périmètre', en: 'Area' },
+  choices: [{ code: 'yes', label: { fr: 'Dans le territoire', en: 'In the territory' }, parent: null }],
+};
+
 /**
  * The directory is the same for everybody, so it filters on public columns only, even for the team. Needs and stages are offered once
  * somebody has one. If they are `asked` for before, they find nobody.
@@ -45,7 +53,13 @@ export async function publicFields(ctx: Reader, asked: readonly OwnFilter[] = []
         { ...needField, key: 'country', label: needFilterLabels.country, choices: countryChoices() },
       ]
     : [];
-  return [...needs, ...kinds, ...(hasStages ? [stageField] : []), ...others];
+  return [
+    ...(isAsked(localKey) ? [localField] : []),
+    ...needs,
+    ...kinds,
+    ...(hasStages ? [stageField] : []),
+    ...others,
+  ];
 }
 
 const definedFields = keptDuringEdits(async (ctx): Promise<{ kinds: Field[]; others: Field[] }> => {
@@ -121,7 +135,7 @@ export async function withOwnFilters(
   if (!asked?.length) return within;
   const filters = (await publicFields(ctx, asked)).map((field) => filterOn(field, asked));
   if (filters.every(({ applied }) => applied.length === 0)) return within;
-  const rows = (await valueRows(ctx)).filter(
+  const rows = (await valueRows(ctx, asked)).filter(
     (row) => (within?.has(row.rank) ?? true) && filters.every((filter) => filter.passes(row)),
   );
   return new Set(rows.map((row) => row.rank));
@@ -136,7 +150,7 @@ export async function ownFacets(
   const filters = (await publicFields(ctx, asked)).map((field) => filterOn(field, asked));
   if (filters.length === 0) return [];
   const ranks = new Set(await ranksOf());
-  const rows = (await valueRows(ctx)).filter((row) => ranks.has(row.rank));
+  const rows = (await valueRows(ctx, asked)).filter((row) => ranks.has(row.rank));
   return filters.map(({ field, applied }) => {
     const { key, label } = field;
     const counts = new Map<string, number>();

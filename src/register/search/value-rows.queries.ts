@@ -3,11 +3,15 @@ import { sql } from 'kysely';
 import { memoize } from '#kit/base/memoize.ts';
 import type { CellValue } from '#kit/fields/field.ts';
 import { cachedRows, keptDuringEdits } from '../core/cache.queries.ts';
+import type { ListedRow } from '../core/listed.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { ownFields } from '../fields/queries.ts';
 import { type FiguresRow, publicFigureRows } from '../figure-data/cache.queries.ts';
 import { declaredStageKey, furthestStage, type Stage, stageOf } from '../figure-data/stage.rules.ts';
+import { localKey } from '../model/local-filter.rules.ts';
+import type { OwnFilter } from '../model/own-filters.rules.ts';
 import { type ActorNeeds, currentNeeds } from '../need-data/queries.ts';
+import { localRows } from '../places/local-rows.queries.ts';
 
 export interface ValuesRow {
   readonly id: string;
@@ -95,8 +99,15 @@ const stageRows = memoize((rounds: Rows, declared: Rows): Rows => {
   return [...rounds, ...declared].map((row) => ({ ...row, values: { stage: stages.get(row.rank) ?? null } }));
 });
 
-export async function valueRows(ctx: Reader): Promise<Rows> {
+const localValues = memoize((rows: readonly ListedRow[]): Rows => {
+  const values = { [localKey]: 'yes' };
+  return rows.map(({ id, rank }) => ({ id, rank, values }));
+});
+
+/** Who is in the territory is added only if it is `asked` for. */
+export async function valueRows(ctx: Reader, asked: readonly OwnFilter[] = []): Promise<Rows> {
   const stored = await storedRows(ctx, await publicKeys(ctx));
   const staged = stageRows(roundStages(await publicFigureRows(ctx)), await declaredStageRows(ctx));
-  return joined(joined(stored)(staged))(needValues(await currentNeeds(ctx)));
+  const rows = joined(joined(stored)(staged))(needValues(await currentNeeds(ctx)));
+  return asked.some(([name]) => name === localKey) ? joined(rows)(localValues(await localRows(ctx))) : rows;
 }

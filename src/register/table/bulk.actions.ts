@@ -22,7 +22,7 @@ type Done = Promise<Result<Saved<null>, Repeated>>;
 const rowsAtOnce = 2000;
 
 /** Writes a batch of rows at a time, and keeps only the cells that changed. */
-async function writeInBatches<Row>(
+export async function writeInBatches<Row>(
   { ctx }: Requester,
   rows: readonly Row[],
   write: (some: readonly Row[]) => Promise<readonly ChangedCell[]>,

@@ -18,8 +18,12 @@ import { sections } from '#kit/http/workspace-sections.ts';
 import { columnWords } from '../columns/messages.ts';
 import { companySettingsPath } from '../companies/settings.rules.ts';
 import { overviewWords } from '../company-facts/messages.ts';
+import { countingPath } from '../core/counting.rules.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { settingsWords } from '../core/settings.messages.ts';
+import { doubtsPath } from '../counting/list.page.tsx';
+import { countingWords } from '../counting/messages.ts';
+import { countDoubts } from '../counting/queries.ts';
 import { findingsPath } from '../discovery/finding.rules.ts';
 import { searchWords } from '../discovery/messages.ts';
 import { downloadWords } from '../download/messages.ts';
@@ -69,6 +73,7 @@ const tools: readonly Tool[] = [
     '/acteurs/comparaison',
   ]),
   tab('figures', '/acteurs/faits-entreprises', overviewWords.title),
+  tab('figures', countingPath, countingWords.tab),
   setting('/territoire/perimetre/modifier', settingsWords.editPerimeter, {
     fr: 'Les communes qui composent votre territoire.',
     en: 'The municipalities that make up your territory.',
@@ -184,15 +189,17 @@ export const workspace: SourceWithCards = {
   tasks: async (ctx, viewer) => {
     if (!ctx.territory || !may(viewer, registerPermissions, 'actor.edit')) return [];
     // Asked at once, so that the caches share one look at the journal.
-    const [drafts, staleByKind, matches, inbox, introductions, untranslated, exposures] = await Promise.all([
-      draftImports(ctx, ctx.territory.id),
-      countStale(ctx, civilDay(ctx.now())),
-      countMatchStates(ctx),
-      inboxTasks(ctx),
-      introductionTasks(ctx),
-      untranslatedNames(ctx),
-      countExposures(ctx, ctx.territory.id),
-    ]);
+    const [drafts, staleByKind, matches, inbox, introductions, untranslated, exposures, doubts] =
+      await Promise.all([
+        draftImports(ctx, ctx.territory.id),
+        countStale(ctx, civilDay(ctx.now())),
+        countMatchStates(ctx),
+        inboxTasks(ctx),
+        introductionTasks(ctx),
+        untranslatedNames(ctx),
+        countExposures(ctx, ctx.territory.id),
+        countDoubts(ctx, civilDay(ctx.now())),
+      ]);
     const stale = [...staleByKind.values()].reduce((a, b) => a + b, 0);
     return [
       ...queue(exposuresPath, exposures, exposureWords.title),
@@ -203,6 +210,7 @@ export const workspace: SourceWithCards = {
       })),
       ...introductions,
       ...inbox.map((task) => ({ ...task, card: inboxWords.title })),
+      ...queue(doubtsPath, doubts, countingWords.task),
       ...queue('/acteurs/rapprochements', matches.get('to_review') ?? 0, {
         fr: 'Vérifier les SIREN proposés',
         en: 'Check proposed SIRENs',

@@ -68,7 +68,8 @@ function previousOf(measure: Measure, material: Material): Entry['previous'] {
 
 function lastYearOf(measure: Measure, { published, computed }: Material): Entry['previous'] {
   if (measure.display.kind !== 'figure' && measure.display.kind !== 'chart') return null;
-  const matches = (one: Measure): boolean => isSame(measure, one) && isKnown(one);
+  const matches = (one: Measure): boolean =>
+    isSame(measure, one) && isKnown(one) && one.countedIn === measure.countedIn;
   const entry = published.find(matches);
   if (entry) {
     const { previous: _, number: __, ...frozen } = entry;

@@ -4,7 +4,7 @@ import { both, type Measure, noText } from '../core/rules.ts';
 import { measuresFrom } from './measure.component.ts';
 import { measureWords as w } from './messages.ts';
 import type { YearData } from './queries.ts';
-import { sourcesText } from './register.component.ts';
+import { companyPerimeter, sourcesText } from './register.component.ts';
 
 /** The funds by stage and the largest rounds. No confidential round is in either. */
 export function fundingMeasures({ register, today }: YearData): Measure[] {
@@ -12,7 +12,7 @@ export function fundingMeasures({ register, today }: YearData): Measure[] {
   const raised = register.totals.find((one) => one.type === 'round');
   if (!raised || largest.length === 0) return [];
   const measure = measuresFrom('funding', {
-    perimeter: both((lang) => `${w.allListed[lang]} ${raised.indicator.counted[lang]}`),
+    perimeter: both((lang) => `${companyPerimeter(register)[lang]} ${raised.indicator.counted[lang]}`),
     source: both((lang) => sourcesText(raised.total.sources, lang)),
     day: today,
   });

@@ -5,6 +5,7 @@ import { type Bar, both, type Measure } from '../core/rules.ts';
 import { barsOf, measuresFrom } from './measure.component.ts';
 import { measureWords as w } from './messages.ts';
 import type { YearData } from './queries.ts';
+import { companyPerimeter } from './register.component.ts';
 
 const townsListed = 8;
 
@@ -32,7 +33,7 @@ export async function mapMeasures(
   const { svg, credit, shown } = picture;
   const share = both((lang) => w.outOf[lang](shown, total));
   const measure = measuresFrom('map', {
-    perimeter: w.companyKinds,
+    perimeter: companyPerimeter(register),
     source: w.directory,
     coverage: both((lang) => w.onMap[lang](share[lang])),
     day: today,

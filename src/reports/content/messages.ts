@@ -8,12 +8,18 @@ const outOf = (part: number, whole: number, lang: Lang): string =>
 /** Each measure's label and definition. */
 export const measureNames = {
   companies: {
-    fr: ['Entreprises', 'Entreprises de l’annuaire, sauf celles créées après l’année ou fermées avant.'],
-    en: ['Companies', 'Companies in the directory, except those founded after the year or closed before it.'],
+    fr: [
+      'Entreprises',
+      'Entreprises de l’annuaire situées dans le périmètre ou qui y ont un site, en activité à la fin de l’année.',
+    ],
+    en: [
+      'Companies',
+      'Companies in the directory that are located in the area or have a site there, and active at the end of the year.',
+    ],
   },
   created: {
-    fr: ['Entreprises créées', 'Entreprises de l’annuaire dont la date de création est dans l’année.'],
-    en: ['Companies founded', 'Companies in the directory whose founding date is in the year.'],
+    fr: ['Entreprises créées', 'Entreprises du territoire dont la date de création est dans l’année.'],
+    en: ['Companies founded', 'Companies in the territory whose founding date is in the year.'],
   },
   kinds: {
     fr: ['Entreprises par type', 'Entreprises de l’année, selon le type indiqué dans l’annuaire.'],
@@ -221,13 +227,9 @@ export const measureWords = {
   directory: { fr: 'Annuaire tenu par l’équipe', en: 'The team’s directory' },
   alsoListed: {
     fr: (year: number, kinds: string) =>
-      `L’annuaire compte en plus les entreprises fermées avant ${year} ou créées après : ${kinds}.`,
+      `L’annuaire compte en plus des entreprises hors du territoire ou sans activité fin ${year} : ${kinds}.`,
     en: (year: number, kinds: string) =>
-      `The directory also counts companies closed before ${year} or founded after it: ${kinds}.`,
-  },
-  companyKinds: {
-    fr: 'Start-up, PME, ETI et grandes entreprises de l’annuaire.',
-    en: 'Startups and small, medium and large companies in the directory.',
+      `The directory also counts companies outside the territory or not active at the end of ${year}: ${kinds}.`,
   },
   dated: {
     fr: (share: string) => `Entreprises dont la date de création est connue : ${share}.`,
@@ -251,9 +253,9 @@ export const measureWords = {
   },
   sparse: {
     fr: (count: number, all: number) =>
-      `pour ${counted(count, 'fr', 'organisation')} sur ${formatNumber(all, 'fr')}`,
+      `pour ${counted(count, 'fr', 'entreprise')} sur ${formatNumber(all, 'fr')}`,
     en: (count: number, all: number) =>
-      `from ${formatNumber(count, 'en')} of ${counted(all, 'en', 'organisation')}`,
+      `from ${formatNumber(count, 'en')} of ${counted(all, 'en', 'company', 'companies')}`,
   },
   categoryShare: {
     fr: (share: string) => `catégorie connue pour ${share}`,
@@ -277,7 +279,6 @@ export const measureWords = {
     fr: (share: string) => `Entreprises dont le domaine est connu : ${share}.`,
     en: (share: string) => `Companies with a known sector: ${share}.`,
   },
-  allListed: { fr: 'Toutes les organisations de l’annuaire.', en: 'All organisations in the directory.' },
   jobs: { fr: 'Emplois', en: 'Jobs' },
   turnover: { fr: 'Chiffre d’affaires', en: 'Turnover' },
   raised: { fr: 'Fonds levés', en: 'Funds raised' },
@@ -290,8 +291,8 @@ export const measureWords = {
     en: (share: string) => `${share} are on the map`,
   },
   organisations: {
-    fr: (count: number) => `pour ${counted(count, 'fr', 'organisation')}`,
-    en: (count: number) => `from ${counted(count, 'en', 'organisation')}`,
+    fr: (count: number) => `pour ${counted(count, 'fr', 'entreprise')}`,
+    en: (count: number) => `from ${counted(count, 'en', 'company', 'companies')}`,
   },
   latestKnown: { fr: 'derniers chiffres connus', en: 'latest known figures' },
   knownFor: {

@@ -9,9 +9,11 @@ import {
   isHeadline,
   latestWords,
   lowerBoundWords,
+  perimeterName,
   type RegisterTotal,
   sumShort,
   sumText,
+  territoryWords,
 } from '#register/public.ts';
 import { both, type Measure, type Note, noText } from '../core/rules.ts';
 import { type Fingerprints, figure, measuresFrom, orderedChart, withheldOf } from './measure.component.ts';
@@ -19,13 +21,18 @@ import { measureWords as w } from './messages.ts';
 import type { YearData } from './queries.ts';
 import { releaseSum, sumOf } from './secrecy.rules.ts';
 
+export function companyPerimeter({ perimeter }: YearData['register']): Said {
+  return both((lang) => `${perimeterName(perimeter)[lang]}.`);
+}
+
 /** For last year's column, a directory that is mostly undated cannot tell which companies existed. */
 export function companyMeasures({ register, today, year }: YearData, isLastYear: boolean): Measure[] {
-  const { total, dated, created, terms, sectors, stages, withDomain, leftOut } = register.companies;
+  const { total, dated, created, terms, sectors, stages, withDomain, leftOut, withoutTown } =
+    register.companies;
   const isMostlyUndated = dated * 2 < total;
   if (total === 0 || (isLastYear && isMostlyUndated)) return [];
   const measure = measuresFrom('companies', {
-    perimeter: w.companyKinds,
+    perimeter: companyPerimeter(register),
     source: w.directory,
     coverage: dated < total ? both((lang) => w.dated[lang](w.outOf[lang](dated, total))) : noText,
     day: today,
@@ -54,7 +61,10 @@ export function companyMeasures({ register, today, year }: YearData, isLastYear:
   const isCreatedKnown = created > 0 || dated === total;
   const datedShare = both((lang) => w.datedShare[lang](w.outOf[lang](dated, total)));
   return [
-    measure('companies', figure(total)),
+    {
+      ...measure('companies', figure(total)),
+      basis: withoutTown > 0 ? both((lang) => territoryWords.withoutTown[lang](withoutTown)) : undefined,
+    },
     {
       ...measure('created', figure(isCreatedKnown ? created : null)),
       basis: isCreatedKnown && dated < total ? datedShare : undefined,
@@ -125,12 +135,16 @@ function totalNote(
       type !== 'round' && latestWords.rule[lang](data.year),
       inBrackets > 0 && lowerBoundWords.rule[lang],
     ]),
-    perimeter: sentences((lang) => [w.allListed[lang], (isPublic ? indicator.counted : w.included)[lang]]),
+    perimeter: sentences((lang) => [
+      companyPerimeter(data.register)[lang],
+      territoryWords[type][lang],
+      (isPublic ? territoryWords.publicOnly : w.included)[lang],
+    ]),
     source: both((lang) =>
       sourcesText([...(isPublic ? [] : [w.confidentialSource[lang]]), ...total.sources], lang),
     ),
     coverage: sentences((lang) => [
-      w.knownFor[lang](w.outOf[lang](known, data.register.listed)),
+      w.knownFor[lang](w.outOf[lang](known, Math.max(known, data.register.companies.total))),
       isPublic && inBrackets > 0 && w.inBrackets[lang](inBrackets),
       isPublic && total.ages.some((one) => one.year < data.year) && ageDetail(total, lang),
       apart > 0 && w.notAdded[lang](apart),
@@ -143,14 +157,14 @@ function totalNote(
 function totalMeasure(data: YearData, own: RegisterTotal, counted: Sum): Measure {
   const { type, indicator, total } = own;
   const { sum, known, isPublic } = counted;
-  const { companies, listed } = data.register;
-  const isSparse = !isHeadline(type, { known, companies: companies.total || listed });
+  const { companies } = data.register;
+  const isSparse = !isHeadline(type, { known, companies: companies.total });
   const age = (lang: Lang): string | false =>
     isPublic
       ? type !== 'round' && ageText(total, lang)
       : total.ages.some((one) => one.year < data.year) && w.latestKnown[lang];
   const coverage = (lang: Lang): string =>
-    isSparse ? w.sparse[lang](known, listed) : w.organisations[lang](known);
+    isSparse ? w.sparse[lang](known, companies.total) : w.organisations[lang](known);
   // « au moins 0 » says nothing.
   const isKnown = sum !== null && !(total.inBrackets && sum === '0');
   return {

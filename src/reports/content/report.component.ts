@@ -45,10 +45,14 @@ export async function draftContent(
   const readYear = await yearReader(ctx, territory.id, editions, draft);
   const measuresOf = (data: YearData): Measure[] => {
     const earlier = publishedFingerprints(reports, data.year);
-    return [
+    const countedIn = data.register.perimeter.codes.toSorted().join(',');
+    const ofDirectory = [
       ...companyMeasures(data, data.year < year),
       ...data.register.totals.flatMap((total) => totalMeasures(data, total, earlier)),
       ...fundingMeasures(data),
+    ];
+    return [
+      ...ofDirectory.map((one) => ({ ...one, countedIn })),
       ...memberMeasures(data),
       ...eventMeasures(data),
       ...missionMeasures(data),

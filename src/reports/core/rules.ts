@@ -122,6 +122,8 @@ export interface Measure {
   readonly covered?: number | undefined;
   /** It covers too little of the directory to be a headline figure. */
   readonly isSparse?: boolean | undefined;
+  /** For a figure of the directory: the perimeter's codes. Editions without it counted the whole directory, by other rules. */
+  readonly countedIn?: string | undefined;
   /** Last year's value would say nothing of a change, and is left out. */
   readonly isIncomparable?: boolean | undefined;
   /** The like-for-like change, shown wherever last year's total is. */

@@ -13,18 +13,25 @@ import {
   factKinds,
   factText,
   type HeadlineType,
+  headcountText,
   headlineOf,
   headlineText,
   listedActors,
+  type Measured,
+  measureTerritory,
+  noFacts,
   placeText,
+  portraitFacts,
   publicPurchases,
   purchaseText,
   type StoredLogo,
+  slugsBasedHere,
   summaryIn,
+  territoryWords,
   youngestCompanies,
 } from '#register/public.ts';
 import { highlightWords } from './highlights.messages.ts';
-import { companiesShown, latestRounds, leadingCompanies } from './highlights.rules.ts';
+import { companiesAmong, companiesShown, latestRounds, leadingCompanies } from './highlights.rules.ts';
 
 /** What an automatic section shows, with the title that it has until the team gives one. */
 export interface Highlight {
@@ -37,6 +44,8 @@ interface Shown {
   readonly actor: Actor;
   readonly logo: StoredLogo | undefined;
   readonly facts: FactsByType;
+  /** Shown in place of the whole company's headcount. */
+  readonly localJobs?: Measured | undefined;
   /** Its page, when another site lists it. */
   readonly url?: string | undefined;
 }
@@ -58,20 +67,22 @@ export async function champions(visit: Visit): Promise<Highlight | null> {
       more: { path: '/champions', label: w.allChampions },
     };
   }
-  const withFacts = await companiesWithPublicFacts(ctx);
-  const { by, companies: leaders } = leadingCompanies(withFacts, day);
-  const companies =
-    by === 'listed'
-      ? (await youngestCompanies(ctx, companiesShown)).map(
-          (one) => withFacts.find(({ slug }) => slug === one.slug) ?? one,
-        )
-      : leaders;
-  if (companies.length === 0) return null;
-  const slugs = companies.map((one) => one.slug);
-  const [actors, logos] = await Promise.all([listedActors(ctx, slugs), actorLogos(ctx, slugs)]);
-  const shown = companies.flatMap(({ slug, facts }) =>
-    actors.filter((one) => one.slug === slug).map((actor) => ({ actor, facts, logo: logos.get(slug) })),
-  );
+  const measured = await measureTerritory(ctx, day);
+  const { by, slugs: leaders } = leadingCompanies(measured, await companiesWithPublicFacts(ctx));
+  const slugs = by === 'listed' ? await youngestCompanies(ctx, companiesShown) : leaders;
+  if (slugs.length === 0) return null;
+  const [actors, logos, facts] = await Promise.all([
+    listedActors(ctx, slugs),
+    actorLogos(ctx, slugs),
+    portraitFacts(ctx, slugs),
+  ]);
+  const shown = slugs.flatMap((slug) => {
+    const { jobs, organisation } = measured.companies.find((one) => one.organisation.slug === slug) ?? {};
+    const localJobs = organisation?.localJobs.find((one) => one === jobs);
+    return actors
+      .filter((one) => one.slug === slug)
+      .map((actor) => ({ actor, facts: facts.get(slug) ?? noFacts, logo: logos.get(slug), localJobs }));
+  });
   return {
     title: w[by],
     body: await companyCards({ visit, companies: shown, first: by === 'headcount' ? by : 'round' }),
@@ -93,13 +104,13 @@ async function companyCards({ visit, companies, first }: CardsProps): Promise<VN
   const purchases = await publicPurchases(visit.ctx, local, day);
   return (
     <ul class="home-companies" data-count={companies.length}>
-      {companies.map(({ actor, logo, facts, url }) => {
+      {companies.map(({ actor, logo, facts, url, localJobs }) => {
         const summary = summaryIn(actor, lang);
         const purchase = url ? undefined : purchases.get(actor.slug);
         const figures = [...new Set([first, 'round', 'headcount', 'turnover'] as const)]
           .map((type) => headlineOf(facts, type, day))
-          .filter((one) => one.quantity !== null)
-          .slice(0, 2);
+          .filter((one) => one.quantity !== null && !(localJobs && one.type === 'headcount'))
+          .slice(0, localJobs ? 1 : 2);
         return (
           <li key={actor.slug} class="card">
             <div class="logo-row">
@@ -117,8 +128,16 @@ async function companyCards({ visit, companies, first }: CardsProps): Promise<VN
                 {summary.text}
               </p>
             )}
-            {figures.length > 0 && (
+            {(localJobs || figures.length > 0) && (
               <dl>
+                {localJobs && (
+                  <div>
+                    <dt>
+                      {territoryWords.localJobs[lang]} {localJobs.year}
+                    </dt>
+                    <dd>{headcountText(localJobs, lang)}</dd>
+                  </div>
+                )}
                 {figures.map((one) => (
                   <div key={one.type}>
                     <dt>
@@ -136,10 +155,11 @@ async function companyCards({ visit, companies, first }: CardsProps): Promise<VN
   );
 }
 
-/** The latest public rounds. Each leads to its source. */
+/** The latest public rounds of the territory's companies. Each leads to its source. */
 export async function rounds(visit: Visit): Promise<Highlight | null> {
   const { ctx, lang } = visit;
-  const latest = latestRounds(await companiesWithPublicFacts(ctx), civilDay(ctx.now()));
+  const companies = companiesAmong(await companiesWithPublicFacts(ctx), await slugsBasedHere(ctx));
+  const latest = latestRounds(companies, civilDay(ctx.now()));
   if (latest.length === 0) return null;
   const logos = await actorLogos(
     ctx,

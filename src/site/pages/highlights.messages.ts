@@ -6,7 +6,6 @@ export const highlightWords = {
   jobs: { fr: 'Emplois', en: 'Jobs' },
   largestRounds: { fr: 'Les plus grandes levées', en: 'Largest rounds' },
   towns: { fr: 'Communes', en: 'Towns' },
-  inDirectory: { fr: 'dans l’annuaire', en: 'in the directory' },
   onMap: { fr: 'sur la carte', en: 'on the map' },
   inYear: { fr: (year: number) => `en ${year}`, en: (year: number) => `in ${year}` },
   company: { fr: 'entreprise', en: 'company' },

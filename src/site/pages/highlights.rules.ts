@@ -1,32 +1,57 @@
 import { memoize } from '#kit/base/memoize.ts';
 import { earliestDay } from '#kit/dates/partial-date.ts';
-import { type Company, type CompanyFact, headlineOf, isYearTotal } from '#register/public.ts';
+import {
+  type Company,
+  type CompanyFact,
+  type DirectoryMeasure,
+  headlineOf,
+  isBasedHere,
+  isYearTotal,
+  townSide,
+} from '#register/public.ts';
 
 export const companiesShown = 8;
 const roundsShown = 5;
-const companyKinds: readonly string[] = ['startup', 'sme', 'large_company'];
 
 export interface Leaders {
   /** What they were picked by; `listed`, with no company, when none has a figure. */
   readonly by: 'round' | 'headcount' | 'listed';
-  readonly companies: readonly Company[];
+  readonly slugs: readonly string[];
 }
 
-/** The active companies that raised most, or employ most if that is known for more of the places. */
-export const leadingCompanies = memoize((all: readonly Company[], day: string): Leaders => {
-  const active = all.filter((one) => one.activeUntil === null && companyKinds.includes(one.kind));
-  const top = (type: 'round' | 'headcount'): Company[] =>
-    active
-      .filter((one) => type === 'headcount' || one.facts.round.length > 0)
-      .map((company) => ({ company, size: Number(headlineOf(company.facts, type, day).quantity) }))
+/** The territory's active companies that raised most, or employ most there if that is known for more of the places. */
+export const leadingCompanies = memoize((measured: DirectoryMeasure, all: readonly Company[]): Leaders => {
+  const facts = new Map(all.map((one) => [one.slug, one.facts]));
+  const top = (sizeOf: (line: DirectoryMeasure['companies'][number]) => number): string[] =>
+    measured.companies
+      .map((line) => ({ slug: line.organisation.slug, size: sizeOf(line) }))
       .filter((one) => one.size > 0)
       .sort((a, b) => b.size - a.size)
       .slice(0, companiesShown)
-      .map((one) => one.company);
-  const [raised, employing] = [top('round'), top('headcount')];
-  if (employing.length > raised.length) return { by: 'headcount', companies: employing };
-  return { by: raised.length > 0 ? 'round' : 'listed', companies: raised };
+      .map((one) => one.slug);
+  const raised = top(({ organisation, standing }) => {
+    const own = isBasedHere(standing) ? facts.get(organisation.slug) : undefined;
+    return own ? Number(headlineOf(own, 'round', measured.day).quantity) : 0;
+  });
+  const employing = top(({ jobs }) => jobs?.value ?? 0);
+  if (employing.length > raised.length) return { by: 'headcount', slugs: employing };
+  return { by: raised.length > 0 ? 'round' : 'listed', slugs: raised };
 });
+
+export const startupsAndTowns = memoize(
+  ({ companies, perimeter }: DirectoryMeasure): Record<'startups' | 'towns', number> => {
+    const all = companies.map((one) => one.organisation);
+    const inside = all.filter((one) => townSide(one, perimeter) === 'inside');
+    return {
+      startups: all.filter((one) => one.kind === 'startup').length,
+      towns: new Set(inside.flatMap((one) => one.communeCode ?? [])).size,
+    };
+  },
+);
+
+export const companiesAmong = memoize((all: readonly Company[], slugs: ReadonlySet<string>): Company[] =>
+  all.filter((one) => slugs.has(one.slug)),
+);
 
 export interface Round {
   readonly company: Company;

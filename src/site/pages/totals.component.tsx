@@ -7,13 +7,19 @@ import type { Visit } from '#kit/http/visit.ts';
 import {
   ageText,
   countActors,
+  countedCompaniesPath,
   everyActor,
   headlineWords,
   keyTotals,
+  localActors,
   lowerBoundWords,
+  measureTerritory,
   quantityText,
+  territoryTotalPath,
+  territoryWords,
 } from '#register/public.ts';
 import { highlightWords } from './highlights.messages.ts';
+import { startupsAndTowns } from './highlights.rules.ts';
 
 interface KeyFigure {
   readonly value: string;
@@ -24,10 +30,10 @@ interface KeyFigure {
   readonly path: string;
 }
 
-/** Up to four large figures of the register. Null while the directory is empty. */
+/** Up to four large figures of the territory. Null while the directory is empty. */
 export async function keyFigures(visit: Visit): Promise<VNode | null> {
   const w = inLang(highlightWords, visit.lang);
-  const { total, facets } = await countActors(visit.ctx, everyActor);
+  const { total } = await countActors(visit.ctx, everyActor);
   if (total === 0) return null;
   const count = (value: number, label: string, note: string, path: string): KeyFigure => ({
     value: formatNumber(value, visit.lang),
@@ -35,13 +41,19 @@ export async function keyFigures(visit: Visit): Promise<VNode | null> {
     note,
     path,
   });
-  const startups = facets.kind.find((one) => one.value === 'startup')?.count ?? 0;
-  const towns = facets.commune.filter((one) => /^\d/.test(one.value)).length;
+  const measured = await measureTerritory(visit.ctx, civilDay(visit.ctx.now()));
+  const companies = measured.companies.length;
+  const { startups, towns } = startupsAndTowns(measured);
+  const where =
+    territoryWords[measured.perimeter.codes.length > 0 ? 'inTerritory' : 'inDirectory'][visit.lang];
   const figures = [
-    count(total, w.organisations, w.inDirectory, '/acteurs'),
+    companies > 0 && count(companies, territoryWords.companies[visit.lang], where, countedCompaniesPath),
     ...(await sums(visit)),
-    startups > 1 && startups < total && count(startups, w.startups, w.inDirectory, '/acteurs?kind=startup'),
-    towns > 1 && count(towns, w.towns, w.onMap, '/acteurs/carte'),
+    startups > 1 &&
+      startups < companies &&
+      count(startups, w.startups, where, `${countedCompaniesPath}?kind=startup`),
+    total > companies && count(total, w.organisations, territoryWords.inDirectory[visit.lang], '/acteurs'),
+    towns > 1 && count(towns, w.towns, w.onMap, '/acteurs/carte?local=yes'),
   ].filter((one) => one !== false);
   return (
     <ul class="territory-figures">
@@ -60,11 +72,11 @@ export async function keyFigures(visit: Visit): Promise<VNode | null> {
   );
 }
 
-/** Each company's latest headcount and turnover, as in the annual report, and the funds raised in one year, if they cover enough. */
+/** The latest jobs and turnover, as in the annual report, and the funds raised in one year, if they cover enough. */
 async function sums({ ctx, lang }: Visit): Promise<KeyFigure[]> {
   const w = inLang(highlightWords, lang);
   const thisYear = Number(civilDay(ctx.now()).slice(0, 4));
-  const totals = await keyTotals(ctx, everyActor, thisYear);
+  const totals = await keyTotals(ctx, localActors, thisYear);
   return (['headcount', 'round', 'turnover'] as const).flatMap((type) => {
     const found = totals.find((one) => one.indicator.type === type);
     if (!found?.isHeadline) return [];
@@ -73,9 +85,9 @@ async function sums({ ctx, lang }: Visit): Promise<KeyFigure[]> {
     return {
       value: quantityText(type, BigInt(Math.round(Number(total.sum))), lang),
       isMinimum: Boolean(total.inBrackets),
-      label: total.inBrackets ? w.jobs : headlineWords[type][lang],
+      label: type === 'headcount' ? w.jobs : headlineWords[type][lang],
       note: `${period}, ${counted(total.known, lang, w.company, w.companies)}`,
-      path: `/acteurs/tableau/${total.code}?annee=${total.year}${known ? '&derniers=oui' : ''}`,
+      path: territoryTotalPath(total, known !== undefined),
     };
   });
 }

@@ -249,7 +249,7 @@ function figureOf(count: RegisterCount, indicatorId: string, at: Date, publicUrl
     ...{ id, indicatorId, perimeter, note: definition, value: count.value, precision: count.precision },
     ...{ unit: null, text: null, unknownReason: null, replaces: null, replacedBy: null },
     ...{ asOf: day, mark: 'S', standing: 'equal' },
-    definition: count.isLocalJobs ? 'company_local_jobs' : countDefinitions[count.counted],
+    definition: countDefinitions[count.counted],
     source: {
       ...{ id, key: `registre-${id}`, publisher: publisher.fr },
       title: {

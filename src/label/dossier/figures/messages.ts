@@ -1,4 +1,5 @@
 import { counted } from '#kit/base/grammar.ts';
+import { territoryWords } from '#register/public.ts';
 
 /** What the register counts by itself, proposed as a figure and never taken silently. */
 export const registerCountWords = {
@@ -15,15 +16,12 @@ export const registerCountWords = {
     fr: 'L’annuaire ne permet pas de calculer ce chiffre. Ajoutez des organisations avec leur nature, leur commune et, pour les emplois, leurs effectifs.',
     en: 'This figure cannot be calculated from the directory. Add organisations with their type, their municipality and, for jobs, their headcount.',
   },
-  companies: {
-    fr: 'Start-up, PME, ETI et grandes entreprises listées dans l’annuaire. Les entreprises non inscrites ne sont pas comptées.',
-    en: 'Startups and small, mid-size and large companies listed in the directory. Unlisted companies are not counted.',
-  },
+  companies: territoryWords.companiesDefinition,
   jobs: {
     fr: (year: number, known: number, all: number) =>
-      `Somme des emplois salariés de ${year} renseignés dans l’annuaire : ${counted(known, 'fr', 'entreprise')} sur ${all}. Les autres ne sont pas comptées. L’effectif d’une entreprise peut comprendre ses sites hors du territoire.`,
+      `${territoryWords.jobsDefinition.fr} ${territoryWords.headcount.fr} Chiffres de ${year} ou d’avant, pour ${counted(known, 'fr', 'entreprise')} sur ${all}.`,
     en: (year: number, known: number, all: number) =>
-      `Total number of employees recorded in the directory for ${year}, covering ${known} of ${counted(all, 'en', 'company', 'companies')}. The other companies are not counted. A company’s headcount may include its sites outside the territory.`,
+      `${territoryWords.jobsDefinition.en} ${territoryWords.headcount.en} Figures from ${year} or earlier, covering ${known} of ${counted(all, 'en', 'company', 'companies')}.`,
   },
   wholeRegister: { fr: 'tout l’annuaire', en: 'the whole directory' },
   perimeter: { fr: 'Périmètre :', en: 'Scope:' },

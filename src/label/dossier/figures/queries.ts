@@ -14,17 +14,16 @@ import type { Said } from '#kit/base/i18n.ts';
 import { slugKey } from '#kit/base/slug-of.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { scopedPath } from '#kit/context/scope.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import { findScope } from '#people/public.ts';
 import {
-  type ActorFilters,
-  addressOf,
   countActors,
+  countedCompaniesPath,
   everyActor,
-  figureTotals,
   findTerritory,
-  latestTotal,
+  measureTerritory,
   type NamedTerritory,
-  totalledIndicators,
+  perimeterOf,
 } from '#register/public.ts';
 import { type Candidature, findAim } from '../../candidatures/queries.ts';
 import type { CallIndicator } from '../../model/call-content.rules.ts';
@@ -134,12 +133,10 @@ function offered({ indicator, figures }: IndicatorFigures): OfferedFigure[] {
 export type RegisterCount = {
   readonly value: number;
   readonly precision: 'exact' | 'more_than';
-  /** Empty: the whole register, for a candidature that names no territory by code. */
+  /** The candidature's places, or else the territory's perimeter. Empty without either. */
   readonly territories: readonly NamedTerritory[];
   /** The list of those who are counted. */
   readonly path: string;
-  /** Jobs counted under the territory's own indicator, apart from its headcounts. */
-  readonly isLocalJobs?: boolean;
 } & (
   | { readonly counted: 'actors' }
   | { readonly counted: 'companies' }
@@ -162,13 +159,9 @@ export function countOf(indicator: CallIndicator | undefined): RegisterCount['co
   return (isCounted(evidence) && countedAs[evidence]) || null;
 }
 
-/** A territory may count salaried jobs apart from headcounts; they then come first. */
-const jobsCode = 'emplois-salaries';
-const companies = ['startup', 'sme', 'large_company'] as const;
-
 /** The count, or null: the register counts nothing of the kind, or nobody is listed there. No zero stands for what is not known. */
 export async function registerCount(
-  reader: Pick<Ctx, 'db'>,
+  reader: Pick<Ctx, 'db' | 'now'>,
   candidatureId: string,
   evidence: string,
 ): Promise<RegisterCount | null> {
@@ -196,41 +189,19 @@ export async function registerCount(
     .where('candidature_id', '=', candidatureId)
     .orderBy('code')
     .execute();
-  const { total: all } = await countActors(ctx, { ...everyActor, kind: companies });
-  const unplaced = await countActors(ctx, { ...everyActor, kind: companies, commune: ['unknown'] });
-  // Where most companies have no commune, a count by communes would mislead: the whole register is counted, and says so.
-  const isPlaced = unplaced.ignored.length > 0 || unplaced.total * 2 <= all;
-  const territories = isPlaced ? rows.flatMap((row) => findTerritory(row.code) ?? []) : [];
-  const filters = await listedThere(ctx, territories);
-  if (filters === null) return null;
-  const { total } = await countActors(ctx, filters);
-  if (total === 0) return null;
+  const codes = rows.flatMap((row) => findTerritory(row.code)?.code ?? []);
+  const options = codes.length > 0 ? { perimeter: perimeterOf(codes) } : {};
+  const { companies, jobs, perimeter } = await measureTerritory(ctx, civilDay(ctx.now()), options);
+  const all = companies.length;
+  if (all === 0) return null;
+  const query = codes.length > 0 ? `?lieux=${codes.join(',')}` : '';
   const shared = {
-    territories,
-    path: scopedPath('territory', territory, addressOf('/acteurs', { filters })),
+    territories: perimeter.codes.flatMap((code) => findTerritory(code) ?? []),
+    path: scopedPath('territory', territory, countedCompaniesPath + query),
   };
-  if (counted === 'companies') return { ...shared, counted, value: total, precision: 'exact' };
-  const totals = await figureTotals(ctx, filters);
-  const headcount = (await totalledIndicators(ctx)).find((one) => one.type === 'headcount');
-  const known = latestTotal(totals, jobsCode) ?? latestTotal(totals, headcount?.code ?? '');
-  if (!known) return null;
-  return {
-    ...{ ...shared, counted, value: Number(known.sum), year: known.year, known: known.known, all: total },
-    isLocalJobs: known.code !== headcount?.code,
-    precision: known.known < total || known.inBrackets ? 'more_than' : 'exact',
-  };
-}
-
-/** Companies of these territories. A commune where nobody is listed filters nothing: it is left out, and null says that none is left. */
-async function listedThere(
-  ctx: Pick<Ctx, 'db' | 'territory'>,
-  territories: readonly NamedTerritory[],
-): Promise<ActorFilters | null> {
-  const filters: ActorFilters = { ...everyActor, kind: companies };
-  if (territories.length === 0) return filters;
-  const asked = [...new Set(territories.flatMap((one) => one.communes))];
-  const { ignored } = await countActors(ctx, { ...filters, commune: asked });
-  const empty = new Set(ignored.filter((one) => one.facet === 'commune').map((one) => one.value));
-  const commune = asked.filter((code) => !empty.has(code));
-  return commune.length === 0 ? null : { ...filters, commune };
+  if (counted === 'companies') return { ...shared, counted, value: all, precision: 'exact' };
+  const { minimum, years, known, inBrackets } = jobs;
+  if (minimum === null || years === null) return null;
+  const precision = known < all || inBrackets > 0 ? 'more_than' : 'exact';
+  return { ...shared, counted, value: minimum, year: years.last, known, all, precision };
 }

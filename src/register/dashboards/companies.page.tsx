@@ -1,0 +1,76 @@
+import { inLang } from '#kit/base/i18n.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { found } from '#kit/http/stop.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { page } from '#kit/ui/page.tsx';
+import { lookingWords } from '../charts/messages.ts';
+import { directoryCrumbs } from '../core/crumbs.page.ts';
+import { measureTerritory } from '../figures/measure.queries.ts';
+import { measuredDay } from '../figures/measure.rules.ts';
+import { territoryWords } from '../figures/territory.messages.ts';
+import { jobsTotal, perimeterName } from '../figures/territory-totals.rules.ts';
+import { asMinimum, sumSaid } from '../figures/totals.rules.ts';
+import { withoutLocal } from '../model/local-filter.rules.ts';
+import { picturePaths } from '../model/pictures.rules.ts';
+import { perimeterOf } from '../places/in-perimeter.rules.ts';
+import { findTerritory } from '../places/territory-codes.rules.ts';
+import { coverageSaid } from './cards.component.tsx';
+import { CountedApart, LinesTable } from './counted.component.tsx';
+import { countedWords } from './counted.messages.ts';
+import { companyLines } from './counted-lines.rules.ts';
+import type { Board } from './dashboard.queries.ts';
+import { behindWords } from './messages.ts';
+import { namedLines } from './numbers.queries.ts';
+
+/** The companies that count in the territory, or in the places that `lieux` names, and those counted apart. */
+export async function showCompanies(visit: Visit, board: Board): Promise<Response> {
+  const { ctx, lang, url } = visit;
+  const w = inLang({ ...territoryWords, ...countedWords }, lang);
+  const today = civilDay(ctx.now());
+  const day = board.isYearAsked ? measuredDay(board.year, today) : today;
+  const typed = new Set(url.searchParams.get('lieux')?.split(','));
+  const codes = [...typed].map((code) => found(findTerritory(code)).code);
+  const measured = await measureTerritory(ctx, day, {
+    filters: withoutLocal(board.filters),
+    ...(codes.length > 0 && { perimeter: perimeterOf(codes) }),
+  });
+  const { companies, withoutTown, perimeter } = measured;
+  const indicator = found(board.indicators.find((one) => one.type === 'headcount'));
+  const jobs = jobsTotal(measured, indicator, Number(day.slice(0, 4)));
+  const lines = await namedLines(ctx, companyLines(measured));
+  const count = [w.companyCount(companies.length), withoutTown > 0 && w.withoutTown(withoutTown)];
+  return page(visit, {
+    title: w.companiesOn(formatPartialDate(day, lang)),
+    crumbs: [...directoryCrumbs(lang), { path: picturePaths.dashboard, label: lookingWords.dashboard[lang] }],
+    heading: {
+      kicker: behindWords.kicker[lang],
+      lead: `${count.filter(Boolean).join(', ')}.`,
+      details: (
+        <p>
+          {w.companiesDefinition} {w.perimeter(perimeterName(perimeter)[lang])}
+        </p>
+      ),
+    },
+    body: (
+      <>
+        {companies.length > 0 && (
+          <LinesTable
+            {...{ visit, indicator }}
+            id="behind"
+            caption={w.included}
+            valueHead={w.jobs}
+            lines={lines.filter((one) => one.reason === null)}
+          />
+        )}
+        {jobs.sum !== null && (
+          <p>
+            {w.jobsTotal(asMinimum(sumSaid(jobs.sum, indicator, lang), jobs, lang))},{' '}
+            {coverageSaid(jobs, board, visit)}. {w.headcount}
+          </p>
+        )}
+        <CountedApart {...{ visit, indicator, lines }} />
+      </>
+    ),
+  });
+}
