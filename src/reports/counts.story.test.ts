@@ -74,26 +74,23 @@ onPeople('the report counts startups as the directory does, and a cohort in one 
   assert.throws(() => reportCard(again, 'Champions'));
 });
 
-onPeople(
-  'the directory gives this year’s count of the report, and a report states the rest',
-  async (world) => {
-    const lead = await world.enter('mandate/territory-lead');
-    const rows = [
-      'Alpha;Start-up;2010;',
-      'Beta;Start-up;2010;2024',
-      'Gamma;Start-up;2026;',
-      'Delta;Start-up;2010;2026',
-    ];
-    const list = `Nom;Type;Date de création;Date de fermeture\n${rows.join('\n')}\nKappa;PME;2010;2020\n`;
-    await confirmImport(lead, await judgeList(lead, list));
-    const visitor = world.visitor();
-    (await visitor.get('/acteurs?kind=startup')).shows('Beta', filled(listWords.inYear, '3', 2026));
-    (await visitor.get('/acteurs?q=alpha')).lacks(filled(listWords.inYear, '1', 2026));
-    const kinds = measureNames.kinds.fr[0];
-    assert.match(reportCard(await draftReport(lead, 2026), kinds), /Start-up 3 .*Start-up \(1\)/);
-    assert.match(reportCard(await draftReport(lead, 2025), kinds), /Start-up 2 .*Start-up \(2\)/);
-  },
-);
+onPeople('a report counts the companies that are active at its date, and states the rest', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  const rows = [
+    'Alpha;Start-up;2010;',
+    'Beta;Start-up;2010;2024',
+    'Gamma;Start-up;2026;',
+    'Delta;Start-up;2010;2026',
+  ];
+  const list = `Nom;Type;Date de création;Date de fermeture\n${rows.join('\n')}\nKappa;PME;2010;2020\n`;
+  await confirmImport(lead, await judgeList(lead, list));
+  const visitor = world.visitor();
+  (await visitor.get('/acteurs?kind=startup')).shows('Beta', filled(listWords.inYear, '3', 2026));
+  (await visitor.get('/acteurs?q=alpha')).lacks(filled(listWords.inYear, '1', 2026));
+  const kinds = measureNames.kinds.fr[0];
+  assert.match(reportCard(await draftReport(lead, 2026), kinds), /Start-up 2 .*Start-up \(2\)/);
+  assert.match(reportCard(await draftReport(lead, 2025), kinds), /Start-up 2 .*Start-up \(2\)/);
+});
 
 onPeople('a bracket meets a threshold, and a year with few answers is not a fall', async (world) => {
   const lead = await world.enter('mandate/territory-lead');
@@ -119,7 +116,7 @@ onPeople('a bracket meets a threshold, and a year with few answers is not a fall
     chart?.getAttribute('aria-label') ?? '',
     new RegExp(`2025, 1\\s000\\. 2026, ${headlineWords.incomplete.fr}$`),
   );
-  assert.match((await visitor.get('/acteurs/tableau')).body, /≥206/);
+  assert.match((await visitor.get('/acteurs/tableau?perimetre=annuaire')).body, /≥206/);
 });
 
 async function jsonAt(visitor: Visitor, path: string): Promise<unknown> {
@@ -152,6 +149,8 @@ onPeople('brackets count at their lower end everywhere, until an exact number is
     totals: [{ measure: 'jobs', year: 2025, value: 23, known: 1 }],
     jobsAtLeast: [{ year: 2025, value: 1524, known: 3 }],
   });
+  assert.deepEqual(await homeFigures(visitor), ['3', '23'], 'large employers wait for the team');
+  await saveForm(lead, '/territoire/decompte/selection/choix?selection=tout', { counting: 'whole' });
   assert.deepEqual(await homeFigures(visitor), ['3', '1524']);
   const report = await draftReport(lead, 2026);
   for (const page of [

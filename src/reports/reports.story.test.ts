@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { sql } from 'kysely';
 import { sha256 } from '#kit/base/ids.ts';
-import { domains } from '#register/public.ts';
+import { domains, territoryWords } from '#register/public.ts';
 import { taxonomyWords } from '#register/settings/taxonomy.messages.ts';
 import { settingsWords } from '#site/settings/messages.ts';
 import { saveForm } from '../../test/harness/actor-steps.ts';
@@ -53,7 +53,7 @@ onPeople('a report is published, frozen, compared with, corrected and withdrawn'
   const hasLink = async () => (await reader.get('/acteurs')).body.includes('href="/rapports-annuels"');
   const stale = await draftReport(lead, 2025, { introductionFr: 'Une **bonne** année <b>' });
   assert.match(stale.body, /<strong>bonne<\/strong> année &lt;b/);
-  assert.match(reportCard(stale, 'Emplois'), /30 pour 2 organisations, chiffres de 2025 .*2 sur 6/);
+  assert.match(reportCard(stale, 'Emplois'), /30 pour 2 entreprises, chiffres de 2025 .*2 sur 6/);
   stale.lacks(filled(readingWords.computed, 2024));
   stale.lacks(readingWords.unknown, '%)');
   assert.doesNotMatch(reportCard(stale, 'Emplois'), /2024 : /);
@@ -79,7 +79,7 @@ onPeople('a report is published, frozen, compared with, corrected and withdrawn'
   const next = await draftReport(lead, 2026, { 'show-companies': '' });
   assert.match(
     reportCard(next, 'Emplois'),
-    /147 pour 4 organisations, chiffres de 2025 à 2026 2025 : 35 \(pour 3 .*2 en 2026, 2 en 2025.*rapport 2025/,
+    /147 pour 4 entreprises, chiffres de 2025 à 2026 2025 : 35 \(pour 3 .*2 en 2026, 2 en 2025.*rapport 2025/,
   );
   assert.match(
     reportCard(next, 'Emplois'),
@@ -142,7 +142,7 @@ onPeople('confidential facts are added from three companies on, and with one sum
   const later = await draftReport(lead, 2026);
   assert.ok(!later.text.includes(inAll), 'confidential values are not carried into the next year');
   await publishReport(lead, later);
-  assert.match(reportCard(await lead.get(`${team}/2025`), inAll), /216 701 pour 5 organisations/);
+  assert.match(reportCard(await lead.get(`${team}/2025`), inAll), /216 701 pour 5 entreprises/);
   await publishReport(lead, await lead.get(`${team}/2025`));
   const { rows } = await sql`select content from reports.edition`.execute(world.ctx.db);
   assert.doesNotMatch(JSON.stringify(rows), /\b(71.?113|72.?227|73.?331)\b|zqsecret/);
@@ -280,7 +280,7 @@ onPeople('a report has the territory’s own sectors, kinds and colour, and noth
     charts.notes.map((one) => one.number),
     [3, 4],
   );
-  assert.ok(charts.shared.includes(measureWords.companyKinds.fr), 'a shared perimeter is printed once');
+  assert.ok(charts.shared.includes(territoryWords.noPerimeter.fr), 'a shared perimeter is printed once');
   assert.match(charts.notes[1].text, /3 sur 4/);
   assert.match(jobs.shared, /Périmètre.*Source.*Couverture/);
   const reader = world.visitor();

@@ -248,7 +248,7 @@ onEmpty(
     await erwan.submit('Enregistrer', { '310 emplois': true });
     const { id } = present(await findCandidature(world.ctx, slug), slug);
     const unplaced = await registerCount(world.ctx, id, 'entreprises');
-    assert.deepEqual([unplaced?.value, unplaced?.territories], [1, []]);
+    assert.deepEqual([unplaced?.value, unplaced?.territories.map((one) => one.code)], [1, ['35']]);
     const clerk = await own.viewer('Fanny', 'council_secretariat');
     assert.deepEqual(await agendaCandidatures(world.ctx, clerk), []);
     await anna.follow('Proposer la candidature');

@@ -19,7 +19,7 @@ async function rows(world: World, path: string): Promise<Record<string, string>[
 story(
   'the dashboard counts what the files hold, tells coverage, and what is not known is no zero',
   async (world) => {
-    const page = await world.visitor().get('/acteurs/tableau?annee=2013');
+    const page = await world.visitor().get('/acteurs/tableau?annee=2013&perimetre=annuaire');
     const said = page.root.querySelector(cards)?.structuredText.replace(/[\s\u00a0\u202f]+/g, ' ') ?? '';
     const figures = (await rows(world, '/acteurs/chiffres.csv')).filter(
       (one) => one['indicator'] === 'etudiants' && one['period'] === '2013' && one['shown'] === 'true',
@@ -98,7 +98,7 @@ story('every number leads to a list of as many', async (world) => {
 });
 
 story('published rivals of the territory stand beside the totals, never in them', async (world) => {
-  const { text } = await world.visitor().get('/acteurs/tableau?annee=2013');
+  const { text } = await world.visitor().get('/acteurs/tableau?annee=2013&perimetre=annuaire');
   assert.match(text, /Emplois du numérique : 7 valeurs/);
   assert.match(text, /jamais additionnés, ni entre eux ni avec ceux de l’annuaire/);
   assert.match(

@@ -4,8 +4,8 @@ import { counted } from '#kit/base/grammar.ts';
 export const territoryWords = {
   territory: { fr: 'Le territoire', en: 'The territory' },
   noPerimeter: {
-    fr: 'Tout l’annuaire : le territoire n’a pas défini son périmètre',
-    en: 'The whole directory: the territory has not defined its area',
+    fr: 'Tout l’annuaire, sans limite géographique',
+    en: 'The whole directory, wherever located',
   },
   inTerritory: { fr: 'dans le territoire', en: 'in the territory' },
   inDirectory: { fr: 'dans l’annuaire', en: 'in the directory' },

@@ -29,8 +29,10 @@ import { actorLinks } from '../links/links.queries.ts';
 import { namedActors } from '../logos/batch.queries.ts';
 import { matchQueue, matchTotals } from '../matching/queue.queries.ts';
 import { everyActor } from '../model/filters.rules.ts';
+import { localActors } from '../model/local-filter.rules.ts';
 import { actorBatches, chooseActors } from '../open-data/batches.queries.ts';
 import { actorsAbroad } from '../places/abroad.queries.ts';
+import { localRows } from '../places/local-rows.queries.ts';
 import { knownActors } from '../reconciliation/queries.ts';
 import { sortableFigures } from '../search/figure-filters.queries.ts';
 import { countActors } from '../search/filters.queries.ts';
@@ -68,6 +70,8 @@ const reads: Record<string, (ctx: Reader) => Promise<unknown>> = {
   valueRows: (ctx) => valueRows({ ...ctx, now }),
   publicFields: async (ctx) => (await publicFields(ctx)).map(({ key, choices }) => [key, choices]),
   latest: (ctx) => latestTotals(ctx, everyActor, 2026),
+  localRows,
+  local: (ctx) => latestTotals(ctx, localActors, 2026),
   year: (ctx) => registerYear(ctx, 2024),
   actorIndex: async (ctx) => {
     const [index, known] = [await actorIndex(ctx), await everyKnownActor(ctx)];

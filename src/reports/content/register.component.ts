@@ -132,7 +132,7 @@ function totalNote(
   return {
     definition: sentences((lang) => [
       indicator.definition[lang],
-      type !== 'round' && latestWords.rule[lang](data.year),
+      type === 'turnover' && latestWords.rule[lang](data.year),
       inBrackets > 0 && lowerBoundWords.rule[lang],
     ]),
     perimeter: sentences((lang) => [

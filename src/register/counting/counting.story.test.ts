@@ -1,0 +1,113 @@
+import assert from 'node:assert/strict';
+import { saveForm } from '../../../test/harness/actor-steps.ts';
+import { addFact } from '../../../test/harness/fact-steps.ts';
+import { draftReport, publishReport, reportCard } from '../../../test/harness/report-steps.ts';
+import { save } from '../../../test/harness/table-steps.ts';
+import { onPeople } from '../../../test/harness/world.ts';
+import { countingFormPath, doubtsPath } from './list.page.tsx';
+import { countingRefusals, countingWords } from './messages.ts';
+import { countDoubts } from './queries.ts';
+
+const members = [
+  ['Arvelune', 'sme', 'Grenoble', '20'],
+  ['Belcadre', 'startup', '', '12'],
+  ['Dorsavel', 'sme', 'Lyon', '200'],
+  ['Hexomond', 'large_company', 'Grenoble', '10001+'],
+  ['Trois Cimes', 'academic', 'Grenoble', '600'],
+];
+
+async function leadOfGrenoble(world) {
+  const lead = await world.enter('mandate/territory-lead');
+  await saveForm(lead, '/territoire/perimetre/modifier', { perimeter: '200040715' });
+  await save(
+    lead,
+    ...members.map(([name, kind, commune, staff]) => [null, { name, kind, commune, headcount_2025: staff }]),
+  );
+  return lead;
+}
+
+async function totals(world) {
+  const { jobs, territory } = JSON.parse(
+    (await world.visitor().get('/acteurs/chiffres.json?faits=oui')).body,
+  ).totals;
+  assert.equal(jobs.atLeast, 10_833, 'the released total is still the whole directory’s');
+  return [territory.companies, territory.jobs.minimum, await countDoubts(world.ctx, '2026-11-23')];
+}
+
+async function change(lead, name, { jobs, ...answers }) {
+  const form = (await lead.get(`${countingFormPath}?q=${name}&selection=tout`)).form(countingWords.save);
+  const box = Object.keys(form.fields).find((one) => one.startsWith('jobs-'));
+  return lead.send(form, { ...answers, ...(jobs !== undefined && { [box]: jobs }) });
+}
+
+onPeople('the team settles a large employer and an unknown town, and corrects itself', async (world) => {
+  const lead = await leadOfGrenoble(world);
+  assert.deepEqual(await totals(world), [3, 32, 2]);
+  assert.ok((await lead.get('/mon-espace')).root.querySelector('main a[href*="/decompte?"]'));
+  const task = await lead.get(doubtsPath);
+  task.shows('Hexomond', 'Belcadre');
+  task.lacks('Arvelune', 'Trois Cimes');
+  await change(lead, 'Hexomond', {});
+  assert.deepEqual(await totals(world), [3, 32, 2], 'the form sent as proposed changes nothing');
+
+  const refusals = async (name, answers) =>
+    Object.values((await change(lead, name, answers)).refusals(countingRefusals));
+  assert.deepEqual(await refusals('Hexomond', { jobs: 'beaucoup' }), ['JOBS_INVALID']);
+  assert.deepEqual(await refusals('Hexomond', { jobs: '30', year: '2031' }), ['YEAR_INVALID']);
+  assert.deepEqual(await refusals('Dorsavel', { jobs: '30' }), ['JOBS_NOT_COUNTED']);
+
+  await change(lead, 'Hexomond', { jobs: '3 000' });
+  await change(lead, 'Hexomond', { jobs: '300' });
+  await change(lead, 'Belcadre', { commune: 'Lille' });
+  await change(lead, 'Dorsavel', { counting: 'local_site', jobs: '7' });
+  assert.deepEqual(await totals(world), [3, 327, 0]);
+  await change(lead, 'Hexomond', { jobs: '' });
+  assert.deepEqual(await totals(world), [3, 27, 1]);
+});
+
+onPeople('members elsewhere stay listed, and are neither counted nor featured', async (world) => {
+  const lead = await leadOfGrenoble(world);
+  await addFact(lead, 'dorsavel', 'round', { date: '2026', value: '300 M€' });
+  await addFact(lead, 'arvelune', 'round', { date: '2026', value: '2 M€' });
+  const visitor = world.visitor();
+  (await visitor.get('/acteurs')).shows('Dorsavel');
+  for (const path of ['/', '/acteurs?local=yes', '/acteurs/tableau']) {
+    const page = await visitor.get(path);
+    page.shows('Arvelune');
+    page.lacks('Dorsavel');
+  }
+  const jobs = await visitor.get('/acteurs/tableau/effectif?perimetre=territoire');
+  assert.deepEqual(
+    jobs.root
+      .querySelectorAll('[data-reason]')
+      .map((one) => [one.getAttribute('data-reason'), one.querySelector('a').text]),
+    [
+      ['outside', 'Dorsavel'],
+      ['large', 'Hexomond'],
+      ['not_company', 'Trois Cimes'],
+    ],
+  );
+  assert.match((await visitor.get('/acteurs/tableau.csv')).body, /,10833,/);
+});
+
+onPeople('a report is not compared with one that counted another perimeter', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  const rows = [
+    ['Arvelune', 'Grenoble', 20],
+    ['Belcadre', 'Meylan', 12],
+    ['Dorsavel', 'Lyon', 200],
+  ];
+  await save(
+    lead,
+    ...rows.map(([name, commune, staff]) => [
+      null,
+      { name, kind: 'sme', commune, headcount_2025: String(staff), headcount_2026: String(staff + 1) },
+    ]),
+  );
+  await publishReport(lead, await draftReport(lead, 2025));
+  await saveForm(lead, '/territoire/perimetre/modifier', { perimeter: '200040715' });
+  const card = reportCard(await draftReport(lead, 2026), 'Emplois');
+  assert.match(card, /\b34\b.*\b32\b/);
+  assert.doesNotMatch(card, /232/);
+  assert.match(reportCard(await lead.get('/rapports-annuels/2025'), 'Emplois'), /232/);
+});
