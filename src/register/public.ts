@@ -181,7 +181,7 @@ export {
   type Standing,
   standingOf,
 } from './figures/measure.rules.ts';
-export { territoryWords } from './figures/territory.messages.ts';
+export { territoryWords } from './figures/territory-definitions.rules.ts';
 export { perimeterName } from './figures/territory-totals.rules.ts';
 export { asMinimum, latestTotal, sumSaid, sumShort, sumText } from './figures/totals.rules.ts';
 export { introductionYear, missionIntroductions } from './introductions/funnel.queries.ts';

@@ -88,9 +88,9 @@ onPeople('a report is published, frozen, compared with, corrected and withdrawn'
   assert.ok(!next.text.includes(w.whyLeftOut.fr.companies));
   const home = async () =>
     (await reader.get('/')).root.querySelector('.territory-figures a[href*=annee]')?.text;
-  assert.match((await home()) ?? '', /^147 Effectif chiffres de 2025 à 2026, 4 entreprises/);
+  assert.match((await home()) ?? '', /^147 Emplois chiffres de 2025 à 2026, 4 entreprises/);
   await importFacts(lead, 'Nom;Effectif 2026\nDelta;90\n');
-  assert.match((await home()) ?? '', /^137 Effectif chiffres de 2025 à 2026, 4 entreprises/);
+  assert.match((await home()) ?? '', /^137 Emplois chiffres de 2025 à 2026, 4 entreprises/);
   assert.match(reportCard(await lead.get(`${team}/2026`), 'Emplois'), /^Emplois 137 /);
   assert.match(reportCard(await reader.get('/rapports-annuels/2025'), 'Emplois'), /^Emplois 35 /);
   assert.equal(next.root.querySelector('#companies'), null);

@@ -77,7 +77,7 @@ async function checkYear({ lead, visitor }, organisations, year) {
   const printed = [/^Entreprises?$/, /^Emplois$/, /^Fonds levés$/].map((label) => {
     const items = report.root.querySelectorAll('.report-figures > li');
     const item = items.find((one) => label.test(one.querySelector('.report-label').text));
-    return numberIn(item?.querySelector('.report-value').text);
+    return numberIn(item?.querySelector('.report-number').text);
   });
   assert.deepEqual(printed, expected, `report, ${year}`);
 }

@@ -1,27 +1,23 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
-import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { ok, refuse } from '#kit/base/result.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import type { ActScreens, Sent } from '#kit/forms/act-screens.tsx';
-import type { FormRefusal } from '#kit/forms/faults.ts';
-import type { FieldRefusal } from '#kit/forms/form-reader.ts';
-import type { Question } from '#kit/forms/questions.tsx';
-import type { Visit } from '#kit/http/visit.ts';
-import { queryParameters, readQuery, withParameters } from '#kit/lists/query.ts';
+import { ask } from '#kit/fields/ask.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
+import type { ActScreens } from '#kit/forms/act-screens.tsx';
+import { bulkFieldForm } from '#kit/lists/bulk-form.tsx';
 import { selectedRows } from '#kit/lists/rows.ts';
-import { countingChoices, countingKey, countingLabel, countingPath } from '../core/counting.rules.ts';
+import { type Counting, countingChoices, countingKey, countingLabel } from '../core/counting.rules.ts';
 import { isAbroad } from '../core/country.rules.ts';
 import { codesOf } from '../core/vocabulary.rules.ts';
 import { townField } from '../fields/describe.rules.ts';
 import { communeContent } from '../fields/parse.rules.ts';
 import type { FieldEdit } from '../fields/queries.ts';
 import { headcountText } from '../figure-data/headcount-choice.rules.ts';
-import { territoryWords } from '../figures/territory.messages.ts';
+import { territoryWords } from '../figures/territory-definitions.rules.ts';
 import { absenceOf, type CountedPerimeter } from '../places/in-perimeter.rules.ts';
 import { countedPerimeter } from '../places/local-rows.queries.ts';
-import { bulkForm } from '../table/bulk.page.tsx';
-import { headcountField, isExact } from '../table/headcount.rules.ts';
 import { type CountingChanges, saveCounting } from './actions.ts';
-import { countingList, jobsSaved } from './list.page.tsx';
+import { countingList } from './list.page.tsx';
 import type { LocalJobsChange } from './local-jobs.actions.ts';
 import { choiceHints, countingRefusals, countingWords } from './messages.ts';
 import type { CountingRow } from './queries.ts';
@@ -29,143 +25,149 @@ import type { CountingRow } from './queries.ts';
 /** A larger selection has no box for each company's local jobs. */
 const boxesMax = 50;
 
-interface Selection {
-  readonly rows: readonly { readonly id: string; readonly name: string; readonly seen: string }[];
-  readonly back: string;
-  readonly companies: readonly CountingRow[];
-  readonly perimeter: CountedPerimeter;
-  readonly thisYear: number;
-}
-
-async function load(visit: Visit): Promise<Selection> {
-  const list = await countingList(visit);
-  const companies = await selectedRows(visit, list);
-  return {
-    rows: companies.map(({ actor: { id, name, counting, communeCode }, localJobs }) => ({
-      id,
-      name,
-      seen: [counting, communeCode, localJobs?.value, localJobs?.year].join(),
-    })),
-    back: withParameters(countingPath, queryParameters(readQuery(list, visit.url.searchParams))),
-    companies,
-    perimeter: await countedPerimeter(visit.ctx),
-    thisYear: Number(civilDay(visit.ctx.now()).slice(0, 4)),
-  };
+interface Answers {
+  readonly counting: Counting | 'keep';
+  /** As a cell's value. */
+  readonly commune: string | null;
+  /** By `boxName`. Null for an empty box, undefined for one that was not sent. */
+  readonly jobs: Readonly<Record<string, number | null | undefined>>;
+  readonly year: number;
 }
 
 function boxName({ actor }: CountingRow): string {
   return `jobs-${actor.rank}`;
 }
 
+function shownJobs({ localJobs }: CountingRow): number | null {
+  return localJobs && Math.round(localJobs.value);
+}
+
 function lacksTown({ actor }: CountingRow): boolean {
   return actor.communeCode === null && !(actor.country && isAbroad(actor.country));
 }
 
-function questions(lang: Lang, { companies }: Selection): Question[] {
+function jobsBox(
+  { actor, localJobs, headcount }: CountingRow,
+  lang: Lang,
+): FormField<number | null | undefined> {
+  const label = localJobs ? `${actor.name} (${localJobs.year})` : actor.name;
+  const hint = headcount ? countingWords.totalStaff[lang](headcountText(headcount, lang)) : undefined;
+  return ask.integer(label, { hint, max: 1_000_000 }).optional().ifAbsent(undefined);
+}
+
+function townQuestion({ codes }: CountedPerimeter): FormField<string | null> {
+  return ask
+    .text(countingWords.town, { hint: countingWords.townHint })
+    .resolve<string | null>((text, { lang }) => {
+      const town = townField(codes).parse(text);
+      if (town.ok) return ok(town.value === null ? null : String(town.value));
+      return refuse(...town.refusals.map(({ code, message }) => ({ code, sentence: message[lang] })));
+    })
+    .optional();
+}
+
+/** Local jobs would change no total for a company that, after these answers, is not in the territory. */
+function wouldBeIgnored(row: CountingRow, answers: Answers, perimeter: CountedPerimeter): boolean {
+  const { actor } = row;
+  const typed = answers.jobs[boxName(row)];
+  if (typeof typed !== 'number' || typed === shownJobs(row)) return false;
+  const counting = answers.counting === 'keep' ? actor.counting : answers.counting;
+  const communeCode =
+    answers.commune && lacksTown(row) ? communeContent(answers.commune).code : actor.communeCode;
+  return absenceOf({ ...actor, counting, communeCode }, perimeter) !== null;
+}
+
+function fieldsFor(
+  rows: readonly CountingRow[],
+  perimeter: CountedPerimeter,
+  thisYear: number,
+  lang: Lang,
+): FormField<Answers> {
   const w = inLang(countingWords, lang);
-  const choices = codesOf(countingChoices).map((value) => ({
-    value,
-    label: countingChoices[value][lang],
-    hint: choiceHints[value][lang],
-  }));
-  const asked: Question[] = [
-    {
-      kind: 'radio',
-      name: countingKey,
-      label: countingLabel[lang],
-      choices: [{ value: 'keep', label: w.keep }, ...choices],
-    },
-  ];
-  if (companies.some(lacksTown))
-    asked.push({ kind: 'text', name: 'commune', label: w.town, hint: w.townHint, optional: true });
-  if (companies.length > boxesMax) return asked;
-  const boxes = companies.map(
-    (one): Question => ({
-      kind: 'number',
-      name: boxName(one),
-      label: one.localJobs ? `${one.actor.name} (${one.localJobs.year})` : one.actor.name,
-      ...(one.headcount && { hint: w.totalStaff(headcountText(one.headcount, lang)) }),
-      optional: true,
-    }),
+  const boxed = rows.length > boxesMax ? [] : rows;
+  const jobs = {
+    jobs: ask.group<Answers['jobs']>(
+      Object.fromEntries(boxed.map((row) => [boxName(row), jobsBox(row, lang)])),
+    ),
+    year: ask
+      .year(w.year, { max: thisYear })
+      .ifAbsent(thisYear)
+      .askedIf(boxed.length > 0),
+  };
+  const counting = ask.one<Answers['counting']>(
+    countingLabel,
+    ['keep', ...codesOf(countingChoices)],
+    (value) =>
+      value === 'keep'
+        ? { value, label: w.keep }
+        : { value, label: countingChoices[value][lang], hint: choiceHints[value][lang] },
+    { kind: 'radio' },
   );
-  const year: Question = { kind: 'number', name: 'year', label: w.year };
-  const label = territoryWords.localJobs[lang];
-  return [...asked, { kind: 'group', name: 'jobs', label, hint: w.jobsHint, questions: [...boxes, year] }];
-}
-
-type Fault = FormRefusal<FieldRefusal>;
-
-function fault(field: string | null, code: keyof typeof countingRefusals, lang: Lang): Fault {
-  return { field, code, sentence: countingRefusals[code][lang] };
-}
-
-function readChanges(selection: Selection, { form }: Sent, lang: Lang): Result<CountingChanges, Fault> {
-  const { companies, perimeter, thisYear } = selection;
-  const faults: Fault[] = [];
-  const choice = codesOf(countingChoices).find((one) => one === form.text(countingKey));
-  if (!choice && !['', 'keep'].includes(form.text(countingKey)))
-    faults.push(fault(countingKey, 'CHOICE_UNKNOWN', lang));
-  const town = townField(perimeter.codes).parse(form.text('commune'));
-  if (!town.ok)
-    faults.push(
-      ...town.refusals.map((one) => ({ field: 'commune', code: one.code, sentence: one.message[lang] })),
+  return ask
+    .group<Answers>({
+      counting,
+      commune: townQuestion(perimeter).askedIf(rows.some(lacksTown)),
+      ...(boxed.length > 0 ? ask.section(territoryWords.localJobs, jobs, { hint: w.jobsHint }) : jobs),
+    })
+    .check((answers) =>
+      boxed
+        .filter((row) => wouldBeIgnored(row, answers, perimeter))
+        .map((row) => ({ field: boxName(row), code: 'JOBS_NOT_COUNTED' })),
     );
-  const year = Number(form.text('year') || thisYear);
-  if (!Number.isInteger(year) || year < 1900 || year > thisYear)
-    faults.push(fault('year', 'YEAR_INVALID', lang));
+}
+
+function changesOf(rows: readonly CountingRow[], answers: Answers): CountingChanges {
+  const { counting, commune, year } = answers;
   const edits: FieldEdit[] = [];
   const jobs: LocalJobsChange[] = [];
-  for (const company of companies) {
-    const { actor, localJobs } = company;
-    const newTown = town.ok && lacksTown(company) ? town.value : null;
-    if (newTown) edits.push({ actorId: actor.id, key: 'commune', value: newTown });
-    if (choice && choice !== actor.counting)
-      edits.push({ actorId: actor.id, key: countingKey, value: choice });
-    const name = boxName(company);
-    if (!Object.hasOwn(form.values, name) || form.text(name) === String(localJobs?.value ?? '')) continue;
-    const typed = headcountField(thisYear).parse(form.text(name), { lang });
-    const after = {
-      ...actor,
-      counting: choice ?? actor.counting,
-      communeCode: newTown ? communeContent(String(newTown)).code : actor.communeCode,
-    };
-    if (typed.ok && typed.value === null) {
-      if (localJobs) jobs.push({ actor, year: localJobs.year, number: null });
-    } else if (!typed.ok || !isExact(typed.value)) faults.push(fault(name, 'JOBS_INVALID', lang));
-    else if (absenceOf(after, perimeter) !== null) faults.push(fault(name, 'JOBS_NOT_COUNTED', lang));
-    else jobs.push({ actor, year, number: String(typed.value) });
+  for (const row of rows) {
+    const { actor, localJobs } = row;
+    if (commune && lacksTown(row)) edits.push({ actorId: actor.id, key: 'commune', value: commune });
+    if (counting !== 'keep' && counting !== actor.counting)
+      edits.push({ actorId: actor.id, key: countingKey, value: counting });
+    const typed = answers.jobs[boxName(row)];
+    if (typed === null && localJobs) jobs.push({ actor, year: localJobs.year, number: null });
+    if (typeof typed === 'number' && typed !== shownJobs(row))
+      jobs.push({ actor, year, number: String(typed) });
   }
-  return faults.length > 0 ? refuse(...faults) : ok({ edits, jobs });
+  return { edits, jobs };
 }
 
-export const countingForm: ActScreens = bulkForm<Selection>({
-  listTitle: countingWords.title,
-  load,
-  page: (lang, selection) => {
+export const countingForm: ActScreens = bulkFieldForm<CountingRow, Answers>({
+  load: async (visit) => {
+    const { ctx, lang } = visit;
     const w = inLang(countingWords, lang);
-    const { companies, thisYear } = selection;
-    const held = companies.flatMap((one) =>
-      one.localJobs ? [[boxName(one), String(one.localJobs.value)]] : [],
-    );
+    const list = await countingList(visit);
+    const selected = await selectedRows(visit, list);
+    const year = Number(civilDay(ctx.now()).slice(0, 4));
+    const jobs = Object.fromEntries(selected.slice(0, boxesMax).map((row) => [boxName(row), shownJobs(row)]));
     return {
-      title: w.editTitle,
-      ...(companies.length > boxesMax && { lead: w.tooMany(boxesMax) }),
-      questions: questions(lang, selection),
-      values: { [countingKey]: 'keep', year: String(thisYear), ...Object.fromEntries(held) },
-      button: w.save,
+      list,
+      applies: () => true,
+      versionOf: (row) => [row.actor.counting, row.actor.communeCode, shownJobs(row)].join(),
+      fields: fieldsFor(selected, await countedPerimeter(ctx), year, lang),
+      page: {
+        title: w.editTitle,
+        ...(selected.length > boxesMax && { lead: w.tooMany(boxesMax) }),
+        values: { counting: 'keep', year, jobs },
+        button: w.save,
+      },
+      act: async (request, rows, { values, key }) => {
+        const changes = changesOf(rows, values);
+        const changed = new Set([
+          ...changes.edits.map((one) => one.actorId),
+          ...changes.jobs.map((one) => one.actor.id),
+        ]);
+        if (changed.size === 0) return ok({ name: 'modification', value: 'aucune' });
+        const done = await saveCounting(request, changes, key);
+        if (!done.ok) return done;
+        const { changeId } = done.value;
+        // The table's history does not undo local jobs: they are corrected on this form.
+        return ok(
+          changeId && changes.jobs.length === 0 ? { name: 'modification', value: changeId } : changed.size,
+        );
+      },
     };
   },
-  act: async (visit, selection, sent) => {
-    const changes = readChanges(selection, sent, visit.lang);
-    if (!changes.ok) return changes;
-    const { edits, jobs } = changes.value;
-    if (edits.length + jobs.length === 0) return ok({ changeId: null });
-    const done = await saveCounting(visit, changes.value, sent.once);
-    if (done.ok) return jobs.length > 0 ? ok({ changeId: jobsSaved }) : done;
-    return refuse(
-      ...done.refusals.map(({ field, code }) =>
-        code === 'INDICATOR_UNUSABLE' ? fault(null, code, visit.lang) : { field, code },
-      ),
-    );
-  },
+  refusals: countingRefusals,
 });

@@ -5,14 +5,13 @@ import type { Visit } from '#kit/http/visit.ts';
 import type { DataColumn, List } from '#kit/lists/list.ts';
 import { listView } from '#kit/lists/list-view.tsx';
 import { stateChoices } from '#kit/lists/states.ts';
-import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { countingPath } from '../core/counting.rules.ts';
 import { placeText } from '../core/country.rules.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { countedWords } from '../dashboards/counted.messages.ts';
 import { headcountText } from '../figure-data/headcount-choice.rules.ts';
-import { territoryWords } from '../figures/territory.messages.ts';
+import { territoryWords } from '../figures/territory-definitions.rules.ts';
 import { countedPerimeter } from '../places/local-rows.queries.ts';
 import { actingOf } from '../table/change.actions.ts';
 import { changeNotice } from '../table/history.page.tsx';
@@ -22,9 +21,6 @@ import { type CountingRow, countDoubts, countingRows } from './queries.ts';
 
 export const countingFormPath = `${countingPath}/selection/choix`;
 export const doubtsPath = `${countingPath}?verifier=size&verifier=town`;
-
-/** In place of a change's id, when local jobs were saved too: the table's history does not undo those. */
-export const jobsSaved = 'emplois';
 
 function jobsColumn(
   id: string,
@@ -109,11 +105,7 @@ export async function showCounting(visit: Visit): Promise<Response> {
     heading: { lead: isAllChecked ? w.allChecked : w.lead },
     body: (
       <>
-        {url.searchParams.get('modification') === jobsSaved ? (
-          <Notice kind="success" role="status" text={w.saved} />
-        ) : (
-          await changeNotice(visit)
-        )}
+        {await changeNotice(visit)}
         {(await countedPerimeter(ctx)).codes.length === 0 && (
           <p>
             {w.noPerimeter}{' '}

@@ -45,7 +45,6 @@ export const countingWords = {
   },
   year: { fr: 'Année des emplois saisis', en: 'Year of the jobs entered' },
   save: { fr: 'Enregistrer', en: 'Save' },
-  saved: { fr: 'Les chiffres du territoire sont à jour.', en: 'The territory’s figures are up to date.' },
   allChecked: { fr: 'Il ne reste rien à vérifier.', en: 'Nothing is left to check.' },
 } as const;
 
@@ -66,19 +65,10 @@ export const choiceHints = {
 } as const;
 
 export const countingRefusals = {
-  JOBS_INVALID: {
-    fr: 'Saisissez un nombre de personnes, par exemple 250.',
-    en: 'Enter a number of people, such as 250.',
-  },
   JOBS_NOT_COUNTED: {
     fr: 'Cette entreprise ne compte pas dans le territoire. Choisissez « Site local seulement » pour compter ses emplois locaux.',
     en: 'This company does not count in the territory. Choose “Local site only” to count its local jobs.',
   },
-  YEAR_INVALID: {
-    fr: 'Saisissez l’année en cours ou une année passée, en quatre chiffres.',
-    en: 'Enter the current year or an earlier one, with four digits.',
-  },
-  CHOICE_UNKNOWN: { fr: 'Choisissez une des réponses proposées.', en: 'Choose one of the answers offered.' },
   INDICATOR_UNUSABLE: {
     fr: 'Les emplois locaux ne peuvent pas être enregistrés : l’indicateur « Emplois salariés » ou « Effectif » a été retiré, ou ne compte pas des personnes.',
     en: 'Local jobs cannot be saved: the indicator “Emplois salariés” or “Effectif” was withdrawn, or does not count people.',

@@ -9,7 +9,7 @@ import { activeIn, createdIn, isCountUnknown } from '../actors/active-years.rule
 import type { TypedIndicator } from '../figures/built-in.rules.ts';
 import { ageText, carriesOver, latestWords } from '../figures/latest.rules.ts';
 import { lowerBoundWords } from '../figures/lower-bounds.rules.ts';
-import { territoryWords } from '../figures/territory.messages.ts';
+import { territoryWords } from '../figures/territory-definitions.rules.ts';
 import { perimeterName } from '../figures/territory-totals.rules.ts';
 import { asMinimum, type FigureTotal, sumSaid, sumShort } from '../figures/totals.rules.ts';
 import { unitAfter } from '../model/figure.rules.ts';

@@ -8,7 +8,7 @@ import { lookingWords } from '../charts/messages.ts';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { measureTerritory } from '../figures/measure.queries.ts';
 import { measuredDay } from '../figures/measure.rules.ts';
-import { territoryWords } from '../figures/territory.messages.ts';
+import { territoryWords } from '../figures/territory-definitions.rules.ts';
 import { jobsTotal, perimeterName } from '../figures/territory-totals.rules.ts';
 import { asMinimum, sumSaid } from '../figures/totals.rules.ts';
 import { withoutLocal } from '../model/local-filter.rules.ts';

@@ -4,7 +4,7 @@ import type { TypedIndicator } from '../figures/built-in.rules.ts';
 import { latestKnown } from '../figures/latest.rules.ts';
 import { countsAsCompany, type MeasuredLine, type TerritoryMeasure } from '../figures/measure.rules.ts';
 import type { MeasuredActor } from '../figures/measured-figures.rules.ts';
-import type { apartReasons } from '../figures/territory.messages.ts';
+import type { apartReasons } from '../figures/territory-definitions.rules.ts';
 import { amountCounts } from '../figures/territory-totals.rules.ts';
 import { yearsOf } from '../figures/totals.rules.ts';
 

@@ -11,7 +11,7 @@ import { codesOf } from '../core/vocabulary.rules.ts';
 import type { TypedIndicator } from '../figures/built-in.rules.ts';
 import { atLowerBound } from '../figures/lower-bounds.rules.ts';
 import { largeEmployerFrom } from '../figures/measure.rules.ts';
-import { apartReasons } from '../figures/territory.messages.ts';
+import { apartReasons } from '../figures/territory-definitions.rules.ts';
 import { asMinimum, sumSaid, totalOfYear } from '../figures/totals.rules.ts';
 import { countedWords } from './counted.messages.ts';
 import { behindWords } from './messages.ts';

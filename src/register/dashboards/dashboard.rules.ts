@@ -3,7 +3,7 @@ import { activeIn, createdIn } from '../actors/active-years.rules.ts';
 import { smeOrUnknownLabel, unknownSizeKind } from '../actors/unknown-size.rules.ts';
 import { unknownValue } from '../core/vocabulary.rules.ts';
 import { lowerBoundWords } from '../figures/lower-bounds.rules.ts';
-import { territoryWords } from '../figures/territory.messages.ts';
+import { territoryWords } from '../figures/territory-definitions.rules.ts';
 import { type FigureTotal, sumRaw } from '../figures/totals.rules.ts';
 import { facetLabel, inReadingOrder } from '../model/facet-label.rules.ts';
 import { type ActorFilters, everyActor, type Facet } from '../model/filters.rules.ts';

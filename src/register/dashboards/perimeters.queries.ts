@@ -3,7 +3,7 @@ import { findSavedView, listSavedViews } from '../charts/saved-views.queries.ts'
 import { keptByArguments } from '../core/last-change.queries.ts';
 import { communeCounts, listedRows } from '../core/listed.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
-import { territoryWords } from '../figures/territory.messages.ts';
+import { territoryWords } from '../figures/territory-definitions.rules.ts';
 import { everyActor } from '../model/filters.rules.ts';
 import { localActors } from '../model/local-filter.rules.ts';
 import { epciOf } from '../places/epci.rules.ts';

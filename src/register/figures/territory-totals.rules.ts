@@ -9,7 +9,7 @@ import { type LatestTotal, totalWithAges } from './latest.rules.ts';
 import { atLowerBound } from './lower-bounds.rules.ts';
 import { isBasedHere, jobsIn, type Standing, standingOf, type TerritoryMeasure } from './measure.rules.ts';
 import type { MeasuredActor } from './measured-figures.rules.ts';
-import { territoryWords as w } from './territory.messages.ts';
+import { territoryWords as w } from './territory-definitions.rules.ts';
 
 /** A turnover is the whole company's, so it counts only where the whole headcount would. */
 export function amountCounts(type: 'round' | 'turnover', standing: Standing): boolean {

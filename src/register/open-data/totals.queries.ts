@@ -4,7 +4,7 @@ import { type KeyTotal, keyTotals } from '../dashboards/key-totals.queries.ts';
 import { figureTotals, latestTotals, measureYear } from '../dashboards/totals.queries.ts';
 import { latestWords } from '../figures/latest.rules.ts';
 import { lowerBoundWords } from '../figures/lower-bounds.rules.ts';
-import { territoryWords } from '../figures/territory.messages.ts';
+import { territoryWords } from '../figures/territory-definitions.rules.ts';
 import type { FigureTotal } from '../figures/totals.rules.ts';
 import type { ActorFilters } from '../model/filters.rules.ts';
 import { passingRows } from '../search/passing-rows.queries.ts';

@@ -1,7 +1,7 @@
 // The forms of the bulk actions. Each carries the list's query, and finds the selection again when it is sent.
 
 import { counted } from '#kit/base/grammar.ts';
-import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { type Result, refuse } from '#kit/base/result.ts';
 import { type ActPage, type ActScreens, actScreens, type Sent } from '#kit/forms/act-screens.tsx';
@@ -36,17 +36,11 @@ interface Selection {
   readonly back: string;
 }
 
-type Outcome = Promise<
-  Result<Pick<Saved<unknown>, 'changeId'>, FormRefusal<FieldRefusal | 'SELECTION_CHANGED'>>
->;
-
 interface BulkForm<Thing extends Selection> {
-  /** Of the list that the selection comes from; the table's by default. */
-  readonly listTitle?: Said;
   readonly mails?: Mails<[Visit, Thing]>;
   load(visit: Visit): Promise<Thing>;
   page(lang: Lang, thing: Thing): Omit<ActPage, 'crumbs'>;
-  act(visit: Visit, thing: Thing, sent: Sent): Outcome;
+  act(visit: Visit, thing: Thing, sent: Sent): Promise<Result<Saved<unknown>, FormRefusal<FieldRefusal>>>;
 }
 
 const namesShown = 12;
@@ -56,7 +50,7 @@ function namesText(names: readonly string[], lang: Lang): string {
   return names.slice(0, namesShown).join(', ') + more;
 }
 
-export function bulkForm<Thing extends Selection>(bulk: BulkForm<Thing>): ActScreens {
+function bulkForm<Thing extends Selection>(bulk: BulkForm<Thing>): ActScreens {
   return actScreens({
     load: async (request: Visit) => {
       const visit = await withSelection(request);
@@ -68,7 +62,7 @@ export function bulkForm<Thing extends Selection>(bulk: BulkForm<Thing>): ActScr
       const names = rows.map((row) => row.name);
       return {
         ...bulk.page(lang, thing),
-        crumbs: [{ path: back, label: (bulk.listTitle ?? tableWords.title)[lang] }],
+        crumbs: [{ path: back, label: tableWords.title[lang] }],
         before: rows.length > 0 && (
           <Notice
             kind="info"
@@ -81,7 +75,11 @@ export function bulkForm<Thing extends Selection>(bulk: BulkForm<Thing>): ActScr
       };
     },
     mails: bulk.mails,
-    act: (visit, thing, sent): Outcome =>
+    act: (
+      visit,
+      thing,
+      sent,
+    ): Promise<Result<Saved<unknown>, FormRefusal<FieldRefusal | 'SELECTION_CHANGED'>>> =>
       sent.form.text('seen') === thing.seen
         ? bulk.act(visit, thing, sent)
         : refuseStaleSelection(visit, sent.once),
