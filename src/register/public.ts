@@ -31,7 +31,6 @@ export {
   isExact,
   type Level,
   type Measured,
-  progressTowards,
   type Split,
   splitOf,
   type Tally,
@@ -44,7 +43,9 @@ export {
   newlyListedText,
   percentDone,
   signedText,
+  verdictText,
 } from './change/text.rules.ts';
+export { type Verdict, verdictOn } from './change/verdict.rules.ts';
 export { franceLayout } from './charts/france.rules.ts';
 export {
   applicantsOf,

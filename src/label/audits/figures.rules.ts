@@ -2,7 +2,7 @@
 import type { Said } from '#kit/base/i18n.ts';
 import { plainWords } from '#kit/base/text.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
-import { progressTowards } from '#register/public.ts';
+import { type Verdict, verdictOn } from '#register/public.ts';
 import type { AuditCopy, AuditFigure, AuditMeasure } from '../model/audit-copy.rules.ts';
 import {
   type Count,
@@ -27,12 +27,9 @@ export interface AuditIndicator {
   readonly count: Count | null;
 }
 
-interface ComparedTarget {
+interface ComparedTarget extends Verdict {
   readonly value: number;
   readonly due: PartialDate | null;
-  /** Null where the figures do not say. */
-  readonly isReached: boolean | null;
-  readonly progress: number | null;
 }
 
 export interface ComparedFigure {
@@ -81,22 +78,15 @@ export function changeOf(
   return { kind: 'changed', by: Number((after.value - before.value).toFixed(6)) };
 }
 
-function verdictOn(
+function auditVerdict(
   target: number,
   { before, after, change }: Pick<ComparedFigure, 'before' | 'after' | 'change'>,
-): Pick<ComparedTarget, 'isReached' | 'progress'> {
-  const [first, last] = [before?.value ?? null, after?.value ?? null];
-  if (change.kind !== 'changed' || first === null || last === null)
-    return { isReached: null, progress: null };
-  const isFloor = (one: AuditFigure | null): boolean => one?.hasBrackets ?? one?.precision === 'more_than';
-  // Jobs and companies are promised as a minimum, even one that the baseline had already passed.
-  const isMinimum = target >= first || after?.hasBrackets !== undefined;
-  const isReached = isMinimum ? last >= target : last <= target;
-  const hasRate = !isFloor(before) && !isFloor(after) && isMinimum === target >= first;
-  return {
-    isReached: isFloor(after) && isReached !== isMinimum ? null : isReached,
-    progress: hasRate ? progressTowards(first, last, target) : null,
-  };
+): Verdict {
+  const [first, last] = [before, change.kind === 'changed' ? after : null].map(
+    (one) => one && { value: one.value, isFloor: one.hasBrackets ?? one.precision === 'more_than' },
+  );
+  // Only a figure that the directory counted says whether it has brackets.
+  return verdictOn(target, first, last, { mayBeMaximum: after?.hasBrackets === undefined });
 }
 
 const directoryNames = new Map(
@@ -125,7 +115,7 @@ export function compareFigures(
       filed: filed?.value === before?.value ? null : filed,
       reason,
       targets: copy.commitments.flatMap(({ target, due }) =>
-        target?.indicator === key ? { value: target.value, due, ...verdictOn(target.value, sides) } : [],
+        target?.indicator === key ? { value: target.value, due, ...auditVerdict(target.value, sides) } : [],
       ),
     };
   });

@@ -2,7 +2,7 @@
 import type { Said } from '#kit/base/i18n.ts';
 import { lastDay } from '#kit/dates/calendar.ts';
 import { directoryIndicators, type LabelStart, type LabelTarget } from '#label/public.ts';
-import { type Level, progressTowards, type Split, splitOf, tallyOf } from '#register/public.ts';
+import { type Level, type Split, splitOf, tallyOf, type Verdict, verdictOn } from '#register/public.ts';
 import type { Archived } from '../model/details.rules.ts';
 import { yearOf } from '../model/member.rules.ts';
 import type { Total } from '../model/summary.rules.ts';
@@ -51,13 +51,11 @@ export interface Measurement {
   readonly split: Split | null;
 }
 
-export interface IndicatorProgress extends Measurement {
+export interface IndicatorProgress extends Measurement, Verdict {
   readonly code: string;
   readonly name: Said;
   readonly target: Pick<LabelTarget, 'value' | 'due' | 'commitmentId'> | null;
   readonly change: number | null;
-  /** The share of the way from the baseline to the target. Brackets give none. */
-  readonly progress: number | null;
 }
 
 export interface TerritoryProgress {
@@ -186,17 +184,16 @@ function indicatorOf(
 ): IndicatorProgress {
   const { baseline, present, state } = measured;
   const isMeasured = baseline !== null && present !== null && state === 'measured';
-  const isExact = isMeasured && baseline.inBrackets + present.inBrackets === 0;
+  const [first, last] = [baseline, isMeasured ? present : null].map(
+    (one) => one && { value: one.value, isFloor: one.inBrackets > 0 },
+  );
   return {
     ...measured,
     code,
     name,
     target: target ? { value: target.value, due: target.due, commitmentId: target.commitmentId } : null,
     change: isMeasured ? sumOf([present.value, -baseline.value]) : null,
-    progress:
-      isExact && target && target.value > baseline.value
-        ? progressTowards(baseline.value, present.value, target.value)
-        : null,
+    ...verdictOn(target?.value, first, last),
   };
 }
 

@@ -12,6 +12,7 @@ import {
   newlyListedText,
   percentDone,
   signedText,
+  verdictText,
 } from '#register/public.ts';
 import { siteLink } from '../model/member.rules.ts';
 import { progressWords } from './messages.ts';
@@ -43,10 +44,11 @@ function changeCell({ change, baseline, present, split }: IndicatorProgress, lan
   ]);
 }
 
-function targetCell({ target, progress }: IndicatorProgress, lang: Lang): VNode | string {
+function targetCell({ target, progress, isReached }: IndicatorProgress, lang: Lang): VNode | string {
   const w = inLang(progressWords, lang);
   if (target === null) return '–';
   return withDetails(formatNumber(target.value, lang), [
+    verdictText({ isReached, progress }, lang),
     target.due && w.due(formatPartialDate(target.due, lang)),
     progress !== null && w.progress(percentDone(progress)),
   ]);

@@ -202,8 +202,3 @@ export function countedOnce(first: ComparedCompany, second: ComparedCompany): Co
     isCorrected: Boolean(first.isCorrected || second.isCorrected),
   };
 }
-
-/** (present − baseline) ÷ (target − baseline). Null when the target is the baseline. */
-export function progressTowards(baseline: number, present: number, target: number): number | null {
-  return target === baseline ? null : (present - baseline) / (target - baseline) || 0;
-}

@@ -3,6 +3,7 @@ import type { Lang, Said } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { lowerBoundWords } from '../figures/lower-bounds.rules.ts';
 import { type ChangePart, changeParts, type Level, type Split } from './split.rules.ts';
+import type { Verdict } from './verdict.rules.ts';
 
 export const changePartNames: Readonly<Record<ChangePart, Said>> = {
   same: { fr: 'Mêmes entreprises', en: 'Same companies' },
@@ -71,4 +72,10 @@ export function newlyListedText(change: number | undefined, lang: Lang): string 
     fr: `dont ${text} par recensement ou nouvelle mesure`,
     en: `of which ${text} newly listed or measured`,
   }[lang];
+}
+
+/** Follows a target. Empty where the figures do not say. */
+export function verdictText({ isReached }: Verdict, lang: Lang): string {
+  if (isReached === null) return '';
+  return (isReached ? { fr: 'atteinte', en: 'reached' } : { fr: 'non atteinte', en: 'not reached' })[lang];
 }

@@ -1,5 +1,6 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { untranslated } from '#kit/base/i18n.ts';
+import { formatNumber } from '#kit/base/numbers.ts';
 import { isOffered } from '#kit/context/areas.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import {
@@ -9,6 +10,7 @@ import {
   isChange,
   knownFigure,
   lacksSpending,
+  paidShare,
   shownFigures,
 } from './figure.rules.ts';
 import { resultWords as w } from './messages.ts';
@@ -54,19 +56,23 @@ function NamedFigure({ visit, figure }: { readonly visit: Visit; readonly figure
 /** What was paid beside what was committed, then one line for each other figure. */
 function FigureList({ visit, figures }: Props): VNode {
   const [committed, paid, recovered] = amountKeys.map((key) => knownFigure(figures, key));
-  const hasBar = committed && paid;
-  const lines = figures.filter((one) => !hasBar || !amountKeys.some((key) => key === one.key));
+  const hasMoney = committed && paid;
+  const lines = figures.filter((one) => !hasMoney || !amountKeys.some((key) => key === one.key));
   return (
     <>
-      {hasBar && (
+      {hasMoney && (
         <div class="result-money">
-          <NamedFigure visit={visit} figure={paid} /> <NamedFigure visit={visit} figure={committed} />
-          <ShareBar share={(paid.value ?? 0) / (committed.value || 1)} />{' '}
-          {recovered && (
-            <RecordLink visit={visit} href={recovered.href}>
-              <small>{w.including[visit.lang](figureText(recovered, visit.lang))}</small>
-            </RecordLink>
-          )}
+          <div>
+            <NamedFigure visit={visit} figure={paid} />{' '}
+            {recovered && (
+              <div>
+                <RecordLink visit={visit} href={recovered.href}>
+                  <small>{w.including[visit.lang](figureText(recovered, visit.lang))}</small>
+                </RecordLink>
+              </div>
+            )}
+          </div>{' '}
+          <NamedFigure visit={visit} figure={committed} />
         </div>
       )}
       {lines.length > 0 && (
@@ -79,6 +85,19 @@ function FigureList({ visit, figures }: Props): VNode {
         </ul>
       )}
     </>
+  );
+}
+
+function PaidShare({ visit: { lang }, card }: { readonly visit: Visit; readonly card: Card }): VNode | null {
+  const paid = paidShare(card);
+  if (!paid || card.figures[0]?.key !== paid.of) return null;
+  // Rounded down, so that it reads 100 only when all is paid.
+  const percent = Math.floor(Number((paid.share * 1000).toFixed(6))) / 10;
+  return (
+    <p>
+      <ShareBar share={paid.share} />
+      <small>{w[paid.of][lang](formatNumber(percent, lang))}</small>
+    </p>
   );
 }
 
@@ -100,6 +119,7 @@ function ResultCard({ visit, card }: { readonly visit: Visit; readonly card: Car
       </div>
       <div>
         {lacksSpending(card) && <p class="muted">{w.spendingUnknown[lang]}</p>}
+        <PaidShare visit={visit} card={card} />
         <FigureList visit={visit} figures={real} />
         {fictitious.length > 0 && (
           <div class="result-rehearsal">

@@ -1,6 +1,8 @@
 // The one description of a figure, from which the pages, the PDF, the CSV, the JSON and the annual report are drawn.
+
 import type { MeasureName } from '#funding/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
+import type { Verdict } from '#register/public.ts';
 
 export const amountKeys = ['committed', 'paid', 'recovered', 'net'] as const;
 export type AmountKey = (typeof amountKeys)[number];
@@ -48,6 +50,10 @@ export interface Figure {
   /** Where they are not the page's day, and the key's usual source. */
   readonly date?: string | null;
   readonly source?: Said;
+  /** Of the headcounts behind it: « 2027 », or « 2025 → 2027 » for a change. */
+  readonly years?: string;
+  /** For a target. */
+  readonly verdict?: Verdict;
 }
 
 /** An axis of the programme, or one subject of a territory's page. Its first figure leads. */
@@ -75,6 +81,14 @@ export function shownFigures(figures: readonly Figure[]): Figure[] {
   return figures.filter(
     ({ key, value }) => value !== null && key !== 'net' && (key !== 'recovered' || value !== 0),
   );
+}
+
+/** The share of a card's announced amount, or of its budget, that was really paid. */
+export function paidShare({ figures }: Card): { share: number; of: 'announced' | 'authorised' } | null {
+  const real = figures.filter((one) => !one.isFictitious);
+  const of = knownFigure(real, 'announced') ? 'announced' : 'authorised';
+  const [whole, paid] = [knownFigure(real, of), knownFigure(real, 'paid')];
+  return whole?.value && paid ? { share: (paid.value ?? 0) / whole.value, of } : null;
 }
 
 /** Money was announced, and nothing says how much of it was really paid. */

@@ -7,6 +7,15 @@ export const resultWords = {
   atLeast: { fr: 'au moins', en: 'at least' },
   outOf: { fr: 'sur', en: 'of' },
   including: { fr: (part: string) => `dont ${part}`, en: (part: string) => `of which ${part}` },
+  target: { fr: (value: string) => `cible ${value}`, en: (value: string) => `target ${value}` },
+  announced: {
+    fr: (percent: string) => `${percent}\u00a0% du montant annoncé versés`,
+    en: (percent: string) => `${percent}% of the announced amount paid`,
+  },
+  authorised: {
+    fr: (percent: string) => `${percent}\u00a0% du budget versés`,
+    en: (percent: string) => `${percent}% of the budget paid`,
+  },
   fictitious: { fr: 'fictif', en: 'fictitious' },
   rehearsal: { fr: 'Répétition : chiffres fictifs', en: 'Rehearsal: fictitious figures' },
   asOf: { fr: (day: string) => `Situation au ${day}`, en: (day: string) => `As of ${day}` },

@@ -2,7 +2,7 @@
 import type { PublicCommitment } from '#label/public.ts';
 import type { IndicatorProgress, Total } from '#network/public.ts';
 import type { ChangePart, Level, Split } from '#register/public.ts';
-import type { Figure, FigureKey } from './figure.rules.ts';
+import { type Figure, type FigureKey, knownFigure } from './figure.rules.ts';
 
 export function levelFigure(key: FigureKey, level: Level | null | undefined, href: string): Figure {
   if (!level) return { key, value: null, href };
@@ -15,6 +15,7 @@ export function levelFigure(key: FigureKey, level: Level | null | undefined, hre
     of,
     isFloor: inBrackets > 0,
     ...(year !== null && { date: String(year) }),
+    ...(year !== null && key.startsWith('jobs') && { years: String(year) }),
   };
 }
 
@@ -24,11 +25,30 @@ export function indicatorFigures(
   indicator: IndicatorProgress | undefined,
   href: string,
 ): Figure[] {
-  const { baseline, present, target, state } = indicator ?? {};
+  const { baseline, present, target, state, isReached = null, progress = null } = indicator ?? {};
   return [
     { ...levelFigure(`${name}Baseline`, baseline, href), date: baseline?.on ?? null },
     levelFigure(`${name}Present`, state === 'not_measured' ? null : present, href),
-    { key: `${name}Target`, value: target?.value ?? null, date: target?.due ?? null, href },
+    {
+      key: `${name}Target`,
+      value: target?.value ?? null,
+      date: target?.due ?? null,
+      href,
+      verdict: { isReached, progress },
+    },
+  ];
+}
+
+export function yearsBetween(...years: readonly (string | number | null | undefined)[]): string {
+  return [...new Set(years.filter(Boolean))].join(' → ');
+}
+
+/** The overall change leads. What a longer directory adds to it is said at once, so that it is not read as growth. */
+export function changeHeadlines(figures: readonly Figure[]): FigureKey[] {
+  return [
+    'jobsChange',
+    'jobsSame',
+    ...(knownFigure(figures, 'jobsListed')?.value ? (['jobsListed'] as const) : []),
   ];
 }
 
@@ -51,7 +71,8 @@ export function splitFigures(
     const covered = part === 'same' ? measured?.growth : own;
     return { key, value: isKnown ? own.change : null, known: covered?.companies ?? null, href: hrefOf(part) };
   });
-  return [{ key: 'jobsChange', value: measured?.change ?? null, href: hrefOf(null) }, ...parts];
+  const years = yearsBetween(measured?.before?.year, measured?.after?.year);
+  return [{ key: 'jobsChange', value: measured?.change ?? null, years, href: hrefOf(null) }, ...parts];
 }
 
 export function keptFigure(commitments: readonly Pick<PublicCommitment, 'standing'>[], href: string): Figure {

@@ -3,7 +3,7 @@ import { isSingular } from '#kit/base/grammar.ts';
 import type { Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { signedText, sumShort } from '#register/public.ts';
+import { signedText, sumShort, verdictText } from '#register/public.ts';
 import { type Figure, type FigureKey, isChange, isMoney, shownFigures } from './figure.rules.ts';
 import { figureWords } from './figures.messages.ts';
 import type { LabelStatus } from './label.rules.ts';
@@ -41,8 +41,15 @@ export function titleText(key: FigureKey, lang: Lang): string {
   return isMoney(key) ? `Euros ${many}` : many.charAt(0).toUpperCase() + many.slice(1);
 }
 
+/** Its years, its coverage, and whether a target is reached. */
+export function coverageText(figure: Figure, lang: Lang): string {
+  const { years, verdict } = figure;
+  const reached = verdict && verdictText(verdict, lang);
+  return [years, coveredText(figure, lang), reached && w.target[lang](reached)].filter(Boolean).join(', ');
+}
+
 /** « 12 entreprises sur 30 ». Blank when it covers all that it could. */
-export function coverageText({ key, known, of }: Figure, lang: Lang): string {
+function coveredText({ key, known, of }: Figure, lang: Lang): string {
   if (key === 'commitmentsKept') return of && of !== known ? w.withoutOutcome[lang](of - (known ?? 0)) : '';
   if (!known || known === of) return '';
   const isOfCompanies = isChange(key) || key === 'jobsBaseline' || key === 'jobsPresent';

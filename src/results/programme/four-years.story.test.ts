@@ -163,6 +163,11 @@ story('four years of results equal a separate calculation, at the time and after
   const pledge = (await visitor.follow(row, 'Armor Tech')).row(territoryWords.means, 'mission d’animation');
   pledge.shows('300 000 €', 'Constaté sur place.');
   page.lacks(resultWords.rehearsal);
+  const { axes } = await readJson<ProgrammeFile>(world, '/programme.json');
+  const { paid, announced } = valuesOf(axes[1]?.figures);
+  const bar = page.root.querySelector('[aria-labelledby="card-acceleration"] rect');
+  assert.equal(bar.getAttribute('width'), `${Math.round((100 * paid) / announced)}%`);
+  assert.equal(axes[0]?.figures[1]?.key, 'jobsChange');
   assert.match(
     (await visitor.get('/programme.csv')).body,
     /^2030,territory,armor,Armor Tech,net,[^,]+,2055000\.00,EUR,/m,

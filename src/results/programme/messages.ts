@@ -15,7 +15,7 @@ export const programmeWords = {
   kept: { fr: 'Engagements tenus', en: 'Commitments kept' },
   paid: { fr: 'Aides versées', en: 'Awards paid' },
   paidFictitious: { fr: 'Aides versées (fictives)', en: 'Awards paid (fictitious)' },
-  target: { fr: (value: string) => `cible ${value}`, en: (value: string) => `target ${value}` },
+
   newlyListed: {
     fr: (count: string) => `dont ${count} recensés ou mesurés depuis`,
     en: (count: string) => `of which ${count} newly listed or measured`,

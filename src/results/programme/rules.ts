@@ -1,4 +1,5 @@
 // The programme's results on one day. The page, the PDF, the CSV and the JSON all show this.
+
 import type { FactSheet } from '#funding/public.ts';
 import { hasEnded } from '#label/public.ts';
 import type { Network } from '#network/public.ts';
@@ -6,6 +7,7 @@ import { type AxesWording, type ProgrammeAxis, programmeAxes } from '#site/publi
 import type { Card, Figure, FigureKey } from '../core/figure.rules.ts';
 import { isInForce, labelStatus } from '../core/label.rules.ts';
 import { firstYearOf, inPeriod, type Period, programmePath } from '../core/period.rules.ts';
+import { changeHeadlines } from '../core/progress.rules.ts';
 import type { GovernanceStep } from './governance.rules.ts';
 import { axisMoney, ledgerFigures } from './money.rules.ts';
 import {
@@ -94,7 +96,12 @@ function axisFigures(axis: ProgrammeAxis, records: Records, total: readonly Figu
   const money = axisMoney(axis, ledger, sheet, period);
   if (axis === 'acceleration') return money;
   if (axis === 'attractiveness') return [...money, ...missionFigures(records)];
-  const keys: readonly FigureKey[] = ['jobsSame', 'jobsPresent', 'companiesPresent', 'commitmentsKept'];
+  const keys: readonly FigureKey[] = [
+    ...changeHeadlines(total),
+    'jobsPresent',
+    'companiesPresent',
+    'commitmentsKept',
+  ];
   const results = keys.flatMap((key) => total.filter((one) => one.key === key));
   return [...labelFigures(records).toSpliced(1, 0, ...results), ...networkFigures(records), ...money];
 }

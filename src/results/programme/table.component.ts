@@ -1,9 +1,11 @@
 // The cells of the table of territories, the same on the page and in the PDF.
+
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
-import { progressTowards } from '#register/public.ts';
+import { verdictText } from '#register/public.ts';
 import { type Figure, type FigureKey, knownFigure } from '../core/figure.rules.ts';
 import { resultWords } from '../core/messages.ts';
+import { yearsBetween } from '../core/progress.rules.ts';
 import { coverageText, nameText, valueText } from '../core/wording.component.ts';
 import { programmeWords } from './messages.ts';
 import type { ProgrammeResults } from './rules.ts';
@@ -50,19 +52,19 @@ function jobsCell(figures: readonly Figure[], lang: Lang): Cell | null {
   if (!first) return null;
   const levels = [baseline, present].flatMap((one) => (one ? valueText(one, lang) : []));
   const added = knownFigure(figures, 'jobsListed');
+  const verdict = target?.verdict && verdictText(target.verdict, lang);
   const notes = [
+    yearsBetween(baseline?.years, present?.years),
     added?.value && w.newlyListed(valueText(added, lang)),
-    target && w.target(valueText(target, lang)),
+    target && resultWords.target[lang]([valueText(target, lang), verdict].filter(Boolean).join(', ')),
     baseline && !present && resultWords.notMeasured[lang],
   ];
-  const isExact = baseline && present && target && !baseline.isFloor && !present.isFloor;
+
   return {
     text: levels.join(' → ') || resultWords.unknown[lang],
     href: first.href,
     note: notes.filter(Boolean).join(' · '),
-    share: isExact
-      ? progressTowards(Number(baseline.value), Number(present.value), Number(target.value))
-      : null,
+    share: target?.verdict?.progress ?? null,
   };
 }
 

@@ -1,4 +1,5 @@
 // A territory's cards and tables in words, for its page, its PDF and its annual report.
+
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
@@ -8,22 +9,24 @@ import type { PublicCommitment } from '#label/public.ts';
 import { type Level, levelText } from '#register/public.ts';
 import type { Card, Figure, FigureKey } from '../core/figure.rules.ts';
 import { resultWords } from '../core/messages.ts';
+import { changeHeadlines } from '../core/progress.rules.ts';
 import { territoryWords } from './messages.ts';
 import type { LabelResults } from './rules.ts';
 
 const cardFigures = [
-  ['jobs', ['jobsSame', 'jobsBaseline', 'jobsPresent', 'jobsTarget']],
+  ['jobs', ['jobsBaseline', 'jobsPresent', 'jobsTarget']],
   ['commitments', ['commitmentsKept', 'commitmentsPartly', 'commitmentsMissed']],
-  ['money', ['paid', 'committed', 'recovered', 'awards']],
+  ['money', ['paid', 'recovered', 'committed', 'awards']],
   ['companies', ['companiesPresent', 'companiesBaseline', 'companiesTarget', 'champions']],
 ] as const;
 
-/** A fictitious amount never leads a card. Without a change in the same companies, the present jobs do. */
+/** A fictitious amount never leads a card. Without a known change, the present jobs do. */
 export function cardsOf({ figures }: LabelResults): Card[] {
   const find = (key: FigureKey): Figure =>
     figures.find((one) => one.key === key) ?? { key, value: null, href: null };
-  return cardFigures.map(([key, keys]) => {
-    const [first, jobs] = [find(keys[0]), find('jobsPresent')];
+  return cardFigures.map(([key, own]) => {
+    const keys = key === 'jobs' ? [...changeHeadlines(figures), ...own] : own;
+    const [first, jobs] = [find(keys[0] ?? own[0]), find('jobsPresent')];
     const real = first.isFictitious ? { key: first.key, value: null, href: null } : first;
     const lead = key === 'jobs' && first.value === null && jobs.value !== null ? jobs : real;
     return {

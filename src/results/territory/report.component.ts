@@ -1,4 +1,5 @@
 // The results as a section of the territory's annual report, which stores them when it is published.
+
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
@@ -8,6 +9,7 @@ import { type FigureKey, knownFigure } from '../core/figure.rules.ts';
 import { figureWords } from '../core/figures.messages.ts';
 import { resultWords } from '../core/messages.ts';
 import { periodOf } from '../core/period.rules.ts';
+import { changeHeadlines } from '../core/progress.rules.ts';
 import { coverageText, figureText, splitRows, titleText, valueText } from '../core/wording.component.ts';
 import { indicatorTable, pledgeTable, type TextTable } from './content.component.ts';
 import { territoryWords as w } from './messages.ts';
@@ -76,8 +78,8 @@ export async function labelMeasures(
   if (!results?.label || results.label.state === 'ended') return [];
   const note = (key: FigureKey): Measure['note'] => noteOf(results, key, today);
   return [
-    ...(['jobsSame', 'commitmentsKept', 'paid', 'champions'] as const).flatMap((key) =>
-      figureMeasure(results, key, today),
+    ...([...changeHeadlines(results.figures), 'commitmentsKept', 'paid', 'champions'] as const).flatMap(
+      (key) => figureMeasure(results, key, today),
     ),
     ...tableMeasure('indicators', w.indicators, note('jobsPresent'), (lang) => indicatorTable(results, lang)),
     ...tableMeasure('split', resultWords.split, note('jobsChange'), (lang) => ({
