@@ -15,12 +15,12 @@ export { type SirenHolder, sharedSirenHolders } from './actors/shared-sirens.que
 export { unknownSizeKind } from './actors/unknown-size.rules.ts';
 export {
   comparedSince,
-  datedHeadcount,
   type Employer,
   type Headcount,
   headcountOn,
   type ListedEmployer,
 } from './change/headcounts.rules.ts';
+export type { PublishedHeadcount, PublishedJobs } from './change/published-jobs.rules.ts';
 export { formerlyListed, publicEmployers } from './change/queries.ts';
 export {
   type ChangeLine,

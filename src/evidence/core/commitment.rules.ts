@@ -48,6 +48,8 @@ export interface Target {
   readonly indicator: string;
   readonly name: Said;
   readonly value: number;
+  /** Where a directory measures it, only the territory's companies count. Earlier targets count the whole directory. */
+  readonly isLocal?: true | undefined;
 }
 
 /** A commitment as it was made, before any event. */

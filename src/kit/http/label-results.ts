@@ -29,7 +29,8 @@ export interface DirectoryFigures {
 export type CountInDirectory = (definition: string, places: readonly string[]) => DirectoryFigures;
 
 export interface LabelResults<Request> {
-  counter(request: Request, slug: string): Promise<CountInDirectory>;
+  /** With `organisationId`, it also counts for an applicant that has no label yet. */
+  counter(request: Request, slug: string, organisationId?: string): Promise<CountInDirectory>;
   /** The label's public indicators and the split of its jobs, or the split alone. */
   section(request: Request, slug: string, shown: 'all' | 'split'): Promise<VNode | null>;
   /** Reads the applicant's directory, and gives the write that freezes it with the decision. */

@@ -3,13 +3,10 @@ import type { Said } from '#kit/base/i18n.ts';
 import type { CountInDirectory, DirectoryFigure, DirectoryFigures } from '#kit/http/label-results.ts';
 import type { AuditCopy, AuditFigure } from '../model/audit-copy.rules.ts';
 import {
-  type Count,
-  countDefinitions,
-  countedPlaces,
-  definitionOf,
   directoryIndicators,
   directoryPrefix,
-  followedDefinitions,
+  type FollowedCount,
+  followedCount,
 } from '../model/definitions.rules.ts';
 import { type AuditIndicator, figureIn } from './figures.rules.ts';
 
@@ -32,14 +29,16 @@ function auditFigure(
 }
 
 /** Without a baseline of the directory's, the filed figure is the baseline. */
-function sidesOf(count: Count, filed: AuditFigure | null, countIn: CountInDirectory): Sides {
-  const isCounted = filed !== null && definitionOf(filed, count) === countDefinitions[count];
-  const places = isCounted ? countedPlaces(filed) : [];
-  const followed = countIn(followedDefinitions[count], places);
-  if (filed === null || (isCounted && followed.isFrozen && followed.baseline?.definition)) return followed;
+function sidesOf(
+  { code, places, filedAs }: FollowedCount,
+  filed: AuditFigure | null,
+  countIn: CountInDirectory,
+): Sides {
+  const followed = countIn(code, places);
+  if (filed === null || (filedAs && followed.isFrozen && followed.baseline?.definition)) return followed;
   return {
     baseline: null,
-    present: (isCounted ? countIn(countDefinitions[count], places) : followed).present,
+    present: (filedAs ? countIn(filedAs, places) : followed).present,
   };
 }
 
@@ -56,14 +55,15 @@ export function withDirectoryFigures(
     if (present) figures.set(indicator, { given: auditFigure(present, 'present', unit) });
     if (present && baseline) baselines.push({ indicator, figure: auditFigure(baseline, 'baseline', unit) });
   };
-  const shown = new Set<string>();
+  // The whole directory's companies are added only for a target.
+  const shown = new Set<string>(['company_jobs', 'companies']);
   for (const { key, unit, count } of indicators) {
     const [filed, given] = [figureIn(before, key), figureIn(after, key)];
     if (count === null || (given !== null && given.id !== filed?.id)) continue;
-    const sides = sidesOf(count, filed, countIn);
-    add(key, sides, unit);
-    if (filed === null || definitionOf(filed, count) === countDefinitions[count])
-      shown.add(followedDefinitions[count]);
+    const targets = after.commitments.flatMap(({ target }) => (target?.indicator === key ? target : []));
+    const followed = followedCount(count, filed, targets);
+    add(key, sidesOf(followed, filed, countIn), unit);
+    if (filed === null || followed.filedAs) shown.add(followed.code);
   }
   for (const code of Object.keys(directoryIndicators)) {
     const key = directoryPrefix + code;

@@ -14,14 +14,7 @@ import { civilDay } from '#kit/dates/instant.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import { countOf } from '../dossier/figures/queries.ts';
 import type { CallIndicator } from '../model/call-content.rules.ts';
-import {
-  countDefinitions,
-  countedPlaces,
-  definitionOf,
-  directoryPrefix,
-  followedDefinitions,
-  givenFigure,
-} from '../model/definitions.rules.ts';
+import { directoryPrefix, followedCount, givenFigure } from '../model/definitions.rules.ts';
 import type { DepositContent } from '../model/deposit-content.rules.ts';
 
 export interface LabelTarget {
@@ -54,14 +47,13 @@ interface Row extends Pick<LabelStart, 'slug' | 'organisationId'> {
   readonly declared: readonly string[];
 }
 
-function measureOf({ indicator: key }: Target, row: Row): Pick<LabelTarget, 'code' | 'places'> {
+function measureOf({ indicator: key, isLocal }: Target, row: Row): Pick<LabelTarget, 'code' | 'places'> {
   if (key.startsWith(directoryPrefix)) return { code: key.slice(directoryPrefix.length), places: [] };
   const count = countOf(row.indicators?.find((one) => one.key === key));
   const filed = givenFigure(row.filed?.find((one) => one.indicator === key)?.figure);
-  if (count && (!filed || row.declared.includes(key)))
-    return { code: followedDefinitions[count], places: [] };
-  if (count && filed && definitionOf(filed, count) === countDefinitions[count])
-    return { code: followedDefinitions[count], places: countedPlaces(filed) };
+  const followed = count && followedCount(count, filed, [{ isLocal }]);
+  if (followed && (!filed || followed.filedAs || row.declared.includes(key)))
+    return { code: followed.code, places: followed.places };
   return { code: `call:${key}`, places: [] };
 }
 

@@ -13,28 +13,39 @@ export function targetField(
   indicators: readonly CallIndicator[],
   saved?: Target,
 ): FormField<Target | null | undefined> {
+  const inDirectory = (code: keyof typeof directoryIndicators): Named => ({
+    indicator: directoryPrefix + code,
+    name: directoryIndicators[code],
+  });
   const offered: Named[] = [
-    ...indicators.map(({ key, name }) => ({ indicator: key, name })),
-    ...(['company_jobs', 'companies'] as const).map((code) => ({
-      indicator: directoryPrefix + code,
-      name: directoryIndicators[code],
-    })),
+    ...indicators.map(
+      ({ key, name }): Named => ({
+        indicator: key,
+        name,
+        ...((saved?.indicator !== key || saved.isLocal) && { isLocal: true }),
+      }),
+    ),
+    inDirectory('territory_jobs'),
+    inDirectory('territory_companies'),
   ];
   if (saved && !offered.some((one) => one.indicator === saved.indicator)) offered.push(saved);
-  const named = ask.one(
-    w.indicator,
-    offered,
-    ({ indicator, name }, lang) => {
-      const detail = indicator.startsWith(directoryPrefix)
-        ? w.inDirectory
-        : indicators.find((one) => one.key === indicator)?.unit;
-      return { value: indicator, label: detail?.[lang] ? `${name[lang]} (${detail[lang]})` : name[lang] };
-    },
-    { prompt: w.none },
-  );
+  // A program written for an earlier release still posts these.
+  const accepted = [inDirectory('company_jobs'), inDirectory('companies'), ...offered];
+  const among = (items: readonly Named[]): FormField<Named> =>
+    ask.one(
+      w.indicator,
+      items,
+      ({ indicator, name }, lang) => {
+        const detail = indicator.startsWith(directoryPrefix)
+          ? w.inDirectory
+          : indicators.find((one) => one.key === indicator)?.unit;
+        return { value: indicator, label: detail?.[lang] ? `${name[lang]} (${detail[lang]})` : name[lang] };
+      },
+      { prompt: w.none },
+    );
   return ask
     .group({
-      named: named.optional().named('target_indicator'),
+      named: among(accepted).askedAs(among(offered)).optional().named('target_indicator'),
       value: ask.number(w.value, { hint: w.valueHint, min: 0 }).optional().named('target_value'),
     })
     .resolve<Target | null>(

@@ -30,6 +30,7 @@ import { pledgesForm } from '../letters/pledge.page.ts';
 import { uncountedPledges } from '../letters/pledge.queries.ts';
 import type { SignedLetter } from '../letters/queries.ts';
 import { mayAddCommitment, mayAmendCommitment } from '../model/support-window.rules.ts';
+import { lowTargetWarnings } from './low-targets.component.tsx';
 
 /** The commitments of a candidature, each with what is unknown of it. `path`: where its team follows one; null elsewhere. */
 export function CommitmentList({
@@ -145,6 +146,7 @@ export async function showTeamCommitments(visit: Visit): Promise<Response> {
           <EmptyState title={w.none} text={w.noneHint} />
         ) : (
           <>
+            {await lowTargetWarnings(visit, candidature, commitments)}
             <CommitmentTotals visit={visit} commitments={commitments} />
             <CommitmentList visit={visit} commitments={commitments} path={path} mayCorrect={mayCorrect} />
             <MarksKey visit={visit} />

@@ -97,7 +97,14 @@ const commitment = z
     kind: z.enum(commitmentKinds),
     amountCents: cents,
     due: date,
-    target: z.object({ indicator: line(200), name: said, value: z.number().min(0) }).nullable(),
+    target: z
+      .object({
+        indicator: line(200),
+        name: said,
+        value: z.number().min(0),
+        isLocal: z.literal(true).optional(),
+      })
+      .nullable(),
   })
   .refine((one) => one.amountCents === null || one.kind === 'cash' || one.kind === 'in_kind');
 

@@ -1,11 +1,14 @@
 // The definition codes by which two figures are compared, whatever their wording.
+import type { Target } from '#evidence/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { DepositFigure, Filled } from './deposit-content.rules.ts';
 
 /** What a territory's directory measures, whatever its call asks. */
 export const directoryIndicators = {
-  company_jobs: { fr: 'Emplois des entreprises', en: 'Company jobs' },
-  companies: { fr: 'Entreprises en activité', en: 'Active companies' },
+  territory_jobs: { fr: 'Emplois du territoire', en: 'Jobs in the territory' },
+  territory_companies: { fr: 'Entreprises du territoire', en: 'Companies in the territory' },
+  company_jobs: { fr: 'Emplois des entreprises de l’annuaire', en: 'Jobs in the directory’s companies' },
+  companies: { fr: 'Entreprises en activité de l’annuaire', en: 'Active companies in the directory' },
   other_jobs: {
     fr: 'Emplois des laboratoires et autres organisations',
     en: 'Jobs in laboratories and other organisations',
@@ -15,20 +18,46 @@ export const directoryIndicators = {
 /** Before a directory's indicator, in a target or an audit. No key of a call has a colon. */
 export const directoryPrefix = 'directory:';
 
-/** The code of each count that a dossier can take from the directory. The last two include what has closed. */
+/** The code of each count that a dossier can take from the directory. The last includes what has closed. */
 export const countDefinitions = {
-  jobs: 'company_jobs',
-  companies: 'listed_companies',
+  jobs: 'territory_jobs',
+  companies: 'territory_companies',
   actors: 'listed',
 } as const;
 export type Count = keyof typeof countDefinitions;
 
-/** The code under which each is followed from a label's decision. */
-export const followedDefinitions = {
-  jobs: 'company_jobs',
-  companies: 'companies',
-  actors: 'organisations',
+/** Earlier releases counted the whole directory: the code in their dossiers, and the one followed from a label's decision. */
+const wholeDefinitions = {
+  jobs: { filed: 'company_jobs', followed: 'company_jobs' },
+  companies: { filed: 'listed_companies', followed: 'companies' },
+  actors: { filed: 'listed', followed: 'organisations' },
 } as const;
+
+export interface FollowedCount {
+  readonly code: string;
+  readonly places: string[];
+  /** The code of the filed figure, if Totem counted it. */
+  readonly filedAs: string | null;
+}
+
+/** A count is followed as the dossier made it. Without one, by the territory's rule, unless a target was set before that rule. */
+export function followedCount(
+  count: Count,
+  filed: DepositFigure | null,
+  targets: readonly Pick<Target, 'isLocal'>[],
+): FollowedCount {
+  const whole = wholeDefinitions[count];
+  const code = filed && definitionOf(filed, count);
+  const filedAs = code === whole.filed || code === countDefinitions[count] ? code : null;
+  const isWhole = filedAs
+    ? filedAs === whole.filed
+    : count === 'actors' || targets.some((one) => !one.isLocal);
+  return {
+    code: isWhole ? whole.followed : countDefinitions[count],
+    places: filed && filedAs ? countedPlaces(filed) : [],
+    filedAs,
+  };
+}
 
 export function givenFigure<Figure>(filled: Filled<Figure> | null | undefined): Figure | null {
   return filled && 'given' in filled ? filled.given : null;
@@ -46,10 +75,10 @@ export function definitionOf({ definition, id, source }: DepositFigure, count: C
   const [origin, measure = ''] = id.split('/');
   if (origin === 'network') return (source?.url && networkDefinitions.get(measure)) || null;
   const isCount = source && /, Compté dans /.test(source.name) && /\/acteurs(\?|$)/.test(source.url ?? '');
-  return count && isCount ? countDefinitions[count] : null;
+  return count && isCount ? wholeDefinitions[count].filed : null;
 }
 
 /** The codes of the places to which a count was limited. Its perimeter names each as « Sète (34301) ». */
-export function countedPlaces({ perimeter }: DepositFigure): string[] {
+function countedPlaces({ perimeter }: DepositFigure): string[] {
   return perimeter.fr.match(/(?<=\()\d[\dAB]{1,8}(?=\))/g) ?? [];
 }

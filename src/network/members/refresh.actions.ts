@@ -68,7 +68,7 @@ async function refreshOne(ctx: Ctx, reach: Reach, member: Member): Promise<Outco
   const at = ctx.now();
   const kind = member.kind === 'hosted' ? 'hosted' : 'instance';
   // An earlier release kept less of the same summary.
-  const version = member.content?.parts ? member.version : null;
+  const version = member.content?.parts && member.content.territoryTotals ? member.version : null;
   const reading =
     id === exampleTerritoryId
       ? await readExampleTerritory(ctx, member)

@@ -23,6 +23,7 @@ export async function changedMembers(ctx: Reader, since: bigint): Promise<string
 async function repeatedWhere({ db }: Reader, condition: RawBuilder<unknown>): Promise<ListingsBySiren> {
   const { rows } = await sql<{ siren: string; listings: Listing[] }>`
     select siren, jsonb_agg(jsonb_build_object('memberId', member_id, 'jobs', jobs, 'raised', raised, 'closedIn', closed_in,
+      'slug', slug, 'name', name, 'isCompany', is_company, 'siren', siren, 'commune', commune, 'details', details - 'facts',
       'jobBrackets', job_brackets, 'isChampion', champion is not null)) as listings
     from network.company
     where is_company and siren is not null and siren collate "C" = any(array(

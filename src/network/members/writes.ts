@@ -12,6 +12,7 @@ import {
   yearOf,
 } from '../model/member.rules.ts';
 import type { Directory } from '../model/summary.rules.ts';
+import { territoryTotalsOf } from '../model/territory-totals.rules.ts';
 import { jobsAtLeastOf, totalsOf } from '../model/totals.rules.ts';
 
 export const memberConstraints = {
@@ -90,6 +91,7 @@ export async function storeReading(tx: Tx, id: string, reading: StoredReading, a
     abroad: territory.abroad,
     totals: totalsOf(reading, yearOf(civilDay(at))),
     jobsAtLeast: jobsAtLeastOf(reading, yearOf(civilDay(at))),
+    territoryTotals: territoryTotalsOf(reading, reading.parts?.perimeter, civilDay(at)),
     withoutSiren: reading.entries.filter((one) => one.isCompany && one.siren === null).length,
     cohort: cohorts[0] ?? null,
     calls,

@@ -54,6 +54,8 @@ export interface Content {
   readonly totals: readonly Total[];
   /** Absent from a spreadsheet, and from a reading by an earlier release. */
   readonly jobsAtLeast?: readonly Total[];
+  /** What counts in the territory. Absent in the same cases. */
+  readonly territoryTotals?: readonly Total[];
   readonly withoutSiren: number | null;
   readonly cohort: Outline['cohorts'][number] | null;
   readonly calls: Outline['calls'];

@@ -38,6 +38,18 @@ export const measureNames: Readonly<Record<Measure, Said>> = {
 };
 
 export const definitionTexts: Readonly<Record<Definition, Said>> = {
+  territory_companies: {
+    fr: 'Les entreprises en activité de l’annuaire public situées dans le périmètre du territoire, s’il en publie un, ou retenues par son équipe.',
+    en: 'The active companies in the public directory that are inside the territory’s perimeter, if it publishes one, or that its team counts.',
+  },
+  territory_jobs: {
+    fr: 'Les derniers emplois locaux publics de chaque entreprise du territoire, ou à défaut son effectif, sauf pour un grand employeur ou un site local.',
+    en: 'The latest public local jobs of each company of the territory, or else its headcount, unless it is a large employer or a local site.',
+  },
+  territory_funds: {
+    fr: 'Les levées de fonds publiques de l’année des entreprises du territoire, sans les subventions ni les prêts.',
+    en: 'The year’s public funding rounds of the territory’s companies, without grants or loans.',
+  },
   listed: {
     fr: 'Les organisations de l’annuaire public du territoire.',
     en: 'The organisations in the territory’s public directory.',

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { signedShape } from '#journal/public.ts';
 import { publishedListsShape } from '#proof/public.ts';
-import { detailsShape } from './details.rules.ts';
+import { detailsShape, peopleLimit } from './details.rules.ts';
 
 export const summaryPath = '/.well-known/totem.json';
 export const summaryFormat = 1;
@@ -13,7 +13,7 @@ export const limits = {
   champions: 1000,
   calls: 50,
   cohorts: 100,
-  people: 1e9,
+  people: peopleLimit,
   cents: 1e13,
 } as const;
 
@@ -36,7 +36,7 @@ export const measures = ['organisations', 'companies', 'jobs', 'raised', 'champi
 export type Measure = (typeof measures)[number];
 
 /** `declared`: as the territory counts it, in its spreadsheet. */
-export const definitions = [
+const definitions = [
   'listed',
   'listed_companies',
   'headcount',
@@ -45,11 +45,20 @@ export const definitions = [
   'latest_cohort',
   'declared',
 ] as const;
-export type Definition = (typeof definitions)[number];
+const territoryDefinitions = [
+  'territory_companies',
+  'territory_jobs',
+  'territory_funds',
+  ...definitions,
+] as const;
+export type Definition = (typeof territoryDefinitions)[number];
+
+/** The totals of a whole directory never have a territory's definition. */
+export const definitionShape: z.ZodType<Definition> = z.enum(definitions);
 
 export const totalShape = z.object({
   measure: z.enum(measures),
-  definition: z.enum(definitions),
+  definition: definitionShape,
   year: z.int().nullable().describe('Null for a count of today’s directory or of the latest cohort'),
   value: z.number().describe('In cents for `raised`'),
   known: z.int().nullable().describe('How many organisations have a figure'),
@@ -67,6 +76,8 @@ export const totalShape = z.object({
     .describe('In `jobsAtLeast`: how many of `known` count at the lower end of a bracket'),
 });
 export type Total = z.output<typeof totalShape>;
+
+export const territoryTotalShape = totalShape.extend({ definition: z.enum(territoryDefinitions) });
 
 const peopleShape = z.int().min(0).max(limits.people);
 

@@ -1,6 +1,8 @@
-// A territory's totals, from its directory. Its summary and the office's reading both use this.
+// The totals of a whole directory. Its summary and the office's reading both use this.
+
 import { isFictitiousName } from '#champions/public.ts';
-import { bracketCounts, companyKinds, departmentOf } from '#register/public.ts';
+import { companyKinds, departmentOf, headcountIn } from '#register/public.ts';
+import { entryHeadcounts } from './directory.rules.ts';
 import type { Directory, Entry, Measure, Total } from './summary.rules.ts';
 
 const yearsKept = 15;
@@ -13,26 +15,29 @@ export interface YearValue {
 
 type Employer = Pick<Entry, 'jobs' | 'jobBrackets' | 'closedIn'>;
 
-/** The latest of these years up to this one. An organisation that has closed keeps no earlier one. */
-function latestYear(years: readonly string[], closedIn: number | null, year: number): number | undefined {
-  const carries = closedIn === null || closedIn > year;
-  return years.map(Number).findLast((one) => one === year || (carries && one < year));
+/** Its headcount in any year. An organisation that has closed keeps no earlier one. */
+function jobsByYear(
+  { jobs, jobBrackets, closedIn }: Employer,
+  withBrackets: boolean,
+): (year: number) => YearValue | null {
+  const all = entryHeadcounts({ jobs, jobBrackets: withBrackets ? jobBrackets : null });
+  return (year) => {
+    const isOpen = closedIn === null || closedIn > year;
+    const one = headcountIn(isOpen ? all : all.filter((figure) => figure.year === year), year);
+    if (!one) return null;
+    const figure = { year: one.year, value: one.value };
+    return jobs[one.year] === one.value ? figure : { ...figure, isLowerBound: true };
+  };
 }
 
 /** The latest exact headcount up to this year. */
-export function latestJobs({ jobs, closedIn }: Employer, year: number): YearValue | null {
-  const last = latestYear(Object.keys(jobs), closedIn, year);
-  return last === undefined ? null : { year: last, value: jobs[last] ?? 0 };
+export function latestJobs(entry: Employer, year: number): YearValue | null {
+  return jobsByYear(entry, false)(year);
 }
 
 /** As on the territory's dashboard: that headcount, or the lower end of a bracket. */
 export function minimumJobs(entry: Employer, year: number): YearValue | null {
-  const exact = latestJobs(entry, year);
-  const last = latestYear(Object.keys(entry.jobBrackets ?? {}), entry.closedIn, year) ?? year;
-  const bracket = entry.jobBrackets?.[last];
-  if (!bracket || !bracketCounts({ low: bracket.low, high: bracket.high ?? Infinity, year: last }, exact))
-    return exact;
-  return { year: last, value: bracket.low, isLowerBound: true };
+  return jobsByYear(entry, true)(year);
 }
 
 /** Exact to the six decimals that a figure may have. */
@@ -63,6 +68,19 @@ export function mainDepartment(communeCodes: readonly (string | null)[]): string
     .map(([department]) => department);
 }
 
+export const companiesPath = `/acteurs?${companyKinds.map((kind) => `kind=${kind}`).join('&')}`;
+
+export function totalPath(
+  { indicators }: Directory['outline'],
+  measure: 'jobs' | 'raised',
+  year: number,
+  lastFigure: number,
+): string {
+  const { code } = indicators[measure];
+  if (code === null) return `/acteurs/tableau?annee=${lastFigure}`;
+  return `/acteurs/tableau/${code}?annee=${year}${measure === 'jobs' ? '&derniers=oui' : ''}`;
+}
+
 const undated = { year: null, known: null, of: null, figureYears: null, date: null } as const;
 
 function counts({ outline, entries }: Directory): Total[] {
@@ -74,7 +92,7 @@ function counts({ outline, entries }: Directory): Total[] {
       measure: 'companies',
       definition: 'listed_companies',
       value: entries.filter((one) => one.isCompany).length,
-      path: `/acteurs?${companyKinds.map((kind) => `kind=${kind}`).join('&')}`,
+      path: companiesPath,
     },
   ];
   if (cohort)
@@ -93,19 +111,14 @@ function yearTotal(
   { outline, entries }: Directory,
   measure: 'jobs' | 'raised',
   year: number,
-  jobsOf: typeof latestJobs = latestJobs,
+  values: readonly YearValue[],
 ): Total[] {
-  const values = entries.flatMap((entry): YearValue | [] => {
-    if (measure === 'jobs') return jobsOf(entry, year) ?? [];
-    const value = entry.raised[year];
-    return value === undefined ? [] : { year, value };
-  });
   if (values.length === 0) return [];
   const { code, date } = outline.indicators[measure];
   const years = [...new Set(values.map((one) => one.year))];
   const inBrackets = values.filter((one) => one.isLowerBound).length;
   const jobsDefinition = code === 'emplois-salaries' ? 'local_jobs' : 'headcount';
-  const query = `annee=${year}${measure === 'jobs' ? '&derniers=oui' : ''}`;
+
   return [
     {
       measure,
@@ -117,32 +130,51 @@ function yearTotal(
       ...(inBrackets > 0 && { inBrackets }),
       figureYears: { first: Math.min(...years), last: Math.max(...years) },
       date,
-      path:
-        code === null ? `/acteurs/tableau?annee=${Math.max(...years)}` : `/acteurs/tableau/${code}?${query}`,
+      path: totalPath(outline, measure, year, Math.max(...years)),
     },
   ];
 }
 
-function keptYears(thisYear: number): number[] {
+export function keptYears(thisYear: number): number[] {
   return Array.from({ length: yearsKept }, (_, rank) => thisYear - yearsKept + 1 + rank);
+}
+
+function jobTotals(directory: Directory, thisYear: number, withBrackets: boolean): Total[] {
+  const employers = directory.entries.map((entry) => jobsByYear(entry, withBrackets));
+  return keptYears(thisYear).flatMap((year) =>
+    yearTotal(
+      directory,
+      'jobs',
+      year,
+      employers.flatMap((jobsIn) => jobsIn(year) ?? []),
+    ),
+  );
 }
 
 /** The jobs of the years in which a bracket counts. */
 export function jobsAtLeastOf(directory: Directory, thisYear: number): Total[] {
   if (!directory.entries.some((one) => one.jobBrackets)) return [];
-  return keptYears(thisYear)
-    .flatMap((year) => yearTotal(directory, 'jobs', year, minimumJobs))
-    .filter((one) => one.inBrackets);
+  return jobTotals(directory, thisYear, true).filter((one) => one.inBrackets);
 }
 
 export interface AllTotals {
   /** Their jobs are the exact headcounts alone. */
   readonly totals: readonly Total[];
   readonly jobsAtLeast?: readonly Total[];
+  readonly territoryTotals?: readonly Total[];
 }
 
-/** The totals that pages show, oldest first: jobs count brackets wherever there are some. */
-export function shownTotals({ totals, jobsAtLeast = [] }: AllTotals): Total[] {
+/** What pages show: the territory's companies, jobs and funds, where they were measured. */
+export function shownTotals(all: AllTotals): Total[] {
+  if (!all.territoryTotals) return wholeTotals(all);
+  return [
+    ...all.totals.filter(({ measure }) => measure === 'organisations' || measure === 'champions'),
+    ...all.territoryTotals,
+  ];
+}
+
+/** Those of the whole directory, oldest first: jobs count brackets wherever there are some. */
+export function wholeTotals({ totals, jobsAtLeast = [] }: AllTotals): Total[] {
   const kept = totals.filter(
     (one) => one.measure !== 'jobs' || !jobsAtLeast.some(({ year }) => year === one.year),
   );
@@ -152,10 +184,14 @@ export function shownTotals({ totals, jobsAtLeast = [] }: AllTotals): Total[] {
 /** A year without a figure has no total. */
 export function totalsOf(directory: Directory, thisYear: number): Total[] {
   const years = keptYears(thisYear);
+  const raisedIn = (year: number): YearValue[] =>
+    directory.entries.flatMap(({ raised: { [year]: value } }) =>
+      value === undefined ? [] : { year, value },
+    );
   return [
     ...counts(directory),
-    ...years.flatMap((year) => yearTotal(directory, 'jobs', year)),
-    ...years.flatMap((year) => yearTotal(directory, 'raised', year)),
+    ...jobTotals(directory, thisYear, false),
+    ...years.flatMap((year) => yearTotal(directory, 'raised', year, raisedIn(year))),
   ];
 }
 

@@ -2,8 +2,8 @@ import { sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { ChosenCompany } from '#kit/http/label-results.ts';
 import type { ListedEmployer } from '#register/public.ts';
-import { type ListedEntry, organisationOf } from '../progress/baseline.rules.ts';
-import { entryColumns } from '../progress/queries.ts';
+import { entryColumns } from '../members/directory.queries.ts';
+import { entryHeadcounts, type ListedEntry, organisationOf } from '../model/directory.rules.ts';
 import { membersIn } from './network.rules.ts';
 import { readNetwork } from './queries.ts';
 
@@ -26,6 +26,9 @@ export async function employersElsewhere(
     union ${listed} and slug = any(${slugs}::text[]) order by member_id, slug`.execute(ctx.db);
   const found = rows.map((row) => ({
     ...organisationOf(row),
+    name: row.name,
+    isCompany: row.isCompany,
+    headcounts: entryHeadcounts(row),
     isListed: true,
     site: sites.get(row.member_id) ?? null,
   }));

@@ -247,4 +247,7 @@ export const tableExportNames = {
   },
   city: { fr: 'Ville', en: 'City' },
   country: { fr: 'Pays', en: 'Country' },
+  companiesInTerritory: { fr: 'Entreprises du territoire', en: 'Companies in the territory' },
+  jobsInTerritory: { fr: 'Emplois du territoire', en: 'Jobs in the territory' },
+  raisedInTerritory: { fr: 'Fonds levés du territoire', en: 'Funds raised in the territory' },
 } as const satisfies ExportNames;

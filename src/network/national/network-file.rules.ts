@@ -6,12 +6,13 @@ import { type PublishedLists, publishedListsShape } from '#proof/public.ts';
 import { fullAddress } from '../model/member.rules.ts';
 import {
   abroadShape,
-  definitions,
+  definitionShape,
   lineShape,
   measures,
   saidShape,
   slugShape,
   summaryFormat,
+  territoryTotalShape,
   totalShape,
 } from '../model/summary.rules.ts';
 import { type Network, type Territory, withExactJobs } from './network.rules.ts';
@@ -48,6 +49,11 @@ const territoryShape = z.object({
     .boolean()
     .describe('The last attempt failed, or the reading is over two days old; a year for a spreadsheet'),
   abroad: abroadShape,
+  territoryFigures: z
+    .array(territoryTotalShape)
+    .describe(
+      'What counts in the territory, as the page shows it. The other figures cover its whole directory',
+    ),
   jobsAtLeast: totalShape.nullable().describe('Its jobs, with headcount brackets at their lower end'),
 });
 
@@ -57,7 +63,7 @@ const nationalShape = z.object({
   duplicates: z.int().describe('How many further listings of a SIREN were left out'),
   known: z.int().nullable().describe('How many organisations have a figure'),
   figureYears: totalShape.shape.figureYears,
-  definitions: z.array(z.enum(definitions)),
+  definitions: z.array(definitionShape),
   median: figure,
   inBrackets: totalShape.shape.inBrackets,
 });
@@ -79,6 +85,9 @@ const contentShape = z.object({
   labelsWithoutFigures: z.array(labelShape).describe('The labels that no territory above is linked to'),
   totals: byMeasure(nationalShape),
   jobsAtLeast: nationalShape.describe('As `totals.jobs`, with headcount brackets at their lower end'),
+  territoryTotals: byMeasure(
+    nationalShape.extend({ definitions: z.array(territoryTotalShape.shape.definition) }),
+  ).describe('The sums of `territoryFigures`'),
   companiesWithoutSiren: z.int(),
   statusLists: publishedListsShape,
 });
@@ -93,6 +102,7 @@ export const readNetworkFileShape = contentShape
     statusLists: publishedListsShape.optional(),
     territories: z.array(territoryShape.pick({ territoryId: true, label: true })),
     totals: byMeasure(nationalShape.pick({ median: true, territories: true })),
+    territoryTotals: byMeasure(nationalShape.pick({ median: true, territories: true })).optional(),
     jobsAtLeast: nationalShape.pick({ median: true, territories: true }).optional(),
   })
   .loose();
@@ -141,7 +151,8 @@ export function networkFile(
       readAt: member.readAt?.toISOString() ?? null,
       stale: territory.isStale,
       ...(territory.abroad && { abroad: territory.abroad }),
-      jobsAtLeast: territory.figures.jobs,
+      jobsAtLeast: territory.directoryFigures.jobs,
+      territoryFigures: measures.flatMap((measure) => territory.figures[measure] ?? []),
     };
   });
   return {
@@ -151,8 +162,9 @@ export function networkFile(
     raisedYear: network.years.raised,
     territories,
     labelsWithoutFigures: network.territories.flatMap((one) => (!one.member && labelOf(one)) || []),
-    totals: { ...network.totals, jobs: network.exactJobs },
-    jobsAtLeast: network.totals.jobs,
+    totals: { ...network.directoryTotals, jobs: network.exactJobs },
+    jobsAtLeast: network.directoryTotals.jobs,
+    territoryTotals: network.totals,
     companiesWithoutSiren: network.withoutSiren,
   };
 }

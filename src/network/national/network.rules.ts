@@ -3,10 +3,17 @@
 import type { Said } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { isMember, type NetworkRow } from '#label/public.ts';
-import { isHeadline, type PlaceAbroad } from '#register/public.ts';
+import {
+  isHeadline,
+  measure as measureAll,
+  measuredDay,
+  type PlaceAbroad,
+  perimeterOf,
+} from '#register/public.ts';
 import type { Listing } from '../model/listing.rules.ts';
 import { isStale, type Member, yearOf } from '../model/member.rules.ts';
 import { type Definition, type Measure, measures, type Total } from '../model/summary.rules.ts';
+import { measurableOf } from '../model/territory-totals.rules.ts';
 import {
   type Figures,
   figuresFor,
@@ -14,6 +21,7 @@ import {
   minimumJobs,
   shownTotals,
   sumOf,
+  wholeTotals,
   type Years,
   type YearValue,
 } from '../model/totals.rules.ts';
@@ -27,7 +35,9 @@ export interface Territory {
   readonly label: NetworkRow | null;
   readonly departments: readonly string[];
   readonly abroad: PlaceAbroad | null;
+  /** What counts in the territory. */
   readonly figures: Figures;
+  readonly directoryFigures: Figures;
   /** Without headcount brackets, as files give it under `jobs`. */
   readonly exactJobs: Total | null;
   readonly isStale: boolean;
@@ -57,6 +67,8 @@ export interface Network {
   readonly raisedYears: readonly number[];
   readonly territories: readonly Territory[];
   readonly totals: Readonly<Record<Measure, NationalTotal>>;
+  /** Of the whole directories. */
+  readonly directoryTotals: Network['totals'];
   readonly exactJobs: NationalTotal;
   /** Companies that cannot be told from another territory's: those without a SIREN, and those that a spreadsheet counts. */
   readonly withoutSiren: number;
@@ -88,9 +100,9 @@ export function usualYear(totals: readonly Total[], latest: number): number {
 }
 
 /** A count has no year of its own, whichever is asked for: a directory is dated by its reading, and a cohort by its own date. */
-function datedTotals(member: Member | null): Total[] {
+function datedTotals(member: Member | null, select: typeof shownTotals): Total[] {
   const readOn = member?.readAt ? civilDay(member.readAt) : null;
-  return (member?.content ? shownTotals(member.content) : []).map((total) => {
+  return (member?.content ? select(member.content) : []).map((total) => {
     const date = total.date ?? readOn;
     if (total.year !== null || date === null) return total;
     return { ...total, date, figureYears: { first: yearOf(date), last: yearOf(date) } };
@@ -103,8 +115,32 @@ function median(values: readonly number[]): number | null {
   return low === undefined || high === undefined ? null : (low + high) / 2;
 }
 
+function territoryShareOf(
+  listing: Listing,
+  total: Total,
+  { content, readAt, addedAt }: Member,
+): YearValue | null {
+  const [readOn, year] = [civilDay(readAt ?? addedAt), total.year ?? 0];
+  const { companies, jobs, funds } = measureAll(
+    [measurableOf(listing)],
+    perimeterOf(content?.parts?.perimeter ?? []),
+    year ? measuredDay(year, readOn) : readOn,
+  );
+  if (total.measure === 'companies') return companies.length > 0 ? { year, value: 1 } : null;
+  if (total.measure === 'raised')
+    return funds.has(year) ? { year, value: Number(funds.get(year)?.cents) } : null;
+  return (
+    jobs.years && {
+      year: jobs.years.last,
+      value: jobs.minimum ?? 0,
+      ...(jobs.inBrackets > 0 && { isLowerBound: true }),
+    }
+  );
+}
+
 /** What a listing brought to its territory's total. */
-function shareOf(listing: Listing, total: Total): YearValue | null {
+function shareOf(listing: Listing, total: Total, member: Member): YearValue | null {
+  if (total.definition.startsWith('territory_')) return territoryShareOf(listing, total, member);
   const year = total.year ?? 0;
   if (total.measure === 'jobs') return (total.inBrackets ? minimumJobs : latestJobs)(listing, year);
   if (total.measure === 'champions' && !listing.isChampion) return null;
@@ -120,15 +156,15 @@ function nationalTotal(
 ): NationalTotal {
   const byMember = new Map(
     territories.flatMap(({ member, figures }) =>
-      member && figures[measure] ? [[member.id, figures[measure]]] : [],
+      member && figures[measure] ? [[member.id, { member, total: figures[measure] }]] : [],
     ),
   );
-  const totals = [...byMember.values()];
+  const totals = [...byMember.values()].map((one) => one.total);
   const repeated = shared.flatMap((listings) =>
     listings
       .flatMap((listing) => {
-        const total = byMember.get(listing.memberId);
-        return (total && shareOf(listing, total)) ?? [];
+        const own = byMember.get(listing.memberId);
+        return (own && shareOf(listing, own.total, own.member)) ?? [];
       })
       .sort((a, b) => b.year - a.year || b.value - a.value)
       .slice(1),
@@ -205,19 +241,24 @@ export function networkOf(
         label,
         departments: label?.departments.length ? label.departments : (member?.content?.departments ?? []),
         abroad: label?.abroad ?? member?.content?.abroad ?? null,
-        figures: figuresFor(datedTotals(member), years),
+        figures: figuresFor(datedTotals(member, shownTotals), years),
+        directoryFigures: figuresFor(datedTotals(member, wholeTotals), years),
         exactJobs: figuresFor(member?.content?.totals ?? [], years).jobs,
         isStale: member !== null && isStale(member, question.today),
       }),
     )
     .sort((a, b) => collator.compare(a.name.fr, b.name.fr));
-  const totals = measures.map((measure) => [measure, nationalTotal(territories, measure, shared)] as const);
+  const totalsOf = (all: readonly Territory[]): Network['totals'] =>
+    Object.fromEntries(
+      measures.map((measure) => [measure, nationalTotal(all, measure, shared)]),
+    ) as Network['totals'];
   return {
     day: question.day,
     years,
     raisedYears: [...new Set(raised.flatMap((one) => one.year ?? []))].sort((a, b) => b - a),
     territories,
-    totals: Object.fromEntries(totals) as Network['totals'],
+    totals: totalsOf(territories),
+    directoryTotals: totalsOf(territories.map((one) => ({ ...one, figures: one.directoryFigures }))),
     exactJobs: nationalTotal(territories.map(withExactJobs), 'jobs', shared),
     withoutSiren: sumOf(
       territories.map(
@@ -227,8 +268,9 @@ export function networkOf(
   };
 }
 
+/** With the figures that files have always given: the whole directory, without brackets. */
 export function withExactJobs(territory: Territory): Territory {
-  return { ...territory, figures: { ...territory.figures, jobs: territory.exactJobs } };
+  return { ...territory, figures: { ...territory.directoryFigures, jobs: territory.exactJobs } };
 }
 
 /** Whether a total covers enough companies to be a key figure. One that a spreadsheet declares covers all of its territory's. */

@@ -39,9 +39,9 @@ export function territoryList({ lang, site }: Visit, network: Network): List<Ter
     type: 'number',
     value: (row) => value(row) ?? null,
   });
-  const count = (id: Measure): DataColumn<Territory> => number(id, (row) => row.figures[id]?.value);
+  const count = (id: Measure): DataColumn<Territory> => number(id, (row) => row.directoryFigures[id]?.value);
   const countYear = (measure: 'organisations' | 'companies' | 'champions'): DataColumn<Territory> =>
-    number(`${measure}Year`, (row) => row.figures[measure]?.figureYears?.last);
+    number(`${measure}Year`, (row) => row.directoryFigures[measure]?.figureYears?.last);
   return {
     path: networkPath,
     title: nationalWords.territories[lang],
@@ -67,10 +67,10 @@ export function territoryList({ lang, site }: Visit, network: Network): List<Ter
       {
         ...named('raised'),
         type: 'money',
-        value: ({ figures }) => figures.raised && BigInt(figures.raised.value),
+        value: ({ directoryFigures: figures }) => figures.raised && BigInt(figures.raised.value),
       },
       count('champions'),
-      number('raisedYear', (row) => row.figures.raised?.year),
+      number('raisedYear', (row) => row.directoryFigures.raised?.year),
       text('jobsDefinition', (row) => row.exactJobs?.definition ?? null),
       text('jobsYears', ({ exactJobs: jobs }) =>
         jobs?.figureYears ? `${jobs.figureYears.first}/${jobs.figureYears.last}` : null,
@@ -87,14 +87,21 @@ export function territoryList({ lang, site }: Visit, network: Network): List<Ter
       countYear('companies'),
       countYear('champions'),
       text('declaredSource', (row) => declaredSources(row).join(' ; ') || null),
-      number('jobsAtLeast', (row) => row.figures.jobs?.value),
-      number('jobsAtLeastKnown', (row) => row.figures.jobs?.known),
+      number('jobsAtLeast', (row) => row.directoryFigures.jobs?.value),
+      number('jobsAtLeastKnown', (row) => row.directoryFigures.jobs?.known),
       ...(network.territories.some((row) => row.abroad)
         ? [
             text('city', (row) => row.abroad?.city ?? null),
             text('country', (row) => row.abroad?.country ?? null),
           ]
         : []),
+      number('companiesInTerritory', (row) => row.figures.companies?.value),
+      number('jobsInTerritory', (row) => row.figures.jobs?.value),
+      {
+        ...named('raisedInTerritory'),
+        type: 'money',
+        value: ({ figures }) => figures.raised && BigInt(figures.raised.value),
+      },
     ],
   };
 }
@@ -198,9 +205,9 @@ function columnsOf(
 export async function territoryTable(visit: Visit, network: Network, ofLabels: boolean): Promise<VNode> {
   const { lang } = visit;
   const w = inLang(nationalWords, lang);
-  // The page has no filters: only the order is taken from its address. Its jobs include brackets.
+  // The page has no filters: only the order is taken from its address. Its figures are the territories' own.
   const order = new URLSearchParams({
-    tri: visit.url.searchParams.get('tri')?.replace(/jobs$/, 'jobsAtLeast') ?? '',
+    tri: visit.url.searchParams.get('tri')?.replace(/(companies|jobs|raised)$/, '$1InTerritory') ?? '',
   });
   const rows = await matchingRows(
     { ...visit, url: new URL(`?${order}`, visit.url) },

@@ -6,12 +6,14 @@ import { addDays } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { type LabelStart, labelStarts } from '#label/public.ts';
+import { memberDirectory } from '../members/directory.queries.ts';
 import { activeMembers } from '../members/queries.ts';
+import type { ReadDirectory } from '../model/directory.rules.ts';
 import { office } from '../model/permissions.ts';
 import type { OwnSite } from '../summary/queries.ts';
 import type { Baseline } from './baseline.rules.ts';
-import { baselineToFreeze, type ReadDirectory } from './progress.rules.ts';
-import { frozenKeys, labelDirectory, memberDirectory } from './queries.ts';
+import { baselineToFreeze } from './baseline.rules.ts';
+import { frozenKeys, labelDirectory } from './queries.ts';
 
 /** For how long a directory still shows what it held at a decision. */
 const closeDays = 31;

@@ -1,11 +1,14 @@
 import type { Said } from '#kit/base/i18n.ts';
 import { plainWords } from '#kit/base/text.ts';
-import { findTerritory } from '#register/public.ts';
+import { findTerritory, isCompanyKind, perimeterOf, standingOf } from '#register/public.ts';
+import { definitionTexts } from '../model/messages.ts';
 import type { Measure } from '../model/summary.rules.ts';
-import type { Question } from './baseline.rules.ts';
+import type { Question } from './comparison.rules.ts';
 
 export interface CountedDefinition extends Pick<Question, 'unit'> {
   readonly text: Said;
+  /** It counts by the territory's rule. The others count the whole directory, as stored targets do. */
+  readonly isLocal?: true;
   /** Absent where every organisation counts. */
   readonly isCompany?: boolean;
   /** As a dossier counts. */
@@ -14,7 +17,25 @@ export interface CountedDefinition extends Pick<Question, 'unit'> {
   readonly declaredAs?: Measure;
 }
 
+function withoutFullStop({ fr, en }: Said): Said {
+  return { fr: fr.replace(/\.$/, ''), en: en.replace(/\.$/, '') };
+}
+
 const definitions: Readonly<Record<string, CountedDefinition>> = {
+  territory_jobs: {
+    unit: 'jobs',
+    isLocal: true,
+    isCompany: true,
+    declaredAs: 'jobs',
+    text: withoutFullStop(definitionTexts.territory_jobs),
+  },
+  territory_companies: {
+    unit: 'organisations',
+    isLocal: true,
+    isCompany: true,
+    declaredAs: 'companies',
+    text: withoutFullStop(definitionTexts.territory_companies),
+  },
   company_jobs: {
     unit: 'jobs',
     isCompany: true,
@@ -89,18 +110,20 @@ export function withPlaces(text: Said, places: readonly string[]): Said {
   return names === '' ? text : { fr: `${text.fr} (${names})`, en: `${text.en} (${names})` };
 }
 
-/** Who counts under a definition, within these places if there are any. */
-export function inclusionTest(
-  { isCompany }: CountedDefinition,
+/** How an organisation counts under a definition. `places`, if there are any, replace the territory's perimeter. */
+export function standingUnder(
+  { isCompany, isLocal }: CountedDefinition,
   places: readonly string[],
-): Question['includes'] {
-  const communes = places.flatMap((code) => findTerritory(code)?.communes ?? []);
-  const within = new Set([
-    ...communes,
-    ...communes.map((code) => plainWords(findTerritory(code)?.name ?? code)),
-  ]);
-  const isWithin = (place: string | null): boolean =>
-    place !== null && within.has(findTerritory(place)?.code ?? plainWords(place));
-  return (one) =>
-    one.isCompany === (isCompany ?? one.isCompany) && (places.length === 0 || isWithin(one.place));
+  own: readonly string[],
+): Question['standingOf'] {
+  const perimeter = perimeterOf(isLocal && places.length === 0 ? own : places);
+  if (isLocal) return (one) => standingOf(one, perimeter);
+  // The oldest sites send a town's name in place of its code.
+  const names = new Set([...perimeter.communes].map((code) => plainWords(findTerritory(code)?.name ?? code)));
+  const isWithin = (place: string): boolean =>
+    perimeter.communes.has(findTerritory(place)?.code ?? '') || names.has(plainWords(place));
+  return ({ kind }, place) => {
+    if (isCompany !== undefined && isCompany !== isCompanyKind(kind)) return 'excluded';
+    return places.length === 0 || (place !== null && isWithin(place)) ? 'whole' : 'outside';
+  };
 }

@@ -1,4 +1,5 @@
 // What a label's decision, follow-up page and audit take from its territory's directory.
+
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -6,17 +7,28 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { CountInDirectory, DirectoryFigure, LabelResults } from '#kit/http/label-results.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { ChangeSplit, FoldedChangeLines } from '#register/parts.tsx';
-import { companyKinds, type Level, levelCoverage } from '#register/public.ts';
+import { type Level, levelCoverage } from '#register/public.ts';
 import { siteLink } from '../model/member.rules.ts';
+import { companiesPath } from '../model/totals.rules.ts';
 import { baselineWriter } from './actions.ts';
 import { countedDefinition } from './definitions.rules.ts';
 import { progressWords } from './messages.ts';
 import { measurementOf, progressOf } from './progress.rules.ts';
-import { followedLabel, linesOf } from './queries.ts';
+import { followedLabel, labelDirectory, linesOf, withBaseline } from './queries.ts';
 import { ProgressTable } from './table.component.tsx';
 
-async function counter({ ctx, site }: Visit, slug: string): Promise<CountInDirectory> {
-  const followed = await followedLabel(ctx, slug, site);
+async function counter(
+  { ctx, site }: Visit,
+  slug: string,
+  organisationId?: string,
+): Promise<CountInDirectory> {
+  let followed = await followedLabel(ctx, slug, site);
+  if (!followed && organisationId)
+    followed = await withBaseline(
+      ctx,
+      { slug, since: null, targets: [] },
+      await labelDirectory(ctx, { slug, organisationId }, site),
+    );
   if (!followed?.directory) return () => ({ baseline: null, present: null, isFrozen: false });
   const { name, url, readOn, declared } = followed.directory;
   const address = url === null || URL.canParse(url) ? url : site.publicUrl + url;
@@ -28,7 +40,7 @@ async function counter({ ctx, site }: Visit, slug: string): Promise<CountInDirec
       places,
     );
     const { unit, isCompany } = countedDefinition(code) ?? {};
-    const query = isCompany ? `?${companyKinds.map((kind) => `kind=${kind}`).join('&')}` : '';
+    const path = isCompany ? companiesPath : '/acteurs';
     const figureOf = (level: Level, day: string, origin: (lang: Lang) => string): DirectoryFigure => {
       const note = (lang: Lang): string =>
         origin(lang) + (unit === 'jobs' && !declared ? ` (${levelCoverage(level, lang)})` : '');
@@ -41,7 +53,7 @@ async function counter({ ctx, site }: Visit, slug: string): Promise<CountInDirec
         ...(level === split?.after && { newlyListed: split.parts.listed.change }),
         hasBrackets: level.inBrackets > 0,
         asOf: unit === 'jobs' || declared ? String(level.year ?? day) : day,
-        source: { name, url: address && `${address}/acteurs${query}` },
+        source: { name, url: address && address + path },
       };
     };
     const read = progressWords[declared ? 'spreadsheet' : 'directory'];
@@ -49,7 +61,10 @@ async function counter({ ctx, site }: Visit, slug: string): Promise<CountInDirec
       baseline:
         baseline &&
         figureOf(baseline, baseline.on, (lang) =>
-          progressWords[baseline.origin][lang](formatPartialDate(baseline.on, lang)),
+          [
+            progressWords[baseline.origin][lang](formatPartialDate(baseline.on, lang)),
+            ...baseline.restated.map((reason) => progressWords[reason][lang]),
+          ].join(' '),
         ),
       isFrozen: baseline?.origin === 'decision',
       present: present && figureOf(present, readOn, (lang) => read[lang](formatPartialDate(readOn, lang))),

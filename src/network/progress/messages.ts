@@ -27,6 +27,19 @@ export const progressWords = {
       `Valeur de départ reconstituée au ${day}, d’après les chiffres publics d’aujourd’hui.`,
     en: (day: string) => `Baseline worked out for ${day}, from today’s public figures.`,
   },
+  restated: { fr: 'recalculé', en: 'restated' },
+  counting: {
+    fr: 'Départ recalculé : la règle, le périmètre ou le classement d’une entreprise a changé, et s’applique aux deux dates.',
+    en: 'Baseline restated: the rule, the perimeter or how a company counts has changed, and applies to both dates.',
+  },
+  correction: {
+    fr: 'Départ recalculé : un chiffre de l’année de départ a été remplacé.',
+    en: 'Baseline restated: a figure for the starting year was replaced.',
+  },
+  local_jobs: {
+    fr: 'Départ recalculé : une entreprise compte désormais pour ses seuls emplois locaux.',
+    en: 'Baseline restated: a company now counts for its local jobs only.',
+  },
   directory: {
     fr: (day: string) => `Annuaire du territoire, lu le ${day}`,
     en: (day: string) => `The territory’s directory, read on ${day}`,

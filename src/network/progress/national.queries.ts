@@ -1,4 +1,5 @@
 // Every label's progress, and the national split. A directory is read again only when it has changed.
+
 import { cached } from '#journal/public.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { memoize } from '#kit/base/memoize.ts';
@@ -15,10 +16,11 @@ import {
   type Tally,
   tallyOf,
 } from '#register/public.ts';
+import { memberDirectory } from '../members/directory.queries.ts';
 import { membersOn } from '../members/label-on-day.queries.ts';
 import type { Member } from '../model/member.rules.ts';
 import { compared, type Followed, progressOf, resultDay, type TerritoryProgress } from './progress.rules.ts';
-import { frozenKeys, memberDirectory, withBaseline } from './queries.ts';
+import { frozenKeys, withBaseline } from './queries.ts';
 import { sharedSirens } from './shared-sirens.queries.ts';
 
 type Reader = Pick<Ctx, 'db'>;
@@ -46,7 +48,7 @@ interface Contribution {
 }
 
 function contributionOf(followed: Followed, day: string, sirens: ReadonlySet<string | null>): Contribution {
-  const progress = progressOf(followed, day);
+  const progress = progressOf(followed, day, 'headlines');
   const shareOf = (code: string): Share => {
     const { companies, withheld } = compared(followed, code, day);
     const { shared = [], rest = [] } = Object.groupBy(companies, (one) =>
@@ -56,8 +58,8 @@ function contributionOf(followed: Followed, day: string, sirens: ReadonlySet<str
   };
   return {
     progress,
-    jobs: progress.jobs.split && shareOf('company_jobs'),
-    companies: progress.source === 'directory' ? shareOf('companies') : null,
+    jobs: progress.jobs.split && shareOf('territory_jobs'),
+    companies: progress.source === 'directory' ? shareOf('territory_companies') : null,
   };
 }
 

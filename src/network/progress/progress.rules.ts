@@ -1,39 +1,23 @@
 // A labelled territory's indicators: baseline, present value and target. Its own site and the office both use this.
+
 import type { Said } from '#kit/base/i18n.ts';
+import { memoize } from '#kit/base/memoize.ts';
+import { recentResults } from '#kit/base/recent-results.ts';
 import { lastDay } from '#kit/dates/calendar.ts';
 import { directoryIndicators, type LabelStart, type LabelTarget } from '#label/public.ts';
 import { type Level, type Split, splitOf, tallyOf, type Verdict, verdictOn } from '#register/public.ts';
-import type { Archived } from '../model/details.rules.ts';
+import type { ReadDirectory } from '../model/directory.rules.ts';
 import { yearOf } from '../model/member.rules.ts';
-import type { Total } from '../model/summary.rules.ts';
 import { sumOf } from '../model/totals.rules.ts';
-import {
-  type Baseline,
-  type Comparison,
-  compareWith,
-  describedOn,
-  knownOn,
-  type Organisation,
-} from './baseline.rules.ts';
+import { type Baseline, describedOn, knownOn } from './baseline.rules.ts';
+import { type Comparison, compareWith, type Restatement } from './comparison.rules.ts';
 import {
   countedDefinition,
   declaredText,
-  inclusionTest,
+  standingUnder,
   uncountedText,
   withPlaces,
 } from './definitions.rules.ts';
-
-/** What is known of a territory today. */
-export interface ReadDirectory {
-  readonly id: string;
-  readonly name: string;
-  readonly url: string | null;
-  readonly readOn: string;
-  readonly organisations: readonly Organisation[];
-  readonly archived: Archived;
-  /** A spreadsheet's, in place of organisations. */
-  readonly declared: readonly Total[] | null;
-}
 
 export interface Followed {
   readonly label: Omit<LabelStart, 'organisationId'>;
@@ -41,11 +25,15 @@ export interface Followed {
   readonly frozen: Baseline | null;
 }
 
-type Origin = 'decision' | 'reconstructed';
+interface Start {
+  readonly on: string;
+  readonly origin: 'decision' | 'reconstructed';
+  readonly restated: readonly Restatement[];
+}
 
 export interface Measurement {
   readonly definition: Said;
-  readonly baseline: (Level & { readonly on: string; readonly origin: Origin }) | null;
+  readonly baseline: (Level & Start) | null;
   readonly present: Level | null;
   readonly state: 'measured' | 'not_measured' | 'no_baseline' | 'unknown';
   readonly split: Split | null;
@@ -69,7 +57,10 @@ export interface TerritoryProgress {
   readonly lacksDates: boolean;
   readonly jobs: IndicatorProgress;
   readonly companies: IndicatorProgress;
+  /** Those that pages show: the territory's, and those of the whole directory that have a target and other values. */
   readonly indicators: readonly IndicatorProgress[];
+  /** For files, which always have those of the whole directory. */
+  readonly allIndicators: readonly IndicatorProgress[];
 }
 
 /** The day that a year's results describe. */
@@ -83,40 +74,50 @@ function startOf({ label: { since } }: Followed, day: string): string | null {
 
 interface Compared extends Comparison {
   /** Null without a baseline. */
-  readonly start: { readonly on: string; readonly origin: Origin } | null;
+  readonly start: Start | null;
 }
 
 /** Against the frozen baseline if it has this figure, else against what the directory's dates say of the decision's day. */
+function comparedAnew(followed: Followed, code: string, day: string, places: readonly string[]): Compared {
+  const { directory, frozen } = followed;
+  const definition = countedDefinition(code);
+  if (!directory || !definition) return { companies: [], withheld: 0, restated: [], start: null };
+  const { unit, keepsClosed, isLocal = false } = definition;
+  const question = { day, unit, isLocal, standingOf: standingUnder(definition, places, directory.perimeter) };
+  const organisations = keepsClosed
+    ? directory.organisations.map((one) => ({ ...one, closedOn: null }))
+    : directory.organisations;
+  const against = (baseline: Baseline, origin: Start['origin']): Compared | null => {
+    const comparison = compareWith(baseline, directory, question);
+    if (comparison.withheld === 0 && !comparison.companies.some((one) => one.before)) return null;
+    return {
+      ...comparison,
+      start: { on: baseline.on, origin, restated: origin === 'decision' ? comparison.restated : [] },
+    };
+  };
+  const since = keepsClosed ? null : startOf(followed, day);
+  const existed =
+    since !== null && organisations.some((one) => one.listedOn !== null && one.listedOn <= since);
+  let found = since !== null && frozen ? against(frozen, 'decision') : null;
+  if (existed) found ??= against(knownOn(directory, since), 'reconstructed');
+  if (since !== null && unit === 'jobs') found ??= against(describedOn(directory, since), 'reconstructed');
+  return (
+    found ?? {
+      ...compareWith({ on: day, organisations: [] }, { ...directory, organisations }, question),
+      start: null,
+    }
+  );
+}
+
+const comparisonsOf = memoize((_followed: Followed) => recentResults<Compared>(4));
+
 export function compared(
   followed: Followed,
   code: string,
   day: string,
   places: readonly string[] = [],
 ): Compared {
-  const { directory, frozen } = followed;
-  const definition = countedDefinition(code);
-  if (!directory || !definition) return { companies: [], withheld: 0, start: null };
-  const { unit, keepsClosed } = definition;
-  const includes = inclusionTest(definition, places);
-  const organisations = keepsClosed
-    ? directory.organisations.map((one) => ({ ...one, closedOn: null }))
-    : directory.organisations;
-  const ifCounted = (baseline: Baseline | null): Baseline | null =>
-    baseline?.organisations.some((one) => includes(one) && (unit !== 'jobs' || one.jobs)) ? baseline : null;
-  const since = keepsClosed ? null : startOf(followed, day);
-  const existed =
-    since !== null && organisations.some((one) => one.listedOn !== null && one.listedOn <= since);
-  let baseline = since === null ? null : ifCounted(frozen);
-  if (existed) baseline ??= ifCounted(knownOn(organisations, since));
-  if (since !== null && unit === 'jobs') baseline ??= ifCounted(describedOn(organisations, since));
-  return {
-    ...compareWith(
-      baseline ?? { on: day, organisations: [] },
-      { ...directory, organisations },
-      { day, unit, includes },
-    ),
-    start: baseline && { on: baseline.on, origin: baseline === frozen ? 'decision' : 'reconstructed' },
-  };
+  return comparisonsOf(followed)(`${code} ${day} ${places}`, () => comparedAnew(followed, code, day, places));
 }
 
 function stateOf(baseline: Level | null, present: Level | null, isMeasured: boolean): Measurement['state'] {
@@ -142,10 +143,18 @@ function declaredMeasurement(followed: Followed, measure: string, day: string): 
   };
   const [since, frozenYear] = [startOf(followed, day), followed.frozen?.years?.[measure]];
   const [first, present] = [since === null ? null : upTo(frozenYear ?? yearOf(since)), upTo(yearOf(day))];
+  const isCorrected = first?.value !== (followed.frozen?.values?.[measure] ?? first?.value);
   return {
     definition: declaredText,
     baseline:
-      first && since ? { ...first, on: since, origin: frozenYear ? 'decision' : 'reconstructed' } : null,
+      first && since
+        ? {
+            ...first,
+            on: since,
+            origin: frozenYear ? 'decision' : 'reconstructed',
+            restated: isCorrected ? ['correction'] : [],
+          }
+        : null,
     present,
     state: stateOf(first, present, first?.year !== present?.year),
     split: null,
@@ -197,27 +206,49 @@ function indicatorOf(
   };
 }
 
-export function progressOf(followed: Followed, day: string): TerritoryProgress {
+function haveSameValues(one: Measurement, other: Measurement): boolean {
+  return one.baseline?.value === other.baseline?.value && one.present?.value === other.present?.value;
+}
+
+/** The territory's indicator beside each of the whole directory. */
+const localCodes = new Map([
+  ['company_jobs', 'territory_jobs'],
+  ['companies', 'territory_companies'],
+]);
+
+/** `headlines` measures only the territory's jobs and companies, and the targets. */
+export function progressOf(
+  followed: Followed,
+  day: string,
+  extent: 'all' | 'headlines' = 'all',
+): TerritoryProgress {
   const { label, directory } = followed;
   const whole = (code: keyof typeof directoryIndicators): IndicatorProgress =>
     indicatorOf(code, directoryIndicators[code], measurementOf(followed, code, day));
-  const [jobs, companies, others] = [whole('company_jobs'), whole('companies'), whole('other_jobs')];
-  const byCode = new Map(
-    [jobs, companies, ...(others.present ? [others] : [])].map((one) => [one.code, one]),
-  );
+  const [jobs, companies] = [whole('territory_jobs'), whole('territory_companies')];
+  const others = (extent === 'all' ? (['company_jobs', 'companies', 'other_jobs'] as const) : [])
+    .map(whole)
+    .filter((one) => one.code !== 'other_jobs' || one.present);
+  const byCode = new Map([jobs, companies, ...others].map((one) => [one.code, one]));
   // Of two targets for one indicator, the later commitment's counts.
   for (const target of label.targets) {
     const { code, places } = target;
-    const known = byCode.get(code);
-    const own = known && places.length === 0 ? known : measurementOf(followed, code, day, places);
-    // A target for some communes is never set against the companies outside them.
-    if (known && own.baseline?.value === known.baseline?.value && own.present?.value === known.present?.value)
-      byCode.set(code, indicatorOf(code, known.name, known, target));
-    else {
-      const key = places.length > 0 ? `${code}_in_perimeter` : code;
-      byCode.set(key, indicatorOf(key, withPlaces(target.name, places), own, target));
-    }
+    const own = measurementOf(followed, code, day, places);
+    // A target is never set against other companies than those of its own definition and places.
+    const alike = [code, localCodes.get(code) ?? '']
+      .flatMap((key) => byCode.get(key) ?? [])
+      .filter((one) => haveSameValues(one, own));
+    for (const one of alike) byCode.set(one.code, indicatorOf(one.code, one.name, one, target));
+    if (alike.some((one) => one.code === code)) continue;
+    const key = places.length > 0 ? `${code}_in_perimeter` : code;
+    byCode.set(key, indicatorOf(key, withPlaces(target.name, places), own, target));
   }
+  const all = [...byCode.values()];
+  const [local, rest] = [all.slice(0, 2), all.slice(2)];
+  const isShown = ({ code, target }: IndicatorProgress): boolean =>
+    target
+      ? !local.some((one) => one.target && one.target.commitmentId === target.commitmentId)
+      : !localCodes.has(code);
   return {
     labelSlug: label.slug,
     since: label.since,
@@ -228,16 +259,7 @@ export function progressOf(followed: Followed, day: string): TerritoryProgress {
     lacksDates: directory?.organisations.some((one) => !one.hasDates) ?? false,
     jobs: byCode.get(jobs.code) ?? jobs,
     companies: byCode.get(companies.code) ?? companies,
-    indicators: [...byCode.values()],
+    indicators: [...local, ...rest.filter(isShown)],
+    allIndicators: [...rest, ...local],
   };
-}
-
-/** Null where nothing was known on that day. */
-export function baselineToFreeze({ organisations, declared }: ReadDirectory, day: string): Baseline | null {
-  const baseline = knownOn(organisations, day);
-  if (!declared) return baseline.organisations.length > 0 ? baseline : null;
-  const years = declared
-    .flatMap(({ measure, year }) => (year !== null && year <= yearOf(day) ? [[measure, year] as const] : []))
-    .sort((a, b) => a[1] - b[1]);
-  return years.length > 0 ? { ...baseline, years: Object.fromEntries(years) } : null;
 }

@@ -5,6 +5,7 @@ import { exampleId } from '#kit/base/ids.ts';
 import { figureWords, measureRefusals } from '#label/audits/figures.messages.ts';
 import { auditWords } from '#label/audits/messages.ts';
 import { commitmentWords } from '#label/commitments/messages.ts';
+import { targetWords } from '#label/commitments/target.messages.ts';
 import { readFiling } from '#label/filing/queries.ts';
 import { depositHash, depositOf } from '#label/model/deposit-content.rules.ts';
 import { directoryIndicators, findCandidature } from '#label/public.ts';
@@ -124,7 +125,7 @@ for (const baseline of ['frozen by the decision', 'taken from the dossier'])
       const jobsRow = async () =>
         (await world.visitor().get('/candidatures/essai/suivi')).row(
           progressWords.caption,
-          directoryIndicators.company_jobs,
+          directoryIndicators.territory_jobs,
         );
       (await jobsRow()).shows(filled(progressWords.notMeasured, '2026'));
       await addFact(await life.as('lead'), 'atelier-0', 'headcount', { date: '2027', value: '94' });
@@ -156,6 +157,12 @@ for (const baseline of ['frozen by the decision', 'taken from the dossier'])
       );
       (await events({ reason: 'Même agenda.' })).shows(filled(auditWords.by, '+3'), 'Même agenda.');
       (await events({ value: '', reason: '' })).shows(notMeasured);
+
+      const lead = await life.as('lead');
+      await pledge(lead, 'emplois', '200');
+      const warnings = await lead.get('/candidatures/essai/dossier/engagements');
+      warnings.shows((lang) => targetWords.alreadyMet[lang](jobs[lang], '200', '1 515'));
+      warnings.lacks((lang) => targetWords.alreadyMet[lang](jobs[lang], '1 600', '1 515'));
     },
   );
 
@@ -167,7 +174,7 @@ onPeople(
       let lead = await programme.person('Anne', ['territory_lead', 'armor']);
       await importList(lead, ['Nom;Effectif 2026', 'Alpha;100', 'Bravo;20', 'Cargo;7', 'Delta;53']);
       const life = await LabelLife.start(world);
-      await pledge(await life.as('lead'), 'directory:company_jobs', '1000');
+      await pledge(await life.as('lead'), 'directory:territory_jobs', '1000');
       await life.take(moves.publishCommitments);
       const [site, office] = [await serve(home), await serve(world)];
       await issueCredentials(world.ctx, world.parts.publicUrl);
@@ -182,7 +189,7 @@ onPeople(
       await importList(lead, [
         'Nom;Année de création;Effectif 2026;Effectif 2027',
         'Étoile;2027;;4',
-        'Fanal;1990;500;',
+        'Fanal;1990;400;',
       ]);
       await saveForm(lead, '/acteurs/bravo/modifier', { active_until: '2027-03' });
       await submit(lead, '/acteurs/cargo/archiver');
@@ -199,20 +206,20 @@ onPeople(
       const { jobs, companies } = await bothSides();
       assert.partialDeepStrictEqual(jobs, {
         baseline: { value: 180, origin: 'decision' },
-        present: { value: 667 },
+        present: { value: 567 },
         target: { value: 1000 },
       });
-      assert.deepEqual(partsOf(jobs.split), [10, 4, 500, -27]);
+      assert.deepEqual(partsOf(jobs.split), [10, 4, 400, -27]);
       assert.deepEqual(partsOf(companies.split), [0, 1, 1, -2]);
       (await (await world.enter('mandate/programme-office')).post(audit, {})).shows((lang) =>
-        newlyListedText(500, lang),
+        newlyListedText(400, lang),
       );
 
       lead = await programme.person('Lena', ['territory_lead', 'armor']);
       await saveForm(lead, '/acteurs/delta/modifier', { visibility: 'team' });
       assert.partialDeepStrictEqual((await bothSides()).jobs.split, {
         before: { value: 127 },
-        change: 487,
+        change: 387,
         withheld: 1,
       });
       (await world.visitor().get('/candidatures/essai/suivi')).lacks('Delta', 'Cargo', '53', '180');

@@ -1,73 +1,18 @@
 import { sql } from 'kysely';
 import { cached } from '#journal/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { scopedPath } from '#kit/context/scope.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { type LabelStart, labelStarts } from '#label/public.ts';
-import { findScope, ownSites } from '#people/public.ts';
+import { ownSites } from '#people/public.ts';
 import { type ChangeLine, changeLines } from '#register/public.ts';
+import { liveDirectory, memberDirectory } from '../members/directory.queries.ts';
 import { activeMembers } from '../members/queries.ts';
-import type { Member } from '../model/member.rules.ts';
-import { archivedOrganisations } from '../summary/archived.queries.ts';
-import { type OwnSite, ownSummary } from '../summary/queries.ts';
-import { type Baseline, type ListedEntry, type Organisation, organisationOf } from './baseline.rules.ts';
-import {
-  compared,
-  type Followed,
-  progressOf,
-  type ReadDirectory,
-  resultDay,
-  type TerritoryProgress,
-} from './progress.rules.ts';
+import type { ReadDirectory } from '../model/directory.rules.ts';
+import type { OwnSite } from '../summary/queries.ts';
+import type { Baseline } from './baseline.rules.ts';
+import { compared, type Followed, progressOf, resultDay, type TerritoryProgress } from './progress.rules.ts';
 
 type Reader = Pick<Ctx, 'db'>;
-
-const rowsPerStatement = 5000;
-
-export const entryColumns = sql`slug, name, is_company as "isCompany", siren, commune, closed_in as "closedIn", jobs,
-  job_brackets as "jobBrackets", details`;
-
-/** As it was last read. */
-export async function memberDirectory(
-  { db }: Reader,
-  member: Member | undefined,
-): Promise<ReadDirectory | null> {
-  if (!member?.content || !member.readAt) return null;
-  const organisations: Organisation[] = [];
-  for (let isFull = true; isFull; ) {
-    const { rows } = await sql<ListedEntry>`select ${entryColumns} from network.company
-      where member_id = ${member.id} and slug > ${organisations.at(-1)?.slug ?? ''}
-      order by slug limit ${rowsPerStatement}`.execute(db);
-    organisations.push(...rows.map(organisationOf));
-    isFull = rows.length === rowsPerStatement;
-  }
-  return {
-    id: member.remoteId ?? member.id,
-    name: member.name,
-    url: member.url,
-    readOn: civilDay(member.readAt),
-    organisations,
-    archived: member.content.parts?.archived ?? [],
-    declared: member.kind === 'spreadsheet' ? member.content.totals : null,
-  };
-}
-
-/** The public directory of a territory of this site, as it is now. */
-export async function liveDirectory(ctx: Ctx, site: OwnSite, id: string): Promise<ReadDirectory | null> {
-  const territory = await findScope(ctx, 'territory', id);
-  if (!territory) return null;
-  const { entries, outline } = await ownSummary({ ...ctx, territory }, site);
-  if (entries.length === 0) return null;
-  return {
-    id,
-    name: outline.territory.name,
-    url: scopedPath('territory', territory, '/').replace(/\/$/, ''),
-    readOn: civilDay(ctx.now()),
-    organisations: entries.map(organisationOf),
-    archived: await archivedOrganisations({ ...ctx, territory }),
-    declared: null,
-  };
-}
 
 /** A label's directory, or an applicant's. With `site`, one that is kept here is read as it is now. */
 export async function labelDirectory(

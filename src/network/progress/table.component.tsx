@@ -27,10 +27,11 @@ function withDetails(value: string, details: readonly (string | number | false |
   );
 }
 
-function levelCell({ code }: IndicatorProgress, level: Level | null, lang: Lang): VNode {
+function levelCell({ code, baseline }: IndicatorProgress, level: Level | null, lang: Lang): VNode {
   if (level === null) return <span class="unknown">{progressWords.unknown[lang]}</span>;
   return withDetails(levelText(level, lang), [
     level.year,
+    level === baseline && baseline.restated.length > 0 && progressWords.restated[lang],
     code.includes('jobs') && levelCoverage(level, lang),
   ]);
 }
@@ -65,6 +66,7 @@ export function ProgressTable({ visit: { lang }, progress }: Props): VNode | nul
   const { source, url, readOn } = progress;
   const rows = progress.indicators.filter((one) => one.baseline || one.present || one.target);
   if (rows.length === 0) return null;
+  const restated = [...new Set(rows.flatMap((one) => one.baseline?.restated ?? []))];
   const sourceText = source !== 'none' && w[source](formatPartialDate(readOn, lang));
   return (
     <>
@@ -85,6 +87,7 @@ export function ProgressTable({ visit: { lang }, progress }: Props): VNode | nul
           rows.some((one) => one.target) && { head: w.target, cell: (one) => targetCell(one, lang) },
         ]}
       />
+      {restated.length > 0 && <p class="muted">{restated.map((reason) => w[reason]).join(' ')}</p>}
       {source === 'spreadsheet' && <p class="muted">{w.noSplit}</p>}
       {progress.lacksDates && <p class="muted">{w.noDates}</p>}
       <details>

@@ -30,5 +30,11 @@ export async function readExampleTerritory(
     entries: entries.filter((one) => isFictitiousName(one.name)),
   });
   const bySlug = new Map([...champions.bySlug].map(([slug, one]) => [slug, { ...one, credential: null }]));
-  return { ...whole, ...directory, parts: {}, issuer: null, champions: { ...champions, bySlug } };
+  return {
+    ...whole,
+    ...directory,
+    parts: { perimeter: whole.parts?.perimeter },
+    issuer: null,
+    champions: { ...champions, bySlug },
+  };
 }

@@ -14,6 +14,7 @@ import {
   actorLogos,
   companiesWithPublicFacts,
   companyKinds,
+  countedPerimeter,
   type DirectoryRow,
   departmentOf,
   everyActor,
@@ -26,6 +27,7 @@ import {
   territoryPerimeter,
   totalledIndicators,
 } from '#register/public.ts';
+import { staffOf } from '../model/details.rules.ts';
 import { yearOf } from '../model/member.rules.ts';
 import { inGroups } from '../model/size.rules.ts';
 import {
@@ -37,6 +39,7 @@ import {
   oneLine,
   type Total,
 } from '../model/summary.rules.ts';
+import { territoryTotalsOf } from '../model/territory-totals.rules.ts';
 import {
   jobsAtLeastOf,
   mainDepartment,
@@ -53,6 +56,7 @@ export interface OwnSite {
 export interface OwnSummary extends Directory {
   readonly totals: Total[];
   readonly jobsAtLeast: Total[];
+  readonly territoryTotals: Total[];
   readonly pages: readonly (readonly Entry[])[];
   /** Of each `pageText`. */
   readonly hashes: string[];
@@ -70,6 +74,8 @@ function within(values: Record<string, number>, most: number): Record<string, nu
 
 function entryOf(row: DirectoryRow): Entry {
   const { fr, en } = row.summary;
+  const hasMoreOnJobs =
+    row.jobs.localJobs.length > 0 || row.jobs.headcounts.some((one) => one.others || one.isCorrected);
   const brackets = row.brackets.map(
     ({ year, low, high }) => [year, { low, high: Number.isFinite(high) ? high : null }] as const,
   );
@@ -93,6 +99,9 @@ function entryOf(row: DirectoryRow): Entry {
       listedOn: row.listedOn,
       turnover: within(row.turnover, Number.MAX_SAFE_INTEGER),
       jobsEnteredOn: row.headcountsEnteredOn,
+      ...(row.country && { country: row.country }),
+      ...(row.counting && { counting: row.counting }),
+      ...(hasMoreOnJobs && { staff: staffOf(row.jobs) }),
     },
   };
 }
@@ -188,6 +197,7 @@ async function readSummary(ctx: TerritoryCtx, site: OwnSite): Promise<OwnSummary
     ...directory,
     totals: totalsOf(directory, yearOf(today)),
     jobsAtLeast: jobsAtLeastOf(directory, yearOf(today)),
+    territoryTotals: territoryTotalsOf(directory, (await countedPerimeter(ctx)).codes, today),
     pages,
     hashes: pages.map((page) => sha256(pageText(page))),
   };

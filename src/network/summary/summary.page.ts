@@ -13,7 +13,10 @@ export const showSummary: Screen = async ({ ctx, site, url, lang }) => {
   const { territory } = ctx;
   const notFound = (): Response => json({ error: 'NOT_FOUND' }, 404);
   if (!territory) return notFound();
-  const { outline, totals, jobsAtLeast, pages, hashes } = await ownSummary({ ...ctx, territory }, site);
+  const { outline, totals, jobsAtLeast, territoryTotals, pages, hashes } = await ownSummary(
+    { ...ctx, territory },
+    site,
+  );
   const asked = url.searchParams.get('page');
   if (asked !== null) {
     const page = /^\d+$/.test(asked) ? pages[Number(asked) - 1] : undefined;
@@ -27,6 +30,7 @@ export const showSummary: Screen = async ({ ctx, site, url, lang }) => {
     ...outline,
     totals,
     jobsAtLeast,
+    territoryTotals,
     pages: hashes,
     statusLists,
     ...(await summaryParts({ ...ctx, territory })),

@@ -1,6 +1,6 @@
 import type { Ctx } from '#kit/context/ctx.ts';
+import { liveDirectory } from '../members/directory.queries.ts';
 import { freezeAfterDecision, freezeMemberBaselines } from '../progress/actions.ts';
-import { liveDirectory } from '../progress/queries.ts';
 import type { OwnSite } from '../summary/queries.ts';
 import { checkedLabel } from './label.queries.ts';
 import { listOffices } from './queries.ts';

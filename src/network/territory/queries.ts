@@ -59,7 +59,7 @@ export async function readOffice(
   if (answer === null) throw new ReadError('NOT_TOTEM');
   const { document, publicKey, keys } = verified(answer.body, readNetworkFileShape, target.publicKey);
   checkClaims(target.url, document, reach);
-  const { name, raisedYear, statusLists } = document;
+  const { name, raisedYear, statusLists, territoryTotals } = document;
   const totals = { ...document.totals, jobs: document.jobsAtLeast ?? document.totals.jobs };
   const issuer = { origin: issuerOrigin(document.url), keys, statusLists };
   const parts = validParts(officePartsShape, document);
@@ -82,6 +82,7 @@ export async function readOffice(
       name,
       raisedYear,
       totals,
+      territoryTotals,
       issuer,
       isListed: Boolean(own || parts.applications?.length),
       label,

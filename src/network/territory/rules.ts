@@ -6,7 +6,7 @@ import type { NetworkFile } from '../national/network-file.rules.ts';
 import type { OfficeParts } from '../national/office-parts.rules.ts';
 
 /** What a territory is compared with. */
-export type Medians = Pick<NetworkFile, 'raisedYear' | 'totals'>;
+export type Medians = Pick<NetworkFile, 'raisedYear' | 'totals' | 'territoryTotals'>;
 
 /** What a territory keeps of its office's network. */
 export interface OfficeContent extends Medians {

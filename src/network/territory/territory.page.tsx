@@ -12,7 +12,7 @@ import { holderPath } from '#proof/public.ts';
 import { networkPath, siteLink, yearOf } from '../model/member.rules.ts';
 import { measureName, networkWords, valueText } from '../model/messages.ts';
 import type { Total } from '../model/summary.rules.ts';
-import { figuresFor, shownTotals } from '../model/totals.rules.ts';
+import { figuresFor, shownTotals, wholeTotals } from '../model/totals.rules.ts';
 import { FigureLink } from '../national/figure.component.tsx';
 import { membersIn } from '../national/network.rules.ts';
 import { readNetwork } from '../national/queries.ts';
@@ -57,7 +57,11 @@ async function comparedOf({ ctx, site }: Visit, office: Office | undefined): Pro
   if (!territory) return null;
   const network = office ? null : await readNetwork(ctx);
   const local = network &&
-    membersIn(network).length > 0 && { raisedYear: network.years.raised, totals: network.totals };
+    membersIn(network).length > 0 && {
+      raisedYear: network.years.raised,
+      totals: network.directoryTotals,
+      territoryTotals: network.totals,
+    };
   const medians = office?.content ?? local;
   if (!medians) return null;
   // A team that applied here may keep its directory on another site.
@@ -65,13 +69,15 @@ async function comparedOf({ ctx, site }: Visit, office: Office | undefined): Pro
   if (linked?.content && linked.kind !== 'hosted')
     return { medians, totals: shownTotals(linked.content), url: linked.url };
   if ((await ownSites(ctx)).has(territory.id)) return null;
-  const totals = shownTotals(await ownSummary({ ...ctx, territory }, site));
+  // An office of an earlier release gives the medians of whole directories.
+  const select = medians.territoryTotals ? shownTotals : wholeTotals;
+  const totals = select(await ownSummary({ ...ctx, territory }, site));
   return { medians, totals, url: scopedPath('territory', territory, '/').replace(/\/$/, '') };
 }
 
 function Comparison({ visit: { ctx, lang }, compared }: { visit: Visit; compared: Compared }): VNode {
   const w = inLang(territoryWords, lang);
-  const { raisedYear, totals } = compared.medians;
+  const { raisedYear, territoryTotals: totals = compared.medians.totals } = compared.medians;
   const own = figuresFor(compared.totals, { latest: yearOf(civilDay(ctx.now())), raised: raisedYear });
   const median = (measure: (typeof shownMeasures)[number]): VNode | string => {
     const value = totals[measure].median;

@@ -1,24 +1,64 @@
 import { sql } from 'kysely';
+import { type Counting, countingKey } from '../core/counting.rules.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { companyKinds } from '../figure-data/fact.rules.ts';
-import { readFiguresAs } from '../figure-data/figures.queries.ts';
+import { keptConfidential, readFiguresAs } from '../figure-data/figures.queries.ts';
+import { localJobsCode } from '../figures/measured-figures.rules.ts';
 import { headcountsIn, type ListedEmployer } from './headcounts.rules.ts';
+import { type PublishedJobs, publishedJobs } from './published-jobs.rules.ts';
 
-/** The public organisations that were archived or merged, first listed first, with the years of their public headcounts. */
-export async function formerlyListed(
-  ctx: Reader,
-  limit: number,
-): Promise<{ slug: string; years: number[] }[]> {
-  const { rows } = await sql<{ slug: string; id: string }>`
-    select former.slug, a.id from register.actor as former
-      join register.actor as a on a.id = coalesce(former.survivor_id, former.id)
+/** By actor's id, the years in which a figure of jobs was replaced or withdrawn, and none is confidential. */
+export async function correctedJobYears(ctx: Reader): Promise<Map<string, number[]>> {
+  const { rows } = await sql<{ id: string; years: number[] }>`
+    select id, jsonb_agg(year::int) as years from (
+      select coalesce(a.survivor_id, a.id) as id, year from (
+        select actor_id, left(date, 4) as year, confidential,
+          not exists (select from register.standing_company_fact as s where s.id = f.id) as corrected
+        from register.company_fact as f where type = 'headcount'
+        union all
+        select actor_id, left(period, 4) collate "C", ${keptConfidential},
+          replaces is not null or exists (select from register.figure_withdrawal where figure_id = f.id)
+        from register.actor_figure as f
+        where indicator_id in (select id from register.indicator where code in ('effectif', 'effectifs', ${localJobsCode}))
+      ) as figure join register.actor as a on a.id = figure.actor_id
+      where ${owned(ctx, 'a')} group by 1, 2 having bool_or(corrected) and not bool_or(confidential)
+    ) as one group by id`.execute(ctx.db);
+  return new Map(rows.map((row) => [row.id, row.years]));
+}
+
+interface FormerOrganisation extends PublishedJobs {
+  readonly slug: string;
+  readonly kind: string;
+  readonly counting: Counting | null;
+  readonly communeCode: string | null;
+  /** Those of its public headcounts. */
+  readonly years: number[];
+}
+
+/** The public organisations that were archived or merged, first listed first, with their public jobs. */
+export async function formerlyListed(ctx: Reader, limit: number): Promise<FormerOrganisation[]> {
+  const { rows } = await sql<Omit<FormerOrganisation, 'years' | keyof PublishedJobs> & { id: string }>`
+    select former.slug, a.id, a.kind, a.commune_code as "communeCode", 
+      (select value #>> '{}' from register.standing_own_value where actor_id = a.id and field = ${countingKey}) as counting
+    from register.actor as former join register.actor as a on a.id = coalesce(former.survivor_id, former.id)
     where former.state <> 'listed' and former.visibility = 'public' and a.visibility = 'public' and ${owned(ctx, 'former')}
     order by former.rank limit ${limit}`.execute(ctx.db);
   if (rows.length === 0) return [];
-  const years = await readFiguresAs(ctx, 'public', [...new Set(rows.map((row) => row.id))], (figures) =>
-    headcountsIn(figures.years).map((one) => one.year),
+  const figures = await readFiguresAs(
+    ctx,
+    'public',
+    [...new Set(rows.map((row) => row.id))],
+    (one) => one.years,
   );
-  return rows.map(({ slug, id }) => ({ slug, years: years.get(id) ?? [] }));
+  const corrected = await correctedJobYears(ctx);
+  return rows.map(({ id, ...row }) => {
+    const years = figures.get(id) ?? [];
+    return {
+      ...row,
+      ...publishedJobs(years, corrected.get(id)),
+      years: headcountsIn(years).map((one) => one.year),
+    };
+  });
 }
 
 /** The public organisations of any territory that have one of these slugs or SIRENs. A merged one is its survivor, unless that bought it. */

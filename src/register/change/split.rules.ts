@@ -21,8 +21,6 @@ export interface ComparedCompany {
   readonly before: Measured | null;
   readonly after: Measured | null;
   readonly isFoundedSince: boolean;
-  /** Its first figure has since been corrected, so the difference is not growth. */
-  readonly isCorrected?: boolean;
 }
 
 export interface ChangeLine extends ComparedCompany {
@@ -76,12 +74,12 @@ export function isMeasuredAgain({ before, after }: ComparedCompany): boolean {
   return before?.year !== after?.year || before?.value !== after?.value || before?.high !== after?.high;
 }
 
-function partOf({ before, after, isFoundedSince, isCorrected }: ComparedCompany): ChangePart {
+function partOf({ before, after, isFoundedSince }: ComparedCompany): ChangePart {
   if (after === null) return 'closed';
   if (before === null) return isFoundedSince ? 'founded' : 'listed';
   // From « 10 to 19 » to 18, nobody may have been hired: the company is only better measured.
   const isSubtractable = (isExact(before) && isExact(after)) || before.value === after.value;
-  return isSubtractable && !isCorrected ? 'same' : 'listed';
+  return isSubtractable ? 'same' : 'listed';
 }
 
 function hasFigure({ before, after }: ComparedCompany): boolean {
@@ -199,6 +197,5 @@ export function countedOnce(first: ComparedCompany, second: ComparedCompany): Co
     before: best('before'),
     after: best('after'),
     isFoundedSince: first.isFoundedSince || second.isFoundedSince,
-    isCorrected: Boolean(first.isCorrected || second.isCorrected),
   };
 }

@@ -2,6 +2,8 @@ import { sql } from 'kysely';
 import type { Said } from '#kit/base/i18n.ts';
 import { actorSirens } from '../actors/lookup.queries.ts';
 import { dayOfId, headcountsIn } from '../change/headcounts.rules.ts';
+import { type PublishedJobs, publishedJobs } from '../change/published-jobs.rules.ts';
+import { correctedJobYears } from '../change/queries.ts';
 import { thoseInBatches } from '../core/cache.queries.ts';
 import { type ListedRow, listedRows } from '../core/listed.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
@@ -24,6 +26,7 @@ export interface DirectoryRow extends ListedRow {
   readonly raised: Record<string, number>;
   readonly turnover: Record<string, number>;
   readonly listedOn: string | null;
+  readonly jobs: PublishedJobs;
   /** By year, the day on which its headcount or bracket was entered. */
   readonly headcountsEnteredOn: Record<string, string>;
 }
@@ -59,8 +62,10 @@ export async function publicDirectory(reader: Reader): Promise<DirectoryRow[]> {
     rows.map((row) => row.slug),
   );
   const summaries = await summariesByRank(ctx);
+  const corrected = await correctedJobYears(ctx);
   return rows.map((row) => ({
     ...row,
+    jobs: publishedJobs(figures.get(row.id) ?? [], corrected.get(row.id)),
     summary: summaries.get(row.rank) ?? { fr: null, en: null },
     siren: sirens.get(row.slug) ?? null,
     headcounts: valuesByYear(figures.get(row.id) ?? [], 'headcount'),

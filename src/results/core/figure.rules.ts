@@ -52,6 +52,8 @@ export interface Figure {
   readonly source?: Said;
   /** Of the headcounts behind it: « 2027 », or « 2025 → 2027 » for a change. */
   readonly years?: string;
+  /** For a baseline that is no longer the total first frozen. */
+  readonly isRestated?: boolean;
   /** For a target. */
   readonly verdict?: Verdict;
 }

@@ -131,16 +131,16 @@ export const figureWords: Readonly<Record<FigureKey, FigureWords>> = {
   jobsBaseline: {
     name: { fr: ['emploi au départ', 'emplois au départ'], en: ['job at the start', 'jobs at the start'] },
     definition: {
-      fr: 'Effectifs publics des entreprises à la date du label.',
-      en: 'Companies’ public headcounts on the date of the label.',
+      fr: 'Emplois des entreprises du territoire à la date du label. Ils sont recalculés si un chiffre est corrigé, ou si la règle ou le périmètre change.',
+      en: 'Jobs in the territory’s companies on the date of the label. They are restated if a figure is corrected, or if the rule or the perimeter changes.',
     },
     source: sources.directories,
   },
   jobsPresent: {
     name: { fr: ['emploi en entreprise', 'emplois en entreprise'], en: ['company job', 'company jobs'] },
     definition: {
-      fr: 'Derniers effectifs publics des entreprises d’un territoire labellisé. Une tranche compte pour son minimum. Dans un total, un SIREN compte une fois.',
-      en: 'The latest public headcounts of a labelled territory’s companies. A bracket counts at its lower end. In a total, a SIREN counts once.',
+      fr: 'Derniers emplois locaux publics des entreprises d’un territoire labellisé, ou à défaut leur effectif, sauf pour un grand employeur ou un site local. Une tranche compte pour son minimum. Dans un total, un SIREN compte une fois.',
+      en: 'The latest public local jobs of a labelled territory’s companies, or else their headcount, except for a large employer or a local site. A bracket counts at its lower end. In a total, a SIREN counts once.',
     },
     source: sources.directories,
   },
@@ -158,16 +158,16 @@ export const figureWords: Readonly<Record<FigureKey, FigureWords>> = {
       en: ['company at the start', 'companies at the start'],
     },
     definition: {
-      fr: 'Entreprises de l’annuaire à la date du label.',
-      en: 'Companies in the directory on the date of the label.',
+      fr: 'Entreprises du territoire à la date du label.',
+      en: 'The territory’s companies on the date of the label.',
     },
     source: sources.directories,
   },
   companiesPresent: {
     name: { fr: ['entreprise', 'entreprises'], en: ['company', 'companies'] },
     definition: {
-      fr: 'Entreprises en activité dans l’annuaire d’un territoire labellisé. Dans un total, un SIREN compte une fois.',
-      en: 'Active companies in a labelled territory’s directory. In a total, a SIREN counts once.',
+      fr: 'Entreprises en activité dans le périmètre d’un territoire labellisé. Dans un total, un SIREN compte une fois.',
+      en: 'Active companies inside a labelled territory’s perimeter. In a total, a SIREN counts once.',
     },
     source: sources.directories,
   },
@@ -218,8 +218,8 @@ export const figureWords: Readonly<Record<FigureKey, FigureWords>> = {
       en: ['newly listed or measured job', 'newly listed or measured jobs'],
     },
     definition: {
-      fr: 'Effectifs des entreprises ajoutées à l’annuaire ou mesurées pour la première fois, et écarts dus à une tranche ou à une correction. Ils ne comptent pas comme une croissance.',
-      en: 'Headcounts of companies added to the directory or measured for the first time, and differences that involve a bracket or a correction. They do not count as growth.',
+      fr: 'Effectifs des entreprises ajoutées à l’annuaire ou mesurées pour la première fois, et écarts dus à une tranche. Ils ne comptent pas comme une croissance.',
+      en: 'Headcounts of companies added to the directory or measured for the first time, and differences that involve a bracket. They do not count as growth.',
     },
     source: sources.directories,
   },
@@ -232,8 +232,8 @@ export const figureWords: Readonly<Record<FigureKey, FigureWords>> = {
       en: ['job in companies closed or gone', 'jobs in companies closed or gone'],
     },
     definition: {
-      fr: 'Effectifs de départ des entreprises qui ont fermé ou quitté l’annuaire.',
-      en: 'Starting headcounts of companies that closed or left the directory.',
+      fr: 'Effectifs de départ des entreprises qui ont fermé ou quitté le territoire ou son annuaire.',
+      en: 'Starting headcounts of companies that closed or left the territory or its directory.',
     },
     source: sources.directories,
   },

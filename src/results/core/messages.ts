@@ -16,6 +16,7 @@ export const resultWords = {
     fr: (percent: string) => `${percent}\u00a0% du budget versés`,
     en: (percent: string) => `${percent}% of the budget paid`,
   },
+  restated: { fr: 'départ recalculé', en: 'baseline restated' },
   fictitious: { fr: 'fictif', en: 'fictitious' },
   rehearsal: { fr: 'Répétition : chiffres fictifs', en: 'Rehearsal: fictitious figures' },
   asOf: { fr: (day: string) => `Situation au ${day}`, en: (day: string) => `As of ${day}` },

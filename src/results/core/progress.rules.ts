@@ -27,7 +27,11 @@ export function indicatorFigures(
 ): Figure[] {
   const { baseline, present, target, state, isReached = null, progress = null } = indicator ?? {};
   return [
-    { ...levelFigure(`${name}Baseline`, baseline, href), date: baseline?.on ?? null },
+    {
+      ...levelFigure(`${name}Baseline`, baseline, href),
+      date: baseline?.on ?? null,
+      isRestated: Boolean(baseline?.restated.length),
+    },
     levelFigure(`${name}Present`, state === 'not_measured' ? null : present, href),
     {
       key: `${name}Target`,

@@ -45,7 +45,14 @@ export function titleText(key: FigureKey, lang: Lang): string {
 export function coverageText(figure: Figure, lang: Lang): string {
   const { years, verdict } = figure;
   const reached = verdict && verdictText(verdict, lang);
-  return [years, coveredText(figure, lang), reached && w.target[lang](reached)].filter(Boolean).join(', ');
+  return [
+    years,
+    figure.isRestated && w.restated[lang],
+    coveredText(figure, lang),
+    reached && w.target[lang](reached),
+  ]
+    .filter(Boolean)
+    .join(', ');
 }
 
 /** « 12 entreprises sur 30 ». Blank when it covers all that it could. */

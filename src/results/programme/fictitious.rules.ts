@@ -5,7 +5,7 @@ import type { Figure } from '../core/figure.rules.ts';
 const yearsBack = 3;
 
 export function fictitiousFigures(
-  { member, figures }: Network['territories'][number],
+  { member, directoryFigures: figures }: Network['territories'][number],
   href: string,
 ): Figure[] {
   if (member?.kind !== 'example') return [];

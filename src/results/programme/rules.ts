@@ -55,7 +55,7 @@ function labelFigures({ labels, period }: Records): Figure[] {
 }
 
 /** The network counts today's directories only. A total that would add fictitious territories to real ones is left out. */
-function networkFigures({ network: { territories, totals }, period }: Records): Figure[] {
+function networkFigures({ network: { territories, directoryTotals: totals }, period }: Records): Figure[] {
   const kinds = new Set(territories.map((one) => one.member?.kind === 'example'));
   if (kinds.size !== 1) return [];
   const table = `${inPeriod(programmePath, period)}#territoires`;

@@ -55,6 +55,7 @@ function jobsCell(figures: readonly Figure[], lang: Lang): Cell | null {
   const verdict = target?.verdict && verdictText(target.verdict, lang);
   const notes = [
     yearsBetween(baseline?.years, present?.years),
+    baseline?.isRestated && resultWords.restated[lang],
     added?.value && w.newlyListed(valueText(added, lang)),
     target && resultWords.target[lang]([valueText(target, lang), verdict].filter(Boolean).join(', ')),
     baseline && !present && resultWords.notMeasured[lang],

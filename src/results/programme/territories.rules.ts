@@ -4,7 +4,7 @@ import { type Award, type Position, sumAmounts } from '#funding/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { LabelRow, PublicCommitment } from '#label/public.ts';
 import type { Network, NetworkProgress } from '#network/public.ts';
-import { amountFigures, type Figure } from '../core/figure.rules.ts';
+import { amountFigures, type Figure, knownFigure } from '../core/figure.rules.ts';
 import { isInForce, type LabelStatus, labelStatus, mayPredateLedger } from '../core/label.rules.ts';
 import { awardsPath, inPeriod, labelResultsPath, type Period, programmePath } from '../core/period.rules.ts';
 import {
@@ -84,7 +84,7 @@ function labelRow(
 /** Without a label, it has no baseline, no commitment and no award. */
 function memberRow(territory: Territory, period: Period): TerritoryRow {
   const { key, name, member } = territory;
-  const { jobs, champions } = territory.figures;
+  const { jobs, champions } = territory.directoryFigures;
   const href = `${inPeriod('/reseau', period)}#liste`;
   const url = member?.url ?? null;
   const figures: Figure[] = [
@@ -134,7 +134,10 @@ export function totalFigures(records: TerritoryRecords, rows: readonly Territory
   const { jobs, companies } = records.progress;
   const href = `${inPeriod(programmePath, period)}#territoires`;
   return [
-    levelFigure('jobsBaseline', jobs.before, href),
+    {
+      ...levelFigure('jobsBaseline', jobs.before, href),
+      isRestated: rows.some((row) => knownFigure(row.figures, 'jobsBaseline')?.isRestated),
+    },
     levelFigure('jobsPresent', jobs.isMeasured ? jobs.after : null, href),
     ...splitFigures(jobs, () => href),
     levelFigure('companiesPresent', companies.after, href),

@@ -64,7 +64,7 @@ export function territoryFile(visit: Visit, results: LabelResults): object {
     name,
     label,
     figures: fileFigures(visit, period, figures),
-    indicators: (progress?.indicators ?? []).map((one) => ({
+    indicators: (progress?.allIndicators ?? []).map((one) => ({
       code: one.code,
       name: one.name,
       definition: one.definition,

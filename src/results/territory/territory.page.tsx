@@ -159,7 +159,7 @@ export const showLabelResults: Screen = (visit) => {
   return showResults(visit, {
     crumb: { path: programmePath, label: resultWords.programme[visit.lang] },
     read: async (period) => found(await readLabelResults(visit.ctx, visit.site, slug, period)),
-    companies: (year) => labelChangeLines(visit.ctx, slug, year, 'company_jobs', realOnly(visit.site)),
+    companies: (year) => labelChangeLines(visit.ctx, slug, year, 'territory_jobs', realOnly(visit.site)),
   });
 };
 
@@ -168,5 +168,5 @@ export const showOwnResults: Screen = (visit) =>
   showResults(visit, {
     crumb: { path: '/territoire', label: territoryWords.territory[visit.lang] },
     read: (period) => readOwnResults(visit.ctx, visit.site, period),
-    companies: (year) => ownChangeLines(visit.ctx, realOnly(visit.site), year, 'company_jobs'),
+    companies: (year) => ownChangeLines(visit.ctx, realOnly(visit.site), year, 'territory_jobs'),
   });

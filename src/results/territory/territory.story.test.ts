@@ -141,7 +141,7 @@ onEmpty('an earlier label takes a target and its follow-up until it ends', async
   const path = '/candidatures/armor/dossier/engagements';
   (await lead.get('/mon-espace')).shows(labelTaskWords.addCommitments);
   const pledge = { wording: 'Doubler les emplois', owner: 'Métropole', kind: 'result' };
-  await fills(lead, path, { ...pledge, target_indicator: 'directory:company_jobs', target_value: '600' });
+  await fills(lead, path, { ...pledge, target_indicator: 'directory:territory_jobs', target_value: '600' });
   const { id } = await storedRow(world, 'evidence.commitment');
   await fills(lead, `${path}/${id}/correction`, { target_value: '60' });
 
