@@ -17,6 +17,7 @@ export {
   type Amounts,
   type AwardSums,
   amountsByYear,
+  fundsAccelerator,
   sumAmounts,
   sumAwards,
 } from './model/award-sums.rules.ts';

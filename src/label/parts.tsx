@@ -6,3 +6,4 @@ export { Day } from './core/day.component.tsx';
 export { commitmentStandingName, commitmentTone } from './follow-up/standing.component.ts';
 export { DayChoice, dayAsked } from './network/day-choice.component.tsx';
 export { labelTones, standingName } from './network/label-table.component.tsx';
+export { askTerritories, linksTerritories, proposalText } from './past/territories.component.ts';

@@ -50,4 +50,6 @@ export {
 } from './network/labels.queries.ts';
 export { labelPlaces } from './network/places.queries.ts';
 export type { CandidatureThread, ThreadFigure } from './overview/thread.queries.ts';
+export { listTerritories } from './past/queries.ts';
+export type { ProposedTerritory } from './past/territories.rules.ts';
 export { agendaCandidatures } from './team/council-request.queries.ts';

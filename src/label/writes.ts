@@ -1,1 +1,2 @@
 export { removeOfficeRecord, storeOfficeRecord } from './external/office-record.writes.ts';
+export { enterTerritories } from './past/territories.writes.ts';

@@ -6,6 +6,7 @@ export {
 export { acceleratorsOf } from './awards/supported.queries.ts';
 export { nationalAwards, nationalListing } from './from-office/queries.ts';
 export { applicantSite } from './members/applicants.queries.ts';
+export { labelsOfTerritory } from './members/label-on-day.rules.ts';
 export { ownNetworkPath, siteLink } from './model/member.rules.ts';
 export { directoryPageShape, type Total } from './model/summary.rules.ts';
 export { wholeSummaryShape as summaryShape } from './model/summary-parts.rules.ts';

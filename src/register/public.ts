@@ -23,6 +23,7 @@ export {
 export type { PublishedHeadcount, PublishedJobs } from './change/published-jobs.rules.ts';
 export { formerlyListed, publicEmployers } from './change/queries.ts';
 export {
+  addLevels,
   type ChangeLine,
   type ChangePart,
   type ComparedCompany,

@@ -31,13 +31,15 @@ export interface LabelTarget {
 export interface LabelStart {
   readonly slug: string;
   readonly organisationId: string;
+  /** The same for all the labels of a territory. Null for a past label that was recorded without one. */
+  readonly territoryId: string | null;
   /** The day of its first decision. */
   readonly since: PartialDate | null;
   /** Those of its published commitments, oldest first. */
   readonly targets: readonly LabelTarget[];
 }
 
-interface Row extends Pick<LabelStart, 'slug' | 'organisationId'> {
+interface Row extends Pick<LabelStart, 'slug' | 'organisationId' | 'territoryId'> {
   readonly id: string;
   readonly at: Date | null;
   readonly knownDate: PartialDate | null;
@@ -70,6 +72,7 @@ async function readRows(ctx: Pick<Ctx, 'db'>, targeted: readonly string[]): Prom
   const hasTarget = sql`'label/candidature/' || c.id = any(${targeted}::text[])`;
   const { rows } = await sql<Row>`
     select distinct on (c.id) c.id, c.slug, c.organisation_id as "organisationId", t.at, t.known_date as "knownDate",
+      (select id from people.organisation where id = c.organisation_id and kind = 'territory') as "territoryId",
       (select content -> 'indicators' from label.edition where id = c.edition_id and ${hasTarget}) as indicators,
       (select content -> 'figures' from label.deposit where candidature_id = c.id and ${hasTarget}
         order by number desc limit 1) as filed,
@@ -98,6 +101,7 @@ async function readStarts(ctx: Pick<Ctx, 'db'>): Promise<LabelStart[]> {
     .map((row) => ({
       slug: row.slug,
       organisationId: row.organisationId,
+      territoryId: row.territoryId,
       since: row.at ? civilDay(row.at) : row.knownDate,
       targets: targetsOf(commitments.get(`label/candidature/${row.id}`) ?? [], row),
     }))

@@ -16,6 +16,8 @@ export async function applicantLabels({ db }: Pick<Ctx, 'db'>): Promise<Applican
     from label.candidature as c
     where c.organisation_id is not null and c.standing <> 'rehearsal' and not ${isWithdrawn('label/candidature', 'c.id')}
       and exists (select from label.corrected_transition where candidature_id = c.id and event = 'labelled')
-    order by 3, c.standing = 'historical', c.added_at desc, c.slug`.execute(db);
+    order by 3, c.standing = 'historical',
+      (select min(known_date) from label.corrected_transition where candidature_id = c.id and event = 'labelled') desc nulls last,
+      c.added_at desc, c.slug`.execute(db);
   return rows;
 }

@@ -40,6 +40,9 @@ import { externalTasks, externalTools } from '../external/workspace.page.ts';
 import { juryWords } from '../jury/messages.ts';
 import { answersFor } from '../model/approval-chain.rules.ts';
 import { takesReviews } from '../model/candidature-states.rules.ts';
+import { territoriesPath } from '../past/paths.rules.ts';
+import { labelsWithoutTerritory } from '../past/queries.ts';
+import { territoryLinkWords } from '../past/territories.messages.ts';
 import { entrustedTo, invitationsOf } from '../scoring/expertise.queries.ts';
 import { findReview } from '../scoring/reviews.queries.ts';
 import { siteVisitsOf } from '../site-visits/queries.ts';
@@ -154,6 +157,14 @@ const actPages: readonly (readonly [ExpectedAct & keyof typeof workspaceWords, r
   ['lift_or_end', ['deciding_authority'], '/decisions/:slug'],
 ];
 
+async function territoryTasks(ctx: Ctx): Promise<Task[]> {
+  const count = (await labelsWithoutTerritory(ctx)).length;
+  const { fr, en } = territoryLinkWords.task;
+  return count === 0
+    ? []
+    : [{ path: territoriesPath, label: { fr: fr(count), en: en(count) }, count, due: null }];
+}
+
 export const workspace: WorkspaceSource = {
   dependsOn: ['label', 'council/deliberation'],
   async tools({ acting }, ctx) {
@@ -204,7 +215,7 @@ export const workspace: WorkspaceSource = {
     );
     const slugs = new Set(files.map((one) => one.slug));
     const tasks = await callTasks(ctx, role, files);
-    if (role === 'programme_office') tasks.push(...(await signUpTasks(ctx)));
+    if (role === 'programme_office') tasks.push(...(await signUpTasks(ctx)), ...(await territoryTasks(ctx)));
     if (inTeam) tasks.push(...(await externalTasks(ctx, acting.organisationId)));
     for (const file of files) tasks.push(...(await fileTasks(ctx, role, file)));
     for (const line of await listDecisionFiles(ctx))

@@ -1,5 +1,6 @@
 import { addCorrection } from '#evidence/writes.ts';
 import { runAction } from '#journal/action.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
@@ -15,17 +16,22 @@ import { editionFor, stopIfInTeam, storePastCandidature, storePastStep } from '.
 import { standingLabels } from './import.queries.ts';
 import { basisOf, type PlannedLabel } from './import.rules.ts';
 import { correctionPath } from './paths.rules.ts';
+import { enterTerritories } from './territories.writes.ts';
 
 export function writeImport(
   { ctx }: ActionContext,
-  { id, event, once, work }: ImportWrite<never>,
+  { id, event, once, work }: ImportWrite<JournalEvent>,
 ): ImportResult<unknown> {
-  return runAction<unknown, FormRefusal<string>>(ctx, {
+  return runAction<readonly JournalEvent[], FormRefusal<string>>(ctx, {
     allowed: those(officePermissions, 'instruction.keep'),
     once,
     work,
-    events: { event: `past_import.${event}`, subject: `label/import/${id}` },
-    constraints: { candidature_slug: 'IMPORT_CHANGED', correction_number: 'IMPORT_CHANGED' },
+    events: (events) => [...events, { event: `past_import.${event}`, subject: `label/import/${id}` }],
+    constraints: {
+      organisation_slug_key: 'IMPORT_CHANGED',
+      candidature_slug: 'IMPORT_CHANGED',
+      correction_number: 'IMPORT_CHANGED',
+    },
   });
 }
 
@@ -33,14 +39,18 @@ export async function applyImport(
   tx: Tx,
   { ctx, viewer }: ActionContext,
   labels: readonly PlannedLabel[],
-): ImportResult<{ added: string[]; events: never[] }> {
+): ImportResult<{ added: string[]; events: JournalEvent[] }> {
+  const { events, idOf } = await enterTerritories(tx, labels, ctx.now());
   for (const [rank, label] of labels.entries()) {
     reportProgress(ctx, 'writing', rank, labels.length);
-    await storeLabel(tx, ctx.now(), viewer, label);
+    await storeLabel(tx, ctx.now(), viewer, {
+      ...label,
+      territoryId: label.territoryId ?? idOf(label.territory),
+    });
   }
   const added = labels.map((one) => one.slug);
   await stopIfInTeam(ctx, tx, viewer, added);
-  return ok({ added, events: [] });
+  return ok({ added, events });
 }
 
 async function storeLabel(tx: Tx, at: Date, viewer: Viewer, label: PlannedLabel): Promise<void> {

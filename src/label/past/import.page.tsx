@@ -1,8 +1,11 @@
 import type { VNode } from 'preact';
+import type { JournalEvent } from '#journal/record.ts';
 import { inLang } from '#kit/base/i18n.ts';
+import { saysNothing } from '#kit/base/unknown-words.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import type { ImportFile, ImportPlan } from '#kit/imports/spec.ts';
 import type { StoredImport } from '#kit/imports/stored.ts';
 import type { StoredImportSpec } from '#kit/imports/stored-routes.tsx';
 import { DataTable } from '#kit/ui/data-table.tsx';
@@ -12,16 +15,51 @@ import type { SourceRef } from '../model/call-content.rules.ts';
 import { type PastFault, sourceMarks } from '../model/past-step.rules.ts';
 import { labelsWords } from '../network/messages.ts';
 import { applyImport, undoImport, writeImport } from './import.actions.ts';
-import { importWords } from './import.messages.ts';
+import { importWords, rowFaults } from './import.messages.ts';
 import { importContext, standingLabels } from './import.queries.ts';
-import { labelsTarget, type PlannedLabel } from './import.rules.ts';
+import { type ImportContext, labelsTarget, type PlannedLabel } from './import.rules.ts';
 import { planImport } from './import-plan.actions.ts';
 import { importsPath, pastPath } from './paths.rules.ts';
+import { askTerritories, linksTerritories, proposalText } from './territories.component.ts';
 
 const texts = { ...pastWords, ...importWords };
 
+type ImportSource = SourceRef & { readonly linksTerritories?: boolean };
+
+/** Proposes a territory for each new label that has none. A member of its team may not record its label. */
+function withTerritories(
+  plan: ImportPlan<PlannedLabel>,
+  file: ImportFile,
+  context: ImportContext,
+): ImportPlan<PlannedLabel> {
+  const territoryOf = askTerritories(
+    context.territories.map(({ value, label }) => ({ id: value, name: label.fr })),
+    file.ask,
+  );
+  const named = new Map(file.rows.map((row) => [row.line, row.cell('territory').slice(0, 150)]));
+  const proposed = new Map(
+    plan.items
+      .filter((one) => one.territoryId === null)
+      .map(({ line, title }) => {
+        const name = named.get(line) ?? '';
+        return [line, territoryOf(saysNothing(name) ? title : name)];
+      }),
+  );
+  const isOwn = (line: number): boolean => context.ownTerritories.includes(proposed.get(line)?.id ?? '');
+  return {
+    items: plan.items
+      .filter(({ line }) => !isOwn(line))
+      .map((one) => ({ ...one, territory: proposed.get(one.line) })),
+    rows: plan.rows.map((row) => {
+      const territory = proposed.get(row.line);
+      if (isOwn(row.line)) return { ...row, outcome: 'skipped', detail: rowFaults.OWN_TERRITORY[file.lang] };
+      return territory ? { ...row, detail: `${row.detail} ${proposalText(territory, file.lang)}` } : row;
+    }),
+  };
+}
+
 /** /labels/imports */
-export const labelsImport: StoredImportSpec<null, SourceRef, PlannedLabel, never> = {
+export const labelsImport: StoredImportSpec<null, ImportSource, PlannedLabel, JournalEvent> = {
   table: 'label.past_import',
   undoHint: importWords.undoHint,
   owner: () => 'programme',
@@ -42,19 +80,29 @@ export const labelsImport: StoredImportSpec<null, SourceRef, PlannedLabel, never
         { kind: 'text', name: 'name', label: w.sourceName, hint: w.sourceHint },
         { kind: 'text', name: 'url', label: w.url, optional: true },
         ...markField().parts.questions('mark', lang),
+        ...linksTerritories.parts.questions('linksTerritories', lang),
       ],
-      values: { mark: 'S' },
+      values: { mark: 'S', linksTerritories: 'yes' },
     };
   },
   readSource: (form) => {
     const read = new FormReader<PastFault>(form);
     const url = read.has('url') ? read.text('url', 2000) : null;
     if (url !== null && !(/^https?:\/\//.test(url) && URL.canParse(url))) read.object('url', 'URL_INVALID');
-    return read.result({ name: read.text('name'), url, mark: read.choice('mark', sourceMarks) });
+    return read.result({
+      name: read.text('name'),
+      url,
+      mark: read.choice('mark', sourceMarks),
+      linksTerritories: read.has('linksTerritories'),
+    });
   },
   target: async ({ ctx, viewer }) => labelsTarget(await importContext(ctx, viewer)),
-  plan: async ({ ctx, viewer }, { stored }, file) =>
-    planImport(file, stored.source, await importContext(ctx, viewer)),
+  plan: async ({ ctx, viewer }, { stored }, file) => {
+    const { linksTerritories: isLinked, ...source } = stored.source;
+    const context = await importContext(ctx, viewer);
+    const plan = planImport(file, source, context);
+    return isLinked ? withTerritories(plan, file, context) : plan;
+  },
   added,
   write: writeImport,
   apply: (tx, hand, _, labels) => applyImport(tx, hand, labels),

@@ -17,6 +17,7 @@ import {
 import type { SourceRef } from '../model/call-content.rules.ts';
 import { departmentsIn } from '../model/past-step.rules.ts';
 import { freeSlug } from './paths.rules.ts';
+import type { ProposedTerritory } from './territories.rules.ts';
 
 /** What a file is compared with. The values of calls and territories are their ids. */
 export interface ImportContext {
@@ -46,6 +47,8 @@ export interface PlannedLabel extends LabelFacts {
   readonly slug: string;
   /** As the file writes it. */
   readonly callName: string;
+  /** Proposed by its name, where the file names no known one. */
+  readonly territory?: ProposedTerritory;
   readonly source: SourceRef;
 }
 

@@ -1,4 +1,5 @@
 export const pastPath = '/labels/anterieurs';
+export const territoriesPath = '/labels/territoires';
 export const importsPath = '/labels/imports';
 
 export function correctionPath(slug: string): string {

@@ -49,3 +49,21 @@ export async function departmentsOf({ db }: Reader, candidatureId: string): Prom
 export async function listTerritories(ctx: Reader): Promise<Organisation[]> {
   return (await listOrganisations(ctx)).filter((one) => one.kind === 'territory');
 }
+
+interface UnlinkedLabel {
+  readonly id: string;
+  readonly slug: string;
+  readonly title: string;
+  readonly year: string | null;
+}
+
+/** The past labels that the office keeps itself. */
+export async function labelsWithoutTerritory({ db }: Reader): Promise<UnlinkedLabel[]> {
+  const { rows } = await sql<UnlinkedLabel>`
+    select c.id, c.slug, c.title_fr as title, left(min(step.known_date), 4) as year
+    from label.candidature as c join people.organisation as o on o.id = c.organisation_id
+      join label.corrected_transition as step on step.candidature_id = c.id and step.event = 'labelled'
+    where c.standing = 'historical' and o.kind not in ('territory', 'other') and not ${isWithdrawn('label/candidature', 'c.id')}
+    group by c.id order by title, year, c.slug`.execute(db);
+  return rows;
+}

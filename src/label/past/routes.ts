@@ -5,6 +5,7 @@ import { officePermissions } from '../core/office.permissions.ts';
 import { pastCommitmentCorrection, pastLabelCorrection, pastStepCorrection } from './corrections.page.tsx';
 import { labelsImport } from './import.page.tsx';
 import { pastCandidatureForm, pastCommitmentForm, pastStepForm } from './record.page.tsx';
+import { territoriesForm } from './territories.page.ts';
 
 const instructionKeep = those(officePermissions, 'instruction.keep');
 
@@ -15,5 +16,6 @@ export const pastRoutes: readonly Route[] = [
   ...form('/labels/anterieurs/:slug/correction', instructionKeep, pastLabelCorrection),
   ...form('/labels/anterieurs/:slug/etapes/:number', instructionKeep, pastStepCorrection),
   ...form('/labels/anterieurs/:slug/engagements/:id', instructionKeep, pastCommitmentCorrection),
+  ...form('/labels/territoires', instructionKeep, territoriesForm),
   ...storedImportRoutes('/labels/imports', instructionKeep, labelsImport),
 ];

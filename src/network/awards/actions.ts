@@ -39,31 +39,36 @@ export async function storeAttributions(ctx: Ctx): Promise<void> {
   });
 }
 
-/** `automatic` forgets what was stored, so that the rule applies to today's directories. */
-export type TerritoryChoice = Pick<StoredAttribution, 'labelSlug'> | 'automatic';
+/** `automatic` forgets what was stored, so that the rule applies to today's directories. `proposed` confirms each award's only candidate. */
+export type TerritoryChoice = Pick<StoredAttribution, 'labelSlug'> | 'automatic' | 'proposed';
 
 export function chooseTerritory(
   ctx: Ctx,
   awards: readonly AttributedAward[],
   choice: TerritoryChoice,
 ): Promise<Result<number, never>> {
-  const ids = awards.map((one) => one.award.id);
+  const rows = awards.flatMap(({ award, holder, candidates: [first, second] }): Row | [] => {
+    const row = { id: award.id, holder, basis: 'office' } as const;
+    if (choice === 'proposed') return first && !second ? { ...row, labelSlug: first } : [];
+    return { ...row, labelSlug: choice === 'automatic' ? null : choice.labelSlug };
+  });
+  const ids = rows.map((one) => one.id);
   return runAction<number>(ctx, {
     allowed: office,
     once: null,
     work: async (tx) => {
       if (choice === 'automatic')
         await sql`delete from network.award_territory where award_id = any(${ids}::uuid[])`.execute(tx);
-      else
-        await storeRows(
-          tx,
-          awards.map(({ award, holder }) => ({ id: award.id, holder, basis: 'office', ...choice })),
-        );
+      else await storeRows(tx, rows);
       return ok(ids.length);
     },
-    events:
+    events: () =>
       choice === 'automatic'
         ? { event: 'awards.territory_reset', subject, data: { awards: ids } }
-        : { event: 'awards.territory_chosen', subject, data: { awards: ids, label: choice.labelSlug } },
+        : [...Map.groupBy(rows, (one) => one.labelSlug)].map(([label, own]) => ({
+            event: 'awards.territory_chosen',
+            subject,
+            data: { awards: own.map((one) => one.id), label },
+          })),
   });
 }

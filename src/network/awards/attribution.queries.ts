@@ -48,7 +48,7 @@ const labelledTerritories = cached({
       labels.map((one) => one.slug),
     );
     return labels.map(({ slug, title, standing, ended, thematic }) => {
-      const { organisationId, codes = [] } = places.get(slug) ?? {};
+      const { organisationId, codes = [], departments = [] } = places.get(slug) ?? {};
       const until = standing.kind === 'past_term' ? standing.until : ended?.until;
       return {
         slug,
@@ -56,6 +56,7 @@ const labelledTerritories = cached({
         teamId: organisationId ?? slug,
         lastDay: until ? lastDay(until) : null,
         isThematic: thematic,
+        departments: codes.length === 0 ? departments : [],
         communes: new Set(codes.flatMap((code) => findTerritory(code)?.communes ?? [])),
       };
     });

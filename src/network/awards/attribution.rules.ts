@@ -1,5 +1,7 @@
 // Under which labelled territory an award is counted.
+
 import type { Said } from '#kit/base/i18n.ts';
+import { departmentOf } from '#register/public.ts';
 
 export const awardsPath = '/reseau/aides';
 
@@ -12,6 +14,8 @@ export interface LabelledTerritory {
   readonly lastDay: string | null;
   readonly isThematic: boolean;
   readonly communes: ReadonlySet<string>;
+  /** For a label that names no communes. */
+  readonly departments?: readonly string[];
 }
 
 export interface AwardFacts {
@@ -67,8 +71,16 @@ function fromFacts(facts: AwardFacts, labels: readonly LabelledTerritory[]): Att
   if (listing.length > 0) return among(listing, 'siren');
   // A thematic label covers one sector, so a commune does not tell that a company belongs to it.
   const holding = matching((one) => !one.isThematic && facts.communes.some((code) => one.communes.has(code)));
+  if (holding.length === 0) {
+    // A territory may cover only a part of its departments, so the office confirms.
+    const departments = new Set(facts.communes.map(departmentOf));
+    const near = matching(
+      (one) => !one.isThematic && Boolean(one.departments?.some((code) => departments.has(code))),
+    );
+    return near.length > 0 ? among(near, 'commune', false) : among([], 'none');
+  }
   const isInside = holding.every((one) => facts.communes.every((code) => one.communes.has(code)));
-  return among(holding, holding.length > 0 ? 'commune' : 'none', isInside);
+  return among(holding, 'commune', isInside);
 }
 
 /**
@@ -86,6 +98,12 @@ export function attribute(
   if (labelSlug !== null && !labels.some((one) => one.slug === labelSlug)) return found;
   const strength = bases.indexOf(basis) - bases.indexOf(found.basis);
   if (strength > 0) return found;
-  const isDoubtful = strength === 0 && found.isDoubtful && found.candidates.includes(labelSlug ?? '');
+  // Earlier releases took all the labels without a territory for one team's.
+  const isMisplaced =
+    found.labelSlug !== null &&
+    found.labelSlug !== labelSlug &&
+    labels.some((one) => one.slug === labelSlug && one.teamId === labelSlug);
+  const isDoubtful =
+    strength === 0 && (isMisplaced || (found.isDoubtful && found.candidates.includes(labelSlug ?? '')));
   return { labelSlug, basis, isDoubtful, candidates: found.candidates };
 }

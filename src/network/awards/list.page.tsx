@@ -127,11 +127,16 @@ export const territoryForm: ActScreens = bulkFieldForm<AttributedAward, { territ
   load: async (visit) => {
     const w = inLang(awardWords, visit.lang);
     const list = await awardList(visit);
-    const possible = new Set((await selectedRows(visit, list)).flatMap((one) => one.candidates));
+    const selected = await selectedRows(visit, list);
+    const possible = new Set(selected.flatMap((one) => one.candidates));
     const labels = (await givenLabels(visit.ctx)).map(
       ({ slug, title }): Option => ({ value: slug, title, choice: { labelSlug: slug } }),
     );
+    const hasProposal = selected.some((one) => one.isDoubtful && one.candidates.length === 1);
     const options: Option[] = [
+      ...(hasProposal
+        ? [{ value: '_propose', title: awardWords.proposed, choice: 'proposed' } as const]
+        : []),
       ...labels.filter((one) => possible.has(one.value)),
       { value: elsewhere, title: awardWords.elsewhere, choice: { labelSlug: null } },
       ...labels.filter((one) => !possible.has(one.value)),

@@ -29,6 +29,10 @@ export const awardWords = {
   committed: { fr: 'Engagé', en: 'Committed' },
   net: { fr: 'Payé net', en: 'Net paid' },
   elsewhere: { fr: 'Ailleurs', en: 'Elsewhere' },
+  proposed: {
+    fr: 'Le territoire proposé, pour chaque aide qui n’en a qu’un',
+    en: 'The proposed territory, for each award that has only one',
+  },
   automatic: { fr: 'Revenir au rattachement automatique', en: 'Go back to automatic matching' },
   choose: { fr: 'Choisir le territoire', en: 'Choose the territory' },
   save: { fr: 'Enregistrer', en: 'Save' },

@@ -1,10 +1,12 @@
 import { plainWords } from '#kit/base/text.ts';
-import { readPlace, territoriesNamed } from '#register/public.ts';
+import { findTerritory, readPlace, territoriesNamed } from '#register/public.ts';
 import { placeName } from '../model/member.rules.ts';
 import type { LabelledTerritory } from './attribution.rules.ts';
 
 /** The communes that an application's free text may mean: a town, an address, a group of communes, a department or a label's title. */
 export function communesMeant(text: string, labels: readonly LabelledTerritory[]): readonly string[] {
+  const coded = /^(\d{2,3}|2[AB])$/.test(text) && findTerritory(text);
+  if (coded) return coded.communes;
   const named = territoriesNamed(text);
   const { commune, abroad } = readPlace({ commune: text });
   const namesArea = named.length > 0 && named.every((one) => one.kind !== 'commune');
@@ -14,5 +16,8 @@ export function communesMeant(text: string, labels: readonly LabelledTerritory[]
   const words = plainWords(text);
   return labels
     .filter(({ title }) => [title.fr, title.en].some((one) => plainWords(placeName(one)) === words))
-    .flatMap((one) => [...one.communes]);
+    .flatMap((one) => [
+      ...one.communes,
+      ...(one.departments ?? []).flatMap((code) => findTerritory(code)?.communes ?? []),
+    ]);
 }

@@ -1,9 +1,11 @@
 // The companies that accelerators supported, in whichever territory they are listed.
+
 import { sql } from 'kysely';
 import {
   type Award,
   type AwardSums,
   applicationPath,
+  fundsAccelerator,
   legalUnitOf,
   sirenOf,
   sumAwards,
@@ -71,7 +73,7 @@ export interface FundedAccelerator {
 export async function acceleratorsOf(ctx: Reader, awards: readonly Award[]): Promise<FundedAccelerator[]> {
   const supports = await supportsByAccelerator(ctx);
   const byUnit = Map.groupBy(
-    awards.filter((one) => one.call.purpose === 'accelerator' || supports.has(sirenOf(one) ?? '')),
+    awards.filter((one) => fundsAccelerator(one) || supports.has(sirenOf(one) ?? '')),
     legalUnitOf,
   );
   return [...byUnit.values()]

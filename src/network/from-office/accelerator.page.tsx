@@ -1,4 +1,4 @@
-import { awardsTo, publicAward } from '#funding/public.ts';
+import { awardsTo, fundsAccelerator, publicAward } from '#funding/public.ts';
 import { formatSiren } from '#kit/base/siren.ts';
 import { hasArea } from '#kit/context/areas.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -44,9 +44,7 @@ export function withAcceleratorPage(showNetwork: Screen): Screen {
     if (siren === null) return showNetwork(visit);
     const awards = /^\d{9}$/.test(siren) && hasArea(ctx, 'funding') ? await awardsTo(ctx, siren) : [];
     const elsewhere = (await supportsByAccelerator(ctx)).get(siren) ?? [];
-    const { beneficiary } = found(
-      awards.findLast((one) => one.call.purpose === 'accelerator' || elsewhere.length > 0),
-    );
+    const { beneficiary } = found(awards.findLast((one) => fundsAccelerator(one) || elsewhere.length > 0));
     const ledger = { office: null, day: civilDay(ctx.now()), awards: awards.map(publicAward) };
     return page(visit, {
       title: beneficiary,

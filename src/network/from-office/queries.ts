@@ -59,11 +59,12 @@ export interface NationalAwards {
 export async function nationalAwards(ctx: Reader, territoryId: string): Promise<NationalAwards | null> {
   const office = await followedOffice(ctx, territoryId);
   if (!office) return null;
-  const { awards: told, applications = [] } = office.content.parts ?? {};
+  const { awards: told, applications = [], earlierLabels = [] } = office.content.parts ?? {};
   const given = applications.filter(
     (one) => one.territoryId === territoryId && one.steps.some(({ event }) => event === 'labelled'),
   );
   const slugs = [office.content.label, ...given].flatMap((one) => one?.slug ?? []);
+  slugs.push(...earlierLabels.filter((one) => slugs.includes(one.label)).map((one) => one.slug));
   if (!told || slugs.length === 0 || slugs.some((slug) => told.incompleteLabels.includes(slug))) return null;
   return {
     officeName: office.content.name,

@@ -16,7 +16,7 @@ import { readAddress } from '../reading/address.rules.ts';
 import { readTerritory, type Target } from '../reading/reading.queries.ts';
 import { type Reach, ReadError } from '../reading/site-client.queries.ts';
 import { hasDirectory, holderOf, impliedApplicant } from './applicants.queries.ts';
-import { isApplicantSite } from './applicants.rules.ts';
+import { followsTerritory } from './applicants.rules.ts';
 import { linkApplicant, releaseMember, removeMember, unlinkApplicant } from './applicants.writes.ts';
 import { storeProgress } from './progress.actions.ts';
 import { activeMembers, everyMember, lockMember, memberOfLabel } from './queries.ts';
@@ -155,7 +155,7 @@ export async function linkLabel(ctx: Ctx, member: Member, labelSlug: string | nu
     allowed: office,
     once: null,
     work: async (tx) => {
-      const events = leaves && isApplicantSite(member) ? await unlinkApplicant(tx, member, ctx.now()) : [];
+      const events = leaves && followsTerritory(member) ? await unlinkApplicant(tx, member, ctx.now()) : [];
       await sql`update network.member set label_slug = ${labelSlug} where id = ${id}`.execute(tx);
       return ok([...events, ...(await storeProgress(tx, id, ctx.now()))]);
     },
@@ -174,7 +174,7 @@ async function isLabelOfAnotherSite(
   applicantId: string | null,
 ): Promise<boolean> {
   const member = labelSlug === null ? undefined : await memberOfLabel(ctx, labelSlug);
-  return member !== undefined && isApplicantSite(member) && member.territoryId !== applicantId;
+  return member !== undefined && followsTerritory(member) && member.territoryId !== applicantId;
 }
 
 /** Pins the key that the person was shown. A site that was set up again also gives its territory a new id. */

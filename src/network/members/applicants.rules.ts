@@ -6,14 +6,19 @@ export function isApplicantSite(member: Member): member is Member & { readonly t
   return member.state === 'active' && member.kind === 'instance' && member.territoryId !== null;
 }
 
-/** An applicant's site has the applicant's label, unless the office linked it to another that has not ended. */
+/** A site or a spreadsheet that stands for a territory of this site. */
+export function followsTerritory(member: Member): member is Member & { readonly territoryId: string } {
+  return member.state === 'active' && member.kind !== 'hosted' && member.territoryId !== null;
+}
+
+/** Such a member has its territory's label, unless the office linked it to another that has not ended. */
 export function withApplicantLabels(members: readonly Member[], labels: readonly ApplicantLabel[]): Member[] {
   const holders = new Map(
     members.filter((one) => one.state === 'active').map((one) => [one.labelSlug, one.id]),
   );
   const byApplicant = Map.groupBy(labels, (one) => one.organisationId);
   return members.map((member) => {
-    if (!isApplicantSite(member)) return member;
+    if (!followsTerritory(member)) return member;
     const own = byApplicant.get(member.territoryId) ?? [];
     const hasEnded = own.some((one) => one.slug === member.labelSlug && one.hasEnded);
     if (member.labelSlug !== null && !hasEnded) return member;

@@ -3,9 +3,9 @@ import { test } from 'node:test';
 import { withLabelsOfDay } from './label-on-day.rules.ts';
 
 const starts = [
-  { slug: 'first', organisationId: 'nantes', since: '2031' },
-  { slug: 'second', organisationId: 'nantes', since: '2037' },
-  { slug: 'other', organisationId: 'brest', since: '2038' },
+  { slug: 'first', territoryId: 'nantes', since: '2031' },
+  { slug: 'second', territoryId: 'nantes', since: '2037' },
+  { slug: 'other', territoryId: 'brest', since: '2038' },
 ];
 
 function labelsOf(linked: (string | null)[], kinds: Record<string, 'held' | 'past_term'>): (string | null)[] {

@@ -1,7 +1,8 @@
+import { civilDay } from '#kit/dates/instant.ts';
 import { isMember, type LabelRow, type LabelStart } from '#label/public.ts';
 import type { Member } from '../model/member.rules.ts';
 
-type Start = Pick<LabelStart, 'slug' | 'organisationId' | 'since'>;
+type Start = Pick<LabelStart, 'slug' | 'territoryId' | 'since'>;
 
 /**
  * A member is linked to one label, but its territory may have had several. `given` are the labels given by some day.
@@ -13,11 +14,11 @@ export function withLabelsOfDay<M extends Pick<Member, 'labelSlug'>>(
   given: readonly Pick<LabelRow, 'slug' | 'standing'>[],
 ): M[] {
   const inForce = new Map(given.map((one) => [one.slug, isMember(one.standing)]));
-  const holders = new Map(starts.map((one) => [one.slug, one.organisationId]));
+  const holders = new Map(starts.map((one) => [one.slug, one.territoryId]));
   const latestFirst = starts
     .filter((one) => inForce.has(one.slug))
     .sort((a, b) => (b.since ?? '').localeCompare(a.since ?? ''));
-  const byHolder = Map.groupBy(latestFirst, (one) => one.organisationId);
+  const byHolder = Map.groupBy(latestFirst, (one) => one.territoryId);
   const taken = new Set(members.map((one) => one.labelSlug));
   return members.map((member) => {
     const linked = member.labelSlug ?? '';
@@ -29,4 +30,32 @@ export function withLabelsOfDay<M extends Pick<Member, 'labelSlug'>>(
     taken.add(label.slug);
     return { ...member, labelSlug: label.slug };
   });
+}
+
+/** This label and the others of its territory, oldest first. */
+export function labelsOfTerritory<One extends Start>(starts: readonly One[], slug: string | null): One[] {
+  const territoryId = starts.find((one) => one.slug === slug)?.territoryId;
+  return starts.filter((one) => (territoryId ? one.territoryId === territoryId : one.slug === slug));
+}
+
+export function earlierLabels(starts: readonly Start[], slug: string): Pick<Start, 'slug' | 'since'>[] {
+  const own = labelsOfTerritory(starts, slug);
+  return own
+    .slice(
+      0,
+      own.findIndex((one) => one.slug === slug),
+    )
+    .map((one) => ({ slug: one.slug, since: one.since }));
+}
+
+export function territoryOfMember(
+  { territoryId, labelSlug }: Member,
+  starts: readonly Start[],
+): string | null {
+  return starts.find((one) => one.slug === labelSlug)?.territoryId ?? territoryId;
+}
+
+/** A member without a label is in the network from the day it was added, unless it is an applicant. */
+export function isListedWithoutLabel({ labelSlug, needsLabel, kind, addedAt }: Member, day: string): boolean {
+  return labelSlug === null && !needsLabel && (kind === 'example' || civilDay(addedAt) <= day);
 }

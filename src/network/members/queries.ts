@@ -5,7 +5,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { applicantLabels, cachedLabelsOn, type LabelRow } from '#label/public.ts';
 import type { Champion, Member } from '../model/member.rules.ts';
-import { isApplicantSite, withApplicantLabels } from './applicants.rules.ts';
+import { followsTerritory, withApplicantLabels } from './applicants.rules.ts';
 
 type Reader = Pick<Ctx, 'db'>;
 
@@ -21,7 +21,7 @@ async function membersWhere({ db }: Reader, condition: RawBuilder<unknown>): Pro
 /** The members and the requests, by name. The example's fictitious territories leave as soon as there is a real one. */
 export async function listMembers(ctx: Reader): Promise<Member[]> {
   const stored = await membersWhere(ctx, sql`state <> 'removed' order by name_key collate "C", id`);
-  const members = stored.some(isApplicantSite)
+  const members = stored.some(followsTerritory)
     ? withApplicantLabels(stored, await applicantLabels(ctx))
     : stored;
   const hasReal = members.some((one) => one.state === 'active' && one.kind !== 'example');

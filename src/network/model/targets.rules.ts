@@ -21,3 +21,8 @@ export const targetsShape = z
   )
   .max(10_000)
   .describe('The targets that published commitments set');
+
+export const earlierLabelsShape = z
+  .array(z.object({ label: slugShape, slug: slugShape, since: partialDateShape.nullable() }))
+  .max(10_000)
+  .describe('For each `label`, the earlier ones of its territory, oldest first');

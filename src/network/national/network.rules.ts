@@ -2,7 +2,7 @@
 
 import type { Said } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import { isMember, type NetworkRow } from '#label/public.ts';
+import { isMember, type LabelStart, type NetworkRow } from '#label/public.ts';
 import {
   isHeadline,
   measure as measureAll,
@@ -10,6 +10,7 @@ import {
   type PlaceAbroad,
   perimeterOf,
 } from '#register/public.ts';
+import { isListedWithoutLabel, labelsOfTerritory } from '../members/label-on-day.rules.ts';
 import type { Listing } from '../model/listing.rules.ts';
 import { isStale, type Member, yearOf } from '../model/member.rules.ts';
 import { type Definition, type Measure, measures, type Total } from '../model/summary.rules.ts';
@@ -190,11 +191,24 @@ function nationalTotal(
 
 type Pair = Pick<Territory, 'member' | 'label'>;
 
+/** Of two labels that a territory holds at once, that of its member, or else the later. */
+function eachTerritoryOnce(pairs: readonly Pair[], starts: readonly LabelStart[]): Pair[] {
+  const bySlug = new Map(pairs.map((one) => [one.label?.slug, one]));
+  return pairs.filter((pair) => {
+    if (pair.member) return true;
+    const own = labelsOfTerritory(starts, pair.label?.slug ?? null).flatMap(
+      ({ slug }) => bySlug.get(slug) ?? [],
+    );
+    return (own.find((one) => one.member) ?? own.at(-1) ?? pair) === pair;
+  });
+}
+
 /** A member that is linked to a label is there while the label is. Any other, but an applicant, is there from the day it was added. */
 function pairsOf(
   members: readonly Member[],
   labels: readonly NetworkRow[],
   { day, scope }: Question,
+  starts: readonly LabelStart[],
 ): Pair[] {
   const byLabel = new Map(members.map((one) => [one.labelSlug, one]));
   const labelled = labels
@@ -204,14 +218,11 @@ function pairsOf(
         scope === 'labels' ||
         (member ? scope === 'results' || standing.kind !== 'past_term' : isMember(standing)),
     );
-  const others = members.filter(
-    (one) =>
-      scope !== 'labels' &&
-      one.labelSlug === null &&
-      !one.needsLabel &&
-      (one.kind === 'example' || civilDay(one.addedAt) <= day),
-  );
-  return [...labelled, ...others.map((member) => ({ member, label: null }))];
+  const others = members.filter((one) => scope !== 'labels' && isListedWithoutLabel(one, day));
+  return [
+    ...(scope === 'network' ? eachTerritoryOnce(labelled, starts) : labelled),
+    ...others.map((member) => ({ member, label: null })),
+  ];
 }
 
 const collator = new Intl.Collator('fr');
@@ -222,8 +233,9 @@ export function networkOf(
   labels: readonly NetworkRow[],
   shared: readonly (readonly Listing[])[],
   question: Question,
+  starts: readonly LabelStart[] = [],
 ): Network {
-  const pairs = pairsOf(members, labels, question);
+  const pairs = pairsOf(members, labels, question, starts);
   const raised = pairs
     .flatMap(({ member }) => member?.content?.totals ?? [])
     .filter((one) => one.measure === 'raised');

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { labelCallsShape } from '#label/public.ts';
 import { publishedAwardsShape, supportsShape } from '../awards/published.rules.ts';
 import { applicationsShape } from '../model/label-parts.rules.ts';
-import { targetsShape } from '../model/targets.rules.ts';
+import { earlierLabelsShape, targetsShape } from '../model/targets.rules.ts';
 import { nationalCallsShape } from './calls.rules.ts';
 
 /** The members of /reseau.json that an earlier release neither sends nor reads. */
@@ -12,6 +12,7 @@ export const officePartsShape = z
     awards: publishedAwardsShape,
     supported: supportsShape,
     targets: targetsShape,
+    earlierLabels: earlierLabelsShape,
     labelCalls: labelCallsShape,
     applications: applicationsShape,
   })

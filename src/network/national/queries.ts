@@ -4,7 +4,7 @@ import { cached } from '#journal/public.ts';
 import { memoize } from '#kit/base/memoize.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import { listNetwork } from '#label/public.ts';
+import { labelStarts, listNetwork } from '#label/public.ts';
 import { membersOn } from '../members/label-on-day.queries.ts';
 import { directories, sharedCompanies } from '../members/shared.queries.ts';
 import { type Company, type CompanyRow, companiesOf } from './companies.rules.ts';
@@ -21,6 +21,7 @@ const cachedNetwork = cached({
       await listNetwork(ctx, question.day, { withEnded: question.scope === 'results' }),
       [...(await sharedCompanies(ctx)).values()],
       question,
+      await labelStarts(ctx),
     ),
 });
 

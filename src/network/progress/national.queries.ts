@@ -7,28 +7,38 @@ import { createCache } from '#kit/cache/cache.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { ReadDb } from '#kit/db/database.ts';
-import { cachedLabelsOn, hasEnded, isMember, labelStarts } from '#label/public.ts';
 import {
   type ComparedCompany,
   countedOnce,
+  type Level,
   type Split,
   splitOf,
   type Tally,
   tallyOf,
 } from '#register/public.ts';
 import { memberDirectory } from '../members/directory.queries.ts';
-import { membersOn } from '../members/label-on-day.queries.ts';
+import { subjectsOn } from '../members/label-on-day.queries.ts';
 import type { Member } from '../model/member.rules.ts';
-import { compared, type Followed, progressOf, resultDay, type TerritoryProgress } from './progress.rules.ts';
+import {
+  compared,
+  type Followed,
+  progressOf,
+  resultDay,
+  sinceFirstLabel,
+  type TerritoryProgress,
+} from './progress.rules.ts';
 import { frozenKeys, withBaseline } from './queries.ts';
 import { sharedSirens } from './shared-sirens.queries.ts';
 
 type Reader = Pick<Ctx, 'db'>;
 
 export interface NetworkProgress {
+  /** By label's slug, or by the id of a member without a label. */
   readonly territories: ReadonlyMap<string, TerritoryProgress>;
   readonly jobs: Split;
   readonly companies: Split;
+  /** Of every directory, with or without a label or a baseline. A SIREN counts once. */
+  readonly counted: Readonly<Record<'jobs' | 'companies', Level | null>>;
   /** How many territories are in the split of jobs: those with a directory and a baseline. */
   readonly covered: number;
   /** How many further listings of one SIREN were left out of it. */
@@ -58,7 +68,7 @@ function contributionOf(followed: Followed, day: string, sirens: ReadonlySet<str
   };
   return {
     progress,
-    jobs: progress.jobs.split && shareOf('territory_jobs'),
+    jobs: progress.source === 'directory' ? shareOf('territory_jobs') : null,
     companies: progress.source === 'directory' ? shareOf('territory_companies') : null,
   };
 }
@@ -82,23 +92,17 @@ const memberVersion = memoize((member: Member) =>
 );
 
 async function readProgress(ctx: Reader, day: string): Promise<NetworkProgress> {
-  const members = new Map((await membersOn(ctx, day)).map((one) => [one.labelSlug, one]));
-  const counted = new Set(
-    (await cachedLabelsOn(ctx, day))
-      .filter((one) => isMember(one.standing) || (hasEnded(one) && members.has(one.slug)))
-      .map((one) => one.slug),
-  );
   const frozen = await frozenKeys(ctx);
   const shared = await sharedSirens(ctx, frozen.size);
-  const all: Contribution[] = [];
-  for (const label of (await labelStarts(ctx)).filter((one) => counted.has(one.slug))) {
-    const member = members.get(label.slug);
+  const all: (Contribution & { readonly isLabelled: boolean })[] = [];
+  for (const { label, earlier, member, isLabelled } of await subjectsOn(ctx, day)) {
     const id = member?.remoteId ?? member?.id ?? '';
     const sirens = shared.get(id) ?? [];
     const version = sha256(
       JSON.stringify([
         day,
         label,
+        earlier,
         member && memberVersion(member),
         sirens,
         frozen.has(`${label.slug} ${id}`),
@@ -106,18 +110,24 @@ async function readProgress(ctx: Reader, day: string): Promise<NetworkProgress> 
     );
     const load = async (): Promise<Contribution> =>
       contributionOf(
-        await withBaseline(ctx, label, await memberDirectory(ctx, member)),
+        sinceFirstLabel(await withBaseline(ctx, label, await memberDirectory(ctx, member), earlier), day),
         day,
         new Set(sirens),
       );
-    all.push(await contributions(ctx.db).get(`${label.slug} ${day.slice(0, 4)}`, version, load));
+    all.push({
+      ...(await contributions(ctx.db).get(`${label.slug} ${day.slice(0, 4)}`, version, load)),
+      isLabelled,
+    });
   }
-  const withJobs = all.flatMap((one) => one.jobs ?? []);
+  const withJobs = all.flatMap((one) => (one.progress.jobs.split && one.jobs) ?? []);
+  const countedOf = (name: 'jobs' | 'companies'): Level | null =>
+    nationalSplit(all.flatMap((one) => one[name] ?? [])).split.after;
   const { split: jobs, duplicates } = nationalSplit(withJobs);
   return {
     territories: new Map(all.map(({ progress }) => [progress.labelSlug, progress])),
     jobs,
-    companies: nationalSplit(all.flatMap((one) => one.companies ?? [])).split,
+    companies: nationalSplit(all.flatMap((one) => (one.isLabelled && one.companies) || [])).split,
+    counted: { jobs: countedOf('jobs'), companies: countedOf('companies') },
     covered: withJobs.length,
     duplicates,
   };

@@ -20,9 +20,13 @@ import {
 } from './definitions.rules.ts';
 
 export interface Followed {
-  readonly label: Omit<LabelStart, 'organisationId'>;
+  readonly label: Pick<LabelStart, 'slug' | 'since' | 'targets'>;
   readonly directory: ReadDirectory | null;
   readonly frozen: Baseline | null;
+  /** The territory's earlier labels, oldest first. */
+  readonly earlier?: readonly { readonly since: string | null; readonly frozen: Baseline | null }[];
+  /** Set when `frozen` is that of an earlier label: the day of its decision. */
+  readonly earlierStart?: string;
 }
 
 interface Start {
@@ -68,7 +72,8 @@ export function resultDay(year: number, today: string): string {
   return year < yearOf(today) ? `${year}-12-31` : today;
 }
 
-function startOf({ label: { since } }: Followed, day: string): string | null {
+function startOf({ label, earlierStart }: Followed, day: string): string | null {
+  const since = earlierStart ?? label.since;
   return since !== null && lastDay(since) <= day ? lastDay(since) : null;
 }
 
@@ -185,6 +190,21 @@ export function measurementOf(
   };
 }
 
+/**
+ * Results run from the territory's first label that has a baseline. One that is worked out from the figures of under half
+ * of its companies gives way to a later label's.
+ */
+export function sinceFirstLabel(followed: Followed, day: string): Followed {
+  for (const { since, frozen } of followed.earlier ?? []) {
+    if (since === null) continue;
+    const first = { ...followed, earlierStart: since, frozen };
+    const { baseline } = measurementOf(first, 'territory_jobs', day);
+    if (baseline && (baseline.origin === 'decision' || (baseline.known ?? 0) * 2 >= (baseline.of ?? 0)))
+      return first;
+  }
+  return followed;
+}
+
 function indicatorOf(
   code: string,
   name: Said,
@@ -243,6 +263,9 @@ export function progressOf(
     const key = places.length > 0 ? `${code}_in_perimeter` : code;
     byCode.set(key, indicatorOf(key, withPlaces(target.name, places), own, target));
   }
+  // Growth before a target's own label is no progress towards it.
+  if (followed.earlierStart)
+    for (const one of byCode.values()) byCode.set(one.code, { ...one, progress: null });
   const all = [...byCode.values()];
   const [local, rest] = [all.slice(0, 2), all.slice(2)];
   const isShown = ({ code, target }: IndicatorProgress): boolean =>

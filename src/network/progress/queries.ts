@@ -6,11 +6,19 @@ import { type LabelStart, labelStarts } from '#label/public.ts';
 import { ownSites } from '#people/public.ts';
 import { type ChangeLine, changeLines } from '#register/public.ts';
 import { liveDirectory, memberDirectory } from '../members/directory.queries.ts';
+import { earlierLabels, labelsOfTerritory } from '../members/label-on-day.rules.ts';
 import { activeMembers } from '../members/queries.ts';
 import type { ReadDirectory } from '../model/directory.rules.ts';
 import type { OwnSite } from '../summary/queries.ts';
 import type { Baseline } from './baseline.rules.ts';
-import { compared, type Followed, progressOf, resultDay, type TerritoryProgress } from './progress.rules.ts';
+import {
+  compared,
+  type Followed,
+  progressOf,
+  resultDay,
+  sinceFirstLabel,
+  type TerritoryProgress,
+} from './progress.rules.ts';
 
 type Reader = Pick<Ctx, 'db'>;
 
@@ -21,9 +29,11 @@ export async function labelDirectory(
   site?: OwnSite,
 ): Promise<ReadDirectory | null> {
   const members = await activeMembers(ctx);
+  const own = labelsOfTerritory(await labelStarts(ctx), slug);
   const member =
     members.find((one) => one.labelSlug === slug) ??
-    members.find((one) => one.territoryId === organisationId);
+    members.find((one) => one.territoryId === organisationId) ??
+    members.find((one) => own.some((label) => label.slug === one.labelSlug));
   const isHere = member ? member.kind === 'hosted' : !(await ownSites(ctx)).has(organisationId);
   return site && isHere
     ? liveDirectory(ctx, site, member?.territoryId ?? organisationId)
@@ -34,13 +44,21 @@ export async function withBaseline(
   { db }: Reader,
   label: Followed['label'],
   directory: ReadDirectory | null,
+  earlier: readonly Pick<LabelStart, 'slug' | 'since'>[] = [],
 ): Promise<Followed> {
   if (!directory) return { label, directory, frozen: null };
-  const { rows } = await sql<{ content: Baseline }>`
-    select content from network.baseline where label_slug = ${label.slug} and directory_id = ${directory.id}`.execute(
+  const { rows } = await sql<{ slug: string; content: Baseline }>`
+    select label_slug as slug, content from network.baseline
+    where label_slug = any(${[label, ...earlier].map((one) => one.slug)}::text[]) and directory_id = ${directory.id}`.execute(
     db,
   );
-  return { label, directory, frozen: rows[0]?.content ?? null };
+  const frozenOf = (slug: string): Baseline | null => rows.find((row) => row.slug === slug)?.content ?? null;
+  return {
+    label,
+    directory,
+    frozen: frozenOf(label.slug),
+    earlier: earlier.map(({ slug, since }) => ({ since, frozen: frozenOf(slug) })),
+  };
 }
 
 /** Each frozen baseline, as `<label's slug> <directory's id>`. */
@@ -56,7 +74,14 @@ export const followedLabel: (ctx: Ctx, slug: string, site?: OwnSite) => Promise<
   key: (ctx, slug, site) => `${slug} ${civilDay(ctx.now())} ${site?.example}`,
   load: async (ctx, slug, site) => {
     const label = (await labelStarts(ctx)).find((one) => one.slug === slug);
-    return label ? withBaseline(ctx, label, await labelDirectory(ctx, label, site)) : null;
+    return label
+      ? withBaseline(
+          ctx,
+          label,
+          await labelDirectory(ctx, label, site),
+          earlierLabels(await labelStarts(ctx), slug),
+        )
+      : null;
   },
 });
 
@@ -67,14 +92,26 @@ export function linesOf(followed: Followed | null, code: string, day: string): C
   return changeLines(comparison.companies).map((one) => (one.name === null ? { ...one, siren: null } : one));
 }
 
+/** As the results of that day follow it. */
+export async function followedOn(
+  ctx: Ctx,
+  slug: string,
+  day: string,
+  site?: OwnSite,
+): Promise<Followed | null> {
+  const followed = await followedLabel(ctx, slug, site);
+  return followed && sinceFirstLabel(followed, day);
+}
+
 export async function labelProgress(
   ctx: Ctx,
   slug: string,
   year: number,
   site?: OwnSite,
 ): Promise<TerritoryProgress | null> {
-  const followed = await followedLabel(ctx, slug, site);
-  return followed && progressOf(followed, resultDay(year, civilDay(ctx.now())));
+  const day = resultDay(year, civilDay(ctx.now()));
+  const followed = await followedOn(ctx, slug, day, site);
+  return followed && progressOf(followed, day);
 }
 
 export async function labelChangeLines(
@@ -84,5 +121,6 @@ export async function labelChangeLines(
   code: string,
   site?: OwnSite,
 ): Promise<ChangeLine[]> {
-  return linesOf(await followedLabel(ctx, slug, site), code, resultDay(year, civilDay(ctx.now())));
+  const day = resultDay(year, civilDay(ctx.now()));
+  return linesOf(await followedOn(ctx, slug, day, site), code, day);
 }

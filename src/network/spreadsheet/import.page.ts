@@ -1,3 +1,4 @@
+import type { JournalEvent } from '#journal/record.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { ok } from '#kit/base/result.ts';
@@ -7,6 +8,8 @@ import { reducedField } from '#kit/imports/guess.ts';
 import type { PreviewRow } from '#kit/imports/preview-rows.tsx';
 import type { ImportTarget, TargetField } from '#kit/imports/target.ts';
 import type { UnstoredImportSpec } from '#kit/imports/unstored-routes.ts';
+import { linksTerritories, proposalText } from '#label/parts.tsx';
+import { labelStarts, listTerritories, type ProposedTerritory } from '#label/public.ts';
 import { placeText } from '#register/public.ts';
 import { memberWords } from '../members/messages.ts';
 import { activeMembers } from '../members/queries.ts';
@@ -18,6 +21,7 @@ import { readNetwork } from '../national/queries.ts';
 import { importFigures, lockDeclared, storeDeclared } from './actions.ts';
 import { spreadsheetWords as words } from './messages.ts';
 import { type Declared, type PlannedRow, planFigures, raisedGains } from './plan.rules.ts';
+import { territoryLinks } from './territories.component.ts';
 
 export const importPath = `${membersPath}/import`;
 
@@ -93,6 +97,7 @@ function yearChange(network: Network, items: readonly Declared[], lang: Lang): s
 function previewRow(
   { line, name, outcome, totals, erased, erasedSources, abroad, unread }: PlannedRow,
   lang: Lang,
+  territory: ProposedTerritory | undefined,
 ): PreviewRow {
   const w = inLang(words, lang);
   if (typeof outcome === 'string') {
@@ -103,6 +108,7 @@ function previewRow(
       unread && w.unreadPlace(unread),
       ...erased.map((one) => w.erased(figureText(one, lang))),
       ...erasedSources.map((source) => w.erased(`${w.source} ${source}`)),
+      territory && outcome !== 'unchanged' && proposalText(territory, lang),
     ];
     return { line, name, outcome, detail: parts.filter(Boolean).join(' · ') };
   }
@@ -116,7 +122,7 @@ function previewRow(
   };
 }
 
-export const figuresImport: UnstoredImportSpec<{ readonly isExample: boolean }, Declared, string> = {
+export const figuresImport: UnstoredImportSpec<{ readonly isExample: boolean }, Declared, JournalEvent> = {
   names: { file: 'file', post: 'apercu' },
   refusals,
   words: { apply: words.apply },
@@ -125,13 +131,20 @@ export const figuresImport: UnstoredImportSpec<{ readonly isExample: boolean }, 
   page: ({ lang }) => ({
     title: words.title[lang],
     lead: words.lead[lang],
+    questions: linksTerritories.parts.questions('linksTerritories', lang),
+    values: { linksTerritories: 'yes' },
     crumbs: [{ path: membersPath, label: memberWords.title[lang] }],
   }),
   owner: ({ viewer }) => found(viewer.acting).organisationId,
   target: () => target,
-  plan: async ({ ctx, today }, { place }, file) => {
+  plan: async ({ ctx, today }, { place, sent }, file) => {
     const members = await activeMembers(ctx);
+    const links =
+      sent.text('linksTerritories') === ''
+        ? null
+        : territoryLinks(members, await labelStarts(ctx), await listTerritories(ctx), file.ask);
     const { items, rows } = planFigures(file, {
+      keptName: links?.keptName,
       ...place,
       members,
       thisYear: yearOf(today),
@@ -145,7 +158,12 @@ export const figuresImport: UnstoredImportSpec<{ readonly isExample: boolean }, 
       label: `${measureNames.raised[file.lang]} ${year}`,
       cents,
     }));
-    return { items, notes, totals, rows: rows.map((row) => previewRow(row, file.lang)) };
+    return {
+      items: items.map((one) => ({ ...one, territory: links?.proposedFor(one.name) })),
+      notes,
+      totals,
+      rows: rows.map((row) => previewRow(row, file.lang, links?.proposedFor(row.name))),
+    };
   },
   write: ({ ctx }, write) => importFigures(ctx, write),
   lock: lockDeclared,

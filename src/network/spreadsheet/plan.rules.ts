@@ -5,6 +5,7 @@ import { parseDecimal } from '#kit/base/decimal.ts';
 import { saysNothing } from '#kit/base/unknown-words.ts';
 import type { ImportCell, ImportRow } from '#kit/imports/cells.ts';
 import type { ImportFile } from '#kit/imports/spec.ts';
+import type { ProposedTerritory } from '#label/public.ts';
 import { departmentNames } from '#sirene/public.ts';
 import { type Member, nameKey } from '../model/member.rules.ts';
 import { limits, type Measure, measures, oneLine, type Total } from '../model/summary.rules.ts';
@@ -14,6 +15,7 @@ import { isSamePlace, placeAfter, type TerritoryPlace } from './place.rules.ts';
 export interface Declared extends TerritoryPlace {
   /** Null for a new one. */
   readonly id: string | null;
+  readonly territory?: ProposedTerritory | undefined;
   readonly name: string;
   readonly totals: readonly Total[];
 }
@@ -40,6 +42,8 @@ interface Setting {
   readonly members: readonly Member[];
   readonly thisYear: number;
   readonly isExample: boolean;
+  /** The name under which a territory's figures are kept, where the file calls it otherwise. */
+  readonly keptName?: ((name: string) => string) | undefined;
 }
 
 /** Null for a blank or an unknown, false for what cannot be read. */
@@ -181,7 +185,10 @@ export function planFigures(
   file: Pick<ImportFile, 'rows' | 'has'>,
   setting: Setting,
 ): { items: Declared[]; rows: PlannedRow[] } {
-  const nameOf = (row: ImportRow): string => oneLine(row.cell('territory'), 300);
+  const nameOf = (row: ImportRow): string => {
+    const name = oneLine(row.cell('territory'), 300);
+    return name && (setting.keptName?.(name) ?? name);
+  };
   const keyOf = (row: ImportRow): string => `${nameKey(nameOf(row))} ${row.cell('year')}`;
   const twins = Map.groupBy(file.rows, keyOf);
   const members = new Map(setting.members.map((one) => [nameKey(one.name), one]));

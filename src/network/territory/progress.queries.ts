@@ -5,8 +5,14 @@ import { civilDay } from '#kit/dates/instant.ts';
 import { labelStarts } from '#label/public.ts';
 import type { ChangeLine } from '#register/public.ts';
 import { liveDirectory } from '../members/directory.queries.ts';
-import { type Followed, progressOf, resultDay, type TerritoryProgress } from '../progress/progress.rules.ts';
-import { followedLabel, linesOf, withBaseline } from '../progress/queries.ts';
+import {
+  type Followed,
+  progressOf,
+  resultDay,
+  sinceFirstLabel,
+  type TerritoryProgress,
+} from '../progress/progress.rules.ts';
+import { followedOn, linesOf, withBaseline } from '../progress/queries.ts';
 import type { OwnSite } from '../summary/queries.ts';
 import { givenLabel } from './label.queries.ts';
 import { findOffice } from './queries.ts';
@@ -25,11 +31,15 @@ async function followedHere(ctx: Ctx, site: OwnSite, day: string): Promise<Follo
   if (given) {
     const { slug, since } = given;
     const targets = (office?.content.parts?.targets ?? []).filter((one) => one.label === slug);
-    return withBaseline(ctx, { slug, since, targets }, await liveDirectory(ctx, site, id));
+    const earlier = (office?.content.parts?.earlierLabels ?? []).filter((one) => one.label === slug);
+    return sinceFirstLabel(
+      await withBaseline(ctx, { slug, since, targets }, await liveDirectory(ctx, site, id), earlier),
+      day,
+    );
   }
   const own = (await labelStarts(ctx)).filter((one) => one.organisationId === id);
   const label = own.findLast((one) => (one.since ?? '') <= day) ?? own[0];
-  return label ? followedLabel(ctx, label.slug, site) : null;
+  return label ? followedOn(ctx, label.slug, day, site) : null;
 }
 
 /** Null without a label. */

@@ -95,7 +95,7 @@ export function changeLines(companies: readonly ComparedCompany[]): ChangeLine[]
   return companies.filter(hasFigure).map((one) => ({ ...one, part: partOf(one), change: changeOf(one) }));
 }
 
-function addLevels(levels: readonly Level[], of: number): Level {
+export function addLevels(levels: readonly Level[], of: number): Level {
   return {
     value: sum(levels, (one) => one.value),
     ceiling: levels.some((one) => one.ceiling === null) ? null : sum(levels, (one) => one.ceiling ?? 0),

@@ -22,7 +22,8 @@ export type FigureKey =
   | MeasureName
   | (typeof moneyKeys)[number]
   | (typeof changeKeys)[number]
-  | `${'jobs' | 'companies'}${'Baseline' | 'Present' | 'Target'}`
+  | `${'jobs' | 'companies'}${'Baseline' | 'Present' | 'Target' | 'Counted' | 'Declared' | 'Total'}`
+  | 'jobsTotalChange'
   | 'labelled'
   | 'labelsGiven'
   | 'members'
@@ -54,6 +55,10 @@ export interface Figure {
   readonly years?: string;
   /** For a baseline that is no longer the total first frozen. */
   readonly isRestated?: boolean;
+  /** The part of it that spreadsheets declare. */
+  readonly declared?: number | null;
+  /** Pages and documents show a fuller figure in its place. */
+  readonly isOnlyInFiles?: boolean;
   /** For a target. */
   readonly verdict?: Verdict;
 }
@@ -81,7 +86,8 @@ export function knownFigure(figures: readonly Figure[], key: FigureKey): Figure 
 /** Pages and documents leave out what is unknown, repayments while there are none, and the net amount. Files keep them. */
 export function shownFigures(figures: readonly Figure[]): Figure[] {
   return figures.filter(
-    ({ key, value }) => value !== null && key !== 'net' && (key !== 'recovered' || value !== 0),
+    ({ key, value, isOnlyInFiles }) =>
+      value !== null && !isOnlyInFiles && key !== 'net' && (key !== 'recovered' || value !== 0),
   );
 }
 

@@ -28,8 +28,8 @@ export const figureWords: Readonly<Record<FigureKey, FigureWords>> = {
       en: ['labelled territory', 'labelled territories'],
     },
     definition: {
-      fr: 'Labels en cours à cette date, y compris ceux qui sont suspendus. Pour des labels anciens dont la suite n’est pas connue, c’est un minimum.',
-      en: 'Labels in force on this date, including suspended ones. With past labels whose later history is not known, it is a minimum.',
+      fr: 'Territoires qui ont un label en cours à cette date, même suspendu. Pour des labels anciens dont la suite n’est pas connue, c’est un minimum.',
+      en: 'Territories with a label in force on this date, even a suspended one. With past labels whose later history is not known, it is a minimum.',
     },
     source: sources.labels,
   },
@@ -131,8 +131,8 @@ export const figureWords: Readonly<Record<FigureKey, FigureWords>> = {
   jobsBaseline: {
     name: { fr: ['emploi au départ', 'emplois au départ'], en: ['job at the start', 'jobs at the start'] },
     definition: {
-      fr: 'Emplois des entreprises du territoire à la date du label. Ils sont recalculés si un chiffre est corrigé, ou si la règle ou le périmètre change.',
-      en: 'Jobs in the territory’s companies on the date of the label. They are restated if a figure is corrected, or if the rule or the perimeter changes.',
+      fr: 'Emplois des entreprises du territoire à la date de son premier label mesuré. Ils sont recalculés si un chiffre est corrigé, ou si la règle ou le périmètre change.',
+      en: 'Jobs in the territory’s companies on the date of its first measured label. They are restated if a figure is corrected, or if the rule or the perimeter changes.',
     },
     source: sources.directories,
   },
@@ -141,6 +141,77 @@ export const figureWords: Readonly<Record<FigureKey, FigureWords>> = {
     definition: {
       fr: 'Derniers emplois locaux publics des entreprises d’un territoire labellisé, ou à défaut leur effectif, sauf pour un grand employeur ou un site local. Une tranche compte pour son minimum. Dans un total, un SIREN compte une fois.',
       en: 'The latest public local jobs of a labelled territory’s companies, or else their headcount, except for a large employer or a local site. A bracket counts at its lower end. In a total, a SIREN counts once.',
+    },
+    source: sources.directories,
+  },
+  jobsCounted: {
+    name: { fr: ['emploi compté', 'emplois comptés'], en: ['job counted', 'jobs counted'] },
+    definition: {
+      fr: 'Derniers emplois publics des entreprises d’un territoire, avec ou sans label, d’après son annuaire. Dans un total, un SIREN compte une fois.',
+      en: 'The latest public jobs in a territory’s companies, with or without a label, from its directory. In a total, a SIREN counts once.',
+    },
+    source: sources.directories,
+  },
+  jobsDeclared: {
+    name: { fr: ['emploi déclaré', 'emplois déclarés'], en: ['job declared', 'jobs declared'] },
+    definition: {
+      fr: 'Dernier total d’emplois qu’un territoire a envoyé dans un tableur, selon sa propre définition.',
+      en: 'The latest total of jobs that a territory sent in a spreadsheet, by its own definition.',
+    },
+    source: sources.directories,
+  },
+  jobsTotal: {
+    name: {
+      fr: ['emploi dans les territoires', 'emplois dans les territoires'],
+      en: ['job in the territories', 'jobs in the territories'],
+    },
+    definition: {
+      fr: 'Emplois comptés et emplois déclarés, pour tous les territoires. La part déclarée peut contenir des doublons.',
+      en: 'Jobs counted and jobs declared, for every territory. The declared part may hold duplicates.',
+    },
+    source: sources.directories,
+  },
+  jobsTotalChange: {
+    name: {
+      fr: ['emploi depuis le label', 'emplois depuis le label'],
+      en: ['job since the label', 'jobs since the label'],
+    },
+    definition: {
+      fr: 'Évolution des emplois comptés et des totaux déclarés. Un total déclaré ne distingue pas la croissance d’un recensement plus large.',
+      en: 'The change in jobs counted and in declared totals. A declared total does not tell growth from a longer list.',
+    },
+    source: sources.directories,
+  },
+  companiesCounted: {
+    name: {
+      fr: ['entreprise comptée', 'entreprises comptées'],
+      en: ['company counted', 'companies counted'],
+    },
+    definition: {
+      fr: 'Entreprises en activité d’un territoire, avec ou sans label, d’après son annuaire. Dans un total, un SIREN compte une fois.',
+      en: 'A territory’s active companies, with or without a label, from its directory. In a total, a SIREN counts once.',
+    },
+    source: sources.directories,
+  },
+  companiesDeclared: {
+    name: {
+      fr: ['entreprise déclarée', 'entreprises déclarées'],
+      en: ['company declared', 'companies declared'],
+    },
+    definition: {
+      fr: 'Dernier nombre d’entreprises qu’un territoire a envoyé dans un tableur.',
+      en: 'The latest number of companies that a territory sent in a spreadsheet.',
+    },
+    source: sources.directories,
+  },
+  companiesTotal: {
+    name: {
+      fr: ['entreprise dans les territoires', 'entreprises dans les territoires'],
+      en: ['company in the territories', 'companies in the territories'],
+    },
+    definition: {
+      fr: 'Entreprises comptées et entreprises déclarées, pour tous les territoires. La part déclarée peut contenir des doublons.',
+      en: 'Companies counted and companies declared, for every territory. The declared part may hold duplicates.',
     },
     source: sources.directories,
   },
@@ -185,8 +256,8 @@ export const figureWords: Readonly<Record<FigureKey, FigureWords>> = {
       en: ['job since the label, overall', 'jobs since the label, overall'],
     },
     definition: {
-      fr: 'Écart entre les emplois au départ et les derniers connus. Il comprend les ajouts à l’annuaire.',
-      en: 'The difference between jobs at the start and the latest known. It includes additions to the directory.',
+      fr: 'Écart entre les emplois au départ et les derniers connus. Il ne couvre que les territoires qui tiennent un annuaire, et comprend les ajouts à l’annuaire.',
+      en: 'The difference between jobs at the start and the latest known. It covers only the territories that keep a directory, and includes additions to the directory.',
     },
     source: sources.directories,
   },
@@ -307,8 +378,8 @@ export const figureWords: Readonly<Record<FigureKey, FigureWords>> = {
       en: ['accelerator funded', 'accelerators funded'],
     },
     definition: {
-      fr: 'Bénéficiaires d’un appel destiné aux accélérateurs, comptés une fois.',
-      en: 'Beneficiaries of a call for accelerators, each counted once.',
+      fr: 'Bénéficiaires d’un appel destiné aux accélérateurs, ou d’une aide importée sur l’axe de l’accélération, comptés une fois.',
+      en: 'Beneficiaries of a call for accelerators, or of an award imported under the acceleration priority, each counted once.',
     },
     source: sources.ledger,
   },

@@ -38,6 +38,7 @@ export const programmeFileShape = z.object({
       name: said,
       label: z.object({ state: z.enum(labelStates), since: z.string().nullable() }).nullable(),
       figures,
+      territoryId: z.string().nullable().describe('The same for all the labels of one territory'),
     }),
   ),
   elsewhere: figures.describe('The money that went to no labelled territory'),

@@ -43,6 +43,7 @@ export interface FigureGroup {
   readonly scope: 'axis' | 'territory' | 'elsewhere' | 'total';
   readonly key: string;
   readonly name: string;
+  readonly territoryId?: string | null;
   readonly figures: readonly Figure[];
 }
 
@@ -63,13 +64,14 @@ const csvHead = [
   'definition',
   'source',
   'url',
+  'territory_id',
 ];
 
 /** One row for each figure. Money is in euros. */
 export function figuresCsv(visit: Visit, period: Period, groups: readonly FigureGroup[]): string {
   const { lang } = visit;
   const definitions = fileDefinitions(groups.flatMap((group) => group.figures));
-  const rows = groups.flatMap(({ scope, key, name, figures }) =>
+  const rows = groups.flatMap(({ scope, key, name, figures, territoryId = null }) =>
     fileFigures(visit, period, figures).map((one) => [
       period.year,
       scope,
@@ -87,6 +89,7 @@ export function figuresCsv(visit: Visit, period: Period, groups: readonly Figure
       definitions[one.key]?.definition[lang] ?? null,
       one.source[lang],
       one.url,
+      territoryId,
     ]),
   );
   return toCsv(csvHead, rows);

@@ -17,6 +17,7 @@ export const resultWords = {
     en: (percent: string) => `${percent}% of the budget paid`,
   },
   restated: { fr: 'départ recalculé', en: 'baseline restated' },
+  declared: { fr: 'sur déclaration', en: 'self-reported' },
   fictitious: { fr: 'fictif', en: 'fictitious' },
   rehearsal: { fr: 'Répétition : chiffres fictifs', en: 'Rehearsal: fictitious figures' },
   asOf: { fr: (day: string) => `Situation au ${day}`, en: (day: string) => `As of ${day}` },

@@ -50,7 +50,7 @@ export function yearsBetween(...years: readonly (string | number | null | undefi
 /** The overall change leads. What a longer directory adds to it is said at once, so that it is not read as growth. */
 export function changeHeadlines(figures: readonly Figure[]): FigureKey[] {
   return [
-    'jobsChange',
+    knownFigure(figures, 'jobsTotalChange') ? 'jobsTotalChange' : 'jobsChange',
     'jobsSame',
     ...(knownFigure(figures, 'jobsListed')?.value ? (['jobsListed'] as const) : []),
   ];

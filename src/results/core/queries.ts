@@ -2,8 +2,8 @@ import { type Award, type Position, readPosition } from '#funding/public.ts';
 import { cached } from '#journal/public.ts';
 import { hasArea } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { publicCommitments } from '#label/public.ts';
-import { awardTerritories } from '#network/public.ts';
+import { labelStarts, publicCommitments } from '#label/public.ts';
+import { awardTerritories, labelsOfTerritory } from '#network/public.ts';
 import { listOrganisations, type Organisation } from '#people/public.ts';
 import type { Period } from './period.rules.ts';
 
@@ -37,4 +37,10 @@ export const readCommitments: typeof publicCommitments = cached({
 
 export async function findProgrammeOffice(ctx: Ctx): Promise<Organisation | undefined> {
   return (await listOrganisations(ctx)).find((one) => one.kind === 'programme_office');
+}
+
+/** The awards of this label, and of the other labels of its territory. */
+export async function territoryAwards(ctx: Ctx, { byLabel }: Ledger, slug: string): Promise<Award[]> {
+  const slugs = new Set([slug, ...labelsOfTerritory(await labelStarts(ctx), slug).map((one) => one.slug)]);
+  return [...slugs].flatMap((one) => byLabel.get(one) ?? []);
 }

@@ -12,7 +12,7 @@ import { resultWords as w } from './messages.ts';
 export function valueText({ key, value, of, isFloor }: Figure, lang: Lang): string {
   if (value === null) return w.unknown[lang];
   if (isMoney(key)) return sumShort(String(value), 'money', lang).replace(/(?<=\p{L})\s€/u, '€');
-  if (isChange(key)) return signedText(value, lang);
+  if (isChange(key) || key === 'jobsTotalChange') return signedText(value, lang);
   const text = formatNumber(value, lang);
   if (key === 'commitmentsKept' && of) return `${text} ${w.outOf[lang]} ${formatNumber(of, lang)}`;
   return isFloor ? `${w.atLeast[lang]} ${text}` : text;
@@ -41,6 +41,12 @@ export function titleText(key: FigureKey, lang: Lang): string {
   return isMoney(key) ? `Euros ${many}` : many.charAt(0).toUpperCase() + many.slice(1);
 }
 
+function declaredText({ key, value, declared = null }: Figure, lang: Lang): string {
+  if (declared === null) return '';
+  if (declared === value) return w.declared[lang];
+  return w.including[lang](`${valueText({ key, value: declared, href: null }, lang)} ${w.declared[lang]}`);
+}
+
 /** Its years, its coverage, and whether a target is reached. */
 export function coverageText(figure: Figure, lang: Lang): string {
   const { years, verdict } = figure;
@@ -48,6 +54,7 @@ export function coverageText(figure: Figure, lang: Lang): string {
   return [
     years,
     figure.isRestated && w.restated[lang],
+    declaredText(figure, lang),
     coveredText(figure, lang),
     reached && w.target[lang](reached),
   ]
@@ -59,7 +66,7 @@ export function coverageText(figure: Figure, lang: Lang): string {
 function coveredText({ key, known, of }: Figure, lang: Lang): string {
   if (key === 'commitmentsKept') return of && of !== known ? w.withoutOutcome[lang](of - (known ?? 0)) : '';
   if (!known || known === of) return '';
-  const isOfCompanies = isChange(key) || key === 'jobsBaseline' || key === 'jobsPresent';
+  const isOfCompanies = key !== 'jobs' && key.startsWith('jobs');
   const count = (isOfCompanies ? w.companiesCovered : w.awardsCovered)[lang](known);
   return of ? `${count} ${w.outOf[lang]} ${formatNumber(of, lang)}` : count;
 }

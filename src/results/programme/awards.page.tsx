@@ -16,7 +16,7 @@ import { AwardTable } from '../core/awards.component.tsx';
 import { awardLine, standingLines } from '../core/awards.rules.ts';
 import { resultWords } from '../core/messages.ts';
 import { inPeriod, programmePath } from '../core/period.rules.ts';
-import { readLedger } from '../core/queries.ts';
+import { readLedger, territoryAwards } from '../core/queries.ts';
 import { pagePeriod } from '../core/tools.component.tsx';
 import { programmeWords } from './messages.ts';
 import { publishedAxes } from './queries.ts';
@@ -49,16 +49,23 @@ async function axisName({ ctx }: Visit, axis: string): Promise<Said> {
   return (await publishedAxes(ctx))[found(programmeAxes.find((one) => one === axis))].name;
 }
 
-/** GET /programme/aides, with `axe`, and `label` or `ailleurs`: the awards behind an amount or a reported result. */
+/** GET /programme/aides, with `axe`, and `label`, `territoire` or `ailleurs`: the awards behind an amount or a reported result. */
 export const showAwards: Screen = async (visit) => {
   const { ctx, lang, url } = visit;
   const w = inLang(programmeWords, lang);
   const { period, status, fault } = pagePeriod(visit);
-  const [axis, slug] = [url.searchParams.get('axe'), url.searchParams.get('label') || null];
+  const [axis, slug] = [
+    url.searchParams.get('axe'),
+    url.searchParams.get('territoire') || url.searchParams.get('label') || null,
+  ];
   const label = slug && found((await cachedLabelsOn(ctx, period.day)).find((one) => one.slug === slug));
   const place = label ? label.title[lang] : url.searchParams.has('ailleurs') && w.elsewhere;
   const ledger = await readLedger(ctx, period);
-  const awards = (place ? (ledger.byLabel.get(slug) ?? []) : ledger.awards).filter(
+  const own =
+    slug && url.searchParams.get('territoire')
+      ? await territoryAwards(ctx, ledger, slug)
+      : ledger.byLabel.get(slug);
+  const awards = (place ? (own ?? []) : ledger.awards).filter(
     (one) => !axis || one.call.envelope.axis === axis,
   );
   const about = [

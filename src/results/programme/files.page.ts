@@ -19,11 +19,12 @@ function programmeFile(visit: Visit, results: ProgrammeResults): ProgrammeFile {
     day: period.day,
     axes: results.axes.map((axis) => ({ ...axis, figures: written(axis.figures) })),
     outsideAxes: written(results.outsideAxes),
-    territories: results.territories.map(({ key, name, label, figures }) => ({
+    territories: results.labelRows.map(({ key, name, label, figures, territoryId }) => ({
       key,
       name,
       label,
       figures: written(figures),
+      territoryId,
     })),
     elsewhere: written(results.elsewhere),
     total: written(results.total),
@@ -37,7 +38,7 @@ function programmeCsv(visit: Visit, results: ProgrammeResults): string {
   return figuresCsv(visit, results.period, [
     ...results.axes.map((one) => ({ ...one, scope: 'axis', name: one.name[lang] }) as const),
     { scope: 'axis', key: 'other', name: w.outsideAxes[lang], figures: results.outsideAxes },
-    ...results.territories.map((one) => ({ ...one, scope: 'territory', name: one.name[lang] }) as const),
+    ...results.labelRows.map((one) => ({ ...one, scope: 'territory', name: one.name[lang] }) as const),
     { scope: 'elsewhere', key: '', name: w.elsewhere[lang], figures: results.elsewhere },
     { scope: 'total', key: '', name: resultWords.total[lang], figures: results.total },
   ]);

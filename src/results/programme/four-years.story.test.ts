@@ -41,7 +41,8 @@ function expectedProgress(held: Territories, year: number): Values {
   const isMeasured = rows.some(({ before, after }) => before !== after);
   const change = (test: (row: (typeof rows)[number]) => boolean): number | null =>
     isMeasured ? sum(rows.filter(test).map(({ before, after }) => after - before)) : null;
-  return {
+  const figures = {
+    jobsCounted: sum(rows.map((row) => row.after)),
     jobsBaseline: sum(rows.map((row) => row.before)),
     jobsPresent: isMeasured ? sum(rows.map((row) => row.after)) : null,
     jobsChange: change(() => true),
@@ -54,6 +55,7 @@ function expectedProgress(held: Territories, year: number): Values {
         listed <= year && founded <= year && year < closed,
     ).length,
   };
+  return { ...figures, companiesCounted: figures.companiesPresent };
 }
 
 function expectedKept(held: Territories, year: number): number | null {
@@ -123,12 +125,21 @@ async function checkYear(world: World, year: number): Promise<void> {
       world,
       `/programme/territoires/${slug}?annee=${year}&format=json`,
     );
-    assert.partialDeepStrictEqual(valuesOf(own.figures), expected);
+    const { jobsCounted: _jobs, companiesCounted: _companies, ...ofLabel } = expected;
+    assert.partialDeepStrictEqual(valuesOf(own.figures), ofLabel);
   }
   // The example's Grenoble kept one commitment, its building.
   const commitmentsKept = (expectedKept(held, year) ?? 0) + 1;
   const progress = expectedProgress(held, year);
-  assert.deepEqual(valuesOf(file.total), { ...progress, ...expectedMoney(made, year), commitmentsKept });
+  assert.deepEqual(valuesOf(file.total), {
+    ...progress,
+    ...expectedMoney(made, year),
+    jobsDeclared: null,
+    companiesDeclared: null,
+    jobsTotal: progress['jobsCounted'],
+    companiesTotal: progress['companiesCounted'],
+    commitmentsKept,
+  });
   assert.deepEqual(valuesOf(file.elsewhere), moneyOf(null));
   assert.partialDeepStrictEqual(valuesOf(file.axes[0]?.figures), {
     labelled: held.length,

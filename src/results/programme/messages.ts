@@ -21,13 +21,14 @@ export const programmeWords = {
     en: (count: string) => `of which ${count} newly listed or measured`,
   },
   allOrganisations: { fr: 'toutes organisations', en: 'all organisations' },
+  labels: { fr: (years: string) => `Labels : ${years}`, en: (years: string) => `Labelled ${years}` },
   noLabel: { fr: 'Sans label', en: 'No label' },
   elsewhere: { fr: 'Ailleurs', en: 'Elsewhere' },
   tableNote: {
     fr: (count: number) =>
-      `Les emplois vont du label au dernier chiffre connu. Leur total couvre ${counted(count, 'fr', 'territoire')} et compte chaque entreprise une fois.`,
+      `Les emplois vont du label au dernier chiffre connu. Leur total couvre ${counted(count, 'fr', 'territoire')} ; hors déclarations, il compte chaque entreprise une fois.`,
     en: (count: number) =>
-      `Jobs run from the label to the latest known figure. Their total covers ${counted(count, 'en', 'territory', 'territories')} and counts each company once.`,
+      `Jobs run from the label to the latest known figure. Their total covers ${counted(count, 'en', 'territory', 'territories')} and, self-reported figures aside, counts each company once.`,
   },
   outsideAxes: { fr: 'Hors de ces trois axes', en: 'Outside these three priorities' },
   seeReal: { fr: 'Voir les comptes réels', en: 'See the real accounts' },

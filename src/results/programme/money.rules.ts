@@ -2,6 +2,7 @@
 import {
   type FactSheet,
   factsAbout,
+  fundsAccelerator,
   type MeasureName,
   measuresOf,
   type Position,
@@ -66,7 +67,7 @@ export function ledgerFigures(axis: Axis, position: Position, period: Period): F
     href: inPeriod(awardsPath, period, { axe: axis }),
     isFictitious: position.standing === 'rehearsal',
   };
-  const accelerators = sumAwards(awards.filter((one) => one.call.purpose === 'accelerator')).beneficiaries;
+  const accelerators = sumAwards(awards.filter((one) => fundsAccelerator(one))).beneficiaries;
   const acceleratorsHref = `${about.href}#accelerateurs`;
   return [
     ...amountFigures(sums, about),

@@ -25,7 +25,7 @@ async function loadResults(ctx: Ctx, period: Period, wording: AxesWording): Prom
     wording,
     ledger,
     labels: await cachedLabelsOn(ctx, day),
-    starts: new Map((await labelStarts(ctx)).map((one) => [one.slug, one.since])),
+    starts: new Map((await labelStarts(ctx)).map((one) => [one.slug, one])),
     network: await readNetwork(ctx, { day, year: isCurrent ? null : year, scope: 'results' }),
     progress: await networkProgress(ctx, year),
     commitments: await readCommitments(ctx, day),

@@ -12,6 +12,7 @@ import type { GovernanceStep } from './governance.rules.ts';
 import { axisMoney, ledgerFigures } from './money.rules.ts';
 import {
   elsewhereFigures,
+  rowsByTerritory,
   type TerritoryRecords,
   type TerritoryRow,
   territoryRows,
@@ -30,7 +31,10 @@ export interface ProgrammeResults {
   readonly firstYear: number;
   readonly axes: readonly Card[];
   readonly outsideAxes: readonly Figure[];
+  /** One for each territory, as pages show them. */
   readonly territories: readonly TerritoryRow[];
+  /** One for each label, as files give them. */
+  readonly labelRows: readonly TerritoryRow[];
   readonly elsewhere: readonly Figure[];
   readonly total: readonly Figure[];
   /** How many territories the total of jobs covers. */
@@ -43,10 +47,15 @@ export interface ProgrammeResults {
 }
 
 /** Where only past labels are recorded, some may have outlived their term: the number in force is a minimum, or unknown. */
-function labelFigures({ labels, period }: Records): Figure[] {
+function labelFigures({ labels, period, starts }: Records): Figure[] {
   const given = labels.filter(labelStatus);
   const href = `/labels?au=${period.day}`;
-  const held: Figure = { key: 'labelled', value: given.map(labelStatus).filter(isInForce).length, href };
+  const holders = new Set(
+    given
+      .filter((one) => isInForce(labelStatus(one)))
+      .map(({ slug }) => starts.get(slug)?.territoryId ?? slug),
+  );
+  const held: Figure = { key: 'labelled', value: holders.size, href };
   const all: Figure = { key: 'labelsGiven', value: given.length, href };
   if (held.value === all.value) return [held];
   if (given.some((one) => !one.historical) || given.every((one) => one.ended || isInForce(labelStatus(one))))
@@ -76,7 +85,7 @@ function networkFigures({ network: { territories, directoryTotals: totals }, per
   if (territories.every((one) => one.label)) return [champions];
   return [
     { ...about, key: 'members', value: territories.length },
-    { ...about, key: 'listedCompanies', value: totals.companies.value },
+    { ...about, key: 'listedCompanies', value: totals.companies.value, isOnlyInFiles: !about.isFictitious },
     champions,
   ];
 }
@@ -98,11 +107,15 @@ function axisFigures(axis: ProgrammeAxis, records: Records, total: readonly Figu
   if (axis === 'attractiveness') return [...money, ...missionFigures(records)];
   const keys: readonly FigureKey[] = [
     ...changeHeadlines(total),
+    'jobsTotal',
+    'companiesTotal',
     'jobsPresent',
     'companiesPresent',
     'commitmentsKept',
   ];
-  const results = keys.flatMap((key) => total.filter((one) => one.key === key));
+  const results = keys
+    .flatMap((key) => total.filter((one) => one.key === key))
+    .map((one) => ({ ...one, isOnlyInFiles: one.key.endsWith('Present') }));
   return [...labelFigures(records).toSpliced(1, 0, ...results), ...networkFigures(records), ...money];
 }
 
@@ -112,7 +125,10 @@ export function programmeResults(records: Records): ProgrammeResults {
   const total = totalFigures(records, territories);
   return {
     period,
-    firstYear: firstYearOf([...starts.values(), ...ledger.awards.map((one) => one.decision.day)], period),
+    firstYear: firstYearOf(
+      [...[...starts.values()].map((one) => one.since), ...ledger.awards.map((one) => one.decision.day)],
+      period,
+    ),
     axes: programmeAxes.map((key) => ({
       key,
       name: wording[key].name,
@@ -120,10 +136,11 @@ export function programmeResults(records: Records): ProgrammeResults {
       figures: axisFigures(key, records, total),
     })),
     outsideAxes: ledgerFigures('other', ledger, period),
-    territories,
+    territories: rowsByTerritory(records, territories),
+    labelRows: territories,
     elsewhere: elsewhereFigures(records),
     total,
-    covered: records.progress.covered,
+    covered: [...records.progress.territories.values()].filter((one) => one.jobs.present).length,
     governance: records.governance,
     network: records.network,
     isRehearsal: ledger.standing === 'rehearsal',
@@ -131,11 +148,11 @@ export function programmeResults(records: Records): ProgrammeResults {
   };
 }
 
-export function allFigures({ axes, outsideAxes, total, territories }: ProgrammeResults): Figure[] {
+export function allFigures({ axes, outsideAxes, total, labelRows }: ProgrammeResults): Figure[] {
   return [
     ...axes.flatMap((one) => one.figures),
     ...outsideAxes,
     ...total,
-    ...territories.flatMap((one) => one.figures),
+    ...labelRows.flatMap((one) => one.figures),
   ];
 }

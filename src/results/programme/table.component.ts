@@ -38,6 +38,19 @@ function plainCell(figures: readonly Figure[], key: FigureKey, lang: Lang): Cell
 
 function jobsCell(figures: readonly Figure[], lang: Lang): Cell | null {
   const w = inLang(programmeWords, lang);
+  const declared = knownFigure(figures, 'jobsDeclared');
+  const whole =
+    knownFigure(figures, 'jobsTotal') ??
+    (figures.some((one) => one.key === 'listedJobs')
+      ? (declared ?? knownFigure(figures, 'jobsCounted'))
+      : undefined);
+  // A row without a label has no start, nor has a total that includes territories without one.
+  if (whole && whole.value !== knownFigure(figures, 'jobsPresent')?.value)
+    return {
+      text: valueText(whole, lang),
+      href: whole.href,
+      note: coverageText({ ...whole, declared: declared?.value ?? null }, lang),
+    };
   const listed = plainCell(figures, 'listedJobs', lang);
   const earlier = knownFigure(figures, 'earlierJobs');
   if (listed && earlier) {
@@ -55,6 +68,7 @@ function jobsCell(figures: readonly Figure[], lang: Lang): Cell | null {
   const verdict = target?.verdict && verdictText(target.verdict, lang);
   const notes = [
     yearsBetween(baseline?.years, present?.years),
+    declared && resultWords.declared[lang],
     baseline?.isRestated && resultWords.restated[lang],
     added?.value && w.newlyListed(valueText(added, lang)),
     target && resultWords.target[lang]([valueText(target, lang), verdict].filter(Boolean).join(', ')),
@@ -115,7 +129,7 @@ export function closingRows({ elsewhere, total }: ProgrammeResults): {
   elsewhere: TerritoryRow[];
   total: TerritoryRow;
 } {
-  const row = { key: '', label: null, href: null };
+  const row = { territoryId: null, key: '', label: null, href: null };
   return {
     elsewhere: knownFigure(elsewhere, 'paid')
       ? [{ ...row, name: programmeWords.elsewhere, figures: elsewhere }]

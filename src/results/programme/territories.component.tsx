@@ -1,11 +1,12 @@
 import type { VNode } from 'preact';
-import { inLang } from '#kit/base/i18n.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { type Column, DataTable } from '#kit/ui/data-table.tsx';
 import { paged } from '#kit/ui/paged.tsx';
 import { FranceMap } from '#network/parts.tsx';
 import { outlinesCredit } from '#register/public.ts';
 import { RecordLink, ShareBar } from '../core/cards.component.tsx';
+import type { LabelStatus } from '../core/label.rules.ts';
 import { resultWords } from '../core/messages.ts';
 import { labelText } from '../core/wording.component.ts';
 import { programmeWords } from './messages.ts';
@@ -30,6 +31,12 @@ function FigureCell({ visit, cell }: { readonly visit: Visit; readonly cell: Cel
   );
 }
 
+function labelsText({ state, since }: LabelStatus, years: readonly string[], lang: Lang): string {
+  if (years.length < 2) return labelText({ state, since: since?.slice(0, 4) ?? null }, lang);
+  const text = programmeWords.labels[lang](years.join(', '));
+  return state === 'held' ? text : `${text} (${resultWords.labelStates[lang][state]})`;
+}
+
 function TerritoryTable({ visit, results }: Props): VNode {
   const { lang } = visit;
   const w = inLang(programmeWords, lang);
@@ -40,16 +47,12 @@ function TerritoryTable({ visit, results }: Props): VNode {
     size: 20,
   });
   const { elsewhere, total } = closingRows(results);
-  const nameOf = ({ key, name, label, href }: TerritoryRow): VNode => (
+  const nameOf = ({ key, name, label, href, labelYears = [] }: TerritoryRow): VNode => (
     <>
       <RecordLink visit={visit} href={href}>
         {name[lang]}
       </RecordLink>{' '}
-      {key !== '' && (
-        <small>
-          {label ? labelText({ ...label, since: label.since?.slice(0, 4) ?? null }, lang) : w.noLabel}
-        </small>
-      )}
+      {key !== '' && <small>{label ? labelsText(label, labelYears, lang) : w.noLabel}</small>}
     </>
   );
   const columns = tableColumns(results, lang).map(

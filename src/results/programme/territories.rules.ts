@@ -2,8 +2,9 @@
 
 import { type Award, type Position, sumAmounts } from '#funding/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
-import type { LabelRow, PublicCommitment } from '#label/public.ts';
+import type { LabelRow, LabelStart, PublicCommitment } from '#label/public.ts';
 import type { Network, NetworkProgress } from '#network/public.ts';
+import { contributedFigures, nationalFigures } from '../core/declared.rules.ts';
 import { amountFigures, type Figure, knownFigure } from '../core/figure.rules.ts';
 import { isInForce, type LabelStatus, labelStatus, mayPredateLedger } from '../core/label.rules.ts';
 import { awardsPath, inPeriod, labelResultsPath, type Period, programmePath } from '../core/period.rules.ts';
@@ -19,8 +20,8 @@ import { fictitiousFigures } from './fictitious.rules.ts';
 export interface TerritoryRecords {
   readonly period: Period;
   readonly labels: readonly LabelRow[];
-  /** By label, the day of its first decision. */
-  readonly starts: ReadonlyMap<string, string | null>;
+  /** By label's slug, oldest first. */
+  readonly starts: ReadonlyMap<string, LabelStart>;
   readonly network: Network;
   readonly progress: NetworkProgress;
   readonly commitments: ReadonlyMap<string, readonly PublicCommitment[]>;
@@ -29,6 +30,9 @@ export interface TerritoryRecords {
 
 export interface TerritoryRow {
   readonly key: string;
+  readonly territoryId: string | null;
+  /** For a territory that had several labels. */
+  readonly labelYears?: readonly string[];
   readonly name: Said;
   readonly label: LabelStatus | null;
   readonly href: string | null;
@@ -69,20 +73,22 @@ function labelRow(
   ];
   return {
     key: slug,
+    territoryId: records.starts.get(slug)?.territoryId ?? null,
     name: territory?.name ?? label.title,
-    label: status && { ...status, since: records.starts.get(slug) ?? status.since },
+    label: status && { ...status, since: records.starts.get(slug)?.since ?? status.since },
     href,
     figures: [
       ...(progress || isInForce(status) ? measured : []),
       keptFigure(commitments.get(slug) ?? [], `${href}#engagements`),
       championsFigure(territory?.figures.champions, territory?.member?.url ?? null, period.day),
       ...moneyOf(records, ledger.byLabel.get(slug) ?? (mayPredateLedger(label) ? null : []), { label: slug }),
+      ...contributedFigures(progress, `${href}#indicateurs`),
     ],
   };
 }
 
 /** Without a label, it has no baseline, no commitment and no award. */
-function memberRow(territory: Territory, period: Period): TerritoryRow {
+function memberRow(territory: Territory, { period, progress }: TerritoryRecords): TerritoryRow {
   const { key, name, member } = territory;
   const { jobs, champions } = territory.directoryFigures;
   const href = `${inPeriod('/reseau', period)}#liste`;
@@ -97,16 +103,24 @@ function memberRow(territory: Territory, period: Period): TerritoryRow {
     },
     championsFigure(champions, url, period.day),
     ...fictitiousFigures(territory, href),
+    ...contributedFigures(progress.territories.get(key), href),
   ];
   const isFictitious = member?.kind === 'example';
-  return { key, name, label: null, href: url, figures: figures.map((one) => ({ ...one, isFictitious })) };
+  return {
+    key,
+    name,
+    label: null,
+    territoryId: member?.territoryId ?? null,
+    href: url,
+    figures: figures.map((one) => ({ ...one, isFictitious })),
+  };
 }
 
 const collator = new Intl.Collator('fr', { numeric: true });
 
 /** Labels in force, then any other that has a directory, an award or a commitment, then the network's members without a label. */
 export function territoryRows(records: TerritoryRecords): TerritoryRow[] {
-  const { network, ledger, commitments, period } = records;
+  const { network, ledger, commitments } = records;
   const territories = new Map(network.territories.map((one) => [one.key, one]));
   const isShown = (label: LabelRow): boolean =>
     territories.has(label.slug) ||
@@ -121,8 +135,41 @@ export function territoryRows(records: TerritoryRecords): TerritoryRow[] {
     );
   return [
     ...labelled,
-    ...network.territories.filter((one) => !one.label).map((one) => memberRow(one, period)),
+    ...network.territories.filter((one) => !one.label).map((one) => memberRow(one, records)),
   ];
+}
+
+function hasDirectory({ figures }: TerritoryRow): boolean {
+  return figures.some(({ key }) => key === 'jobsCounted' || key === 'jobsDeclared');
+}
+
+/** For pages: the row of the label that has the territory's figures, with the money and the commitments of all its labels. */
+export function rowsByTerritory(records: TerritoryRecords, rows: readonly TerritoryRow[]): TerritoryRow[] {
+  const { labels, starts, ledger, commitments } = records;
+  const given = new Set(labels.filter(labelStatus).map((one) => one.slug));
+  const labelsOf = Map.groupBy(
+    [...starts.values()].filter((one) => given.has(one.slug)),
+    (one) => one.territoryId ?? one.slug,
+  );
+  return [...Map.groupBy(rows, (row) => row.territoryId ?? row.key)].flatMap(([id, own]): TerritoryRow[] => {
+    const [main = own[0], ...otherDirectories] = own.filter(hasDirectory);
+    const all = labelsOf.get(id) ?? [];
+    if (!main || all.length + own.length <= 2) return own;
+    const slugs = own.filter((row) => !otherDirectories.includes(row)).map((row) => row.key);
+    const awards = slugs.flatMap((slug) => ledger.byLabel.get(slug) ?? []);
+    const added = [
+      keptFigure(
+        slugs.flatMap((slug) => commitments.get(slug) ?? []),
+        `${main.href}#engagements`,
+      ),
+      ...(awards.length > 0 ? moneyOf(records, awards, { territoire: main.key }) : []),
+    ];
+    const figures = [...main.figures.filter((one) => !added.some(({ key }) => key === one.key)), ...added];
+    return [
+      { ...main, figures, labelYears: all.flatMap((one) => one.since?.slice(0, 4) ?? []) },
+      ...otherDirectories,
+    ];
+  });
 }
 
 export function elsewhereFigures(records: TerritoryRecords): Figure[] {
@@ -146,5 +193,6 @@ export function totalFigures(records: TerritoryRecords, rows: readonly Territory
       href,
     ),
     ...moneyOf(records, ledger.awards, {}),
+    ...nationalFigures(records.progress, href),
   ];
 }

@@ -19,7 +19,7 @@ import type { Figure } from '../core/figure.rules.ts';
 import { labelStatus, mayPredateLedger, statusFromOffice } from '../core/label.rules.ts';
 import { labelResultsPath, ownResultsPath, type Period } from '../core/period.rules.ts';
 import { championsFigure } from '../core/progress.rules.ts';
-import { readCommitments, readLedger } from '../core/queries.ts';
+import { readCommitments, readLedger, territoryAwards } from '../core/queries.ts';
 import { type LabelRecords, type LabelResults, labelResults, publishedLines } from './rules.ts';
 
 type OfficeRecords = Pick<LabelRecords, 'label' | 'office' | 'commitments' | 'awards' | 'isRehearsal'>;
@@ -54,7 +54,7 @@ async function recordsHere(
   const row = (await cachedLabelsOn(ctx, period.day)).find((one) => one.slug === slug);
   const status = row ? labelStatus(row) : null;
   const ledger = await readLedger(ctx, period);
-  const awards = ledger.byLabel.get(slug) ?? [];
+  const awards = await territoryAwards(ctx, ledger, slug);
   const isRehearsal = ledger.standing === 'rehearsal' && awards.length > 0;
   const isKept =
     awards.length > 0 ||

@@ -1,9 +1,11 @@
 // A labelled territory's results on one day: on its office's site, on its own, and in its annual report.
+
 import type { PublicAward } from '#funding/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { PublicCommitment } from '#label/public.ts';
 import type { TerritoryProgress } from '#network/public.ts';
 import { type AwardLine, standingLines, totalAmounts } from '../core/awards.rules.ts';
+import { totalChange } from '../core/declared.rules.ts';
 import { amountFigures, type Figure } from '../core/figure.rules.ts';
 import type { LabelStatus } from '../core/label.rules.ts';
 import { inPeriod, type Period } from '../core/period.rules.ts';
@@ -89,6 +91,7 @@ export function labelResults(records: LabelRecords): LabelResults {
       records.champions,
       ...amountFigures(awards && totalAmounts(awards), money),
       { ...money, key: 'awards', value: awards?.length ?? null },
+      ...totalChange(progress ? [progress] : [], null, `${href}#indicateurs`),
     ],
   };
 }

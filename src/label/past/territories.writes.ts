@@ -1,0 +1,42 @@
+import type { JournalEvent } from '#journal/record.ts';
+import { newId } from '#kit/base/ids.ts';
+import { readOnly, type Tx } from '#kit/db/database.ts';
+import { enterSecondaryTerritory, setOwnSite } from '#people/writes.ts';
+import { freeTerritorySlug } from '../sign-up/queries.ts';
+import type { ProposedTerritory } from './territories.rules.ts';
+
+interface EnteredTerritories {
+  readonly events: JournalEvent[];
+  idOf(territory: ProposedTerritory | undefined): string | null;
+}
+
+/** Creates the new ones, each once, without a team and with their directory's pages closed. */
+export async function enterTerritories(
+  tx: Tx,
+  items: readonly { readonly territory?: ProposedTerritory | undefined }[],
+  at: Date,
+): Promise<EnteredTerritories> {
+  const ids = new Map<string, string>();
+  const events: JournalEvent[] = [];
+  for (const name of new Set(
+    items.flatMap(({ territory }) => (territory?.id === null ? territory.name : [])),
+  )) {
+    const id = newId(at);
+    await enterSecondaryTerritory(
+      tx,
+      { slug: await freeTerritorySlug({ db: readOnly(tx) }, name), name },
+      at,
+      id,
+    );
+    ids.set(name, id);
+    events.push(
+      {
+        event: 'organisation.added',
+        subject: `people/organisation/${id}`,
+        data: { name, kind: 'territory' },
+      },
+      await setOwnSite(tx, id, null),
+    );
+  }
+  return { events, idOf: (territory) => territory?.id ?? ids.get(territory?.name ?? '') ?? null };
+}

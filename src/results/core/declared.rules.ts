@@ -1,0 +1,65 @@
+// What directories count, what spreadsheets declare, and their sum.
+import type { NetworkProgress, TerritoryProgress } from '#network/public.ts';
+import { addLevels } from '#register/public.ts';
+import type { Figure } from './figure.rules.ts';
+import { levelFigure, yearsBetween } from './progress.rules.ts';
+
+const names = ['jobs', 'companies'] as const;
+
+function isDeclared({ source }: TerritoryProgress): boolean {
+  return source === 'spreadsheet';
+}
+
+/** « 2025–2026 ». */
+function yearsOf(all: readonly TerritoryProgress[], side: 'baseline' | 'present'): string {
+  const years = all.flatMap(({ jobs }) => jobs[side]?.year ?? []).sort();
+  return [...new Set([years[0], years.at(-1)])].join('–');
+}
+
+/** None unless a spreadsheet gives a change. `counted` is that of the directories. */
+export function totalChange(
+  all: readonly TerritoryProgress[],
+  counted: number | null,
+  href: string,
+): Figure[] {
+  const measured = all.filter(({ jobs }) => jobs.change !== null);
+  if (!measured.some(isDeclared)) return [];
+  const declared = measured.filter(isDeclared).reduce((sum, { jobs }) => sum + (jobs.change ?? 0), 0);
+  const years = yearsBetween(yearsOf(measured, 'baseline'), yearsOf(measured, 'present'));
+  return [{ key: 'jobsTotalChange', value: declared + (counted ?? 0), declared, years, href }];
+}
+
+/** What a territory adds to the national totals. */
+export function contributedFigures(progress: TerritoryProgress | undefined, href: string): Figure[] {
+  if (!progress || progress.source === 'none') return [];
+  const part = isDeclared(progress) ? 'Declared' : 'Counted';
+  return [
+    ...names.map((name) => levelFigure(`${name}${part}`, progress[name].present, href)),
+    ...totalChange([progress], null, href),
+  ];
+}
+
+export function nationalFigures({ territories, counted, jobs }: NetworkProgress, href: string): Figure[] {
+  const all = [...territories.values()];
+  const totals = names.flatMap((name): Figure[] => {
+    const levels = all.filter(isDeclared).flatMap((one) => one[name].present ?? []);
+    const [declared, total = counted[name]] =
+      levels.length === 0
+        ? []
+        : [levels, levels.concat(counted[name] ?? [])].map((own) => ({
+            ...addLevels(own, 0),
+            known: null,
+            of: null,
+          }));
+    return [
+      levelFigure(`${name}Counted`, counted[name], href),
+      levelFigure(`${name}Declared`, declared, href),
+      {
+        ...levelFigure(`${name}Total`, total, href),
+        declared: declared?.value ?? null,
+        years: name === 'jobs' ? yearsOf(all, 'present') : '',
+      },
+    ];
+  });
+  return [...totals, ...totalChange(all, jobs.change, href)];
+}
