@@ -1,5 +1,5 @@
 import type { Route } from '#kit/http/route.ts';
-import { at, everybody } from '#kit/http/route-line.ts';
+import { at, everybody, form } from '#kit/http/route-line.ts';
 import { unstoredImportRoutes } from '#kit/imports/unstored-routes.ts';
 import { listRoutes } from '#kit/lists/routes.ts';
 import { awardsPath } from './awards/attribution.rules.ts';
@@ -7,6 +7,8 @@ import { awardList, showAwards, territoryForm } from './awards/list.page.tsx';
 import { withAcceleratorPage } from './from-office/accelerator.page.tsx';
 import { postMembers, showSelection } from './members/forms.page.tsx';
 import { memberList, showMembers } from './members/list.page.tsx';
+import { yearsForm } from './members/years.page.tsx';
+import { yearsPath } from './members/years.rules.ts';
 import {
   championsPath,
   membersPath,
@@ -40,6 +42,7 @@ export const networkRoutes: readonly Route[] = [
   at('POST', membersPath, office, postMembers),
   at('GET', selectionPath, office, showSelection),
   ...listRoutes(membersPath, { readers: office, load: memberList }),
+  ...form(yearsPath, office, yearsForm),
   at('GET', awardsPath, office, showAwards),
   at('POST', awardsPath, office, territoryForm.post),
   ...listRoutes(awardsPath, { readers: office, load: awardList }),

@@ -320,6 +320,11 @@ export const kinds: Phrases = {
   ],
   'territory.downloaded': ['a téléchargé les données d’un territoire', 'downloaded a territory’s data'],
   'territory.joined': ['a ajouté un territoire au réseau', 'added a territory to the network'],
+  'results_year.frozen': ['a figé les chiffres d’une année passée', 'froze a past year’s figures'],
+  'results_year.published': [
+    'a clos ou corrigé les résultats d’une année',
+    'closed or corrected a year’s results',
+  ],
   'territory.read': ['a relevé les chiffres d’un territoire', 'fetched a territory’s figures'],
   'urgency.ruled': ['a enregistré la décision sur l’urgence', 'recorded the ruling on urgency'],
   'visit.answered': ['a répondu à un rapport de visite', 'replied to a site visit report'],

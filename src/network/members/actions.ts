@@ -21,6 +21,7 @@ import { linkApplicant, releaseMember, removeMember, unlinkApplicant } from './a
 import { storeProgress } from './progress.actions.ts';
 import { activeMembers, everyMember, lockMember, memberOfLabel } from './queries.ts';
 import { directorySubject, insertMember, memberConstraints, memberSubject, storeReading } from './writes.ts';
+import { freezeDueYears } from './years.actions.ts';
 
 type Done<Value> = Promise<Result<Value, Refusal | Repeated>>;
 
@@ -50,6 +51,7 @@ async function addTarget(
   const reading = await readTerritory(ctx, target, reach);
   if (reading instanceof ReadError) return refuse(reading.failure);
   if (reading === 'unchanged') return refuse('HTTP_ERROR');
+  await freezeDueYears(ctx);
   const at = ctx.now();
   const id = newId(at);
   const { name, id: remoteId } = reading.outline.territory;
@@ -127,8 +129,10 @@ export async function addHostedTerritories(ctx: Ctx, reach: Reach): Promise<void
   }
 }
 
-/** Takes these territories out of every view and deletes the copies of their directories. It also declines a request. */
-export function removeMembers(ctx: Ctx, ids: readonly string[]): Done<unknown> {
+/** Takes these territories out of today's views and deletes the copies of their directories. It also declines a request. */
+export async function removeMembers(ctx: Ctx, ids: readonly string[]): Done<unknown> {
+  await freezeDueYears(ctx);
+
   return runAction<JournalEvent[], Refusal>(ctx, {
     allowed: office,
     once: null,

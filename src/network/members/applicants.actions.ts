@@ -1,4 +1,5 @@
 // The office says which site is an applicant's own, or takes that back.
+
 import { type Repeated, runAction } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
@@ -18,11 +19,14 @@ import { linkApplicant, releaseMember } from './applicants.writes.ts';
 import { storeProgress } from './progress.actions.ts';
 import { activeMembers, lockMember } from './queries.ts';
 import { memberConstraints } from './writes.ts';
+import { freezeDueYears } from './years.actions.ts';
 
 type Done = Promise<Result<unknown, Refusal | Repeated>>;
 
 /** For a site that is in the network already. */
-export function joinMember(ctx: Ctx, id: string, territoryId: string, once: string): Done {
+export async function joinMember(ctx: Ctx, id: string, territoryId: string, once: string): Done {
+  await freezeDueYears(ctx);
+
   return runAction<JournalEvent[], Refusal>(ctx, {
     allowed: office,
     once,
@@ -93,6 +97,7 @@ export async function confirmRequests(
 /** Undoes the link. A directory that the link had closed opens again, and takes its place in the network back. */
 export async function separateSite(ctx: Ctx, reach: Reach, member: Member, once: string): Done {
   if (!isApplicantSite(member)) return ok(null);
+  await freezeDueYears(ctx);
   const reopens = await hasDirectory(ctx, member.territoryId);
   const done = await runAction<JournalEvent[], Refusal>(ctx, {
     allowed: office,

@@ -8,6 +8,7 @@ import { setOwnSite } from '#people/writes.ts';
 import { type Member, siteAddress } from '../model/member.rules.ts';
 import { isApplicantSite } from './applicants.rules.ts';
 import { directorySubject, insertMember, memberSubject } from './writes.ts';
+import { keepPastYears } from './years.writes.ts';
 
 export interface SiteRequest {
   readonly territoryId: string;
@@ -32,7 +33,7 @@ export async function requestOwnSite(tx: Tx, request: SiteRequest, at: Date): Pr
 }
 
 /** Deletes the copies of what it published. An applicant's pages here stay closed, and no longer lead to it. */
-export async function removeMember(tx: Tx, member: Member, at: Date): Promise<JournalEvent[]> {
+async function deleteCopies(tx: Tx, member: Member, at: Date): Promise<JournalEvent[]> {
   const { id } = member;
   await sql`update network.member set state = 'removed', content = null where id = ${id}`.execute(tx);
   await sql`delete from network.company where member_id = ${id}`.execute(tx);
@@ -42,6 +43,11 @@ export async function removeMember(tx: Tx, member: Member, at: Date): Promise<Jo
     ...(await replaceCommitmentReports(tx, id, new Map(), civilDay(at))),
     { event: 'territory.removed', subject: directorySubject(id) },
   ];
+}
+
+/** Past years keep its totals. */
+export async function removeMember(tx: Tx, member: Member, at: Date): Promise<JournalEvent[]> {
+  return [...(await keepPastYears(tx, member.id, at)), ...(await deleteCopies(tx, member, at))];
 }
 
 /** The member no longer stands for a territory of this site, and has no label. */
@@ -57,9 +63,12 @@ export async function unlinkApplicant(tx: Tx, member: Member, at: Date): Promise
 
 /** Unlinks a territory's member. It leaves the network, unless it is a site that the office had added on its own. */
 export async function releaseMember(tx: Tx, member: Member, at: Date): Promise<JournalEvent[]> {
-  const unlinked = await unlinkApplicant(tx, member, at);
-  if (member.kind === 'instance' && member.needsLabel === null) return unlinked;
-  return [...unlinked, ...(await removeMember(tx, { ...member, territoryId: null }, at))];
+  if (member.kind === 'instance' && member.needsLabel === null) return unlinkApplicant(tx, member, at);
+  return [
+    ...(await keepPastYears(tx, member.id, at)),
+    ...(await unlinkApplicant(tx, member, at)),
+    ...(await deleteCopies(tx, { ...member, territoryId: null }, at)),
+  ];
 }
 
 /** Makes this site the territory's, with the label of the member that it replaces. */

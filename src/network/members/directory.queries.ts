@@ -43,16 +43,22 @@ export async function memberDirectory(
     organisations,
     perimeter: member.content.parts?.perimeter ?? [],
     archived: member.content.parts?.archived ?? [],
+    champions: member.content.totals.find((one) => one.definition === 'latest_cohort') ?? null,
     declared: member.kind === 'spreadsheet' ? member.content.totals : null,
   };
 }
 
 /** The public directory of a territory of this site, as it is now. */
-export async function liveDirectory(ctx: Ctx, site: OwnSite, id: string): Promise<ReadDirectory | null> {
+export async function liveDirectory(
+  ctx: Ctx,
+  site: OwnSite,
+  id: string,
+  { evenIfEmpty = false }: { readonly evenIfEmpty?: boolean } = {},
+): Promise<ReadDirectory | null> {
   const territory = await findScope(ctx, 'territory', id);
   if (!territory) return null;
-  const { entries, outline } = await ownSummary({ ...ctx, territory }, site);
-  if (entries.length === 0) return null;
+  const { entries, outline, totals } = await ownSummary({ ...ctx, territory }, site);
+  if (entries.length === 0 && !evenIfEmpty) return null;
   return {
     id,
     name: outline.territory.name,
@@ -62,5 +68,6 @@ export async function liveDirectory(ctx: Ctx, site: OwnSite, id: string): Promis
     perimeter: (await countedPerimeter({ ...ctx, territory })).codes,
     archived: await archivedOrganisations({ ...ctx, territory }),
     declared: null,
+    champions: totals.find((one) => one.definition === 'latest_cohort') ?? null,
   };
 }

@@ -1,7 +1,12 @@
 import type { Ctx } from '#kit/context/ctx.ts';
-import { cachedLabelsOn, hasEnded, isMember, type LabelStart, labelStarts } from '#label/public.ts';
+import { cachedLabelsOn, hasEnded, isMember, labelStarts } from '#label/public.ts';
 import type { Member } from '../model/member.rules.ts';
-import { earlierLabels, isListedWithoutLabel, withLabelsOfDay } from './label-on-day.rules.ts';
+import {
+  earlierLabels,
+  isListedWithoutLabel,
+  type ResultSubject,
+  withLabelsOfDay,
+} from './label-on-day.rules.ts';
 import { cachedMembers } from './queries.ts';
 
 /** The active members, each with the label that its territory had on this day. */
@@ -10,16 +15,6 @@ export async function membersOn(ctx: Pick<Ctx, 'db'>, day: string): Promise<Memb
     (one) => !one.renewal && (one.standing.kind !== 'without' || hasEnded(one)),
   );
   return withLabelsOfDay(await cachedMembers(ctx), await labelStarts(ctx), given);
-}
-
-/** A row of the results: a label, a member without one, or both. */
-export interface ResultSubject {
-  /** Without a label, the slug is the member's id and there is no start. */
-  readonly label: Pick<LabelStart, 'slug' | 'since' | 'targets'>;
-  readonly isLabelled: boolean;
-  readonly earlier: readonly Pick<LabelStart, 'slug' | 'since'>[];
-  readonly territoryId: string | null;
-  readonly member: Member | undefined;
 }
 
 /** The labels held on this day, the ended ones whose territory is still followed, and the real members without a label. */

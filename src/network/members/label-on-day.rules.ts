@@ -59,3 +59,13 @@ export function territoryOfMember(
 export function isListedWithoutLabel({ labelSlug, needsLabel, kind, addedAt }: Member, day: string): boolean {
   return labelSlug === null && !needsLabel && (kind === 'example' || civilDay(addedAt) <= day);
 }
+
+/** A row of the results: a label, a member without one, or both. */
+export interface ResultSubject {
+  /** Without a label, the slug is the member's id and there is no start. */
+  readonly label: Pick<LabelStart, 'slug' | 'since' | 'targets'>;
+  readonly isLabelled: boolean;
+  readonly earlier: readonly Pick<LabelStart, 'slug' | 'since'>[];
+  readonly territoryId: string | null;
+  readonly member: Member | undefined;
+}

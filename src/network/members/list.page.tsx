@@ -25,6 +25,8 @@ import { memberExportNames, memberWords, sourceNames, statusNames } from './mess
 import { activeMembers, givenLabels, listMembers } from './queries.ts';
 import { type Outcome, refreshMembers } from './refresh.actions.ts';
 import { sourceOf, sources, statuses, statusOf } from './status.rules.ts';
+import { yearWords } from './years.messages.ts';
+import { yearsPath } from './years.rules.ts';
 
 export const addPath = `${selectionPath}?act=add`;
 
@@ -156,6 +158,7 @@ export const showMembers: Screen = async (visit) => {
       { path: addPath, label: w.add, main: true },
       (members.some(isRead) || awaited.length > 0) && <refreshAllForm.Form visit={visit} thing={null} />,
       { path: `${membersPath}/import`, label: w.import },
+      { path: yearsPath, label: yearWords.title[lang] },
       { path: networkPath, label: w.publicPage },
     ],
     notice: refreshedNotice(visit),

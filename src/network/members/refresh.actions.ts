@@ -14,6 +14,7 @@ import { type Reach, ReadError } from '../reading/site-client.queries.ts';
 import { storeProgress } from './progress.actions.ts';
 import { championsOfMember, givenLabels, lockMember } from './queries.ts';
 import { directorySubject, storeReading } from './writes.ts';
+import { freezeDueYears } from './years.actions.ts';
 
 const readersAtOnce = 8;
 
@@ -112,6 +113,7 @@ export async function noteAttempts(ctx: Ctx, outcomes: readonly Outcome[]): Prom
 
 /** Reads those that have a site and stores the changed ones. Those that failed last time come last, so they delay no other. */
 export async function readMembers(ctx: Ctx, reach: Reach, members: readonly Member[]): Promise<Outcome[]> {
+  await freezeDueYears(ctx);
   const waiting = members
     .filter((one) => isRead(one) || one.id === exampleTerritoryId)
     .sort((a, b) => Number(a.failure !== null) - Number(b.failure !== null));

@@ -41,6 +41,10 @@ export interface ReadDirectory {
   readonly archived: Archived;
   /** A spreadsheet's, in place of organisations. */
   readonly declared: readonly Total[] | null;
+  /** Of its latest cohort. */
+  readonly champions: Total | null;
+  /** In a past year: it has left the network since, so only its totals are shown. */
+  readonly isRemoved?: boolean;
 }
 
 export type ListedEntry = Omit<Entry, 'sectors' | 'raised'>;

@@ -4,6 +4,7 @@ import { labelStarts, publishedLabelCalls } from '#label/public.ts';
 import { publishedAwards, publishedSupports } from '../awards/published.queries.ts';
 import { announcedApplications } from '../members/applicants.queries.ts';
 import { earlierLabels } from '../members/label-on-day.rules.ts';
+import { finalYears } from '../members/years.queries.ts';
 import { programmeCalls } from './calls.queries.ts';
 import type { Network } from './network.rules.ts';
 import type { OfficeParts } from './office-parts.rules.ts';
@@ -18,6 +19,7 @@ export async function officeParts(ctx: Ctx, network: Network): Promise<OfficePar
       earlierLabels(starts, slug).map((one) => ({ label: slug, ...one })),
     ),
     targets: starts.flatMap(({ slug, targets }) => targets.map((one) => ({ label: slug, ...one }))),
+    finalYears: await finalYears(ctx),
     labelCalls: hasArea(ctx, 'labels') ? await publishedLabelCalls(ctx) : [],
     applications: await announcedApplications(ctx, network.day),
   };

@@ -17,8 +17,9 @@ import {
   tallyOf,
 } from '#register/public.ts';
 import { memberDirectory } from '../members/directory.queries.ts';
-import { subjectsOn } from '../members/label-on-day.queries.ts';
-import type { Member } from '../model/member.rules.ts';
+import { championSirens, keptDirectory, resultSubjects, yearReading } from '../members/years.queries.ts';
+import { type Member, yearOf } from '../model/member.rules.ts';
+import { sumOf } from '../model/totals.rules.ts';
 import {
   compared,
   type Followed,
@@ -28,7 +29,7 @@ import {
   type TerritoryProgress,
 } from './progress.rules.ts';
 import { frozenKeys, withBaseline } from './queries.ts';
-import { sharedSirens } from './shared-sirens.queries.ts';
+import { sharedSirens, sharedSirensOfYear } from './shared-sirens.queries.ts';
 
 type Reader = Pick<Ctx, 'db'>;
 
@@ -39,9 +40,9 @@ export interface NetworkProgress {
   readonly companies: Split;
   /** Of every directory, with or without a label or a baseline. A SIREN counts once. */
   readonly counted: Readonly<Record<'jobs' | 'companies', Level | null>>;
-  /** How many territories are in the split of jobs: those with a directory and a baseline. */
-  readonly covered: number;
-  /** How many further listings of one SIREN were left out of it. */
+  /** Each company once. Null unless each territory's cohort is known for that day. */
+  readonly champions: number | null;
+  /** How many further listings of one SIREN were left out of the split of jobs. */
   readonly duplicates: number;
 }
 
@@ -52,12 +53,17 @@ interface Share {
 }
 
 interface Contribution {
+  readonly championSirens: readonly string[];
   readonly progress: TerritoryProgress;
   readonly jobs: Share | null;
   readonly companies: Share | null;
 }
 
-function contributionOf(followed: Followed, day: string, sirens: ReadonlySet<string | null>): Contribution {
+function contributionOf(
+  followed: Followed,
+  day: string,
+  sirens: ReadonlySet<string | null>,
+): Omit<Contribution, 'championSirens'> {
   const progress = progressOf(followed, day, 'headlines');
   const shareOf = (code: string): Share => {
     const { companies, withheld } = compared(followed, code, day);
@@ -84,6 +90,13 @@ function nationalSplit(shares: readonly Share[]): { split: Split; duplicates: nu
   };
 }
 
+function championCount(all: readonly Contribution[], day: string): number | null {
+  const totals = all.flatMap((one) => one.progress.champions ?? []);
+  if (totals.length === 0 || totals.some(({ date }) => (date ?? '') > day)) return null;
+  const sirens = all.flatMap((one) => one.championSirens);
+  return sumOf(totals.map((one) => one.value)) - sirens.length + new Set(sirens).size;
+}
+
 const contributions = memoize((_db: ReadDb) => createCache<Contribution>(2000));
 
 /** Without its last attempt, which changes no figure when it fails. */
@@ -93,27 +106,39 @@ const memberVersion = memoize((member: Member) =>
 
 async function readProgress(ctx: Reader, day: string): Promise<NetworkProgress> {
   const frozen = await frozenKeys(ctx);
-  const shared = await sharedSirens(ctx, frozen.size);
+  const reading = await yearReading(ctx, yearOf(day));
+  const subjects = await resultSubjects(ctx, day, reading);
+  const unkept = subjects.flatMap(({ kept, member }) =>
+    member && !kept ? { id: member.id, version: member.version } : [],
+  );
+  const shared = await (subjects.some((one) => one.kept)
+    ? sharedSirensOfYear(ctx, yearOf(day), unkept)
+    : sharedSirens(ctx, frozen.size));
   const all: (Contribution & { readonly isLabelled: boolean })[] = [];
-  for (const { label, earlier, member, isLabelled } of await subjectsOn(ctx, day)) {
-    const id = member?.remoteId ?? member?.id ?? '';
+  for (const subject of subjects) {
+    const { label, earlier, member, kept, isLabelled } = subject;
+    const id = kept?.directoryId ?? member?.remoteId ?? member?.id ?? '';
     const sirens = shared.get(id) ?? [];
     const version = sha256(
       JSON.stringify([
         day,
         label,
         earlier,
+        kept?.version,
+        reading,
         member && memberVersion(member),
         sirens,
         frozen.has(`${label.slug} ${id}`),
       ]),
     );
-    const load = async (): Promise<Contribution> =>
-      contributionOf(
-        sinceFirstLabel(await withBaseline(ctx, label, await memberDirectory(ctx, member), earlier), day),
-        day,
-        new Set(sirens),
-      );
+    const load = async (): Promise<Contribution> => {
+      const directory = await keptDirectory(ctx, kept, await memberDirectory(ctx, member), reading);
+      const followed = sinceFirstLabel(await withBaseline(ctx, label, directory, earlier), day);
+      return {
+        ...contributionOf(followed, day, new Set(sirens)),
+        championSirens: await championSirens(ctx, subject),
+      };
+    };
     all.push({
       ...(await contributions(ctx.db).get(`${label.slug} ${day.slice(0, 4)}`, version, load)),
       isLabelled,
@@ -128,7 +153,7 @@ async function readProgress(ctx: Reader, day: string): Promise<NetworkProgress> 
     jobs,
     companies: nationalSplit(all.flatMap((one) => (one.isLabelled && one.companies) || [])).split,
     counted: { jobs: countedOf('jobs'), companies: countedOf('companies') },
-    covered: withJobs.length,
+    champions: championCount(all, day),
     duplicates,
   };
 }

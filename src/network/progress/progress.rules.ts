@@ -8,7 +8,8 @@ import { directoryIndicators, type LabelStart, type LabelTarget } from '#label/p
 import { type Level, type Split, splitOf, tallyOf, type Verdict, verdictOn } from '#register/public.ts';
 import type { ReadDirectory } from '../model/directory.rules.ts';
 import { yearOf } from '../model/member.rules.ts';
-import { sumOf } from '../model/totals.rules.ts';
+import type { Total } from '../model/summary.rules.ts';
+import { figuresFor, sumOf } from '../model/totals.rules.ts';
 import { type Baseline, describedOn, knownOn } from './baseline.rules.ts';
 import { type Comparison, compareWith, type Restatement } from './comparison.rules.ts';
 import {
@@ -52,6 +53,8 @@ export interface IndicatorProgress extends Measurement, Verdict {
 
 export interface TerritoryProgress {
   readonly labelSlug: string;
+  readonly name: string | null;
+  readonly champions: Total | null;
   readonly since: string | null;
   readonly year: number;
   readonly source: 'directory' | 'spreadsheet' | 'none';
@@ -274,6 +277,10 @@ export function progressOf(
       : !localCodes.has(code);
   return {
     labelSlug: label.slug,
+    name: directory?.name ?? null,
+    champions:
+      directory?.champions ??
+      figuresFor(directory?.declared ?? [], { latest: yearOf(day), raised: 0 }).champions,
     since: label.since,
     year: yearOf(day),
     source: directory === null ? 'none' : directory.declared ? 'spreadsheet' : 'directory',

@@ -8,7 +8,10 @@ import { type ChangeLine, changeLines } from '#register/public.ts';
 import { liveDirectory, memberDirectory } from '../members/directory.queries.ts';
 import { earlierLabels, labelsOfTerritory } from '../members/label-on-day.rules.ts';
 import { activeMembers } from '../members/queries.ts';
+import { keptDirectory, resultSubjects, yearReading } from '../members/years.queries.ts';
+import { isSameTerritory } from '../members/years.rules.ts';
 import type { ReadDirectory } from '../model/directory.rules.ts';
+import { yearOf } from '../model/member.rules.ts';
 import type { OwnSite } from '../summary/queries.ts';
 import type { Baseline } from './baseline.rules.ts';
 import {
@@ -88,7 +91,7 @@ export const followedLabel: (ctx: Ctx, slug: string, site?: OwnSite) => Promise<
 /** The companies behind a split. One that left the directory has neither a name nor a SIREN. */
 export function linesOf(followed: Followed | null, code: string, day: string): ChangeLine[] {
   const comparison = followed && compared(followed, code, day);
-  if (!comparison?.start) return [];
+  if (!comparison?.start || followed?.directory?.isRemoved) return [];
   return changeLines(comparison.companies).map((one) => (one.name === null ? { ...one, siren: null } : one));
 }
 
@@ -100,7 +103,22 @@ export async function followedOn(
   site?: OwnSite,
 ): Promise<Followed | null> {
   const followed = await followedLabel(ctx, slug, site);
-  return followed && sinceFirstLabel(followed, day);
+  if (!followed) return null;
+  const reading = await yearReading(ctx, yearOf(day));
+  const start = (await labelStarts(ctx)).find((one) => one.slug === slug);
+  const kept = (await resultSubjects(ctx, day, reading)).filter(
+    (one) =>
+      one.kept && isSameTerritory(one, { label: followed.label, territoryId: start?.territoryId ?? null }),
+  );
+  const own = kept.find((one) => one.label.slug === slug);
+  const subject = own ?? kept[0];
+  if (!subject)
+    return sinceFirstLabel(reading === 'final' ? { ...followed, directory: null } : followed, day);
+  const isAtHand = subject.member && followed.directory?.id === subject.kept?.directoryId;
+  const today = isAtHand ? followed.directory : await memberDirectory(ctx, subject.member);
+  const directory = await keptDirectory(ctx, subject.kept, today, reading);
+  const earlier = own?.earlier ?? earlierLabels(await labelStarts(ctx), slug);
+  return sinceFirstLabel(await withBaseline(ctx, (own ?? followed).label, directory, earlier), day);
 }
 
 export async function labelProgress(

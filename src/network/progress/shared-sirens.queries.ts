@@ -1,8 +1,11 @@
 // The SIRENs that a national split could count twice. After a reading, only that directory is compared with its baseline again.
+
 import { sql } from 'kysely';
 import { cached } from '#journal/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { changedMembers, directories, sharedCompanies } from '../members/shared.queries.ts';
+import { networkOwner } from '../members/years.rules.ts';
+import type { Member } from '../model/member.rules.ts';
 
 type Reader = Pick<Ctx, 'db'>;
 
@@ -88,3 +91,27 @@ const cachedOverlap = cached<Reader, [baselines: number], Overlap>({
 export async function sharedSirens(ctx: Reader, baselines: number): Promise<Overlap['shared']> {
   return (await cachedOverlap(ctx, baselines)).shared;
 }
+
+/** The same for a past year. `unkept` are the members that count in it with today's directory, each with the version of its reading. */
+export const sharedSirensOfYear: (
+  ctx: Reader,
+  year: number,
+  unkept: readonly Pick<Member, 'id' | 'version'>[],
+) => Promise<Overlap['shared']> = cached({
+  dependsOn: ['network/year', 'network/baseline'],
+  load: async ({ db }, year, unkept) => {
+    const { rows } = await sql<{ id: string; sirens: string[] }>`
+      select id, array_agg(siren order by siren) as sirens from (
+        select id, siren, count(*) over (partition by siren) as listings from (
+          select directory_id as id, (one ->> 'siren') collate "C" as siren from (
+            select directory_id, content from network.baseline union all
+            (select distinct on (directory_id) directory_id, content from network.year
+              where owner_id = ${networkOwner} and year = ${year} order by directory_id, version desc)
+          ) as stored, jsonb_array_elements(content -> 'organisations') as one
+          union select coalesce(m.remote_id, m.id), siren from network.company join network.member as m on m.id = member_id
+            where member_id = any(${unkept.map((one) => one.id)}::uuid[])
+        ) as listed where siren is not null
+      ) as counted where listings > 1 group by id`.execute(db);
+    return new Map(rows.map((row) => [row.id, row.sirens]));
+  },
+});

@@ -8,14 +8,16 @@ import type { FormRefusal } from '#kit/forms/faults.ts';
 import type { ImportResult, ImportWrite } from '#kit/imports/spec.ts';
 import { enterTerritories } from '#label/writes.ts';
 import { insertMember, memberConstraints, memberSubject } from '../members/writes.ts';
+import { freezeDueYears } from '../members/years.actions.ts';
 import type { Content } from '../model/member.rules.ts';
 import { office } from '../model/permissions.ts';
 import type { Declared } from './plan.rules.ts';
 
-export function importFigures(
+export async function importFigures(
   ctx: Ctx,
   { id, once, work }: ImportWrite<JournalEvent>,
 ): ImportResult<unknown> {
+  await freezeDueYears(ctx);
   return runAction<readonly JournalEvent[], FormRefusal<string>>(ctx, {
     allowed: office,
     once: once ?? id,

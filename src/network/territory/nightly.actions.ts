@@ -10,6 +10,7 @@ import { refreshOffice } from './actions.ts';
 import { freezeBaselines } from './baselines.actions.ts';
 import { listOffices } from './queries.ts';
 import { awaitsCredential } from './rules.ts';
+import { followOfficeYears, freezeOwnYears } from './years.actions.ts';
 
 /** The last time that it was this hour, in the instance's time zone. */
 function last(hour: string, now: Date): Date {
@@ -22,6 +23,7 @@ function last(hour: string, now: Date): Date {
  * costs no request, so it is also read whenever something was written here since the last call.
  */
 export async function readWhatIsDue(ctx: Ctx, reach: Reach, hasWrites = true): Promise<void> {
+  await freezeOwnYears(ctx, reach);
   await addHostedTerritories(ctx, reach);
   const members = await activeMembers(ctx);
   const night = last('03:00', ctx.now());
@@ -41,4 +43,5 @@ export async function readWhatIsDue(ctx: Ctx, reach: Reach, hasWrites = true): P
     if (office.triedAt < last('05:00', ctx.now()) || awaitsCredential(office))
       await refreshOffice(ctx, reach, office);
   await freezeBaselines(ctx, reach);
+  await followOfficeYears(ctx, reach);
 }

@@ -5,6 +5,10 @@ import { civilDay } from '#kit/dates/instant.ts';
 import { labelStarts } from '#label/public.ts';
 import type { ChangeLine } from '#register/public.ts';
 import { liveDirectory } from '../members/directory.queries.ts';
+import { keptDirectory, yearReading, yearRows } from '../members/years.queries.ts';
+import type { ReadDirectory } from '../model/directory.rules.ts';
+import { yearOf } from '../model/member.rules.ts';
+import type { YearReading } from '../model/year.rules.ts';
 import {
   type Followed,
   progressOf,
@@ -23,6 +27,19 @@ export async function hasOwnProgress(ctx: Ctx, id: string): Promise<boolean> {
   return (await labelStarts(ctx)).some((one) => one.organisationId === id);
 }
 
+/** The directory of a territory that follows an office, as that year keeps it. */
+export async function ownDirectoryIn(
+  ctx: Ctx,
+  site: OwnSite,
+  id: string,
+  year: number,
+  reading: YearReading,
+): Promise<ReadDirectory | null> {
+  const kept = (await yearRows(ctx, id)).findLast((one) => one.year === year);
+  const today = await liveDirectory(ctx, site, id, { evenIfEmpty: kept !== undefined });
+  return today && keptDirectory(ctx, kept, today, reading);
+}
+
 async function followedHere(ctx: Ctx, site: OwnSite, day: string): Promise<Followed | null> {
   const id = ctx.territory?.id;
   if (id === undefined) return null;
@@ -32,10 +49,14 @@ async function followedHere(ctx: Ctx, site: OwnSite, day: string): Promise<Follo
     const { slug, since } = given;
     const targets = (office?.content.parts?.targets ?? []).filter((one) => one.label === slug);
     const earlier = (office?.content.parts?.earlierLabels ?? []).filter((one) => one.label === slug);
-    return sinceFirstLabel(
-      await withBaseline(ctx, { slug, since, targets }, await liveDirectory(ctx, site, id), earlier),
-      day,
+    const directory = await ownDirectoryIn(
+      ctx,
+      site,
+      id,
+      yearOf(day),
+      await yearReading(ctx, yearOf(day), id),
     );
+    return sinceFirstLabel(await withBaseline(ctx, { slug, since, targets }, directory, earlier), day);
   }
   const own = (await labelStarts(ctx)).filter((one) => one.organisationId === id);
   const label = own.findLast((one) => (one.since ?? '') <= day) ?? own[0];

@@ -1,8 +1,10 @@
 // What the programme's PDF and a territory's share.
+
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Brochure, KeyFigure, Panel } from '#kit/pdf/brochure.ts';
+import { yearStatusText } from '#network/public.ts';
 import { type Card, type Figure, lacksSpending, shownFigures } from './figure.rules.ts';
 import { resultWords } from './messages.ts';
 import type { Period } from './period.rules.ts';
@@ -90,7 +92,18 @@ export function resultsDocument({ lang, ctx, site }: Visit, content: Content): B
     title: content.title,
     subtitle: content.issuer,
     colour: site.identity.colour,
-    meta: [{ label: w.year, value: `${w.asOf(formatPartialDate(period.day, lang))} · ${content.url}` }],
+    meta: [
+      {
+        label: w.year,
+        value: [
+          w.asOf(formatPartialDate(period.day, lang)),
+          period.status && yearStatusText(period.status, lang),
+          content.url,
+        ]
+          .filter(Boolean)
+          .join(' · '),
+      },
+    ],
     blocks: [
       { kind: 'panels', items: cards.map((card) => panelOf(card, lang, numberOf)) },
       ...content.blocks,

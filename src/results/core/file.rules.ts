@@ -1,5 +1,7 @@
 // The JSON files, as /api describes them.
+
 import { z } from 'zod';
+import { yearStatusShape } from '#network/public.ts';
 import { labelStates } from './label.rules.ts';
 
 const said = z.object({ fr: z.string(), en: z.string() });
@@ -30,6 +32,7 @@ const holders = z.array(z.object({ name: z.string(), details: z.array(said) }));
 export const programmeFileShape = z.object({
   year: z.int(),
   day: z.iso.date().describe('Figures add up from the start of the programme to this day'),
+  status: yearStatusShape.nullable().describe('Of a past year’s jobs, companies and champions'),
   axes: z.array(z.object({ key: z.string(), name: said, aim: said.nullable(), figures })),
   outsideAxes: figures.describe('The money of envelopes that belong to none of the three axes'),
   territories: z.array(

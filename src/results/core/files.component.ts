@@ -65,6 +65,8 @@ const csvHead = [
   'source',
   'url',
   'territory_id',
+  'year_status',
+  'year_version',
 ];
 
 /** One row for each figure. Money is in euros. */
@@ -90,6 +92,8 @@ export function figuresCsv(visit: Visit, period: Period, groups: readonly Figure
       one.source[lang],
       one.url,
       territoryId,
+      period.status?.state ?? null,
+      period.status?.versions.length || null,
     ]),
   );
   return toCsv(csvHead, rows);

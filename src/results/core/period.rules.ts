@@ -1,3 +1,4 @@
+import type { YearStatus } from '#network/public.ts';
 export const programmePath = '/programme';
 export const awardsPath = '/programme/aides';
 export const ownResultsPath = '/territoire/resultats';
@@ -14,6 +15,8 @@ export interface Period {
   readonly year: number;
   readonly day: string;
   readonly isCurrent: boolean;
+  /** Of a past year, once its results are read. */
+  readonly status?: YearStatus;
   /** As `?livres=` asked. */
   readonly books: 'reels' | 'repetition' | null;
 }

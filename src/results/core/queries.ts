@@ -3,7 +3,7 @@ import { cached } from '#journal/public.ts';
 import { hasArea } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { labelStarts, publicCommitments } from '#label/public.ts';
-import { awardTerritories, labelsOfTerritory } from '#network/public.ts';
+import { awardTerritories, labelsOfTerritory, yearStatus } from '#network/public.ts';
 import { listOrganisations, type Organisation } from '#people/public.ts';
 import type { Period } from './period.rules.ts';
 
@@ -43,4 +43,9 @@ export async function findProgrammeOffice(ctx: Ctx): Promise<Organisation | unde
 export async function territoryAwards(ctx: Ctx, { byLabel }: Ledger, slug: string): Promise<Award[]> {
   const slugs = new Set([slug, ...labelsOfTerritory(await labelStarts(ctx), slug).map((one) => one.slug)]);
   return [...slugs].flatMap((one) => byLabel.get(one) ?? []);
+}
+
+/** `ownerId` is a territory that keeps its own years. */
+export async function withStatus(ctx: Ctx, period: Period, ownerId?: string): Promise<Period> {
+  return period.isCurrent ? period : { ...period, status: await yearStatus(ctx, period.year, ownerId) };
 }

@@ -1,4 +1,5 @@
 // What every page of results has besides its figures: the year, the files and the definitions.
+
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -6,6 +7,7 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
+import { yearStatusText } from '#network/public.ts';
 import type { Figure } from './figure.rules.ts';
 import { resultWords } from './messages.ts';
 import { type Format, formats, type Period, periodAsked, periodOf } from './period.rules.ts';
@@ -41,7 +43,8 @@ export function Tools({ visit, period, firstYear, fileOf }: ToolsProps): VNode {
   return (
     <div class="result-tools">
       <p>
-        <strong>{w.asOf(formatPartialDate(period.day, visit.lang))}</strong>
+        <strong>{w.asOf(formatPartialDate(period.day, visit.lang))}</strong>{' '}
+        {period.status && <span>{yearStatusText(period.status, visit.lang)}</span>}
       </p>
       {years.length > 1 && (
         <form class="no-print" method="get" action={visit.href(visit.path)}>

@@ -17,6 +17,7 @@ function programmeFile(visit: Visit, results: ProgrammeResults): ProgrammeFile {
   return {
     year: period.year,
     day: period.day,
+    status: period.status ?? null,
     axes: results.axes.map((axis) => ({ ...axis, figures: written(axis.figures) })),
     outsideAxes: written(results.outsideAxes),
     territories: results.labelRows.map(({ key, name, label, figures, territoryId }) => ({

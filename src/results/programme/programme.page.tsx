@@ -68,7 +68,7 @@ export async function programmeLayout(
   const tools = (
     <Tools
       visit={visit}
-      period={period}
+      period={results.period}
       firstYear={results.firstYear}
       fileOf={(format) => inPeriod(`${programmePath}.${format}`, period)}
     />

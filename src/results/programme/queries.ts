@@ -8,7 +8,7 @@ import { countMissions } from '#outreach/public.ts';
 import { listFunctions, listOrganisations } from '#people/public.ts';
 import { type AxesWording, defaultAxes, findPage } from '#site/public.ts';
 import type { Period } from '../core/period.rules.ts';
-import { readCommitments, readLedger } from '../core/queries.ts';
+import { readCommitments, readLedger, withStatus } from '../core/queries.ts';
 import { governanceOf } from './governance.rules.ts';
 import { type ProgrammeResults, programmeResults } from './rules.ts';
 
@@ -21,7 +21,7 @@ async function loadResults(ctx: Ctx, period: Period, wording: AxesWording): Prom
     envelopes: ledger.envelopes.filter((one) => one.standing === 'real' && (one.year ?? year) <= year),
   };
   return programmeResults({
-    period,
+    period: await withStatus(ctx, period),
     wording,
     ledger,
     labels: await cachedLabelsOn(ctx, day),

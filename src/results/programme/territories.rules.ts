@@ -74,13 +74,13 @@ function labelRow(
   return {
     key: slug,
     territoryId: records.starts.get(slug)?.territoryId ?? null,
-    name: territory?.name ?? label.title,
+    name: progress?.name ? { fr: progress.name, en: progress.name } : (territory?.name ?? label.title),
     label: status && { ...status, since: records.starts.get(slug)?.since ?? status.since },
     href,
     figures: [
       ...(progress || isInForce(status) ? measured : []),
       keptFigure(commitments.get(slug) ?? [], `${href}#engagements`),
-      championsFigure(territory?.figures.champions, territory?.member?.url ?? null, period.day),
+      championsFigure(progress?.champions, progress?.url ?? null, period.day),
       ...moneyOf(records, ledger.byLabel.get(slug) ?? (mayPredateLedger(label) ? null : []), { label: slug }),
       ...contributedFigures(progress, `${href}#indicateurs`),
     ],
@@ -88,9 +88,11 @@ function labelRow(
 }
 
 /** Without a label, it has no baseline, no commitment and no award. */
-function memberRow(territory: Territory, { period, progress }: TerritoryRecords): TerritoryRow {
-  const { key, name, member } = territory;
-  const { jobs, champions } = territory.directoryFigures;
+function memberRow({ period, progress, network }: TerritoryRecords, key: string): TerritoryRow {
+  const own = progress.territories.get(key);
+  const territory = network.territories.find((one) => one.key === key);
+  const { member, name = { fr: own?.name ?? '', en: own?.name ?? '' } } = territory ?? {};
+  const { jobs, champions } = territory?.directoryFigures ?? {};
   const href = `${inPeriod('/reseau', period)}#liste`;
   const url = member?.url ?? null;
   const figures: Figure[] = [
@@ -101,9 +103,9 @@ function memberRow(territory: Territory, { period, progress }: TerritoryRecords)
       date: jobs?.figureYears ? String(jobs.figureYears.last) : null,
       href,
     },
-    championsFigure(champions, url, period.day),
-    ...fictitiousFigures(territory, href),
-    ...contributedFigures(progress.territories.get(key), href),
+    championsFigure(own ? own.champions : champions, url, period.day),
+    ...(territory ? fictitiousFigures(territory, href) : []),
+    ...contributedFigures(own, href),
   ];
   const isFictitious = member?.kind === 'example';
   return {
@@ -124,6 +126,7 @@ export function territoryRows(records: TerritoryRecords): TerritoryRow[] {
   const territories = new Map(network.territories.map((one) => [one.key, one]));
   const isShown = (label: LabelRow): boolean =>
     territories.has(label.slug) ||
+    records.progress.territories.has(label.slug) ||
     ledger.byLabel.has(label.slug) ||
     (labelStatus(label) !== null && Boolean(commitments.get(label.slug)?.length));
   const labelled = records.labels
@@ -133,9 +136,16 @@ export function territoryRows(records: TerritoryRecords): TerritoryRow[] {
       (a, b) =>
         Number(isInForce(b.label)) - Number(isInForce(a.label)) || collator.compare(a.name.fr, b.name.fr),
     );
+  const slugs = new Set(labelled.map((one) => one.key));
+  const others = [
+    ...network.territories
+      .filter((one) => !one.label && one.member?.kind === 'example')
+      .map((one) => one.key),
+    ...[...records.progress.territories.keys()].filter((key) => !slugs.has(key)),
+  ];
   return [
     ...labelled,
-    ...network.territories.filter((one) => !one.label).map((one) => memberRow(one, records)),
+    ...others.map((key) => memberRow(records, key)).sort((a, b) => collator.compare(a.name.fr, b.name.fr)),
   ];
 }
 

@@ -60,6 +60,7 @@ export function territoryFile(visit: Visit, results: LabelResults): object {
   return {
     year: period.year,
     day: period.day,
+    status: period.status ?? null,
     key: slug,
     name,
     label,

@@ -1,8 +1,7 @@
 import type { Ctx } from '#kit/context/ctx.ts';
-import { type Scope, scopedPath } from '#kit/context/scope.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { SiteFrame } from '#kit/http/visit.ts';
-import { cachedLabelsOn, labelStarts, sharedCommitments } from '#label/public.ts';
+import { cachedLabelsOn, sharedCommitments } from '#label/public.ts';
 import {
   findOffice,
   givenLabel,
@@ -13,13 +12,10 @@ import {
   readNetwork,
   type TerritoryProgress,
 } from '#network/public.ts';
-import { findScope } from '#people/public.ts';
 import { awardLine } from '../core/awards.rules.ts';
-import type { Figure } from '../core/figure.rules.ts';
 import { labelStatus, mayPredateLedger, statusFromOffice } from '../core/label.rules.ts';
 import { labelResultsPath, ownResultsPath, type Period } from '../core/period.rules.ts';
-import { championsFigure } from '../core/progress.rules.ts';
-import { readCommitments, readLedger, territoryAwards } from '../core/queries.ts';
+import { readCommitments, readLedger, territoryAwards, withStatus } from '../core/queries.ts';
 import { type LabelRecords, type LabelResults, labelResults, publishedLines } from './rules.ts';
 
 type OfficeRecords = Pick<LabelRecords, 'label' | 'office' | 'commitments' | 'awards' | 'isRehearsal'>;
@@ -29,19 +25,6 @@ type Site = Pick<SiteFrame, 'publicUrl' | 'example'>;
 /** Has a directory of this site read without its fictitious organisations, even in the example. */
 export function realOnly({ publicUrl }: Site): Site {
   return { publicUrl, example: false };
-}
-
-async function ownChampions(ctx: Ctx, site: Site, territory: Scope, day: string): Promise<Figure> {
-  const { totals } = await ownSummary({ ...ctx, territory }, realOnly(site));
-  const champions = totals.find((one) => one.measure === 'champions');
-  return championsFigure(champions, scopedPath('territory', territory, '/'), day);
-}
-
-/** The territory whose directory on this site gave a label's progress. */
-async function hostedTerritory(ctx: Ctx, progress: TerritoryProgress | null): Promise<Scope | null> {
-  if (progress?.url !== '' && !progress?.url?.startsWith('/')) return null;
-  const start = (await labelStarts(ctx)).find((one) => one.slug === progress.labelSlug);
-  return start?.organisationId ? findScope(ctx, 'territory', start.organisationId) : null;
 }
 
 /** Of a label that was given on this site. */
@@ -102,17 +85,14 @@ export async function readLabelResults(
   const network = await readNetwork(ctx, { day, year: isCurrent ? null : year, scope: 'results' });
   const territory = network.territories.find((one) => one.key === slug);
   const progress = await labelProgress(ctx, slug, year, realOnly(site));
-  const hosted = await hostedTerritory(ctx, progress);
+
   return labelResults({
     ...(await recordsHere(ctx, slug, period, progress)),
-    period,
+    period: await withStatus(ctx, period),
     slug,
     path: labelResultsPath(slug),
     name: territory?.name ?? row.title,
     progress,
-    champions: hosted
-      ? await ownChampions(ctx, site, hosted, day)
-      : championsFigure(territory?.figures.champions, territory?.member?.url ?? null, day),
   });
 }
 
@@ -124,13 +104,13 @@ export async function readOwnResults(ctx: Ctx, site: Site, period: Period): Prom
   const slug = progress.labelSlug;
   const { outline } = await ownSummary({ ...ctx, territory }, realOnly(site));
   const { name } = outline.territory;
+  const read = await recordsRead(ctx, territory.id, period);
   return labelResults({
-    ...((await recordsRead(ctx, territory.id, period)) ?? (await recordsHere(ctx, slug, period, progress))),
-    period,
+    ...(read ?? (await recordsHere(ctx, slug, period, progress))),
+    period: await withStatus(ctx, period, read ? territory.id : undefined),
     slug,
     path: ownResultsPath,
     name: { fr: name, en: name },
     progress,
-    champions: await ownChampions(ctx, site, territory, period.day),
   });
 }

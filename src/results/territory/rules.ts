@@ -9,7 +9,7 @@ import { totalChange } from '../core/declared.rules.ts';
 import { amountFigures, type Figure } from '../core/figure.rules.ts';
 import type { LabelStatus } from '../core/label.rules.ts';
 import { inPeriod, type Period } from '../core/period.rules.ts';
-import { indicatorFigures, keptFigure, splitFigures } from '../core/progress.rules.ts';
+import { championsFigure, indicatorFigures, keptFigure, splitFigures } from '../core/progress.rules.ts';
 
 export interface LabelRecords {
   readonly period: Period;
@@ -26,7 +26,6 @@ export interface LabelRecords {
   /** Null when they are not known. */
   readonly awards: readonly AwardLine[] | null;
   readonly isRehearsal: boolean;
-  readonly champions: Figure;
 }
 
 export interface LabelResults extends LabelRecords {
@@ -88,7 +87,7 @@ export function labelResults(records: LabelRecords): LabelResults {
       ...indicatorFigures('companies', progress?.companies, `${href}#indicateurs`),
       keptFigure(records.commitments, `${href}#engagements`),
       ...unkeptFigures(records.commitments, `${href}#engagements`),
-      records.champions,
+      championsFigure(progress?.champions, progress?.url ?? null, period.day),
       ...amountFigures(awards && totalAmounts(awards), money),
       { ...money, key: 'awards', value: awards?.length ?? null },
       ...totalChange(progress ? [progress] : [], null, `${href}#indicateurs`),

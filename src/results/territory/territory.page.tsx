@@ -90,7 +90,9 @@ function downloadFile(visit: Visit, format: string, source: Source): Promise<Res
       issuerId: (visit.ctx.territory ?? (await findProgrammeOffice(visit.ctx)))?.id ?? null,
       pdf: () => territoryDocument(visit, results),
       csv: () =>
-        figuresCsv(visit, period, [{ scope: 'territory', key: slug, name: name[visit.lang], figures }]),
+        figuresCsv(visit, results.period, [
+          { scope: 'territory', key: slug, name: name[visit.lang], figures },
+        ]),
       json: () => territoryFile(visit, results),
     };
   });
@@ -125,7 +127,7 @@ async function showResults(visit: Visit, source: Source): Promise<Response> {
   const tools = (
     <Tools
       visit={visit}
-      period={period}
+      period={results.period}
       firstYear={firstYearOf([results.label?.since], period)}
       fileOf={(one) => inPeriod(results.path, period, { format: one })}
     />
