@@ -1,4 +1,5 @@
 // /programme against the actor list, on the example's office with labelled territories. Options: TERRITORIES (120), COMPANIES (200).
+
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -12,6 +13,7 @@ import { openPglite } from '#kit/db/pglite-source.ts';
 import { createDiskStore } from '#kit/files/disk-store.ts';
 import { gatherAssets } from '#kit/http/assets.ts';
 import { createLive } from '#kit/live/live.ts';
+import { freezeDueYears } from '#network/members/years.actions.ts';
 import type { Entry } from '#network/model/summary.rules.ts';
 import { freezeMemberBaselines } from '#network/progress/actions.ts';
 import { programmeFileShape } from '#results/public.ts';
@@ -27,6 +29,8 @@ type Say = (line: string) => void;
 const territories = Number(process.env['TERRITORIES'] ?? 120);
 const companies = Number(process.env['COMPANIES'] ?? 200);
 const year = new Date().getFullYear();
+/** In milliseconds. */
+const clock = { ahead: 0 };
 const pledge = { wording: 'Financer l’animation', kind: 'cash', euros: 100_000, due: `${year}` } as const;
 
 /** The first company has an award. One in a hundred is also in the next territory. */
@@ -122,14 +126,15 @@ async function measure(world: World, report: Awaited<ReturnType<typeof fill>>, s
     what: string,
     rounds: number,
     write: ((round: number) => Promise<unknown>) | null,
+    query = '',
   ): Promise<void> => {
     const times = { '/acteurs': [] as Timing[], '/programme': [] as Timing[] };
     for (let round = 0; round < rounds; round += 1) {
       await write?.(round);
       const [first, second] =
         round % 2 ? (['/programme', '/acteurs'] as const) : (['/acteurs', '/programme'] as const);
-      times[first].push(await timed(`${first}?n=${round}`));
-      await timed(`${second}?n=${round}`);
+      times[first].push(await timed(`${first}?n=${round}${first === '/programme' ? query : ''}`));
+      await timed(`${second}?n=${round}${second === '/programme' ? query : ''}`);
     }
     const [list, results] = [medianTiming(times['/acteurs']), medianTiming(times['/programme'])];
     const ratio = (of: keyof Timing): string => (results[of] / list[of]).toFixed(2);
@@ -148,14 +153,22 @@ async function measure(world: World, report: Awaited<ReturnType<typeof fill>>, s
   );
   if (complete.length !== territories) throw new Error(`${complete.length} territories have jobs and money`);
   await compare('warm, drawn each time', 40, null);
-  await compare('first after a payment', 14, (round) => grantTo(world, territories + round));
-  await compare('first after a commitment', 14, (round) =>
-    addPledges(world, `t${round % territories}`, [pledge]),
-  );
-  await compare('first after a changed directory', 14, (round) => report(0, round + 2));
+  const writes: [string, (round: number) => Promise<unknown>][] = [
+    ['a payment', (round) => grantTo(world, territories + round)],
+    ['a commitment', (round) => addPledges(world, `t${round % territories}`, [pledge])],
+    ['a changed directory', (round) => report(0, round + 2)],
+  ];
+  for (const [what, write] of writes) await compare(`first after ${what}`, 14, write);
   say(
     `  a territory: ${timingText(await timed('/programme/territoires/t1'))}; the PDF: ${timingText(await timed('/programme.pdf'))}`,
   );
+  clock.ahead = Date.UTC(year + 1, 7) - Date.now();
+  await freezeDueYears(world.ctx);
+  await maintain(world.source);
+  const final = `&annee=${year}`;
+  say(`  a final year, first read: ${timingText(await timed(`/programme?${final}`))}`);
+  for (const [what, write] of writes)
+    await compare(`a final year, first after ${what}`, 14, (round) => write(round + 14), final);
 }
 
 export async function benchResults(say: Say): Promise<void> {
@@ -166,7 +179,7 @@ export async function benchResults(say: Say): Promise<void> {
   const source = await openPglite({ folder: join(folder, 'database'), template: await preparedArchive() });
   const parts: AppParts = {
     database: openDatabase(source),
-    now: () => new Date(),
+    now: () => new Date(Date.now() + clock.ahead),
     files: createDiskStore(join(folder, 'files')),
     live: createLive(),
     log: () => {},

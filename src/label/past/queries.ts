@@ -63,7 +63,7 @@ export async function labelsWithoutTerritory({ db }: Reader): Promise<UnlinkedLa
     select c.id, c.slug, c.title_fr as title, left(min(step.known_date), 4) as year
     from label.candidature as c join people.organisation as o on o.id = c.organisation_id
       join label.corrected_transition as step on step.candidature_id = c.id and step.event = 'labelled'
-    where c.standing = 'historical' and o.kind not in ('territory', 'other') and not ${isWithdrawn('label/candidature', 'c.id')}
+    where c.standing = 'historical' and o.kind <> 'territory' and not ${isWithdrawn('label/candidature', 'c.id')}
     group by c.id order by title, year, c.slug`.execute(db);
   return rows;
 }

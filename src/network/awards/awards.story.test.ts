@@ -6,6 +6,7 @@ import { exampleId } from '#kit/base/ids.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { choiceWords, uploadWords } from '#kit/imports/messages.ts';
 import { threadWords } from '#proof/thread/messages.ts';
+import { programmeWords } from '#results/programme/messages.ts';
 import { fictitiousSiret } from '../../../test/harness/fictitious-numbers.ts';
 import { fills } from '../../../test/harness/funding-steps.ts';
 import { addLabelled } from '../../../test/harness/life-steps.ts';
@@ -16,6 +17,7 @@ import {
   SimulatedTerritory,
   startSite,
 } from '../../../test/harness/network-site.ts';
+import { importLabels, programmeIn, valuesOf } from '../../../test/harness/office-past.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { runTask } from '../../../test/harness/scheduler.ts';
 import { lastEntry } from '../../../test/harness/stored.ts';
@@ -24,10 +26,10 @@ import { story, type World } from '../../../test/harness/world.ts';
 import { awardsPath } from './attribution.rules.ts';
 import { awardWords } from './messages.ts';
 
-async function importAwards(world: World, rows: readonly string[]): Promise<void> {
+async function importAwards(world: World, rows: readonly string[], axis = 'other'): Promise<void> {
   await fills(await world.enter('mandate/operator'), '/financements/enveloppes/nouvelle', {
     nameFr: 'Fonds',
-    axis: 'other',
+    axis,
     standing: 'real',
     amount: '900 000',
     credits: '900 000',
@@ -129,3 +131,32 @@ story('sums are net of repayments, and a result that nobody reported is absent',
   assert.deepEqual(sums.privateMoney, { cents: 60_000_000n, known: 1, of: 5 });
   assert.deepEqual([sums.results.startups, sums.results.exits], [{ value: 12, known: 1, of: 2 }, undefined]);
 });
+
+story(
+  'past labels propose the awards of their departments, and the office confirms them at once',
+  async (world) => {
+    const awards = [
+      ['Mende', 2021],
+      ['Lozère', 2025],
+      ['Nevers', 2025],
+    ].map(
+      ([place, year], rank) =>
+        `Société ${rank};${fictitiousSiret(901 + rank)};${place};Projet ${rank};9000;14/03/${year};${1000 * 2 ** rank};20/09/${year}`,
+    );
+    await importAwards(world, awards, 'acceleration');
+    const office = await world.enter('mandate/programme-office');
+    await importLabels(office, ['Causses;2019;2022;48', 'Causses;2023;2030;48', 'Morvan;2019;2030;58']);
+    assert.deepEqual(await paidByLabel(world), { elsewhere: 7000 });
+    await office.send((await office.get(`${awardsPath}?act=choose&selection=tout`)).form(awardWords.save), {
+      territory: '_propose',
+    });
+    assert.deepEqual(await paidByLabel(world), {
+      'causses-2019': 1000,
+      'causses-2023': 2000,
+      'morvan-2019': 4000,
+    });
+    const row = (await office.get('/programme')).row(programmeWords.byTerritory, 'Causses');
+    (await office.follow(row, '3 000 €')).shows('Société 0', 'Société 1');
+    assert.equal(valuesOf((await programmeIn(world, 2026)).axes[1].figures)['accelerators'], 3);
+  },
+);
