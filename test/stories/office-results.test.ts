@@ -1,8 +1,11 @@
 // An office with imported labels, spreadsheets, a hosted territory and one on its own site, over two New Years, against a separate model.
+
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { yearWords } from '#network/members/years.messages.ts';
 import { yearsPath } from '#network/members/years.rules.ts';
+import { definitionTexts } from '#network/model/messages.ts';
+import { nationalWords } from '#network/national/messages.ts';
 import { issueCredentials } from '#proof/credentials/actions.ts';
 import { saveForm } from '../harness/actor-steps.ts';
 import { expectedFigures, someOrganisations } from '../harness/counting-model.ts';
@@ -213,6 +216,10 @@ for (const [number, sample] of sampleLives(life, 1).entries())
         await importDeclared(office, [`Causses;2026;${9000 + turn}`]);
         await check([...model.years.keys(), year]);
       }
+      (await world.visitor().get('/reseau')).shows(
+        nationalWords.mixed,
+        (lang) => `${definitionTexts.declared[lang]} ${nationalWords.usedBy[lang]('Causses')}`,
+      );
       const office = await signIn('correction');
       await office.send((await office.get(yearsPath)).form(yearWords.publish), {
         year: '2026',

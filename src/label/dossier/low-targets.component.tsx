@@ -21,7 +21,9 @@ async function presentValue(visit: Visit, candidature: Candidature, target: Targ
   const given = (await figuresForFile(ctx, candidature, indicator)).find(({ id }) => id === choice?.figureId);
   const count = countOf(indicator);
   if (!count || (given && !given.definition)) return given?.value ?? null;
-  const { code, places } = followedCount(count, given ? { ...given, source: null } : null, [target]);
+  const { code, places } = followedCount(count, given ? { ...given, source: null, note: undefined } : null, [
+    target,
+  ]);
   return countIn?.(code, places).present?.value ?? given?.value ?? null;
 }
 

@@ -54,6 +54,7 @@ const labelledTerritories = cached({
         slug,
         title,
         teamId: organisationId ?? slug,
+        lacksTerritory: !organisationId,
         lastDay: until ? lastDay(until) : null,
         isThematic: thematic,
         departments: codes.length === 0 ? departments : [],

@@ -10,6 +10,7 @@ export interface LabelledTerritory {
   readonly title: Said;
   /** The same for the successive labels of one team. */
   readonly teamId: string;
+  readonly lacksTerritory?: boolean;
   /** Null until the label has ended. */
   readonly lastDay: string | null;
   readonly isThematic: boolean;
@@ -102,7 +103,7 @@ export function attribute(
   const isMisplaced =
     found.labelSlug !== null &&
     found.labelSlug !== labelSlug &&
-    labels.some((one) => one.slug === labelSlug && one.teamId === labelSlug);
+    labels.some((one) => one.slug === labelSlug && one.lacksTerritory);
   const isDoubtful =
     strength === 0 && (isMisplaced || (found.isDoubtful && found.candidates.includes(labelSlug ?? '')));
   return { labelSlug, basis, isDoubtful, candidates: found.candidates };

@@ -111,7 +111,7 @@ story(
     const { id } = await addLabelled(world, 'essai');
     await addFiled(world, id, { jobs: 100, commitments: [] });
     const armor = new SimulatedTerritory('Armor', [
-      company('Alpha', { jobs: { 2025: 700, 2026: 731 } }),
+      company('Alpha', { jobs: { 2025: 480, 2026: 731 } }),
       company('Beta'),
     ]);
     const site = await startSite(() => armor.files());
@@ -140,7 +140,9 @@ story(
     assert.equal((await auditor.post('/instruction/essai/audit', {})).status, 200);
     const [{ after }] = await sqlOn(world, 'select after from label.audit where candidature_id = $1', [id]);
     assert.partialDeepStrictEqual(after.figures, [
-      { figure: { given: { value: 731, precision: 'more_than', asOf: '2026', definition: 'company_jobs' } } },
+      {
+        figure: { given: { value: 731, precision: 'more_than', asOf: '2026', definition: 'territory_jobs' } },
+      },
     ]);
 
     await stepOn(world, 'essai', 'not_confirmed');
@@ -165,7 +167,7 @@ onEmpty('a spreadsheet puts a territory abroad, and the next one corrects it', a
   const inCanada = [{ city: 'Laval', country: 'CA' }, []];
   assert.deepEqual(await imported('Rives;2025;40;Laval;Canada'), inCanada);
   assert.ok((await office.get('/reseau')).has('heading', mapWords.abroad));
-  assert.match((await office.get('/reseau.csv')).body, /Laval.CA\s*$/);
+  assert.match((await office.get('/reseau.csv')).body, /Laval,CA,40,,\s*$/);
   assert.deepEqual(await imported('Rives;2025;41;;'), inCanada);
   assert.deepEqual(await imported('Rives;2025;41;Laval;France'), [undefined, ['53']]);
 });

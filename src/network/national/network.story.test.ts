@@ -72,7 +72,7 @@ onEmpty(
 
     const visitor = world.visitor();
     const page = await visitor.get('/en/reseau');
-    page.shows(filled(networkWords.years, 2024, 2025), nationalWords.mixed);
+    page.shows(filled(networkWords.years, 2024, 2025));
     const row = page.row(nationalWords.territories, 'Armor');
     assert.equal(row.link('57'), `${sites[0].url}/en/acteurs/tableau/effectif?annee=2026&derniers=oui`);
     assert.equal(page.link('Show'), `${sites[0].url}/en/places/salon`);
@@ -89,11 +89,7 @@ onEmpty(
       names.map((name, rank) => [name, ['40', '57'][rank] ?? '']),
     );
 
-    page.shows(
-      `${definitionTexts.headcount.en} ${nationalWords.usedBy.en('Armor')}`,
-      `${definitionTexts.local_jobs.en} ${nationalWords.usedBy.en('Iroise')}`,
-      definitionTexts.latest_cohort,
-    );
+    page.shows(definitionTexts.territory_jobs, definitionTexts.latest_cohort);
 
     // A directory and a cohort keep their own years when another is asked for.
     assert.partialDeepStrictEqual((await networkJson(world, '?annee=2024')).totals, {

@@ -73,11 +73,11 @@ test('a frozen figure is restated when it is corrected, and leaves when it is hi
 });
 
 test('an older label leaves a late import out of its baseline, and has none before its decision', () => {
-  const late = company('b', [[2025, 500, '2027-03-01']], { listedOn: '2027-03-01' });
+  const late = company('b', [[2025, 400, '2027-03-01']], { listedOn: '2027-03-01' });
   const now = directory([company('a', [[2025, 10]]), late]);
   assert.partialDeepStrictEqual(progress(null, now).jobs, {
     baseline: { value: 10, origin: 'reconstructed' },
-    change: 500,
+    change: 400,
   });
   assert.equal(progress(null, now, [], '2025-12-31').jobs.baseline, null);
   assert.equal(progress(null, directory([late])).companies.state, 'no_baseline');
@@ -88,7 +88,7 @@ test('a target for some communes is not reached by companies outside them', () =
     [2025, 10],
     [2027, 15],
   ]);
-  const now = directory([inside, company('b', [[2025, 500]], { place: '75056' })]);
+  const now = directory([inside, company('b', [[2025, 400]], { place: '75056' })]);
   const target = {
     code: 'company_jobs',
     places: ['38'],

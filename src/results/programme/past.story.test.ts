@@ -20,7 +20,7 @@ import { programmeWords } from './messages.ts';
 const labels = [
   'Causses;2014;2018;48',
   'French Tech Causses 2019;2019;2025;48',
-  'Causses;01/02/2026;2030;48',
+  'Causses;15/02/2026;2030;48',
   'Morvan;2014;2018;58',
 ];
 const declared = [
