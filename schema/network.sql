@@ -100,6 +100,23 @@ CREATE TABLE network.office (
   FOREIGN KEY (territory_id) REFERENCES people.organisation(id)
 );
 
+CREATE TABLE network.year (
+  owner_id uuid NOT NULL,
+  year integer NOT NULL,
+  version integer NOT NULL,
+  directory_id uuid NOT NULL,
+  cause text NOT NULL,
+  reason text,
+  subject jsonb,
+  content jsonb,
+  at timestamptz NOT NULL,
+  PRIMARY KEY (owner_id, year, version, directory_id),
+  CHECK (cause IN ('new_year', 'deadline', 'office', 'removal')),
+  CHECK ((subject IS NULL) = (content IS NULL)),
+  CHECK (btrim(reason) <> '')
+);
+CREATE TRIGGER year_only_added BEFORE DELETE OR UPDATE OR TRUNCATE ON network.year FOR EACH STATEMENT EXECUTE FUNCTION journal.refuse_change();
+
 CREATE OR REPLACE FUNCTION network.listing_id(member_id uuid, slug text)
  RETURNS uuid
  LANGUAGE sql
