@@ -1,4 +1,5 @@
 export { labelFigures } from './members/label-figures.component.ts';
+export { yearStatusText } from './members/years.component.ts';
 export { FranceMap } from './national/france-map.component.tsx';
 export { francePicture } from './national/france-picture.component.ts';
 export { jobsSince } from './national/jobs-since.component.tsx';

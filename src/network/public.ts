@@ -7,7 +7,7 @@ export { acceleratorsOf } from './awards/supported.queries.ts';
 export { nationalAwards, nationalListing } from './from-office/queries.ts';
 export { applicantSite } from './members/applicants.queries.ts';
 export { labelsOfTerritory } from './members/label-on-day.rules.ts';
-export { yearStatusText } from './members/years.messages.ts';
+
 export { yearStatus } from './members/years.queries.ts';
 export { ownNetworkPath, siteLink } from './model/member.rules.ts';
 export { directoryPageShape, type Total } from './model/summary.rules.ts';

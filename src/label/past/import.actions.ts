@@ -18,6 +18,8 @@ import { basisOf, type PlannedLabel } from './import.rules.ts';
 import { correctionPath } from './paths.rules.ts';
 import { enterTerritories } from './territories.writes.ts';
 
+export type ImportEvent = JournalEvent;
+
 export function writeImport(
   { ctx }: ActionContext,
   { id, event, once, work }: ImportWrite<JournalEvent>,

@@ -1,5 +1,4 @@
 import type { VNode } from 'preact';
-import type { JournalEvent } from '#journal/record.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { saysNothing } from '#kit/base/unknown-words.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
@@ -14,7 +13,7 @@ import { pastRefusals, pastWords } from '../core/past.messages.ts';
 import type { SourceRef } from '../model/call-content.rules.ts';
 import { type PastFault, sourceMarks } from '../model/past-step.rules.ts';
 import { labelsWords } from '../network/messages.ts';
-import { applyImport, undoImport, writeImport } from './import.actions.ts';
+import { applyImport, type ImportEvent, undoImport, writeImport } from './import.actions.ts';
 import { importWords, rowFaults } from './import.messages.ts';
 import { importContext, standingLabels } from './import.queries.ts';
 import { type ImportContext, labelsTarget, type PlannedLabel } from './import.rules.ts';
@@ -59,7 +58,7 @@ function withTerritories(
 }
 
 /** /labels/imports */
-export const labelsImport: StoredImportSpec<null, ImportSource, PlannedLabel, JournalEvent> = {
+export const labelsImport: StoredImportSpec<null, ImportSource, PlannedLabel, ImportEvent> = {
   table: 'label.past_import',
   undoHint: importWords.undoHint,
   owner: () => 'programme',

@@ -1,8 +1,9 @@
 import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
+import { listOrganisations, organisationSlug } from '#people/public.ts';
 import { enterSecondaryTerritory, setOwnSite } from '#people/writes.ts';
-import { freeTerritorySlug } from '../sign-up/queries.ts';
+import { freeSlug } from './paths.rules.ts';
 import type { ProposedTerritory } from './territories.rules.ts';
 
 interface EnteredTerritories {
@@ -22,9 +23,10 @@ export async function enterTerritories(
     items.flatMap(({ territory }) => (territory?.id === null ? territory.name : [])),
   )) {
     const id = newId(at);
+    const taken = new Set((await listOrganisations({ db: readOnly(tx) })).map((one) => one.slug));
     await enterSecondaryTerritory(
       tx,
-      { slug: await freeTerritorySlug({ db: readOnly(tx) }, name), name },
+      { slug: freeSlug(organisationSlug(name) || 'territoire', taken), name },
       at,
       id,
     );

@@ -17,9 +17,10 @@ import { readTerritory, type Target } from '../reading/reading.queries.ts';
 import { type Reach, ReadError } from '../reading/site-client.queries.ts';
 import { hasDirectory, holderOf, impliedApplicant } from './applicants.queries.ts';
 import { followsTerritory } from './applicants.rules.ts';
-import { linkApplicant, releaseMember, removeMember, unlinkApplicant } from './applicants.writes.ts';
+import { linkApplicant, unlinkApplicant } from './applicants.writes.ts';
 import { storeProgress } from './progress.actions.ts';
 import { activeMembers, everyMember, lockMember, memberOfLabel } from './queries.ts';
+import { releaseMember, removeMember } from './removal.actions.ts';
 import { directorySubject, insertMember, memberConstraints, memberSubject, storeReading } from './writes.ts';
 import { freezeDueYears } from './years.actions.ts';
 

@@ -15,9 +15,10 @@ import type { Reach } from '../reading/site-client.queries.ts';
 import { addHostedTerritories, addMember } from './actions.ts';
 import { hasDirectory, holderOf } from './applicants.queries.ts';
 import { isApplicantSite } from './applicants.rules.ts';
-import { linkApplicant, releaseMember } from './applicants.writes.ts';
+import { linkApplicant } from './applicants.writes.ts';
 import { storeProgress } from './progress.actions.ts';
 import { activeMembers, lockMember } from './queries.ts';
+import { releaseMember } from './removal.actions.ts';
 import { memberConstraints } from './writes.ts';
 import { freezeDueYears } from './years.actions.ts';
 

@@ -8,7 +8,6 @@ import { setOwnSite } from '#people/writes.ts';
 import { type Member, siteAddress } from '../model/member.rules.ts';
 import { isApplicantSite } from './applicants.rules.ts';
 import { directorySubject, insertMember, memberSubject } from './writes.ts';
-import { keepPastYears } from './years.writes.ts';
 
 export interface SiteRequest {
   readonly territoryId: string;
@@ -33,7 +32,7 @@ export async function requestOwnSite(tx: Tx, request: SiteRequest, at: Date): Pr
 }
 
 /** Deletes the copies of what it published. An applicant's pages here stay closed, and no longer lead to it. */
-async function deleteCopies(tx: Tx, member: Member, at: Date): Promise<JournalEvent[]> {
+export async function deleteCopies(tx: Tx, member: Member, at: Date): Promise<JournalEvent[]> {
   const { id } = member;
   await sql`update network.member set state = 'removed', content = null where id = ${id}`.execute(tx);
   await sql`delete from network.company where member_id = ${id}`.execute(tx);
@@ -45,11 +44,6 @@ async function deleteCopies(tx: Tx, member: Member, at: Date): Promise<JournalEv
   ];
 }
 
-/** Past years keep its totals. */
-export async function removeMember(tx: Tx, member: Member, at: Date): Promise<JournalEvent[]> {
-  return [...(await keepPastYears(tx, member.id, at)), ...(await deleteCopies(tx, member, at))];
-}
-
 /** The member no longer stands for a territory of this site, and has no label. */
 export async function unlinkApplicant(tx: Tx, member: Member, at: Date): Promise<JournalEvent[]> {
   await sql`update network.member set territory_id = null, label_slug = null, needs_label = null
@@ -58,16 +52,6 @@ export async function unlinkApplicant(tx: Tx, member: Member, at: Date): Promise
     ...(isApplicantSite(member) ? [await setOwnSite(tx, member.territoryId, null)] : []),
     ...(await replaceCommitmentReports(tx, member.id, new Map(), civilDay(at))),
     { event: 'applicant.unlinked', subject: memberSubject(member.id) },
-  ];
-}
-
-/** Unlinks a territory's member. It leaves the network, unless it is a site that the office had added on its own. */
-export async function releaseMember(tx: Tx, member: Member, at: Date): Promise<JournalEvent[]> {
-  if (member.kind === 'instance' && member.needsLabel === null) return unlinkApplicant(tx, member, at);
-  return [
-    ...(await keepPastYears(tx, member.id, at)),
-    ...(await unlinkApplicant(tx, member, at)),
-    ...(await deleteCopies(tx, { ...member, territoryId: null }, at)),
   ];
 }
 

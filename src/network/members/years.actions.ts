@@ -5,9 +5,9 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { readOnly } from '#kit/db/database.ts';
 import { office } from '../model/permissions.ts';
+import { lockYears, storeYear } from './year-versions.actions.ts';
 import { lastReadAt, yearRows } from './years.queries.ts';
 import { dueVersions, networkOwner } from './years.rules.ts';
-import { lockYears, storeYear } from './years.writes.ts';
 
 /** Call it before a reading, an import or a removal, while the copies are still those of the year that ended. */
 export async function freezeDueYears(ctx: Ctx): Promise<void> {

@@ -11,7 +11,8 @@ import type { YearStatus } from '../model/year.rules.ts';
 import { memberWords } from './messages.ts';
 import { everyMember } from './queries.ts';
 import { publishYear } from './years.actions.ts';
-import { yearRefusals, yearStatusText, yearWords } from './years.messages.ts';
+import { yearStatusText } from './years.component.ts';
+import { yearRefusals, yearWords } from './years.messages.ts';
 import { yearRows } from './years.queries.ts';
 import { networkOwner, yearStatusOf, yearsFrom, yearsPath } from './years.rules.ts';
 

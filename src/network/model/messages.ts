@@ -1,6 +1,6 @@
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
-import { sumShort } from '#register/public.ts';
+import { sumShort, territoryWords } from '#register/public.ts';
 import type { Failure } from './member.rules.ts';
 import type { Definition, Measure, Total } from './summary.rules.ts';
 
@@ -38,14 +38,8 @@ export const measureNames: Readonly<Record<Measure, Said>> = {
 };
 
 export const definitionTexts: Readonly<Record<Definition, Said>> = {
-  territory_companies: {
-    fr: 'Les entreprises en activité de l’annuaire public situées dans le périmètre du territoire, s’il en publie un, ou retenues par son équipe.',
-    en: 'The active companies in the public directory that are inside the territory’s perimeter, if it publishes one, or that its team counts.',
-  },
-  territory_jobs: {
-    fr: 'Les derniers emplois locaux publics de chaque entreprise du territoire, ou à défaut son effectif, sauf pour un grand employeur ou un site local.',
-    en: 'The latest public local jobs of each company of the territory, or else its headcount, unless it is a large employer or a local site.',
-  },
+  territory_companies: territoryWords.companiesDefinition,
+  territory_jobs: territoryWords.jobsDefinition,
   territory_funds: {
     fr: 'Les levées de fonds publiques de l’année des entreprises du territoire, sans les subventions ni les prêts.',
     en: 'The year’s public funding rounds of the territory’s companies, without grants or loans.',

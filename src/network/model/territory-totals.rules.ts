@@ -1,5 +1,11 @@
 // The totals of what counts in a territory. Its summary and the office's reading both use this.
-import { type Measurable, measure, measuredDay, perimeterOf } from '#register/public.ts';
+import {
+  countedCompaniesPath,
+  type Measurable,
+  measure,
+  measuredDay,
+  perimeterOf,
+} from '#register/public.ts';
 import { organisationOf } from './directory.rules.ts';
 import { yearOf } from './member.rules.ts';
 import type { Directory, Entry, Total } from './summary.rules.ts';
@@ -31,7 +37,7 @@ export function territoryTotalsOf(
       of: null,
       figureYears: null,
       date: null,
-      path: codes ? '/acteurs/tableau/entreprises-du-territoire' : companiesPath,
+      path: codes ? countedCompaniesPath : companiesPath,
     },
   ];
   for (const year of keptYears(yearOf(today))) {

@@ -1,7 +1,6 @@
 import type { Said } from '#kit/base/i18n.ts';
 import { plainWords } from '#kit/base/text.ts';
-import { findTerritory, isCompanyKind, perimeterOf, standingOf } from '#register/public.ts';
-import { definitionTexts } from '../model/messages.ts';
+import { findTerritory, isCompanyKind, perimeterOf, standingOf, territoryWords } from '#register/public.ts';
 import type { Measure } from '../model/summary.rules.ts';
 import type { Question } from './comparison.rules.ts';
 
@@ -27,14 +26,14 @@ const definitions: Readonly<Record<string, CountedDefinition>> = {
     isLocal: true,
     isCompany: true,
     declaredAs: 'jobs',
-    text: withoutFullStop(definitionTexts.territory_jobs),
+    text: withoutFullStop(territoryWords.jobsDefinition),
   },
   territory_companies: {
     unit: 'organisations',
     isLocal: true,
     isCompany: true,
     declaredAs: 'companies',
-    text: withoutFullStop(definitionTexts.territory_companies),
+    text: withoutFullStop(territoryWords.companiesDefinition),
   },
   company_jobs: {
     unit: 'jobs',

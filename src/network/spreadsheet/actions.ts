@@ -13,6 +13,8 @@ import type { Content } from '../model/member.rules.ts';
 import { office } from '../model/permissions.ts';
 import type { Declared } from './plan.rules.ts';
 
+export type ImportEvent = JournalEvent;
+
 export async function importFigures(
   ctx: Ctx,
   { id, once, work }: ImportWrite<JournalEvent>,

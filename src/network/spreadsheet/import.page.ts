@@ -1,4 +1,3 @@
-import type { JournalEvent } from '#journal/record.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { ok } from '#kit/base/result.ts';
@@ -18,7 +17,7 @@ import { measureNames, networkWords, refusals, valueText } from '../model/messag
 import { type Measure, measures, type Total } from '../model/summary.rules.ts';
 import { membersIn, type Network, usualYear } from '../national/network.rules.ts';
 import { readNetwork } from '../national/queries.ts';
-import { importFigures, lockDeclared, storeDeclared } from './actions.ts';
+import { type ImportEvent, importFigures, lockDeclared, storeDeclared } from './actions.ts';
 import { spreadsheetWords as words } from './messages.ts';
 import { type Declared, type PlannedRow, planFigures, raisedGains } from './plan.rules.ts';
 import { territoryLinks } from './territories.component.ts';
@@ -122,7 +121,7 @@ function previewRow(
   };
 }
 
-export const figuresImport: UnstoredImportSpec<{ readonly isExample: boolean }, Declared, JournalEvent> = {
+export const figuresImport: UnstoredImportSpec<{ readonly isExample: boolean }, Declared, ImportEvent> = {
   names: { file: 'file', post: 'apercu' },
   refusals,
   words: { apply: words.apply },

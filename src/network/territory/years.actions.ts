@@ -6,9 +6,15 @@ import { ok, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { momentOf } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import {
+  insertYear,
+  lockYears,
+  type NewVersion,
+  numbered,
+  versionEvent,
+} from '../members/year-versions.actions.ts';
 import { yearRows } from '../members/years.queries.ts';
 import { dueVersions, yearStatusOf } from '../members/years.rules.ts';
-import { insertYear, lockYears, type NewVersion, numbered, versionEvent } from '../members/years.writes.ts';
 import { yearOf } from '../model/member.rules.ts';
 import { territoryLead } from '../model/permissions.ts';
 import type { OwnSite } from '../summary/queries.ts';

@@ -4,7 +4,7 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Brochure, KeyFigure, Panel } from '#kit/pdf/brochure.ts';
-import { yearStatusText } from '#network/public.ts';
+import { yearStatusText } from '#network/parts.tsx';
 import { type Card, type Figure, lacksSpending, shownFigures } from './figure.rules.ts';
 import { resultWords } from './messages.ts';
 import type { Period } from './period.rules.ts';

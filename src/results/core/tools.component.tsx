@@ -7,7 +7,7 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
-import { yearStatusText } from '#network/public.ts';
+import { yearStatusText } from '#network/parts.tsx';
 import type { Figure } from './figure.rules.ts';
 import { resultWords } from './messages.ts';
 import { type Format, formats, type Period, periodAsked, periodOf } from './period.rules.ts';
