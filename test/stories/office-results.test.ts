@@ -11,6 +11,7 @@ import { saveForm } from '../harness/actor-steps.ts';
 import { expectedFigures, someOrganisations } from '../harness/counting-model.ts';
 import { enterOrganisations } from '../harness/counting-steps.ts';
 import { addFact } from '../harness/fact-steps.ts';
+import { LabelLife } from '../harness/label-life.ts';
 import { networkJson, order } from '../harness/network-site.ts';
 import { importDeclared, importLabels, programmeIn, valuesOf } from '../harness/office-past.ts';
 import { sqlOn } from '../harness/other-file.ts';
@@ -20,7 +21,7 @@ import { sampleLives } from '../harness/random-life.ts';
 import { rowsOf, save } from '../harness/table-steps.ts';
 import { night, serve, withOtherSite } from '../harness/two-sites.ts';
 import { takeWay, waysOn } from '../harness/ways-forward.ts';
-import { onEmpty } from '../harness/world.ts';
+import { onEmpty, onPeople } from '../harness/world.ts';
 
 const size = 7;
 const labels = [
@@ -234,4 +235,37 @@ for (const [number, sample] of sampleLives(life, 1).entries())
       );
       await check([2026, 2027], []);
     }),
+  );
+
+for (const [number, organisations] of sampleLives(someOrganisations(16), 1).entries())
+  onPeople(
+    `random directory ${number + 1}: the summary, the network and the review give the model's figures`,
+    async (world) => {
+      const label = await LabelLife.start(world);
+      await enterOrganisations(await label.as('lead'), organisations);
+      await night(world);
+      const summary = await (await world.visitor().raw('/territoires/essai/.well-known/totem.json')).json();
+      for (const year of [2025, 2026]) {
+        const { jobs, millions } = expectedFigures(organisations, year);
+        const expected = {
+          companies: expectedFigures(organisations, 2026).companies,
+          jobs,
+          raised: millions && millions * 1e8,
+        };
+        const national = (await networkJson(world, `?annee=${year}`)).territoryTotals;
+        for (const [measure, value] of Object.entries(expected)) {
+          const own = summary.territoryTotals.find(
+            (one) => one.measure === measure && (one.year ?? year) === year,
+          );
+          assert.deepEqual([measure, own?.value ?? null, national[measure].value], [measure, value, value]);
+        }
+      }
+      await label.on('2027-11-01');
+      (await (await label.as('office')).post('/instruction/essai/audit', {})).withStatus(200);
+      const [{ after }] = await sqlOn(world, 'select after from label.audit');
+      const reviewed = (code) =>
+        after.figures.find(({ figure }) => figure?.given?.definition === code)?.figure.given.value ?? null;
+      const { companies, jobs } = expectedFigures(organisations, 2027);
+      assert.deepEqual([reviewed('territory_companies'), reviewed('territory_jobs')], [companies, jobs]);
+    },
   );

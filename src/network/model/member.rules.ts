@@ -138,3 +138,8 @@ export function siteLink(url: string, path: string, lang: Lang): string {
 export function yearOf(day: string): number {
   return Number(day.slice(0, 4));
 }
+
+/** Its directory counts wherever the companies are, because its site publishes no perimeter. */
+export function lacksPerimeter(member: Member | null): boolean {
+  return member !== null && isRead(member) && !member.content?.parts?.perimeter?.length;
+}

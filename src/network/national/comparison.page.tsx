@@ -16,7 +16,7 @@ import {
   examinerPermissions,
   unlikeness,
 } from '#label/public.ts';
-import { networkPath } from '../model/member.rules.ts';
+import { lacksPerimeter, networkPath } from '../model/member.rules.ts';
 import { measureName, networkWords, totalDetail } from '../model/messages.ts';
 import { type Measure, measures } from '../model/summary.rules.ts';
 import { FigureLink } from './figure.component.tsx';
@@ -72,9 +72,16 @@ interface Line {
 }
 
 function figureLine(visit: Visit, chosen: readonly Territory[], measure: Measure, year: number): Line {
-  const compared = chosen.map(({ figures: { [measure]: total } }): ComparedCell => {
+  const compared = chosen.map(({ member, figures: { [measure]: total } }): ComparedCell => {
+    const isWhole = total?.definition.startsWith('territory_') && lacksPerimeter(member);
     const asOf = total?.figureYears ? String(total.figureYears.last) : null;
-    return { value: total?.value ?? null, unit: '', perimeter: total?.definition ?? '', asOf, edition: null };
+    return {
+      value: total?.value ?? null,
+      unit: '',
+      perimeter: isWhole ? 'directory' : (total?.definition ?? ''),
+      asOf,
+      edition: null,
+    };
   });
   const cells = chosen.map(({ key, member, figures: { [measure]: total } }) => (
     <div key={key}>

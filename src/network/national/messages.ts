@@ -60,6 +60,12 @@ export const nationalWords = {
     fr: (count: string) => `Entreprises sans SIREN connu, qui peuvent être comptées deux fois : ${count}.`,
     en: (count: string) => `Companies with no known SIREN, which may be counted twice: ${count}.`,
   },
+  noPerimeter: {
+    fr: (names: string) =>
+      `Faute de périmètre publié, les entreprises sont comptées dans tout l’annuaire : ${names}.`,
+    en: (names: string) =>
+      `With no published perimeter, companies are counted across the whole directory: ${names}.`,
+  },
   usedBy: {
     fr: (names: string) => `S’applique à : ${names}.`,
     en: (names: string) => `Applies to: ${names}.`,

@@ -131,7 +131,12 @@ onEmpty(
       verdict(measure).shows(comparisonWords.SOME_UNKNOWN);
     const compared = comparison.row(comparisonWords.comparison, measureNames.jobs);
     compared.cell('Iroise').shows('40');
-    compared.cell(comparisonWords.like).shows(comparisonWords.PERIMETERS_DIFFER);
+    Object.assign(iroise.outline, { perimeter: ['29'] });
+    await order(world, 'refresh');
+    (await visitor.get(`/labels/reseau/comparaison?${all}`))
+      .row(comparisonWords.comparison, measureNames.jobs)
+      .cell(comparisonWords.like)
+      .shows(comparisonWords.PERIMETERS_DIFFER);
   },
 );
 

@@ -4,6 +4,7 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import { asMinimum, lowerBoundWords } from '#register/public.ts';
+import { lacksPerimeter } from '../model/member.rules.ts';
 import { definitionTexts, measureName, networkWords, valueText } from '../model/messages.ts';
 import type { Definition, Measure } from '../model/summary.rules.ts';
 import { nationalWords, singularNames } from './messages.ts';
@@ -77,6 +78,9 @@ export function Definitions({ lang, network }: Props): VNode | null {
   const w = inLang(nationalWords, lang);
   const known = shownMeasures.filter((measure) => totals[measure].value !== null);
   if (known.length === 0) return null;
+  const unbounded = network.territories.flatMap(({ member, name }) =>
+    lacksPerimeter(member) ? name[lang] : [],
+  );
   return (
     <>
       <dl class="facts">
@@ -103,6 +107,7 @@ export function Definitions({ lang, network }: Props): VNode | null {
         {w.once(formatNumber(totals.companies.duplicates, lang))}{' '}
         {w.withoutSiren(formatNumber(withoutSiren, lang))}
       </p>
+      {unbounded.length > 0 && <p>{w.noPerimeter(unbounded.join(', '))}</p>}
       <p>{w.sources}</p>
     </>
   );

@@ -99,10 +99,19 @@ export const declaredText: Said = {
   en: 'A total declared by the territory, which may include organisations other than companies',
 };
 
-export const uncountedText: Said = {
+const uncountedText: Said = {
   fr: 'Cible d’un engagement, que l’annuaire ne mesure pas',
   en: 'A commitment’s target, which the directory does not measure',
 };
+
+export function definitionText(definition: CountedDefinition | undefined, hasPerimeter: boolean): Said {
+  const text = definition?.text ?? uncountedText;
+  if (hasPerimeter || !definition?.isLocal) return text;
+  return {
+    fr: `${text.fr}. Sans périmètre publié, le décompte se fait dans l’annuaire`,
+    en: `${text.en}. With no published perimeter, the count covers the directory`,
+  };
+}
 
 export function withPlaces(text: Said, places: readonly string[]): Said {
   const names = places.map((code) => findTerritory(code)?.name ?? code).join(', ');

@@ -15,8 +15,8 @@ import { type Comparison, compareWith, type Restatement } from './comparison.rul
 import {
   countedDefinition,
   declaredText,
+  definitionText,
   standingUnder,
-  uncountedText,
   withPlaces,
 } from './definitions.rules.ts';
 
@@ -185,7 +185,10 @@ export function measurementOf(
   // A directory is counted again by each reading.
   const isReadAgain = (directory?.readOn ?? '') > (start?.on ?? '') || split.change !== 0;
   return {
-    definition: withPlaces(definition?.text ?? uncountedText, places),
+    definition: withPlaces(
+      definitionText(definition, places.length > 0 || directory?.perimeter.length !== 0),
+      places,
+    ),
     baseline,
     present: split.after,
     state: stateOf(baseline, split.after, definition?.unit === 'jobs' ? split.isMeasured : isReadAgain),
