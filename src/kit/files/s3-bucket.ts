@@ -1,9 +1,10 @@
 import type { LookupFunction } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { AwsV4Signer } from 'aws4fetch';
+import { sha256 } from '../base/ids.ts';
 import { outsideFetch } from '../base/outside-fetch.ts';
 import type { S3Place } from './s3-place.ts';
-import { piecesOf, type TemporaryFile } from './temporary-file.ts';
+import { type FileBytes, hashOf, partOf, piecesOf } from './temporary-file.ts';
 
 /** Never read as « no such file »: every file would seem lost. */
 export class MissingBucket extends Error {}
@@ -41,10 +42,12 @@ export interface BucketOptions {
   readonly signal?: AbortSignal | undefined;
   /** For an endpoint that a user gave: see `checkedLookup`. */
   readonly lookup?: LookupFunction | undefined;
+  /** A larger file is sent in parts of this size, which is 5 MiB at least. */
+  readonly partBytes?: number;
 }
 
 interface Upload {
-  readonly bytes: Uint8Array | TemporaryFile;
+  readonly bytes: Uint8Array | FileBytes;
   readonly type: string;
   /** It is signed, so the store refuses bytes altered on the way. */
   readonly sha256: string;
@@ -53,6 +56,13 @@ interface Upload {
 const requestMaxMs = 300_000;
 const retryPausesMs = [50, 250];
 const xmlBytesMax = 5_000_000;
+const usualPartBytes = 128 * 2 ** 20;
+/** Amazon S3 takes 10,000, and some other stores fewer. */
+const partsMax = 1000;
+
+function textUpload(text: string, type: string): Upload {
+  return { bytes: Buffer.from(text), type, sha256: sha256(text) };
+}
 
 async function xmlOf({ body }: Response): Promise<string> {
   const chunks: Uint8Array[] = [];
@@ -81,10 +91,45 @@ export class S3Bucket {
   }
 
   async put(key: string, upload: Upload): Promise<void> {
-    const answer = await this.#send('PUT', `/${key}`, this.#deadline(), upload);
+    const { bytes, type } = upload;
+    const { partBytes = usualPartBytes } = this.#options;
+    if (bytes instanceof Uint8Array || bytes.size <= partBytes) await this.#write('PUT', `/${key}`, upload);
+    else await this.#putParts(key, bytes, type, Math.max(partBytes, Math.ceil(bytes.size / partsMax)));
+  }
+
+  /** https://docs.aws.amazon.com/AmazonS3/latest/userguide/mpuoverview.html */
+  async #putParts(key: string, file: FileBytes, type: string, partBytes: number): Promise<void> {
+    const begun = await this.#write('POST', `/${key}?uploads`, textUpload('', type));
+    const id = /<UploadId>([^<]+)</.exec(begun.xml)?.[1];
+    if (!id) throw new Error('the object store gave no id to a multipart upload');
+    const path = `/${key}?uploadId=${encodeURIComponent(id.replaceAll('&amp;', '&'))}`;
+    try {
+      let parts = '';
+      for (let number = 1; (number - 1) * partBytes < file.size; number += 1) {
+        const bytes = partOf(file, (number - 1) * partBytes, partBytes);
+        const part = { bytes, type, sha256: await hashOf(bytes) };
+        const { etag } = await this.#write('PUT', `${path}&partNumber=${number}`, part);
+        parts += `<Part><PartNumber>${number}</PartNumber><ETag>${etag}</ETag></Part>`;
+      }
+      const list = `<CompleteMultipartUpload xmlns="http://s3.amazonaws.com/doc/2006-03-01/">${parts}</CompleteMultipartUpload>`;
+      const { xml } = await this.#write('POST', path, textUpload(list, 'application/xml'));
+      // The status is sent before the parts are joined, so a failure may come with a 200.
+      if (!xml.includes('<CompleteMultipartUploadResult')) throw refusal(200, xml, 'deposit', 's3:PutObject');
+    } catch (error) {
+      // The parts are billed until the upload is aborted. The caller's signal may be what stopped it.
+      await this.#send('DELETE', path, AbortSignal.timeout(10_000))
+        .then(xmlOf)
+        .catch(() => {});
+      throw error;
+    }
+  }
+
+  async #write(method: string, path: string, upload: Upload): Promise<{ xml: string; etag: string }> {
+    const answer = await this.#send(method, path, this.#deadline(), upload);
     const xml = await xmlOf(answer);
-    if (answer.status === 404) throw this.#missing();
+    if (answer.status === 404 && !xml.includes('<Code>NoSuchUpload<')) throw this.#missing();
     if (!answer.ok) throw refusal(answer.status, xml, 'deposit', 's3:PutObject');
+    return { xml, etag: answer.headers.get('etag') ?? '' };
   }
 
   /** Null when there is no such object. */

@@ -100,15 +100,26 @@ export class TemporaryFile {
 
 const pieceBytes = 262_144;
 
+/** A file, or a part of one. */
+export type FileBytes = Pick<TemporaryFile, 'size' | 'read'>;
+
+export function partOf(file: FileBytes, from: number, length: number): FileBytes {
+  const size = Math.min(length, file.size - from);
+  return { size, read: (at, count) => file.read(from + at, Math.min(count, size - at)) };
+}
+
 /** The whole file, in pieces of one size. */
-export async function* piecesOf(file: TemporaryFile): AsyncGenerator<Uint8Array, void, undefined> {
+export async function* piecesOf(file: FileBytes): AsyncGenerator<Uint8Array, void, undefined> {
   for (let at = 0; at < file.size; at += pieceBytes) yield file.read(at, pieceBytes);
 }
 
-/** SHA-256, in hexadecimal. */
-export async function hashOf(file: TemporaryFile): Promise<string> {
+/** SHA-256, in hexadecimal. Other requests are served between two pieces. */
+export async function hashOf(file: FileBytes): Promise<string> {
   const hash = createHash('sha256');
-  for await (const piece of piecesOf(file)) hash.update(piece);
+  for await (const piece of piecesOf(file)) {
+    hash.update(piece);
+    if (file.size > pieceBytes) await setImmediate();
+  }
   return hash.digest('hex');
 }
 
