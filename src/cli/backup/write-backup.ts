@@ -1,4 +1,5 @@
 import { rm } from 'node:fs/promises';
+import { Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { deletionMs } from '#journal/public.ts';
 import { present } from '#kit/base/result.ts';
@@ -75,20 +76,33 @@ async function writeOnce(
   const seen = new Set<string>();
   let read: ExpectedFiles | undefined;
   async function* entries(): AsyncGenerator<Entry> {
+    const foreign = new Set<string>();
+    let listed: string[] | null = null;
     const connection = await source.acquire();
     try {
       await connection.exec(`begin isolation level repeatable read read only; ${portableSettings}`);
-      yield* databaseEntries(connection, now(), report);
       read = await expectedFiles(connection, source.kind, data);
+      if (files.mayBeShared) listed = await Readable.from(files.list()).toArray();
+      for (const hash of listed ?? []) if (!read.all.has(hash)) foreign.add(hash);
+      for await (const entry of databaseEntries(connection, now(), report)) {
+        dropNamed(foreign, entry);
+        yield entry;
+      }
     } finally {
       await connection.exec('rollback').finally(() => source.release(connection));
     }
-    yield* fileEntries(files, report, seen);
+    yield* fileEntries(files, listed?.filter((hash) => !foreign.has(hash)) ?? files.list(), report, seen);
     if (signingKeys) yield { name: signingKeysName, bytes: Buffer.from(signingKeys) };
   }
   await writeArchive(target, entries());
   const expected = present(read, 'the rows are read before the archive ends');
   return { report, expected, absent: [...expected.all].filter((hash) => !seen.has(hash)) };
+}
+
+/** A file that any row names is this site's, even if no declaration says so. */
+function dropNamed(foreign: Set<string>, { bytes }: Entry): void {
+  if (foreign.size === 0) return;
+  for (const [hash] of bytes.toString().matchAll(/[0-9a-f]{64}/g)) foreign.delete(hash);
 }
 
 async function* databaseEntries(
@@ -124,10 +138,11 @@ async function* databaseEntries(
 
 async function* fileEntries(
   store: FileStore,
+  hashes: Iterable<string> | AsyncIterable<string>,
   report: BackupReport,
   seen: Set<string>,
 ): AsyncGenerator<Entry> {
-  for await (const hash of store.list()) {
+  for await (const hash of hashes) {
     const stream = await store.get(hash);
     if (stream === null) continue;
     seen.add(hash);

@@ -3,6 +3,8 @@
  * stored can be replaced. Names, owners and rights are rows of the modules, never of the store.
  */
 export interface FileStore {
+  /** It may also hold another site's files. */
+  readonly mayBeShared?: true;
   /**
    * Keeps the bytes under their lower-case hexadecimal SHA-256; storing again what is there changes nothing.
    * Rejects, keeping nothing, when the bytes do not have that hash. `type` is the media type (`application/pdf`).

@@ -8,6 +8,7 @@ import { hashOf, temporaryCopy } from './temporary-file.ts';
 export function createS3Store(place: S3Place, options?: BucketOptions): FileStore {
   const bucket = new S3Bucket(place, options);
   return {
+    mayBeShared: true,
     async put(hash, bytes, type) {
       if (bytes instanceof Uint8Array) {
         check(hash, sha256(bytes));
