@@ -64,6 +64,13 @@ CREATE TABLE people.ending_notice (
   PRIMARY KEY (key)
 );
 
+CREATE TABLE people.erased_address (
+  id uuid NOT NULL,
+  digest text NOT NULL,
+  at timestamptz NOT NULL,
+  PRIMARY KEY (id)
+);
+
 CREATE TABLE people.former_name (
   person_id uuid NOT NULL,
   name text NOT NULL,

@@ -24,6 +24,7 @@ CREATE TABLE totem.backup_settings (
   is_requested boolean NOT NULL DEFAULT false,
   sends_alerts boolean NOT NULL,
   alerted jsonb NOT NULL DEFAULT '{}'::jsonb,
+  outside_place text,
   PRIMARY KEY (is_only),
   CHECK (is_only),
   CHECK (state IN ('on', 'off', 'restored'))
@@ -79,6 +80,21 @@ CREATE TABLE totem.plain_text (
   CHECK (syntax IN ('plain', 'links', 'links_and_lists'))
 );
 CREATE TRIGGER plain_text_only_added BEFORE DELETE OR UPDATE OR TRUNCATE ON totem.plain_text FOR EACH STATEMENT EXECUTE FUNCTION journal.refuse_change();
+
+CREATE TABLE totem.site_state (
+  is_only boolean NOT NULL DEFAULT true,
+  mode text NOT NULL DEFAULT 'live',
+  address text,
+  since timestamptz,
+  backup_at timestamptz,
+  obligations_at timestamptz,
+  needs_review boolean NOT NULL DEFAULT false,
+  recorded_numbers jsonb NOT NULL DEFAULT '{}'::jsonb,
+  typed_numbers jsonb NOT NULL DEFAULT '{}'::jsonb,
+  PRIMARY KEY (is_only),
+  CHECK (is_only),
+  CHECK (mode IN ('live', 'unconfirmed', 'held', 'copy'))
+);
 
 CREATE OR REPLACE FUNCTION totem.check_keys_by_statement(p_table text, VARIADIC p_keys text[])
  RETURNS void

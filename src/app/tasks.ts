@@ -5,6 +5,7 @@ import { draftsTask } from '#intake/drafts/tasks.ts';
 import { timestampsTask } from '#journal/checkpoints/tasks.ts';
 import { type Area, hasArea } from '#kit/context/areas.ts';
 import type { Mailer } from '#kit/context/mail.ts';
+import { siteMay } from '#kit/context/site-mode.ts';
 import type { RecurringTask } from '#kit/jobs/recurring-task.ts';
 import { deadlinesTask } from '#label/deadlines/tasks.ts';
 import { conflictsTask } from '#label/jury/tasks.ts';
@@ -52,14 +53,19 @@ function withAreas(task: RecurringTask, area?: Area): RecurringTask {
   };
 }
 
+/** For a task that calls another server in the site's name. */
+function unlessHeld(task: RecurringTask): RecurringTask {
+  return { ...task, run: async (ctx, run) => (await siteMay(ctx, 'send')) && task.run(ctx, run) };
+}
+
 /** The recurring tasks of an instance. Those that are due together start in this order. */
 export function recurringTasks(parts: TaskParts): RecurringTask[] {
   const { mailer, timestampUrl, onlineRegister } = parts;
   const tasks: RecurringTask[] = [
     ...(mailer ? [mailTask(mailer, senderLookOf), claimContactsTask] : []),
-    webhooksTask(webhookSources, parts),
+    unlessHeld(webhooksTask(webhookSources, parts)),
     followedListsTask,
-    ...(onlineRegister ? [discoveryTask(onlineRegister)] : []),
+    ...(onlineRegister ? [unlessHeld(discoveryTask(onlineRegister))] : []),
     deadlinesTask,
     conflictsTask,
     duesTask,
@@ -75,7 +81,7 @@ export function recurringTasks(parts: TaskParts): RecurringTask[] {
     withAreas(eventRemindersTask, 'events'),
     followedSearchesTask,
     credentialsTask,
-    ...(timestampUrl ? [timestampsTask(timestampUrl)] : []),
+    ...(timestampUrl ? [unlessHeld(timestampsTask(timestampUrl))] : []),
     awardTerritoriesTask,
     networkTask(parts),
     ...retentionTasks(declaredRetention(parts.data ?? dataDeclarations), parts.uploadPause),

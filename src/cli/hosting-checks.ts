@@ -9,7 +9,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { DatabaseUnavailable } from '#kit/db/database-error.ts';
 import type { HostingProblem } from '#kit/http/workspace.ts';
 import { readBackupStatus } from '#site/backups/queries.ts';
-import { backupProblems } from '#site/health/problems.messages.ts';
+import { backupProblems, heldProblems } from '#site/health/problems.messages.ts';
 import { otherStore } from './file-store.queries.ts';
 import { createBucketProbe, placeOfFiles, sayStoreFailure, withinLimit } from './file-store-checks.ts';
 import { sayFileKinds, hostingWords as words } from './hosting.messages.ts';
@@ -31,11 +31,13 @@ export function createHostingCheck(
     const accepted = await acceptedLoss(ctx);
     const version = `${Math.floor(ctx.now().getTime() / storeCheckMs)} ${accepted.seq}`;
     const check = (): Promise<HostingProblem[]> => fileProblems(ctx, settings, accepted.missing, probe);
+    const status = await readBackupStatus(ctx);
     return [
+      ...heldProblems(status.restore.mode),
       ...settingProblems(settings, isExample),
       ...(await keyProblems(ctx, settings)),
       ...(await storeChecks.get('store', version, check)),
-      ...backupProblems(await readBackupStatus(ctx)),
+      ...backupProblems(status),
     ];
   };
 }

@@ -15,6 +15,10 @@ export interface ServerHosting extends Hosting {
   scheduler: Scheduler | null;
 }
 
+export function siteAddress({ publicUrl, port }: Settings): string {
+  return publicUrl ?? `http://localhost:${port}`;
+}
+
 export function createHosting(
   ctx: Ctx,
   settings: Settings,
@@ -27,6 +31,7 @@ export function createHosting(
   const hosting: ServerHosting = {
     scheduler: null,
     versions: { totem: totemVersion(), node: process.versions.node },
+    address: siteAddress(settings),
     isExample,
     isEmbedded,
     signIn: {

@@ -194,6 +194,8 @@ Commandes
   backup           sauvegarde la base et les fichiers, même en service : --out FICHIER
   restore FICHIER  restaure une sauvegarde dans un nouveau dossier (--data) ou une base vide (DATABASE_URL)
                    --identity FICHIER si elle est chiffrée ; --from-bucket la lit dans TOTEM_BACKUP_S3_BUCKET
+                   --as live|copy : site en service ou copie d'essai (aussi pour start)
+                   --obligations DOSSIER|none : où lire les effacements et les refus faits depuis
   keys             liste les clés de signature ; keys rotate en change, keys replace-lost remplace une clé perdue
   keys compromise [CLÉ] [--date D]  déclare une clé compromise, et la remplace si elle est active
   keys generate    affiche une nouvelle valeur pour TOTEM_SIGNING_KEY ; keys export, celle du fichier de clés
@@ -230,6 +232,7 @@ Commandes
 Options communes
   --data DOSSIER   dossier des données (./data)   --lang fr|en   langue des messages
   --json           réponse en JSON                --help         cette aide
+  --version        la version de Totem
   --version        numéro de version
 
 Variables : DATABASE_URL (PostgreSQL 15 ou plus récent au lieu de la base embarquée), PORT, HOST, PUBLIC_URL,
@@ -265,6 +268,8 @@ Commands
   backup           backs up the database and the files, even while serving: --out FILE
   restore FILE     restores a backup into a new folder (--data) or an empty database (DATABASE_URL)
                    --identity FILE if it is encrypted; --from-bucket reads it from TOTEM_BACKUP_S3_BUCKET
+                   --as live|copy: the live site or a test copy (also for start)
+                   --obligations FOLDER|none: where to read the erasures and refusals made since
   keys             lists the signing keys; keys rotate changes the key, keys replace-lost replaces a lost one
   keys compromise [KEY] [--date D]  declares a key compromised, and replaces it if it is active
   keys generate    prints a new value for TOTEM_SIGNING_KEY; keys export prints that of the key file
@@ -301,6 +306,7 @@ Commands
 Common options
   --data FOLDER    data folder (./data)           --lang fr|en   language of the messages
   --json           answer in JSON                 --help         this help
+  --version        Totem's version
   --version        version number
 
 Variables: DATABASE_URL (PostgreSQL 15 or newer instead of the embedded database), PORT, HOST, PUBLIC_URL,

@@ -117,6 +117,8 @@ const options = {
   days: { type: 'string' },
   label: { type: 'string' },
   identity: { type: 'string' },
+  as: { type: 'string' },
+  obligations: { type: 'string' },
   'from-bucket': { type: 'boolean' },
   all: { type: 'boolean' },
   lang: { type: 'string' },
@@ -175,7 +177,7 @@ export function readCall(args: readonly string[], env: Environment): Call {
     empty: (readSwitch('TOTEM_EMPTY', env['TOTEM_EMPTY'], faults) ?? false) || values['empty'] === true,
     out: out ?? './export',
     backupFile: out,
-    restore: { identity: text('identity'), fromBucket: values['from-bucket'] === true },
+    restore: restoreOf(text, values['from-bucket'] === true, faults),
     ...verifiedFiles(text),
     match: { against: text('against'), queries: text('queries'), out },
     contours: contoursOf(positionals[2] ?? null, text),
@@ -202,6 +204,17 @@ export function readCall(args: readonly string[], env: Environment): Call {
       onlineRegister: onlineRegisterOf(env, faults),
     },
   };
+}
+
+function restoreOf(
+  text: (name: keyof typeof options) => string | null,
+  fromBucket: boolean,
+  faults: string[],
+): RestoreCall {
+  const given = text('as');
+  const mode = given === 'live' || given === 'copy' ? given : null;
+  if (given !== mode) faults.push(`--as ${given} (live, copy)`);
+  return { identity: text('identity'), fromBucket, mode, obligations: text('obligations') };
 }
 
 function contoursOf(

@@ -27,6 +27,7 @@ import { restoreKeptValues } from '#register/duplicates/upgrade.actions.ts';
 import { preloadPlaces } from '#register/places/preload.rules.ts';
 import { startBackups } from '#site/backups/runs.actions.ts';
 import { followTimeZone } from '#site/public.ts';
+import type { ChosenMode } from '#site/restore/rules.ts';
 import { issueSetUpLink } from '#site/settings/set-up.actions.ts';
 import { fileStoreOf, keyFileOf, onlineRegisterOf } from './adapters.ts';
 import { type Handlers, siteUrlOn, startControl } from './control.ts';
@@ -41,6 +42,7 @@ import { createLog } from './log.ts';
 import { commandWords } from './messages.ts';
 import { type Home, oneAtATime } from './open-home.ts';
 import { keysContext, prepareSigningKey } from './signing-key.ts';
+import { recordLastObligations, startInMode } from './site-mode.ts';
 import { startWarmUp } from './warm-up.ts';
 
 /** A person waits in front of a page: three attempts of this many milliseconds at most, where the command line has twice as long. */
@@ -63,6 +65,7 @@ export async function serve(
     basemap: Basemap | null;
     empty: boolean;
     administrator: string | null;
+    mode: ChosenMode | null;
     untilStopped: () => Promise<void>;
   },
 ): Promise<ExitCode> {
@@ -72,7 +75,7 @@ export async function serve(
   const assets = gatherAssets(new URL('../app/client.ts', import.meta.url));
   const storeWarning = await fileStoreWarning(settings, home.source, fileStoreOf(settings), io.lang);
   if (storeWarning) io.err(storeWarning);
-  const content = await oneAtATime(home, () => prepare(home, settings, io, options.empty));
+  const content = await oneAtATime(home, () => prepare(home, settings, io, options));
   const hosted = await checkHosting(home, settings, io, content === 'example', storeWarning);
   const log = createLog(settings.logLevel, io.err);
   const relay = await connectLive(settings.databaseListenUrl ?? settings.databaseUrl, home.database, log);
@@ -98,7 +101,7 @@ export async function serve(
     example: content === 'example',
     visitorWaitMs: settings.visitorWaitMs ?? usualVisitorWaitMs,
     tokenRateLimit: settings.tokenRateLimit,
-    publicUrl: settings.publicUrl ?? `http://localhost:${settings.port}`,
+    publicUrl: hosted.hosting.address,
   };
   const ctx = operatorContext(parts);
   const stopTimeZone = await followTimeZone(ctx);
@@ -132,6 +135,7 @@ export async function serve(
   io.err(w.stopping);
   home.supervised?.limitStatements(() => io.err(w.statementAbandoned));
   await Promise.all([jobsOf(parts.live).stop(jobsStopMs, server.close()), ...jobs.map((stop) => stop())]);
+  await recordLastObligations(ctx, log);
   stopTimeZone();
   await relay.close();
   await stopControl?.();
@@ -272,7 +276,12 @@ async function settleDemo(ctx: Ctx, parts: AppParts, io: Io): Promise<void> {
   if (invited.length > 0) io.err(w.demoGrants(invited.join(', ')));
 }
 
-async function prepare(home: Home, settings: Settings, io: Io, empty: boolean): Promise<'example' | 'own'> {
+async function prepare(
+  home: Home,
+  settings: Settings,
+  io: Io,
+  { empty, mode }: { readonly empty: boolean; readonly mode: ChosenMode | null },
+): Promise<'example' | 'own'> {
   const w = inLang(commandWords, io.lang);
   const before = await instanceContent(home.database);
   const content = before ?? (empty ? 'own' : 'example');
@@ -284,6 +293,7 @@ async function prepare(home: Home, settings: Settings, io: Io, empty: boolean): 
   if (isNew || settings.backup?.folder || settings.backup?.s3)
     await startBackups(keysContext(home, settings), { sendsAlerts: isNew });
   if (before === null) await declareInstance(home.database, content, wallClock());
+  await startInMode(keysContext(home, settings), settings, io, mode);
   return content;
 }
 

@@ -21,6 +21,7 @@ import { readBackupStatus } from '#site/backups/queries.ts';
 import { backupSettingsPath, healthPath } from '#site/backups/rules.ts';
 import { startBackups } from '#site/backups/runs.actions.ts';
 import { healthWords } from '#site/health/messages.ts';
+import { recordPrefix } from '#site/restore/record.rules.ts';
 import { cleanEnvironment, startApp } from '../browser/start-app.ts';
 import { filesFolder } from '../harness/files-folder.ts';
 import { administratorEmail, host, settingsWith, signInAdministrator } from '../harness/hosted-site.ts';
@@ -29,6 +30,7 @@ import { until } from '../harness/local-servers.ts';
 import { mockBucket } from '../harness/s3-mock.ts';
 import { runTask } from '../harness/scheduler.ts';
 import { smallDisk } from '../harness/small-disk.ts';
+import { storedRow } from '../harness/stored.ts';
 import { Visitor } from '../harness/visitor.ts';
 import { type World, worldOn } from '../harness/world.ts';
 import { root } from '../kinds.ts';
@@ -136,11 +138,9 @@ test('five weeks pass, the data folder is destroyed, and the site is restored fr
   assert.equal(sha256(readFileSync(join(settings.dataFolder, 'files', fileAddress(hash)))), hash);
   const restored = await openHome({ ...settings, databaseUrl: null }, () => {});
   t.after(restored.close);
-  const { ctx } = worldOn(restored.source, { example: false, sandbox: false });
-  assert.deepEqual(
-    [await journalHead(ctx), (await readBackupStatus(ctx)).settings?.state],
-    [head, 'restored'],
-  );
+  const recovered = worldOn(restored.source, { example: false, sandbox: false });
+  const { previous } = await storedRow(recovered, 'journal.entry', { event: 'backup.restored' });
+  assert.deepEqual([previous, (await readBackupStatus(recovered.ctx)).settings?.state], [head, 'restored']);
 });
 
 test('two schedulers make one backup, without the signing key; a damaged upload keeps the last complete one', async (t) => {
@@ -189,10 +189,11 @@ test('an embedded site that is killed during a backup keeps the last one, and sa
       until(text, 120, async () => (await anna.get(healthPath)).text.includes(text));
     return { app, shows, backUp: () => anna.post(healthPath, { act: 'backup' }) };
   };
+  const backups = (): string[] => readdirSync(folder).filter((name) => !name.startsWith(recordPrefix));
   const first = await start();
   await first.backUp();
   await first.shows(backupWords.checked.fr);
-  const [good = ''] = readdirSync(folder);
+  const [good = ''] = backups();
   await first.backUp();
   await until('the copy', 120, async () => readdirSync(join(dataFolder, 'snapshots')).length > 0);
   await first.app.kill9();
@@ -204,5 +205,5 @@ test('an embedded site that is killed during a backup keeps the last one, and sa
   await checkBackup(join(folder, good));
   await second.backUp();
   await until('a new backup', 120, async () => (await fetch(`${second.app.url}/readyz?strict`)).ok);
-  assert.deepEqual([readdirSync(folder).length, readdirSync(join(dataFolder, 'snapshots'))], [2, []]);
+  assert.deepEqual([backups().length, readdirSync(join(dataFolder, 'snapshots'))], [2, []]);
 });

@@ -96,7 +96,11 @@ async function contentOf(file: string): Promise<unknown> {
       .match(/.+/g)
       ?.map((line) => `${name.split('/')[1]} ${line}`),
   );
-  return [JSON.parse(String(manifest?.bytes)).sequences, lines.sort()];
+  const changedByRestore = /^(journal\.head |totem\.site_state |journal\.entry .*\tbackup\.restored\t)/;
+  return [
+    JSON.parse(String(manifest?.bytes)).sequences,
+    lines.filter((line) => !changedByRestore.test(line ?? '')).sort(),
+  ];
 }
 
 /** An empty database that belongs to a role without special rights, as at a hosting provider. */
@@ -307,11 +311,11 @@ test('a backup of the first release’s data restores at this version', async (t
     (await migrationFiles()).length,
   );
   const { rows } = await done(['verify'], at('later'), target.url);
-  // The upgrade only adds entries that seal what it found.
+  // The upgrade only adds entries that seal what it found, and the restore adds its own.
   const sealing = await select(target.source, "select from journal.entry where event = 'records.sealed'");
   assert.ok(sealing.length > 0);
   assert.equal(
-    Number(rows) - sealing.length,
+    Number(rows) - sealing.length - 1,
     snapshot.tables.find(({ name }) => name === 'journal.entry')?.rows.length,
   );
   assert.deepEqual(hashesIn(at('later/files')), hashesIn(at('released/files')));

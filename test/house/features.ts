@@ -326,6 +326,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'pages',
     'search',
     'sharing',
+    'restore',
     'backups',
     'health',
     'guides',

@@ -55,6 +55,7 @@ test('other code names the column of a link’s hash only to copy or to join it'
     'writes the `hash` of `newLink` in a statement of its own': `council/convocations/send.actions.ts
       register/inbox/reopen.actions.ts site/settings/set-up.actions.ts`,
     'declares a kind whose column has another name': 'council/core/link-kind.rules.ts',
+    'copies closed and used links into a restored backup': 'people/privacy/obligations.actions.ts',
     'asks whether a link was sent or used':
       'council/sittings/unconvened.queries.ts people/mandates/holders.queries.ts',
   });

@@ -1,13 +1,9 @@
 import assert from 'node:assert/strict';
-import { mkdirSync, readdirSync } from 'node:fs';
-import { join } from 'node:path';
 import { test } from 'node:test';
-import { deleteOldUpgradeCopies } from '#cli/embedded-folder.ts';
 import { type ConnectionSource, inTransaction } from '#kit/db/connection.ts';
 import { MigrationFailed } from '#kit/db/database-error.ts';
 import { appliedMigrations, migrate, migrationFiles, migrationText } from '#kit/db/migrate.ts';
 import { openServer } from '#kit/db/server-source.ts';
-import { filesFolder } from '../harness/files-folder.ts';
 import { openInThread } from '../harness/test-database.ts';
 import { freshDatabase, postgresServer } from '../postgres/server.ts';
 import { fixture, lostRows, readSnapshot, restore, select } from './snapshot.ts';
@@ -52,16 +48,4 @@ test('the same on a server', async (t) => {
   t.after(() => server.stop());
   const source = openServer(await freshDatabase(server));
   await assertWholeOrNothing(source).finally(() => source.close());
-});
-
-test('the copy made before an upgrade is deleted after 35 days, and the host’s own folders stay', async () => {
-  const data = filesFolder();
-  const [copy, own] = ['before-1550-automatic-backups', 'before-2027-move'];
-  for (const name of [copy, `${copy}.unfinished-1`, own])
-    mkdirSync(join(data, 'backups', name), { recursive: true });
-  const leftAfter = async (days: number): Promise<string[]> => {
-    await deleteOldUpgradeCopies(data, new Date(Date.now() + days * 86_400_000));
-    return readdirSync(join(data, 'backups'));
-  };
-  assert.deepEqual([await leftAfter(34), await leftAfter(36)], [[copy, own], [own]]);
 });

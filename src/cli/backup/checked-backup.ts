@@ -3,6 +3,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { BackupFailed, type WrittenBackup } from '#kit/context/hosting.ts';
 import type { ConnectionSource } from '#kit/db/connection.ts';
 import type { Opened } from '../open-home.ts';
+import { totemVersion } from '../version.ts';
 import type { Chunks } from './archive.ts';
 import { FileCipher } from './encryption.ts';
 import { checkBackup } from './restore-backup.ts';
@@ -38,7 +39,14 @@ export async function writeCheckedBackup(ctx: Ctx, order: Order): Promise<Writte
     const written = writeBackup(save, await reopen(), reopen, { ...ctx, signingKeys });
     const { rows, files, missing } = await written.finally(() => opened.pop()?.close());
     const bytes = await readBack(order, cipher);
-    return { bytes, rows, files, missingFiles: missing.size, keyId: signer?.key.id ?? null };
+    return {
+      version: totemVersion(),
+      bytes,
+      rows,
+      files,
+      missingFiles: missing.size,
+      keyId: signer?.key.id ?? null,
+    };
   } catch (error) {
     // What cannot be removed now is removed before the next backup.
     await store.remove(name).catch(() => {});

@@ -1,6 +1,7 @@
 // Automatic backups as this server can make them. The archive's and the encryption's code is loaded at its first use.
 import { existsSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { Readable } from 'node:stream';
 import type { Settings } from '#app/settings.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { type BackupDestination, BackupFailed, type BackupHost } from '#kit/context/hosting.ts';
@@ -77,6 +78,11 @@ function destinationOf(
       if (bucket) return true;
       const copy = sharesDisk ? await snapshotBytes(dataFolder, source) : 0;
       return freeBytes(folder) >= spareBytes + copy + bytes;
+    },
+    async writeText(name, text, publicKey) {
+      const chunks = Readable.from([Buffer.from(text)]);
+      const cipher = publicKey === null ? null : new (await import('./encryption.ts')).FileCipher(publicKey);
+      await store().put(name, cipher?.encrypt(chunks) ?? chunks);
     },
     write: async (name, publicKey) =>
       (await import('./checked-backup.ts')).writeCheckedBackup(ctx, {

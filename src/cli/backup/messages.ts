@@ -1,3 +1,7 @@
+import type { ObligationKind } from '#kit/context/declaration-shape.ts';
+
+type Counts = Readonly<Record<ObligationKind, number>>;
+
 /** What `totem backup` and `totem restore` say. */
 export const backupWords = {
   outNeeded: {
@@ -33,6 +37,54 @@ export const backupWords = {
       `Sauvegarde du ${date} restaurée : ${rows} lignes, ${files} fichier(s).`,
     en: (date: string, rows: number, files: number) =>
       `Backup of ${date} restored: ${rows} rows, ${files} file(s).`,
+  },
+  writtenBy: {
+    fr: (version: string): string => `Elle a été écrite par Totem ${version}.`,
+    en: (version: string): string => `It was written by Totem ${version}.`,
+  },
+  applied: {
+    fr: (count: Counts): string =>
+      `Repris depuis : ${count.erasures} effacement(s), ${count.refusals} refus d’e-mails, ${count.access} fin(s) d’accès, ${count.hidden} élément(s) masqué(s), ${count.numbers} série(s) de numéros.`,
+    en: (count: Counts): string =>
+      `Carried over since then: ${count.erasures} erasure(s), ${count.refusals} refusal(s) of email, ${count.access} end(s) of access, ${count.hidden} hidden item(s), ${count.numbers} series of numbers.`,
+  },
+  recordUnreadable: {
+    fr: (name: string, why: string): string =>
+      `Le relevé des obligations est illisible, et n’est pas appliqué : ${name} (${why}).`,
+    en: (name: string, why: string): string =>
+      `The record of obligations cannot be read, and is not applied: ${name} (${why}).`,
+  },
+  noRecord: {
+    fr: (folder: string): string =>
+      `le dossier ${folder} ne contient aucun fichier « obligations-… » lisible pour ce site.`,
+    en: (folder: string): string =>
+      `the folder ${folder} holds no readable "obligations-…" file of this site.`,
+  },
+  others: {
+    fr: (names: string): string => `Autres sauvegardes, de la plus récente à la plus ancienne : ${names}`,
+    en: (names: string): string => `Other backups, newest first: ${names}`,
+  },
+  datedLater: {
+    fr: (name: string): string =>
+      `${name} porte une date future : une horloge était fausse, et ce n’est peut-être pas la dernière.`,
+    en: (name: string): string =>
+      `${name} is dated in the future: a clock was wrong, and it may not be the latest.`,
+  },
+  liveOnlyAt: {
+    fr: (address: string): string =>
+      `À l’adresse ${address}, le site enverra ses e-mails et fera ses sauvegardes. Ailleurs, il attendra votre choix. Pour un essai, démarrez-le avec --as copy.`,
+    en: (address: string): string =>
+      `At ${address}, the site will send its email and make its backups. Elsewhere it will wait for your choice. For a trial, start it with --as copy.`,
+  },
+  addressUnknown: {
+    fr: 'Cette sauvegarde n’indique pas l’adresse de son site : il enverra ses e-mails dès son démarrage. Pour un essai, démarrez-le avec --as copy.',
+    en: 'This backup does not give its site’s address: it will send its email as soon as it starts. For a trial, start it with --as copy.',
+  },
+  review: {
+    fr: (url: string): string =>
+      `Un administrateur choisit « en service » ou « copie », et saisit les derniers numéros, à ${url}`,
+    en: (url: string): string =>
+      `An administrator chooses "live" or "copy", and enters the last numbers, at ${url}`,
   },
   keyNotRestored: {
     fr: (path: string) =>

@@ -1,4 +1,4 @@
-import { type ConnectionSource, inTransaction } from '#kit/db/connection.ts';
+import { type Connection, type ConnectionSource, inTransaction } from '#kit/db/connection.ts';
 import { NewerDatabase } from '#kit/db/database-error.ts';
 import { lockMigrations, pendingMigrations } from '#kit/db/migrate.ts';
 import { loadTables, someTables } from '#kit/db/table-load.ts';
@@ -32,18 +32,19 @@ export async function checkBackup(from: ArchiveSource): Promise<Manifest> {
   if (!manifest) throw new BadBackup('NOT_A_BACKUP');
   await pendingMigrations(new Map(Object.entries(manifest.migrations))).catch((error: Error) => {
     throw error instanceof NewerDatabase
-      ? new BadBackup('NEWER', error.migrations.join(', '))
+      ? new BadBackup('NEWER', [manifest?.version ?? [], error.migrations].flat().join(', '))
       : new BadBackup('DAMAGED', error.message);
   });
   return manifest;
 }
 
-/** Rebuilds the database as it was, at the backup's version, in one transaction that commits once the files are stored. */
+/** Rebuilds the database as it was, at the backup's version, in one transaction that commits once the files are stored and `finish` has run. */
 export function restoreBackup(
   from: ArchiveSource,
   manifest: Manifest,
   source: ConnectionSource,
   store: FileStore,
+  finish?: (connection: Connection) => Promise<void>,
 ): Promise<RestoreReport> {
   const report: RestoreReport = { rows: 0, files: 0 };
   const targets = new Map(manifest.tables.map(({ name, columns }) => [name, `${name} (${columns})`]));
@@ -69,14 +70,8 @@ export function restoreBackup(
     });
     for (const [name, value] of Object.entries(manifest.sequences))
       await connection.query('select setval($1::text::regclass, $2)', [name, value]);
-    // The target may be a test copy, which must not call the live site's receivers. Their owners resume them.
-    if (targets.has('people.webhook_endpoint'))
-      await connection.exec(`update people.webhook_endpoint set state = 'restored' where state = 'active'`);
-    // Nor must it delete from the live site's bucket. The list of backups described another disk, and is read again.
-    if (targets.has('totem.backup'))
-      await connection.exec(`delete from totem.backup;
-        update totem.backup_settings set state = 'restored' where state = 'on' and bucket is not null`);
     await connection.exec(`analyze ${[...targets.keys()]}`);
+    await finish?.(connection);
     return report;
   });
 }

@@ -12,6 +12,7 @@ import { createFolder, renameSynced, syncFile } from '#kit/files/sync.ts';
 import { TemporaryFile } from '#kit/files/temporary-file.ts';
 import { RequestError } from '#kit/http/guarded-client.ts';
 import { streamOf } from '#kit/http/stream-of.ts';
+import { recordPrefix } from '#site/restore/record.rules.ts';
 import type { Chunks } from './archive.ts';
 import { removeAbandoned, unfinishedPath } from './unfinished-file.ts';
 
@@ -65,8 +66,9 @@ export function throwBucketFailure(error: NodeJS.ErrnoException): never {
 export function bucketStore(bucket: S3Bucket, dataFolder: string): BackupStore {
   const list = async (): Promise<string[]> => {
     const names: string[] = [];
-    for await (const name of bucket.keys('totem-')) names.push(name);
-    return names;
+    for (const prefix of ['totem-', recordPrefix])
+      for await (const name of bucket.keys(prefix)) names.push(name);
+    return [...new Set(names)];
   };
   return {
     list: () => list().catch(throwBucketFailure),

@@ -1,16 +1,20 @@
 import { existsSync } from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
 import type { Settings } from '#app/settings.ts';
 import { inLang } from '#kit/base/i18n.ts';
-import { wallClock } from '#kit/dates/clock.ts';
+import { type Clock, wallClock } from '#kit/dates/clock.ts';
 import type { ConnectionSource } from '#kit/db/connection.ts';
 import { FolderInUse, lockFolder } from '#kit/db/folder-lock.ts';
-import { migrate } from '#kit/db/migrate.ts';
 import { createFolder } from '#kit/files/sync.ts';
+import { modeWords, sayRestoreLosses } from '#site/restore/messages.ts';
+import type { ObligationRecord } from '#site/restore/record.rules.ts';
+import { type ChosenMode, restorePath } from '#site/restore/rules.ts';
 import { fileStoreOf, keyFileOf } from '../adapters.ts';
 import { type ArchiveSource, BadBackup, type Manifest } from '../backup/archive.ts';
 import { backupWords } from '../backup/messages.ts';
-import { checkBackup, type RestoreReport, restoreBackup, TargetNotEmpty } from '../backup/restore-backup.ts';
-import { newestInBucket, openBackup } from '../backup/restore-source.ts';
+import { checkBackup, TargetNotEmpty } from '../backup/restore-backup.ts';
+import { type RestoredSite, restoreSite } from '../backup/restore-site.ts';
+import { backupsIn, keysReader, openBackup, type Place, readRecords } from '../backup/restore-source.ts';
 import { createEmbedded, hasEmbedded } from '../embedded-folder.ts';
 import { type ExitCode, fail, type Io } from '../io.ts';
 
@@ -18,6 +22,10 @@ export interface RestoreCall {
   /** The file of the private key, for an encrypted backup. */
   readonly identity: string | null;
   readonly fromBucket: boolean;
+  /** `--as`, which `start` takes too. */
+  readonly mode?: ChosenMode | null;
+  /** The folder of the record of obligations, or `none`. By default, wherever backups are kept. */
+  readonly obligations?: string | null;
 }
 
 /** `totem restore FILE`: checks the whole file, then fills a new data folder or an empty server database and migrates it. */
@@ -25,36 +33,52 @@ export async function restoreCommand(
   settings: Settings,
   io: Io,
   args: readonly string[],
-  { identity, fromBucket }: RestoreCall,
+  { identity, fromBucket, mode = null, obligations = null }: RestoreCall,
+  now: Clock = wallClock,
 ): Promise<ExitCode> {
   const w = inLang(backupWords, io.lang);
   const bucket = (fromBucket && settings.backup?.s3) || null;
   if (fromBucket && !bucket) return fail(io, 2, 'BAD_OPTIONS', w.bucketNeeded);
   const newest =
-    bucket && args.length === 0 ? await newestInBucket(bucket).catch((error: Error) => error) : null;
+    bucket && args.length === 0
+      ? await backupsIn(bucket)
+          .then((sites) => sites.flatMap((names) => names.slice(0, 1)))
+          .catch((error: Error) => error)
+      : null;
   if (newest instanceof Error)
     return fail(io, 2, 'UNREADABLE', w.UNREADABLE('TOTEM_BACKUP_S3_BUCKET', newest.message));
   if (newest?.length === 0) return fail(io, 2, 'UNREADABLE', w.emptyBucket);
   if (newest && newest.length > 1) return fail(io, 2, 'BAD_OPTIONS', w.severalSites(newest.join(', ')));
   const [file] = newest ?? args;
   if (!file || args.length > 1) return fail(io, 2, 'BAD_OPTIONS', w.fileNeeded);
+  const place = bucket ?? dirname(resolve(file));
+  const readKeys = keysReader(identity, io);
   let backup: ArchiveSource;
   let manifest: Manifest;
   try {
-    backup = await openBackup(file, bucket, identity, io);
+    backup = await openBackup(file, bucket, readKeys);
     manifest = await checkBackup(backup);
   } catch (error) {
     const fault = error instanceof BadBackup ? error.fault : 'UNREADABLE';
-    return fail(io, fault === 'NEWER' ? 3 : 2, fault, w[fault](file, (error as Error).message));
+    const others = fault === 'KEY_NEEDED' ? '' : await sayOthers(place, file, io);
+    return fail(io, fault === 'NEWER' ? 3 : 2, fault, w[fault](file, (error as Error).message) + others);
   }
+  if (newest && new Date(manifest.createdAt) > now())
+    io.err(w.datedLater(file) + (await sayOthers(place, file, io)));
+  const records = async (siteId: string): Promise<ObligationRecord[]> => {
+    if (obligations === 'none') return [];
+    const places = obligations ? [obligations] : [place, usualPlace(settings)];
+    const found = await readRecords(places, siteId, readKeys, (name, why) =>
+      io.err(w.recordUnreadable(name, why)),
+    );
+    if (obligations && found.length === 0) throw new Error(w.noRecord(obligations));
+    return found;
+  };
   try {
-    const { rows, files, signingKeys } = await inTarget(settings, async (source) => {
-      const report = await restoreBackup(backup, manifest, source, fileStoreOf(settings));
-      await migrate(source, wallClock());
-      return report;
-    });
-    const { createdAt } = manifest;
-    io.out(io.json ? JSON.stringify({ createdAt, rows, files }) : w.restored(createdAt, rows, files));
+    const order = { backup, manifest, mode, now, files: fileStoreOf(settings), readRecords: records };
+    const restored = await inTarget(settings, (source) => restoreSite(source, order));
+    printOutcome(manifest, restored, io);
+    const { signingKeys } = restored;
     if (settings.signingKey || existsSync(settings.keyFile)) return 0;
     if (signingKeys) await keyFileOf(settings).create(signingKeys);
     io.err((signingKeys ? w.keyRestored : w.keyNotRestored)(settings.keyFile));
@@ -66,10 +90,39 @@ export async function restoreCommand(
   }
 }
 
+function usualPlace({ backup, dataFolder }: Settings): Place {
+  return backup?.s3 ?? backup?.folder ?? join(dataFolder, 'backups');
+}
+
+/** The same site's other backups, as a sentence to append. */
+async function sayOthers(place: Place, file: string, { lang }: Io): Promise<string> {
+  const name = basename(file);
+  const sites = await backupsIn(place).catch((): string[][] => []);
+  const others = (sites.find((names) => names.includes(name)) ?? sites.flat()).filter((one) => one !== name);
+  return others.length > 0 ? ` ${backupWords.others[lang](others.join(', '))}` : '';
+}
+
+function printOutcome(
+  { createdAt, version }: Manifest,
+  { rows, files, state, applied }: RestoredSite,
+  io: Io,
+): void {
+  const w = inLang(backupWords, io.lang);
+  const { mode, address, obligationsAt } = state;
+  const answer = { createdAt, rows, files, version: version ?? null, mode, address, obligationsAt, applied };
+  io.out(io.json ? JSON.stringify(answer) : w.restored(createdAt, rows, files));
+  if (version) io.err(w.writtenBy(version));
+  if (obligationsAt) io.err(w.applied(applied));
+  for (const line of sayRestoreLosses(state, io.lang)) io.err(line);
+  if (mode !== 'unconfirmed') io.err(modeWords[mode][io.lang]);
+  else io.err(address ? w.liveOnlyAt(address) : w.addressUnknown);
+  if (state.needsReview) io.err(w.review(restorePath));
+}
+
 async function inTarget(
   { databaseUrl, dataFolder }: Settings,
-  fill: (source: ConnectionSource) => Promise<RestoreReport>,
-): Promise<RestoreReport> {
+  fill: (source: ConnectionSource) => Promise<RestoredSite>,
+): Promise<RestoredSite> {
   if (databaseUrl !== null) {
     const source = (await import('#kit/db/server-source.ts')).openServer(databaseUrl);
     return fill(source).finally(() => source.close());

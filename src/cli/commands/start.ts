@@ -7,7 +7,7 @@ import type { Call } from '../read-call.ts';
 
 /** `totem start`. Opening the database and loading the site's code are the two long steps: they run at the same time. */
 export async function startCommand(
-  { settings, empty, administrator }: Call,
+  { settings, empty, administrator, restore }: Call,
   io: Io,
   untilStopped: () => Promise<void>,
 ): Promise<ExitCode> {
@@ -25,5 +25,12 @@ export async function startCommand(
   const preloading = createsExample && loading.then(({ preloadForExample }) => preloadForExample());
   const [home, { serve }] = await Promise.all([opening, loading, preloading]);
   collectWhenIdle();
-  return serve(settings, io, { home, basemap, empty, administrator, untilStopped });
+  return serve(settings, io, {
+    home,
+    basemap,
+    empty,
+    administrator,
+    mode: restore.mode ?? null,
+    untilStopped,
+  });
 }

@@ -1,7 +1,9 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { deliberationSeries } from './series.queries.ts';
 
 export const deliberationsData: DataDeclaration = {
   download: { none: 'A council’s records, which have their own exports' },
+  numbers: [deliberationSeries],
   tables: {
     'council.correction': { plain: 'kind former_number', text: 'reason body' },
     'council.deliberation': { plain: 'slug standing subject' },

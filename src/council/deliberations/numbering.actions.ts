@@ -12,6 +12,7 @@ import type { RecordTables } from '../model/deliberation.tables.ts';
 import { actsNumber } from './identifiers.rules.ts';
 import { isPublished, lockRegister, numberPattern } from './numbering.queries.ts';
 import { isNumberPattern, nextNumber } from './numbering.rules.ts';
+import { lostActsNumbers } from './series.queries.ts';
 
 function numbered(id: string, number: string): JournalEvent {
   return { event: 'deliberation.numbered', subject: `council/deliberation/${id}`, data: { number } };
@@ -59,6 +60,7 @@ export async function giveNextNumber(
     ...taken.map((one) => one.acts_number),
     ...former.flatMap((one) => one.former_number ?? []),
     ...leaving,
+    ...(series === 'real' ? await lostActsNumbers(tx, assembly_id) : []),
   ];
   const number = nextNumber(await numberPattern(tx, assembly_id), act.decided_on, others);
   const acts = actsNumber(number);

@@ -4,6 +4,7 @@ import { record } from '#journal/record.ts';
 import { ok } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { RetentionOptions } from '#kit/context/declaration-shape.ts';
+import { siteMay } from '#kit/context/site-mode.ts';
 import { expiredBefore, findRetention } from '#people/public.ts';
 import { type StoredFile, unusedFiles } from './retention.queries.ts';
 
@@ -62,6 +63,7 @@ async function recordDeletion(ctx: Ctx, pieceIds: readonly string[]): Promise<vo
 
 /** Deletes the withdrawn files that are past their period. Answers how many. */
 export async function deleteExpiredFiles(ctx: Ctx, { pause, signal }: RetentionOptions): Promise<number> {
+  if (!(await siteMay(ctx, 'delete'))) return 0;
   const before = expiredBefore(await findRetention(ctx), 'withdrawnFileDays', ctx.now());
   let files = 0;
   while (before !== null && !signal?.aborted) {

@@ -216,6 +216,7 @@ export const nouns: Phrases = {
   signatures: ['des signatures', 'signatures'],
   signed_copy: ['un exemplaire signé', 'a signed copy'],
   site: ['une implantation', 'a location'],
+  site_mode: ['l’usage du site (en service ou copie)', 'the site’s use (live or copy)'],
   sitting: ['une séance', 'a meeting'],
   source: ['une source', 'a source'],
   speaker: ['un orateur', 'a speaker'],

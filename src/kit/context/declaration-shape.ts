@@ -1,5 +1,6 @@
 // What a feature says about its tables, in its `data.ts`: see docs/reference/data-declarations.md.
 
+import type { RawBuilder } from 'kysely';
 import type { Lang, Said } from '../base/i18n.ts';
 import type { Clock } from '../dates/clock.ts';
 import type { ReadDb, Tx } from '../db/database.ts';
@@ -141,6 +142,30 @@ export interface Step<Ctx> {
   run(ctx: Ctx, options: RetentionOptions): Promise<unknown>;
 }
 
+export type ObligationKind = 'erasures' | 'refusals' | 'access' | 'hidden' | 'numbers';
+
+/** What restoring an older backup must not undo. Its rows are kept beside the backups, so they hold no name or address. */
+export interface ObligationShape<Ctx> {
+  /** Stored in the record, like the rows' columns: never change them. */
+  readonly name: string;
+  readonly kind: ObligationKind;
+  /** The rows are what is still in force, and `apply` ends the others. */
+  readonly listsWhatRemains?: true;
+  rows(ctx: Ctx): RawBuilder<unknown>;
+  /** `rows` is a jsonb array. It only ever restricts, and answers how many records it changed. */
+  apply(tx: Tx, rows: RawBuilder<unknown>, ctx: Ctx): Promise<number>;
+}
+
+/** Numbers that must not be issued twice. The code that issues one also reads `lostNumbers` or `lastLostNumber`. */
+export interface NumberSeries {
+  /** Stored: never change it. */
+  readonly name: string;
+  readonly label: Said;
+  readonly isText?: true;
+  /** A query of each owner's id, its name, and its latest numbers as a text array, the last one first. */
+  readonly owners: string;
+}
+
 export interface ErasedPerson {
   readonly email: string | null;
   /** Their address and names, to look for in texts. */
@@ -161,6 +186,8 @@ export interface Declaration<Ctx> {
   readonly links?: readonly LinkKind[];
   /** The kinds of its mail that are checked again when they leave. */
   readonly mail?: readonly MailTopic[];
+  readonly obligations?: readonly ObligationShape<Ctx>[];
+  readonly numbers?: readonly NumberSeries[];
   /** What a table's `expires` cannot say. */
   readonly retention?: readonly Step<Ctx>[];
   /** What `people` cannot say. It runs in the erasure's transaction, after the declared rows are erased. */

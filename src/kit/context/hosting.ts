@@ -3,6 +3,8 @@ import type { S3Place } from '../files/s3-place.ts';
 
 export interface Hosting {
   readonly versions: { readonly totem: string; readonly node: string };
+  /** `PUBLIC_URL`, or else the local port. */
+  readonly address: string;
   readonly isExample: boolean;
   readonly signIn: { readonly byMail: boolean; readonly byPasskey: boolean; readonly byProvider: boolean };
   readonly isEmbedded: boolean;
@@ -44,9 +46,13 @@ export interface BackupDestination {
   hasRoomFor(bytes: number): Promise<boolean>;
   /** Writes a backup, then reads it back whole. A failure removes what was written. */
   write(name: string, publicKey: string | null): Promise<WrittenBackup>;
+  /** Replaces a small file in one step. */
+  writeText(name: string, text: string, publicKey: string | null): Promise<void>;
 }
 
 export interface WrittenBackup {
+  /** Of Totem. Absent before 0.7.0. */
+  readonly version?: string;
   readonly bytes: number;
   readonly rows: number;
   readonly files: number;

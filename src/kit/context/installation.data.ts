@@ -9,5 +9,6 @@ export const installationData: DataDeclaration = {
     'totem.instance': { plain: 'content' },
     'totem.migration': { plain: 'name sha256' },
     'totem.plain_text': { plain: 'record part syntax' },
+    'totem.site_state': { plain: 'mode address recorded_numbers typed_numbers' },
   },
 };

@@ -75,6 +75,7 @@ export interface HostingProblem {
   readonly code:
     | 'example'
     | 'backup'
+    | 'held'
     | 'signing-key'
     | 'missing-files'
     | 'file-store'

@@ -1,8 +1,10 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { actSeries } from './act-number.queries.ts';
 import { hasSignedDecision } from './erasure.queries.ts';
 
 export const decisionsData: DataDeclaration = {
   download: 'candidatures/',
+  numbers: [actSeries],
   tables: {
     'label.appeal': {
       plain: 'standing',

@@ -1,9 +1,11 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 import { placeDraftTopic } from './closing-drafts.queries.ts';
+import { applicationSeries } from './series.queries.ts';
 
 export const applicationsData: DataDeclaration = {
   download: 'appels/',
   mail: [placeDraftTopic],
+  numbers: [applicationSeries],
   tables: {
     'outreach.application': {
       plain: 'state siret country seat',

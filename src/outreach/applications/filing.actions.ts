@@ -10,6 +10,7 @@ import type { Registration } from '#kit/base/registration.ts';
 import { ok, present, refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { lastLostNumber } from '#kit/context/obligations.ts';
 import { may } from '#kit/context/viewer.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
@@ -37,6 +38,7 @@ import { confirmedActorId } from './company.queries.ts';
 import { applicationMails } from './messages.ts';
 import { earlierLink, requestsOf } from './queries.ts';
 import { whyNotFiled } from './rules.ts';
+import { applicationSeries } from './series.queries.ts';
 
 /** An application being filled in. */
 export interface Entry {
@@ -240,8 +242,7 @@ export function fileApplication(
 /** Under the call's lock. */
 async function nextNumber(tx: Tx, call: CallWithQuestions): Promise<number> {
   const { rows } = await sql<{ number: number }>`
-    select coalesce(max(number), 0) + 1 as number from outreach.application where call_id = ${call.id}`.execute(
-    tx,
-  );
+    select greatest(max(number), ${lastLostNumber(applicationSeries, call.id)}) + 1 as number
+    from outreach.application where call_id = ${call.id}`.execute(tx);
   return present(rows[0], 'an aggregate has a row').number;
 }

@@ -10,6 +10,7 @@ import type { RecurringTask } from '#kit/jobs/recurring-task.ts';
 import type { Log } from '#kit/ui/handle.ts';
 import { isDeadAddress } from '../mail-status/rules.ts';
 import { forgetDeadAddress, noteDeadAddress } from '../mail-status/writes.ts';
+import { isNotHeld } from '../waiting-mail/held.queries.ts';
 import { stillHolds } from '../waiting-mail/queries.ts';
 import { dropMessages } from '../waiting-mail/writes.ts';
 import { attachmentPdf } from './attachment.queries.ts';
@@ -122,6 +123,7 @@ async function somethingDue(ctx: Ctx): Promise<boolean> {
     .select('id')
     .where('state', '=', 'waiting')
     .where('next_attempt_at', '<=', ctx.now())
+    .where(isNotHeld)
     .limit(1)
     .executeTakeFirst();
   return due !== undefined;
@@ -159,6 +161,7 @@ async function claim(
           .select('id')
           .where('state', '=', 'waiting')
           .where('next_attempt_at', '<=', at)
+          .where(isNotHeld)
           .$if(leastTriedFirst, (query) => query.orderBy(sql`refused_at nulls first`))
           .orderBy('bulk')
           .orderBy('created_at')

@@ -1,4 +1,4 @@
-import { sql } from 'kysely';
+import { type RawBuilder, sql } from 'kysely';
 import { type Repeated, runAction } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
@@ -60,24 +60,38 @@ export async function erasePerson(
       const subject = found(await findSubject(reader, given.id, false));
       const refusals = await whyNotErasable(reader, viewer, subject);
       if (refusals.length > 0) return refuse(...refusals);
-      const nameKeptFor = subject.name === null ? [] : await groundsForName(reader, subject.personId);
-      const keys = await keysOf(reader, subject);
-      const names = await fullNamesOf(reader, subject);
-      await revokeLinksOf(tx, subject, at, declaredLinks(ctx.data));
-      await eraseMailAbout(tx, ctx, { email: subject.email, names }, at);
-      await eraseReferences(tx, ctx.data, keys, at);
-      const person = { email: subject.email, terms: termsOf(subject, names) };
-      for (const { erase } of ctx.data) await erase?.(tx, person, ctx);
-      await sql`
-        update people.person set email = null, mail_lang = null, sign_in_lang = null, erased_at = ${at},
-          name = ${nameKeptFor.length > 0 ? subject.name : null}
-        where id = ${subject.personId}`.execute(tx);
-      const erased = { event: 'person.erased', subject: journalSubject(subject, at), data: { nameKeptFor } };
-      return ok([...(await endEveryMandate(tx, subject.personId, civilDay(at))), erased]);
+      if (subject.email !== null)
+        await sql`insert into people.erased_address (id, digest, at)
+          values (${newId(at)}, ${erasedDigest(sql`${subject.email}::text`)}, ${at})`.execute(tx);
+      return ok(await eraseSubject(tx, ctx, subject, at));
     },
   });
   for (const { afterErasure } of ctx.data) await afterErasure?.(ctx, at);
   return done;
+}
+
+/** Differs from every other hash of an address, so it cannot be joined to the records that an erasure keeps. */
+export function erasedDigest(email: RawBuilder<unknown>): RawBuilder<string> {
+  return sql`encode(sha256(convert_to('erased ' || ${email}, 'UTF8')), 'hex')`;
+}
+
+/** The caller has checked that it may, and journals it. */
+export async function eraseSubject(tx: Tx, ctx: Ctx, subject: Subject, at: Date): Promise<JournalEvent[]> {
+  const reader = { db: readOnly(tx), now: ctx.now, data: ctx.data };
+  const nameKeptFor = subject.name === null ? [] : await groundsForName(reader, subject.personId);
+  const keys = await keysOf(reader, subject);
+  const names = await fullNamesOf(reader, subject);
+  await revokeLinksOf(tx, subject, at, declaredLinks(ctx.data));
+  await eraseMailAbout(tx, ctx, { email: subject.email, names }, at);
+  await eraseReferences(tx, ctx.data, keys, at);
+  const person = { email: subject.email, terms: termsOf(subject, names) };
+  for (const { erase } of ctx.data) await erase?.(tx, person, ctx);
+  await sql`
+    update people.person set email = null, mail_lang = null, sign_in_lang = null, erased_at = ${at},
+      name = ${nameKeptFor.length > 0 ? subject.name : null}
+    where id = ${subject.personId}`.execute(tx);
+  const erased = { event: 'person.erased', subject: journalSubject(subject, at), data: { nameKeptFor } };
+  return [...(await endEveryMandate(tx, subject.personId, civilDay(at))), erased];
 }
 
 export async function whyNotErasable(

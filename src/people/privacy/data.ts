@@ -1,10 +1,24 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { peopleObligations } from './obligations.actions.ts';
 import { eraseExpiredMail } from './retention.actions.ts';
 
 export const privacyData: DataDeclaration = {
   download: { none: 'A setting of the instance' },
+  obligations: peopleObligations,
   tables: {
     'people.retention': {},
+    'people.erased_address': {
+      plain: 'digest',
+      expires: {
+        from: 'at',
+        days: 365,
+        erase: 'delete',
+        about: {
+          fr: 'Empreinte d’une adresse effacée, pour l’effacer aussi d’une sauvegarde restaurée',
+          en: 'Hash of an erased address, to erase it from a restored backup too',
+        },
+      },
+    },
   },
   retention: [{ name: 'messages', run: (ctx) => eraseExpiredMail(ctx) }],
 };

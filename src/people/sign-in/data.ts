@@ -1,8 +1,10 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 import { signInLinkKind } from '../links/kinds.rules.ts';
+import { signInRequestTopic } from '../waiting-mail/held.queries.ts';
 
 export const signInData: DataDeclaration = {
   download: { none: 'Accounts and their mail: each person exports their own' },
+  mail: [signInRequestTopic],
   tables: {
     'people.session': {
       plain: 'token_hash method',

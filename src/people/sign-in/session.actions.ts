@@ -4,6 +4,7 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { newId, sha256 } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { mailAbout } from '#kit/context/mail-topic.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
@@ -15,6 +16,7 @@ import type { PeopleTables } from '../core/tables.ts';
 import { signInLinkKind } from '../links/kinds.rules.ts';
 import { newLink } from '../links/rules.ts';
 import { storeLinks } from '../links/writes.ts';
+import { signInRequestTopic } from '../waiting-mail/held.queries.ts';
 import { addMessage, openSession } from '../writes.ts';
 import { dayBefore, nextLinkMinutes, type UnusedLink } from './link-limit.rules.ts';
 import { creationOrder, findLink, mandatesInForce, mustUseProvider } from './queries.ts';
@@ -58,6 +60,7 @@ export async function requestSignInLink(ctx: Ctx, request: LinkRequest): Promise
           body: w.linkBody(request.linkHref(link.secret), minutes ?? linkMinutes),
           usefulUntil: link.expiresAt,
           confidential: !demo,
+          about: mailAbout(signInRequestTopic, ''),
         },
         at,
       );

@@ -5,6 +5,7 @@ import { namedInRecords } from '#journal/public.ts';
 import { record } from '#journal/record.ts';
 import { ok } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { siteMay } from '#kit/context/site-mode.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { temporaryCopy } from '#kit/files/temporary-file.ts';
 import { sheetsHold } from '#kit/tables/search-sheets.ts';
@@ -41,7 +42,7 @@ export async function removeDiscardedUploads(ctx: Ctx, since: Date): Promise<voi
     select distinct sha256 from register.import_file join register.import_file_deletion as d on d.file_id = id
     where d.at >= ${since} and sha256 not in (select sha256 from register.kept_import_file)`;
   const hashes = (await discarded.execute(ctx.db)).rows.map((row) => row.sha256);
-  if (hashes.length === 0) return;
+  if (hashes.length === 0 || !(await siteMay(ctx, 'delete'))) return;
   const used = await namedInRecords(ctx, hashes, importTables);
   // A form's version check belongs to the action's own transaction, which has committed.
   const { beforeWrite: _, ...unchecked } = ctx;

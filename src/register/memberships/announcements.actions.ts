@@ -5,6 +5,7 @@ import { type Repeated, runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { lastLostNumber } from '#kit/context/obligations.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { those } from '#kit/http/route-line.ts';
@@ -22,7 +23,7 @@ import { aboutDues } from './mail-topics.queries.ts';
 import { cancellationMail, memberMail } from './member-mail.rules.ts';
 import { paymentOf } from './payment.rules.ts';
 import { findMembership } from './queries.ts';
-import { readReceipts } from './receipt.queries.ts';
+import { readReceipts, receiptSeries } from './receipt.queries.ts';
 import {
   currentReceipt,
   earnsReceipt,
@@ -45,9 +46,8 @@ export async function issueReceipt(
   if (current) return current;
   const territoryId = company.territory.id;
   const { rows } = await sql<{ number: number }>`
-    select coalesce(max(number), 0) + 1 as number from register.dues_receipt where territory_id = ${territoryId}`.execute(
-    tx,
-  );
+    select greatest(max(number), ${lastLostNumber(receiptSeries, territoryId)}) + 1 as number
+    from register.dues_receipt where territory_id = ${territoryId}`.execute(tx);
   const { number } = present(rows[0], 'an aggregate gives a row');
   const document = JSON.stringify(
     receiptDocument(company, membership, { number, replaces: earlier.at(-1)?.number, at }),

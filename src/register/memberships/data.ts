@@ -1,12 +1,14 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 import { eraseExpiredMembers } from './actions.ts';
 import { duesTopic } from './mail-topics.queries.ts';
+import { receiptSeries } from './receipt.queries.ts';
 
 const membershipAddresses = `(select own.id, other.email from register.membership as own
   join register.membership as other on other.holder = own.holder and (other.id = own.id or other.name = own.name))`;
 
 export const membershipsData: DataDeclaration = {
   download: 'adherents.xlsx',
+  numbers: [receiptSeries],
   tables: {
     'register.dues_receipt': {
       plain: 'membership_id',

@@ -1,4 +1,5 @@
 import { sql } from 'kysely';
+import type { NumberSeries } from '#kit/context/declaration-shape.ts';
 import type { ReadDb } from '#kit/db/database.ts';
 import type { Receipt } from './receipt.rules.ts';
 
@@ -12,3 +13,10 @@ export async function readReceipts(db: ReadDb, membershipIds: readonly string[])
     );
   return rows;
 }
+
+export const receiptSeries: NumberSeries = {
+  name: 'receipt',
+  label: { fr: 'Dernier reçu de cotisation', en: 'Last receipt for dues' },
+  owners: `select id, name, array(select max(number)::text from register.dues_receipt where territory_id = o.id)
+    from people.organisation as o where kind = 'territory'`,
+};

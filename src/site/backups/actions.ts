@@ -5,6 +5,7 @@ import { secretsKey } from '#journal/public.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { BackupFailed, type BackupHost } from '#kit/context/hosting.ts';
+import { siteMaySql } from '#kit/context/site-mode.ts';
 import type { S3Place } from '#kit/files/s3-place.ts';
 import { those } from '#kit/http/route-line.ts';
 import { sitePermissions } from '../core/permissions.ts';
@@ -39,10 +40,12 @@ export async function saveBackupSettings(
   if (host && publicKey && !(await host.isPublicKey(publicKey)))
     return refuse({ field: 'publicKey', code: 'KEY_INVALID' });
   const before = (await findBackupSettings(ctx))?.bucket ?? null;
+  // The form offers no bucket while the host's variables replace it, as during a recovery.
+  const keepsBucket = place === 'none' || host?.isPlaceFixed !== false;
   const bucket =
     host && place === 'bucket'
       ? await triedBucket(ctx, host, choices, before)
-      : ok(place === 'none' ? before : null);
+      : ok(keepsBucket ? before : null);
   if (!bucket.ok) return bucket;
   const isOn = place !== 'none';
   const done = await runAction<null>(ctx, {
@@ -54,7 +57,8 @@ export async function saveBackupSettings(
         values (${isOn ? 'on' : 'off'}, ${ctx.now()}, ${bucket.value && JSON.stringify(bucket.value)}::jsonb, ${publicKey},
           ${isOn}, ${sendsAlerts})
         on conflict (is_only) do update set state = excluded.state, changed_at = excluded.changed_at, bucket = excluded.bucket,
-          public_key = excluded.public_key, is_requested = excluded.is_requested, sends_alerts = excluded.sends_alerts`.execute(
+          public_key = excluded.public_key, is_requested = excluded.is_requested, sends_alerts = excluded.sends_alerts,
+          outside_place = case when ${host?.destination(null).disk === 'other'}::boolean then backup_settings.outside_place end`.execute(
         tx,
       );
       return ok(null);
@@ -95,7 +99,9 @@ export async function requestBackup(ctx: Ctx): Promise<Result<null, Refusal>> {
     events: { event: 'backup.requested', subject },
     work: async (tx) => {
       const changed =
-        await sql`update totem.backup_settings set is_requested = true where state = 'on'`.execute(tx);
+        await sql`update totem.backup_settings set is_requested = true where state = 'on' and ${siteMaySql('send')}`.execute(
+          tx,
+        );
       return changed.numAffectedRows ? ok(null) : refuse({ code: 'BACKUPS_OFF' });
     },
   });

@@ -93,6 +93,7 @@ export const backupWords = {
   notEncrypted: { fr: 'Aucun', en: 'None' },
   kept: { fr: 'Sauvegardes conservées', en: 'Backups kept' },
   date: { fr: 'Date', en: 'Date' },
+  version: { fr: 'Version de Totem', en: 'Totem version' },
   size: { fr: 'Taille', en: 'Size' },
   file: { fr: 'Fichier', en: 'File' },
   download: { fr: 'Télécharger', en: 'Download' },
@@ -156,6 +157,14 @@ export const backupFaults = {
   PAUSED: {
     fr: 'Elles sont suspendues depuis la restauration du site. S’il ne s’agit pas d’une copie d’essai, enregistrez de nouveau leurs réglages.',
     en: 'They have been paused since the site was restored. Unless this is a test copy, save their settings again.',
+  },
+  MOVED: {
+    fr: 'Elles étaient gardées ailleurs, et vont maintenant sur le disque des données. Demandez à votre hébergeur de rétablir leur destination, ou enregistrez de nouveau leurs réglages.',
+    en: 'They used to be kept elsewhere, and now go to the data’s disk. Ask your host to put their destination back, or save their settings again.',
+  },
+  OTHER_WRITER: {
+    fr: 'Un autre exemplaire de ce site écrit ses sauvegardes au même endroit. Arrêtez-le, ou déclarez-le comme copie d’essai.',
+    en: 'Another instance of this site writes its backups to the same place. Stop it, or mark it as a test copy.',
   },
   NOT_DELETED: {
     fr: 'La dernière sauvegarde a réussi, mais les anciennes n’ont pas pu être supprimées. Vérifiez les droits sur leur destination.',

@@ -2,7 +2,10 @@ import { sql } from 'kysely';
 import { secretsKey } from '#journal/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { type BackupDestination, BackupFailed, type BackupHost } from '#kit/context/hosting.ts';
+import { modeAllows } from '#kit/context/site-mode.ts';
 import { bucketAddress } from '#kit/files/s3-place.ts';
+import { readRestoreState } from '../restore/queries.ts';
+import type { RestoreState } from '../restore/rules.ts';
 import { type Backup, type BackupFault, type BackupSettings, backupFault } from './rules.ts';
 import { decryptSecret } from './secret.rules.ts';
 
@@ -10,7 +13,7 @@ import { decryptSecret } from './secret.rules.ts';
 export async function findBackupSettings({ db }: Pick<Ctx, 'db'>): Promise<BackupSettings | null> {
   const { rows } = await sql<BackupSettings>`
     select series, state, changed_at as "changedAt", bucket, public_key as "publicKey",
-      is_requested as "isRequested", sends_alerts as "sendsAlerts"
+      is_requested as "isRequested", sends_alerts as "sendsAlerts", outside_place as "outsidePlace"
     from totem.backup_settings`.execute(db);
   return rows[0] ?? null;
 }
@@ -26,6 +29,7 @@ export async function listBackups({ db, now }: Pick<Ctx, 'db' | 'now'>): Promise
 }
 
 export interface BackupStatus {
+  readonly restore: RestoreState;
   readonly settings: BackupSettings | null;
   readonly backups: readonly Backup[];
   readonly lastGood: Backup | undefined;
@@ -39,15 +43,19 @@ export interface BackupTarget extends Pick<BackupDestination, 'place' | 'disk'> 
 }
 
 export async function readBackupStatus(ctx: Pick<Ctx, 'db' | 'now' | 'hosting'>): Promise<BackupStatus> {
-  const host = ctx.hosting?.backups;
+  const restore = await readRestoreState(ctx);
+  const host = modeAllows(restore.mode, 'send') ? ctx.hosting?.backups : null;
   const settings = await findBackupSettings(ctx);
   const backups = settings ? await listBackups(ctx) : [];
+  const target = host && settings?.state === 'on' ? targetOf(host, settings) : null;
+  const moved = target && target.disk !== 'other' && settings?.outsidePlace ? 'MOVED' : null;
   return {
+    restore,
     settings,
     backups,
     lastGood: backups.find(({ state }) => state === 'checked'),
-    fault: host ? backupFault(settings, backups, ctx.now()) : null,
-    target: host && settings?.state === 'on' ? targetOf(host, settings) : null,
+    fault: host ? (backupFault(settings, backups, ctx.now()) ?? moved) : null,
+    target,
   };
 }
 

@@ -38,3 +38,15 @@ test('backups asked for during a day leave the night’s, and other files are no
   assert.equal(found.length, own.length);
   assert.deepEqual([...namesToKeep(found, at(12))].sort(), own.toSpliced(1, 1));
 });
+
+test('a clock that jumps either way deletes two backups at most', () => {
+  const night = (day: number): Date => new Date(Date.parse('2026-11-25T02:00:00Z') + day * dayMs);
+  const after = (names: readonly string[], day: number): string[] => [
+    ...namesToKeep(backupsAmong([...names, backupName(series, night(day), false)], series), night(day)),
+  ];
+  const before = [...Array(50).keys()].reduce<string[]>(after, []);
+  for (const jump of [8, 36, 4000, -36, -4000]) {
+    const left = after(before, 49 + jump);
+    assert.ok(before.filter((name) => !left.includes(name)).length <= 2, `${jump}`);
+  }
+});

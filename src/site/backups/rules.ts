@@ -14,13 +14,14 @@ export interface StoredBucket extends Omit<S3Place, 'secretAccessKey'> {
 
 export interface BackupSettings {
   readonly series: string;
-  /** `restored`: paused by a restore, since a test copy must not use the live site's bucket. */
+  /** `restored`: paused by the restore of a backup that does not give its site's address. */
   readonly state: 'on' | 'off' | 'restored';
   readonly changedAt: Date;
   readonly bucket: StoredBucket | null;
   readonly publicKey: string | null;
   readonly isRequested: boolean;
   readonly sendsAlerts: boolean;
+  readonly outsidePlace: string | null;
 }
 
 export interface Backup {
@@ -34,12 +35,19 @@ export interface Backup {
   readonly error: string | null;
 }
 
-export type BackupFault = BackupFailure | 'INCOMPLETE' | 'LATE' | 'PAUSED' | 'NOT_DELETED';
+export type BackupFault =
+  | BackupFailure
+  | 'INCOMPLETE'
+  | 'LATE'
+  | 'PAUSED'
+  | 'NOT_DELETED'
+  | 'MOVED'
+  | 'OTHER_WRITER';
 
 const hourMs = 3_600_000;
 const dayMs = 24 * hourMs;
 const nightly = { dayAt: '03:00' };
-const kept = { newest: 3, dailyDays: 7, weeklyDays: 35 };
+const kept = { newest: 3, days: 7, weeks: 5 };
 
 export function backupName(series: string, at: Date, isEncrypted: boolean): string {
   return `totem-${series}-${at.toISOString().replace(/:|\.\d+/g, '')}.tar.gz${isEncrypted ? '.age' : ''}`;
@@ -67,17 +75,27 @@ export function backupsAmong(names: readonly string[], series: string): NamedBac
     .filter((one) => one.series === series);
 }
 
-/** The first of a day or of a week is kept, so that a backup asked for after a mistake never replaces the night's. */
+/**
+ * The first of a day or of a week is kept, so that a backup asked for after a mistake never replaces the night's. Only days and
+ * weeks that have a backup are counted, so a clock that jumps, or a long stop, deletes no more than one night does.
+ */
 export function namesToKeep(oldestFirst: readonly NamedBackup[], now: Date): Set<string> {
   const dayOf = (at: Date): number => Date.parse(civilDay(at)) / dayMs;
   // Day 0 was a Thursday, and weeks begin on Monday.
   const weekOf = (at: Date): number => Math.floor((dayOf(at) + 3) / 7);
-  const since = (days: number): NamedBackup[] =>
-    oldestFirst.filter(({ at }) => dayOf(now) - dayOf(at) < days);
-  const firsts = (days: number, periodOf: (at: Date) => number): NamedBackup[] =>
-    [...Map.groupBy(since(days), ({ at }) => periodOf(at)).values()].flatMap((group) => group.slice(0, 1));
-  const newest = since(kept.weeklyDays).slice(-kept.newest);
-  const all = [...newest, ...firsts(kept.dailyDays, dayOf), ...firsts(kept.weeklyDays, weekOf)];
+  const { past = [], future = [] } = Object.groupBy(oldestFirst, ({ at }) =>
+    dayOf(at) > dayOf(now) ? 'future' : 'past',
+  );
+  const firsts = (count: number, periodOf: (at: Date) => number): NamedBackup[] =>
+    [...Map.groupBy(past, ({ at }) => periodOf(at)).values()]
+      .slice(-count)
+      .flatMap((group) => group.slice(0, 1));
+  const all = [
+    ...past.slice(-kept.newest),
+    ...firsts(kept.days, dayOf),
+    ...firsts(kept.weeks, weekOf),
+    ...future,
+  ];
   return new Set(all.map(({ name }) => name));
 }
 
@@ -112,6 +130,11 @@ export function backupFault(
   if (last?.state === 'failed') return last.failure;
   if (last?.report?.missingFiles) return 'INCOMPLETE';
   if (last?.error) return 'NOT_DELETED';
+  const previous = newestFirst.filter(({ state }) => state === 'checked')[1]?.startedAt ?? now;
+  if (
+    newestFirst.some(({ state, startedAt }) => state === 'found' && startedAt > previous && startedAt <= now)
+  )
+    return 'OTHER_WRITER';
   const latest = Math.max(newestFirst[0]?.startedAt.getTime() ?? 0, settings.changedAt.getTime());
   return now.getTime() - latest > 30 * hourMs ? 'LATE' : null;
 }

@@ -12,8 +12,9 @@ import {
 } from '#kit/context/hosting.ts';
 import { asDiskFull } from '#kit/db/database-error.ts';
 import type { TaskRun } from '#kit/jobs/recurring-task.ts';
-import { listBackups, openDestination, readBackupStatus } from './queries.ts';
-import { type Backup, backupName, backupsAmong, isBackupDue, namesToKeep } from './rules.ts';
+import { deleteOld, deleteOldAtFormerPlace } from './expiry.actions.ts';
+import { openDestination, readBackupStatus } from './queries.ts';
+import { type Backup, backupName, backupsAmong, isBackupDue, type NamedBackup } from './rules.ts';
 
 /** Answers how many rows it changed. */
 async function store(ctx: Ctx, statement: RawBuilder<unknown>): Promise<number> {
@@ -44,11 +45,16 @@ export async function runDueBackup(ctx: Ctx, host: BackupHost, { signal, log }: 
     return true;
   }
   if (!settings || !target || !isBackupDue(settings, backups[0], ctx.now())) return false;
-  const at = unusedSecond(backups, ctx.now());
+  // A failure is met again, and stored, below.
+  const files = await openDestination(ctx, host, settings, signal)
+    .then((one) => one.list())
+    .catch(() => []);
+  const at = unusedSecond([...files, ...backups.map((one) => one.name)], settings.series, ctx.now());
   const name = backupName(settings.series, at, target.publicKey !== null);
   await store(
     ctx,
-    sql`with request as (update totem.backup_settings set is_requested = false)
+    sql`with request as (update totem.backup_settings set is_requested = false,
+        outside_place = coalesce(${target.disk === 'other' ? target.place : null}, outside_place))
       insert into totem.backup (name, place, state, started_at) values (${name}, ${target.place}, 'running', ${at})`,
   );
   try {
@@ -62,8 +68,10 @@ export async function runDueBackup(ctx: Ctx, host: BackupHost, { signal, log }: 
     );
     // Another process took this one for dead.
     if (changed === 0) return true;
-    await deleteOld(ctx, destination, settings.series, name, report.bytes);
-    await deleteOldAtFormerPlace(ctx, host.destination(null, signal), destination, settings.series);
+    const made = { name, series: settings.series, bytes: report.bytes };
+    const left = await deleteOld(ctx, destination, made);
+    await storeList(ctx, destination.place, left, name);
+    await deleteOldAtFormerPlace(ctx, host.destination(null, signal), destination, made, left);
   } catch (error) {
     const failure = signal.aborted ? 'INTERRUPTED' : failureOf(error);
     const detail = error instanceof Error ? error.message : String(error);
@@ -73,9 +81,9 @@ export async function runDueBackup(ctx: Ctx, host: BackupHost, { signal, log }: 
   return true;
 }
 
-/** A name holds the time to the second. */
-function unusedSecond(backups: readonly Backup[], now: Date): Date {
-  const used = new Set(backups.map(({ startedAt }) => startedAt.getTime()));
+/** A name holds the time to the second. A restored site may be writing to the same place. */
+function unusedSecond(names: readonly string[], series: string, now: Date): Date {
+  const used = new Set(backupsAmong(names, series).map(({ at }) => at.getTime()));
   let time = now.getTime() - now.getMilliseconds();
   while (used.has(time)) time += 1000;
   return new Date(time);
@@ -105,46 +113,12 @@ async function removeLeftovers(destination: BackupDestination, backups: readonly
       await destination.remove(name).catch(() => {});
 }
 
-/** Never the new backup, nor the last complete one before it if the new one lacks files. */
-async function deleteOld(
-  ctx: Ctx,
-  destination: BackupDestination,
-  series: string,
-  made: string,
-  bytes: number,
-): Promise<void> {
-  const known = new Map((await listBackups(ctx)).map((one) => [one.name, one]));
-  const found = backupsAmong(await destination.list(), series);
-  const usable = found.filter(({ name }) => known.get(name)?.state !== 'failed');
-  const lastComplete = usable.findLast(({ name }) => !known.get(name)?.report?.missingFiles)?.name ?? made;
-  const kept = namesToKeep(usable, ctx.now()).add(made).add(lastComplete);
-  for (const { name } of found) if (!kept.has(name)) await destination.remove(name);
-  // On a small disk, the oldest make room for the next one, which may be larger.
-  for (const { name } of usable.filter((one) => kept.has(one.name))) {
-    if (kept.size <= 2 || (await destination.hasRoomFor(bytes * 1.5))) break;
-    if (name === made || name === lastComplete) continue;
-    await destination.remove(name);
-    kept.delete(name);
-  }
-  const left = JSON.stringify(usable.filter(({ name }) => kept.has(name)));
+async function storeList(ctx: Ctx, place: string, left: readonly NamedBackup[], made: string): Promise<void> {
   await store(
     ctx,
-    sql`with gone as (delete from totem.backup where name <> all(${[...kept]}::text[]))
+    sql`with gone as (delete from totem.backup where name <> all(${[made, ...left.map((one) => one.name)]}::text[]))
       insert into totem.backup (name, place, state, started_at)
-      select name, ${destination.place}, 'found', at from jsonb_to_recordset(${left}::jsonb) as given (name text, at timestamptz)
+      select name, ${place}, 'found', at from jsonb_to_recordset(${JSON.stringify(left)}::jsonb) as given (name text, at timestamptz)
       on conflict (name) do update set place = excluded.place`,
   );
-}
-
-/** Backups made in the data folder before a bucket was entered expire like the others. */
-async function deleteOldAtFormerPlace(
-  ctx: Ctx,
-  former: BackupDestination,
-  current: BackupDestination,
-  series: string,
-): Promise<void> {
-  if (former.place === current.place) return;
-  const found = backupsAmong(await former.list(), series);
-  const kept = namesToKeep(found, ctx.now());
-  for (const { name } of found) if (!kept.has(name)) await former.remove(name);
 }

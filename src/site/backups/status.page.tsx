@@ -140,6 +140,7 @@ function Kept({ visit, status }: Props): VNode {
           { head: w.date, cell: (one) => formatInstant(one.startedAt, lang) },
           { head: w.size, cell: ({ report }) => (report ? formatBytes(report.bytes, lang) : w.notChecked) },
           { head: w.check, cell: (one) => <Check lang={lang} backup={one} /> },
+          { head: w.version, cell: ({ report }) => report?.version ?? w.notChecked },
           { head: w.file, cell: file },
         ]}
       />

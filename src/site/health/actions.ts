@@ -5,6 +5,7 @@ import { addressIn } from '#kit/base/i18n.ts';
 import { type TranslatedMail, translatedMail } from '#kit/base/mail-text.ts';
 import { ok, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { siteMay } from '#kit/context/site-mode.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import { addressesOf, addressesOfRole } from '#people/public.ts';
@@ -40,7 +41,7 @@ export async function mailProblems(
 ): Promise<void> {
   if (!ctx.hosting?.signIn.byMail || !(await findBackupSettings(ctx))?.sendsAlerts) return;
   const recipients = await addressesOfRole(ctx, 'administrator');
-  if (recipients.length === 0) return;
+  if (recipients.length === 0 || !(await siteMay(ctx, 'send'))) return;
   const problems = [
     ...(await hostingProblems()),
     ...serverProblems(await failingTasks(ctx), ctx.hosting.freeBytes()),

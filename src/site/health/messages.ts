@@ -13,6 +13,10 @@ export const healthWords = {
   waiting: { fr: 'En attente', en: 'Waiting' },
   unsent: { fr: 'En échec', en: 'Failed' },
   seeUnsent: { fr: 'Voir les e-mails en échec', en: 'See failed emails' },
+  obligations: {
+    fr: 'Copie des effacements et des refus auprès des sauvegardes',
+    en: 'Recording erasures and refusals beside the backups',
+  },
   alerts: { fr: 'Alertes aux administrateurs', en: 'Alerts to administrators' },
   on: { fr: 'Activées', en: 'On' },
   off: { fr: 'Désactivées', en: 'Off' },

@@ -20,6 +20,8 @@ import { type BackupStatus, readBackupStatus } from '../backups/queries.ts';
 import { backupSettingsPath, backupsTaskName, healthPath } from '../backups/rules.ts';
 import { isPublicDemo } from '../backups/settings.page.tsx';
 import { Backups, backUpNowForm, downloadForm } from '../backups/status.page.tsx';
+import { modeWords, restoreWords } from '../restore/messages.ts';
+import { restorePath } from '../restore/rules.ts';
 import { sendTestMail } from './actions.ts';
 import { healthWords, taskLabel } from './messages.ts';
 import { isNodeListOld } from './node.rules.ts';
@@ -65,7 +67,8 @@ async function readHealth(visit: Visit): Promise<Health> {
 
 function isAllWell({ site }: Visit, { problems, status, mail }: Health): boolean {
   const isBackedUp = status.target?.disk === 'other';
-  return problems.length === 0 && isBackedUp && mail.failed === 0 && site.mail !== 'none';
+  const isSettled = status.restore.mode === 'live' && !status.restore.needsReview;
+  return isSettled && problems.length === 0 && isBackedUp && mail.failed === 0 && site.mail !== 'none';
 }
 
 /** GET /site/etat */
@@ -73,6 +76,7 @@ export const showHealth: Screen = async (visit) => {
   const { lang } = visit;
   const w = inLang(healthWords, lang);
   const health = await readHealth(visit);
+  const { mode } = health.status.restore;
   const isWell = isAllWell(visit, health);
   return page(visit, {
     title: backupWords.health[lang],
@@ -86,10 +90,16 @@ export const showHealth: Screen = async (visit) => {
         </p>
       ),
     },
-    actions: [{ path: backupSettingsPath, label: backupWords.settings[lang], main: true }],
+    actions: [
+      { path: backupSettingsPath, label: backupWords.settings[lang], main: true },
+      { path: restorePath, label: restoreWords.title[lang] },
+    ],
     notice: visit.url.searchParams.has('essai') && { kind: 'info', role: 'status', text: w.testQueued },
     body: (
       <>
+        {(mode === 'unconfirmed' || mode === 'copy') && (
+          <Notice kind="warning" text={modeWords[mode][lang]} />
+        )}
         {health.problems.map((problem) => (
           <HostingWarning key={problem.code} lang={lang} problem={problem} />
         ))}

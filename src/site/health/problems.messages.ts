@@ -1,10 +1,12 @@
 import type { TaskState } from '#journal/public.ts';
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { formatBytes } from '#kit/base/numbers.ts';
+import type { SiteMode } from '#kit/context/site-mode.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { HostingProblem } from '#kit/http/workspace.ts';
 import { backupFaults, backupWords } from '../backups/messages.ts';
 import type { Backup, BackupFault } from '../backups/rules.ts';
+import { modeWords, restoreWords } from '../restore/messages.ts';
 import { taskLabel, healthWords as w } from './messages.ts';
 import { isNodeListOld, nodeAdvisoriesUpTo, nodeFault } from './node.rules.ts';
 import { lowDiskBytes, type Problem } from './rules.ts';
@@ -27,6 +29,10 @@ export function backupProblems({
       .join(' '),
   );
   return [{ code: 'backup', title: hasFailed ? backupWords.failed : backupWords.attention, text }];
+}
+
+export function heldProblems(mode: SiteMode): HostingProblem[] {
+  return mode === 'held' ? [{ code: 'held', title: restoreWords.mailHeld, text: modeWords.held }] : [];
 }
 
 /** Failing tasks, and a disk that is nearly full. */

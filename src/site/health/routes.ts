@@ -3,7 +3,9 @@ import { at, those } from '#kit/http/route-line.ts';
 import { backupSettingsPath, healthPath } from '../backups/rules.ts';
 import { postBackupSettings, showBackupSettings } from '../backups/settings.page.tsx';
 import { sitePermissions } from '../core/permissions.ts';
+import { restorePath } from '../restore/rules.ts';
 import { postHealth, showHealth } from './page.tsx';
+import { restoreScreens } from './restore.page.tsx';
 
 const administrators = those(sitePermissions, 'settings.edit');
 
@@ -12,4 +14,6 @@ export const healthRoutes: readonly Route[] = [
   at('POST', healthPath, administrators, postHealth),
   at('GET', backupSettingsPath, administrators, showBackupSettings),
   at('POST', backupSettingsPath, administrators, postBackupSettings),
+  at('GET', restorePath, administrators, restoreScreens.show),
+  at('POST', restorePath, administrators, restoreScreens.post),
 ];

@@ -1,5 +1,7 @@
-import type { Hosting } from '#kit/context/hosting.ts';
+import { setTimeout as wait } from 'node:timers/promises';
+import type { BackupHost, Hosting } from '#kit/context/hosting.ts';
 import type { RecurringTask } from '#kit/jobs/recurring-task.ts';
+import { ObligationRecorder } from '../backups/record.actions.ts';
 import { backupsTaskName } from '../backups/rules.ts';
 import { runDueBackup } from '../backups/runs.actions.ts';
 import { mailProblems } from './actions.ts';
@@ -27,5 +29,21 @@ export function healthTasks(
       if (await runDueBackup(ctx, backups, run)) await alerts.run(ctx, run);
     },
   };
-  return [backup, alerts];
+  return [backup, obligationsTask(backups), alerts];
+}
+
+const retryMs = 60_000;
+
+function obligationsTask(host: BackupHost): RecurringTask {
+  const recorder = new ObligationRecorder(host);
+  return {
+    name: 'obligations',
+    every: { pollSeconds: 4 },
+    run: (ctx, { signal }) =>
+      recorder.update(ctx, signal).catch(async (error: unknown) => {
+        // Otherwise a bucket that is down would be asked, and logged, at each poll.
+        await wait(retryMs, null, { signal }).catch(() => {});
+        throw error;
+      }),
+  };
 }

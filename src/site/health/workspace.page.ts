@@ -1,12 +1,16 @@
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Hosting } from '#kit/context/hosting.ts';
+import { siteMay } from '#kit/context/site-mode.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import { type FirstStep, setting, type Task, type WorkspaceSource } from '#kit/http/workspace.ts';
+import { ownMailPath } from '#kit/lists/list.ts';
 import { listPasskeys, passkeysPath } from '#people/public.ts';
 import { backupWords } from '../backups/messages.ts';
 import { readBackupStatus } from '../backups/queries.ts';
 import { backupSettingsPath, healthPath } from '../backups/rules.ts';
 import { sitePermissions } from '../core/permissions.ts';
+import { restoreWords } from '../restore/messages.ts';
+import { restorePath } from '../restore/rules.ts';
 import { healthWords as w } from './messages.ts';
 import { backupProblems, serverProblems } from './problems.messages.ts';
 import { failingTasks, hasSentMail } from './queries.ts';
@@ -21,7 +25,11 @@ export const healthWorkspace: WorkspaceSource = {
 
 async function tasks(ctx: Ctx, viewer: Viewer): Promise<Task[]> {
   const { hosting } = ctx;
-  if (!hosting || !administers(viewer)) return [];
+  if (!hosting) return [];
+  if (!administers(viewer)) {
+    const isHeld = may(viewer, sitePermissions, 'page.edit') && !(await siteMay(ctx, 'send'));
+    return isHeld ? [{ path: ownMailPath, label: restoreWords.mailHeld, due: null }] : [];
+  }
   const status = await readBackupStatus(ctx);
   const problems = [
     ...backupProblems(status),
@@ -29,6 +37,7 @@ async function tasks(ctx: Ctx, viewer: Viewer): Promise<Task[]> {
   ];
   const isOffered = hosting.backups && !status.settings && !hosting.isExample;
   return [
+    ...(status.restore.needsReview ? [{ path: restorePath, label: restoreWords.task, due: null }] : []),
     ...problems.map(({ title }) => ({ path: healthPath, label: title, due: null })),
     ...(isOffered ? [{ path: backupSettingsPath, label: w.offer, due: null }] : []),
   ];

@@ -1,0 +1,26 @@
+// The one state that says whether a site may act outside its database. See docs/BACKUP.md.
+import { type RawBuilder, sql } from 'kysely';
+import type { Ctx } from './ctx.ts';
+
+/** After a restore, a site is `unconfirmed` at its backup's address and `held` at another, until somebody chooses. */
+export type SiteMode = 'live' | 'unconfirmed' | 'held' | 'copy';
+
+/** `send`: mail, webhooks, calls and backups. `delete`: stored files, and backups that it did not write. */
+export type OutsideAction = 'send' | 'delete';
+
+const allowedModes: Readonly<Record<OutsideAction, readonly SiteMode[]>> = {
+  send: ['live', 'unconfirmed'],
+  delete: ['live'],
+};
+
+export function modeAllows(mode: SiteMode, action: OutsideAction): boolean {
+  return allowedModes[action].includes(mode);
+}
+
+export function siteMaySql(action: OutsideAction): RawBuilder<boolean> {
+  return sql`not exists (select from totem.site_state where mode not in (${sql.join(allowedModes[action].map(sql.lit))}))`;
+}
+
+export async function siteMay({ db }: Pick<Ctx, 'db'>, action: OutsideAction): Promise<boolean> {
+  return (await sql`select where ${siteMaySql(action)}`.execute(db)).rows.length > 0;
+}

@@ -1,0 +1,149 @@
+import assert from 'node:assert/strict';
+import { mkdirSync, readdirSync, utimesSync } from 'node:fs';
+import { join } from 'node:path';
+import { deliverOutbox } from '#people/outbox/delivery.actions.ts';
+import { filesFolder } from '../../../test/harness/files-folder.ts';
+import {
+  administratorEmail,
+  host,
+  settingsWith,
+  signInAdministrator,
+  withMail,
+} from '../../../test/harness/hosted-site.ts';
+import { sqlOn } from '../../../test/harness/other-file.ts';
+import { mockBucket } from '../../../test/harness/s3-mock.ts';
+import { runTask } from '../../../test/harness/scheduler.ts';
+import { lastEntry, storedRow, storedRows } from '../../../test/harness/stored.ts';
+import { onEmpty, story, type World } from '../../../test/harness/world.ts';
+import { backupWords } from '../backups/messages.ts';
+import { readBackupStatus } from '../backups/queries.ts';
+import { backupSettingsPath, healthPath } from '../backups/rules.ts';
+import { startBackups } from '../backups/runs.actions.ts';
+import { settleSiteMode } from '../restore/actions.ts';
+import { type FinishedRestore, finishRestore } from '../restore/finish.actions.ts';
+import { modeWords, restoreWords } from '../restore/messages.ts';
+import { readObligations } from '../restore/queries.ts';
+import type { ObligationRecord } from '../restore/record.rules.ts';
+import { neverRestored, restorePath } from '../restore/rules.ts';
+import { healthWords } from './messages.ts';
+
+const [first, second] = ['https://a.invalid', 'https://b.invalid'];
+
+function restore({ ctx }: World, ...found: ObligationRecord[]): Promise<FinishedRestore> {
+  return finishRestore(ctx, { backupAt: ctx.now(), seq: 0, found, mode: null });
+}
+
+const modeAt = async ({ ctx }: World, address: string): Promise<string> =>
+  (await settleSiteMode(ctx, address, null)).mode;
+
+onEmpty(
+  'a site restored at another address sends only sign-in links until it is called live',
+  async (world) => {
+    host(world, settingsWith({ ...withMail, PUBLIC_URL: second }));
+    const anna = await signInAdministrator(world);
+    const sent = async (): Promise<number> => (await deliverOutbox(world.ctx, { send: async () => {} })).sent;
+    await sent();
+    await modeAt(world, first);
+    await restore(world);
+    assert.deepEqual([await modeAt(world, first), await modeAt(world, second)], ['unconfirmed', 'held']);
+    await anna.send((await anna.get(healthPath)).form(healthWords.test));
+    assert.equal(await sent(), 0);
+    await world.visitor().post('/connexion', { email: administratorEmail });
+    assert.equal(await sent(), 1);
+
+    const page = await anna.follow(await anna.get('/mon-espace'), restoreWords.task);
+    page.shows(modeWords.held, restoreWords.missing, restoreWords.payments);
+    assert.equal((await anna.send(page.form(restoreWords.save))).status, 422);
+    await anna.send(page.form(restoreWords.save), { mode: 'live' });
+    assert.partialDeepStrictEqual(await lastEntry(world), {
+      event: 'site_mode.chosen',
+      role: 'administrator',
+    });
+    assert.deepEqual([await sent(), await modeAt(world, second)], [1, 'live']);
+    (await anna.get('/mon-espace')).lacks(restoreWords.task);
+
+    await settleSiteMode(world.ctx, second, 'copy');
+    await anna.send((await anna.get(healthPath)).form(healthWords.test));
+    await anna.send((await anna.get(restorePath)).form(restoreWords.save), { mode: 'live' });
+    assert.deepEqual([await sent(), await modeAt(world, first)], [0, 'unconfirmed']);
+  },
+);
+
+story('a site’s own record names nobody and changes nothing; a later one hides and ends', async (world) => {
+  const record = { ...(await readObligations(world.ctx, neverRestored)), at: 0, seq: 1 };
+  assert.doesNotMatch(JSON.stringify(record), /@|\p{L} \p{L}/u);
+  const nothing = { erasures: 0, refusals: 0, access: 0, hidden: 0, numbers: 0 };
+  assert.deepEqual((await restore(world, record)).applied, nothing);
+
+  const obligations = {
+    'people.mandate': await sqlOn(
+      world,
+      `select id, '2026-11-23' as ends_on from people.mandate where ends_on is null limit 1`,
+    ),
+    'register.actor': await sqlOn(world, `select id from register.actor where visibility = 'public' limit 1`),
+    'register.figures': await sqlOn(world, 'select id, actor_id from register.actor_figure limit 1'),
+  };
+  const later = { ...record, since: world.ctx.now().getTime(), obligations, numbers: { act_: ['90'] } };
+  assert.deepEqual((await restore(world, later)).applied, { ...nothing, access: 1, hidden: 2, numbers: 1 });
+  assert.deepEqual((await restore(world, later)).applied, nothing);
+  assert.equal((await storedRows(world, 'journal.entry', { event: 'backup.restored' })).length, 3);
+});
+
+onEmpty(
+  'the host’s variables do not erase the bucket, and a return to the data’s disk is reported',
+  async (world) => {
+    const bucket = await mockBucket();
+    const usual = settingsWith({ TOTEM_BACKUP_ALLOW: 'loopback' });
+    host(world, usual);
+    const anna = await signInAdministrator(world);
+    const save = async (answers = {}): Promise<unknown> =>
+      anna.send((await anna.get(backupSettingsPath)).form(backupWords.save), answers);
+    await save({ place: 'bucket', ...bucket.s3 });
+    bucket.close();
+    host(world, settingsWith({ TOTEM_BACKUP_FOLDER: usual.dataFolder }));
+    await save();
+    assert.partialDeepStrictEqual(await storedRow(world, 'totem.backup_settings'), {
+      bucket: { bucket: 'totem' },
+    });
+
+    host(world, usual);
+    await sqlOn(world, `update totem.backup_settings set bucket = null, outside_place = 'elsewhere'`);
+    assert.equal((await readBackupStatus(world.ctx)).fault, 'MOVED');
+    await save();
+    assert.equal((await readBackupStatus(world.ctx)).fault, null);
+  },
+);
+
+onEmpty('the record is written beside the backups, and not by a copy', async (world) => {
+  const folder = filesFolder();
+  host(world, settingsWith({ TOTEM_BACKUP_FOLDER: folder }));
+  await startBackups(world.ctx, { sendsAlerts: false });
+  for (const [mode, files] of [
+    ['copy', 0],
+    ['live', 1],
+  ] as const) {
+    await settleSiteMode(world.ctx, first, mode);
+    await runTask(world, 'obligations');
+    assert.equal(readdirSync(folder).length, files);
+  }
+});
+
+onEmpty(
+  'the copy made before an upgrade is deleted after 35 days, and the host’s own folders stay',
+  async (world) => {
+    const settings = settingsWith({});
+    host(world, settings);
+    const folder = join(settings.dataFolder, 'backups');
+    const [copy, own] = ['before-1550-automatic-backups', 'before-2027-move'];
+    for (const name of [copy, `${copy}.unfinished-1`, own]) {
+      mkdirSync(join(folder, name), { recursive: true });
+      utimesSync(join(folder, name), world.ctx.now(), world.ctx.now());
+    }
+    const leftOn = async (day: string): Promise<string[]> => {
+      world.at(`${day}T09:00:00Z`);
+      await runTask(world, 'retention.upgrade-copies');
+      return readdirSync(folder);
+    };
+    assert.deepEqual([await leftOn('2026-12-27'), await leftOn('2026-12-29')], [[copy, own], [own]]);
+  },
+);
