@@ -3,6 +3,7 @@ import { after, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { contextOf } from '#app/app.ts';
 import { nobody } from '#kit/context/viewer.ts';
+import { valueField } from '#kit/imports/answers.ts';
 import { importStockText } from '../harness/import-stock-text.ts';
 import { differences, exampleFile, rawFolder, rawList } from '../harness/rebuilt-example.ts';
 import { launchChromium } from './chromium.ts';
@@ -78,6 +79,7 @@ async function importsAll(walker: Walker): Promise<string[]> {
     published: '',
   });
   await page.getByLabel('Contenu de M Fin').selectOption('active_until');
+  await page.locator(`[name=${valueField({ column: 2, key: 'entreprise' })}]`).selectOption('');
   await checks(walker);
   await walker.reads('Organisations créées (132)', /aucune organisation ne porte ce nom.+Digital Grenobles/);
   const outside = await walker.fetches(/^Télécharger les lignes refusées/);

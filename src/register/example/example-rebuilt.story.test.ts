@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { valueField } from '#kit/imports/answers.ts';
 import { beginImport, checkColumns, confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
 import {
   differences,
@@ -99,7 +100,14 @@ async function importsTeamList(lead: Visitor): Promise<void> {
   assert.match(columns.text, /3 : Nom, Autres noms, Type/, 'the header is found under the title');
   assert.equal(proposed(columns)[24], 'Source de la ligne : adresse');
   // « Fin » says too little to be proposed: somebody chooses.
-  const page = await checkColumns(lead, columns, { c12: 'active_until', kind: '', dates: 'day-first' });
+  // The team wants each company's size, so it refuses the suggestion for « entreprise ».
+  const vague = valueField({ column: 2, key: 'entreprise' });
+  const page = await checkColumns(lead, columns, {
+    c12: 'active_until',
+    kind: '',
+    [vague]: '',
+    dates: 'day-first',
+  });
   assert.deepEqual(countsOf(page), [132, 80, 2, 2, 1]);
   assert.match(page.text, /lien laissé de côté, aucune organisation ne porte ce nom : « Digital Grenobles »/);
   assert.match(page.text, /Membre de : Digital Grenoble, depuis le 10 décembre 2014 \(nouveau lien\)/);

@@ -4,6 +4,7 @@ import { beginImport, checkColumns, confirmImport } from '../../../test/harness/
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { story } from '../../../test/harness/world.ts';
 import { testAmongStories as test } from '../../../test/plan.ts';
+import { wholeHeadcountNote } from '../figures/measured-figures.rules.ts';
 
 const list = [
   'Nom;Effectif 2013;Effectif 2014;CA 2014 (k€)',
@@ -51,7 +52,10 @@ story(
 
     const applied = await settled(lead, await confirmImport(lead, judged));
     const kalray = await world.visitor().get('/acteurs/kalray/chiffres');
-    assert.match(kalray.text, /31 décembre 2013 1 040 emplois S Annuaire d’exemple 2025/);
+    assert.match(
+      kalray.text,
+      new RegExp(`31 décembre 2013 1 040 emplois ${wholeHeadcountNote} S Annuaire d’exemple 2025`),
+    );
     assert.match(kalray.text, /env\. 45/);
     assert.match(kalray.text, /2014 1 234 500 €/);
     assert.match(kalray.text, /import n° \d+/);
