@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { parse } from 'csv-parse/sync';
 import { compareIdentities, type Identity, identityOf } from '#register/actors/identity.rules.ts';
-import { readCommune } from '#register/actors/read-commune.rules.ts';
+import { readPlace } from '#register/actors/read-place.rules.ts';
 import { SiteBearers } from '#register/actors/site-bearers.rules.ts';
 
 type PairRow = Readonly<Record<string, string>>;
@@ -19,8 +19,7 @@ export interface PairScores {
 
 /** A town that an import would not resolve is unknown here too. */
 function sideOf(row: PairRow, side: 'a' | 'b'): Identity {
-  const place = { commune: row[`town_${side}`] ?? '', communeCode: '', postcode: '', department: '' };
-  const { commune, abroad } = readCommune(place, []);
+  const { commune, abroad } = readPlace({ commune: row[`town_${side}`] ?? '' });
   return identityOf({
     name: row[`name_${side}`] ?? '',
     names: [],

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { globSync } from 'tinyglobby';
+import { chosenStoryFiles } from './chosen-stories.ts';
 
 export interface Kind {
   readonly name: string;
@@ -25,7 +26,7 @@ export interface Kind {
   readonly split?: boolean;
   /** In `.ci/run`, its files wait in the queue, and are left out after the deadline. */
   readonly queued?: boolean;
-  /** The files and folders of it that `npm test` runs without arguments, with their first story only. None if absent. */
+  /** The files of it that `npm test` runs without arguments, with their first story only. None if absent. */
   readonly quick?: true | readonly string[];
 }
 
@@ -35,7 +36,7 @@ export const stories: Kind = {
   name: 'stories',
   files: ['src/**/*.story.test.ts', 'test/stories/*.test.ts'],
   split: true,
-  quick: ['src'],
+  quick: chosenStoryFiles,
 };
 
 export const serverStories: Kind = {
@@ -140,7 +141,7 @@ function onceEach(files: Files): Files {
 }
 
 export function isQuick({ quick }: Kind, file: string): boolean {
-  return quick === true || (quick?.some((one) => `${file}/`.startsWith(`${one}/`)) ?? false);
+  return quick === true || (quick?.includes(file) ?? false);
 }
 
 function selectNamed(args: readonly string[], cwd: string): Selection {

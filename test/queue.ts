@@ -2,7 +2,7 @@
 // The commit's hash orders each group, so successive commits run different ones.
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, join, posix } from 'node:path';
 import type { Changes } from './changes.ts';
 import { root } from './kinds.ts';
 
@@ -45,7 +45,7 @@ export function testedFeatures(file: string): string[] {
     [...readFileSync(join(root, path), 'utf8').matchAll(/from '([^']+)'/g)]
       .map(([, specifier = '']) => specifier)
       .filter((specifier) => specifier.startsWith(start));
-  const helpers = importsOf(file, './').map((specifier) => join(dirname(file), specifier));
+  const helpers = importsOf(file, './').map((specifier) => posix.join(dirname(file), specifier));
   const own = [file, ...helpers.filter((path) => existsSync(join(root, path)))];
   const imported = own.flatMap((path) => importsOf(path, '#'));
   return [

@@ -3,8 +3,9 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { chromiumPath, installHeadlessShell } from './browser/chromium-path.ts';
+import { findOrInstallBrowser, noBrowser } from './browser/chromium-path.ts';
 import { readChanges } from './changes.ts';
+import { checkJob, otherChecks, quickChecks } from './checks.ts';
 import { withoutPdftotext } from './harness/pdf-text.ts';
 import {
   filesOf,
@@ -21,12 +22,11 @@ import {
   writeLeaks,
 } from './kinds.ts';
 import { type Options, readOptions } from './options.ts';
-import type { Plan } from './plan.ts';
+import { type Plan, storyId } from './plan.ts';
 import { type Job, longestFirst, processesAtOnce } from './pool.ts';
 import { installDebian } from './programs.ts';
 import { withProgress } from './progress.ts';
 import { gathered, inQueueOrder } from './queue.ts';
-import { runNode } from './run-node.ts';
 import { shardOf } from './shards.ts';
 import {
   firstSenders,
@@ -42,21 +42,6 @@ import { recordedSeconds, split, type Timings, writeTimings } from './timings.ts
 import { fewerCollections, keepFreedMemory } from './v8-flags.ts';
 import { watchTests } from './watch.ts';
 
-/**
- * Each counts as one test. Scripts are named from `node_modules`. Types go first, while the example is cached. One checker takes a quarter
- * less processor time than four, which repeat each other's work.
- */
-const checks = [
-  {
-    label: 'types (tsc)',
-    script: 'typescript/bin/tsc',
-    args: ['-p', 'tsconfig.json', '--checkers', '1'],
-    seconds: 1e6,
-  },
-  { label: 'lint (Biome)', script: '@biomejs/biome/bin/biome', args: ['check', '.'], seconds: 10 },
-  { label: 'unused code (Knip)', script: 'knip/bin/knip.js', args: [], seconds: 10 },
-] as const;
-
 /** Each process of stories loads the program and its own databases. */
 const secondsWorthSplitting = 8;
 /** In the queue, repeats of stories share a process up to this length: each process loads the example. */
@@ -64,6 +49,8 @@ const secondsOfRepeats = 150;
 const minutesOfQueue = 60;
 
 const { args, shard, watch, ...focus } = givenOptions();
+const isQuickRun = args.length === 0 && !focus.name;
+const isCi = !['', 'false', '0'].includes(process.env['CI'] ?? '');
 const processes = focus.debug ? 1 : processesAtOnce;
 // npm runs scripts from the root, and tells where it was called.
 const named = select([...args, ...filesForName()], process.env['INIT_CWD'] ?? process.cwd());
@@ -87,8 +74,10 @@ const scratch = mkdtempSync(join(tmpdir(), 'totem-test-'));
 const runs: Run[] = [];
 const timings: Timings = {};
 
+const needsBrowser = kinds.some((kind) => kind.browser);
 // Found once, so that two test files never install it at the same time.
-if (kinds.some((kind) => kind.browser)) process.stdout.write(`Chromium for the tests: ${findChromium()}\n`);
+const browser = needsBrowser ? findOrInstallBrowser(isCi) : undefined;
+if (needsBrowser) process.stdout.write(`Browser for the tests: ${browser ?? 'none'}\n`);
 if (withoutPdftotext && selection.checks && kinds.includes(stories)) installDebian(['poppler-utils']);
 const needsServer = kinds.some((kind) => kind.server);
 const server = needsServer
@@ -122,9 +111,13 @@ function givenOptions(): Options {
 
 /** `--name` without a path or a kind loads only the files where that text is written. */
 function filesForName(): string[] {
-  if (!focus.name || args.some((arg) => !arg.startsWith('--'))) return [];
+  if (!focus.name || !namesNothing()) return [];
   const files = filesWithText(focus.name);
   return files.length > 0 ? files : refuse(`No test file contains "${focus.name}".`, 1);
+}
+
+function namesNothing(): boolean {
+  return args.every((arg) => arg.startsWith('--'));
 }
 
 function runJobs(jobs: readonly Job[]): Promise<void> {
@@ -139,29 +132,40 @@ function refuse(reason: string, failures: number): never {
 
 /** The checks, the stories on the embedded database, and the kinds that never wait in the queue. Answers the stories' log, if whole. */
 async function runFirstTests(): Promise<readonly LoggedStory[] | null> {
-  const storyFiles = repeatedLater.length > 0 ? [] : (selected.get(stories) ?? []);
-  const isQuickRun = args.length === 0 && !focus.name;
+  const embedded = selected.get(stories) ?? [];
   const isLogged =
     !focus.name &&
     !usesProbes(stories) &&
-    filesOf(stories).every((file) => storyFiles.includes(file) || (isQuickRun && !isQuick(stories, file)));
-  const done =
-    isLogged && args.includes('--rest') ? readStoryLog()?.filter((story) => story.isFirst) : undefined;
-  const plan: Plan = isQuickRun ? { first: 'only' } : done ? { first: 'except' } : {};
+    filesOf(stories).every((file) => embedded.includes(file) || (isQuickRun && !isQuick(stories, file)));
+  const earlier = (isLogged && args.includes('--rest') && readStoryLog()) || [];
+  const done = earlier.filter((story) => story.isFirst && isQuick(stories, story.file));
+  const isFirstOnly = isQuickRun || repeatedLater.length > 0;
+  const plan: Plan = { first: isFirstOnly ? 'only' : undefined, except: done.map(storyId) };
+  const storyFiles = isFirstOnly
+    ? embedded.filter((file) => file.startsWith('src/') && !done.some((story) => story.file === file))
+    : embedded;
   const [lines, sources] = [join(scratch, 'stories.jsonl'), isLogged ? sourcesVersion() : ''];
   const storyJobs = jobsOf(stories, storyFiles, plan, isLogged ? { TOTEM_TEST_STORY_LOG: lines } : {});
   const example = storyJobs.length > 1 && isLogged ? [exampleJob()] : [];
-  const checkJobs = checks.map((check): Job => ({ seconds: check.seconds, run: () => runCheck(check) }));
   const others = [...selected].filter(([kind]) => kind.name !== 'stories' && !kind.queued);
   await runJobs(
     longestFirst([
       ...example,
       ...storyJobs.map((job) => ({ ...job, needs: example })),
-      ...(selection.checks ? checkJobs : []),
+      ...checkJobs(),
       ...others.flatMap(([kind, files]) => jobsOf(kind, files)),
     ]),
   );
-  return isLogged ? saveStoryLog(lines, sources, done ?? []) : null;
+  return isLogged ? saveStoryLog(lines, sources, done) : null;
+}
+
+function checkJobs(): Job[] {
+  const isWholeRest = args.includes('--rest') && namesNothing() && !focus.name && (shard?.index ?? 1) === 1;
+  const checks = [
+    ...(selection.checks ? quickChecks : []),
+    ...((selection.checks && !isQuickRun) || isWholeRest ? otherChecks : []),
+  ];
+  return checks.map((check) => checkJob(check, (run) => runs.push(run)));
 }
 
 /** The stories on the server with the leak tests, then the queue. */
@@ -216,16 +220,6 @@ function writeResults(): void {
   writeFileSync(join(root, leftOutList), leftOut.map((line) => `${line}\n`).join(''));
 }
 
-/** Without a browser, the files that need one fail and the others still run. */
-function findChromium(): string {
-  try {
-    installHeadlessShell();
-    return chromiumPath();
-  } catch (error) {
-    return String(error);
-  }
-}
-
 function secondsOf(kind: Kind, files: readonly string[]): number {
   return files.reduce((sum, file) => sum + recordedSeconds(labelOf(kind), file, kind.apart), 0);
 }
@@ -237,11 +231,10 @@ function jobsOf(
   env: Record<string, string> = {},
 ): Job[] {
   if (files.length === 0) return [];
-  if (kind.server === 'required' && !server)
-    return [{ seconds: 0, run: async () => skipFiles(kind, files.length) }];
+  if (kind.server === 'required' && !server) return [skipJob(kind, files, 'no PostgreSQL server')];
   if (kind.apart) return files.map((file) => processJob(kind, file, [file], plan, env));
   // Unless the plan shares out the forms, one process records the probes, so that each form is tried once.
-  const canSplit = kind.split && (!usesProbes(kind) || plan.probedBy);
+  const canSplit = kind.split && !isQuickRun && (!usesProbes(kind) || plan.probedBy);
   const groups =
     canSplit && secondsOf(kind, files) >= secondsWorthSplitting
       ? split(files, processes, (file) => secondsOf(kind, [file]))
@@ -258,6 +251,8 @@ function processJob(
   plan: Plan,
   env: Record<string, string> = {},
 ): Job {
+  // In CI the files run, and fail.
+  if (kind.browser && !browser && !isCi) return skipJob(kind, files, noBrowser);
   const progress = { done: 0, total: files.length };
   const onProgress = (done: number): void => {
     progress.done = done;
@@ -284,9 +279,9 @@ function usesProbes(kind: Kind): boolean {
   return selected.has(writeLeaks) && (kind.probes === true || (kind === stories && !server));
 }
 
-function skipFiles(kind: Kind, skipped: number): void {
-  process.stdout.write(`skipped: ${skipped} files of ${labelOf(kind)} (no PostgreSQL server)\n`);
-  runs.push({ label: labelOf(kind), seconds: 0, passed: 0, skipped, failures: [] });
+function skipJob(kind: Kind, files: readonly string[], reason: string): Job {
+  const run = { label: labelOf(kind), seconds: 0, passed: 0, skipped: files.length, failures: [] };
+  return { seconds: 0, run: async () => void runs.push({ ...run, skipReason: reason }) };
 }
 
 /** Caches the example before the stories start, or each of their processes would load it. They report a failure to load. */
@@ -300,17 +295,6 @@ function exampleJob(): Job {
       });
     },
   };
-}
-
-async function runCheck({ label, script, args }: (typeof checks)[number]): Promise<void> {
-  const { code, seconds } = await runNode(label, [join(root, 'node_modules', script), ...args], {});
-  runs.push({
-    label,
-    seconds,
-    passed: code === 0 ? 1 : 0,
-    skipped: 0,
-    failures: code === 0 ? [] : [{ file: label, name: `exit code ${code}` }],
-  });
 }
 
 async function runTests(

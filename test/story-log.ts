@@ -56,7 +56,7 @@ export function firstSenders(log: readonly LoggedStory[]): Record<string, string
   return senders;
 }
 
-/** For the server, after `npm test`: every story but the first ones that the write-leak tests do not need. */
+/** For the server, after the first stories: every story but the first ones that the write-leak tests do not need. */
 export function planAfterFirstStories(log: readonly LoggedStory[]): Plan {
   const first = log.filter((story) => story.isFirst);
   const journalled = new Set(first.flatMap((story) => story.journalled));

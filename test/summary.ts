@@ -16,6 +16,8 @@ export interface Run extends Result {
   readonly seconds: number;
   /** The part of it spent outside the tests: loading the code, databases, the program, a browser. */
   readonly setUpSeconds?: number;
+  /** What the machine lacks, where whole files were skipped. */
+  readonly skipReason?: string;
 }
 
 interface TestProcess {
@@ -59,6 +61,7 @@ export function summary(runs: readonly Run[]): { text: string; succeeded: boolea
   const lines = [
     '',
     ...kinds,
+    ...new Set(runs.flatMap((run) => (run.skipReason ? `SKIPPED ${run.label}, ${run.skipReason}` : []))),
     ...leftOut,
     ...failures.sort(),
     `${skipped} skipped`,

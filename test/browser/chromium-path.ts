@@ -1,33 +1,51 @@
-// Finds the machine's Chromium, or installs Debian's.
+// Finds the machine's Chromium, Chrome or Edge, or installs Debian's Chromium.
 import { existsSync } from 'node:fs';
+import { homedir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { installDebian } from '../programs.ts';
 
-/** The headless shell is the same engine without the browser's own interface, and opens pages faster. */
-const names = ['chromium-headless-shell', 'chromium', 'chromium-browser', 'google-chrome'];
-const macApplications = ['Chromium', 'Google Chrome'].map(
-  (name) => `/Applications/${name}.app/Contents/MacOS/${name}`,
+export const noBrowser = 'no browser: install Chrome, Edge or Chromium, or name one in CHROMIUM_PATH';
+
+/** The headless shell is the same engine without the browser's own interface, and takes a third less processor time. */
+const commands = [
+  'chromium-headless-shell',
+  'chromium',
+  'chromium-browser',
+  'google-chrome',
+  'google-chrome-stable',
+  'microsoft-edge',
+  'microsoft-edge-stable',
+];
+const macPrograms = ['Chromium', 'Google Chrome', 'Microsoft Edge'].map(
+  (name) => `${name}.app/Contents/MacOS/${name}`,
 );
-
-function installed(): string | undefined {
-  const folders = [...(process.env['PATH'] ?? '').split(delimiter), '/usr/bin'];
-  const onPath = names.flatMap((name) => folders.map((folder) => join(folder, name)));
-  return [...onPath, ...macApplications].find(existsSync);
-}
-
+const windowsPrograms = [
+  'Chromium/Application/chrome.exe',
+  'Google/Chrome/Application/chrome.exe',
+  'Microsoft/Edge/Application/msedge.exe',
+];
 const debianPackages = ['chromium-headless-shell', 'fonts-dejavu-core', 'fonts-liberation'];
 
-/** Also where the whole browser is installed: the shell takes a third less processor time. */
-export function installHeadlessShell(): void {
-  if (!process.env['CHROMIUM_PATH'] && !installed()?.endsWith('headless-shell'))
-    installDebian(debianPackages);
+export function installedBrowser(env: NodeJS.ProcessEnv = process.env): string | undefined {
+  const under = (folders: readonly (string | undefined)[], names: readonly string[]): string[] =>
+    names.flatMap((name) => folders.flatMap((folder) => (folder ? join(folder, name) : [])));
+  return [
+    ...under(env['PATH']?.split(delimiter) ?? [], commands),
+    ...under([env['PROGRAMFILES'], env['PROGRAMFILES(X86)'], env['LOCALAPPDATA']], windowsPrograms),
+    ...under(['/Applications', join(homedir(), 'Applications')], macPrograms),
+  ].find(existsSync);
+}
+
+/** CI opens enough pages to install the headless shell beside a whole browser: it sets `wantsShell`. */
+export function findOrInstallBrowser(wantsShell = false): string | undefined {
+  if (process.env['CHROMIUM_PATH']) return process.env['CHROMIUM_PATH'];
+  const found = installedBrowser();
+  if (!found || (wantsShell && !found.endsWith('headless-shell'))) installDebian(debianPackages);
+  return installedBrowser();
 }
 
 export function chromiumPath(): string {
-  const named = process.env['CHROMIUM_PATH'] || installed();
-  if (named) return named;
-  installDebian(debianPackages);
-  const path = installed();
-  if (path) return path;
-  throw new Error('No Chromium was found or could be installed. Install it, or name it in CHROMIUM_PATH.');
+  const path = findOrInstallBrowser();
+  if (!path) throw new Error(noBrowser);
+  return path;
 }

@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
 import { globSync } from 'tinyglobby';
-import { root, select, serverStories, stories, withoutServer, writeLeaks } from '../kinds.ts';
+import { chosenStoryFiles } from '../chosen-stories.ts';
+import { filesOf, root, select, serverStories, stories, withoutServer, writeLeaks } from '../kinds.ts';
 import { isPlanned } from '../plan.ts';
 import { inPool, longestFirst } from '../pool.ts';
 import { readShard, shardOf } from '../shards.ts';
@@ -17,7 +18,7 @@ test('a folder selects its own tests, from wherever it is named, and its stories
     ['stories', 'rules'],
   );
   assert.deepEqual(select(['--all', 'src/kit/db'], root).files.get(serverStories), files.get(stories));
-  assert.ok([...files.values()].flat().every((file) => file.startsWith(join('src/kit/db/'))));
+  assert.ok([...files.values()].flat().every((file) => file.startsWith('src/kit/db/')));
   assert.deepEqual(select(['db'], join(root, 'src/kit')).files, files);
 });
 
@@ -34,6 +35,10 @@ test('an argument that matches nothing fails the run, even beside one that match
   assert.match(stderr, /No test matches src\/kit\/d\./);
 });
 
+test('a kind without any file is an error', () => {
+  assert.throws(() => filesOf({ name: 'moved', files: ['test/moved/*.test.ts'] }), /No file of moved/);
+});
+
 const runsOf = (args: string[]) => runsIn(select(args, root));
 
 const runsIn = ({ checks, files }) => {
@@ -45,7 +50,7 @@ test('npm test and the rest are together the whole suite, with nothing run twice
   const [quick, rest] = [runsOf([]), runsOf(['--rest'])];
   assert.deepEqual([...new Set([...quick, ...rest])].sort(), runsOf(['--all']).sort());
   const inBoth = quick.filter((run) => rest.includes(run));
-  assert.ok(inBoth.length > 100 && inBoth.every((run) => /^stories: src.*\.story\.test\.ts$/.test(run)));
+  assert.deepEqual(inBoth, chosenStoryFiles.map((file) => `stories: ${file}`).sort());
   for (const isFirst of [true, false]) {
     const story = { file: 'a', name: 'b', isFirst };
     assert.deepEqual(
@@ -57,18 +62,20 @@ test('npm test and the rest are together the whole suite, with nothing run twice
   assert.deepEqual([...selected].sort(), globSync('{src,test}/**/*.test.ts', { cwd: root }).sort());
 });
 
-test('npm test runs the checks, every feature and one browser journey, without a server', () => {
+test('npm test runs the checks, every rule and one browser journey, without a server', () => {
   const { checks, files } = select([], root);
   const selected = [...files.values()].flat();
   assert.ok(checks);
   assert.ok([...files.keys()].every((kind) => !kind.server));
   assert.deepEqual(
-    globSync('{src,test/house}/**/*.test.ts', { cwd: root }).filter((file) => !selected.includes(file)),
+    globSync('{src,test/house}/**/*.test.ts', { cwd: root, ignore: '**/*.story.test.ts' }).filter(
+      (file) => !selected.includes(file),
+    ),
     [],
   );
   assert.deepEqual(
     [...files].flatMap(([kind, own]) => (kind.browser ? own : [])),
-    [join('test/browser/journey.test.ts')],
+    ['test/browser/journey.test.ts'],
   );
 });
 
@@ -81,7 +88,7 @@ test('CI runs a test of the grid, of backups and of SMTP outside its queue', () 
 });
 
 test('the generated tests and the write probes run on the server, or on the embedded database without one', () => {
-  const leaks = join('test/stories/leaks.test.ts');
+  const leaks = 'test/stories/leaks.test.ts';
   const { files } = select(['--rest'], root);
   assert.ok(files.has(writeLeaks) && !files.get(stories)?.includes(leaks));
   assert.ok(files.get(serverStories)?.includes(leaks));

@@ -56,7 +56,7 @@ export function exampleInputs(): string[] {
   for (const path of sources)
     if (/\.tsx?$/.test(path))
       for (const one of readSource(path).imports) if (!one.typeOnly) sources.add(one.path);
-  const code = [...sources].map((path) => join('src', path));
+  const code = [...sources].map((path) => `src/${path}`);
   const folders = new Set(code.map(dirname));
   const data = globSync(['src/**/*.{json,typ,csv,txt,svg}'], { cwd: root }).filter(
     (path) => path.endsWith('.typ') || folders.has(dirname(path)),

@@ -1,7 +1,8 @@
 // A choice's colour follows its meaning, and can be read in both colour schemes.
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { globSync } from 'tinyglobby';
 import { contrast, contrastMin } from '#kit/base/colour.ts';
 import { choiceColours, colourByRank, yesNoColours } from '#kit/base/colours.ts';
 import { meaningsOfTones, stateChoices } from '#kit/lists/states.ts';
@@ -9,7 +10,7 @@ import { choiceColour } from '#register/fields/describe.rules.ts';
 
 const src = new URL('../../src/', import.meta.url);
 const read = (path: string) => readFileSync(new URL(path, src), 'utf8');
-const sources = readdirSync(src, { recursive: true, encoding: 'utf8' })
+const sources = globSync('**', { cwd: src })
   .filter((path) => /(?<!\.test)\.tsx?$/.test(path))
   .map((path) => [path, read(path)] as const);
 

@@ -1,15 +1,12 @@
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join, posix } from 'node:path';
 import { test } from 'node:test';
 import { features } from './features.ts';
+import { projectFiles as tracked } from './project-files.ts';
 import { root } from './read-imports.ts';
 
 const read = (path: string) => readFileSync(join(root, path), 'utf8');
-const tracked = execFileSync('git', ['ls-files', '-z'], { cwd: root, encoding: 'utf8' })
-  .split('\0')
-  .filter(Boolean);
 
 test('the README opens with the two commands, and they exist', () => {
   const first = read('README.md').split('```')[1] ?? '';
@@ -33,7 +30,7 @@ const captures = (text: string, pattern: RegExp): string[] =>
 const links = documents.flatMap((file) =>
   captures(prose(file).replace(/`[^`\n]*`/g, ''), /\]\((?![a-z]+:)([^)\s]+)[^)]*\)/g).map((href) => {
     const [path, anchor] = href.split('#');
-    return { file, href, anchor, target: path ? join(dirname(file), path) : file };
+    return { file, href, anchor, target: path ? posix.join(posix.dirname(file), path) : file };
   }),
 );
 
@@ -73,7 +70,7 @@ test('every source path that a document cites exists', () => {
   const paths = tracked.map((file) => `/${file}/`).join('\n');
   const stale = documents.flatMap((file) =>
     captures(prose(file), /`([a-z\d_./-]+)`/g)
-      .filter((path) => isSourcePath.test(path) && !paths.includes(join('/', path, '/')))
+      .filter((path) => isSourcePath.test(path) && !paths.includes(posix.join('/', path, '/')))
       .map((path) => `${file} → ${path}`),
   );
   assert.deepEqual(stale, []);

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { globSync } from 'tinyglobby';
 
 const root = join(import.meta.dirname, '../..');
 const dropped =
@@ -14,7 +15,7 @@ const documentFiles = /(legacy-\w+|print|record|receipt|rules-document)\.message
 const documentTexts = /this receipt is not|run: these accounts|Having regard to|Real or practice accounts/;
 
 function filesIn(folder: string, names: RegExp): { file: string; text: string }[] {
-  return readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
+  return globSync('**', { cwd: join(root, folder) })
     .filter((file) => names.test(file) && !documentFiles.test(file))
     .map((file) => ({ file, text: readFileSync(join(root, folder, file), 'utf8') }));
 }

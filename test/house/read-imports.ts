@@ -1,6 +1,7 @@
-import { readdirSync, readFileSync } from 'node:fs';
-import { dirname, join, relative, resolve } from 'node:path';
+import { readFileSync } from 'node:fs';
+import { join, posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { globSync } from 'tinyglobby';
 
 export const root = fileURLToPath(new URL('../../', import.meta.url));
 const src = join(root, 'src');
@@ -18,7 +19,7 @@ export interface SourceFile {
 
 /** Every program file below src/ with what it imports. Tests are left out: they may look anywhere. */
 export function readSources(): SourceFile[] {
-  const files = readdirSync(src, { recursive: true, encoding: 'utf8' })
+  const files = globSync('**', { cwd: src })
     .filter((name) => /\.tsx?$/.test(name) && !/\.test\.tsx?$/.test(name) && !name.endsWith('.d.ts'))
     .sort();
   return files.map((name) => readSource(name));
@@ -34,7 +35,7 @@ export function readSource(name: string): SourceFile {
     const typeOnly = match[1] !== undefined;
     if (specifier.startsWith('#')) imports.push({ path: specifier.slice(1), typeOnly });
     else if (specifier.startsWith('.')) {
-      const path = relative(src, resolve(join(src, dirname(name)), specifier));
+      const path = posix.join(posix.dirname(name), specifier);
       imports.push({ path, typeOnly });
     } else packages.push(specifier);
   }

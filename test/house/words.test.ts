@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { globSync } from 'tinyglobby';
 
 const register = join(import.meta.dirname, '../../src/register');
 const dropped = /(?<![\w/.“])(acteurs?|fiches?|registres?|actors?|profiles?)(?![\w/=]|\.\w)/i;
@@ -14,7 +15,7 @@ const kept =
 const forPrograms = ['api/messages.ts', 'open-data/messages.ts', 'reconciliation/messages.ts'];
 
 test('the messages of the register say « organisation » and « annuaire »', () => {
-  const files = readdirSync(register, { recursive: true, encoding: 'utf8' }).filter(
+  const files = globSync('**', { cwd: register }).filter(
     (file) => file.endsWith('messages.ts') && !forPrograms.includes(file),
   );
   const found = files.flatMap((file) => {

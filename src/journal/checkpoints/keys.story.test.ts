@@ -25,7 +25,8 @@ onEmpty('the first start makes one private key, journalled once', async (world) 
   const { signer } = await setUpKeys(ctx);
   await ctx.keyFile.create('a slower process');
   assert.deepEqual((await setUpKeys(ctx)).signer?.key, present(signer, 'a key').key);
-  assert.equal((await stat(path)).mode & 0o777, 0o600);
+  // Windows has no file modes.
+  if (process.platform !== 'win32') assert.equal((await stat(path)).mode & 0o777, 0o600);
   assert.deepEqual(await readdir(folder), ['signing-keys.json']);
   assert.deepEqual(await events(ctx), ['key.created']);
   const checkpoint = present(await currentCheckpoint(ctx), 'a checkpoint');

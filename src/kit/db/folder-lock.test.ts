@@ -10,7 +10,10 @@ import { test } from 'node:test';
 import { builtUrl } from '../../../test/harness/built.ts';
 import { FolderInUse, lockFolder } from './folder-lock.ts';
 
-for (const platform of new Set([process.platform, 'darwin'] as const)) {
+// The lock of macOS is a Unix socket, which Node lacks on Windows.
+const isWindows = process.platform === 'win32';
+
+for (const platform of new Set([process.platform, isWindows ? 'win32' : 'darwin'] as const)) {
   test(`the lock used on ${platform} goes to exactly one newcomer after its holder was killed`, async (t) => {
     const folder = mkdtempSync(join(tmpdir(), 'totem-lock-'));
     t.after(() => rmSync(folder, { recursive: true }));
@@ -23,7 +26,7 @@ for (const platform of new Set([process.platform, 'darwin'] as const)) {
       folder,
       platform,
     ]);
-    assert.equal(signal, 'SIGKILL');
+    assert.equal(signal, isWindows ? null : 'SIGKILL');
     const tries = await Promise.allSettled([1, 2, 3].map(() => lockFolder(folder, platform)));
     const held = tries.filter((one) => one.status === 'fulfilled');
     assert.equal(held.length, 1);
