@@ -6,7 +6,7 @@ import { type DevCheckout, startDev } from '../test/harness/dev-checkout.ts';
 import { median } from './load.ts';
 
 const runs = Number(process.env['RUNS'] ?? 3);
-/** Between a reload and the next save. With 0, the next server has no time to prepare. */
+/** Between a reload and the next save. */
 const pauseMs = Number(process.env['PAUSE_MS'] ?? 5000);
 
 interface Edit {

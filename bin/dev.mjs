@@ -31,7 +31,7 @@ if (process.env.npm_lifecycle_event === 'dev') setInterval(() => process.ppid !=
 
 if (options.ignored.length > 0) say(`Ignoring ${options.ignored.join(', ')}. Add --keep-env to use them.`);
 if (options.ownData) say(`Data folder: ${options.ownData}. Delete it to start again.`);
-const watcher = watchFolders(root, watchedFolders, () => servers.prepare());
+const watcher = watchFolders(root, watchedFolders);
 for (let changed = []; !isQuitting; changed = await watcher.nextChanges()) {
   await update(changed).catch((error) => {
     if (isQuitting) return;
@@ -44,21 +44,22 @@ for (let changed = []; !isQuitting; changed = await watcher.nextChanges()) {
 /** @type {(changed: string[]) => Promise<void>} */
 async function update(changed) {
   const began = performance.now();
+  const elapsed = () => ((performance.now() - began) / 1000).toFixed(1);
   await builder.build(changed);
   // Files were saved during the build: one restart follows the last of them.
   if (watcher.hasChanges() || isQuitting) {
     watcher.requireUpdate();
     return;
   }
+  if (!builder.publish().needsRestart && (await servers.reload())) return say(`Reloaded in ${elapsed()} s.`);
   await servers.stop();
   if (isQuitting) return;
-  builder.publish();
   const undone = options.ownData && undoChangedMigrations(join(root, 'migrations'), options.ownData);
   if (undone) say(`A migration changed: the database is back as it was before ${undone}.`);
   const isFirst = !hasServed;
   const ready = servers.start().then((isServing) => {
     hasServed ||= isServing;
-    if (isServing && !isFirst) say(`Restarted in ${((performance.now() - began) / 1000).toFixed(1)} s.`);
+    if (isServing && !isFirst) say(`Restarted in ${elapsed()} s.`);
   });
   // A first start may be installing the example. A later one gives way to the next save, even if it hangs.
   if (isFirst) await ready;
@@ -74,7 +75,7 @@ function onServerExit(code) {
 async function quit(code) {
   if (isQuitting) return;
   isQuitting = true;
-  await servers.close();
+  await servers.stop();
   process.exit(code);
 }
 

@@ -2,6 +2,7 @@
 // and Node's own loader can neither read JSX nor load a file again.
 import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import { getHeapStatistics } from 'node:v8';
 import vm from 'node:vm';
 import { entryPoints } from './bundle.mjs';
 import { compileSource, versionOf } from './compile-source.mjs';
@@ -44,7 +45,8 @@ export function useWorkersIn(folder) {
  * @type {(path: string, exports: Record<string, unknown>) => void}
  */
 export function replaceSource(path, exports) {
-  loaded.set(resolve(root, path), { module: moduleWith(exports), importers: new Set() });
+  const key = resolve(root, path);
+  loaded.set(key, { importers: new Set(), ...loaded.get(key), module: moduleWith(exports) });
 }
 
 /** @type {(path: string) => Promise<Record<string, unknown>>} */
@@ -53,20 +55,15 @@ export async function importSource(path) {
 }
 
 /**
- * Compiles the source and all that it imports, without running them. Rejects on a syntax error, or a missing file or export.
- * @type {(path: string) => Promise<void>}
+ * Forgets the sources that changed, `others`, and all that import them: the next import runs them again. False if a new process
+ * is needed instead: `kept` is among them, or the older versions of modules, which Node never frees, take too much memory.
+ * @type {(sources: { kept: string, others?: readonly string[] }) => boolean}
  */
-export async function checkSource(path) {
-  await linked(resolve(root, path));
-}
-
-/**
- * Forgets the sources that changed, these `others`, and all that import them: the next import runs them again. Answers their paths.
- * @type {(others?: readonly string[]) => Set<string>}
- */
-export function forgetChanged(others = []) {
+export function forgetChanged({ kept, others = [] }) {
   const changed = [...loaded].filter(([path, { version }]) => version && version !== versionOf(path));
-  return forget([...changed.map(([path]) => path), ...others.map((path) => resolve(root, path))]);
+  const forgotten = forget([...changed.map(([path]) => path), ...others.map((path) => resolve(root, path))]);
+  const { used_heap_size: used, heap_size_limit: limit } = getHeapStatistics();
+  return !forgotten.has(resolve(root, kept)) && used < limit / 3;
 }
 
 /** @type {(keys: Iterable<string>) => Set<string>} */
@@ -79,9 +76,10 @@ function forget(keys) {
   return forgotten;
 }
 
-/** @type {(key: string) => Promise<vm.Module>} */
-async function evaluated(key) {
+/** @type {(key: string, importer?: string) => Promise<vm.Module>} */
+async function evaluated(key, importer) {
   const module = await linked(key);
+  if (importer) loaded.get(key)?.importers.add(importer);
   await module.evaluate();
   return module;
 }
@@ -171,7 +169,7 @@ async function sourceModule(path, version) {
         dirname: dirname(path),
         resolve: import.meta.resolve,
       }),
-    importModuleDynamically: (specifier) => evaluated(keyOf(specifier, path)),
+    importModuleDynamically: (specifier) => evaluated(keyOf(specifier, path), path),
   });
   paths.set(module, path);
   return module;

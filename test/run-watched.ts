@@ -2,13 +2,10 @@
 import { once } from 'node:events';
 import { describe, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { fileURLToPath } from 'node:url';
-import { getHeapStatistics } from 'node:v8';
 import { forgetChanged, importSource, useWorkersIn } from '../bin/source-loader.mjs';
 import { endMark, loading, loadingMark } from './current-test.ts';
 
 const [folder = '', ...files] = process.argv.slice(2);
-const databaseHolder = fileURLToPath(new URL('harness/test-database.ts', import.meta.url));
 /** Time for the reporter to print before the runner does. */
 const reportMs = 50;
 
@@ -21,7 +18,7 @@ do {
   await sleep(reportMs);
   process.send?.('done');
   await once(process, 'message');
-} while (!forgetChanged(files).has(databaseHolder) && hasMemoryLeft());
+} while (forgetChanged({ kept: 'test/harness/test-database.ts', others: files }));
 process.send?.('restart');
 
 /** In a suite, so that the file's `after` hooks run at its end. */
@@ -31,10 +28,4 @@ async function runFile(file: string): Promise<void> {
   loading.file = file;
   void describe('*', () => importSource(file).then(loaded.resolve, loaded.reject));
   await loaded.promise.catch(() => {});
-}
-
-/** Node never frees the older versions of a module. */
-function hasMemoryLeft(): boolean {
-  const { used_heap_size: used, heap_size_limit: limit } = getHeapStatistics();
-  return used < limit / 3;
 }

@@ -10,7 +10,7 @@ const folders = ['src', 'test', 'migrations', 'templates', 'example', 'docs/guid
 
 /** Runs until it is interrupted. */
 export async function watchTests(files: readonly string[], focus: Focus): Promise<never> {
-  const watcher = watchFolders(root, folders, () => {}, { withTests: true });
+  const watcher = watchFolders(root, folders, { withTests: true });
   const folder = buildFolder();
   const nextChanges = (): Promise<string[]> => {
     process.stdout.write('Waiting for a save. Ctrl+C to stop.\n');

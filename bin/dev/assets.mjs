@@ -4,23 +4,20 @@ import { randomUUID } from 'node:crypto';
 import { statSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { build, buildSync } from 'esbuild';
+import { build } from 'esbuild';
 import { commonOptions, sourceLocations } from '../bundle.mjs';
+import { cachedBuild } from '../cached-build.mjs';
 
 /** @typedef {import('../../src/kit/http/build-assets.ts').BuiltAssets} BuiltAssets */
 
 /** An asset like any other, so that the product needs no route for it. */
 const startIdPath = '/assets/start.txt';
 
-/**
- * The function takes the sources that use `import.meta`.
- * @type {(root: string, outdir: string) => (located: string[]) => Promise<BuiltAssets>}
- */
+/** @type {(root: string, outdir: string) => () => Promise<BuiltAssets>} */
 export function createAssetBuilder(root, outdir) {
-  const cachedBuild = createCachedBuild();
   /** @type {{ isCurrent: () => boolean, module: typeof import('../../src/kit/http/build-assets.ts') } | null} */
   let builder = null;
-  return async (located) => {
+  return async () => {
     if (!builder?.isCurrent()) {
       const began = Date.now();
       const { outputFiles, metafile } = await build({
@@ -29,7 +26,7 @@ export function createAssetBuilder(root, outdir) {
         packages: 'external',
         write: false,
         metafile: true,
-        plugins: [sourceLocations(root, outdir, located)],
+        plugins: [sourceLocations(root, outdir, ['.ts'])],
       });
       // Node never reads a module twice from one address.
       const file = join(outdir, `build-assets-${randomUUID()}.js`);
@@ -39,21 +36,9 @@ export function createAssetBuilder(root, outdir) {
         module: await import(pathToFileURL(file).href),
       };
     }
-    return builder.module.buildAssets(pathToFileURL(join(root, 'src/app/client.ts')), cachedBuild);
-  };
-}
-
-/** @returns {(options: import('esbuild').BuildOptions) => import('esbuild').BuildResult} */
-function createCachedBuild() {
-  const builds = new Map();
-  return (options) => {
-    const [entry, key] = [String(options.entryPoints), JSON.stringify(options)];
-    const last = builds.get(entry);
-    if (last?.key === key && last.isCurrent()) return last.result;
-    const began = Date.now();
-    const result = buildSync({ ...options, minify: false, metafile: true, logLevel: 'error' });
-    builds.set(entry, { key, result, isCurrent: followInputs(process.cwd(), result.metafile, began) });
-    return result;
+    return builder.module.buildAssets(pathToFileURL(join(root, 'src/app/client.ts')), (options) =>
+      cachedBuild({ ...options, minify: false, logLevel: 'error' }),
+    );
   };
 }
 

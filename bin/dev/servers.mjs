@@ -1,18 +1,18 @@
-// The processes of `npm run dev`: the server that runs, and the next one, which loads what it can before the save.
+// Starts, reloads and stops the server of `npm run dev`.
 import { fork } from 'node:child_process';
 import { createInterface } from 'node:readline';
+import { loaderOptions } from '../source-loader.mjs';
 
-/** The next server would slow down the page that reloads. */
-const prepareAfterMs = 1500;
+/** A reload that hangs gives way to a new process. */
+const reloadMaxMs = 30_000;
 /** A server that hangs is killed. The database recovers from its log. */
 const stopMaxMs = 2000;
 
 /**
  * @typedef {object} Servers
- * @property {() => void} prepare Starts the next server's process, if there is none.
+ * @property {() => Promise<boolean>} reload True once the same process serves the saved code, false if it cannot.
  * @property {() => Promise<boolean>} start True once it serves, false if it ends first.
  * @property {() => Promise<void>} stop
- * @property {() => Promise<void>} close Ends both processes, for good.
  */
 
 /** @typedef {import('node:child_process').ChildProcess} Child */
@@ -24,55 +24,62 @@ const stopMaxMs = 2000;
 export function createServers(buildFolder, { args, env }, onExit) {
   /** @type {Child | null} */
   let running = null;
-  /** @type {Child | null} */
-  let next = null;
+  let isServing = false;
+  /** @type {(isServing: boolean) => void} */
+  let settle = () => {};
   /** After `--port 0`, the open pages need the same port again. */
   let samePort = [];
-  let isClosed = false;
   let stopped = Promise.resolve();
 
-  const prepare = () => {
-    if (isClosed || (next && isAlive(next))) return;
-    next = fork(new URL('server.mjs', import.meta.url), [buildFolder], {
-      env,
-      // Fewer garbage collections while the code loads.
-      execArgv: [...process.execArgv, '--min-semi-space-size=64', '--max-semi-space-size=64'],
-      stdio: ['ignore', 'pipe', 'inherit', 'ipc'],
+  const untilServing = () => {
+    isServing = false;
+    return new Promise((resolve) => {
+      settle = resolve;
     });
   };
   const stop = () => {
     if (running) stopped = end(running);
     running = null;
+    settle(false);
     return stopped;
   };
   const start = () => {
-    prepare();
-    const server = next;
-    [running, next] = [server, null];
-    // A process that died meanwhile is reported by its exit.
-    server.send([...args, ...samePort], () => {});
-    return new Promise((resolve) => {
-      let isServing = false;
-      createInterface(server.stdout).on('line', (line) => {
-        process.stdout.write(`${line}\n`);
-        const port = /: http:\/\/localhost:(\d+)$/.exec(line)?.[1];
-        if (!port || isServing) return;
-        isServing = true;
-        samePort = ['--port', port];
-        setTimeout(prepare, prepareAfterMs);
-        resolve(true);
-      });
-      server.once('close', (code) => {
-        if (running === server) onExit(code);
-        resolve(false);
-      });
+    const server = fork(new URL('server.mjs', import.meta.url), [buildFolder, ...args, ...samePort], {
+      env,
+      // Fewer garbage collections while the code loads.
+      execArgv: [
+        ...process.execArgv,
+        ...loaderOptions,
+        '--min-semi-space-size=64',
+        '--max-semi-space-size=64',
+      ],
+      stdio: ['ignore', 'pipe', 'inherit', 'ipc'],
     });
+    running = server;
+    createInterface(server.stdout).on('line', (line) => {
+      process.stdout.write(`${line}\n`);
+      const port = /: http:\/\/localhost:(\d+)$/.exec(line)?.[1];
+      if (!port || isServing || running !== server) return;
+      isServing = true;
+      samePort = ['--port', port];
+      settle(true);
+    });
+    server.on('message', () => running === server && settle(false));
+    server.once('close', (code) => {
+      if (running !== server) return;
+      onExit(code);
+      stop();
+    });
+    return untilServing();
   };
-  const close = async () => {
-    isClosed = true;
-    await Promise.all([stop(), next && end(next)]);
+  const reload = async () => {
+    if (!running || !isServing) return false;
+    // A process that died meanwhile is reported by its exit.
+    running.send([...args, ...samePort], () => {});
+    const timer = setTimeout(() => settle(false), reloadMaxMs);
+    return untilServing().finally(() => clearTimeout(timer));
   };
-  return { prepare, start, stop, close };
+  return { start, reload, stop };
 }
 
 /** @type {(child: Child) => boolean} */

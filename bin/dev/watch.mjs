@@ -17,8 +17,8 @@ const testFile = /\.test\.tsx?$/;
  * @property {() => void} requireUpdate Makes `nextChanges` answer even if nothing changed after all.
  */
 
-/** @type {(root: string, folders: string[], onEvent: () => void, options?: { withTests?: boolean }) => Watcher} */
-export function watchFolders(root, folders, onEvent, { withTests = false } = {}) {
+/** @type {(root: string, folders: string[], options?: { withTests?: boolean }) => Watcher} */
+export function watchFolders(root, folders, { withTests = false } = {}) {
   /** @type {(name: string) => boolean} */
   const isWatched = (name) => !ignored.test(name) && (withTests || !testFile.test(name));
   /** @type {import('node:fs').FSWatcher[]} */
@@ -32,7 +32,6 @@ export function watchFolders(root, folders, onEvent, { withTests = false } = {})
   const notice = (_event, name) => {
     if (!isWatched(name ?? '')) return;
     lastEventAt = performance.now();
-    onEvent();
     wake();
   };
   /** Watches every folder anew, since some may be new or replaced, and answers each file's version. */

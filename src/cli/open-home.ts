@@ -10,7 +10,7 @@ import { appliedMigrations, migrate, pendingMigrations } from '#kit/db/migrate.t
 import { startMaintenance } from '#kit/db/pglite-maintenance.ts';
 import { openSupervised, type SupervisedSource } from '#kit/db/pglite-supervisor.ts';
 import { createFolder } from '#kit/files/sync.ts';
-import { loadTimeZone } from '#site/core/site.queries.ts';
+import { loadTimeZone } from '#site/core/stored-settings.queries.ts';
 import { createEmbedded, embeddedIn, hasEmbedded, keepCopyBefore } from './embedded-folder.ts';
 import { commandWords } from './messages.ts';
 

@@ -4,6 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { after, test } from 'node:test';
+import { loaderOptions } from '../../bin/source-loader.mjs';
 import { root } from '../kinds.ts';
 import { readResult, summary } from '../summary.ts';
 import { runTestFiles } from '../test-process.ts';
@@ -57,6 +58,34 @@ test('the plan chooses among a file’s stories, and a test that needs no world 
   assert.deepEqual(await namesWith({ first: 'only' }), ['one']);
   assert.deepEqual(await namesWith({ first: 'except' }), ['plain', 'two']);
   assert.deepEqual(await namesWith({ only: [`${file}: two`] }), ['two']);
+});
+
+test('--name runs the tests that contain the text, and does not count the others as skipped', async () => {
+  const file = write(
+    'f.test.ts',
+    `import { test } from 'node:test';
+    test('Pays (1/2)', (t) => t.test('a step', () => {}));
+    test('pays 1/2', () => Promise.reject('no'));`,
+  );
+  const { result } = await runTestFiles('rules', [file], { name: 'pays (1/', print: () => {} });
+  assert.deepEqual(result, { passed: 2, skipped: 0, failures: [] });
+});
+
+test('without a browser the journey is skipped, with what to install', {
+  skip: process.platform !== 'linux',
+}, () => {
+  const files = ['test/browser/journey.test.ts', 'test/house/released-migrations.test.ts'];
+  const { status, stdout } = spawnSync(
+    process.execPath,
+    [...loaderOptions, 'bin/run-source.mjs', 'test/run.ts', ...files],
+    {
+      cwd: root,
+      env: { PATH: folder },
+      encoding: 'utf8',
+    },
+  );
+  assert.equal(status, 0);
+  assert.match(stdout, /\nSKIPPED browser, .*CHROMIUM_PATH\n1 skipped\n/);
 });
 
 test('after its deadline the queue starts nothing, names what it left out, and counts none of it as passed', () => {

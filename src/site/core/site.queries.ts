@@ -7,7 +7,6 @@ import { type Area, isRoleOffered, offered } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { type Scope, scopedPath } from '#kit/context/scope.ts';
 import type { Mandate } from '#kit/context/viewer.ts';
-import { defaultTimeZone, setTimeZone } from '#kit/dates/instant.ts';
 import { defaultIdentity, type NavLink, type SiteFrame, type Visit } from '#kit/http/visit.ts';
 import { withViewer } from '#kit/http/with-mandate.ts';
 import type { Live } from '#kit/live/live.ts';
@@ -16,7 +15,8 @@ import { listOrganisations, mainOrganisation, ownSites } from '#people/public.ts
 import { reportsTopic, territoriesWithReports } from '#reports/public.ts';
 import { type Identity, paletteOf } from './identity.rules.ts';
 import { type MenuEntry, menuOf, ownPagePath, type Placement, sectionsOf } from './menu.rules.ts';
-import { type Activity, activities, areasOffOf, type SiteSettings, settingsTopic } from './settings.rules.ts';
+import { type Activity, areasOffOf, type SiteSettings, settingsTopic } from './settings.rules.ts';
+import { loadTimeZone, storedSettings } from './stored-settings.queries.ts';
 import type { SiteTables } from './tables.ts';
 
 type ShownIdentity = Identity & { readonly palette?: Readonly<Record<string, string>> };
@@ -72,20 +72,6 @@ export async function siteState(ctx: Pick<Ctx, 'db' | 'live' | 'territory'>): Pr
   if (!territory || state.territories.some((one) => one.id === territory.id)) return state;
   cache.delete('');
   return read();
-}
-
-export async function storedSettings(ctx: Pick<Ctx, 'db'>): Promise<SiteSettings & { configured: boolean }> {
-  const row = await ctx.db
-    .withTables<SiteTables>()
-    .selectFrom('site.settings')
-    .selectAll()
-    .executeTakeFirst();
-  return {
-    configured: row !== undefined,
-    timeZone: row?.time_zone ?? defaultTimeZone,
-    runs: row?.runs ?? activities,
-    unticked: row?.areas_off ?? undefined,
-  };
 }
 
 async function readLinkedPages({ db }: Pick<Ctx, 'db'>): Promise<LinkedPage[]> {
@@ -255,12 +241,7 @@ function siteLinks(state: SiteState, territory: Scope | undefined, lang: Lang): 
   };
 }
 
-/** Puts this process in the instance's time zone. */
-export async function loadTimeZone(ctx: Pick<Ctx, 'db'>): Promise<void> {
-  setTimeZone((await storedSettings(ctx)).timeZone);
-}
-
-/** The same, and again whenever any process changes it. Answers the function that stops following. */
+/** Loads the time zone, and again whenever any process changes it. Answers the function that stops following. */
 export async function followTimeZone(ctx: Pick<Ctx, 'db' | 'live'>): Promise<() => void> {
   await loadTimeZone(ctx);
   // If this read fails, the next request sets the zone.
