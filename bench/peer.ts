@@ -1,6 +1,6 @@
 // Totem beside Directus 11, which is installed from npm in a temporary folder: about seven minutes, with a C++ compiler.
 // Options: TOTEM_BENCH_PEER (a folder that keeps the installation), TOTEM_BENCH_NODE (Node 22; else the PATH's or conda-forge's),
-// ACTORS (20000), ROUNDS (60), WORKS (a pattern of the rows to measure).
+// ACTORS (20000), ROUNDS (60), WORKS (a pattern of the rows to measure, such as Start).
 import assert from 'node:assert/strict';
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -17,8 +17,14 @@ const count = Number(process.env['ACTORS'] ?? 20_000);
 const rounds = Number(process.env['ROUNDS'] ?? 60);
 /** A pattern of names: only those rows are measured. */
 const only = process.env['WORKS'];
+const isWanted = (name: string): boolean => new RegExp(only ?? '').test(name);
+const [startRow, csvRow, peakRow] = [
+  'Start, until the first page of data',
+  'CSV of everything',
+  'Peak memory',
+];
 /** Of the slow rows: a start, a whole file. */
-const slowRounds = only ? 1 : 3;
+const slowRounds = 3;
 
 /** One side with the rows that it should hold: each has its own copy, which follows its edits. */
 interface Checked {
@@ -54,7 +60,7 @@ export async function benchPeer(say: (line: string) => void): Promise<void> {
     );
     say('| Work | Totem | Directus | Totem ÷ Directus | Target |\n|---|---|---|---|---|');
     const starts: number[][] = [[], []];
-    for (let round = 0; round < slowRounds; round += 1) {
+    for (let round = 0; round < (isWanted(startRow) ? slowRounds : 1); round += 1) {
       await stopAll();
       for (const [at, start] of [totem.start, directus].entries()) {
         const began = performance.now();
@@ -64,14 +70,16 @@ export async function benchPeer(say: (line: string) => void): Promise<void> {
         starts[at]?.push(performance.now() - began);
       }
     }
-    if (!only) say(row('Start, until the first page of data', starts.map(median), 'ms', 1));
-    for (const [name, work, target] of works.filter(([one]) => new RegExp(only ?? '').test(one)))
+    if (isWanted(startRow)) say(row(startRow, starts.map(median), 'ms', 1));
+    // The peak is that of all the work.
+    const isRun = (name: string): boolean => isWanted(name) || isWanted(peakRow);
+    for (const [name, work, target] of works.filter(([one]) => isRun(one)))
       say(row(name, await alternate(running, work, rounds), 'ms', target));
-    if (only) return;
-    say(row('CSV of everything', await alternate(running, csv, slowRounds), 'ms', 1));
+    if (isRun(csvRow)) say(row(csvRow, await alternate(running, csv, slowRounds), 'ms', 1));
+    if (!isWanted(peakRow)) return;
     await readWholeJson(running[0] as Checked);
     const peaks = running.map(({ side }) => side.program.peakMegabytes());
-    say(row('Peak memory', peaks, 'MB', 1));
+    say(row(peakRow, peaks, 'MB', 1));
   } finally {
     await stopAll();
     await server.stop();

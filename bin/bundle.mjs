@@ -72,17 +72,31 @@ export async function bundle(root, outdir) {
     metafile: true,
     plugins: [prebuiltAssets, locations],
   });
+  for (const name of readdirSync(outdir))
+    writeFileSync(join(outdir, name), inLatin1(readFileSync(join(outdir, name), 'utf8')));
   // The typeface is copied into assets.json.
   const copied = [...Object.keys(metafile.inputs), 'node_modules/@fontsource-variable/source-sans-3'];
   writeFileSync(join(outdir, 'THIRD-PARTY-LICENSES.txt'), licences(root, copied));
 }
 
 /**
- * The sources that use `import.meta`, among the given paths from the root or in the whole of src/.
- * @type {(root: string, paths?: string[]) => string[]}
+ * V8 keeps a script's whole text, at two bytes a character if a single one needs them. esbuild escapes all such characters, but
+ * for those of regular expressions and tagged templates. `String.raw` must therefore serve for patterns only.
+ * @type {(code: string) => string}
  */
-export function filesWithLocation(root, paths = sourcePaths(root)) {
-  return paths.filter(
+function inLatin1(code) {
+  return code.replace(
+    /(?<!\\)[\u0100-\uffff]/g,
+    (one) => `\\u${one.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  );
+}
+
+/**
+ * The sources that use `import.meta`.
+ * @type {(root: string) => string[]}
+ */
+function filesWithLocation(root) {
+  return sourcePaths(root).filter(
     (path) => /(?<!\.test)\.tsx?$/.test(path) && readFileSync(join(root, path)).includes('import.meta'),
   );
 }
@@ -127,7 +141,7 @@ export function sourceLocations(root, outdir, files) {
 }
 
 /** @type {import('esbuild').Plugin} */
-export const prebuiltAssets = {
+const prebuiltAssets = {
   name: 'prebuilt-assets',
   setup: ({ onLoad }) =>
     onLoad({ filter: /[\\/]build-assets\.ts$/ }, () => ({

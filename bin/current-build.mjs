@@ -10,12 +10,13 @@ import {
   statSync,
   writeFileSync,
 } from 'node:fs';
-import { join, sep } from 'node:path';
+import { dirname, join, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 
 const root = fileURLToPath(new URL('../', import.meta.url));
 const dist = join(root, 'dist');
 const cache = join(root, '.builds');
+const lastHashFile = join(root, 'node_modules/.cache/totem/sources-hash');
 /** A server that is still running loads parts of its own build later on. */
 const buildsKept = 10;
 
@@ -44,11 +45,40 @@ export async function buildDist() {
   await buildInto(dist, hash);
 }
 
-/** @returns {string} */
+/**
+ * Reading every source took a tenth of a start: the hash is kept until a file's size or dates change.
+ * @returns {string}
+ */
 function sourcesHash() {
+  const paths = sourcePaths();
+  const dates = hashOf(paths, (path) => {
+    const { size, mtimeMs, ctimeMs } = statSync(path);
+    return `${size} ${mtimeMs} ${ctimeMs}`;
+  });
+  const last = existsSync(lastHashFile) ? readFileSync(lastHashFile, 'utf8') : '';
+  if (last.endsWith(` ${dates}`)) return last.split(' ')[0];
+  const hash = hashOf(paths, readFileSync);
+  try {
+    mkdirSync(dirname(lastHashFile), { recursive: true });
+    writeFileSync(lastHashFile, `${hash} ${dates}`);
+  } catch {
+    // A folder that cannot be written only makes starts slower.
+  }
+  return hash;
+}
+
+/** @type {(paths: string[], read: (path: string) => string | Buffer) => string} */
+function hashOf(paths, read) {
   const hash = createHash('sha1');
+  for (const path of paths) hash.update(`\0${path}\0`).update(read(root + path));
+  return hash.digest('hex');
+}
+
+/** @returns {string[]} */
+function sourcePaths() {
+  const paths = [];
   /** @param {string} path */
-  const add = (path) => hash.update(`\0${path}\0`).update(readFileSync(root + path));
+  const add = (path) => paths.push(path);
   /** @param {string} folder */
   const walk = (folder) => {
     for (const entry of readdirSync(root + folder, { withFileTypes: true })) {
@@ -64,7 +94,7 @@ function sourcesHash() {
     if (existsSync(root + manifest)) add(manifest);
   }
   if (existsSync(`${root}package-lock.json`)) add('package-lock.json');
-  return hash.digest('hex');
+  return paths;
 }
 
 /** @type {(folder: string, hash: string) => boolean} */

@@ -14,6 +14,7 @@ if (process.argv.slice(2).includes('--version')) {
   process.exitCode = 1;
 } else {
   (await import('./release-memory.mjs')).releaseFreedMemory();
+  if (process.argv.includes('start')) await import('./preload-builtins.mjs');
   await import('./engine.mjs');
   (await import('./follow-launcher.mjs')).followLauncher();
   const isCheckout = existsSync(new URL('src/start.ts', root));

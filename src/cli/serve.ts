@@ -1,6 +1,4 @@
 import { type AppParts, contextOf, createServedApp } from '#app/app.ts';
-import { loadExample } from '#app/example.ts';
-import { loadExampleYear } from '#app/example-year/example.ts';
 import type { Settings } from '#app/settings.ts';
 import { recurringTasks } from '#app/tasks.ts';
 import { Scheduler } from '#journal/scheduler/actions.ts';
@@ -312,11 +310,15 @@ export async function installExample(
   await prepareSigningKey(home, settings, io);
   const author = { kind: 'system', id: 'example', mandateId: null } as const;
   const ctx = { ...keysContext(home, settings), live: silent, author };
+  const { loadExample } = await import('#app/example.ts');
   let total = 0;
   await loadExample(ctx, (_part, rows) => {
     total += rows;
   });
-  if (isAsked && settings.exampleYear !== false) total += await loadExampleYear(ctx);
+  if (isAsked && settings.exampleYear !== false) {
+    const { loadExampleYear } = await import('#app/example-year/example.ts');
+    total += await loadExampleYear(ctx);
+  }
   return total;
 }
 
