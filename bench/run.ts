@@ -23,7 +23,6 @@ import { benchInstructionList } from './instruction-list.ts';
 import { benchJobMemory } from './job-memory.ts';
 import { benchLedger } from './ledger.ts';
 import { benchLedgerBalances, benchLedgerCrash, benchLedgerHistories } from './ledger-at-length.ts';
-import { benchLinkage } from './linkage.ts';
 import { benchMatching } from './matching.ts';
 import { benchNetwork } from './network.ts';
 import { benchPages } from './pages.ts';
@@ -64,7 +63,6 @@ const benches = {
   dev: benchDev,
   house: benchHouse,
   matching: benchMatching,
-  linkage: benchLinkage,
   'actor-list': benchActorList,
   'actor-table': benchActorTable,
   'table-browser': benchTableBrowser,

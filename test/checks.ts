@@ -11,7 +11,6 @@ export interface Check {
   readonly script: string;
   readonly args: readonly string[];
   readonly seconds: number;
-  readonly env?: Record<string, string>;
 }
 
 /** Those of `npm test`. */
@@ -23,8 +22,6 @@ export const quickChecks: readonly Check[] = [
     args: ['-p', 'tsconfig.json', '--checkers', '1'],
     // First, so that an error shows early.
     seconds: 1e6,
-    // Little of what the compiler allocates is garbage.
-    env: { GOGC: '400', GOMEMLIMIT: '3GiB' },
   },
   { label: 'lint (Biome)', script: '@biomejs/biome/bin/biome', args: ['check', '.'], seconds: 10 },
   { label: 'unused code (Knip)', script: 'knip/bin/knip.js', args: [], seconds: 10 },
@@ -39,11 +36,11 @@ export const otherChecks: readonly Check[] = [
   },
 ];
 
-export function checkJob({ label, script, args, seconds, env = {} }: Check, report: (run: Run) => void): Job {
+export function checkJob({ label, script, args, seconds }: Check, report: (run: Run) => void): Job {
   return {
     seconds,
     run: async () => {
-      const ended = await runNode(label, [join(root, 'node_modules', script), ...args], env);
+      const ended = await runNode(label, [join(root, 'node_modules', script), ...args], {});
       const failures = ended.code === 0 ? [] : [{ file: label, name: `exit code ${ended.code}` }];
       report({ label, seconds: ended.seconds, passed: 1 - failures.length, skipped: 0, failures });
     },

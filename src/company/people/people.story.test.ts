@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { applicationWords } from '#outreach/applications/messages.ts';
-import { mailboxHash } from '#people/outbox/bulk.rules.ts';
+import { hashedAddress } from '#people/mail-status/rules.ts';
 import { mailingWords } from '#people/outbox/mailing.messages.ts';
 import { companyAddressees } from '#register/public.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
@@ -135,7 +135,9 @@ onPeople(
     await manager.send(form.form(w.save), { name: 'Inès (fictive)', email });
     assert.equal((await storedRow(world, 'register.membership'))['email'], email);
 
-    await sqlOn(world, 'insert into people.unsubscription values ($1, now())', [mailboxHash(email)]);
+    await sqlOn(world, 'insert into people.unsubscription values ($1, now())', [
+      hashedAddress(email).mailboxHash,
+    ]);
     const write = async (list: string, subject: string) =>
       team.send((await team.get(`${list}/selection/courriel?selection=tout`)).form(mailingWords.send), {
         subject,

@@ -43,28 +43,6 @@ export function ballotRequest(request: BallotRequest, rules: Shares = commonRule
   return { required, granted: request.requesting >= required };
 }
 
-export interface ModeQuestion {
-  readonly present: number;
-  readonly publicRequesting: number;
-  readonly secretRequesting: number;
-  /** What is voted: a nomination or a presentation is secret by law. */
-  readonly object: 'deliberation' | 'nomination';
-  /** The mode when nobody asks. */
-  readonly usual: 'ordinary' | 'public';
-}
-
-/**
- * Decides the mode of the ballot when requests meet: secret prevails over public, whatever the number asking for
- * public (L2121-21 CGCT; answers to the Senate 21530 of 2006 and 08312 of 2009). A nomination is secret.
- */
-export function ballotModeOf(question: ModeQuestion): BallotMode {
-  const { present, publicRequesting, secretRequesting } = question;
-  if (question.object === 'nomination') return 'secret';
-  if (ballotRequest({ present, for: 'secret', requesting: secretRequesting }).granted) return 'secret';
-  if (ballotRequest({ present, for: 'public', requesting: publicRequesting }).granted) return 'public';
-  return question.usual;
-}
-
 /**
  * Whether an abstention breaks the unanimity that sets secrecy aside: no text settles it. Inference, with this default:
  * nobody against is enough, and abstentions are shown beside the decision.

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { ballotModeOf, ballotRequest } from './ballot-mode.rules.ts';
+import { ballotRequest } from './ballot-mode.rules.ts';
 
 test('a quarter asks for names, a third for secrecy, rounded up on members present', () => {
   const cases = [
@@ -20,24 +20,4 @@ test('a quarter asks for names, a third for secrecy, rounded up on members prese
       assert.deepEqual(at(required - 1), { required, granted: false });
     }
   }
-});
-
-test('when both are asked, secret prevails whatever the number asking for names', () => {
-  const asked = (secretRequesting: number, publicRequesting: number) =>
-    ballotModeOf({
-      present: 95,
-      secretRequesting,
-      publicRequesting,
-      object: 'deliberation',
-      usual: 'ordinary',
-    });
-  assert.equal(asked(31, 50), 'public');
-  assert.equal(asked(32, 50), 'secret');
-  assert.equal(asked(31, 23), 'ordinary');
-  assert.equal(asked(0, 24), 'public');
-});
-
-test('a nomination is secret without anyone asking', () => {
-  const question = { present: 95, secretRequesting: 0, publicRequesting: 95, usual: 'ordinary' } as const;
-  assert.equal(ballotModeOf({ ...question, object: 'nomination' }), 'secret');
 });

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { addDays, isPlainDate } from '#kit/dates/calendar.ts';
-import { earliestSitting, lastLawfulSending, type NoticeType, noticeOf } from './notice.rules.ts';
+import { convocationNotice, type NoticeType, noticeOf } from './notice.rules.ts';
 
 test('neither the day of sending nor that of the sitting counts', () => {
   const cases: readonly (readonly [string, string, NoticeType, number, boolean])[] = [
@@ -23,14 +23,16 @@ test('neither the day of sending nor that of the sitting counts', () => {
 });
 
 test('the last lawful sending is lawful and the next day is not', () => {
-  assert.equal(lastLawfulSending('2022-03-24', 'first'), '2022-03-18');
-  assert.equal(lastLawfulSending('2022-03-24', 'urgent'), '2022-03-22');
+  const around = (day: string, notice: NoticeType) =>
+    convocationNotice({ profile: 'common', notice, sent: day, sitting: day, newItems: 0 });
+  assert.equal(around('2022-03-24', 'first').lastSending, '2022-03-18');
+  assert.equal(around('2022-03-24', 'urgent').lastSending, '2022-03-22');
   for (const type of ['first', 'urgent', 'second'] as const) {
     const sitting = '2028-03-02';
-    const sent = lastLawfulSending(sitting, type);
+    const sent = around(sitting, type).lastSending;
     assert.equal(noticeOf({ sent, sitting, type }).lawful, true);
     assert.equal(noticeOf({ sent: addDays(sent, 1), sitting, type }).lawful, false);
-    assert.equal(earliestSitting(sent, type), sitting);
+    assert.equal(around(sent, type).earliest, sitting);
   }
 });
 

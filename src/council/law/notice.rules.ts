@@ -34,16 +34,6 @@ export function noticeOf(dates: {
   return { clearDays, required, lawful: clearDays >= required };
 }
 
-/** The last day a convocation may be sent for a sitting on that day (L2121-12, L2121-17 CGCT). */
-export function lastLawfulSending(sitting: PlainDate, type: NoticeType): PlainDate {
-  return addDays(sitting, -clearDaysRequired[type] - 1);
-}
-
-/** The first day the council may sit after a convocation sent on that day (L2121-12, L2121-17 CGCT). */
-export function earliestSitting(sent: PlainDate, type: NoticeType): PlainDate {
-  return addDays(sent, clearDaysRequired[type] + 1);
-}
-
 export interface ConvocationNotice {
   readonly clearDays: number;
   readonly required: number;

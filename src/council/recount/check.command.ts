@@ -112,11 +112,6 @@ function isRow(value: unknown): boolean {
   return Object.values(value).every((cell) => typeof cell === 'string');
 }
 
-/** Answers one question to the law of a sitting: one JSON line in, one JSON line out, without its line feed. */
-export function checkLine(line: string): string {
-  return checked(line).text;
-}
-
 /**
  * `totem council check`: reads JSON lines (UTF-8), writes one answer per line in the same order, skips empty lines.
  * Returns the exit status: 1 when a line was not a valid question, else 0. A line that is not UTF-8 is such a line.
@@ -128,7 +123,7 @@ export async function checkStream(
   let status: 0 | 1 = 0;
   for await (const line of linesOf(input)) {
     if (line !== null && line.trim() === '') continue;
-    const answer = line === null ? invalid(null) : checked(line);
+    const answer = line === null ? invalid(null) : checkLine(line);
     if (!answer.valid) status = 1;
     await write(`${answer.text}\n`);
   }
@@ -140,7 +135,8 @@ interface Answer {
   readonly text: string;
 }
 
-function checked(line: string): Answer {
+/** Answers one question to the law of a sitting: one JSON line in, one JSON line out, without its line feed. */
+export function checkLine(line: string): Answer {
   const json = parsed(line);
   const input = checkInputOf(json);
   if (input === null) return invalid(readableId(json));

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { numberWords } from '../core/number-words.rules.ts';
 import { checkLine, checkStream } from './check.command.ts';
 
-const answer = (question: unknown): unknown => JSON.parse(checkLine(JSON.stringify(question)));
+const answer = (question: unknown): unknown => JSON.parse(checkLine(JSON.stringify(question)).text);
 const invalid = (id: string | null) => ({ id, error: 'INVALID_INPUT' });
 
 const quorum = { id: 'q', kind: 'quorum', inOffice: 124, present: 63 };
@@ -128,14 +128,14 @@ test('an id that cannot be read is null', () => {
     '{"id":"q"}x',
     'NaN',
   ]) {
-    assert.deepEqual(JSON.parse(checkLine(line)), invalid(null), line);
+    assert.deepEqual(JSON.parse(checkLine(line).text), invalid(null), line);
   }
-  assert.deepEqual(JSON.parse(checkLine('{"id":"q"}')), invalid('q'));
+  assert.deepEqual(JSON.parse(checkLine('{"id":"q"}').text), invalid('q'));
   assert.deepEqual(answer({ ...quorum, id: undefined }), invalid(null));
 });
 
 test('a row asked for « __proto__ » has an unknown field like any other', () => {
-  const { errors } = JSON.parse(checkLine('{"id":"s","kind":"scdl","row":{"__proto__":"x"}}'));
+  const { errors } = JSON.parse(checkLine('{"id":"s","kind":"scdl","row":{"__proto__":"x"}}').text);
   assert.ok(errors.includes('UNKNOWN_FIELD'));
 });
 

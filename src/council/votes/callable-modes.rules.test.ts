@@ -67,6 +67,15 @@ test('R14 secret prevails over public, public over the show of hands', () => {
   );
 });
 
+test('of 95 present, 32 obtain secrecy whatever the number asking for names, and 24 obtain names', () => {
+  const refusalOfHands = (secret: number, open: number) =>
+    callableModes(hall(95), item({ secret, public: open })).ordinary;
+  assert.deepEqual(refusalOfHands(31, 50), ['PUBLIC_BALLOT_GRANTED']);
+  assert.deepEqual(refusalOfHands(32, 50), ['SECRET_BALLOT_GRANTED']);
+  assert.deepEqual(refusalOfHands(31, 23), []);
+  assert.deepEqual(refusalOfHands(0, 24), ['PUBLIC_BALLOT_GRANTED']);
+});
+
 test('a nomination is secret whoever asks; by video it is not voted at all', () => {
   const modes = callableModes(hall(63), item({ public: 63 }, 'nomination'));
   assert.deepEqual(modes, {

@@ -38,6 +38,7 @@ export function requestsNow(sitting: Hall, item: Item): RequestsNow {
  * council, unanimous, decided otherwise and no third asks for it; by video only the public ballot is possible, and a
  * granted secret one postpones the item. Where the statutes of an association
  * ask for a majority in each college, only votes by name can be told apart by college: the ballot is public (inference).
+ * On secret prevailing over public: answers to the Senate 21530 of 2006 and 08312 of 2009.
  */
 export function callableModes(
   sitting: Hall,

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { type Mail, MailError } from '#kit/context/mail.ts';
 import { listWords } from '#kit/lists/messages.ts';
-import { mailboxHash } from '#people/outbox/bulk.rules.ts';
+import { hashedAddress } from '#people/mail-status/rules.ts';
 import { deliverOutbox } from '#people/outbox/delivery.actions.ts';
 import {
   invitationWords,
@@ -56,7 +56,9 @@ async function deliver(world: World): Promise<Mail[]> {
 onPeople('a selection is invited, registers in one click, and shows on the event', async (world) => {
   const { lead, id, guests } = await teamWithEvent(world);
   await world.visitor().post(`/agenda/${id}`, { name: 'Léo Petit', email: address('leo') });
-  await sqlOn(world, 'insert into people.unsubscription values ($1, now())', [mailboxHash(address('ines'))]);
+  await sqlOn(world, 'insert into people.unsubscription values ($1, now())', [
+    hashedAddress(address('ines')).mailboxHash,
+  ]);
   const { action, fields } = (await lead.get('/territoire/acteurs')).form(listWords.invite);
   const choice = await lead.get(`${action}?${new URLSearchParams({ ...fields, selection: 'tout' })}`);
   const form = await lead.follow(choice, 'Café des start-up');
@@ -155,7 +157,9 @@ async function teamWithGuests(world: World) {
 onPeople('guests are told of a move, a cancellation and a deletion, once each', async (world) => {
   const { lead, id, edit, take, expectMail } = await teamWithGuests(world);
   await deliver(world);
-  await sqlOn(world, 'insert into people.unsubscription values ($1, now())', [mailboxHash(address('ines'))]);
+  await sqlOn(world, 'insert into people.unsubscription values ($1, now())', [
+    hashedAddress(address('ines')).mailboxHash,
+  ]);
   const own = await world.visitor().post(`/agenda/${id}`, { name: 'Léo', email: address('leo') });
   await deliver(world);
   await saveForm(lead, edit, { day: '07/12/2026' });

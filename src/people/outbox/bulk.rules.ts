@@ -1,6 +1,4 @@
 import { addressIn, type Lang, type Said } from '#kit/base/i18n.ts';
-import { sha256 } from '#kit/base/ids.ts';
-import { mailboxOf } from '../mail-status/mailbox.rules.ts';
 
 const footer: Said = {
   fr: 'Pour ne plus recevoir ces envois groupés :',
@@ -13,10 +11,6 @@ export interface BulkOrigin {
   readonly at: Date;
   /** For mail that its recipient subscribed to: the link leads below this path, to stop that mail alone. */
   readonly subscriptionPath?: string;
-}
-
-export function mailboxHash(address: string): string {
-  return sha256(mailboxOf(address));
 }
 
 /** The address is the text's last line, so it is erased whenever the text is. */

@@ -4,7 +4,7 @@ import { record } from '#journal/record.ts';
 import { exampleId, newSecret } from '#kit/base/ids.ts';
 import { ok } from '#kit/base/result.ts';
 import { type Mail, MailError } from '#kit/context/mail.ts';
-import { mailboxHash } from '#people/outbox/bulk.rules.ts';
+import { hashedAddress } from '#people/mail-status/rules.ts';
 import { deliverOutbox } from '#people/outbox/delivery.actions.ts';
 import { mailingRefusals, mailingWords as w } from '#people/outbox/mailing.messages.ts';
 import { mailWords, ownMailWords, readdressRefusals } from '#people/outbox/messages.ts';
@@ -98,7 +98,7 @@ onPeople(
     assert.deepEqual((await lead.send(form, { email: 'right' })).refusals(readdressRefusals), {
       email: 'EMAIL_INVALID',
     });
-    await sql`insert into people.unsubscription values (${mailboxHash('no@exemple.invalid')}, ${at})`.execute(
+    await sql`insert into people.unsubscription values (${hashedAddress('no@exemple.invalid').mailboxHash}, ${at})`.execute(
       db,
     );
     assert.deepEqual((await lead.send(form, { email: 'no@exemple.invalid' })).refusals(readdressRefusals), {
@@ -113,7 +113,7 @@ onPeople(
       [[right, 'Bonjour à vous tous', 2]],
     );
     const link = await findUnsubscribeLink(world.ctx, sent[0]?.text.slice(-43) ?? '');
-    assert.equal(link?.mailboxHash, mailboxHash(right));
+    assert.equal(link?.mailboxHash, hashedAddress(right).mailboxHash);
     await lead.submit(await lead.get(ownMail), `${mailWords.dismiss.fr}, survey@exemple.invalid`);
     assert.ok((await lead.get('/mon-espace')).text.includes(ownMailWords.failed.fr(1)));
 

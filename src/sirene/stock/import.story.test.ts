@@ -202,3 +202,22 @@ ${second};Vieil atelier;;;45.2R;;;2020-01-31;`;
       assert.deepEqual(await searchUnits(world.ctx, text), []);
   },
 );
+
+onEmpty(
+  'a text finds a unit of full diffusion, or a body; never a person of partial diffusion',
+  async (world) => {
+    await importStockText(world.ctx, units([unitRow({ siren: first })]));
+    const isFindable = async (diffusion: string | null, legalForm: string | null) => {
+      const db = world.parts.database;
+      await sql`update sirene.legal_unit set diffusion = ${diffusion}, legal_form = ${legalForm}`.execute(db);
+      await sql`update sirene.findable_made set editions = ''`.execute(db);
+      await sql`select sirene.settle_findable()`.execute(db);
+      return (await sql`select siren from sirene.findable_unit`.execute(db)).rows.length === 1;
+    };
+    assert.ok(await isFindable('full', '1000'));
+    assert.ok(await isFindable('partial', '5710'));
+    assert.ok(!(await isFindable('partial', '1000')));
+    assert.ok(!(await isFindable('partial', null)), 'nobody says that it is a body');
+    assert.ok(!(await isFindable(null, '1000')), 'a status that is not known is partial');
+  },
+);

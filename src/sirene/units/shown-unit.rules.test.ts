@@ -2,17 +2,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { someEstablishment, someUnit } from '../../../test/harness/some-unit.ts';
 import { readHeader, stockColumns } from '../stock/columns.rules.ts';
-import { isFindable, isPlaceable, masked, shownUnit } from './unit.rules.ts';
+import { isPlaceable, masked, shownUnit } from './unit.rules.ts';
 
-// The six rules of dissemination, one test each, in their order.
-
-test('1: a text finds a unit of full diffusion, or a body; never a person of partial diffusion', () => {
-  assert.ok(isFindable({ diffusion: 'full', legalForm: '1000' }));
-  assert.ok(isFindable({ diffusion: 'partial', legalForm: '5710' }));
-  assert.ok(!isFindable({ diffusion: 'partial', legalForm: '1000' }));
-  assert.ok(!isFindable({ diffusion: 'partial', legalForm: null }), 'nobody says that it is a body');
-  assert.ok(!isFindable({ diffusion: null, legalForm: '1000' }), 'a status that is not known is partial');
-});
+// The six rules of dissemination, one test each, in their order. The first is in SQL: see stock/import.story.test.ts.
 
 test('2: nobody is found through a director: no column that names a person is read', () => {
   assert.deepEqual(

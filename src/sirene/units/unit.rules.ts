@@ -76,11 +76,6 @@ function shownEstablishment(unit: Unit, one: Establishment): Establishment {
   return { ...one, ...signs, address: masked, postcode: masked };
 }
 
-/** Whether a text may find this unit: of full diffusion, or of a body that is nobody in their own name. */
-export function isFindable(unit: Pick<Unit, 'diffusion' | 'legalForm'>): boolean {
-  return unit.diffusion === 'full' || !mayBePerson(unit);
-}
-
 /** Whether this establishment may stand on a map, or be found around a point: it and its unit are of full diffusion. */
 export function isPlaceable(unit: Pick<Unit, 'diffusion'>, one: Pick<Establishment, 'diffusion'>): boolean {
   return unit.diffusion === 'full' && one.diffusion === 'full';
