@@ -5,7 +5,7 @@ import type { Connection, ConnectionSource } from '#kit/db/connection.ts';
 import { openDatabase, readOnly } from '#kit/db/database.ts';
 import { appliedMigrations, applyMigration, pendingMigrations } from '#kit/db/migrate.ts';
 import { createLive } from '#kit/live/live.ts';
-import { loadTimeZone } from '#site/core/site.queries.ts';
+import { loadTimeZone } from '#site/core/stored-settings.queries.ts';
 import { type FinishedRestore, finishRestore } from '#site/restore/finish.actions.ts';
 import { journalPosition } from '#site/restore/queries.ts';
 import type { ObligationRecord } from '#site/restore/record.rules.ts';
