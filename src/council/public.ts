@@ -19,6 +19,7 @@ export { citedDeliberations, outsideVotes } from './past-votes/outside.queries.t
 export { citedOutsideVote, type OutsideVote, readOutsideVote } from './past-votes/outside.rules.ts';
 export type { PastObjection } from './past-votes/rules.ts';
 export { type WithdrawnDeliberation, withdrawnDeliberations } from './past-votes/withdrawal.queries.ts';
+export { readPublishedExtract } from './publication/queries.ts';
 export { checkStream } from './recount/check.command.ts';
 export { type VotesVerdict, verifyVotes } from './recount/verify.command.ts';
 export { agendasOf, followedSubjects, type OnAgenda } from './sittings/subjects.queries.ts';

@@ -15,12 +15,17 @@ export type {
 export {
   commitmentKinds,
   commitmentNow,
+  pledgedAmount,
   type Sum,
   slippageMonths,
   sumAmounts,
   sumByBook,
 } from './core/commitment.rules.ts';
-export type { CommitmentProgress, CommitmentReport } from './core/commitment-report.rules.ts';
+export {
+  type CommitmentProgress,
+  type CommitmentReport,
+  matchReports,
+} from './core/commitment-report.rules.ts';
 export type {
   Figure,
   Indicator,

@@ -5,6 +5,7 @@ export { labelListing } from './calls/listing.queries.ts';
 export { type Call, findCall, listCalls } from './calls/queries.ts';
 export { type DepositStub, listDeposits } from './candidatures/deposits.queries.ts';
 export { candidatureHistory, type RecordedStep } from './candidatures/history.queries.ts';
+export { presentSiteOf } from './candidatures/origin.queries.ts';
 export {
   type Candidature,
   findCandidature,
@@ -21,11 +22,9 @@ export { publishedLabelCalls } from './external/office-call.queries.ts';
 export { labelCallsShape } from './external/office-call.rules.ts';
 export { matchApplications } from './external/office-record.rules.ts';
 export { type ExternalApplication, externalApplications } from './external/queries.ts';
-export {
-  type PublicCommitment,
-  publicCommitments,
-  sharedCommitments,
-} from './follow-up/public-commitments.queries.ts';
+export { ownSiteCommitments, sharedCommitments } from './follow-up/own-site.queries.ts';
+export type { PublicCommitment } from './follow-up/public-commitment.rules.ts';
+export { officeCommitments, publicCommitments } from './follow-up/public-commitments.queries.ts';
 export type { CallContent, CallCriterion, CallIndicator, SourceRef } from './model/call-content.rules.ts';
 export type { Actor, CandidatureEvent, CandidatureState } from './model/candidature-states.rules.ts';
 export { candidatureStates } from './model/candidature-states.rules.ts';

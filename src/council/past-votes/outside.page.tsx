@@ -31,6 +31,7 @@ export async function showOutsideVote(
     return found(await pieceStream(ctx, found(await findPiece(ctx, found(pieceId)))));
   const w = inLang(outsideWords, lang);
   const { origin } = content;
+  const presentSite = origin?.page && (await visit.site.presentSiteOf?.(visit, subject));
   return page(visit, {
     title: content.object,
     heading: {
@@ -54,7 +55,7 @@ export async function showOutsideVote(
         </dl>
         {origin?.page && (
           <p>
-            <a href={new URL(`/conseil/deliberations/${origin.page.slug}`, origin.site).href}>
+            <a href={new URL(`/conseil/deliberations/${origin.page.slug}`, presentSite ?? origin.site).href}>
               {w.onItsSite}
             </a>
           </p>

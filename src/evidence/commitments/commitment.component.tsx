@@ -4,7 +4,7 @@ import { formatAmount } from '#kit/base/money.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
-import type { Commitment, Wording } from '../core/commitment.rules.ts';
+import { type Commitment, pledgedAmount, type Wording } from '../core/commitment.rules.ts';
 import { evidenceWords } from '../core/messages.ts';
 import { targetText } from '../core/target.rules.ts';
 import { Mark, SourceLine } from '../sources/citation.component.tsx';
@@ -72,13 +72,15 @@ export function meansFirst(a: Commitment, b: Commitment): number {
 }
 
 function Brief({ visit, commitment }: Props): VNode {
-  const { owner, now, amountReason } = commitment;
+  const { owner, amountReason } = commitment;
   return (
     <>
       <p class="card-meta">{owner}</p>
       <details class="figure-proof">
         <summary>{evidenceWords.datesAndSource[visit.lang]}</summary>
-        {now.amountCents === null && amountReason && <p class="unknown-reason">{amountReason[visit.lang]}</p>}
+        {pledgedAmount(commitment) === null && amountReason && (
+          <p class="unknown-reason">{amountReason[visit.lang]}</p>
+        )}
         <Facts visit={visit} commitment={commitment} />
       </details>
     </>
@@ -108,7 +110,11 @@ function Facts({ visit, commitment }: Props): VNode {
           </Fact>
         </>
       )}
-      <ReportedFact lang={visit.lang} reported={commitment.reported} />
+      <ReportedFact
+        lang={visit.lang}
+        reported={commitment.reported}
+        recordedCents={commitment.now.amountCents}
+      />
       {commitment.source && (
         <Fact term={w.saidIn}>
           <SourceLine visit={visit} source={commitment.source} />{' '}
@@ -130,12 +136,13 @@ function Title({ visit, commitment, linked }: Props) {
 
 function Amount({ visit, commitment, brief }: Props) {
   const w = inLang(evidenceWords, visit.lang);
-  const { now, amountReason } = commitment;
+  const { amountReason } = commitment;
+  const cents = pledgedAmount(commitment);
   if (isGoal(commitment)) {
     return <p class="muted">{amountReason ? amountReason[visit.lang] : w.noAmount}</p>;
   }
-  if (now.amountCents !== null) {
-    return <p class="commitment-amount">{formatAmount(now.amountCents, visit.lang)}</p>;
+  if (cents !== null) {
+    return <p class="commitment-amount">{formatAmount(cents, visit.lang)}</p>;
   }
   return (
     <>

@@ -4,7 +4,7 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
-import { type CommitmentEvent, type Sum, sumByBook } from '../core/commitment.rules.ts';
+import { type CommitmentEvent, pledgedAmount, type Sum, sumByBook } from '../core/commitment.rules.ts';
 import { commitmentPageWords } from '../core/messages.ts';
 import { Corrections } from '../corrections/list.component.tsx';
 import { correctionsOf } from '../corrections/queries.ts';
@@ -16,7 +16,7 @@ import { findCommitment, listCommitments } from './queries.ts';
 export const showPublicCommitments: Screen = async (visit) => {
   const w = inLang(commitmentPageWords, visit.lang);
   const commitments = await listCommitments(visit.ctx);
-  const sums = sumByBook(commitments.map((one) => ({ kind: one.kind, amountCents: one.now.amountCents })));
+  const sums = sumByBook(commitments.map((one) => ({ kind: one.kind, amountCents: pledgedAmount(one) })));
   return page(visit, {
     title: w.title,
     description: w.lead,

@@ -6,5 +6,9 @@ export const reportedWords = {
   void: { fr: 'Caduc', en: 'No longer applies' },
   postponed: { fr: 'Reporté', en: 'Postponed' },
   open: { fr: 'À tenir', en: 'To be kept' },
+  recorded: {
+    fr: (amount: string) => `enregistré sur ce site : ${amount}`,
+    en: (amount: string) => `recorded on this site: ${amount}`,
+  },
   readOn: { fr: (day: string) => `lu le ${day}`, en: (day: string) => `read on ${day}` },
 } as const;

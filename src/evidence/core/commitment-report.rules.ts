@@ -12,6 +12,8 @@ export interface CommitmentProgress {
   /** Null while it is still to be kept. */
   readonly outcome: 'kept' | 'partly_kept' | 'not_kept' | 'void' | null;
   readonly happened: PartialDate | null;
+  /** Absent while it has none, and from a site on release 99730aa7. `setOn` dates one that was not in the first pledge. */
+  readonly amount?: { readonly cents: number; readonly setOn: PartialDate | null } | undefined;
 }
 
 export interface CommitmentReport {

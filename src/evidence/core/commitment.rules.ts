@@ -107,6 +107,13 @@ export function commitmentNow(made: CommitmentMade, events: readonly CommitmentE
   };
 }
 
+/** The amount to show. The one that the territory reports counts unless another was set here since the pledge. */
+export function pledgedAmount({ amountCents, now, reported }: Commitment): bigint | null {
+  return reported?.amount && now.amountCents === amountCents
+    ? BigInt(reported.amount.cents)
+    : now.amountCents;
+}
+
 /** One sum: `total` is null as soon as one part is unknown; what is known is said apart, with how many parts are missing. */
 export interface Sum {
   readonly total: bigint | null;

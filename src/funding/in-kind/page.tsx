@@ -6,6 +6,7 @@ import {
   type Piece,
   pieceStream,
   piecesOf,
+  pledgedAmount,
   sumAmounts,
 } from '#evidence/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
@@ -140,7 +141,7 @@ export const showInKind: Screen = async (visit) => {
     : [];
   const pieces = await Promise.all(opened.map((one) => piecesOf(ctx, inKindSubject(one.id))));
   const promises = (await listCommitments(ctx)).filter(
-    ({ kind, now }) => now.amountCents === null && (kind === 'cash' || kind === 'in_kind'),
+    (one) => pledgedAmount(one) === null && (one.kind === 'cash' || one.kind === 'in_kind'),
   );
   return page(visit, {
     title: w.title,

@@ -113,6 +113,8 @@ export interface SiteFrame {
   readonly labelMention?: (ctx: Ctx, territoryId: string, by?: string) => Promise<LabelMention | null>;
   readonly officeLabelCalls?: (ctx: Pick<Ctx, 'db'>, territoryId: string) => Promise<OfficeLabelCalls | null>;
   readonly applicantSite?: (ctx: Pick<Ctx, 'db'>, territoryId: string) => Promise<ApplicantSite | null>;
+  /** Today's address of the site from which a dossier was imported. */
+  readonly presentSiteOf?: (visit: Visit, subject: string) => Promise<string | null>;
   /** What the network has read of the territory that holds this label: each measure's latest figure first. */
   readonly labelFigures?: (visit: Visit, slug: string) => Promise<readonly ReportedFigure[]>;
   readonly labelResults?: LabelResults<Visit>;

@@ -3,11 +3,17 @@ import { handOn } from '../../../test/harness/decision-steps.ts';
 import { enterFigure } from '../../../test/harness/dossier-steps.ts';
 import { addFiled, addLabelled, stepOn } from '../../../test/harness/life-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
+import { noteOutcome } from '../../../test/harness/own-site-steps.ts';
 import { runTask } from '../../../test/harness/scheduler.ts';
 import { story, type World } from '../../../test/harness/world.ts';
+import { commitmentWords } from '../commitments/messages.ts';
 import { updateWords } from '../dossier/figures/update.messages.ts';
 import { oldFigureWords } from '../filing/old-figures.messages.ts';
+import { engagementWords } from '../follow-up/messages.ts';
+import { publicCommitments } from '../follow-up/public-commitments.queries.ts';
 import { publicApplications } from '../network/applications.queries.ts';
+import { labelTaskWords } from '../overview/label-tasks.page.ts';
+import { labelStarts } from './starts.queries.ts';
 
 const acts = '/instruction/essai/label';
 
@@ -254,4 +260,35 @@ story('a territory’s site reads its label’s state on a granted renewal', asy
     const request = (await publicApplications(world.ctx, '2026-11-24')).find((one) => one.id === id);
     assert.partialDeepStrictEqual(request?.application, { decision: 'awarded', state });
   }
+});
+
+story('a renewal’s commitments and targets join its label’s follow-up once it is granted', async (world) => {
+  await backInPlay(world);
+  const { id, slug } = await ask(world);
+  const lead = await world.enter('mandate/essai-lead');
+  for (const [dossier, value] of Object.entries({ essai: '200', [slug]: '500' })) {
+    const form = (await lead.get(`/candidatures/${dossier}/dossier/engagements`)).form(commitmentWords.add);
+    const target = { target_indicator: 'emplois', target_value: value };
+    await lead.send(form, { wording: `${value} emplois`, owner: 'Métropole', kind: 'result', ...target });
+  }
+  await addFiled(world, id, { jobs: 130, commitments: [] });
+  const publishedTargets = async (dossier: string) => {
+    await lead.send((await lead.get(`/candidatures/${dossier}/engagements`)).form(engagementWords.publish));
+    return (await labelStarts(world.ctx)).find((one) => one.slug === 'essai').targets;
+  };
+  assert.equal((await publishedTargets('essai')).length, 1);
+  await renew(world);
+  (await lead.get('/mon-espace')).shows(labelTaskWords.publishCommitments);
+  const [first, second] = await publishedTargets(slug);
+  assert.deepEqual([first.value, second.value], [200, 500]);
+  await noteOutcome(
+    lead,
+    `/candidatures/essai/suivi/${second.commitmentId}`,
+    'partly_kept',
+    'En cours',
+    '2026-11-23',
+  );
+  (await world.visitor().get('/candidatures/essai/suivi')).shows('200 emplois', '500 emplois', 'En cours');
+  const followed = (await publicCommitments(world.ctx, '2026-11-23')).get('essai');
+  assert.deepEqual(followed.map((one) => one.standing).sort(), ['announced', 'partly_kept']);
 });

@@ -1,3 +1,4 @@
+import { pledgedAmount } from '#evidence/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Candidature } from '../candidatures/queries.ts';
@@ -58,7 +59,7 @@ function copiedCommitment({ commitment, deliveries, standing }: Followed): Copie
   return {
     ...{ id, wording, owner, kind, due: now.due, standing },
     ...(commitment.target && { target: commitment.target }),
-    amountCents: now.amountCents === null ? null : String(now.amountCents),
+    amountCents: pledgedAmount(commitment)?.toString() ?? null,
     facts: [...commitmentFacts(commitment, deliveries).map(copiedFact), ...copiedReport(commitment)],
   };
 }

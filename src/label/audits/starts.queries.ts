@@ -1,4 +1,5 @@
 // Since when each label is measured, and against which targets.
+
 import { sql } from 'kysely';
 import {
   type Commitment,
@@ -12,6 +13,7 @@ import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
+import { isGrantedRenewal } from '../candidatures/label-facts.queries.ts';
 import { countOf } from '../dossier/figures/queries.ts';
 import type { CallIndicator } from '../model/call-content.rules.ts';
 import { directoryPrefix, followedCount, givenFigure } from '../model/definitions.rules.ts';
@@ -41,6 +43,8 @@ export interface LabelStart {
 
 interface Row extends Pick<LabelStart, 'slug' | 'organisationId' | 'territoryId'> {
   readonly id: string;
+  /** For a granted renewal, the id of its label. */
+  readonly renews: string | null;
   readonly at: Date | null;
   readonly knownDate: PartialDate | null;
   readonly indicators: readonly CallIndicator[] | null;
@@ -59,12 +63,22 @@ function measureOf({ indicator: key, isLocal }: Target, row: Row): Pick<LabelTar
   return { code: `call:${key}`, places: [] };
 }
 
-function targetsOf(commitments: readonly Commitment[], row: Row): LabelTarget[] {
-  return commitments.flatMap(({ id, target, now }) =>
-    target
-      ? { commitmentId: id, name: target.name, value: target.value, due: now.due, ...measureOf(target, row) }
-      : [],
-  );
+/** Of a label and its renewals, in their order of publication. Each is measured as its own dossier counted. */
+function targetsOf(bySubject: ReadonlyMap<string, Commitment[]>, dossiers: readonly Row[]): LabelTarget[] {
+  return dossiers
+    .flatMap((row) => (bySubject.get(`label/candidature/${row.id}`) ?? []).map((one) => ({ ...one, row })))
+    .sort((a, b) => Number(a.publishedAt) - Number(b.publishedAt))
+    .flatMap(({ id, target, now, row }) =>
+      target
+        ? {
+            commitmentId: id,
+            name: target.name,
+            value: target.value,
+            due: now.due,
+            ...measureOf(target, row),
+          }
+        : [],
+    );
 }
 
 /** `targeted` are the subjects of the commitments that set a target. */
@@ -73,6 +87,7 @@ async function readRows(ctx: Pick<Ctx, 'db'>, targeted: readonly string[]): Prom
   const { rows } = await sql<Row>`
     select distinct on (c.id) c.id, c.slug, c.organisation_id as "organisationId", t.at, t.known_date as "knownDate",
       (select id from people.organisation where id = c.organisation_id and kind = 'territory') as "territoryId",
+      (select renews from label.renewal where candidature_id = c.id) as renews,
       (select content -> 'indicators' from label.edition where id = c.edition_id and ${hasTarget}) as indicators,
       (select content -> 'figures' from label.deposit where candidature_id = c.id and ${hasTarget}
         order by number desc limit 1) as filed,
@@ -81,7 +96,8 @@ async function readRows(ctx: Pick<Ctx, 'db'>, targeted: readonly string[]): Prom
           and jsonb_path_exists(a.after, '$.figures[*] ? (@.indicator == $key && @.figure.given.id starts with "directory")',
             jsonb_build_object('key', m.indicator))
           and m.seq = (select max(seq) from label.audit_measure where audit_id = a.id and indicator = m.indicator)) as declared
-    from label.candidature as c join label.corrected_transition as t on t.candidature_id = c.id and t.event = 'labelled'
+    from label.candidature as c join label.corrected_transition as t on t.candidature_id = c.id
+      and (t.event = 'labelled' or t.event = 'closed' and ${isGrantedRenewal('c')})
     where c.standing <> 'rehearsal' and not ${isWithdrawn('label/candidature', 'c.id')}
     order by c.id, t.number`.execute(ctx.db);
   return rows;
@@ -97,13 +113,14 @@ const cachedRows = cached({
 async function readStarts(ctx: Pick<Ctx, 'db'>): Promise<LabelStart[]> {
   const withTarget = (await cachedCommitments(ctx)).filter((one) => one.target);
   const commitments = Map.groupBy(withTarget, (one) => one.subject);
-  return (await cachedRows(ctx, [...commitments.keys()]))
+  const byLabel = Map.groupBy(await cachedRows(ctx, [...commitments.keys()]), (row) => row.renews);
+  return (byLabel.get(null) ?? [])
     .map((row) => ({
       slug: row.slug,
       organisationId: row.organisationId,
       territoryId: row.territoryId,
       since: row.at ? civilDay(row.at) : row.knownDate,
-      targets: targetsOf(commitments.get(`label/candidature/${row.id}`) ?? [], row),
+      targets: targetsOf(commitments, [row, ...(byLabel.get(row.id) ?? [])]),
     }))
     .sort((a, b) => (a.since ?? '').localeCompare(b.since ?? ''));
 }

@@ -25,3 +25,14 @@ export async function dossierOrigin(
   const isSame = pinned.keys.includes(key) && pinned.remoteId === territoryId;
   return isSame ? { url: pinned.url, check: 'confirmed' } : { url, check: 'otherKey' };
 }
+
+/** The address that the office has confirmed today for the site from which this dossier (`label/candidature/<id>`) was imported. */
+export async function presentSiteOf({ ctx, site }: Visit, subject: string): Promise<string | null> {
+  const { rows } = await sql<{ applicantId: string; territoryId: string }>`
+    select organisation_id as "applicantId", territory_id as "territoryId" from label.dossier_import
+    where 'label/candidature/' || candidature_id = ${subject} and state = 'applied'
+    order by applied_at desc, id desc limit 1`.execute(ctx.db);
+  const [last] = rows;
+  const present = last && (await site.applicantSite?.(ctx, last.applicantId));
+  return present?.isConfirmed && present.remoteId === last?.territoryId ? present.url : null;
+}

@@ -4,6 +4,7 @@ import {
   type CommitmentEvent,
   commitmentsOf,
   findCommitment,
+  pledgedAmount,
   type Sum,
   sumByBook,
 } from '#evidence/public.ts';
@@ -80,7 +81,7 @@ export function CommitmentTotals({
   commitments: readonly Commitment[];
 }) {
   const w = inLang(commitmentWords, visit.lang);
-  const books = sumByBook(commitments.map((one) => ({ kind: one.kind, amountCents: one.now.amountCents })));
+  const books = sumByBook(commitments.map((one) => ({ kind: one.kind, amountCents: pledgedAmount(one) })));
   return (
     <section class="panel" aria-labelledby="totals-title">
       <h2 class="panel-title" id="totals-title">

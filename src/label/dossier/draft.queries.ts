@@ -1,4 +1,4 @@
-import { findFigures, piecesOf } from '#evidence/public.ts';
+import { findFigures } from '#evidence/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { plainParts } from '#kit/db/plain-texts.ts';
 import { asMarkdown } from '#kit/formats/plain-text.ts';
@@ -6,6 +6,7 @@ import { listWaivers, type Waiver } from '../candidatures/waivers.queries.ts';
 import type { Draft, DraftAnswer, DraftFigure, PieceBlank } from '../model/completeness.rules.ts';
 import type { DepositPiece } from '../model/deposit-content.rules.ts';
 import type { LabelTables, SupportTables } from '../model/tables.ts';
+import { piecesWithVotes } from './pieces/with-votes.queries.ts';
 import { findQuestionnaire } from './questionnaire/queries.ts';
 
 interface Edited {
@@ -35,7 +36,7 @@ export async function readDraft(ctx: Ctx, candidatureId: string): Promise<SavedD
     .where('candidature_id', '=', candidatureId)
     .orderBy('at')
     .execute();
-  const pieces = await piecesOf(ctx, `label/candidature/${candidatureId}`);
+  const pieces = await piecesWithVotes(ctx, candidatureId);
   const waivers = await listWaivers(ctx, candidatureId);
   const questionnaire = await findQuestionnaire(ctx, candidatureId);
   return {

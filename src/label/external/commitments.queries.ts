@@ -1,8 +1,9 @@
-import type { CommitmentKind, Wording } from '#evidence/public.ts';
+import { type CommitmentKind, pledgedAmount, type Wording } from '#evidence/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import { candidatureOf, selectCandidatures } from '../candidatures/queries.ts';
+import { officeFindings } from '../follow-up/own-site.queries.ts';
 import { commitmentOn, followedOf, hadHappened } from '../follow-up/progress.rules.ts';
 import { readFollowUp } from '../follow-up/queries.ts';
 import { type CommitmentStanding, commitmentStanding } from '../model/commitment-standing.rules.ts';
@@ -39,9 +40,11 @@ export async function territoryCommitments(
     .where('candidature.organisation_id', '=', organisationId)
     .where('candidature.standing', '<>', 'rehearsal')
     .execute();
+  const findings = await officeFindings(ctx, organisationId, day);
   const commitments: TerritoryCommitment[] = [];
-  for (const { id, slug, title, isExternal } of rows.map(candidatureOf)) {
-    if (isExternal && !won.includes(slug)) continue;
+  for (const { id, slug, title, isExternal, renews } of rows.map(candidatureOf)) {
+    // A renewal's commitments come with its label's.
+    if (isExternal ? !won.includes(slug) : renews !== null) continue;
     for (const { commitment, deliveries } of await readFollowUp(ctx, id, isExternal)) {
       // A team may type the commitments of an external call long after it made them.
       if (!isExternal && !hadHappened(commitment.asOf, day)) continue;
@@ -53,9 +56,9 @@ export async function territoryCommitments(
         wording: commitment.wording,
         owner: commitment.owner,
         kind: commitment.kind,
-        amountCents: then.now.amountCents,
+        amountCents: pledgedAmount(then),
         due: then.now.due,
-        standing: commitmentStanding(followedOf(then, outcomes), day),
+        standing: findings.get(commitment.id) ?? commitmentStanding(followedOf(then, outcomes), day),
         isPublic: !isExternal,
         path: `/candidatures/${slug}/suivi#engagement-${commitment.id}`,
       });

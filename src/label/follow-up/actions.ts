@@ -1,4 +1,3 @@
-import { commitmentsOf, findCommitment } from '#evidence/public.ts';
 import { addCommitmentEvent, publishCommitments } from '#evidence/writes.ts';
 import { attachFiles, storeFiles } from '#intake/writes.ts';
 import type { Repeated } from '#journal/action.ts';
@@ -14,6 +13,7 @@ import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { holdWithValidity } from '../candidatures/locks.queries.ts';
 import { takeStep } from '../candidatures/steps.actions.ts';
+import { commitmentsWithRenewals } from '../commitments/label-commitments.queries.ts';
 import {
   followedCandidature,
   labelPermissions,
@@ -47,9 +47,8 @@ export async function followCommitment(
   input: Input,
 ): Promise<Result<null, FollowCommitmentRefusal | Repeated>> {
   const { id, isExternal } = await followedCandidature(ctx, viewer, input.slug);
-  const commitment = await findCommitment(ctx, input.commitmentId);
-  const isTheirs = commitment?.subject === `label/candidature/${id}`;
-  if (!isTheirs || (commitment.publishedAt === null && !isExternal)) throw new Stop('NOT_FOUND');
+  const commitment = (await commitmentsWithRenewals(ctx, id)).find((one) => one.id === input.commitmentId);
+  if (!commitment || (commitment.publishedAt === null && !isExternal)) throw new Stop('NOT_FOUND');
   const { file, followUp } = input;
   await storeFiles(ctx, file ? [file] : []);
   const event = {
@@ -157,12 +156,13 @@ export async function publishEngagements(
     events: ({ published }) => ({ event: 'commitments.published', subject, data: { published } }),
     work: async (tx) => {
       const { state, standing, isInForce } = await holdWithValidity(tx, own.id, at);
-      const commitments = await commitmentsOf({ db: readOnly(tx) }, subject);
+      const commitments = await commitmentsWithRenewals({ db: readOnly(tx) }, own.id);
       const refusals = publicationRefusals(state, commitments);
       if (refusals.length > 0) return refuse(...refusals);
       if (standing === 'historical' && !isInForce) return refuse({ code: 'NOT_FROM_THIS_STATE' });
       const published = commitments.filter((one) => one.publishedAt === null).length;
-      await publishCommitments(tx, { subject, at, by: `person/${viewer.personId}` });
+      for (const dossier of new Set(commitments.map((one) => one.subject)))
+        await publishCommitments(tx, { subject: dossier, at, by: `person/${viewer.personId}` });
       // A past label's history holds only the steps that the office records from sources.
       if (standing === 'historical') return ok({ published });
       const { fr, en } = engagementWords.basis;

@@ -52,7 +52,12 @@ export function FollowedCard({ visit, slug, followed, notePath, level = 3 }: Fol
             <DayOrWords visit={visit} date={commitment.now.due} />
           </Fact>
         )}
-        <ReportedFact lang={lang} reported={commitment.reported} />
+        <ReportedFact lang={lang} reported={commitment.reported} recordedCents={commitment.now.amountCents} />
+        {followed.officeFinding && (
+          <Fact term={sharingWords.officeFinding[lang]}>
+            <StandingOf visit={visit} standing={followed.officeFinding} />
+          </Fact>
+        )}
         {commitment.reported && (
           <Fact term={sharingWords.finding[lang]}>
             {hasFinding(commitment, deliveries) ? (

@@ -1,5 +1,5 @@
 import { Mark, MarksKey, SourceLine, Worded } from '#evidence/parts.tsx';
-import { type Commitment, commitmentsOf, targetText } from '#evidence/public.ts';
+import { type Commitment, pledgedAmount, targetText } from '#evidence/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { refuse } from '#kit/base/result.ts';
@@ -7,6 +7,7 @@ import { may } from '#kit/context/viewer.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
+import { redirect } from '#kit/http/answers.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { EmptyState } from '#kit/ui/empty-state.tsx';
@@ -17,6 +18,7 @@ import { publicCrumbs } from '../candidatures/navigation.component.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
 import { withValidity } from '../candidatures/shown-state.rules.ts';
 import { StandingNotice } from '../candidatures/status.component.tsx';
+import { commitmentsWithRenewals } from '../commitments/label-commitments.queries.ts';
 import { labelPermissions } from '../core/permissions.ts';
 import { pledgeNotice } from '../letters/pledge.component.tsx';
 import { publishEngagements } from './actions.ts';
@@ -69,11 +71,9 @@ export function EngagementTable({ visit, commitments, caption }: Props) {
 function Amount({ visit, commitment }: { visit: Visit; commitment: Commitment }) {
   const money = commitment.kind === 'cash' || commitment.kind === 'in_kind';
   if (!money) return <>{engagementWords.noAmount[visit.lang]}</>;
-  const isKnown = commitment.now.amountCents !== null;
+  const isKnown = pledgedAmount(commitment) !== null;
   return (
-    <span class={isKnown ? undefined : 'unknown'}>
-      {formatAmount(commitment.now.amountCents, visit.lang)}
-    </span>
+    <span class={isKnown ? undefined : 'unknown'}>{formatAmount(pledgedAmount(commitment), visit.lang)}</span>
   );
 }
 
@@ -116,7 +116,9 @@ export async function showEngagementDocument(visit: Visit): Promise<Response> {
   const { ctx, lang } = visit;
   const w = inLang(engagementWords, lang);
   const candidature = await knownCandidature(visit);
-  const all = await commitmentsOf(ctx, `label/candidature/${candidature.id}`);
+  if (candidature.renews && candidature.label.isGrantedRenewal)
+    return redirect(visit, `/candidatures/${candidature.renews}/engagements`);
+  const all = await commitmentsWithRenewals(ctx, candidature.id);
   const published = all.filter((one) => one.publishedAt !== null);
   return page(visit, {
     title: w.title,

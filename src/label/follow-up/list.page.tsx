@@ -5,6 +5,7 @@ import { may } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { fieldForm } from '#kit/fields/field-form.ts';
+import { redirect } from '#kit/http/answers.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
@@ -28,6 +29,7 @@ import { FollowedCard, StandingOf } from './commitment.component.tsx';
 import { newMeetingFields } from './fields.component.ts';
 import { isFollowed, type Meeting, meetingOverdue } from './follow-up-form.rules.ts';
 import { engagementWords, followUpRefusals, followUpWords } from './messages.ts';
+import { officeFindings } from './own-site.queries.ts';
 import { type Followed, listMeetings, readFollowUp } from './queries.ts';
 import { otherReported } from './reported.component.tsx';
 import { reportedFigures } from './reported-figures.component.tsx';
@@ -93,6 +95,8 @@ export async function showFollowUp(visit: Visit): Promise<Response> {
   const { ctx, lang } = visit;
   const w = inLang(followUpWords, lang);
   const candidature = await knownCandidature(visit);
+  if (candidature.renews && candidature.label.isGrantedRenewal)
+    return redirect(visit, followUpPath(candidature.renews));
   if (candidature.isExternal) return showExternalFollowUp(visit, candidature);
   const followed = await readFollowUp(ctx, candidature.id);
   const meetings = await listMeetings(ctx, candidature.id);
@@ -179,7 +183,11 @@ function teamActions({ ctx, viewer, lang }: Visit, candidature: Candidature): Pa
 async function showExternalFollowUp(visit: Visit, candidature: Candidature): Promise<Response> {
   const { ctx, lang } = visit;
   const w = inLang(followUpWords, lang);
-  const followed = await readFollowUp(ctx, candidature.id, true);
+  const findings = await officeFindings(ctx, candidature.organisationId, civilDay(ctx.now()));
+  const followed = (await readFollowUp(ctx, candidature.id, true)).map((one) => ({
+    ...one,
+    officeFinding: findings.get(one.commitment.id),
+  }));
   return page(visit, {
     title: w.title,
     ...dossierFrame(lang, candidature),

@@ -1,4 +1,4 @@
-import { type Commitment, commitmentNow } from '#evidence/public.ts';
+import { type Commitment, commitmentNow, pledgedAmount } from '#evidence/public.ts';
 import { earliestDay, type PartialDate } from '#kit/dates/partial-date.ts';
 import type { CopiedFact } from '../model/audit-copy.rules.ts';
 import type { FollowedCommitment } from '../model/commitment-standing.rules.ts';
@@ -16,8 +16,9 @@ export function followedOf(commitment: Commitment, deliveries: Outcomes): Follow
   const reported = hasFinding(commitment, deliveries) ? undefined : commitment.reported;
   return {
     firstDue: due,
-    due: reported?.isPostponed && now.due === due ? reported.due : now.due,
-    amountKnown: now.amountCents === null ? 'no' : 'yes',
+    due:
+      reported && (reported.isPostponed || reported.due !== null) && now.due === due ? reported.due : now.due,
+    amountKnown: pledgedAmount(commitment) === null ? 'no' : 'yes',
     state: now.state,
     fulfilledAt: now.fulfilledAt,
     outcomes: reported?.outcome ? [{ outcome: reported.outcome, happened: reported.happened }] : deliveries,
@@ -32,8 +33,13 @@ export function hadHappened(date: PartialDate | null, day: string): boolean {
 export function commitmentOn({ reported, ...commitment }: Commitment, day: string): Commitment {
   const events = commitment.events.filter((one) => hadHappened(one.at, day));
   const now = events.length < commitment.events.length ? commitmentNow(commitment, events) : commitment.now;
-  const wasReported = reported && hadHappened(reported.happened ?? reported.readOn, day);
-  return { ...commitment, events, now, ...(wasReported && { reported }) };
+  const then = { ...commitment, events, now };
+  if (!reported) return then;
+  const amount = hadHappened(reported.amount?.setOn ?? null, day) ? reported.amount : undefined;
+  if (hadHappened(reported.happened ?? reported.readOn, day))
+    return { ...then, reported: { ...reported, amount } };
+  const amountOnly = { ...reported, outcome: null, happened: null, due: null, isPostponed: false };
+  return amount ? { ...then, reported: amountOnly } : then;
 }
 
 const reportedTexts = {

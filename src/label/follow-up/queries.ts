@@ -1,6 +1,7 @@
-import { type Commitment, commitmentsOf, corrected, findPiece } from '#evidence/public.ts';
+import { type Commitment, corrected, findPiece } from '#evidence/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import { commitmentsWithRenewals } from '../commitments/label-commitments.queries.ts';
 import {
   type CommitmentStanding,
   commitmentStanding,
@@ -18,6 +19,8 @@ export interface Followed {
   readonly deliveries: readonly Delivery[];
   readonly standing: CommitmentStanding;
   readonly slippage: Slippage | null;
+  /** On a territory's own site, the outcome that its office recorded. */
+  readonly officeFinding?: CommitmentStanding | undefined;
 }
 
 /** The published commitments of a candidature and where each stands today. Unpublished ones are only for the team of an external call. */
@@ -26,8 +29,8 @@ export async function readFollowUp(
   candidatureId: string,
   withUnpublished = false,
 ): Promise<Followed[]> {
-  const commitments = await commitmentsOf(ctx, `label/candidature/${candidatureId}`);
-  const deliveries = await readDeliveries(ctx, candidatureId);
+  const commitments = await commitmentsWithRenewals(ctx, candidatureId);
+  const deliveries = await readDeliveries(ctx, commitments);
   const today = civilDay(ctx.now());
   return commitments
     .filter((one) => withUnpublished || one.publishedAt !== null)
@@ -43,12 +46,14 @@ export async function readFollowUp(
     });
 }
 
-async function readDeliveries(ctx: Pick<Ctx, 'db'>, candidatureId: string): Promise<Delivery[]> {
+async function readDeliveries(ctx: Pick<Ctx, 'db'>, commitments: readonly Commitment[]): Promise<Delivery[]> {
+  const ids = commitments.map((one) => one.id);
+  if (ids.length === 0) return [];
   const rows = await ctx.db
     .withTables<LifeTables>()
     .selectFrom('label.delivery')
     .selectAll()
-    .where('candidature_id', '=', candidatureId)
+    .where('commitment_id', 'in', ids)
     .orderBy('at')
     .orderBy('id')
     .execute();

@@ -14,6 +14,7 @@ export const sharingWords = {
   save: { fr: 'Enregistrer la sélection', en: 'Save the selection' },
   task: { fr: 'Choisir les engagements à publier', en: 'Choose the commitments to publish' },
   finding: { fr: 'Constaté sur ce site', en: 'Recorded on this site' },
+  officeFinding: { fr: 'Constaté sur le site du programme', en: 'Recorded on the programme’s site' },
   noFinding: { fr: 'Pas encore de constat', en: 'No finding yet' },
   others: {
     fr: 'Autres engagements publiés par le territoire',

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { generateKeyPairSync } from 'node:crypto';
 import { zipSync } from 'fflate';
+import { outsideWords } from '#council/past-votes/messages.ts';
 import { citedDeliberations } from '#council/public.ts';
 import { commitmentsOf } from '#evidence/public.ts';
 import { keyRingOf, withNewKey } from '#journal/checkpoints/keys.rules.ts';
@@ -8,7 +9,9 @@ import { signDocument } from '#journal/checkpoints/signed-document.rules.ts';
 import { present } from '#kit/base/result.ts';
 import { sampleFiles } from '#kit/files/sample-files.ts';
 import { memberWords } from '#network/members/messages.ts';
-import { ownNetworkPath } from '#network/model/member.rules.ts';
+import { membersPath, ownNetworkPath } from '#network/model/member.rules.ts';
+import { loadPeopleExample } from '#people/example/example.ts';
+import { clerkCouncil } from '../../../test/harness/clerk-council.ts';
 import {
   datedCall,
   enterFigure,
@@ -21,9 +24,11 @@ import {
   writeAnswer,
 } from '../../../test/harness/dossier-steps.ts';
 import { labelCall, publishLabelCall } from '../../../test/harness/label-call-steps.ts';
+import { order } from '../../../test/harness/network-site.ts';
+import { accepted } from '../../../test/harness/own-council.ts';
 import { attachFile } from '../../../test/harness/piece-steps.ts';
 import { outbox, storedRow, storedRows } from '../../../test/harness/stored.ts';
-import { withOtherSite } from '../../../test/harness/two-sites.ts';
+import { serve, withOtherSite } from '../../../test/harness/two-sites.ts';
 import { filled } from '../../../test/harness/wording.ts';
 import { onEmpty, type World } from '../../../test/harness/world.ts';
 import { callTemplates } from '../call-editor/queries.ts';
@@ -34,6 +39,7 @@ import { homeCommitmentIds } from '../commitments/origin.queries.ts';
 import { dossierWords } from '../core/dossier.messages.ts';
 import { originWords } from '../core/origin.messages.ts';
 import { readDraft } from '../dossier/draft.queries.ts';
+import { pieceWords } from '../dossier/pieces/messages.ts';
 import { externalWords } from '../external/messages.ts';
 import { officeCallWords } from '../external/office-call.messages.ts';
 import { filingWords } from '../filing/messages.ts';
@@ -350,4 +356,62 @@ onEmpty('a dossier started from the office’s call is tied to that call', (home
       });
     }),
   ),
+);
+
+atOffice(
+  'a published vote is the dossier’s document on both sites, and its link follows a move',
+  async (world, home, sites) => {
+    const { applicant, office, dossier } = sites;
+    const system = { kind: 'system', id: 'example', mandateId: null } as const;
+    await loadPeopleExample({ ...home.ctx, author: system });
+    const { clerk, base } = await clerkCouncil(home, {
+      members: 3,
+      items: [{ subject: `label/candidature/${(await candidatureAt(home, dossier)).id}` }],
+      beforeAgenda: async () => {
+        const { id } = await storedRow(home, 'people.organisation', { name: 'Métropole d’essai' });
+        await accepted(sites.lead, `${dossier}/dossier/assemblee`, { council: String(id) });
+      },
+    });
+    await accepted(clerk, `${base}/presences`, { arrived: 'all' });
+    for (const step of ['ouverture', 'points/1/ouverture']) await accepted(clerk, `${base}/${step}`, {});
+    await accepted(clerk, `${base}/points/1/vote`, { mode: 'ordinary', proclaim: 'yes' });
+    await accepted(clerk, `${base}/levee`, {});
+    const lead = await home.enter('mandate/armor-lead');
+    (await lead.get(`${dossier}/dossier/pieces`)).shows(pieceWords.awaitsExtract);
+    await accepted(clerk, `${base}/extraits`, { author: 'A. Fictif', capacity: 'directeur' });
+    (await lead.get(`${dossier}/dossier/pieces`)).shows(pieceWords.publishedExtract);
+
+    const zip = await lead.download(`${dossier}/dossier.zip`);
+    await applicant.send((await uploadZip(applicant, zip)).form(w.confirm), place);
+    const vote = `/conseil/deliberations/${base.split('/').at(-1)}-point-1`;
+    const extract = await home.visitor().download(`${vote}/extrait.pdf`);
+    for (const [site, team, path] of [
+      [home, lead, dossier],
+      [world, applicant, imported],
+    ] as const) {
+      const [piece] = (await readDraft(site.ctx, (await candidatureAt(site, path)).id)).pieces;
+      assert.equal(piece.slot, 'piece-1');
+      assert.deepEqual(await team.download(`${path}/dossier/pieces/${piece.id}`), extract);
+    }
+
+    const { id } = await candidatureAt(world, imported);
+    await order(world, 'remove', String((await storedRow(world, 'network.member'))['url']));
+    const { url } = await serve(home);
+    await accepted(office, membersPath, { act: 'add', url, territory: 'armor' });
+    const [cited] = await citedDeliberations(world.ctx, `label/candidature/${id}`);
+    const page = await applicant.get(`/conseil/deliberations/${cited.slug}`);
+    assert.equal(page.link(outsideWords.onItsSite), url + vote);
+  },
+  {
+    call: {
+      pieces: [
+        {
+          slot: 'piece-1',
+          name: said('Délibération du conseil'),
+          why: said('Soutien'),
+          sources: [{ ref: 'reglement', mark: 'S' }],
+        },
+      ],
+    },
+  },
 );

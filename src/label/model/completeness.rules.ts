@@ -1,4 +1,5 @@
 import type { Said } from '#kit/base/i18n.ts';
+import { plainWords } from '#kit/base/text.ts';
 import { documentTypes } from '#kit/files/file-types.ts';
 import type { FileLimits } from '#kit/files/incoming-file.ts';
 import type { CallContent } from './call-content.rules.ts';
@@ -10,6 +11,15 @@ export const annexSlot = 'annexe';
 /** Where a piece may go in an edition: the slots its call asks for, in order, then the free annexes. */
 export function pieceSlots(call: Pick<CallContent, 'pieces'>): string[] {
   return [...call.pieces.map((piece) => piece.slot), annexSlot];
+}
+
+/** The slot that asks for the council's vote: the templates' own, or else the only one that is named so. */
+export function voteSlot({ pieces }: Pick<CallContent, 'pieces'>): string | null {
+  if (pieces.some((one) => one.slot === 'deliberation')) return 'deliberation';
+  const [named, other] = pieces.filter(({ name }) =>
+    /\b(deliberation|council resolution)/.test(plainWords(name.fr)),
+  );
+  return named && !other ? named.slot : null;
 }
 
 /** What a piece may be (20 MB, types an office reads without a special program). Enforced by `receiveFile`. */

@@ -1,6 +1,8 @@
+import type { Commitment } from '#evidence/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { CandidatureState } from './candidature-states.rules.ts';
+import type { Outcome } from './commitment-standing.rules.ts';
 
 /** The steps that an office tells a territory's site. */
 export const announcedEvents = [
@@ -20,6 +22,23 @@ export const announcedEvents = [
   'revoked',
 ] as const;
 
+interface Terms {
+  readonly cents: number | null;
+  readonly due: PartialDate | null;
+}
+
+/** A published commitment as the office has recorded it, without what the territory reports. */
+export interface OfficeCommitment extends Pick<Commitment, 'id' | 'wording' | 'owner' | 'kind' | 'asOf'> {
+  readonly homeId: string | null;
+  readonly first: Terms;
+  readonly now: Terms;
+  readonly changes: (Terms & {
+    readonly kind: 'amount_set' | 'due_changed' | 'fulfilled';
+    readonly at: PartialDate | null;
+  })[];
+  readonly findings: { readonly outcome: Outcome; readonly happened: PartialDate }[];
+}
+
 /** What is public of an application on the office's site. */
 export interface OfficeApplication {
   readonly slug: string;
@@ -35,6 +54,8 @@ export interface OfficeApplication {
   /** The label's last day, after every confirmation, renewal or withdrawal. */
   readonly until: PartialDate | null;
   readonly steps: { readonly event: (typeof announcedEvents)[number]; readonly on: PartialDate | null }[];
+  /** Those of the label and of its renewals. Absent from an office on release 99730aa7. */
+  readonly commitments?: OfficeCommitment[] | undefined;
 }
 
 export interface RecordedDecision {

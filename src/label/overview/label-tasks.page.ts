@@ -1,6 +1,5 @@
 // The tasks that a label gives after its award. Each is listed only while its page has something to do.
 
-import { commitmentsOf } from '#evidence/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Role } from '#kit/context/viewer.ts';
@@ -13,6 +12,7 @@ import { isTeamRole } from '../candidatures/membership.queries.ts';
 import type { FileNow } from '../candidatures/progress.queries.ts';
 import { renewalsOf } from '../candidatures/renewal.queries.ts';
 import { lastLabelDay, standingOn } from '../candidatures/shown-state.rules.ts';
+import { commitmentsWithRenewals } from '../commitments/label-commitments.queries.ts';
 import { deadlineNames } from '../deadlines/messages.ts';
 import { listDeadlines, type OpenDeadline } from '../deadlines/queries.ts';
 import { reportsOf } from '../decisions/queries.ts';
@@ -96,7 +96,7 @@ async function pastLabelReviews(ctx: Ctx, today: string): Promise<LabelTask[]> {
 }
 
 async function commitmentTasks(ctx: Ctx, role: Role, file: FileNow): Promise<LabelTask[]> {
-  const commitments = await commitmentsOf(ctx, `label/candidature/${file.id}`);
+  const commitments = await commitmentsWithRenewals(ctx, file.id);
   const isFirstPeriod = file.state === 'labelled_trial' || file.state === 'in_audit';
   const task = (what: Said, page: string): LabelTask => ({
     what,

@@ -15,7 +15,7 @@ import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import { holdCandidature } from '../candidatures/locks.queries.ts';
 import { supportPermissions } from '../core/permissions.ts';
-import { annexSlot, pieceSlots } from '../model/completeness.rules.ts';
+import { annexSlot, voteSlot } from '../model/completeness.rules.ts';
 import { mayStillChange } from '../model/support-window.rules.ts';
 
 type SignedFile = Pick<NewPiece, 'filename' | 'mediaType' | 'bytes' | 'sha256'>;
@@ -91,7 +91,7 @@ export function changeOutsideVote(ctx: Ctx, viewer: Viewer, change: Change): Pro
         for (const copy of await copiesOf(tx, subject, former))
           await withdrawPiece(tx, { pieceId: copy.id, at, by });
       if (wanted && (await copiesOf(tx, subject, file)).length === 0)
-        await attach(subject, pieceSlots(held.content).includes('deliberation') ? 'deliberation' : annexSlot);
+        await attach(subject, voteSlot(held.content) ?? annexSlot);
       return ok(null);
     },
     events: {

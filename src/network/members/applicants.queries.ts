@@ -1,8 +1,14 @@
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { ApplicantSite } from '#kit/http/visit.ts';
-import { applicantLabels, type OfficeApplication, publicApplications } from '#label/public.ts';
+import {
+  applicantLabels,
+  type OfficeApplication,
+  officeCommitments,
+  publicApplications,
+} from '#label/public.ts';
 import { findScope } from '#people/public.ts';
 import { countActors, everyActor } from '#register/public.ts';
+import { commitmentsMax, recordedCommitmentsShape } from '../model/label-parts.rules.ts';
 import type { Member } from '../model/member.rules.ts';
 import { nameKey } from '../model/member.rules.ts';
 import { applicationsOf } from './applicants.rules.ts';
@@ -32,11 +38,17 @@ export async function announcedApplications(
   day: string,
 ): Promise<(OfficeApplication & { territoryId: string })[]> {
   const sites = (await activeMembers(ctx)).filter((one) => one.kind === 'instance');
-  const all = sites.length > 0 ? await publicApplications(ctx, day) : [];
+  if (sites.length === 0) return [];
+  const [all, recorded] = [await publicApplications(ctx, day), await officeCommitments(ctx)];
   return sites.flatMap((member) => {
     const territoryId = member.remoteId;
     if (territoryId === null) return [];
-    return applicationsOf(member, all).map(({ application }) => ({ territoryId, ...application }));
+    return applicationsOf(member, all).map(({ application }) => {
+      const { data: commitments } = recordedCommitmentsShape.safeParse(
+        recorded.get(application.slug)?.slice(0, commitmentsMax),
+      );
+      return { territoryId, ...application, ...(commitments && { commitments }) };
+    });
   });
 }
 

@@ -21,10 +21,12 @@ export async function storeProgress(tx: Tx, memberId: string, at: Date): Promise
     const own = applicationsOf(member, await publicApplications(reader, today)).filter(
       (one) => one.application.decision === 'awarded',
     );
-    // A renewal's commitments are followed on its label's page.
+    // A renewal's commitments are matched with its own, and its label's page lists those that match none.
     const labels = new Map(own.map(({ application: { slug, renews } }) => [slug, renews ?? slug]));
     for (const { id, application } of own) {
-      const commitments = progress.filter((one) => labels.get(one.application) === application.slug);
+      const commitments = progress.filter((one) =>
+        [one.application, labels.get(one.application)].includes(application.slug),
+      );
       if (commitments.length > 0) reports.set(`label/candidature/${id}`, { site, commitments });
     }
   }

@@ -6,11 +6,15 @@ import { externalWords } from '#label/external/messages.ts';
 import { officeCallWords } from '#label/external/office-call.messages.ts';
 import { officeRecordWords } from '#label/external/office-record.messages.ts';
 import { externalTasks } from '#label/external/workspace.page.ts';
+import { standingNames } from '#label/follow-up/messages.ts';
 import { sharingWords } from '#label/follow-up/sharing.messages.ts';
-import { publicCommitments } from '#label/public.ts';
+import { ownSiteCommitments, publicCommitments, territoryCommitments } from '#label/public.ts';
 import { issueCredentials } from '#proof/credentials/actions.ts';
+import { ownResultsPath } from '#results/core/period.rules.ts';
+import { territoryWords as resultWords } from '#results/territory/messages.ts';
 import { addFiled, addLabelled, addPromise, stepOn } from '../../../test/harness/life-steps.ts';
 import { allowLoopback, order, SimulatedTerritory, startSite } from '../../../test/harness/network-site.ts';
+import { sqlOn } from '../../../test/harness/other-file.ts';
 import { ownProgramme } from '../../../test/harness/own-programme.ts';
 import { followOfficeAt, noteOutcome, shareProgress } from '../../../test/harness/own-site-steps.ts';
 import { draftReport } from '../../../test/harness/report-steps.ts';
@@ -18,6 +22,7 @@ import { storedRow, storedRows } from '../../../test/harness/stored.ts';
 import { night, serve, withOtherSite } from '../../../test/harness/two-sites.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import type { Receiver } from '../../../test/harness/webhook-receiver.ts';
+import { filled } from '../../../test/harness/wording.ts';
 import { story, type World } from '../../../test/harness/world.ts';
 import { memberWords } from '../members/messages.ts';
 import { ownNetworkPath } from '../model/member.rules.ts';
@@ -217,4 +222,47 @@ story(
         [`${officeRecordWords.prepareAudit.en}: Armor`],
       );
     }),
+);
+
+story('a pledge has the same amount and the same outcome on both sites', (world) =>
+  withOtherSite(world, async (home) => {
+    const { lead, dossier, label, territoryId } = await twoSites(world, home);
+    const form = (await lead.get(`${dossier}/dossier/engagements`)).form(commitmentWords.add);
+    await lead.send(form, { wording: 'Lieu', owner: 'Métropole', kind: 'cash' });
+    const { id } = await storedRow(home, 'evidence.commitment');
+    const atOffice = await addPromise(world, label.subject, { key: 'Lieu', owner: 'Métropole' });
+    await (await world.enter('mandate/essai-lead')).post('/candidatures/essai/engagements', {});
+    await addPromise(world, label.subject, { key: 'Non publié' });
+    const office = await world.enter('mandate/programme-office');
+    const onBothSites = async (day = '2026-11-23') => {
+      await order(world, 'refresh');
+      await lead.send((await lead.get(ownNetworkPath)).form(memberWords.refresh));
+      const [here, there] = [
+        await ownSiteCommitments(home.ctx, territoryId, day),
+        (await publicCommitments(world.ctx, day)).get('essai'),
+      ].map((all) => all.map((one) => [one.amountCents, one.standing, one.otherOutcome]));
+      assert.deepEqual(here, there);
+      return here;
+    };
+
+    const amendment = (await lead.get(`${dossier}/dossier/engagements/${id}`)).form(commitmentWords.amend);
+    await lead.send(amendment, { what: 'amount_set', at: '2026-11-05', amount: '75 000', words: 'Budget' });
+    await noteOutcome(lead, `${dossier}/suivi/${id}`, 'kept', 'Ouvert', '2026-11-10');
+    assert.deepEqual(await onBothSites(), [[null, 'announced', null]]);
+    await shareProgress(lead, dossier);
+    assert.deepEqual(await onBothSites(), [[75_000_00n, 'kept', null]]);
+    for (const page of ['', '/suivi', '/engagements'])
+      (await world.visitor().get(`/candidatures/essai${page}`)).shows('75 000');
+
+    await noteOutcome(office, `/candidatures/essai/suivi/${atOffice}`, 'not_kept', 'Fermé', '2026-11-20');
+    assert.deepEqual(await onBothSites(), [[75_000_00n, 'not_kept', 'kept']]);
+    (await home.visitor().get(ownResultsPath))
+      .row(resultWords.means, 'Lieu')
+      .shows(standingNames.not_kept, filled(resultWords.otherOutcome, standingNames.kept.fr));
+    (await lead.get(`${dossier}/suivi`)).shows(sharingWords.officeFinding);
+    await sqlOn(home, `update label.candidature set standing = 'real'`);
+    assert.equal((await territoryCommitments(home.ctx, territoryId, '2026-11-23'))[0].standing, 'not_kept');
+    assert.deepEqual(await onBothSites('2026-11-06'), [[75_000_00n, 'valued', null]]);
+    assert.deepEqual(await onBothSites('2026-11-04'), [[null, 'announced', null]]);
+  }),
 );

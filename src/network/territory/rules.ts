@@ -43,7 +43,12 @@ export function ownApplications({
   territoryId,
   content,
 }: Pick<Office, 'territoryId' | 'content'>): OfficeApplication[] {
-  return content.parts?.applications?.filter((one) => one.territoryId === territoryId) ?? [];
+  const own = content.parts?.applications?.filter((one) => one.territoryId === territoryId) ?? [];
+  // The territory may have a dossier for a renewal and none for its label.
+  return own.map((one) => {
+    const { commitments } = own.find(({ slug }) => slug === one.renews) ?? {};
+    return commitments ? { ...one, commitments } : one;
+  });
 }
 
 const stepsWithCredential: readonly OfficeApplication['steps'][number]['event'][] = [

@@ -53,8 +53,13 @@ export function outcomeText({ standing }: PublicCommitment, lang: Lang): string 
 }
 
 /** When it was delivered, and on whose word. */
-export function outcomeDetails({ happened, isReported }: PublicCommitment, lang: Lang): string {
-  return [happened && formatPartialDate(happened, lang), isReported && territoryWords.selfReported[lang]]
+export function outcomeDetails({ happened, isReported, otherOutcome }: PublicCommitment, lang: Lang): string {
+  const w = inLang(territoryWords, lang);
+  return [
+    happened && formatPartialDate(happened, lang),
+    isReported && w.selfReported,
+    otherOutcome && w.otherOutcome(commitmentStandingName(otherOutcome, lang)),
+  ]
     .filter(Boolean)
     .join(', ');
 }

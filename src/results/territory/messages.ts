@@ -33,6 +33,10 @@ export const territoryWords = {
   inKind: { fr: 'en nature', en: 'in kind' },
   due: { fr: (date: string) => `échéance : ${date}`, en: (date: string) => `due ${date}` },
   noOutcome: { fr: 'sans constat', en: 'no outcome recorded' },
+  otherOutcome: {
+    fr: (outcome: string) => `selon le programme ; ${outcome} selon le territoire`,
+    en: (outcome: string) => `as found by the programme; the territory reports “${outcome}”`,
+  },
   selfReported: { fr: 'selon le territoire', en: 'as reported by the territory' },
   awards: { fr: 'Les aides du programme sur le territoire', en: 'The programme’s awards in the territory' },
   byAward: { fr: 'Montants de chaque aide', en: 'Amounts of each award' },

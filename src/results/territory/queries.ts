@@ -1,7 +1,7 @@
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { SiteFrame } from '#kit/http/visit.ts';
-import { cachedLabelsOn, sharedCommitments } from '#label/public.ts';
+import { cachedLabelsOn, ownSiteCommitments } from '#label/public.ts';
 import {
   findOffice,
   givenLabel,
@@ -66,7 +66,7 @@ async function recordsRead(
   return {
     label: statusFromOffice(label, day),
     office: { name: label.office, url: label.url, readOn: civilDay(label.readAt) },
-    commitments: await sharedCommitments(ctx, territoryId, day),
+    commitments: await ownSiteCommitments(ctx, territoryId, day),
     awards: published && publishedLines(published.awards, year),
     isRehearsal: false,
   };

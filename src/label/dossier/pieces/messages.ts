@@ -71,6 +71,14 @@ export const pieceWords = {
   withdrawnBy: { fr: (who: string) => `Retirée par ${who}`, en: (who: string) => `Withdrawn by ${who}` },
   someone: { fr: 'un membre de l’équipe', en: 'a team member' },
   erased: { fr: 'personne effacée', en: 'deleted person' },
+  publishedExtract: {
+    fr: 'Extrait publié par le conseil, joint automatiquement.',
+    en: 'Extract published by the council, attached automatically.',
+  },
+  awaitsExtract: {
+    fr: 'Le conseil a voté. L’extrait sera joint ici dès que son secrétariat l’aura publié.',
+    en: 'The council has voted. The extract will be attached here once its clerk has published it.',
+  },
   withdrawnList: { fr: 'Pièces retirées', en: 'Withdrawn documents' },
   file: { fr: 'Fichier', en: 'File' },
   fileFor: { fr: (name: string) => `Fichier pour « ${name} »`, en: (name: string) => `File for “${name}”` },

@@ -1,4 +1,5 @@
-import { findPiece, type Piece, piecesOf } from '#evidence/public.ts';
+import { deliberationsOf } from '#council/public.ts';
+import { findPiece, type Piece } from '#evidence/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { personName } from '#people/public.ts';
 import type { Candidature } from '../../candidatures/queries.ts';
@@ -10,13 +11,17 @@ import {
   type PieceBlank,
   type SlotState,
   slotState,
+  voteSlot,
 } from '../../model/completeness.rules.ts';
 import type { LabelTables, SupportTables } from '../../model/tables.ts';
 import { mayReadPiece } from './piece-reader.rules.ts';
+import { piecesWithVotes } from './with-votes.queries.ts';
 
 /** A piece with who added it and who withdrew it, by name: null when the name was erased or the author is unknown. */
 export interface NamedPiece {
   readonly piece: Piece;
+  /** A council published it, so the team cannot withdraw it. */
+  readonly isExtract: boolean;
   readonly addedBy: string | null;
   readonly withdrawnBy: string | null;
 }
@@ -24,6 +29,8 @@ export interface NamedPiece {
 export interface FileSlot {
   readonly call: CallPiece;
   readonly state: SlotState;
+  /** It is empty, and a council of this site has adopted its vote. */
+  readonly awaitsExtract: boolean;
   readonly waiver: Waiver | null;
   /** In force only. */
   readonly pieces: readonly NamedPiece[];
@@ -38,7 +45,7 @@ export interface FilePieces {
 }
 
 export async function filePieces(ctx: Pick<Ctx, 'db'>, candidature: Candidature): Promise<FilePieces> {
-  const pieces = await piecesOf(ctx, `label/candidature/${candidature.id}`);
+  const pieces = await piecesWithVotes(ctx, candidature.id);
   const blanks = await ctx.db
     .withTables<SupportTables>()
     .selectFrom('label.piece_blank')
@@ -51,10 +58,13 @@ export async function filePieces(ctx: Pick<Ctx, 'db'>, candidature: Candidature)
   const names = await personName(ctx, [...authors, ...blanks.map((one) => one.personId)]);
   const named = (piece: Piece): NamedPiece => ({
     piece,
+    isExtract: piece.subject !== `label/candidature/${candidature.id}`,
     addedBy: names.get(personId(piece.addedBy)) ?? null,
     withdrawnBy: piece.withdrawal === null ? null : (names.get(personId(piece.withdrawal.by)) ?? null),
   });
   const inForce = pieces.filter((piece) => piece.withdrawal === null);
+  const votes = await deliberationsOf(ctx, `label/candidature/${candidature.id}`);
+  const isVoted = votes.some((one) => one.outcome === 'adopted' && one.standing === 'real');
   const asked = candidature.call.content.pieces;
   return {
     slots: asked.map((call) => {
@@ -64,6 +74,7 @@ export async function filePieces(ctx: Pick<Ctx, 'db'>, candidature: Candidature)
       return {
         call,
         state: slotState(own.length, blank),
+        awaitsExtract: isVoted && own.length === 0 && call.slot === voteSlot({ pieces: asked }),
         waiver: waivers.find((one) => one.item === call.slot) ?? null,
         pieces: own.map(named),
         blank: blank && { ...blank, by: names.get(author) ?? null },
@@ -88,7 +99,7 @@ export async function readablePiece(
   reader: 'team' | 'examiner' | 'other',
 ): Promise<Piece | null> {
   const piece = await findPiece(ctx, pieceId);
-  if (piece?.subject !== `label/candidature/${candidatureId}`) return null;
+  if (!piece) return null;
   const deposits = await ctx.db
     .withTables<LabelTables>()
     .selectFrom('label.deposit')
@@ -96,6 +107,7 @@ export async function readablePiece(
     .where('candidature_id', '=', candidatureId)
     .execute();
   const filed = deposits.some((deposit) => deposit.pieces.some((one) => one.id === piece.id));
+  if (!filed && !(await piecesWithVotes(ctx, candidatureId)).some((one) => one.id === piece.id)) return null;
   const withdrawn = piece.withdrawal !== null;
   return mayReadPiece({ reader, withdrawn: withdrawn ? 'yes' : 'no', filed: filed ? 'yes' : 'no' })
     ? piece

@@ -39,6 +39,7 @@ export function PieceSlotRow({ slot, ...props }: SlotProps & { slot: FileSlot })
       <p class="muted">{slot.call.why[lang]}</p>
       <Cited visit={visit} sources={slot.call.sources} />
       {slot.waiver && <WaiverNote visit={visit} waiver={slot.waiver} />}
+      {slot.awaitsExtract && <p>{w.awaitsExtract}</p>}
       <AttachedPieces {...props} pieces={slot.pieces} />
       {slot.state === 'explained' && slot.blank && (
         <p class="task-reason">
@@ -95,14 +96,14 @@ export function WithdrawnPieces({ visit, pieces }: { visit: Visit; pieces: FileP
 
 function AttachedPieces({ visit, slug, changes, pieces }: SlotProps & { pieces: readonly NamedPiece[] }) {
   const w = inLang(pieceWords, visit.lang);
-  return pieces.map(({ piece, addedBy }) => (
+  return pieces.map(({ piece, addedBy, isExtract }) => (
     <div key={piece.id}>
       <ul class="pieces">
         <PieceRow visit={visit} piece={piece} path={pieceAddress(slug, piece.id)} />
       </ul>
       <div class="row">
-        <p class="piece-meta">{w.addedBy(addedBy ?? w.erased)}</p>
-        {changes === 'possible' && (
+        <p class="piece-meta">{isExtract ? w.publishedExtract : w.addedBy(addedBy ?? w.erased)}</p>
+        {changes === 'possible' && !isExtract && (
           <pieceWithdrawal.Form visit={visit} thing={{ slug, pieceId: piece.id }} about={piece.filename} />
         )}
       </div>
