@@ -1,3 +1,3 @@
 import { testRequests } from './requests/replay.ts';
 
-testRequests('27228120', { rewords: true });
+testRequests('27228120');

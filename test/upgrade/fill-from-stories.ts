@@ -2,11 +2,14 @@
 // Runs in a checkout of the released version: see README.md.
 import assert from 'node:assert/strict';
 import { readdirSync } from 'node:fs';
+import { CompiledQuery } from 'kysely';
 import { contextOf, createApp } from '#app/app.ts';
+import { record } from '#journal/record.ts';
 import { verifyRecords } from '#journal/verification.queries.ts';
 import { exampleId } from '#kit/base/ids.ts';
+import { ok } from '#kit/base/result.ts';
 import { nobody } from '#kit/context/viewer.ts';
-import type { ConnectionSource } from '#kit/db/connection.ts';
+import type { Connection, ConnectionSource } from '#kit/db/connection.ts';
 import { openDatabase, readOnly } from '#kit/db/database.ts';
 import { webhooksPath } from '#people/webhooks/rules.ts';
 import { analyzeFilledTables, borrowed } from '../harness/test-database.ts';
@@ -17,23 +20,21 @@ import { otherSteps } from './other-steps.ts';
 import { dump, fixture, readSnapshot, select } from './snapshot.ts';
 import { collected, type Story } from './stand-ins.ts';
 
-const [previous, release] = ['b8768ae6', 'd53429cc'];
+const [previous, release] = ['d53429cc', '99730aa7'];
 
 /**
  * Story files under src/, and after `#` the rank of one story. Stories that would use the same names go to different
  * instances.
  */
 const storiesOf = {
-  example: `label/call-editor/publish-call#3 site/own-pages/own-pages#1 other-steps#1`,
-  'people-1': `company/home/applying#1 funding/awards/report-waiver#1 register/introductions/requests#3
-    network/members/reading#4 outreach/calls/closing-hour`,
-  'people-2': `register/own-page/own-page#3 funding/de-minimis/undertaking#3 jury/shortlist/second-round#3
-    register/follow-ups/follow-ups#3 people/endings/endings#2`,
-  'people-3': `register/joining/joining#1 register/needs/needs#2 funding/de-minimis/undertaking#1 intake/drafts/drafts#2
-    register/duplicates/purchase#3 events/invitations/invitations#1`,
-  'people-4': `company/requests/requests register/following/following#3 jury/setup/ready-grid`,
-  'people-5': `register/joining/joining#2 register/following/following#1 other-steps#2 other-steps#3 other-steps#4`,
-  'people-6': `register/introductions/requests#2 register/follow-ups/follow-ups#5 intake/requests/applicant-messages`,
+  example: `network/awards/awards#1 network/progress/progress#1`,
+  'people-1': `label/import/import#1 register/publishing/publishing#8 register/memberships/dues#1 events/events#10 events/events#11
+    events/events#12 events/invitations/invitations#6 register/settings/taxonomy#5 register/charts/map#8 register/charts/map#9 other-steps#2`,
+  'people-2': `funding/decisions/ranking#3 company/home/home#5 register/persons/persons#1`,
+  'people-3': `network/territory/own-site#1 register/introductions/requests#5 register/own-page/own-page#5
+    register/access/ended-access#2 site/health/health#1`,
+  'people-4': `register/imports/own-lists#4 register/memberships/dues#3 other-steps#3 other-steps#4 other-steps#5`,
+  'people-5': `other-steps#1`,
 };
 
 export type StoryInstance = keyof typeof storiesOf;
@@ -136,7 +137,21 @@ function worldIn(
     await visitor.raw('/entrer-comme', { method: 'POST', body });
     return visitor;
   };
-  return { ...world, parts, ctx: contextOf(parts, nobody), visitor: () => new Visitor(app), enter };
+  const ctx = contextOf(parts, nobody);
+  return { ...world, parts, ctx, source: sealingWrites(world), visitor: () => new Visitor(app), enter };
+}
+
+/** The harness writes some rows in SQL, and a row is sealed only inside an action. */
+function sealingWrites({ ctx, source }: World): ConnectionSource {
+  const query = async (text: string, parameters: readonly unknown[] = []): Promise<unknown> => {
+    const statement = CompiledQuery.raw(text, [...parameters]);
+    if (/^\s*select/i.test(text)) return ctx.db.executeQuery(statement);
+    const entry = { event: 'example.loaded', subject: 'people/test' };
+    const done = await record(ctx, entry, async (tx) => ok(await tx.executeQuery(statement)));
+    assert.ok(done.ok);
+    return done.value;
+  };
+  return { ...source, acquire: async () => ({ query }) as Connection, release: () => {} };
 }
 
 /** A server started on the fixture must call nobody. */

@@ -8,6 +8,7 @@ const releases = [
   // Only a migration writes in that table, from the survey answers of format 3.
   { previous: '27228120', latest: 'b8768ae6', filledByMigration: ['register.earlier_year_total'] },
   { previous: 'b8768ae6', latest: 'd53429cc', filledByMigration: [] },
+  { previous: 'd53429cc', latest: '99730aa7', filledByMigration: [] },
 ];
 
 for (const { previous, latest, filledByMigration } of releases)

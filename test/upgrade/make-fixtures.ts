@@ -85,6 +85,8 @@ for (const content of ['own', ...storyInstances] as const) {
       stdio: 'inherit',
     });
 }
+// A story that stopped early leaves its servers open.
+process.exit(0);
 
 /** Answers the addresses to read besides the usual ones. */
 async function fill(world: World, instance: Instance): Promise<string[]> {
@@ -149,7 +151,7 @@ async function make(instance: Instance, dataFolder: string): Promise<Snapshot> {
     const checkpoint = await visitor().raw('/journal/point-de-controle.json');
     assert.equal(checkpoint.status, 200);
     return {
-      format: 5,
+      format: 6,
       content,
       takenAt: parts.now().toISOString(),
       // Again, since opening a personal link is recorded.

@@ -18,6 +18,7 @@ const steps = [
   { release: '27228120', from: 'bd009a60-texts', day: '2026-12-03', question: 'projet', format: 3 },
   { release: 'b8768ae6', from: '27228120-texts', day: '2026-12-04', question: null, format: 4 },
   { release: 'd53429cc', from: 'b8768ae6-texts', day: '2026-12-05', question: null, format: 5 },
+  { release: '99730aa7', from: 'd53429cc-texts', day: '2026-12-06', question: null, format: 6 },
 ] as const;
 
 const [release = '', dataFolder = ''] = process.argv.slice(2);

@@ -1,107 +1,125 @@
 // Steps for the tables that no story can fill on a shared instance. Runs in a checkout of the released version.
-import { templateWords } from '#funding/decisions/messages.ts';
-import { letterWords } from '#intake/public.ts';
-import { record } from '#journal/record.ts';
-import { ok } from '#kit/base/result.ts';
-import { decisionWords } from '#label/decisions/messages.ts';
+import { signUpWords } from '#intake/parts.tsx';
+import { externalCallsPath } from '#label/candidatures/navigation.component.tsx';
 import { ownNetworkPath } from '#network/model/member.rules.ts';
 import { territoryWords } from '#network/territory/messages.ts';
-import { callWords } from '#outreach/calls/messages.ts';
-import { batchLimits } from '#register/imports/batches/limits.rules.ts';
-import { translationField } from '#register/settings/translations.actions.ts';
-import { ownNames } from '#register/settings/translations.queries.ts';
-import { saveForm } from '../harness/actor-steps.ts';
-import {
-  adviceOf,
-  constitute,
-  openCommittee,
-  openSession,
-  plan,
-  sittingPath,
-} from '../harness/committee-steps.ts';
-import { handOn } from '../harness/decision-steps.ts';
-import { confirmImport, judgeList } from '../harness/import-steps.ts';
-import {
-  allowLoopback,
-  company,
-  filesOf,
-  order,
-  SimulatedTerritory,
-  startSite,
-} from '../harness/network-site.ts';
-import { callDetails } from '../harness/place-steps.ts';
+import { applicationWords } from '#outreach/applications/messages.ts';
+import { reviewWords } from '#outreach/review/messages.ts';
+import { loadPeopleExample } from '#people/example/example.ts';
+import { issueCredentials } from '#proof/credentials/actions.ts';
+import { memberWords } from '#register/memberships/messages.ts';
+import { membersPath } from '#register/memberships/rules.ts';
+import { apiAs } from '../harness/api-client.ts';
+import { companyWithManager } from '../harness/company-steps.ts';
+import { gatherPledge } from '../harness/dossier-steps.ts';
+import { LabelLife } from '../harness/label-life.ts';
+import { allowLoopback, company, order, SimulatedTerritory, startSite } from '../harness/network-site.ts';
+import { followOfficeAt, shareProgress } from '../harness/own-site-steps.ts';
+import { openPlaceCall } from '../harness/place-steps.ts';
+import { draftReport, publishReport } from '../harness/report-steps.ts';
 import { storedRow } from '../harness/stored.ts';
-import type { World } from '../harness/world.ts';
+import { createSurvey } from '../harness/survey-steps.ts';
+import { serve, withOtherSite } from '../harness/two-sites.ts';
+import { filled } from '../harness/wording.ts';
 import type { Story } from './stand-ins.ts';
 
-async function giveAdvice(world: World): Promise<void> {
-  // The harness writes the session in SQL, which is sealed only inside an action.
-  await record(world.ctx, { event: 'example.loaded', subject: 'label/session' }, async (database) =>
-    ok(await openSession({ ...world, parts: { ...world.parts, database } })),
-  );
-  const office = await world.enter('mandate/programme-office');
-  await constitute(office, 4);
-  await office.submit(await office.get(sittingPath), 'Inscrire à la séance', plan);
-  const hall = await openCommittee(world, 4);
-  await hall.press('Ouvrir le point 1');
-  await hall.press('Prendre acte du point 1');
-  const secretary = await world.enter('mandate/programme-office');
-  await secretary.submit(await secretary.get(adviceOf('brest')), 'Rendre l’avis définitif', {
-    Avis: 'favourable',
-    'Synthèse des débats': 'Un projet porté par ses entrepreneurs.',
-    ...Object.fromEntries([1, 2, 3, 4, 5].map((rank) => [`Motifs, C${rank}`, 'Vu.'])),
-  });
-}
-
 const steps: Readonly<Record<string, Story['work']>> = {
-  'a label is notified with a letter': async (world) => {
-    await giveAdvice(world);
-    const decided = '/decisions/brest';
-    const office = await world.enter('mandate/programme-office');
-    const list = await office.follow(await office.get(`${decided}/projet`), letterWords.templates);
-    const editor = await office.follow(list, templateWords.award);
-    await office.send(editor.form(templateWords.save), { title: 'Bravo', body: 'Bravo pour {appel}.' });
-    const { id } = await storedRow(world, 'funding.letter_template', { title: 'Bravo' });
-    await handOn(world, 'labelled', { awardTemplate: String(id) }, decided);
-    const authority = await world.enter('mandate/deciding-authority');
-    await authority.send((await authority.get(decided)).form(decisionWords.decide));
-  },
-  'a territory follows an office': async (world) => {
+  'a territory on its own site is labelled, shares its progress and starts a renewal': (home) =>
+    withOtherSite(home, async (national) => {
+      await loadPeopleExample({
+        ...national.ctx,
+        author: { kind: 'system', id: 'example', mandateId: null },
+      });
+      await LabelLife.start(national);
+      const [site, office] = [await serve(home), await serve(national)];
+      await order(national, 'add', site.url, { label: 'essai' });
+      await issueCredentials(national.ctx, national.parts.publicUrl);
+      const lead = await home.enter('mandate/territory-lead');
+      await followOfficeAt(lead, office.url);
+      const { id: call } = await storedRow(national, 'label.edition');
+      const { path } = await lead.post(externalCallsPath, {
+        act: 'start',
+        call: String(call),
+        once: 'start-dossier',
+      });
+      const slug = path.split('/')[2] ?? '';
+      await gatherPledge(home, lead, `/candidatures/${slug}`);
+      await lead.send((await lead.get(ownNetworkPath)).form(territoryWords.saveDossier), { dossier: slug });
+      await shareProgress(lead, `/candidatures/${slug}`);
+      await lead.post(externalCallsPath, { act: 'start', dossier: slug, once: 'start-renewal' });
+    }),
+  'an office reads a company’s brackets, details and summary': async (world) => {
     allowLoopback(world, true);
-    const territory = new SimulatedTerritory('Territoire (fictif)', [company('Alpha (fictive)')]);
+    const listed = company('Alpha (fictive)', {
+      jobBrackets: { 2025: { low: 10, high: 19 } },
+      summary: { fr: 'Capteurs marins.', en: null },
+      details: {
+        kind: 'startup',
+        communeCode: '34301',
+        foundedOn: '2019',
+        closedOn: null,
+        listedOn: null,
+        turnover: {},
+        jobsEnteredOn: {},
+      },
+    });
+    const territory = new SimulatedTerritory('Territoire (fictif)', [listed]);
     await order(world, 'add', (await startSite(() => territory.files())).url);
-    const files = await filesOf(world, ['/reseau.json']);
-    const { url } = await startSite(() => files);
-    const lead = await world.enter('mandate/territory-lead');
-    await lead.send((await lead.get(ownNetworkPath)).form(territoryWords.follow), { url });
   },
-  'a call for places starts from the ready grid': async (world) => {
-    const lead = await world.enter('mandate/territory-lead');
-    const page = await lead.get('/places/nouveau/edition?modele=1');
-    await lead.send(page.form(callWords.saveDraft), {
-      ...callDetails,
-      titleFr: 'Stand (fictif)',
-      prize: 'list',
-      places: '2',
+  'companies of Papeete apply for a place': async (world) => {
+    const { name, manager, team } = await companyWithManager(world, {
+      name: 'Vanira (fictive)',
+      email: 'hina@vanira.invalid',
+    });
+    const place = await openPlaceCall(team, '/places', { places: '2', prize: 'list' });
+    const visitor = world.visitor();
+    await visitor.send((await visitor.get(`${place}/inscription`)).form(signUpWords.signUp), {
+      name: 'Maeva (fictive)',
+      email: 'maeva@moanalab.invalid',
+      organisation: 'Moanalab',
+      country: 'PF',
+      registration: 'Z90003001',
+    });
+    const choice = await manager.follow(await manager.get(place), reviewWords.signUp);
+    const opened = await manager.send(choice.form(filled(signUpWords.applyFor, name)));
+    await manager.send(opened.form(applicationWords.submit), {
+      reply1: 'Exporter',
+      country: 'PF',
+      registration: 'Z90003002',
     });
   },
-  'an import’s edits are stored in parts, and own names are the same in English': async (world) => {
-    const lead = await world.enter('mandate/territory-lead');
-    const list = [
-      'Nom,Secteurs,Fonds levés 2025 (€)',
-      ...['Abrelys', 'Bolvarn', 'Cindrale', 'Drumelis', 'Zeltrane'].map(
-        (name, rank) =>
-          `${name} (fictive),${['travel', 'real estate', 'FoodTech', 'Food Tech', 'Pets'][rank]},${100_000 + rank}`,
-      ),
-    ].join('\n');
-    const usual = batchLimits.rows;
-    batchLimits.rows = 1;
-    await confirmImport(lead, await judgeList(lead, list));
-    batchLimits.rows = usual;
-    await saveForm(lead, '/territoire/taxonomie/types/nouveau', { nameFr: 'Studio', kind: 'startup' });
-    await saveForm(lead, '/territoire/colonnes/nouvelle', { nameFr: 'Score', type: 'text', public: 'yes' });
-    const names = (await ownNames(world.ctx)).map((name) => [translationField(name), name.fr]);
-    await lead.post('/territoire/taxonomie', { act: 'translations', ...Object.fromEntries(names) });
+  'a team writes a survey in English, publishes its report and issues a receipt': async (world) => {
+    const team = await world.enter('mandate/territory-lead');
+    const texts = { title: 'Baromètre', titleEn: 'Barometer', message: 'Merci.', messageEn: 'Thank you.' };
+    await createSurvey(team, { year: '2025', closesOn: '2027-02-28', ...texts });
+    await publishReport(team, await draftReport(team, 2025));
+    const api = await apiAs(world, 'territory-lead');
+    const payment = { paid: true, paidOn: '2026-03-14', paymentMethod: 'Carte', paymentReference: 'PAY-77' };
+    const { id } = await api.done('POST', '/memberships', {
+      organisation: 'Orvalys',
+      year: 2026,
+      duesCents: 15_000,
+      notify: false,
+      ...payment,
+    });
+    await team.send((await team.get(`${membersPath}/${id}`)).form(memberWords.issueReceipt));
+  },
+  'an office reads the progress of a commitment': async (world) => {
+    allowLoopback(world, true);
+    await LabelLife.start(world);
+    const territory = new SimulatedTerritory('Essai (fictif)', []);
+    const kept = {
+      application: 'essai',
+      id: crypto.randomUUID(),
+      wording: { fr: 'Ouvrir un lieu', en: null },
+      owner: 'Métropole (fictive)',
+      due: null,
+      isPostponed: false,
+      outcome: 'kept',
+      happened: '2026-11',
+    };
+    Object.assign(territory.outline, { commitments: [kept] });
+    await order(world, 'add', (await startSite(() => territory.files())).url, { label: 'essai' });
   },
 };
 

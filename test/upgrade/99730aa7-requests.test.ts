@@ -1,0 +1,3 @@
+import { testRequests } from './requests/replay.ts';
+
+testRequests('99730aa7', { rewords: true });
