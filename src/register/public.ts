@@ -140,7 +140,7 @@ export {
   lacksAmount,
 } from './figure-data/fact.rules.ts';
 export { factText } from './figure-data/fact-text.rules.ts';
-export { type FactsWithWords, raisedToDate } from './figure-data/figures.rules.ts';
+export { type FactsWithWords, raisedToDate, raisedToDateCode } from './figure-data/figures.rules.ts';
 export { headcountIn, headcountText } from './figure-data/headcount-choice.rules.ts';
 export { latestHeadcount } from './figure-data/latest-headcount.rules.ts';
 export {

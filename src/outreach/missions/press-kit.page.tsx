@@ -2,6 +2,7 @@ import type { JSX } from 'preact';
 import { type Cohort, cohortPath, findCohort, listCohorts } from '#champions/public.ts';
 import { DocumentBlocks } from '#council/parts.tsx';
 import { addressIn, inLang, type Lang, languages, type Said, untranslated } from '#kit/base/i18n.ts';
+import { formatAmount } from '#kit/base/money.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { formatSiren } from '#kit/base/siren.ts';
 import { slugOf } from '#kit/base/slug-of.ts';
@@ -269,7 +270,7 @@ function territoryBlocks(
 
 function portraitBlocks(
   visit: Visit,
-  { actor, figures, cohorts, rounds }: PressFacts['portraits'][number],
+  { actor, figures, cohorts, rounds, raised }: PressFacts['portraits'][number],
 ): PdfBlock[] {
   const { lang } = visit;
   const w = inLang(all, lang);
@@ -283,7 +284,9 @@ function portraitBlocks(
       ].join(' — '),
     ),
   );
-  const roundSources = [...new Set(rounds.map((one) => one.source.publisher))];
+  const amount = raised.stated ? formatAmount(raised.quantity, lang) : raisedText(rounds, lang);
+  const cited = raised.stated ? [raised.stated, ...rounds] : rounds;
+  const roundSources = [...new Set(cited.map((one) => one.source.publisher))];
   return [
     heading(2, actor.name),
     ...withFallback(actor.summary, lang),
@@ -296,7 +299,7 @@ function portraitBlocks(
           .join(', '),
       ],
       [w.cohorts, cohorts.map((one) => one.title[lang]).join(', ')],
-      [w.raised, rounds.length > 0 ? `${raisedText(rounds, lang)} — ${roundSources.join(', ')}` : null],
+      [w.raised, cited.length > 0 ? `${amount} — ${roundSources.join(', ')}` : null],
       [w.until, actor.activeUntil && formatPartialDate(actor.activeUntil, lang)],
       [w.website, actor.website],
       [w.profile, visit.site.publicUrl + visit.href(`/acteurs/${actor.slug}`)],

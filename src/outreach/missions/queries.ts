@@ -15,13 +15,16 @@ import {
   everyActor,
   findActor,
   formerNames,
+  headlineOf,
   keyTotals,
   listActors,
   localActors,
   localTerms,
   measureTerritory,
+  noFacts,
   portraitFacts,
   portraitFigures,
+  raisedToDateCode,
   slugInLink,
   survivorOf,
 } from '#register/public.ts';
@@ -251,7 +254,9 @@ export async function readPressFacts(ctx: Ctx, mission: Mission | null, choice: 
   for (const actor of shown) {
     const { slug } = actor;
     const [cohorts, rounds] = [places.get(slug) ?? [], facts.get(slug)?.round ?? []];
-    portraits.push({ actor, cohorts, rounds, figures: bySlug.get(slug) ?? [] });
+    const raised = headlineOf(facts.get(slug) ?? noFacts, 'round', civilDay(ctx.now()));
+    const figures = (bySlug.get(slug) ?? []).filter((one) => one.indicator.code !== raisedToDateCode);
+    portraits.push({ actor, cohorts, rounds, raised, figures });
   }
   return {
     mission,

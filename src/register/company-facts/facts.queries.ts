@@ -27,6 +27,7 @@ import {
   readFacts,
   readFiguresAs,
 } from '../figure-data/figures.queries.ts';
+import { raisedToDate } from '../figure-data/figures.rules.ts';
 import { localRows } from '../places/local-rows.queries.ts';
 import { type ListedSource, listedSources } from '../sources/queries.ts';
 
@@ -38,7 +39,9 @@ const companies = cachedRows(
     const all = await readCompanies(ctx, those, audience, listedFor(ctx));
     return audience === 'team'
       ? all
-      : all.filter(({ facts }) => Object.values(facts).some((one) => one.length > 0));
+      : all.filter(
+          ({ facts }) => raisedToDate in facts || Object.values(facts).some((one) => one.length > 0),
+        );
   },
   { ...figureDependencies, compare: byName, hasTeamCopy: true },
 );

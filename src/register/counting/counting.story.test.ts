@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { addFact } from '../../../test/harness/fact-steps.ts';
+import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
 import { draftReport, publishReport, reportCard } from '../../../test/harness/report-steps.ts';
 import { save } from '../../../test/harness/table-steps.ts';
 import { onPeople } from '../../../test/harness/world.ts';
@@ -55,6 +56,7 @@ onPeople('the team settles a large employer and an unknown town, and corrects it
   assert.equal((await change(lead, 'Hexomond', { jobs: 'beaucoup' })).status, 422);
   assert.equal((await change(lead, 'Hexomond', { jobs: '30', year: '2031' })).status, 422);
   assert.deepEqual(await refusals('Dorsavel', { jobs: '30' }), ['JOBS_NOT_COUNTED']);
+  assert.deepEqual(await refusals('Arvelune', { jobs: '2000' }), ['JOBS_ABOVE_HEADCOUNT']);
 
   await change(lead, 'Hexomond', { jobs: '3 000' });
   await change(lead, 'Hexomond', { jobs: '300' });
@@ -110,4 +112,18 @@ onPeople('a report is not compared with one that counted another perimeter', asy
   assert.match(card, /\b34\b.*\b32\b/);
   assert.doesNotMatch(card, /232/);
   assert.match(reportCard(await lead.get('/rapports-annuels/2025'), 'Emplois'), /232/);
+});
+
+onPeople('a total raised to date ranks a company on the home page', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  await confirmImport(
+    lead,
+    await judgeList(lead, 'Nom;Type;Total levé\nArvelune;PME;\nBelcadre;PME;30 M€\n'),
+  );
+  await addFact(lead, 'arvelune', 'round', { date: '2026', value: '2 M€' });
+  const { root } = await world.visitor().get('/');
+  assert.deepEqual(
+    root.querySelectorAll('.home-companies h3').map((one) => one.text),
+    ['Belcadre', 'Arvelune'],
+  );
 });

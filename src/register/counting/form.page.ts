@@ -13,6 +13,7 @@ import { townField } from '../fields/describe.rules.ts';
 import { communeContent } from '../fields/parse.rules.ts';
 import type { FieldEdit } from '../fields/queries.ts';
 import { headcountText } from '../figure-data/headcount-choice.rules.ts';
+import { largeEmployerFrom } from '../figures/measure.rules.ts';
 import { territoryWords } from '../figures/territory-definitions.rules.ts';
 import { absenceOf, type CountedPerimeter } from '../places/in-perimeter.rules.ts';
 import { countedPerimeter } from '../places/local-rows.queries.ts';
@@ -66,15 +67,20 @@ function townQuestion({ codes }: CountedPerimeter): FormField<string | null> {
     .optional();
 }
 
-/** Local jobs would change no total for a company that, after these answers, is not in the territory. */
-function wouldBeIgnored(row: CountingRow, answers: Answers, perimeter: CountedPerimeter): boolean {
+function jobsFault(
+  row: CountingRow,
+  answers: Answers,
+  perimeter: CountedPerimeter,
+): keyof typeof countingRefusals | null {
   const { actor } = row;
   const typed = answers.jobs[boxName(row)];
-  if (typeof typed !== 'number' || typed === shownJobs(row)) return false;
+  if (typeof typed !== 'number' || typed === shownJobs(row)) return null;
+  // A small company may have outgrown its last headcount.
+  if (typed > Math.max(largeEmployerFrom, row.headcount?.high ?? Infinity)) return 'JOBS_ABOVE_HEADCOUNT';
   const counting = answers.counting === 'keep' ? actor.counting : answers.counting;
   const communeCode =
     answers.commune && lacksTown(row) ? communeContent(answers.commune).code : actor.communeCode;
-  return absenceOf({ ...actor, counting, communeCode }, perimeter) !== null;
+  return absenceOf({ ...actor, counting, communeCode }, perimeter) === null ? null : 'JOBS_NOT_COUNTED';
 }
 
 function fieldsFor(
@@ -110,9 +116,10 @@ function fieldsFor(
       ...(boxed.length > 0 ? ask.section(territoryWords.localJobs, jobs, { hint: w.jobsHint }) : jobs),
     })
     .check((answers) =>
-      boxed
-        .filter((row) => wouldBeIgnored(row, answers, perimeter))
-        .map((row) => ({ field: boxName(row), code: 'JOBS_NOT_COUNTED' })),
+      boxed.flatMap((row) => {
+        const code = jobsFault(row, answers, perimeter);
+        return code ? { field: boxName(row), code } : [];
+      }),
     );
 }
 
@@ -123,6 +130,9 @@ function changesOf(rows: readonly CountingRow[], answers: Answers): CountingChan
   for (const row of rows) {
     const { actor, localJobs } = row;
     if (commune && lacksTown(row)) edits.push({ actorId: actor.id, key: 'commune', value: commune });
+    // It only waited for its town. Without a choice, the team is still asked about its size.
+    if (commune && lacksTown(row) && counting === 'keep' && actor.counting === 'by_town')
+      edits.push({ actorId: actor.id, key: countingKey, value: null });
     if (counting !== 'keep' && counting !== actor.counting)
       edits.push({ actorId: actor.id, key: countingKey, value: counting });
     const typed = answers.jobs[boxName(row)];
@@ -133,13 +143,20 @@ function changesOf(rows: readonly CountingRow[], answers: Answers): CountingChan
   return { edits, jobs };
 }
 
+/** Until July, the latest figures are last year's. A figure entered for an earlier year than the one shown would not replace it. */
+function proposedYear(rows: readonly CountingRow[], today: string): number {
+  const usual = Number(today.slice(0, 4)) - Number(today.slice(5, 7) < '07');
+  return rows.reduce((year, row) => Math.max(year, row.localJobs?.year ?? 0), usual);
+}
+
 export const countingForm: ActScreens = bulkFieldForm<CountingRow, Answers>({
   load: async (visit) => {
     const { ctx, lang } = visit;
     const w = inLang(countingWords, lang);
     const list = await countingList(visit);
     const selected = await selectedRows(visit, list);
-    const year = Number(civilDay(ctx.now()).slice(0, 4));
+    const today = civilDay(ctx.now());
+    const year = Number(today.slice(0, 4));
     const jobs = Object.fromEntries(selected.slice(0, boxesMax).map((row) => [boxName(row), shownJobs(row)]));
     return {
       list,
@@ -149,7 +166,7 @@ export const countingForm: ActScreens = bulkFieldForm<CountingRow, Answers>({
       page: {
         title: w.editTitle,
         ...(selected.length > boxesMax && { lead: w.tooMany(boxesMax) }),
-        values: { counting: 'keep', year, jobs },
+        values: { counting: 'keep', year: proposedYear(selected, today), jobs },
         button: w.save,
       },
       act: async (request, rows, { values, key }) => {

@@ -65,6 +65,10 @@ export const choiceHints = {
 } as const;
 
 export const countingRefusals = {
+  JOBS_ABOVE_HEADCOUNT: {
+    fr: 'Ce nombre dépasse l’effectif total de l’entreprise. Corrigez-le, ou mettez d’abord son effectif à jour.',
+    en: 'This is more than the company’s total headcount. Correct it, or update its headcount first.',
+  },
   JOBS_NOT_COUNTED: {
     fr: 'Cette entreprise ne compte pas dans le territoire. Choisissez « Site local seulement » pour compter ses emplois locaux.',
     en: 'This company does not count in the territory. Choose “Local site only” to count its local jobs.',

@@ -9,6 +9,7 @@ import { activeIn, createdIn, isCountUnknown } from '../actors/active-years.rule
 import type { TypedIndicator } from '../figures/built-in.rules.ts';
 import { ageText, carriesOver, latestWords } from '../figures/latest.rules.ts';
 import { lowerBoundWords } from '../figures/lower-bounds.rules.ts';
+import { localJobsCode } from '../figures/measured-figures.rules.ts';
 import { territoryWords } from '../figures/territory-definitions.rules.ts';
 import { perimeterName } from '../figures/territory-totals.rules.ts';
 import { asMinimum, type FigureTotal, sumSaid, sumShort } from '../figures/totals.rules.ts';
@@ -104,7 +105,10 @@ export function DashboardCards({ visit, board }: Props) {
           path={behindAddress(board, 'creations', year)}
         />
         {board.indicators
-          .filter((indicator) => !isKeyFigure(board, indicator))
+          .filter(
+            (indicator) =>
+              !isKeyFigure(board, indicator) && !(board.measured && indicator.code === localJobsCode),
+          )
           .map((indicator) => (
             <IndicatorCard key={indicator.code} {...{ visit, board, indicator }} />
           ))}

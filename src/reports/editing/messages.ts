@@ -87,6 +87,7 @@ export const editWords = {
       missions: 'Ouvrir les missions',
       surveys: 'Ouvrir les enquêtes',
       champions: 'Ouvrir les champions',
+      pickCohort: 'Choisir une promotion d’une autre année',
     },
     en: {
       table: 'Fill in the table',
@@ -98,6 +99,7 @@ export const editWords = {
       missions: 'Open the missions',
       surveys: 'Open the surveys',
       champions: 'Open the champions',
+      pickCohort: 'Pick a cohort of another year',
     },
   },
   whyLeftOut: {

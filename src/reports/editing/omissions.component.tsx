@@ -35,7 +35,10 @@ function remediesFor({ section, measure }: Omission, year: number): readonly Rem
     events: [['events', '/territoire/evenements']],
     missions: [['missions', '/territoire/missions']],
     survey: [['surveys', '/territoire/enquetes']],
-    cohort: [['champions', '/champions/selections']],
+    cohort: [
+      ['champions', '/champions/selections'],
+      ['pickCohort', `${teamPath}/${year}/modifier`],
+    ],
     results: [],
     goals: [['champions', '/champions/selections']],
   };

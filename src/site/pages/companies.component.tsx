@@ -50,7 +50,7 @@ interface Shown {
   readonly url?: string | undefined;
 }
 
-/** The active companies of the latest cohort, those with a logo first. Without one, the companies that raised most or employ most. */
+/** The active companies of the latest cohort, those with a logo first, then by funds raised. Without one, the companies that raised most or employ most. */
 export async function champions(visit: Visit): Promise<Highlight | null> {
   const { ctx } = visit;
   const w = inLang(highlightWords, visit.lang);
@@ -60,7 +60,10 @@ export async function champions(visit: Visit): Promise<Highlight | null> {
     ? (await readShowcase(ctx, cohort, day)).champions.filter((one) => !one.archived && !one.closed)
     : [];
   if (members.length > 0) {
-    const shown = members.toSorted((a, b) => Number(!a.logo) - Number(!b.logo)).slice(0, companiesShown);
+    const raised = (one: (typeof members)[number]): number => Number(one.headlines.round.quantity);
+    const shown = members
+      .toSorted((a, b) => Number(!a.logo) - Number(!b.logo) || raised(b) - raised(a))
+      .slice(0, companiesShown);
     return {
       title: w.champions,
       body: await companyCards({ visit, companies: shown, first: 'round' }),
