@@ -217,10 +217,12 @@ for (const [number, sample] of sampleLives(life, 1).entries())
         await importDeclared(office, [`Causses;2026;${9000 + turn}`]);
         await check([...model.years.keys(), year]);
       }
-      (await world.visitor().get('/reseau')).shows(
-        nationalWords.mixed,
-        (lang) => `${definitionTexts.declared[lang]} ${nationalWords.usedBy[lang]('Causses')}`,
-      );
+      const { Armor, Iroise } = model.expected(2028).rows;
+      if (Armor.jobs || Iroise.jobs)
+        (await world.visitor().get('/reseau')).shows(
+          nationalWords.mixed,
+          (lang) => `${definitionTexts.declared[lang]} ${nationalWords.usedBy[lang]('Causses')}`,
+        );
       const office = await signIn('correction');
       await office.send((await office.get(yearsPath)).form(yearWords.publish), {
         year: '2026',

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
-import { storedImportWords, uploadWords } from '#kit/imports/messages.ts';
+import { choiceWords, storedImportWords, uploadWords } from '#kit/imports/messages.ts';
+import { questionName } from '#kit/imports/questions.ts';
 import { correct, linkWith } from '../../../test/harness/corrections.ts';
 import { fills, says } from '../../../test/harness/funding-steps.ts';
 import { ownProgramme } from '../../../test/harness/own-programme.ts';
@@ -102,7 +103,10 @@ onEmpty('past labels are imported after a preview, once, and the import is undon
     const columns =
       (await office.raw('/labels/imports', { method: 'POST', body })).headers.get('location') ?? '';
     const page = await office.get(columns);
-    return office.submit(page, page.root.querySelector('main form[method="post"] button')?.text ?? '');
+    // « Armor » only resembles a known territory, so the page asks.
+    const question = questionName('territory', 'armor');
+    const isAsked = page.root.querySelector(`[name="${question}"]`) !== null;
+    return office.send(page.form(choiceWords.check), isAsked ? { [question]: '+' } : {});
   };
   const slugs = async () => (await labelsOn(world.ctx, '2025-01-01')).map((one) => one.slug);
   const first = await preview();
