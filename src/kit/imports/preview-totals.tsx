@@ -12,6 +12,7 @@ export const totalWords = {
   total: { fr: 'Total', en: 'Total' },
   amount: { fr: 'Montant', en: 'Amount' },
   public: { fr: 'Dans les totaux publics', en: 'In public totals' },
+  local: { fr: 'Dans les chiffres du territoire', en: 'In the territory’s figures' },
 } as const;
 
 /** What one total gains from an import. */
@@ -20,6 +21,8 @@ export interface PreviewTotal {
   readonly cents: Cents;
   /** Where the public may see less than the team. */
   readonly publicCents?: Cents;
+  /** The part of that which counts in the territory. */
+  readonly localCents?: Cents;
 }
 
 export function PreviewTotals({
@@ -43,6 +46,10 @@ export function PreviewTotals({
         differs && {
           head: totalWords.public[lang],
           cell: ({ cents, publicCents = cents }) => formatAmount(publicCents, lang),
+        },
+        totals.some(({ publicCents, localCents = publicCents }) => localCents !== publicCents) && {
+          head: totalWords.local[lang],
+          cell: ({ cents, localCents = cents }) => formatAmount(localCents, lang),
         },
       ]}
     />

@@ -108,6 +108,12 @@ export class Questions {
     return { ...question, answer: given ?? suggested, isSuggested, examples: [], count: 0 };
   }
 
+  /** Rewords a question, if it was asked, with what a later step found. */
+  relabel(name: string, label: Said): void {
+    const asked = this.#asked.get(name);
+    if (asked) this.#asked.set(name, { ...asked, label });
+  }
+
   get asked(): readonly AskedQuestion[] {
     return [...this.#asked.values()];
   }

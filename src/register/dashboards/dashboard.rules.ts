@@ -52,6 +52,11 @@ export interface TermCount {
 
 export type TermCounts = Readonly<Record<'kind' | 'domain', readonly TermCount[]>>;
 
+function partLabel(code: string, name: Said): Said {
+  if (code === unknownSizeKind.code) return { fr: 'dont taille inconnue', en: 'including size unknown' };
+  return { fr: `dont ${name.fr}`, en: `including ${name.en}` };
+}
+
 /** The lines of kinds or sectors with the territory's own: in place of the shipped one if they cover it, else after it. */
 export function withOwnTerms(
   facet: keyof TermCounts,
@@ -68,7 +73,7 @@ export function withOwnTerms(
     const ownLines = own.map(
       ({ code, name, count }): BoardLine => ({
         key: code,
-        label: isCovered ? name : { fr: `dont ${name.fr}`, en: `including ${name.en}` },
+        label: isCovered ? name : partLabel(code, name),
         count,
         filters:
           filters &&

@@ -33,16 +33,16 @@ import {
 } from '../model/import-fields.rules.ts';
 import type { Indicator } from '../model/indicator.rules.ts';
 import { readKind } from '../model/taxonomy.rules.ts';
-import { holdsDates, raisedField, raisedToDateField } from './column-values.rules.ts';
+import { holdsDates, raisedField } from './column-values.rules.ts';
 import { contactColumns, holdsPeople, namesColleagues, namesContacts } from './contact-columns.rules.ts';
 import { suggestedKind } from './kinds/words.rules.ts';
-import { allYears, keptAddress, noYear, withYear } from './new-columns.rules.ts';
+import { keptAddress } from './new-columns.rules.ts';
 import { ownOf, ownTargetFields } from './own-columns.rules.ts';
 import { termVocabulary } from './own-terms.rules.ts';
 import { type PlacedColumn, withPlaceRoles } from './places/columns.rules.ts';
 import { fieldsByValues } from './proposals/by-values.rules.ts';
-import { holdsHeadcountBrackets } from './proposals/figure-columns.rules.ts';
 import { namesRaised, subjectOf } from './proposals/figure-headings.rules.ts';
+import { noYear, withListYears, yearColumnOf } from './proposals/figure-years.rules.ts';
 import { bilingualSummary } from './proposals/summary-columns.rules.ts';
 
 /** What a territory's lists may hold beyond the shipped fields. */
@@ -53,6 +53,8 @@ export interface TerritoryTerms {
   /** The keys of the own columns that an import created only because no field read them. */
   readonly leftOver?: readonly string[];
   readonly thisYear: number;
+  /** The year suggested for undated figures; by default this one. */
+  readonly usualYear?: number;
 }
 
 type Fields = (string | null)[];
@@ -223,29 +225,6 @@ function suggestedField(
   return kept ?? (indicator ? `figure:${indicator.code}` : raisedField);
 }
 
-/** Gives a year to a column of figures whose heading has none. A total to date is today's. */
-function withPeriod(
-  target: ImportTarget,
-  column: ColumnChoice,
-  rows: StoredRows,
-  thisYear: number,
-  ask: Ask,
-): ColumnChoice {
-  const { field, heading, index } = column;
-  if (!field?.startsWith('figure:') || yearsOfHeading(heading).length === 1) return column;
-  if (field === raisedToDateField) return { ...column, year: String(thisYear) };
-  const dated = withYear(
-    column,
-    thisYear,
-    ask,
-    true,
-    holdsHeadcountBrackets(target, column, rows.filled(index)),
-  );
-  return dated.year === allYears
-    ? { ...dated, year: String(thisYear), isToDate: true }
-    : { ...dated, isToDate: undefined };
-}
-
 export function actorsTarget(terms: TerritoryTerms): ImportTarget {
   const words = new Map(
     terms.fields
@@ -306,9 +285,8 @@ export function actorsTarget(terms: TerritoryTerms): ImportTarget {
     review: (fields, headings, rows) => review(target, fields, headings, rows, terms.thisYear),
     settle: (columns, rows, ask) => {
       askKind(target, columns, rows, ask);
-      return withPlaceRoles(columns, rows, ask).map((column) =>
-        withPeriod(target, column, rows, terms.thisYear, ask),
-      );
+      const { thisYear, usualYear = thisYear } = terms;
+      return withListYears(withPlaceRoles(columns, rows, ask), { target, rows, thisYear, usualYear, ask });
     },
   };
   return target;
@@ -355,7 +333,11 @@ export function mappedColumns({ columns }: { readonly columns: readonly PlacedCo
     }) => {
       const code = isToDate ? raisedToDateCode : /^figure:(.+)/.exec(field ?? '')?.[1];
       const year = asked ?? yearsOfHeading(heading)[0] ?? '';
-      const figure = code === undefined ? undefined : { code, year, power: power ?? 0 };
+      const yearAt = yearColumnOf(year);
+      const figure =
+        code === undefined
+          ? undefined
+          : { code, year, power: power ?? 0, ...(yearAt !== undefined && { yearAt }) };
       return {
         index,
         heading,

@@ -87,5 +87,7 @@ export async function actorsTargetOf(ctx: Ctx): Promise<ImportTarget> {
     fields: await actorFields(ctx),
     leftOver: await leftOverColumns(ctx),
     thisYear: thisYear(ctx),
+    // Until April, a list's figures are most often last year's.
+    usualYear: thisYear(ctx) - Number(civilDay(ctx.now()).slice(5) < '04'),
   });
 }

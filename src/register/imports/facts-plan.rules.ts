@@ -51,7 +51,6 @@ import {
 export type RowFaultCode =
   | FactFaultCode
   | TableFaultCode
-  | NotLocalCode
   | 'COMPANY_MISSING'
   | 'COMPANY_UNKNOWN'
   | 'COMPANY_NOT_CREATED'
@@ -308,7 +307,7 @@ async function rowReader(
   const places = new Map<string, number>(columns.map((one, at) => [one.name, at]));
   const citesSources = columns.some(({ name }) => name.startsWith('source_'));
   const ofFile = sourceOfCells(list, () => '');
-  return ({ line, cells, separate }) => {
+  return ({ line, cells, separate, notLocal }) => {
     const facts: ReadFact[] = [];
     const faults: FactFileFault[] = [];
     const year = cells.find((text, at) => text !== '' && columns[at]?.name === 'year') ?? table.year ?? '';
@@ -324,6 +323,10 @@ async function rowReader(
       });
     };
     const actor = companyOfRow(directory, table, cell, line);
+    if (notLocal && actor === 'COMPANY_NOT_CREATED') {
+      fail(notLocal);
+      return { facts, faults };
+    }
     const type = typeOfRow(cell, table);
     const source = citesSources ? sourceOfCells(list, cell) : ofFile;
     if (typeof actor === 'string') fail(actor);

@@ -14,7 +14,7 @@ import { anotherCompany, askNewCompanies, mayBeUnlisted } from './facts/new-comp
 import { askYear } from './facts/year-question.rules.ts';
 import { companyQuestion } from './facts-plan.rules.ts';
 import { factsQuestions, holdsFacts } from './facts-target.rules.ts';
-import { withYear } from './new-columns.rules.ts';
+import { withYear } from './proposals/figure-years.rules.ts';
 
 const words = {
   company: (name: string): Said => ({
@@ -141,7 +141,7 @@ export async function askAboutFacts(
     const { field, heading } = column;
     const isFigure = holdsFacts(field) || (field === 'value' && isYearly(answers.factType as FactType));
     const isUndated = isFigure && !hasDates && yearsOfHeading(heading).length === 0;
-    return isUndated ? withYear(column, thisYear, questions.ask, false) : column;
+    return isUndated ? withYear(column, thisYear, questions.ask) : column;
   });
   await askCompanies({ ...review, choices: { ...choices, answers } }, find, isShown);
   return { ...review, choices: { ...choices, columns, answers } };

@@ -15,6 +15,7 @@ import { isSummaryRow, trailingNoteCount } from '#kit/tables/layout.ts';
 import { notCalculated } from '#kit/tables/sheet.ts';
 import { type FactKind, type FactType, factKinds, factTypes, isYearly } from '../figure-data/fact.rules.ts';
 import type { MappedColumn } from '../model/import-fields.rules.ts';
+import type { NotLocalCode } from '../model/import-row.rules.ts';
 import { isProfileField } from './facts/profile-fields.rules.ts';
 import {
   type ColumnName,
@@ -44,6 +45,7 @@ export function isFactColumn(column: FileColumn): column is FileColumn & { reado
 }
 
 export type TableFaultCode =
+  | NotLocalCode
   | 'CELLS_BEYOND'
   | 'ROW_HIDDEN'
   | 'NOT_CALCULATED'
@@ -65,6 +67,8 @@ export interface TableRow {
   readonly line: number;
   readonly cells: readonly string[];
   readonly separate?: boolean;
+  /** By its own place, it would be left out: its faults are then not worth correcting. */
+  readonly notLocal?: NotLocalCode | undefined;
   /** Its cells for the layout's `profileColumns`. */
   readonly profile?: readonly string[];
 }

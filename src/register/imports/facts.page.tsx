@@ -53,7 +53,7 @@ import { type FactsLayout, namedMax } from './facts-table.rules.ts';
 import { factsTarget } from './facts-target.rules.ts';
 import { FactsLayouts, FileLeftOut } from './file-notes.component.tsx';
 import { factsImportPath, importCrumbs, importsPath } from './layout.page.tsx';
-import { NotLocalRows, PerimeterCounts } from './perimeter/counts.component.tsx';
+import { factsPerimeterCounts, NotLocalRows, PerimeterCounts } from './perimeter/counts.component.tsx';
 import { perimeterOffer } from './perimeter/offer.page.tsx';
 import { asksPerimeterField } from './perimeter/questions.rules.ts';
 import { findImport, type ImportNow } from './queries.ts';
@@ -203,7 +203,11 @@ function PlanSummary({ visit, plan, table }: { visit: Visit; plan: DraftPlan; ta
   return (
     <>
       <FactsTotals lang={lang} gains={plan.gains} />
-      <PerimeterCounts lang={lang} counts={plan.companies?.remarkCounts ?? new Map()} isDraft />
+      <PerimeterCounts
+        lang={lang}
+        counts={factsPerimeterCounts(plan.leftOut, plan.companies?.remarkCounts)}
+        isDraft
+      />
       <Counts lang={lang} plan={plan} table={table} />
       <PagedTable<PlannedFact>
         visit={visit}

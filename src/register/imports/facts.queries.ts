@@ -9,7 +9,11 @@ import { cacheKey, owned, type Reader } from '../core/territory.queries.ts';
 import { teamOnlyIds } from '../core/visibility.queries.ts';
 import { confidentialYears } from '../fields/confidential-answers.queries.ts';
 import { countFigures, readFacts } from '../figure-data/figures.queries.ts';
+import { measuredActors } from '../figures/measure.queries.ts';
+import { isBasedHere, standingOf } from '../figures/measure.rules.ts';
 import type { ImportSource } from '../model/import-plan.rules.ts';
+import { absenceOf, perimeterOf } from '../places/in-perimeter.rules.ts';
+import { perimeterCodes } from '../places/perimeter.queries.ts';
 import { territoryChoices } from '../publishing/queries.ts';
 import { removedFacts } from './changes/removed.queries.ts';
 import { type NewCompanies, planNewCompanies } from './facts/new-companies.queries.ts';
@@ -86,6 +90,19 @@ async function readDirectory(ctx: Reader): Promise<Directory> {
   return { index: await actorIndex(ctx), contacts: await contactOwners(ctx) };
 }
 
+/** The companies whose funds will not count in the territory, once the file has given its `places`. */
+async function countedApart(ctx: Reader, places: NewCompanies['places']): Promise<Set<string>> {
+  const perimeter = perimeterOf(await perimeterCodes(ctx));
+  const apart = new Set<string>();
+  if (perimeter.codes.length === 0) return apart;
+  for (const [id, place] of places) if (absenceOf({ communeCode: null, ...place }, perimeter)) apart.add(id);
+  for (const actor of await measuredActors(ctx)) {
+    if (isBasedHere(standingOf({ ...actor, ...places.get(actor.id) }, perimeter))) apart.delete(actor.id);
+    else apart.add(actor.id);
+  }
+  return apart;
+}
+
 async function readRegister(
   ctx: Reader,
   directory: Directory,
@@ -94,6 +111,7 @@ async function readRegister(
   return {
     ...directory,
     teamOnly: new Set([...(await teamOnlyIds(ctx)), ...(companies?.teamOnly ?? [])]),
+    countedApart: await countedApart(ctx, companies?.places ?? new Map()),
     confidential: await confidentialYears(ctx),
     choices: await territoryChoices(ctx),
     counts: new Map((await countFigures(ctx)).map(({ id, count }) => [id, count])),

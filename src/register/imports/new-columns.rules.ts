@@ -1,7 +1,6 @@
 // The columns of a list of organisations that no field would keep whole become private columns.
 
 import { hasFixedRate } from '#kit/base/currency.ts';
-import type { Said } from '#kit/base/i18n.ts';
 import {
   lazy,
   mapWithPauses,
@@ -14,11 +13,9 @@ import { parseSiret } from '#kit/base/siren.ts';
 import { TextCounts } from '#kit/base/text-counts.ts';
 import { readWebsite } from '#kit/base/web-address.ts';
 import { cleanCell } from '#kit/fields/cells.ts';
-import { columnName } from '#kit/imports/answers.ts';
 import { mostly, testedMax, type ValueKind } from '#kit/imports/column-values.ts';
 import { yearsOfHeading } from '#kit/imports/periods.ts';
 import { proposeColumns } from '#kit/imports/propose.ts';
-import { type Ask, questionName } from '#kit/imports/questions.ts';
 import type { Review } from '#kit/imports/review.ts';
 import { type ChosenRows, splitNames, withoutPageLinks } from '#kit/imports/rows.ts';
 import { type Choices, type ColumnChoice, fieldOf, type ImportTarget } from '#kit/imports/target.ts';
@@ -31,14 +28,11 @@ import { columnType, holdsNumbers, unitOf } from './column-types.rules.ts';
 import { raisedField, raisedToDateField } from './column-values.rules.ts';
 import { isHeaderAgain } from './plan-import.rules.ts';
 import { mayBeYearly } from './proposals/figure-columns.rules.ts';
+import { noYear } from './proposals/figure-years.rules.ts';
 import { holdsEuros } from './proposals/raised-to-date.rules.ts';
 import { saysMissing } from './proposals/samples.rules.ts';
 import { withSummaryLanguage } from './proposals/summary-columns.rules.ts';
 
-/** The year of a figure's column that is kept as a private column instead. */
-export const noYear = 'none';
-/** The answer that funds raised are a total to date. */
-export const allYears = 'all';
 /** An address is checked, but stored nowhere: this field also keeps it in a private column. */
 export const keptAddress = 'address:kept';
 
@@ -256,51 +250,4 @@ export async function finalColumns(choices: Choices, all: ChosenRows): Promise<C
     return isDeclined ? { ...column, isDeclined } : column;
   });
   return { ...choices, columns };
-}
-
-const yearWords = {
-  year: (column: string): Said => ({
-    fr: `De quelle année sont les chiffres de la colonne ${column} ?`,
-    en: `Which year do the figures in column ${column} refer to?`,
-  }),
-  yearHint: {
-    fr: 'Un chiffre daté rejoint les chiffres de l’organisation. S’il est public, il compte dans les totaux.',
-    en: 'A figure with a year joins the organisation’s figures. If it is public, it counts in the totals.',
-  },
-  allYears: {
-    fr: 'Toutes : c’est le total levé à ce jour (public)',
-    en: 'All years: it is the total raised to date (public)',
-  },
-  noYear: {
-    fr: 'Année inconnue : les garder dans une colonne privée',
-    en: 'Year unknown: keep them in a private column',
-  },
-} as const;
-
-const yearsOffered = 15;
-
-/** Asks for the year of a column of figures. Where it may stay private instead, that is suggested, unless it `isCurrent` as a directory's brackets are. */
-export function withYear(
-  column: ColumnChoice,
-  thisYear: number,
-  ask: Ask,
-  mayBePrivate: boolean,
-  isCurrent = false,
-): ColumnChoice {
-  const years = Array.from({ length: yearsOffered }, (_, back) => String(thisYear - back));
-  const isRaised = column.field === raisedField;
-  // "Fundraising" and « Levée de fonds » may be a round that the company is still seeking.
-  const undated = isRaised && /\b(?:raised|leves?)\b/.test(headingKey(column.heading)) ? allYears : noYear;
-  const year = ask({
-    name: questionName('year', column.index, column.heading),
-    label: yearWords.year(columnName(column)),
-    hint: mayBePrivate ? yearWords.yearHint : undefined,
-    options: [
-      ...(mayBePrivate ? [{ value: noYear, label: yearWords.noYear }] : []),
-      ...(isRaised ? [{ value: allYears, label: yearWords.allYears }] : []),
-      ...years.map((value) => ({ value, label: { fr: value, en: value } })),
-    ],
-    suggested: isCurrent ? String(thisYear) : mayBePrivate ? undated : undefined,
-  });
-  return { ...column, year };
 }

@@ -1,6 +1,7 @@
 import { decimalEuros } from '#kit/base/money.ts';
 import type { Result } from '#kit/base/result.ts';
 import { cleanCell } from '#kit/fields/cells.ts';
+import { yearsOfHeading } from '#kit/imports/periods.ts';
 import { notCalculated } from '#kit/tables/sheet.ts';
 import { readBracket } from '../figure-data/bracket.rules.ts';
 import type { ActorFigures, Figure } from '../figure-data/figures.rules.ts';
@@ -25,6 +26,7 @@ import type { GivenTo, StandingFigure } from './batches/given.rules.ts';
 import { editRemark } from './changes/export-cells.rules.ts';
 import type { RemovedFigure } from './changes/removed.rules.ts';
 import { keptRemark } from './changes/typed.rules.ts';
+import { plainYear } from './column-values.rules.ts';
 import type { PlannedRow } from './plan-import.rules.ts';
 
 /** What tells a figure that was typed or accepted since the last import. */
@@ -77,7 +79,7 @@ export function withFigures(
     const sourceKey = keyOfSource(source);
     const figures: PlannedFigure[] = [];
     const remarks: RowRemark[] = [];
-    for (const { figure, index, heading, indicator } of held) {
+    for (const { figure, index, heading, indicator } of datedByRow(held, row.cells, list.readOn, remarks)) {
       if (row.cells[index] === notCalculated) continue;
       const { text } = cleanCell(row.cells[index] ?? '');
       const read = readCell(text, indicator, figure.power);
@@ -130,6 +132,25 @@ export function withFigures(
     }
     const outcome = row.outcome === 'unchanged' && figures.length > 0 ? 'updated' : row.outcome;
     return { ...row, outcome, remarks: [...row.remarks, ...remarks], figures };
+  });
+}
+
+/** Gives the row's own year to the columns that take it from another. A figure without one is left out, with a remark. */
+function datedByRow<Column extends FigureCell & { readonly index: number }>(
+  columns: readonly Column[],
+  cells: readonly string[],
+  readOn: string,
+  remarks: RowRemark[],
+): Column[] {
+  return columns.flatMap((column) => {
+    const { figure, heading, index } = column;
+    if (figure.yearAt === undefined) return [column];
+    const [year, other] = yearsOfHeading(plainYear(cells[figure.yearAt] ?? ''));
+    if (year && !other && year <= readOn) return [{ ...column, figure: { ...figure, year } }];
+    const { text } = cleanCell(cells[index] ?? '');
+    if (text !== '')
+      remarks.push({ code: 'FIGURE_YEAR_UNKNOWN', text: `${heading} : ${text}`.slice(0, 120) });
+    return [];
   });
 }
 

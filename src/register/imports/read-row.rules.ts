@@ -25,7 +25,7 @@ import type { GivenSite } from '../model/site.rules.ts';
 import { partsOf, readKind, readLayer } from '../model/taxonomy.rules.ts';
 import { type RowOrigin, readOrigin } from '../sources/rules.ts';
 import { dateText, holdsDates } from './column-values.rules.ts';
-import { type RowSide, sideOfRow } from './perimeter/side.rules.ts';
+import { areasOf, type RowSide, sideOfRow } from './perimeter/side.rules.ts';
 import { rowPlace } from './places/row.rules.ts';
 import { withoutListing } from './proposals/listing-links.rules.ts';
 import { saysMissing } from './proposals/samples.rules.ts';
@@ -199,7 +199,9 @@ export function readRow(
     site: identifier.siret === null ? null : { siret: identifier.siret, commune: place.commune },
     origin: readOrigin(cell, remarks),
     ...(chosenKind === unknownSizeKind.code && { isSizeUnknown: true }),
-    ...(columns.some(({ localRows }) => localRows) && { side: sideOfRow(place, cell, perimeter) }),
+    ...(columns.some(({ localRows }) => localRows) && {
+      side: sideOfRow(place, cell, perimeter, areasOf(row.cells, columns)),
+    }),
     remarks,
   };
 }

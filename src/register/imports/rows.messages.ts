@@ -281,6 +281,18 @@ export const remarkWords: Readonly<Record<RowCode, Said>> = {
   COMMUNE_MERGED: { fr: 'commune fusionnée, lue comme', en: 'merged town, read as' },
   OUTSIDE_PERIMETER: { fr: 'hors du périmètre', en: 'outside the territory' },
   NO_LOCAL_TOWN: { fr: 'commune absente ou non reconnue', en: 'town missing or not recognised' },
+  MOVES_OUTSIDE: {
+    fr: 'le fichier place cette organisation hors du périmètre, où elle ne comptera plus',
+    en: 'the file places this organisation outside the territory, where it will no longer count',
+  },
+  LOCAL_TOWN_KEPT: {
+    fr: 'le fichier place cette organisation hors du périmètre, sa commune actuelle est conservée',
+    en: 'the file places this organisation outside the territory, and its current town is kept',
+  },
+  FIGURE_YEAR_UNKNOWN: {
+    fr: 'chiffre laissé de côté, son année manque ou est à venir',
+    en: 'figure ignored, as its year is missing or in the future',
+  },
   OUTSIDE_KEPT: { fr: 'hors du périmètre, comptée à part', en: 'outside the territory, counted separately' },
   COUNTS_BY_TOWN: {
     fr: 'ne compte pas dans le territoire tant que sa commune est inconnue',

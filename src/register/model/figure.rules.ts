@@ -96,6 +96,8 @@ export function figureSaid(content: FigureContent, indicator: Pick<Indicator, 'u
 
 /** A column that holds a figure: what it counts, of which year, and in thousands or millions of euros where its heading says so. */
 export interface FigureColumn {
+  /** The column that gives each row's year, instead of `year`. */
+  readonly yearAt?: number;
   /** Stored with each of its figures. */
   readonly note?: string;
   readonly code: string;

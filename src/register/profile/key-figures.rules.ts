@@ -1,6 +1,7 @@
 import type { Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import type { FactsByType } from '../figure-data/fact.rules.ts';
+import { raisedToDateCode } from '../figure-data/figures.rules.ts';
 import { shortAmount } from '../figure-data/short-amount.rules.ts';
 import { type ActorFigure, unitAfter } from '../model/figure.rules.ts';
 import { type Indicator, periodSaid } from '../model/indicator.rules.ts';
@@ -70,7 +71,8 @@ export function keyFigures(
   );
   const own = indicators.flatMap(({ indicator, years }) => {
     const shown = years[0]?.figures[0];
-    if (!shown || used.has(shown.id) || headlines.some((one) => one.stated?.id === shown.id)) return [];
+    // The funds raised already take a total to date into account.
+    if (!shown || used.has(shown.id) || indicator.code === raisedToDateCode) return [];
     const { content } = shown;
     const told = {
       label: indicator.name[lang],

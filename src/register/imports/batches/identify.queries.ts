@@ -87,7 +87,10 @@ export async function identifyRows(
   };
   const matched = last.rows.map(withRenaming);
   const chosen = terms.columns.find(({ localRows }) => localRows)?.localRows;
-  return { rows: chosen ? await withLocalRows(matched, actors, chosen) : matched, repeated: last.repeated };
+  return {
+    rows: chosen ? await withLocalRows(matched, actors, chosen, terms.perimeter ?? []) : matched,
+    repeated: last.repeated,
+  };
 }
 
 /** A remark names namesakes in this order. */

@@ -26,5 +26,8 @@ export async function amountTotals(
         or remark #>> '{edit,key}' ~ '^(raised|turnover)_[0-9]{4}$')
       order by 1, 2, line
     ) as one group by label order by label`.execute(db);
-  return rows.map(({ label, cents }) => ({ label, cents: BigInt(cents) }));
+  const toDate = choices.columns.filter(({ isToDate }) => isToDate).map(({ heading }) => heading);
+  return rows
+    .filter(({ label }) => !toDate.includes(label))
+    .map(({ label, cents }) => ({ label, cents: BigInt(cents) }));
 }

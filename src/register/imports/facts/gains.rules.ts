@@ -17,6 +17,8 @@ export interface Gain {
   readonly year: string;
   team: Cents;
   public: Cents;
+  /** The part of `public` that counts in the territory's figures. */
+  local: Cents;
 }
 
 export function isTotalled({ type }: FactContent): boolean {
@@ -52,12 +54,17 @@ export class Gains {
   readonly #gains = new Map<string, Gain>();
 
   /** Counts one company's reports as they are and as they will be. */
-  add(before: readonly FactReport[], after: readonly FactReport[], isPublic: boolean): void {
-    this.#count(before, -1n, isPublic);
-    this.#count(after, 1n, isPublic);
+  add(
+    before: readonly FactReport[],
+    after: readonly FactReport[],
+    isPublic: boolean,
+    isLocal: boolean,
+  ): void {
+    this.#count(before, -1n, isPublic, isLocal);
+    this.#count(after, 1n, isPublic, isLocal);
   }
 
-  #count(reports: readonly FactReport[], sign: bigint, isPublic: boolean): void {
+  #count(reports: readonly FactReport[], sign: bigint, isPublic: boolean, isLocal: boolean): void {
     if (reports.length === 0) return;
     const shown = isPublic ? publicReports(reports) : [];
     const team = countOnce(reports);
@@ -65,8 +72,9 @@ export class Gains {
     for (const audience of ['team', 'public'] as const)
       for (const { type, date, euroCents } of totalledTypes.flatMap((one) => counted[audience][one])) {
         const year = date.slice(0, 4);
-        const gain = this.#gains.get(`${type} ${year}`) ?? { type, year, team: 0n, public: 0n };
+        const gain = this.#gains.get(`${type} ${year}`) ?? { type, year, team: 0n, public: 0n, local: 0n };
         gain[audience] += sign * (euroCents ?? 0n);
+        if (audience === 'public' && isLocal) gain.local += sign * (euroCents ?? 0n);
         this.#gains.set(`${type} ${year}`, gain);
       }
   }

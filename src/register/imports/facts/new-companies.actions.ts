@@ -1,12 +1,16 @@
 // Reads and writes the unlisted companies of a file of facts with the steps of a list of organisations, under the same import.
 import { sql } from 'kysely';
 import { present } from '#kit/base/result.ts';
-import { lazy } from '#kit/base/sequence.ts';
+import { lazy, withPauses } from '#kit/base/sequence.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { reviewChoices } from '#kit/imports/review.ts';
-import { type ChosenRows, cellWriter } from '#kit/imports/rows.ts';
+import { type ChosenRows, cellWriter, withoutNameLinks } from '#kit/imports/rows.ts';
 import type { Choices } from '#kit/imports/target.ts';
 import { reportProgress } from '#kit/jobs/progress.ts';
+import { actorIndex } from '../../actors/finder.queries.ts';
+import type { MappedColumn } from '../../model/import-fields.rules.ts';
+import type { NotLocalCode } from '../../model/import-row.rules.ts';
+import { perimeterCodes } from '../../places/perimeter.queries.ts';
 import type { Writer } from '../../table/change.actions.ts';
 import { analyzeActors } from '../apply.actions.ts';
 import { writePlan } from '../batches/write-plan.actions.ts';
@@ -15,12 +19,33 @@ import { earlierChoices } from '../choices.queries.ts';
 import { asText } from '../column-values.rules.ts';
 import type { FactsTable } from '../facts-table.rules.ts';
 import { createOwn } from '../own.actions.ts';
+import { sideReader } from '../perimeter/questions.rules.ts';
+import { leftOutAs } from '../perimeter/rows.rules.ts';
 import { plannedColumns } from '../preview.actions.ts';
 import { withSummaryLanguage } from '../proposals/summary-columns.rules.ts';
 import type { ImportNow } from '../queries.ts';
 import { type NewCompanies, planCompanyRows } from './new-companies.queries.ts';
 import { newCompaniesField } from './new-companies.rules.ts';
 import { asActorColumns } from './profile-fields.rules.ts';
+
+/** The lines of unlisted companies that the team's answers about the perimeter leave out. */
+async function notLocalLines(
+  ctx: Ctx,
+  columns: readonly MappedColumn[],
+  rows: ChosenRows,
+): Promise<Map<number, NotLocalCode>> {
+  const lines = new Map<number, NotLocalCode>();
+  const { index: nameAt = -1, localRows } = columns.find((one) => one.localRows) ?? {};
+  if (!localRows || !Object.values(localRows).includes('leave')) return lines;
+  const sideOf = sideReader(columns, await perimeterCodes(ctx));
+  const index = await actorIndex(ctx);
+  for await (const row of withPauses(rows)) {
+    const code = row.ragged ? null : leftOutAs(sideOf(row), localRows);
+    if (code && index.named(withoutNameLinks(row.cells[nameAt] ?? '')).length === 0)
+      lines.set(row.line, code);
+  }
+  return lines;
+}
 
 /** Adds what describes each row's company, if the team chose to create the unlisted ones. Sectors get their suggested answers. */
 export async function withProfiles(
@@ -48,6 +73,8 @@ export async function withProfiles(
   const { choices } = await reviewChoices({ target, sheet, choices: asActors }, async () => all, given);
   const profileColumns = plannedColumns(target, choices, all);
   const write = cellWriter(target, choices);
+  const notLocal = await notLocalLines(ctx, profileColumns, all);
+  const faults = table.faults.map((one) => ({ ...one, code: notLocal.get(one.line) ?? one.code }));
   const rows = lazy(function* () {
     const lines = all[Symbol.iterator]();
     let next = lines.next();
@@ -55,10 +82,14 @@ export async function withProfiles(
       while (!next.done && next.value.line < row.line) next = lines.next();
       if (next.done) return;
       const { cells } = asText(write(next.value), profileColumns);
-      yield { ...row, profile: cells.map((cell, index) => (columns[index]?.field ? cell : '')) };
+      yield {
+        ...row,
+        notLocal: notLocal.get(row.line),
+        profile: cells.map((cell, index) => (columns[index]?.field ? cell : '')),
+      };
     }
   });
-  return { ...table, profileColumns, rows };
+  return { ...table, profileColumns, rows, faults };
 }
 
 /** Answers the id of each line's company, or null if the directory has changed since they were planned. */

@@ -4,6 +4,7 @@ import { CompactList } from '#kit/files/compact-list.ts';
 import type { ChosenRow } from '#kit/imports/rows.ts';
 import type { MappedColumn } from '../../model/import-fields.rules.ts';
 import { isNotLocal, type NotLocalCode, type RowCode } from '../../model/import-row.rules.ts';
+import type { Located } from '../../places/in-perimeter.rules.ts';
 import type { TableReader } from '../../table/rows.queries.ts';
 import { inRowBatches } from '../batches/limits.rules.ts';
 import { type Directory, type FactsDraft, readFileFacts } from '../facts-plan.rules.ts';
@@ -31,6 +32,8 @@ export interface NewCompanies extends CompanyRows {
   readonly teamOnly: ReadonlySet<string>;
   /** By line, why a company is not created. */
   readonly notLocal: ReadonlyMap<number, NotLocalCode>;
+  /** By actor, what the file says of its place. */
+  readonly places: ReadonlyMap<string, Partial<Located>>;
   readonly remarkCounts: ReadonlyMap<RowCode, number>;
 }
 
@@ -96,6 +99,17 @@ async function companyRows(
   return { columns, rows, sameAs };
 }
 
+function placeOf({ changes, remarks }: PlannedRow): Partial<Located> {
+  const [commune, country] = ['commune', 'country'].map(
+    (name) => changes.find(({ field }) => field === name)?.after,
+  );
+  return {
+    ...(typeof commune === 'object' && { communeCode: commune.code }),
+    ...(typeof country === 'string' && { country }),
+    ...(remarks.some(({ code }) => code === 'COUNTS_BY_TOWN') && { counting: 'by_town' }),
+  };
+}
+
 /** Null if the file changes no profile. */
 export async function planNewCompanies(
   ctx: TableReader,
@@ -111,6 +125,7 @@ export async function planNewCompanies(
   const completed = new Set<string>();
   const [actors, teamOnly] = [new Map<number, string>(), new Set<string>()];
   const notLocal = new Map<number, NotLocalCode>();
+  const places = new Map<string, Partial<Located>>();
   const remarkCounts = new Map<RowCode, number>();
   for await (const row of withPauses(plan.rows)) {
     for (const { code } of row.remarks) {
@@ -119,6 +134,7 @@ export async function planNewCompanies(
     }
     if (row.actor === null) continue;
     actors.set(row.line, row.actor);
+    places.set(row.actor, { ...placeOf(row), ...places.get(row.actor) });
     if (given.sameAs.has(row.line) && row.changes.length > 0) completed.add(row.actor);
     if (isTeamOnly(row)) teamOnly.add(row.actor);
   }
@@ -131,5 +147,6 @@ export async function planNewCompanies(
     teamOnly,
     notLocal,
     remarkCounts,
+    places,
   };
 }

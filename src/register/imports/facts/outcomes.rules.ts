@@ -47,6 +47,8 @@ export interface FactsStore {
   readonly confidential: ReadonlySet<string>;
   /** The ids of the actors that only the team sees. */
   readonly teamOnly: ReadonlySet<string>;
+  /** The ids of those whose funds do not count in the territory. */
+  readonly countedApart?: ReadonlySet<string>;
   read(actorIds: readonly string[]): Promise<StoredFacts>;
 }
 
@@ -194,6 +196,7 @@ async function* decideBatch(
       before,
       [...before.filter((one) => !replaced.has(one.id)), ...reports],
       !store.teamOnly.has(id),
+      !store.countedApart?.has(id),
     );
   }
 }

@@ -19,6 +19,7 @@ export function FactsTotals({
       label: `${factTypes[type][lang]}, ${period}`,
       cents: sumCents(some.map((one) => one.team)),
       publicCents: sumCents(some.map((one) => one.public)),
+      localCents: sumCents(some.map((one) => one.local)),
     });
     const each = years.map((one) => total(one.year, [one]));
     return years.length > 1 && !isYearly(type)

@@ -64,3 +64,13 @@ export function NotLocalRows({
     />
   );
 }
+
+/** For a file of facts. Its companies' remarks do not cover the rows that bring no fact. */
+export function factsPerimeterCounts({ notLocal }: LeftOut, ofCompanies?: Props['counts']): Props['counts'] {
+  const counts = new Map(ofCompanies);
+  for (const code of notLocalCodes) {
+    const lines = new Set(notLocal.filter((one) => one.code === code).map(({ line }) => line));
+    if (lines.size > 0) counts.set(code, lines.size);
+  }
+  return counts;
+}

@@ -10,6 +10,7 @@ import { answeredChoices, type Review } from '#kit/imports/review.ts';
 import { withoutNameLinks, withoutPageLinks } from '#kit/imports/rows.ts';
 import type { Choices } from '#kit/imports/target.ts';
 import { isSummaryRow } from '#kit/tables/layout.ts';
+import type { SheetRow } from '#kit/tables/sheet.ts';
 import type { LocalRows, MappedColumn } from '../../model/import-fields.rules.ts';
 import { mappedColumns } from '../actors-target.rules.ts';
 import { newCompaniesField } from '../facts/new-companies.rules.ts';
@@ -18,7 +19,7 @@ import { factsTarget } from '../facts-target.rules.ts';
 import { withPlaceRoles } from '../places/columns.rules.ts';
 import { rowPlace } from '../places/row.rules.ts';
 import { cellsOf } from '../read-row.rules.ts';
-import { type RowSide, sideOfRow } from './side.rules.ts';
+import { areasOf, type RowSide, sideOfRow } from './side.rules.ts';
 
 const words = {
   outside: (count: number): Said => ({
@@ -28,6 +29,10 @@ const words = {
   noTown: (count: number): Said => ({
     fr: `${counted(count, 'fr', 'ligne n’a', 'lignes n’ont')} pas de commune reconnue. Ces organisations sont-elles de votre territoire ?`,
     en: `${counted(count, 'en', 'row has', 'rows have')} no recognised town. Are these organisations in your territory?`,
+  }),
+  newCompanies: (count: number): Said => ({
+    fr: `Faut-il créer les entreprises absentes de l’annuaire ? Dans votre périmètre, cela concerne ${counted(count, 'fr', 'ligne')}.`,
+    en: `Create the companies that are not in the directory? In your territory, this applies to ${counted(count, 'en', 'row')}.`,
   }),
   hint: {
     fr: 'Les lignes des organisations déjà dans l’annuaire sont importées dans tous les cas.',
@@ -90,27 +95,42 @@ function columnsOf({ target, choices, rows }: Review): MappedColumn[] {
   return mappedColumns({ columns: withPlaceRoles(asActorColumns(choices.columns), rows, () => undefined) });
 }
 
+function isPlacing({ field, placeRole }: MappedColumn): boolean {
+  return placeRole !== undefined || placeFields.test(field ?? '');
+}
+
+/** Tells where a row of the file is, without reading its other cells. */
+export function sideReader(
+  columns: readonly MappedColumn[],
+  perimeter: readonly string[],
+): (row: SheetRow) => RowSide {
+  const placing = columns.filter(isPlacing);
+  const recent = recentResults<RowSide>(5_000);
+  return (row) =>
+    recent(placing.map(({ index }) => row.cells[index]).join('\t'), () => {
+      const cells = row.cells.map(withoutPageLinks);
+      const cell = cellsOf({ line: row.line, cells }, placing, []);
+      return sideOfRow(rowPlace(cell, cells, placing, perimeter), cell, perimeter, areasOf(cells, placing));
+    });
+}
+
 async function countSides(review: Review, { perimeter, isListed }: PerimeterContext): Promise<Sides> {
   const columns = columnsOf(review);
-  const placing = columns.filter(({ field, placeRole }) => placeRole || placeFields.test(field ?? ''));
+  const placing = columns.filter(isPlacing);
   const [nameAt = -1, slugAt = -1] = ['name', 'slug'].map((name) =>
     columns.findIndex(({ field }) => field === name),
   );
   const empty = (): SideCount => ({ rows: 0, unlisted: 0, examples: [] });
   const sides = { inside: empty(), outside: empty(), unread: empty(), none: empty() };
-  const recent = recentResults<RowSide>(5_000);
+  const sideOf = sideReader(columns, perimeter);
   for await (const row of withPauses(review.rows)) {
     const name = withoutNameLinks(row.cells[nameAt] ?? '');
     if (name === '' || row.ragged || isSummaryRow(row.cells)) continue;
     const place = placing.map(({ index }) => row.cells[index] ?? '');
-    const side = recent(place.join('\t'), () => {
-      const cells = row.cells.map(withoutPageLinks);
-      const cell = cellsOf({ line: row.line, cells }, placing, []);
-      return sideOfRow(rowPlace(cell, cells, placing, perimeter), cell, perimeter);
-    });
+    const side = sideOf(row);
     const count = sides[side];
     count.rows += 1;
-    if (side === 'inside' || row.cells[slugAt] || isListed(name)) continue;
+    if ((side === 'inside' && review.target !== factsTarget) || row.cells[slugAt] || isListed(name)) continue;
     count.unlisted += 1;
     if (count.examples.length < examplesMax)
       count.examples.push([name, ...place].filter(Boolean).join(', ').slice(0, 80).toWellFormed());
@@ -165,6 +185,8 @@ export async function askPerimeter(review: Review, context: PerimeterContext): P
     suggested: suggested.outside,
   };
   askAbout(review, aboutOutside, [outside]);
+  if (outside.unlisted > 0)
+    review.questions.relabel(newCompaniesField, words.newCompanies(sides.inside.unlisted));
   const answers: readonly LocalRows['noTown'][] =
     none.unlisted > 0 ? ['local', 'unknown', 'leave'] : ['unknown', 'leave'];
   const aboutNoTown: ImportQuestion = {

@@ -4,10 +4,11 @@ import { nameKey } from '../../actors/identity-names.rules.ts';
 import type { KnownActor } from '../../actors/name-index.rules.ts';
 import type { LocalRows } from '../../model/import-fields.rules.ts';
 import type { NotLocalCode, RowRemark } from '../../model/import-row.rules.ts';
+import { perimeterOf, townSide } from '../../places/in-perimeter.rules.ts';
 import type { MatchedRow } from '../plan-import.rules.ts';
 import { type RowSide, rowSides } from './side.rules.ts';
 
-function leftOutAs(side: RowSide | undefined, { outside, noTown }: LocalRows): NotLocalCode | null {
+export function leftOutAs(side: RowSide | undefined, { outside, noTown }: LocalRows): NotLocalCode | null {
   if (side === undefined || side === 'inside') return null;
   if (side === 'outside') return outside === 'leave' ? 'OUTSIDE_PERIMETER' : null;
   return noTown === 'leave' ? 'NO_LOCAL_TOWN' : null;
@@ -48,13 +49,41 @@ function keptRemarks(
   return creates === 'no' || hasPlace ? remarks : [...remarks, { code: 'COUNTS_BY_TOWN' }];
 }
 
+async function localActors(known: Iterable<KnownActor>, codes: readonly string[]): Promise<Set<string>> {
+  const perimeter = perimeterOf(codes);
+  const ids = new Set<string>();
+  for await (const actor of withPauses(known))
+    if (actor.state === 'listed' && townSide(actor, perimeter) === 'inside') ids.add(actor.id);
+  return ids;
+}
+
+const placeFields: readonly string[] = ['commune', 'city', 'country', 'position'];
+
+/** A national list may give another of a local company's addresses, so it moves nobody out. */
+function placedOutside(met: MatchedRow, { outside }: LocalRows): MatchedRow {
+  const { row, remarks } = met;
+  const values = row.values.filter(({ field }) => !placeFields.includes(field));
+  if (values.length === row.values.length) return met;
+  if (outside === 'keep') return { ...met, remarks: [...remarks, { code: 'MOVES_OUTSIDE' }] };
+  return { ...met, row: { ...row, values }, remarks: [...remarks, { code: 'LOCAL_TOWN_KEPT' }] };
+}
+
 /** A row about a listed organisation is never left out. One that may be keeps its question. */
 export async function withLocalRows(
   rows: LazySequence<MatchedRow>,
   known: Iterable<KnownActor>,
   chosen: LocalRows,
+  perimeter: readonly string[],
 ): Promise<LazySequence<MatchedRow>> {
+  // Without a perimeter nobody is left out, so the rows need no further reading.
+  if (perimeter.length === 0)
+    return rows.map((met) =>
+      met.row.side === 'unread'
+        ? { ...met, remarks: [...met.remarks, ...keptRemarks(met, 'unread', chosen)] }
+        : met,
+    );
   const { sides, unlisted } = await newRows(rows, known);
+  const local = await localActors(known, perimeter);
   const isLeftOut = (actor = ''): boolean => leftOutAs(sides.get(actor), chosen) !== null;
   return rows.map((met): MatchedRow => {
     const { row, actor } = met;
@@ -69,6 +98,7 @@ export async function withLocalRows(
     for (const { toId, to } of met.links)
       if (isLeftOut(toId)) remarks.push({ code: 'LINK_UNKNOWN', text: to });
     const links = met.links.filter(({ toId }) => !isLeftOut(toId));
+    if (row.side === 'outside' && local.has(actor)) return placedOutside({ ...met, links, remarks }, chosen);
     return { ...met, links, remarks: [...remarks, ...keptRemarks(met, side, chosen)] };
   });
 }

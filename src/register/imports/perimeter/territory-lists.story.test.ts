@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { totalWords } from '#kit/imports/preview-totals.tsx';
 import { caseBytes } from '../../../../test/harness/cases.ts';
 import { checkColumns, confirmImport, sendOwnFile } from '../../../../test/harness/import-steps.ts';
 import { storedRows } from '../../../../test/harness/stored.ts';
@@ -8,6 +9,7 @@ import { smeOrUnknownLabel, unknownSizeKind } from '../../actors/unknown-size.ru
 import { actorFields, storedActors } from '../../fields/queries.ts';
 import { measureTerritory } from '../../figures/measure.queries.ts';
 import { factImportWords } from '../facts.messages.ts';
+import { remarkWords } from '../rows.messages.ts';
 import { importStepsWords } from '../steps.messages.ts';
 import { importPerimeterWords } from './messages.ts';
 
@@ -66,7 +68,15 @@ onPeople('members elsewhere stay listed, and a national list brings only local r
   ];
   const rounds = `company;amount;round;date;city\n${links.map((name) => `${name};1 M€;Series A;2026-10-20;Paris`).join('\n')}`;
   assert.equal((await send(lead, rounds)).form('Aperçu').fields['newCompanies'], undefined);
-  await imported(lead, rounds, { outside: 'leave' });
+  const last = await imported(
+    lead,
+    `${rounds}\nHurlevane;lots;Seed;2026;Lille\nIvrane;1 M€;Spinout;2026;Lille`,
+  );
+  assert.equal(
+    last.preview.rows(totalWords.caption)[0]?.cell(totalWords.local).content.replace(/\D/g, ''),
+    '1000000',
+  );
+  assert.equal(last.preview.lacks(factImportWords.faultsNote).rows(importPerimeterWords.leftOut).length, 2);
   assert.deepEqual([(await column(world, 'name')).length, await figures(world)], [5, [3, 40, 30_100_000]]);
 });
 
@@ -109,6 +119,7 @@ onPeople('a size stays unknown until a file gives it, and is not lost afterwards
   assert.deepEqual(await column(world, 'kind'), first);
   assert.doesNotMatch((await world.visitor().get('/acteurs/isolvane')).text, /PME/);
   (await world.visitor().get('/acteurs')).shows(smeOrUnknownLabel);
+  assert.doesNotMatch((await lead.get('/acteurs/tableau')).text, /PME(?! ou)/);
   const sizes = 'Nom;Qui;Ville\nIsolvane;PME;Grenoble\nJaspirel;Start-up;Meylan';
   await lead.send((await imported(lead, sizes)).done.form(importStepsWords.undo), {});
   assert.deepEqual(await column(world, 'kind'), first);
@@ -200,5 +211,40 @@ onPeople(
     );
     await imported(lead, 'Entreprise;Date;Montant;Tour;Confidentiel\nVercolis;2025;6 M€;Série A;oui');
     assert.deepEqual(await found(), ['Talvoria']);
+  },
+);
+
+onPeople('a national list moves nobody out, and a region is enough to leave a row out', async (world) => {
+  const lead = await inGrenoble(world);
+  await imported(lead, 'Nom;Ville;Site\nAlvor;Grenoble;alvor.example');
+  const file =
+    'Nom;Ville;Site;Région\nAlvor;Orléans;alvor.example;Centre-Val de Loire\nBrenix;;;Bretagne\nCorvane;Vif;;';
+  (await imported(lead, file, { noTown: 'local' })).preview.shows(remarkWords.LOCAL_TOWN_KEPT);
+  assert.deepEqual([await column(world, 'name'), (await figures(world))[0]], [['Alvor', 'Corvane'], 2]);
+  (await imported(lead, file, { outside: 'keep' })).preview.shows(remarkWords.MOVES_OUTSIDE);
+});
+
+onPeople(
+  'figures take their row’s year, or one year for the file: the last one in January',
+  async (world) => {
+    world.at('2027-01-05T09:00:00Z');
+    const lead = await inGrenoble(world);
+    const periods = async (): Promise<string[]> =>
+      (await storedRows(world, 'register.actor_figure'))
+        .map((row) => String(row['period']).slice(0, 4))
+        .sort();
+    const { preview } = await imported(
+      lead,
+      'Nom;Ville;Effectif;Année effectif\nAlvor;Vif;12;2024\nBrenix;Vif;20-49;2025\nCorvane;Vif;7;',
+    );
+    preview.shows(remarkWords.FIGURE_YEAR_UNKNOWN);
+    await imported(lead, 'name;city;employees;total raised\nDulmen;Vif;11-50 employees;2 M€');
+    assert.deepEqual(
+      [await periods(), await figures(world)],
+      [
+        ['2024', '2025', '2026', '2026'],
+        [4, 43, 0],
+      ],
+    );
   },
 );

@@ -4,6 +4,7 @@ import { fieldOf, type ImportTarget } from '#kit/imports/target.ts';
 import type { SheetRow } from '#kit/tables/sheet.ts';
 import { kindColumn } from '../kinds/column.rules.ts';
 import { headcountColumns, stageColumn } from './figure-columns.rules.ts';
+import { yearColumns } from './figure-years.rules.ts';
 import { formerNameColumns } from './former-names.rules.ts';
 import { foundingColumn } from './founding-column.rules.ts';
 import { websiteColumns } from './listing-links.rules.ts';
@@ -31,6 +32,7 @@ export function fieldsByValues(
   };
   const rules: readonly ((samples: readonly Sample[]) => Changes)[] = [
     formerNameColumns,
+    yearColumns,
     (samples) => websiteColumns(samples, rows),
     (samples) => headcountColumns(samples, target.fields.find(({ isWhole }) => isWhole)?.name),
     (samples) => foundingColumn(samples, thisYear),

@@ -58,7 +58,7 @@ export async function undoBlockers(
     union all
     select distinct 'LATER_IMPORT', a.slug, a.name, f.import_id
       from register.standing_figure as f join register.actor as a on a.id = f.actor_id
-      where f.import_id is distinct from ${importId}::uuid and (select true
+      where f.import_id is distinct from ${importId}::uuid and (f.import_id is not null or a.archive_reason is null) and (select true
         from (select import_id, outcome from register.import_row where actor_id = f.actor_id offset 0) as r
         where r.import_id = ${importId}::uuid and r.outcome = 'created' limit 1)
     union all

@@ -13,7 +13,8 @@ import { isAccounts } from '../../figure-data/fact.rules.ts';
 import type { MappedColumn } from '../../model/import-fields.rules.ts';
 import { raisedField, raisedToDateField } from '../column-values.rules.ts';
 import { factsTarget, isFactType, readTypeOrKind } from '../facts-target.rules.ts';
-import { dataRows, noYear } from '../new-columns.rules.ts';
+import { dataRows } from '../new-columns.rules.ts';
+import { noYear } from '../proposals/figure-years.rules.ts';
 import {
   hasUnknownStatus,
   marksTeamRows,
