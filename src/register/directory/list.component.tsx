@@ -60,13 +60,13 @@ export function SortLinks({
   );
 }
 
-type TableProps = { visit: Visit; heading: string; filters: ActorFilters; cells: ActorCounts['cells'] };
+type TableProps = { visit: Visit; heading: string; filters: ActorFilters; counts: ActorCounts };
 
 /**
  * The landscape: layers from the matter up to the uses, kinds across, a count at each crossing. It answers the search, the domains
  * and the communes; the kind and the layer are what it draws, so those two filters do not narrow it.
  */
-export function LandscapeTable({ visit, heading, filters, cells }: TableProps) {
+export function LandscapeTable({ visit, heading, filters, counts: { cells, facets } }: TableProps) {
   const { lang } = visit;
   const w = inLang(listWords, lang);
   const count = (kind: string | null, layer: string | null): number =>
@@ -93,7 +93,7 @@ export function LandscapeTable({ visit, heading, filters, cells }: TableProps) {
               <th scope="col">{w.layer}</th>
               {columns.map((kind) => (
                 <th key={kind} scope="col">
-                  {kinds[kind][lang]}
+                  {facetLabel('kind', kind, facets.kind.find(({ value }) => value === kind)?.label)[lang]}
                 </th>
               ))}
               <th scope="col">{w.total}</th>

@@ -174,7 +174,7 @@ function Landscape({ visit, heading, request, list }: Shown & { heading: string 
   const w = inLang(listWords, visit.lang);
   if (list.counts.cells.every((one) => one.layer === unknownValue)) return null;
   const table = (
-    <LandscapeTable visit={visit} heading={heading} filters={request.filters} cells={list.counts.cells} />
+    <LandscapeTable visit={visit} heading={heading} filters={request.filters} counts={list.counts} />
   );
   if (countFilters(request.filters) === 0) return table;
   return (

@@ -141,7 +141,7 @@ export interface Looking {
 export async function readLooking(ctx: Reader, params: URLSearchParams): Promise<Looking> {
   const asked = await readCurrentFilters(ctx, params);
   const own = await countOwnFacets(ctx, asked.request.filters);
-  const counts = { ...(await countActors(ctx, asked.request.filters)), own };
+  const counts = readCounts(await matchedActors(ctx, asked.request.filters), asked.request.filters, own);
   return {
     request: { ...asked.request, filters: withoutValues(asked.request.filters, counts.ignored), page: 1 },
     counts,

@@ -1,7 +1,12 @@
 import assert from 'node:assert/strict';
 import { totalWords } from '#kit/imports/preview-totals.tsx';
 import { caseBytes } from '../../../../test/harness/cases.ts';
-import { checkColumns, confirmImport, sendOwnFile } from '../../../../test/harness/import-steps.ts';
+import {
+  checkColumns,
+  confirmImport,
+  sendOwnFile,
+  someSource,
+} from '../../../../test/harness/import-steps.ts';
 import { storedRows } from '../../../../test/harness/stored.ts';
 import type { SeenPage, Visitor } from '../../../../test/harness/visitor.ts';
 import { onPeople, type World } from '../../../../test/harness/world.ts';
@@ -248,3 +253,18 @@ onPeople(
     );
   },
 );
+
+onPeople('archiving a company whose figure was typed lets its import be undone', async (world) => {
+  const lead = await inGrenoble(world);
+  const { done } = await imported(lead, 'members-elsewhere.csv');
+  await lead.post('/acteurs/arvelune/chiffres/nouveau', {
+    ...someSource,
+    indicator: 'effectif',
+    period: '2025',
+    value: '12',
+  });
+  (await lead.get(done.path)).shows(importStepsWords.archiveFirst);
+  await lead.post('/acteurs/arvelune/archiver', { reason: 'Erreur' });
+  await lead.send((await lead.get(done.path)).form(importStepsWords.undo), {});
+  assert.deepEqual(await column(world, 'name'), []);
+});
