@@ -215,8 +215,15 @@ function companyCoverage(
   return `${all.overCompanies[lang](known, count)} ${territoryWords[type][lang]}`;
 }
 
+/** What the territory means by a headcount, if it has stored a definition. */
+function ownDefinition(headcount: PressFacts['headcount'], lang: Lang): PdfBlock[] {
+  if (!headcount) return [];
+  const { name, definition } = headcount;
+  return said(`${name[lang]} — ${definition[lang]}`, untranslated(definition, lang));
+}
+
 function territoryBlocks(
-  { counts, kindCounts, totals, measured }: PressFacts,
+  { counts, kindCounts, totals, measured, headcount }: PressFacts,
   day: string,
   lang: Lang,
   name?: string,
@@ -246,6 +253,7 @@ function territoryBlocks(
       } as const,
       ...said(isHeadline ? null : w.partial),
       ...said(indicator.definition[lang], untranslated(indicator.definition, lang)),
+      ...(indicator.type === 'headcount' ? ownDefinition(headcount, lang) : []),
       facts([
         [
           known && known.ages.length > 1

@@ -27,6 +27,7 @@ import {
   raisedToDateCode,
   slugInLink,
   survivorOf,
+  totalledIndicators,
 } from '#register/public.ts';
 import { mayWrite, missionArea, outreachPermissions } from '../core/access.rules.ts';
 import { cohortsByActor } from '../core/cohorts.queries.ts';
@@ -265,6 +266,7 @@ export async function readPressFacts(ctx: Ctx, mission: Mission | null, choice: 
     kindCounts: (await localTerms(ctx)).kind,
     measured: await measureTerritory(ctx, civilDay(ctx.now())),
     totals,
+    headcount: (await totalledIndicators(ctx)).find((one) => one.type === 'headcount' && one.source !== null),
     portraits,
     settings: await readPressSettings(ctx),
   };
