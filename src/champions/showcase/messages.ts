@@ -24,6 +24,7 @@ export const showcaseWords = {
     fr: (count: number, all: number) => `chiffre connu pour ${count}\u00a0sur\u00a0${all}`,
     en: (count: number, all: number) => `data for ${count}\u00a0of\u00a0${all}`,
   },
+  allSites: { fr: 'tous sites confondus', en: 'all locations included' },
   raisedToDate: { fr: 'Fonds levés à ce jour', en: 'Funds raised to date' },
   yearOnYear: { fr: 'sur un an', en: 'year on year' },
   fictitious: { fr: 'Entreprise fictive', en: 'Fictitious company' },

@@ -47,7 +47,10 @@ export function CohortTotals({ lang, cohort, showcase: { totals } }: Props): VNo
                 data-state={growth > 0 ? 'up' : undefined}
               >{`${growthText(growth, lang)} ${w.yearOnYear}`}</b>
             )}{' '}
-            <a href="#sources">{w.knownFor(companies, cohort.selected)}</a>
+            <a href="#sources">
+              {w.knownFor(companies, cohort.selected)}
+              {type === 'headcount' && `, ${w.allSites}`}
+            </a>
           </li>
         );
       })}
