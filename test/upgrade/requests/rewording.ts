@@ -60,6 +60,7 @@ function wordings(): Promise<object[]> {
 /** Columns whose cells are sentences written for the reader, by file and French heading. */
 const sentences: Readonly<Record<string, readonly string[]>> = {
   dossiers: ['Prochaine étape'],
+  'a-traiter': ['Objet', 'Proposé par'],
   aides: ['Prochaine étape'],
 };
 
