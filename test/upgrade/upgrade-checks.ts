@@ -31,6 +31,11 @@ const movedTo: Readonly<Record<string, string>> = {
 /** The press page added one year's turnovers, and now adds each company's latest: here, one of 8.3 M€ from the year before. */
 const corrected: Readonly<Record<string, string>> = { '/territoire/presse 380 300 000 €': '388 600 000 €' };
 
+/** Its only company employs 731,001 people, which are not local jobs: the directory's total keeps their source and definition. */
+const countedApart: Readonly<Record<string, string>> = {
+  '99730aa7-people-1 /territoire/presse': '/acteurs/tableau/effectif',
+};
+
 interface Upgrade {
   readonly label: string;
   readonly snapshot: Snapshot;
@@ -119,7 +124,7 @@ export async function assertAnswers({ label, snapshot, world }: Omit<Upgrade, 'd
   for (const answer of split) await assertSplit(visitor, answer);
   for (const { path, cookie, shows = [], data } of snapshot.answers.filter((one) => !split.includes(one))) {
     const now = await read(visitor, path, cookie);
-    const moved = label === '2431bf4-example' ? movedTo[path] : undefined;
+    const moved = label === '2431bf4-example' ? movedTo[path] : countedApart[`${label} ${path}`];
     const pages = moved ? [now, await read(visitor, moved, cookie)] : [now];
     const text = pages.map((one) => one.page?.root.structuredText.replace(/\s+/g, ' ') ?? '').join(' ');
     const expected = shows.map((one) => corrected[`${path} ${one}`] ?? one);
