@@ -4,7 +4,7 @@ import { importWords } from '#label/past/import.messages.ts';
 import { spreadsheetWords } from '#network/spreadsheet/messages.ts';
 import { programmeFileShape } from '#results/public.ts';
 import type { Answers } from './seen-form.ts';
-import type { Visitor } from './visitor.ts';
+import type { SeenPage, Visitor } from './visitor.ts';
 import { filled } from './wording.ts';
 import type { World } from './world.ts';
 
@@ -24,14 +24,15 @@ export async function importLabels(
   (await office.send(preview.form(filled(importWords.apply, rows.length)))).withStatus(200);
 }
 
-/** Each row is « territory;year;jobs ». */
-export async function importDeclared(office: Visitor, rows: readonly string[]): Promise<void> {
+/** Each row is « territory;year;jobs ». Answers the preview. */
+export async function importDeclared(office: Visitor, rows: readonly string[]): Promise<SeenPage> {
   const file = new File([['Territoire;Année;Emplois', ...rows].join('\n')], 'chiffres.csv');
   const preview = await office.send((await office.get('/reseau/territoires/import')).form(uploadWords.next), {
     file,
   });
   const territories = new Set(rows.map((row) => row.split(';')[0])).size;
   (await office.send(preview.form(filled(spreadsheetWords.apply, territories)))).withStatus(200);
+  return preview;
 }
 
 export function valuesOf(

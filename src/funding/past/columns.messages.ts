@@ -221,6 +221,11 @@ function review(
     if (field === 'amount' || field === 'day') return best.includes(index) ? field : null;
     return best[0] === index ? field : null;
   });
+  // A department stands for the place only where no column gives a town.
+  const department = plain.findIndex(
+    (heading, index) => chosen[index] === null && /^(?:code |n )?(?:departement|dept|dpt)$/.test(heading),
+  );
+  if (department >= 0 && !chosen.includes('territory')) chosen[department] = 'territory';
   return withYearAsDay(withShortHeadings(chosen, plain, rows), plain, rows);
 }
 

@@ -26,7 +26,11 @@ import { story, type World } from '../../../test/harness/world.ts';
 import { awardsPath } from './attribution.rules.ts';
 import { awardWords } from './messages.ts';
 
-async function importAwards(world: World, rows: readonly string[], axis = 'other'): Promise<void> {
+async function importAwards(
+  world: World,
+  rows: readonly string[],
+  { axis = 'other', place = 'Territoire' } = {},
+): Promise<void> {
   await fills(await world.enter('mandate/operator'), '/financements/enveloppes/nouvelle', {
     nameFr: 'Fonds',
     axis,
@@ -41,7 +45,7 @@ async function importAwards(world: World, rows: readonly string[], axis = 'other
     manager: exampleId('organisation/fonds-repetition'),
   });
   const manager = await world.enter('mandate/fund-manager');
-  const heading = 'Bénéficiaire;SIRET;Territoire;Objet;Montant;Date;Montant versé;Date du versement';
+  const heading = `Bénéficiaire;SIRET;${place};Objet;Montant;Date;Montant versé;Date du versement`;
   const form = (await manager.get('/financements/enveloppes/fonds/imports')).form(uploadWords.next);
   const choices = await manager.send(form, { file: new File([[heading, ...rows].join('\n')], 'aides.csv') });
   const preview = await manager.send(choices.form(choiceWords.check));
@@ -138,12 +142,12 @@ story(
     const awards = [
       ['Mende', 2021],
       ['Lozère', 2025],
-      ['Nevers', 2025],
+      ['58', 2025],
     ].map(
       ([place, year], rank) =>
         `Société ${rank};${fictitiousSiret(901 + rank)};${place};Projet ${rank};9000;14/03/${year};${1000 * 2 ** rank};20/09/${year}`,
     );
-    await importAwards(world, awards, 'acceleration');
+    await importAwards(world, awards, { axis: 'acceleration', place: 'Département' });
     const office = await world.enter('mandate/programme-office');
     await importLabels(office, ['Causses;2019;2022;48', 'Causses;2023;2030;48', 'Morvan;2019;2030;58']);
     assert.deepEqual(await paidByLabel(world), { elsewhere: 7000 });

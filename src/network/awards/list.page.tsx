@@ -1,4 +1,5 @@
 // The office's list of awards with their territories, and the form that chooses one.
+
 import { rehearsalNotice } from '#funding/parts.tsx';
 import { applicationPath, booksShown, readEnvelopes, type Standing, sumAwards } from '#funding/public.ts';
 import { inLang, type Said } from '#kit/base/i18n.ts';
@@ -11,6 +12,7 @@ import { listView } from '#kit/lists/list-view.tsx';
 import { selectedRows } from '#kit/lists/rows.ts';
 import { stateChoices } from '#kit/lists/states.ts';
 import { page } from '#kit/ui/page.tsx';
+import { labelStarts } from '#label/public.ts';
 import { givenLabels } from '../members/queries.ts';
 import { chooseTerritory, type TerritoryChoice } from './actions.ts';
 import { type AttributedAward, readAttributedAwards } from './attribution.queries.ts';
@@ -117,6 +119,17 @@ export async function awardList(visit: Visit): Promise<List<AttributedAward>> {
   };
 }
 
+/** A title that several labels have is followed by its year. */
+async function datedLabels({ ctx }: Visit): Promise<{ slug: string; title: Said }[]> {
+  const labels = await givenLabels(ctx);
+  const years = new Map((await labelStarts(ctx)).map(({ slug, since }) => [slug, since?.slice(0, 4)]));
+  const namesakes = Map.groupBy(labels, (one) => one.title.fr);
+  return labels.map(({ slug, title }) => {
+    const year = namesakes.get(title.fr)?.length !== 1 && years.get(slug);
+    return { slug, title: year ? { fr: `${title.fr}, ${year}`, en: `${title.en}, ${year}` } : title };
+  });
+}
+
 interface Option {
   readonly value: string;
   readonly title: Said;
@@ -129,7 +142,7 @@ export const territoryForm: ActScreens = bulkFieldForm<AttributedAward, { territ
     const list = await awardList(visit);
     const selected = await selectedRows(visit, list);
     const possible = new Set(selected.flatMap((one) => one.candidates));
-    const labels = (await givenLabels(visit.ctx)).map(
+    const labels = (await datedLabels(visit)).map(
       ({ slug, title }): Option => ({ value: slug, title, choice: { labelSlug: slug } }),
     );
     const hasProposal = selected.some((one) => one.isDoubtful && one.candidates.length === 1);

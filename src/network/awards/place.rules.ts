@@ -5,7 +5,7 @@ import type { LabelledTerritory } from './attribution.rules.ts';
 
 /** The communes that an application's free text may mean: a town, an address, a group of communes, a department or a label's title. */
 export function communesMeant(text: string, labels: readonly LabelledTerritory[]): readonly string[] {
-  const coded = /^(\d{2,3}|2[AB])$/.test(text) && findTerritory(text);
+  const coded = /^(\d{1,3}|2[AB])$/.test(text) && findTerritory(text.padStart(2, '0'));
   if (coded) return coded.communes;
   const named = territoriesNamed(text);
   const { commune, abroad } = readPlace({ commune: text });

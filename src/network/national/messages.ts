@@ -66,6 +66,14 @@ export const nationalWords = {
     en: (names: string) =>
       `With no published perimeter, companies are counted across the whole directory: ${names}.`,
   },
+  recounted: {
+    fr: 'Cette page recompte le passé avec les données d’aujourd’hui, sans les territoires retirés depuis.',
+    en: 'This page recounts the past from today’s data, without the territories removed since.',
+  },
+  resultsOf: {
+    fr: (year: number) => `Voir les résultats de ${year} à citer`,
+    en: (year: number) => `See the ${year} results to quote`,
+  },
   usedBy: {
     fr: (names: string) => `S’applique à : ${names}.`,
     en: (names: string) => `Applies to: ${names}.`,

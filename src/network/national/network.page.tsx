@@ -1,6 +1,7 @@
 import type { VNode } from 'preact';
 import { inLang, untranslated } from '#kit/base/i18n.ts';
 import { memoize } from '#kit/base/memoize.ts';
+import { isOffered } from '#kit/context/areas.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { createQueue } from '#kit/http/in-turn.ts';
@@ -11,7 +12,7 @@ import { DayChoice, dayAsked } from '#label/parts.tsx';
 import { openingDay } from '#label/public.ts';
 import { mainOrganisation } from '#people/public.ts';
 import { outlinesCredit } from '#register/public.ts';
-import { championsPath, networkPath, ownNetworkPath, siteLink } from '../model/member.rules.ts';
+import { championsPath, networkPath, ownNetworkPath, siteLink, yearOf } from '../model/member.rules.ts';
 import { networkWords } from '../model/messages.ts';
 import { AbroadMap } from './abroad-map.component.tsx';
 import { ChampionLogos, CompanySearch } from './companies.component.tsx';
@@ -139,6 +140,16 @@ async function hasOwnTerritory({ ctx, site }: Visit): Promise<boolean> {
   return hasSection && Boolean(await mainOrganisation(ctx, 'territory'));
 }
 
+function PastYearNote({ visit, year }: { readonly visit: Visit; readonly year: number }): VNode | null {
+  if (year < 1990 || !isOffered(visit.site, { path: '/programme' })) return null;
+  const w = inLang(nationalWords, visit.lang);
+  return (
+    <p>
+      {w.recounted} <a href={visit.href(`/programme?annee=${year}`)}>{w.resultsOf(year)}</a>
+    </p>
+  );
+}
+
 /** `asked` is null when the address names a day that does not exist. */
 async function networkPage(
   visit: Visit,
@@ -163,6 +174,9 @@ async function networkPage(
     body: (
       <>
         <DayNotice visit={visit} network={network} />
+        {members.length > 0 && network.years.latest < yearOf(civilDay(ctx.now())) && (
+          <PastYearNote visit={visit} year={network.years.latest} />
+        )}
         <header class="network-hero">
           <div>
             <h1>{title}</h1>

@@ -95,6 +95,11 @@ async function section(visit: Visit, slug: string, shown: 'all' | 'split'): Prom
   return (
     <section class="stack" aria-labelledby="resultats">
       <h2 id="resultats">{w.title}</h2>
+      {Boolean(followed.earlier?.length) && (
+        <p>
+          {w.thisLabelOnly} <a href={visit.href(`/programme/territoires/${slug}`)}>{w.allLabels}</a>
+        </p>
+      )}
       <ProgressTable visit={visit} progress={progress} />
       {split}
     </section>

@@ -1,5 +1,10 @@
 export const progressWords = {
   title: { fr: 'Résultats depuis le label', en: 'Results since the label' },
+  thisLabelOnly: {
+    fr: 'Ce tableau part de ce label, qui n’est pas le premier du territoire.',
+    en: 'This table starts from this label, which is not the territory’s first.',
+  },
+  allLabels: { fr: 'Voir les résultats du territoire', en: 'See the territory’s results' },
   caption: { fr: 'Départ, dernière valeur et cible', en: 'Baseline, latest value and target' },
   indicator: { fr: 'Indicateur', en: 'Indicator' },
   baseline: { fr: 'Au départ', en: 'Baseline' },

@@ -53,6 +53,8 @@ export interface IndicatorProgress extends Measurement, Verdict {
 
 export interface TerritoryProgress {
   readonly labelSlug: string;
+  /** The day of the earlier label that it is measured from, if any. */
+  readonly earlierStart: string | null;
   readonly name: string | null;
   readonly champions: Total | null;
   readonly since: string | null;
@@ -280,6 +282,7 @@ export function progressOf(
       : !localCodes.has(code);
   return {
     labelSlug: label.slug,
+    earlierStart: followed.earlierStart ?? null,
     name: directory?.name ?? null,
     champions:
       directory?.champions ??

@@ -18,6 +18,7 @@ import { type Measure, measures, type Total } from '../model/summary.rules.ts';
 import { membersIn, type Network, usualYear } from '../national/network.rules.ts';
 import { readNetwork } from '../national/queries.ts';
 import { type ImportEvent, importFigures, lockDeclared, storeDeclared } from './actions.ts';
+import { finalYearsWarning } from './final-years.component.tsx';
 import { spreadsheetWords as words } from './messages.ts';
 import { type Declared, type PlannedRow, planFigures, raisedGains } from './plan.rules.ts';
 import { territoryLinks } from './territories.component.ts';
@@ -94,7 +95,7 @@ function yearChange(network: Network, items: readonly Declared[], lang: Lang): s
 }
 
 function previewRow(
-  { line, name, outcome, totals, erased, erasedSources, abroad, unread }: PlannedRow,
+  { line, name, outcome, totals, erased, erasedSources, changed = [], abroad, unread }: PlannedRow,
   lang: Lang,
   territory: ProposedTerritory | undefined,
 ): PreviewRow {
@@ -105,6 +106,7 @@ function previewRow(
       ...totals.map((one) => figureText(one, lang) + (one.year === totals[0]?.year ? '' : ` (${one.year})`)),
       abroad && placeText(abroad, lang),
       unread && w.unreadPlace(unread),
+      ...changed.map((one) => w.replaced(figureText(one, lang))),
       ...erased.map((one) => w.erased(figureText(one, lang))),
       ...erasedSources.map((source) => w.erased(`${w.source} ${source}`)),
       territory && outcome !== 'unchanged' && proposalText(territory, lang),
@@ -164,6 +166,7 @@ export const figuresImport: UnstoredImportSpec<{ readonly isExample: boolean }, 
       rows: rows.map((row) => previewRow(row, file.lang, links?.proposedFor(row.name))),
     };
   },
+  preview: finalYearsWarning,
   write: ({ ctx }, write) => importFigures(ctx, write),
   lock: lockDeclared,
   apply: async (tx, { ctx }, _, items) =>

@@ -20,6 +20,13 @@ export const spreadsheetWords = {
     fr: (count: number) => `Importer les chiffres de ${counted(count, 'fr', 'territoire')}`,
     en: (count: number) => `Import figures for ${counted(count, 'en', 'territory', 'territories')}`,
   },
+  replaced: { fr: (figure: string) => `remplace : ${figure}`, en: (figure: string) => `replaces: ${figure}` },
+  finalYears: {
+    fr: (years: string) =>
+      `Les résultats de ${years} sont définitifs : ils ne changeront que si vous publiez une correction après cet import.`,
+    en: (years: string) =>
+      `The results for ${years} are final: they will change only if you publish a correction after this import.`,
+  },
   erased: {
     fr: (figure: string) => `sera effacé : ${figure}`,
     en: (figure: string) => `will be erased: ${figure}`,

@@ -31,6 +31,8 @@ export interface PlannedRow {
   readonly totals: readonly Total[];
   /** The stored figures that its blank cells remove. */
   readonly erased: readonly Total[];
+  /** The stored figures to which it gives another value. */
+  readonly changed?: readonly Total[];
   /** The stored sources that its figures lose, when it names none. */
   readonly erasedSources: readonly string[];
   readonly abroad?: TerritoryPlace['abroad'];
@@ -140,10 +142,11 @@ function fingerprint(totals: readonly Total[]): string {
 function lossesOf(
   replaced: readonly Total[],
   totals: readonly Total[],
-): Pick<PlannedRow, 'erased' | 'erasedSources'> {
+): Pick<PlannedRow, 'erased' | 'erasedSources' | 'changed'> {
   const next = (old: Total): Total | undefined => totals.find((one) => isSameFigure(one, old));
   const unsourced = replaced.filter((one) => next(one) && !next(one)?.source);
   return {
+    changed: replaced.filter((one) => (next(one)?.value ?? one.value) !== one.value),
     erased: replaced.filter((one) => !next(one)),
     erasedSources: [...new Set(unsourced.flatMap((one) => one.source ?? []))],
   };

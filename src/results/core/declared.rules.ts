@@ -25,7 +25,10 @@ export function totalChange(
   const measured = all.filter(({ jobs }) => jobs.change !== null);
   if (!measured.some(isDeclared)) return [];
   const declared = measured.filter(isDeclared).reduce((sum, { jobs }) => sum + (jobs.change ?? 0), 0);
-  const years = yearsBetween(yearsOf(measured, 'baseline'), yearsOf(measured, 'present'));
+  const years = yearsBetween(
+    yearsOf(measured, 'baseline').slice(0, 4),
+    yearsOf(measured, 'present').slice(-4),
+  );
   return [{ key: 'jobsTotalChange', value: declared + (counted ?? 0), declared, years, href }];
 }
 
@@ -39,7 +42,11 @@ export function contributedFigures(progress: TerritoryProgress | undefined, href
   ];
 }
 
-export function nationalFigures({ territories, counted, jobs }: NetworkProgress, href: string): Figure[] {
+export function nationalFigures(
+  { territories, counted, jobs }: NetworkProgress,
+  endedLabels: readonly string[],
+  href: string,
+): Figure[] {
   const all = [...territories.values()];
   const totals = names.flatMap((name): Figure[] => {
     const levels = all.filter(isDeclared).flatMap((one) => one[name].present ?? []);
@@ -57,6 +64,10 @@ export function nationalFigures({ territories, counted, jobs }: NetworkProgress,
       {
         ...levelFigure(`${name}Total`, total, href),
         declared: declared?.value ?? null,
+        afterLabel: endedLabels.reduce(
+          (sum, slug) => sum + (territories.get(slug)?.[name].present?.value ?? 0),
+          0,
+        ),
         years: name === 'jobs' ? yearsOf(all, 'present') : '',
       },
     ];

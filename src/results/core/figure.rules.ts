@@ -57,6 +57,8 @@ export interface Figure {
   readonly isRestated?: boolean;
   /** The part of it that spreadsheets declare. */
   readonly declared?: number | null;
+  /** The part of it in territories whose label has ended, which the network leaves out. */
+  readonly afterLabel?: number;
   /** Pages and documents show a fuller figure in its place. */
   readonly isOnlyInFiles?: boolean;
   /** For a target. */

@@ -17,6 +17,14 @@ export const resultWords = {
     en: (percent: string) => `${percent}% of the budget paid`,
   },
   restated: { fr: 'départ recalculé', en: 'baseline restated' },
+  afterLabel: {
+    fr: (part: string) => `dont ${part} là où le label a pris fin`,
+    en: (part: string) => `of which ${part} where the label has ended`,
+  },
+  onlyDirectories: {
+    fr: 'Pour les seuls territoires qui tiennent un annuaire.',
+    en: 'Only for the territories that keep a directory.',
+  },
   declared: { fr: 'sur déclaration', en: 'self-reported' },
   fictitious: { fr: 'fictif', en: 'fictitious' },
   rehearsal: { fr: 'Répétition : chiffres fictifs', en: 'Rehearsal: fictitious figures' },

@@ -55,6 +55,7 @@ export function coverageText(figure: Figure, lang: Lang): string {
     years,
     figure.isRestated && w.restated[lang],
     declaredText(figure, lang),
+    figure.afterLabel && w.afterLabel[lang](formatNumber(figure.afterLabel, lang)),
     coveredText(figure, lang),
     reached && w.target[lang](reached),
   ]

@@ -26,9 +26,9 @@ export const programmeWords = {
   elsewhere: { fr: 'Ailleurs', en: 'Elsewhere' },
   tableNote: {
     fr: (count: number) =>
-      `Les emplois vont du label au dernier chiffre connu. Leur total couvre ${counted(count, 'fr', 'territoire')} ; hors déclarations, il compte chaque entreprise une fois.`,
+      `Les emplois vont du label au dernier chiffre connu. Leur total couvre ${counted(count, 'fr', 'territoire')}. Une entreprise présente dans deux annuaires compte une fois.`,
     en: (count: number) =>
-      `Jobs run from the label to the latest known figure. Their total covers ${counted(count, 'en', 'territory', 'territories')} and, self-reported figures aside, counts each company once.`,
+      `Jobs run from the label to the latest known figure. Their total covers ${counted(count, 'en', 'territory', 'territories')}. A company in two directories counts once.`,
   },
   outsideAxes: { fr: 'Hors de ces trois axes', en: 'Outside these three priorities' },
   seeReal: { fr: 'Voir les comptes réels', en: 'See the real accounts' },

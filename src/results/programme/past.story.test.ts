@@ -2,6 +2,9 @@ import assert from 'node:assert/strict';
 import { territoryLinkWords } from '#label/past/territories.messages.ts';
 import { yearWords } from '#network/members/years.messages.ts';
 import { yearsPath } from '#network/members/years.rules.ts';
+import { nationalWords } from '#network/national/messages.ts';
+import { progressWords } from '#network/progress/messages.ts';
+import { spreadsheetWords } from '#network/spreadsheet/messages.ts';
 import {
   allowLoopback,
   company,
@@ -15,6 +18,7 @@ import { ownProgramme } from '../../../test/harness/own-programme.ts';
 import { filled } from '../../../test/harness/wording.ts';
 import { onEmpty } from '../../../test/harness/world.ts';
 import { resultWords } from '../core/messages.ts';
+import { territoryWords } from '../territory/messages.ts';
 import { programmeWords } from './messages.ts';
 
 const labels = [
@@ -42,6 +46,10 @@ onEmpty(
       .row(programmeWords.byTerritory, 'Causses')
       .shows('2014, 2019, 2026', '4 000 → 9 000', resultWords.declared);
     page.row(programmeWords.byTerritory, 'Morvan').shows('700');
+    page.shows(filled(resultWords.afterLabel, '700'));
+    (
+      await office.follow(await office.get('/candidatures/causses-2026/suivi'), progressWords.allLabels)
+    ).shows(filled(territoryWords.sinceEarlier, '2014'));
     assert.partialDeepStrictEqual(valuesOf((await programmeIn(world, 2026)).axes[0].figures), {
       labelled: 1,
       labelsGiven: 4,
@@ -59,7 +67,11 @@ onEmpty(
       ).withStatus(200);
     assert.deepEqual(await in2020(), ['reconstructed', 0, 6700]);
     await publish({ reason: 'Import terminé' });
-    await importDeclared(office, ['Causses;2020;6100']);
+    (await importDeclared(office, ['Causses;2020;6100'])).shows(
+      '6 000',
+      filled(spreadsheetWords.finalYears, '2020'),
+    );
+    (await office.get('/reseau?au=2020-12-31')).shows(nationalWords.recounted);
     assert.deepEqual(await in2020(), ['final', 1, 6700]);
     await publish({ reason: 'Enquête révisée' });
     const { id } = (await networkJson(world)).territories.find((one) => one.name === 'Causses');
@@ -74,13 +86,17 @@ onEmpty(
 
 onEmpty('labels imported without territories stay apart until the office confirms them', async (world) => {
   const office = await (await ownProgramme(world)).person('Bruno', ['programme_office', 'office']);
-  await importLabels(office, labels, { linksTerritories: false });
+  await importLabels(office, labels.slice(0, 3), { linksTerritories: false });
   await importDeclared(office, declared);
   const change = async () => valuesOf((await programmeIn(world, 2026)).total)['jobsTotalChange'];
   assert.equal(await change(), undefined);
-  (await office.get('/mon-espace')).shows(filled(territoryLinkWords.task, 4));
+  (await office.get('/mon-espace')).shows(filled(territoryLinkWords.task, 3));
   await office.send((await office.get('/labels/territoires')).form(territoryLinkWords.save));
   assert.equal(await change(), 5000);
+  assert.partialDeepStrictEqual((await programmeIn(world, 2026)).axes[0].figures[0], {
+    value: 1,
+    atLeast: false,
+  });
 });
 
 onEmpty(

@@ -58,7 +58,19 @@ function labelFigures({ labels, period, starts }: Records): Figure[] {
   const held: Figure = { key: 'labelled', value: holders.size, href };
   const all: Figure = { key: 'labelsGiven', value: given.length, href };
   if (held.value === all.value) return [held];
-  if (given.some((one) => !one.historical) || given.every((one) => one.ended || isInForce(labelStatus(one))))
+  // What followed a label is known once its territory has had another.
+  const slugs = new Set(given.map((one) => one.slug));
+  const latest = new Map(
+    [...starts.values()]
+      .filter(({ slug }) => slugs.has(slug))
+      .map(({ slug, territoryId }) => [territoryId, slug]),
+  );
+  const isFollowed = (slug: string, territoryId = starts.get(slug)?.territoryId): boolean =>
+    Boolean(territoryId && latest.get(territoryId) !== slug);
+  if (
+    given.some((one) => !one.historical) ||
+    given.every((one) => one.ended || isInForce(labelStatus(one)) || isFollowed(one.slug))
+  )
     return [held, all];
   return held.value === 0 ? [all, { ...held, value: null }] : [{ ...held, isFloor: true }, all];
 }

@@ -203,6 +203,10 @@ export function totalFigures(records: TerritoryRecords, rows: readonly Territory
       href,
     ),
     ...moneyOf(records, ledger.awards, {}),
-    ...nationalFigures(records.progress, href),
+    ...nationalFigures(
+      records.progress,
+      rows.flatMap(({ key, label }) => (label?.state === 'ended' ? key : [])),
+      href,
+    ),
   ];
 }

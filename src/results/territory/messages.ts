@@ -6,6 +6,10 @@ export const territoryWords = {
     fr: 'Ce territoire n’a pas de label en cours connu de ce site. Avec un label, cette page montre ses emplois, ses engagements et les aides reçues.',
     en: 'This site knows of no label in force for this territory. With a label, this page shows its jobs, its commitments and the awards received.',
   },
+  sinceEarlier: {
+    fr: (year: string) => `Résultats depuis le label de ${year}`,
+    en: (year: string) => `Results since the ${year} label`,
+  },
   notYet: { fr: 'Pas encore labellisé à cette date', en: 'Not yet labelled on this date' },
   application: { fr: 'Voir la candidature', en: 'See the application' },
   ownSite: { fr: 'Voir l’annuaire', en: 'View the directory' },

@@ -41,6 +41,7 @@ function Head({ visit, results: { name, label, office, slug, progress } }: Props
         <h1>{w.titleOf(name[lang])}</h1>
         <p class="lead row">
           <span>{label ? labelText(label, lang) : w.notYet}</span>{' '}
+          {progress?.earlierStart && <span>{w.sinceEarlier(progress.earlierStart.slice(0, 4))}</span>}{' '}
           <RecordLink visit={visit} href={office ? office.url + addressIn(lang, application) : application}>
             {w.application}
           </RecordLink>{' '}
