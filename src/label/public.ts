@@ -48,6 +48,7 @@ export {
   openingDay,
 } from './network/labels.queries.ts';
 export { labelPlaces } from './network/places.queries.ts';
+export { succeededLabels } from './network/succession.rules.ts';
 export type { CandidatureThread, ThreadFigure } from './overview/thread.queries.ts';
 export { listTerritories } from './past/queries.ts';
 export type { ProposedTerritory } from './past/territories.rules.ts';

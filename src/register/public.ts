@@ -124,7 +124,6 @@ export { shippedField } from './fields/describe.rules.ts';
 export type { Field, StoredActor } from './fields/field.rules.ts';
 export { actorFields } from './fields/queries.ts';
 export type { YearBracket } from './figure-data/bracket.rules.ts';
-export { bracketCounts } from './figure-data/bracket.rules.ts';
 export { noFacts } from './figure-data/count-once.rules.ts';
 export {
   type Company,
@@ -172,7 +171,6 @@ export {
   standingsBySlug,
 } from './figures/measure.queries.ts';
 export {
-  addJobs,
   countsAsCompany,
   isActiveOn,
   isBasedHere,

@@ -40,7 +40,12 @@ function addsToBadge({ kind, state }: LabelRow['standing']): boolean {
 }
 
 /** Candidatures as they stood on a day. */
-export function LabelTable({ visit, rows, caption }: Props) {
+export function LabelTable({
+  visit,
+  rows,
+  caption,
+  succeeded,
+}: Props & { readonly succeeded?: ReadonlySet<string> }) {
   const { lang } = visit;
   const w = inLang(labelsWords, lang);
   const dayCell =
@@ -70,10 +75,10 @@ export function LabelTable({ visit, rows, caption }: Props) {
         },
         {
           head: w.standing,
-          cell: ({ standing, historical }) => (
+          cell: ({ slug, standing, historical }) => (
             <>
               <span class="badge" data-tone={labelTones[standing.kind]}>
-                {standingName({ standing, historical }, lang)}
+                {standingName({ standing, historical: historical && !succeeded?.has(slug) }, lang)}
               </span>
               {standing.state !== null && addsToBadge(standing) && (
                 <p class="muted">{shownStateNames[standing.state][lang]}</p>

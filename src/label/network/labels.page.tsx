@@ -4,10 +4,12 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { json } from '#kit/http/answers.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
+import { labelStarts } from '../audits/starts.queries.ts';
 import { DayChoice, dayAsked } from './day-choice.component.tsx';
 import { LabelTable, RenewalTable } from './label-table.component.tsx';
 import { type LabelRow, labelsOn, mayHoldLabel } from './labels.queries.ts';
 import { labelsWords } from './messages.ts';
+import { succeededLabels } from './succession.rules.ts';
 
 /** GET /labels?au=2015-06-30: who held the label on a day. */
 export const showLabels: Screen = async (visit) => {
@@ -34,6 +36,7 @@ export const showLabels: Screen = async (visit) => {
           <LabelTable
             visit={visit}
             rows={rows.filter(mayHoldLabel)}
+            succeeded={succeededLabels(await labelStarts(visit.ctx), day)}
             caption={w.on(formatPartialDate(day, lang))}
           />
         ) : (

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { shownStateNames } from '#label/candidatures/shown-state.messages.ts';
 import { territoryLinkWords } from '#label/past/territories.messages.ts';
 import { yearWords } from '#network/members/years.messages.ts';
 import { yearsPath } from '#network/members/years.rules.ts';
@@ -93,6 +94,7 @@ onEmpty('labels imported without territories stay apart until the office confirm
   (await office.get('/mon-espace')).shows(filled(territoryLinkWords.task, 3));
   await office.send((await office.get('/labels/territoires')).form(territoryLinkWords.save));
   assert.equal(await change(), 5000);
+  (await office.get('/labels')).lacks(shownStateNames.expired_historical);
   assert.partialDeepStrictEqual((await programmeIn(world, 2026)).axes[0].figures[0], {
     value: 1,
     atLeast: false,

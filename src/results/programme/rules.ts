@@ -1,7 +1,7 @@
 // The programme's results on one day. The page, the PDF, the CSV and the JSON all show this.
 
 import type { FactSheet } from '#funding/public.ts';
-import { hasEnded } from '#label/public.ts';
+import { hasEnded, succeededLabels } from '#label/public.ts';
 import type { Network } from '#network/public.ts';
 import { type AxesWording, type ProgrammeAxis, programmeAxes } from '#site/public.ts';
 import type { Card, Figure, FigureKey } from '../core/figure.rules.ts';
@@ -58,18 +58,10 @@ function labelFigures({ labels, period, starts }: Records): Figure[] {
   const held: Figure = { key: 'labelled', value: holders.size, href };
   const all: Figure = { key: 'labelsGiven', value: given.length, href };
   if (held.value === all.value) return [held];
-  // What followed a label is known once its territory has had another.
-  const slugs = new Set(given.map((one) => one.slug));
-  const latest = new Map(
-    [...starts.values()]
-      .filter(({ slug }) => slugs.has(slug))
-      .map(({ slug, territoryId }) => [territoryId, slug]),
-  );
-  const isFollowed = (slug: string, territoryId = starts.get(slug)?.territoryId): boolean =>
-    Boolean(territoryId && latest.get(territoryId) !== slug);
+  const succeeded = succeededLabels([...starts.values()], period.day);
   if (
     given.some((one) => !one.historical) ||
-    given.every((one) => one.ended || isInForce(labelStatus(one)) || isFollowed(one.slug))
+    given.every((one) => one.ended || isInForce(labelStatus(one)) || succeeded.has(one.slug))
   )
     return [held, all];
   return held.value === 0 ? [all, { ...held, value: null }] : [{ ...held, isFloor: true }, all];

@@ -163,6 +163,7 @@ export const checklistWords = {
   home: { fr: 'Vous présenter sur la page d’accueil', en: 'Introduce yourselves on the home page' },
   post: { fr: 'Publier une première actualité', en: 'Publish your first post' },
   call: { fr: 'Publier un premier appel', en: 'Publish your first call' },
+  past: { fr: 'Importer vos labels passés, s’il y en a', en: 'Import your past labels, if any' },
   programme: { fr: 'Présenter le programme', en: 'Introduce the programme' },
   invite: { fr: 'Inviter vos collègues', en: 'Invite your colleagues' },
   legal: { fr: 'Compléter les mentions légales', en: 'Complete the legal notice' },

@@ -12,6 +12,7 @@ import {
   tab,
   type WorkspaceSource,
 } from '#kit/http/workspace.ts';
+import { labelStarts } from '#label/public.ts';
 import { callListings } from '#network/public.ts';
 import { holdersOf } from '#people/public.ts';
 import { countActors, everyActor, territoryAbroad, territoryPerimeter } from '#register/public.ts';
@@ -139,11 +140,15 @@ async function stepsOf(ctx: Ctx, viewer: Viewer, state: SiteState): Promise<Step
         ],
         ...(await publicSite()),
       ];
-    case 'programme_office':
+    case 'programme_office': {
+      const hasCall = (await listPublishedCalls(ctx, callListings)).length > 0;
+      // A programme without a past is done with that step at its first call.
       return [
-        ['call', newCallPath, (await listPublishedCalls(ctx, callListings)).length > 0],
+        ['call', newCallPath, hasCall],
+        ['past', '/labels/imports', hasCall || (await labelStarts(ctx)).length > 0],
         await page('programme'),
       ];
+    }
     case 'administrator':
       return [
         ['invite', '/mandats/nouveau', await hasColleague(ctx, viewer)],
