@@ -57,6 +57,7 @@ function countedCopy(report: FactReport): Counted {
     readOn: report.readOn,
     rank: report.rank,
     fromFigures: report.fromFigures,
+    importId: report.importId,
     disputed: report.disputed,
     parties: report.parties,
     source: report.source,

@@ -139,6 +139,7 @@ export interface FactReport extends FactContent {
   readonly disputed: boolean;
   /** Read from the actor's figures, where it is also corrected. */
   readonly fromFigures: boolean;
+  readonly importId?: string | null | undefined;
 }
 
 /** The report that counts. */

@@ -120,7 +120,7 @@ async function readReports(db: ReadDb, actors: Actors, audience: Audience): Prom
     select coalesce(a.survivor_id, a.id) as "actorId", f.id, f.type, f.date, f.until, ${kindOf('f')} as kind, f.cents, f.currency,
       f.euro_cents as "euroCents", f.number, f.country, f.city, f.separate, ${isConfidential(actors)} as confidential,
       f.note, f.source_id as "sourceId", f.mark,
-      f.read_on as "readOn", f.rank::int, false as "fromFigures",
+      f.read_on as "readOn", f.rank::int, false as "fromFigures", f.import_id as "importId",
       f.id in (select disputes from register.waiting_fact_request where disputes is not null) as disputed,
       case when f.type in ('round', 'grant', 'debt', 'exit', 'held_share') then ${parties(audience)} end as parties
     from register.actor as a join register.standing_company_fact as f on f.actor_id = a.id
@@ -199,6 +199,7 @@ function reportOf(row: ReportRow, source: FactSource): FactReport {
     readOn: same(row.readOn),
     rank: row.rank,
     fromFigures: row.fromFigures,
+    importId: same(row.importId ?? null),
     disputed: row.disputed,
     parties: row.parties ?? noParties,
     source,

@@ -22,6 +22,7 @@ function announcedBy(date: string): string {
 export interface SourcedFact extends FactContent {
   readonly source?: Parameters<typeof sourceKey>[0];
   readonly readOn?: string;
+  readonly importId?: string | null | undefined;
 }
 
 /** Whether two facts of one company report the same thing. */
@@ -59,6 +60,8 @@ function readingOf({ source, readOn }: SourcedFact): string | null {
 function areTwoRounds(a: SourcedFact, b: SourcedFact): boolean {
   if (a.type !== 'round' || a.date !== b.date || a.cents === null || b.cents === null) return false;
   if (a.kind !== null && b.kind !== null && a.kind !== b.kind) return true;
+  // A file that is imported again may have been corrected.
+  if (a.importId && b.importId && a.importId !== b.importId) return false;
   const isOneList = readingOf(a) !== null && readingOf(a) === readingOf(b);
   return isOneList && a.currency === b.currency && !areNear(a.cents, b.cents);
 }
@@ -150,7 +153,10 @@ function dealSlots(deal: SourcedFact): Slot[] {
   const { date } = deal;
   const variant = `${deal.kind} ${deal.cents === null}`;
   return [
-    [`on ${date}`, deal.type === 'round' ? `${variant} ${deal.currency} ${readingOf(deal)}` : variant],
+    [
+      `on ${date}`,
+      deal.type === 'round' ? `${variant} ${deal.currency} ${readingOf(deal)} ${deal.importId}` : variant,
+    ],
     ...periodsAround(date).map((period): Slot => [`during ${period}`, variant]),
     ...amountsOf(deal).map((amount): Slot => [`${amount} ${monthOf(date)}`, date]),
     ...bandSlots(deal),

@@ -49,7 +49,8 @@ export async function keyFigures(visit: Visit): Promise<VNode | null> {
   const figures = [
     companies > 0 && count(companies, territoryWords.companies[visit.lang], where, countedCompaniesPath),
     ...(await sums(visit)),
-    startups > 1 &&
+    // A small share more often means that most kinds are unknown.
+    startups > companies / 2 &&
       startups < companies &&
       count(startups, w.startups, where, `${countedCompaniesPath}?kind=startup`),
     total > companies && count(total, w.organisations, territoryWords.inDirectory[visit.lang], '/acteurs'),

@@ -40,6 +40,7 @@ export function plannedReport(content: FactContent, source: ImportSource, positi
     rank: firstRank + position,
     disputed: false,
     fromFigures: false,
+    importId: 'planned',
   };
 }
 

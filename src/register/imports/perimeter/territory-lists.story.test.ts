@@ -268,3 +268,11 @@ onPeople('archiving a company whose figure was typed lets its import be undone',
   await lead.send((await lead.get(done.path)).form(importStepsWords.undo), {});
   assert.deepEqual(await column(world, 'name'), []);
 });
+
+onPeople('a round that is imported again with a corrected amount counts once', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  await imported(lead, 'members-elsewhere.csv');
+  for (const amount of ['60 M€', '6 M€'])
+    await imported(lead, `company;amount;round;date\nArvelune;${amount};Series A;2026-10-20`);
+  assert.equal((await figures(world))[2], 6_000_000);
+});
