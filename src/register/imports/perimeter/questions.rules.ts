@@ -149,7 +149,11 @@ function suggestions({ target, choices }: Review, { inside, outside }: Sides, ti
   const isNational = isOwnList
     ? outside.rows >= 9 * Math.max(inside.rows, 1)
     : outside.rows >= 2 * Math.max(inside.rows, 1);
-  if (isNational) return { outside: 'leave', noTown: 'leave' };
+  // Where a file gives only regions or departments, its rows without a town are the ones that may be local.
+  const hasTowns = choices.columns.some(
+    ({ field }) => field !== 'department' && placeFields.test(field ?? ''),
+  );
+  if (isNational) return { outside: 'leave', noTown: hasTowns || isFacts ? 'leave' : 'unknown' };
   const isLocal = inside.rows >= 9 * outside.rows && (inside.rows > 0 || isOwnList);
   // A round is no reason to list a company from elsewhere.
   return { outside: isFacts && !isOwnList ? 'leave' : 'keep', noTown: isLocal ? 'local' : 'unknown' };
