@@ -26,6 +26,7 @@ import { activeMembers, givenLabels, listMembers } from './queries.ts';
 import { type Outcome, refreshMembers } from './refresh.actions.ts';
 import { sourceOf, sources, statuses, statusOf } from './status.rules.ts';
 import { yearWords } from './years.messages.ts';
+import { pastYears } from './years.page.tsx';
 import { yearsPath } from './years.rules.ts';
 
 export const addPath = `${selectionPath}?act=add`;
@@ -158,7 +159,7 @@ export const showMembers: Screen = async (visit) => {
       { path: addPath, label: w.add, main: true },
       (members.some(isRead) || awaited.length > 0) && <refreshAllForm.Form visit={visit} thing={null} />,
       { path: `${membersPath}/import`, label: w.import },
-      { path: yearsPath, label: yearWords.title[lang] },
+      (await pastYears(visit)).years.length > 0 && { path: yearsPath, label: yearWords.title[lang] },
       { path: networkPath, label: w.publicPage },
     ],
     notice: refreshedNotice(visit),

@@ -21,7 +21,7 @@ interface PastYears {
   readonly removed: readonly { readonly value: string; readonly label: string }[];
 }
 
-async function pastYears({ ctx }: Visit): Promise<PastYears> {
+export async function pastYears({ ctx }: Visit): Promise<PastYears> {
   const [rows, members] = [await yearRows(ctx, networkOwner), await everyMember(ctx)];
   const starts = [
     ...(await labelStarts(ctx)).flatMap(({ since }) => since ?? []),
