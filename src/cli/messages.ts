@@ -233,7 +233,6 @@ Options communes
   --data DOSSIER   dossier des données (./data)   --lang fr|en   langue des messages
   --json           réponse en JSON                --help         cette aide
   --version        la version de Totem
-  --version        numéro de version
 
 Variables : DATABASE_URL (PostgreSQL 15 ou plus récent au lieu de la base embarquée), PORT, HOST, PUBLIC_URL,
   TOTEM_DATA, TOTEM_EMPTY, TOTEM_SIGNING_KEY, TOTEM_KEY_FILE, PGSSLMODE, TOTEM_TIMESTAMP_URL, TOTEM_WEBHOOK_ALLOW,
@@ -307,7 +306,6 @@ Common options
   --data FOLDER    data folder (./data)           --lang fr|en   language of the messages
   --json           answer in JSON                 --help         this help
   --version        Totem's version
-  --version        version number
 
 Variables: DATABASE_URL (PostgreSQL 15 or newer instead of the embedded database), PORT, HOST, PUBLIC_URL,
   TOTEM_DATA, TOTEM_EMPTY, TOTEM_SIGNING_KEY, TOTEM_KEY_FILE, PGSSLMODE, TOTEM_TIMESTAMP_URL, TOTEM_WEBHOOK_ALLOW,

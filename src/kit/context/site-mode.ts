@@ -24,3 +24,8 @@ export function siteMaySql(action: OutsideAction): RawBuilder<boolean> {
 export async function siteMay({ db }: Pick<Ctx, 'db'>, action: OutsideAction): Promise<boolean> {
   return (await sql`select where ${siteMaySql(action)}`.execute(db)).rows.length > 0;
 }
+
+/** A held site is not one yet: it may be the live site, moved to a new address. */
+export async function isTestCopy({ db }: Pick<Ctx, 'db'>): Promise<boolean> {
+  return (await sql`select from totem.site_state where mode = 'copy'`.execute(db)).rows.length > 0;
+}

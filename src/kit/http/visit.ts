@@ -87,6 +87,8 @@ export interface SiteFrame {
   readonly demo: boolean;
   /** Started with `--demo`: strangers may use the demo. */
   readonly publicDemo?: boolean;
+  /** Its administrator said that it is a test copy: every page says so, and none is indexed. */
+  readonly isCopy?: boolean;
   /** The Grenoble example is loaded: its signature stands in the header, with the notice about fictitious people. */
   readonly example: boolean;
   /** Where the public reaches this instance, without a final slash: for feeds, links in mails, and PDFs. */

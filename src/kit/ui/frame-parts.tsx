@@ -52,10 +52,11 @@ export function ActingAs({ visit }: { visit: Visit }) {
 }
 
 /** A phone shows the short text; screen readers always get the long one. */
-export function DemoBanner({ visit: { lang } }: { visit: Visit }): VNode {
+export function DemoBanner({ visit: { lang, site } }: { visit: Visit }): VNode {
+  const copy = site.isCopy ? frameWords.testCopy : null;
   return (
-    <p class="demo-banner" data-short={frameWords.demoShort[lang]}>
-      <span>{frameWords.demo[lang]}</span>
+    <p class="demo-banner" data-short={(copy ?? frameWords.demoShort)[lang]}>
+      <span>{(copy ?? frameWords.demo)[lang]}</span>
     </p>
   );
 }

@@ -173,7 +173,7 @@ function Document({ visit, options }: { visit: Visit; options: DrawnOptions }) {
         )}
         <link rel="stylesheet" href={site.styleHref} />
         <link rel="icon" href={logo ?? '/assets/mark.svg'} />
-        {isIndexed(visit, options) ? (
+        {isIndexed(visit, options) && !site.isCopy ? (
           <SharingTags
             visit={visit}
             title={options.title}
@@ -295,7 +295,7 @@ function Header({ visit }: { visit: Visit }) {
   const w = inLang(frameWords, visit.lang);
   return (
     <header class="site-header">
-      {visit.site.example && <DemoBanner visit={visit} />}
+      {(visit.site.example || visit.site.isCopy) && <DemoBanner visit={visit} />}
       <div class="site-header-bar">
         <Brand visit={visit} path={visit.site.identity.home} />
         <LanguageSwitch visit={visit} />

@@ -62,7 +62,7 @@ export function ShellHeader({ visit, menu }: Props): VNode {
           </div>
         </details>
       </div>
-      {example && <DemoBanner visit={visit} />}
+      {(example || visit.site.isCopy) && <DemoBanner visit={visit} />}
     </header>
   );
 }

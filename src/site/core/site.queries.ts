@@ -6,6 +6,7 @@ import { createCache } from '#kit/cache/cache.ts';
 import { type Area, isRoleOffered, offered } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { type Scope, scopedPath } from '#kit/context/scope.ts';
+import { isTestCopy } from '#kit/context/site-mode.ts';
 import type { Mandate } from '#kit/context/viewer.ts';
 import { defaultIdentity, type NavLink, type SiteFrame, type Visit } from '#kit/http/visit.ts';
 import { withViewer } from '#kit/http/with-mandate.ts';
@@ -33,6 +34,7 @@ interface LinkedPage {
 export interface SiteState extends SiteSettings {
   /** False until the set-up or the settings form has been sent. */
   readonly configured: boolean;
+  readonly isCopy: boolean;
   readonly areasOff: readonly Area[];
   readonly territories: readonly (Scope & { readonly name: string })[];
   /** The territory whose site is served at `/`; none when the instance runs only a programme or a council. */
@@ -106,6 +108,7 @@ async function readState(ctx: Pick<Ctx, 'db'>): Promise<SiteState> {
   const root = main && settings.runs.includes('territory') ? main : undefined;
   return {
     ...settings,
+    isCopy: await isTestCopy(ctx),
     areasOff,
     stoppedCouncilId: areasOff.includes('council') ? council?.id : undefined,
     agendas,
@@ -203,7 +206,7 @@ export function siteFrame(state: SiteState, visit: Visit): SiteFrame {
   const key = `${territory?.id} ${visit.lang}`;
   const links = linksOfState(state).get(key) ?? siteLinks(state, territory, visit.lang);
   linksOfState(state).set(key, links);
-  return { ...visit.site, ...links };
+  return { ...visit.site, ...links, isCopy: state.isCopy };
 }
 
 function pageEntries(state: SiteState, territory: Scope | undefined, placement: Placement): MenuEntry[] {

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { mkdirSync, readdirSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
+import { frameWords } from '#kit/http/messages.ts';
 import { deliverOutbox } from '#people/outbox/delivery.actions.ts';
 import { filesFolder } from '../../../test/harness/files-folder.ts';
 import {
@@ -64,7 +65,11 @@ onEmpty(
 
     await settleSiteMode(world.ctx, second, 'copy');
     await anna.send((await anna.get(healthPath)).form(healthWords.test));
-    await anna.send((await anna.get(restorePath)).form(restoreWords.save), { mode: 'live' });
+    assert.ok((await anna.get('/')).body.includes(frameWords.testCopy.fr));
+    await anna.send((await anna.get(restorePath)).form(restoreWords.save), {
+      mode: 'live',
+    });
+    assert.ok(!(await anna.get('/')).body.includes(frameWords.testCopy.fr));
     assert.deepEqual([await sent(), await modeAt(world, first)], [0, 'unconfirmed']);
   },
 );

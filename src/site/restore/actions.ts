@@ -7,6 +7,7 @@ import { those } from '#kit/http/route-line.ts';
 import { isLoopbackUrl } from '#people/public.ts';
 import { dropMessages } from '#people/writes.ts';
 import { sitePermissions } from '../core/permissions.ts';
+import { settingsTopic } from '../core/settings.rules.ts';
 import { readRestoreState } from './queries.ts';
 import { type ChosenMode, isSameAddress, type RestoreState } from './rules.ts';
 
@@ -39,7 +40,7 @@ export function chooseSiteMode(
   return runAction<null>(ctx, {
     allowed: those(sitePermissions, 'settings.edit'),
     once: null,
-    events: { event: 'site_mode.chosen', subject: restoreSubject, data: { mode } },
+    events: { event: 'site_mode.chosen', subject: restoreSubject, data: { mode }, topic: settingsTopic },
     work: async (tx) => {
       const before = await readRestoreState({ db: tx });
       await storeRestoreState(tx, {

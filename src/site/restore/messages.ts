@@ -33,8 +33,8 @@ export const restoreWords = {
     en: 'Totem does not know what followed this backup. Before any mailing, repeat the erasures and unsubscriptions, end the roles and tokens, and hide the figures that had been hidden. Enter the last numbers issued, or they will be used twice.',
   },
   payments: {
-    fr: 'Les versements faits et les cotisations reçues depuis la sauvegarde apparaissent comme dus. Comparez avec les relevés bancaires avant de payer ou de relancer.',
-    en: 'Payments made and dues received since the backup show as still due. Compare with the bank statements before paying or sending reminders.',
+    fr: 'Les versements faits et les cotisations reçues depuis la sauvegarde sont absents, ou apparaissent comme dus. Comparez avec les relevés bancaires avant de payer ou de relancer.',
+    en: 'Payments made and dues received since the backup are missing, or show as still due. Compare with the bank statements before paying or sending reminders.',
   },
   numbers: { fr: 'Derniers numéros attribués', en: 'Last numbers issued' },
   numbersHint: {
