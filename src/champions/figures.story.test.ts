@@ -5,6 +5,7 @@ import { ok, present } from '#kit/base/result.ts';
 import { storeHeadcounts } from '#register/company-facts/headcounts.actions.ts';
 import { readFacts } from '#register/figure-data/figures.queries.ts';
 import { latestOf } from '#register/figure-data/summary.rules.ts';
+import { saveForm } from '../../test/harness/actor-steps.ts';
 import { criteriaFields, publishCohort, writeRules } from '../../test/harness/champions-steps.ts';
 import { addFact, importFacts } from '../../test/harness/fact-steps.ts';
 import { confirmImport, judgeList, someSource } from '../../test/harness/import-steps.ts';
@@ -84,7 +85,11 @@ onEmpty(
       await addFact(lead, slug, 'round', { date, value });
     const visitor = world.visitor();
 
-    const dashboard = (await visitor.get('/acteurs/tableau')).text;
+    await saveForm(lead, '/territoire/decompte/selection/choix?q=Alpha&selection=tout', {
+      counting: 'whole',
+    });
+    assert.match((await visitor.get('/acteurs/tableau')).text, /Emplois, chiffres de 2025 à 2026 1 370 /);
+    const dashboard = (await visitor.get('/acteurs/tableau?perimetre=annuaire')).text;
     assert.match(dashboard, /Effectif, 2025 1 363 emplois connu pour 3 organisations sur 4/);
     assert.match(
       dashboard,
@@ -133,7 +138,7 @@ onEmpty(
     for (const user of Object.values(users)) await user.open('/mon-espace');
     await prepareCandidature({ user: async (name) => (name === 'Anna' ? users.Anna : users.Bruno) });
     await users.Anna.follow('Emplois de l’écosystème');
-    users.Anna.sees('plus de 1 363', '3 entreprises sur 4');
+    users.Anna.sees('plus de 1 370', '3 entreprises sur 4');
 
     assert.equal(await names(world, 'sort=headcount'), 'Alpha,Beta,Gamma,Delta');
     assert.equal(await names(world, 'sort=raised'), 'Gamma,Alpha,Beta,Delta');
@@ -161,7 +166,7 @@ onEmpty('a company and a year count once, whichever way the headcount came in', 
   assert.equal(await total(world, 'effectif'), undefined);
   const visitor = world.visitor();
   assert.match(
-    (await visitor.get('/acteurs/tableau')).text,
+    (await visitor.get('/acteurs/tableau?perimetre=annuaire')).text,
     /2 organisations ont des valeurs différentes selon les sources/,
   );
   assert.match(

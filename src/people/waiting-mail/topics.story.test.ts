@@ -34,8 +34,11 @@ onPeople(
     const stored = await storedRows(world, 'people.outbox_message', { recipient: 'a@exemple.invalid' });
     assert.deepEqual(
       stored.filter((one) => one['failure'] !== 'outdated').map((one) => [one['subject'], one['state']]),
-      // It announces that the event is gone.
-      [['event.cancellation', 'sent']],
+      // The first announces that the event is gone, and the second is about no record.
+      [
+        ['event.cancellation', 'sent'],
+        ['signInRequest', 'sent'],
+      ],
     );
     assert.deepEqual(await countMail(ctx), { waiting: 0, failed: 0 });
   },

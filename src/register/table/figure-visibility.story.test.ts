@@ -86,7 +86,7 @@ onPeople('figures imported earlier become confidential or public for a selection
     [true],
   );
   const dashboard = await visitor.get('/acteurs/tableau');
-  const counts = dashboard.root.querySelectorAll('.figure-number').slice(0, 3);
+  const counts = dashboard.root.querySelectorAll('[aria-labelledby=year] .figure-number').slice(0, 3);
   assert.deepEqual(
     counts.map((one) => one.text),
     ['2', dashboardWords.countUnknown.fr, dashboardWords.countUnknown.fr],
