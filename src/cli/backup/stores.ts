@@ -46,7 +46,9 @@ export function folderStore(folder: string): BackupStore {
       const file = join(folder, name);
       const unfinished = unfinishedPath(file);
       await createFolder(folder);
-      await removeAbandoned(file, wallClock());
+      // The record may be written during a backup, whose file would look abandoned after a jump of the clock.
+      if (name.startsWith(recordPrefix)) await rm(unfinished, { force: true });
+      else await removeAbandoned(file, wallClock());
       try {
         await writeFile(unfinished, whileRoomIn(folder, chunks), { flag: 'wx', mode: 0o600 });
         await syncFile(unfinished);
