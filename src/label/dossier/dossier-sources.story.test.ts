@@ -39,10 +39,10 @@ story('a register count states the perimeter that was counted', async (world) =>
   assert.match((await lead.get(path)).text, /annuaire 1 entreprise.*Périmètre : Brest \(29019\)/);
   for (const name of ['Kerlann', 'Sonar', 'Goémon']) await add(name);
   const page = await lead.get(path);
-  assert.match(page.text, /annuaire 5 entreprises.*Périmètre : tout l’annuaire/);
+  assert.match(page.text, /annuaire 4 entreprises.*Périmètre : Brest/);
   const taken = await lead.submit(page, 'Ajouter aux chiffres disponibles');
   const figure =
     taken.root.querySelectorAll('.choice').find((one) => one.text.includes('Annuaire'))?.text ?? '';
-  assert.match(figure, /5\sentreprises.*tout l’annuaire/s);
-  assert.doesNotMatch(figure, /Brest/);
+  assert.match(figure, /4\sentreprises.*Brest/s);
+  assert.doesNotMatch(figure, /tout l’annuaire/);
 });
