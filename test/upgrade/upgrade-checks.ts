@@ -31,9 +31,8 @@ const movedTo: Readonly<Record<string, string>> = {
 /** The press page added one year's turnovers, and now adds each company's latest: here, one of 8.3 M€ from the year before. */
 const corrected: Readonly<Record<string, string>> = { '/territoire/presse 380 300 000 €': '388 600 000 €' };
 
-/** No headcount of these fixtures counts as local jobs: the directory's total keeps its source and definition. */
+/** Its only company employs 731,001 people, which are not local jobs: the directory's total keeps their source and definition. */
 const countedApart: Readonly<Record<string, string>> = {
-  '27228120-people-4 /territoire/presse': '/acteurs/tableau/effectif',
   '99730aa7-people-1 /territoire/presse': '/acteurs/tableau/effectif',
 };
 

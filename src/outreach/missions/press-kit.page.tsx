@@ -215,7 +215,7 @@ function companyCoverage(
   return `${all.overCompanies[lang](known, count)} ${territoryWords[type][lang]}`;
 }
 
-/** What the territory means by a headcount, if it has stored a definition. */
+/** What the territory means by a headcount. */
 function ownDefinition(headcount: PressFacts['headcount'], lang: Lang): PdfBlock[] {
   if (!headcount) return [];
   const { name, definition } = headcount;

@@ -266,7 +266,7 @@ export async function readPressFacts(ctx: Ctx, mission: Mission | null, choice: 
     kindCounts: (await localTerms(ctx)).kind,
     measured: await measureTerritory(ctx, civilDay(ctx.now())),
     totals,
-    headcount: (await totalledIndicators(ctx)).find((one) => one.type === 'headcount' && one.source !== null),
+    headcount: (await totalledIndicators(ctx)).find((one) => one.type === 'headcount'),
     portraits,
     settings: await readPressSettings(ctx),
   };

@@ -33,7 +33,10 @@ onPeople(
     await deliverOutbox(ctx, mailer);
     const stored = await storedRows(world, 'people.outbox_message', { recipient: 'a@exemple.invalid' });
     assert.deepEqual(
-      stored.filter((one) => one['failure'] !== 'outdated').map((one) => [one['subject'], one['state']]),
+      stored
+        .filter((one) => one['failure'] !== 'outdated')
+        .map((one) => [one['subject'], one['state']])
+        .sort(),
       // The first announces that the event is gone, and the second is about no record.
       [
         ['event.cancellation', 'sent'],
