@@ -143,10 +143,10 @@ async function applyChanges({ lead }, organisations, changes) {
 }
 
 story('thirty companies give the same jobs in a dossier and on the home page', async (world) => {
-  // The ten largest have not answered yet for the last year.
+  // Ten have only an older figure.
   const organisations = Array.from({ length: 30 }, (_, rank) => ({
     ...{ name: nameOf(rank), kind: 'sme', town: 'Grenoble', choice: '', founded: '', closed: '' },
-    staff: [rank < 10 ? { year: 2023, low: 100, high: 100 } : { year: 2025, low: 25, high: 25 }],
+    staff: [{ year: rank < 10 ? 2023 : 2025, low: 50, high: 50 }],
     localJobs: [],
     rounds: [],
   }));
