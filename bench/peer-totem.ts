@@ -112,7 +112,9 @@ function facetCounts(page: HTMLElement): Record<string, number> {
 
 function dashboardCounts(page: HTMLElement): Record<string, number> {
   const links = page.querySelectorAll('[aria-labelledby=by-kind] td a');
-  return Object.fromEntries(links.map((link) => [link.getAttribute('href')?.split('=')[1], numberIn(link)]));
+  return Object.fromEntries(
+    links.map((link) => [link.getAttribute('href')?.split(/[=&]/)[1], numberIn(link)]),
+  );
 }
 
 export function sideOf(program: Program, cookie: string, token: string): Side {

@@ -104,8 +104,8 @@ test('a team surveys 200 companies and publishes a report, then compares the nex
   const first = await steps.readReport(visitor, 2026);
   assertFigures(first, {
     Entreprises: /^200$/,
-    Emplois: /^50 \| pour 5 organisations sur 200, chiffres de 2026$/,
-    [allJobs]: /^21 056 \| pour 8 organisations sur 200/,
+    Emplois: /^50 \| pour 5 entreprises sur 200, chiffres de 2026$/,
+    [allJobs]: /^21 056 \| pour 8 entreprises sur 200/,
     Adhérents: /^30$/,
     Présence: /^1$/,
     'Taux de réponse': /^4 %/,
@@ -121,8 +121,8 @@ test('a team surveys 200 companies and publishes a report, then compares the nex
   assertFigures(await steps.readReport(visitor, 2027), {
     Entreprises: /^200 \| 2026 : 200$/,
     Emplois:
-      /^84 \| pour 7 organisations sur 200, chiffres de 2027 \| 2026 : 50 \(pour 5 organisations sur 200, chiffres de 2026\)/,
-    [allJobs]: /^21 090 \| pour 10 organisations sur 200 \| 2026 : 21 056 \(pour 8 organisations sur 200\)/,
+      /^84 \| pour 7 entreprises sur 200, chiffres de 2027 \| 2026 : 50 \(pour 5 entreprises sur 200, chiffres de 2026\)/,
+    [allJobs]: /^21 090 \| pour 10 entreprises sur 200 \| 2026 : 21 056 \(pour 8 entreprises sur 200\)/,
     Adhérents: /^40 \| 2026 : 30$/,
     Inscriptions: /^3 \| 2026 : 2$/,
     'Taux de réponse': /^5 % \| 2026 : 4 %$/,
