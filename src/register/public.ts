@@ -164,6 +164,7 @@ export { totalledIndicators } from './figures/indicators.queries.ts';
 export { ageDetail, ageText, type LatestTotal, latestWords } from './figures/latest.rules.ts';
 export { lowerBoundWords } from './figures/lower-bounds.rules.ts';
 export {
+  countStartups,
   type DirectoryMeasure,
   measuredActors,
   measureTerritory,

@@ -1,6 +1,7 @@
 import { memoize } from '#kit/base/memoize.ts';
 import { recentResults } from '#kit/base/recent-results.ts';
 import { differenceOf } from '#kit/cache/sorted-rows.ts';
+import { keptByArguments } from '../core/last-change.queries.ts';
 import type { ListedRow } from '../core/listed.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import { publicReader } from '../core/visibility.queries.ts';
@@ -25,7 +26,8 @@ function measuredActor(row: ListedRow, years: readonly YearFigures[]): MeasuredA
   return {
     id,
     slug,
-    kind,
+    // The two count alike, so a change from one to the other adds nothing up again.
+    kind: kind === 'startup' ? 'sme' : kind,
     communeCode,
     country,
     counting,
@@ -115,3 +117,9 @@ const basedHereOf = memoize(
 export async function slugsBasedHere(ctx: Reader): Promise<ReadonlySet<string>> {
   return basedHereOf(await standingsBySlug(ctx));
 }
+
+/** How many of the territory's companies are startups. */
+export const countStartups = keptByArguments(async (ctx: Reader, day: string): Promise<number> => {
+  const { companies } = await measureTerritory(ctx, day, { filters: { ...everyActor, kind: ['startup'] } });
+  return companies.length;
+});

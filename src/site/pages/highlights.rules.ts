@@ -38,16 +38,10 @@ export const leadingCompanies = memoize((measured: DirectoryMeasure, all: readon
   return { by: raised.length > 0 ? 'round' : 'listed', slugs: raised };
 });
 
-export const startupsAndTowns = memoize(
-  ({ companies, perimeter }: DirectoryMeasure): Record<'startups' | 'towns', number> => {
-    const all = companies.map((one) => one.organisation);
-    const inside = all.filter((one) => townSide(one, perimeter) === 'inside');
-    return {
-      startups: all.filter((one) => one.kind === 'startup').length,
-      towns: new Set(inside.flatMap((one) => one.communeCode ?? [])).size,
-    };
-  },
-);
+export const countTowns = memoize(({ companies, perimeter }: DirectoryMeasure): number => {
+  const inside = companies.filter((one) => townSide(one.organisation, perimeter) === 'inside');
+  return new Set(inside.flatMap((one) => one.organisation.communeCode ?? [])).size;
+});
 
 export const companiesAmong = memoize((all: readonly Company[], slugs: ReadonlySet<string>): Company[] =>
   all.filter((one) => slugs.has(one.slug)),

@@ -8,6 +8,7 @@ import {
   ageText,
   countActors,
   countedCompaniesPath,
+  countStartups,
   everyActor,
   headlineWords,
   keyTotals,
@@ -19,7 +20,7 @@ import {
   territoryWords,
 } from '#register/public.ts';
 import { highlightWords } from './highlights.messages.ts';
-import { startupsAndTowns } from './highlights.rules.ts';
+import { countTowns } from './highlights.rules.ts';
 
 interface KeyFigure {
   readonly value: string;
@@ -43,7 +44,8 @@ export async function keyFigures(visit: Visit): Promise<VNode | null> {
   });
   const measured = await measureTerritory(visit.ctx, civilDay(visit.ctx.now()));
   const companies = measured.companies.length;
-  const { startups, towns } = startupsAndTowns(measured);
+  const startups = await countStartups(visit.ctx, measured.day);
+  const towns = countTowns(measured);
   const where =
     territoryWords[measured.perimeter.codes.length > 0 ? 'inTerritory' : 'inDirectory'][visit.lang];
   const figures = [
