@@ -48,6 +48,7 @@ import type { OnlineRegister } from '#sirene/public.ts';
 import { createApi, isApiRequest } from './api/v1/server.ts';
 import { createScopeCache, type DispatchParts, dispatch } from './dispatch.ts';
 import { createSiteIdentity } from './navigation.ts';
+import { publicPages } from './public-pages.ts';
 import { publicationsNaming } from './publications.ts';
 import { createPushedPages, type PushedPages } from './pushed-pages.ts';
 import { routes as knownRoutes, routesWith } from './routes.ts';
@@ -381,6 +382,7 @@ function visitWith(
     example: parts.example,
     publicUrl: parts.publicUrl,
     PageForms,
+    publicPages,
     wasSubmitted,
     listViews: teamViews,
     publicationsNaming,

@@ -21,7 +21,7 @@ import { withViewer } from '#kit/http/with-mandate.ts';
 import { keepFrame } from '#kit/jobs/progress.ts';
 import { type Log, refuseVisit, runScreen } from '#kit/ui/handle.ts';
 import { findScopeBySlug, mainOrganisation } from '#people/public.ts';
-import { frenchTextsOn, withinAreas } from '#site/public.ts';
+import { frenchTextsOn, isKeptFromIndex, withinAreas } from '#site/public.ts';
 import { withOwnSite } from './own-sites.ts';
 import type { MenuReader } from './workspace-menu.ts';
 
@@ -91,7 +91,8 @@ async function tryMandates(route: Route, request: Visit, parts: DispatchParts): 
     const visit = kind && scope ? inScope(request, viewer, kind, scope) : withViewer(request, viewer);
     const [site, menu] = await Promise.all([parts.frame(visit), parts.menu(route, visit, request.viewer)]);
     const frenchTexts = await frenchTextsFor(route, visit, parts.log);
-    const framed = { ...visit, site: { ...site, menu, frenchTexts } };
+    const isNotIndexed = await isKeptFromIndex(route, visit);
+    const framed = { ...visit, site: { ...site, menu, frenchTexts, isNotIndexed } };
     keepFrame(framed);
     return runScreen(await withOwnSite(route, framed), framed, parts.log);
   };

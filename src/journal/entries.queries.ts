@@ -87,3 +87,15 @@ export async function recentEntries(
     order by seq desc limit ${limit}`.execute(ctx.db);
   return rows;
 }
+
+/** By key, when the subject `<kind>/<key>` was last written. For subjects whose entries are all public. */
+export async function lastWritten(
+  { db }: Pick<Ctx, 'db'>,
+  kind: string,
+  keys: readonly string[],
+): Promise<Map<string, Date>> {
+  const { rows } = await sql<{ key: string; at: Date }>`
+    select key, max(at) as at from unnest(${keys}::text[]) as key
+    join journal.entry on subject = ${kind}::text || '/' || key group by key`.execute(db);
+  return new Map(rows.map(({ key, at }) => [key, at]));
+}

@@ -25,7 +25,14 @@ export { type Checkpoint, checkpointLine, withCheckpoint } from './checkpoints/c
 export { keyRing, secretsKey, signedDocument } from './checkpoints/keys.queries.ts';
 export { type KeyRing, keyIdOf, type PublicKey, type Signer } from './checkpoints/keys.rules.ts';
 export { checkDocument, signedShape } from './checkpoints/signed-document.rules.ts';
-export { eventRows, isClosedDebate, type JournalRow, listEntries, recentEntries } from './entries.queries.ts';
+export {
+  eventRows,
+  isClosedDebate,
+  type JournalRow,
+  lastWritten,
+  listEntries,
+  recentEntries,
+} from './entries.queries.ts';
 export { taskStates } from './scheduler/queries.ts';
 export { isDue, neverRun, storedError, type TaskState } from './scheduler/rules.ts';
 export { declaredSeals, keysSealedAsFound, verifyTable } from './seals.queries.ts';

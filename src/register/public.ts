@@ -3,7 +3,6 @@ export { readWebsite } from '#kit/base/web-address.ts';
 export { isOrdered, meets } from '#kit/fields/condition.ts';
 export type { CellValue } from '#kit/fields/field.ts';
 export { type ActorProfile, findActor, findActors } from './actors/actor.queries.ts';
-export { actorAddresses, countActorAddresses } from './actors/addresses.queries.ts';
 export { kindOf, sectorsOf, summaryIn } from './actors/display.rules.ts';
 export { type ActorFinder, actorFinder, namedActors, publicActorFinder } from './actors/finder.queries.ts';
 export { formerNames } from './actors/former-names.queries.ts';
@@ -256,6 +255,7 @@ export {
   yearText,
   yearTotals,
 } from './profile/company-figures.rules.ts';
+export { actorEntry } from './profile/entry.rules.ts';
 export { searchDirectory } from './search/directory-search.queries.ts';
 export {
   needFilterNames,

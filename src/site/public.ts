@@ -4,3 +4,4 @@ export type { PageContent } from './core/page.rules.ts';
 export { followTimeZone, siteFrame, siteState, withinAreas } from './core/site.queries.ts';
 export { loadTimeZone } from './core/stored-settings.queries.ts';
 export { findPage } from './pages/queries.ts';
+export { isKeptFromIndex } from './sharing/indexing.queries.ts';

@@ -35,6 +35,7 @@ export const kinds: Readonly<Record<string, readonly string[]>> = {
   component: ['rules', 'queries', 'messages', 'permissions'],
   page: ['rules', 'actions', 'queries', 'component', 'messages', 'permissions', 'tables'],
   data: ['rules', 'messages', 'queries', 'writes', 'actions', 'page'],
+  'public-pages': ['rules', 'messages', 'queries', 'component'],
   routes: ['page', 'permissions', 'rules'],
   tasks: ['rules', 'queries', 'actions', 'gateway'],
   command: ['rules', 'queries', 'messages'],

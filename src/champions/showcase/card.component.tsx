@@ -22,6 +22,7 @@ import {
   type Purchase,
   placeText,
   sectorsOf,
+  sourceName,
   summaryIn,
 } from '#register/public.ts';
 import { HandPick } from '../cohorts/members.component.tsx';
@@ -190,7 +191,7 @@ function CardSources({ lang, champion }: { lang: Lang; champion: Champion }): VN
         {stated && (
           <li>
             {showcaseWords.raisedToDate[lang]} —{' '}
-            <SourceLink source={stated.source} title={stated.source.title}>
+            <SourceLink source={stated.source} title={sourceName(stated.source)}>
               {stated.source.publisher}
             </SourceLink>
             , {showcaseWords.readOn[lang](formatPartialDate(stated.readOn, lang))}
@@ -200,7 +201,7 @@ function CardSources({ lang, champion }: { lang: Lang; champion: Champion }): VN
           <li key={fact.id}>
             {factTypes[fact.type][lang]}, {formatPartialDate(fact.date, lang)},{' '}
             {fact.country === null ? factText(fact, lang) : countryName(fact.country, lang)} —{' '}
-            <SourceLink source={fact.source} title={fact.source.title}>
+            <SourceLink source={fact.source} title={sourceName(fact.source)}>
               {fact.source.publisher}
             </SourceLink>
             , {showcaseWords.readOn[lang](formatPartialDate(fact.readOn, lang))}

@@ -11,6 +11,7 @@ import type { FrenchTexts } from './french-texts.ts';
 import type { ChosenCompany, LabelResults, SinceTitle } from './label-results.ts';
 import type { NetworkReads } from './network-reads.ts';
 import type { OnlineMaps } from './online-maps.ts';
+import type { PublicPages } from './public-pages.ts';
 import type { HostingProblem, WorkspaceMenu } from './workspace.ts';
 
 /** What the header and the page titles show of this site. */
@@ -76,6 +77,9 @@ export interface SiteFrame {
   readonly searchPath?: string;
   /** The path of this site's link preview images. */
   readonly previewPath?: string;
+  readonly publicPages?: readonly PublicPages[];
+  /** Search engines are asked to leave this page out. */
+  readonly isNotIndexed?: boolean;
   /** Set on a signed-in person's working pages, which are drawn in the shell. */
   readonly menu?: WorkspaceMenu | undefined;
   /** Set on public English pages: the texts to mark as French. */

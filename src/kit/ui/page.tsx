@@ -16,6 +16,7 @@ import type { NavLink, Visit } from '../http/visit.ts';
 import { sections } from '../http/workspace-sections.ts';
 import { hasConfirmation, withConfirmationFocused, withErrorsFocused } from './form-outcome.ts';
 import { ActingAs, Brand, DemoBanner, LanguageSwitch, SignOut } from './frame-parts.tsx';
+import { withIndexingRule } from './indexing.ts';
 import { type ListHead, ListPageHead, leadsFromTop, listLead, takeListPart } from './list-page.tsx';
 import { Notice, type NoticeProps } from './notice.tsx';
 import { type Heading, type PageAction, PageHead, type Tab, Tabs } from './page-head.tsx';
@@ -64,6 +65,8 @@ export interface PageOptions {
   readonly description?: string;
   /** For link previews, in place of the site's. */
   readonly image?: SharedImage | null;
+  /** The path and query under which a filtered list is a page of its own. Other queries are not indexed. */
+  readonly listedAt?: string | undefined;
   readonly crumbs?: readonly Crumb[];
   readonly status?: number;
   /** A journal subject that is announced: the page fetches itself again when something happens to it. */
@@ -88,7 +91,7 @@ export function page(visit: Visit, given: PageOptions): Response {
     return new Response(null, { status: 303, headers: { location: list.redirect } });
   const options: DrawnOptions = { ...given, ...list };
   const confirmation = confirmationOf(visit);
-  const drawn = markupOf(visit, options, confirmation);
+  const drawn = withIndexingRule(markupOf(visit, options, confirmation), visit, options.listedAt);
   const markup = options.frame === 'hall' ? drawn : withTermsExplained(drawn, visit.lang);
   const spaced = visit.lang === 'fr' ? frenchSpaces(markup) : withFrenchMarked(visit, markup);
   const response = new Response(`<!doctype html>${wholeArticles(spaced)}`, {
@@ -179,6 +182,7 @@ function Document({ visit, options }: { visit: Visit; options: DrawnOptions }) {
             title={options.title}
             description={options.description}
             image={options.image}
+            listedAt={options.listedAt}
           />
         ) : (
           <meta name="robots" content="noindex" />

@@ -129,6 +129,11 @@ export function PageLinks({ visit, label, page, pages, address, range }: LinksPr
   );
 }
 
+/** Whether a list in this markup is at this page. Asked for a page past the end, it is at its last one. */
+export function isAtPage(markup: string, page: number, lang: Visit['lang']): boolean {
+  return markup.includes(`aria-label="${words.page[lang](formatNumber(page, lang))}" aria-current="page"`);
+}
+
 /** The page numbers offered: the first, the last, this one and its neighbours; null where numbers are skipped. */
 export function pagesShown(page: number, pages: number): (number | null)[] {
   const shown = [...new Set([1, page - 1, page, page + 1, pages])].filter((one) => one >= 1 && one <= pages);

@@ -15,7 +15,7 @@ export interface SharedImage {
   readonly alt: string;
 }
 
-function siteImage({ site, path, href }: Visit): SharedImage | null {
+function siteImage({ site, href }: Visit, path: string): SharedImage | null {
   if (!site.previewPath) return null;
   const page = encodeURIComponent(path).replaceAll('%2F', '/');
   const url = `${site.publicUrl}${href(site.previewPath)}?page=${page}`;
@@ -26,21 +26,22 @@ interface Props {
   readonly visit: Visit;
   readonly title: string;
   readonly description: string | undefined;
+  readonly listedAt?: string | undefined;
   readonly image?: SharedImage | null | undefined;
 }
 
 /** What search engines and link previews read in a page's head. */
-export function SharingTags({ visit, title, description, image: own }: Props): VNode {
+export function SharingTags({ visit, title, description, listedAt, image: own }: Props): VNode {
   const { site, lang } = visit;
   const url = canonicalUrl(visit, lang);
-  const image = own ?? siteImage(visit);
+  const image = own ?? siteImage(visit, listedAt ?? visit.path);
   return (
     <>
       <link rel="canonical" href={url} />
       {languages.map((one) => (
         <link key={one} rel="alternate" hreflang={one} href={canonicalUrl(visit, one)} />
       ))}
-      <link rel="alternate" hreflang="x-default" href={canonicalUrl(visit, 'fr')} />
+      <link rel="alternate" hreflang="x-default" href={canonicalUrl(visit, 'en')} />
       {embedOf(visit.path) && (
         <link
           rel="alternate"

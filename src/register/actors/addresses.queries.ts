@@ -1,13 +1,9 @@
 import { sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
+import type { PageAddress } from '#kit/http/public-pages.ts';
 import { listedFor } from '../core/visibility.queries.ts';
 
 const isHosted = sql`territory_id not in (select organisation_id from people.own_site)`;
-
-export interface ActorAddress {
-  readonly slug: string;
-  readonly territoryId: string;
-}
 
 /** How many actors have a public page, in all territories. */
 export async function countActorAddresses({ db }: Pick<Ctx, 'db'>): Promise<number> {
@@ -21,9 +17,11 @@ export async function actorAddresses(
   { db }: Pick<Ctx, 'db'>,
   offset: number,
   limit: number,
-): Promise<ActorAddress[]> {
-  const { rows } = await sql<ActorAddress>`
-    select slug, territory_id as "territoryId" from register.actor where ${listedFor({ db })} and ${isHosted}
-    order by rank offset ${offset} limit ${limit}`.execute(db);
+): Promise<PageAddress[]> {
+  const { rows } = await sql<PageAddress>`
+    select '/acteurs/' || slug as path, territory_id as "territoryId",
+      (select max(entered_at) from register.field_value where actor_id = a.id) as "changedAt"
+    from (select id, slug, territory_id, rank from register.actor where ${listedFor({ db })} and ${isHosted}
+      order by rank offset ${offset} limit ${limit}) as a order by rank`.execute(db);
   return rows;
 }

@@ -3,6 +3,7 @@ import type { Actor, ActorRelation, FactSource, Mark } from '../core/actor.rules
 import { isReleasedDomain } from '../core/vocabulary.rules.ts';
 import { websiteStanding } from '../core/website.rules.ts';
 import type { ActorSite } from '../model/site.rules.ts';
+import { sourceName } from '../sources/name.rules.ts';
 import { summaryIn } from './display.rules.ts';
 
 /** An actor as data: codes rather than names, null for what is not known, its sources by their key in `sources`. */
@@ -88,6 +89,10 @@ export function jsonLd(actor: Actor, publicUrl: string, lang: Lang): Record<stri
     sameAs: website,
     foundingDate: (!isPlace && actor.activeFrom) || undefined,
     dissolutionDate: (!isPlace && actor.activeUntil) || undefined,
-    subjectOf: { '@type': 'CreativeWork', name: actor.source.title, url: actor.source.url ?? undefined },
+    subjectOf: {
+      '@type': 'CreativeWork',
+      name: sourceName(actor.source),
+      url: actor.source.url ?? undefined,
+    },
   };
 }

@@ -11,6 +11,7 @@ import { type ActorField, isDenial, type ValueContent } from '../model/actor-fie
 import { inclusionText } from '../model/inclusion.rules.ts';
 import { fieldText } from '../model/subdomain.rules.ts';
 import { SourceLink } from '../sources/citation.component.tsx';
+import { sourceName } from '../sources/name.rules.ts';
 import { actorFieldNames } from './fields.messages.ts';
 import { unknownSizeKind } from './unknown-size.rules.ts';
 import { valueWords } from './values.messages.ts';
@@ -68,7 +69,7 @@ export function ValueTable({ visit, told }: ValueTableProps) {
             <>
               <Mark visit={{ lang }} mark={value.mark} />{' '}
               <SourceLink source={value.source} lang="fr">
-                {value.source.title}
+                {sourceName(value.source)}
               </SourceLink>
               , <span lang="fr">{value.source.publisher}</span>
               {value.source.published !== null && `, ${formatPartialDate(value.source.published, lang)}`}
@@ -113,7 +114,7 @@ export function FieldValues({ visit, slug, told, field }: FieldValuesProps) {
           <li key={value.id}>
             <bdi>{contentText(field, value.content, lang)}</bdi> <Mark visit={{ lang }} mark={value.mark} />{' '}
             <small class="muted">
-              <SourceLink source={value.source} lang="fr" title={value.source.title}>
+              <SourceLink source={value.source} lang="fr" title={sourceName(value.source)}>
                 {value.source.publisher}
               </SourceLink>
               , {w.readOn.toLowerCase()} {formatPartialDate(value.readOn, lang)}

@@ -15,6 +15,7 @@ import { type ActorFilters, filterParameters } from '../model/filters.rules.ts';
 import { picturePaths } from '../model/pictures.rules.ts';
 import type { Position } from '../places/contours.rules.ts';
 import { SourceLink } from '../sources/citation.component.tsx';
+import { sourceName } from '../sources/name.rules.ts';
 import { type Drawing, type Href, PictureKey, type Sign, type Sketch } from './drawing.component.tsx';
 import { type GraphView, graphView } from './graph.queries.ts';
 import {
@@ -290,7 +291,7 @@ export function LinkTable({ visit, edges }: { visit: Visit; edges: readonly Grap
           head: w.source,
           cell: ({ link }) => (
             <>
-              <SourceLink source={link.source} title={link.source.title}>
+              <SourceLink source={link.source} title={sourceName(link.source)}>
                 {link.source.publisher}
               </SourceLink>{' '}
               <Mark visit={{ lang }} mark={link.mark} />

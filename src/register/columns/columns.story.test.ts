@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
+import { publicPages } from '#app/public-pages.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { previewSubject } from '#site/sharing/queries.ts';
 import { listedNames, saveForm } from '../../../test/harness/actor-steps.ts';
@@ -163,7 +164,7 @@ onPeople('a private column selects champions and appears in nothing public', asy
     if (answer.status === 200) read += 1;
   }
   for (const path of ['/acteurs/alpha', '/vues/alpha', cohort.path])
-    assert.doesNotMatch(JSON.stringify([await previewSubject(world.ctx, path)]), /zqx/i, path);
+    assert.doesNotMatch(JSON.stringify([await previewSubject(publicPages, world.ctx, path)]), /zqx/i, path);
   assert.ok(read > 40, `${read} public addresses answered`);
   for (const path of ['/acteurs', '/acteurs/suggestions', '/recherche'])
     assert.doesNotMatch((await visitor.get(`${path}?q=zqxsecret`)).body, /acteurs\/alpha/, path);

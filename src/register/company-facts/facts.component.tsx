@@ -27,6 +27,7 @@ import {
   totalOf,
 } from '../figure-data/summary.rules.ts';
 import { SourceLink } from '../sources/citation.component.tsx';
+import { sourceName } from '../sources/name.rules.ts';
 import { totalText, typeText, valueText } from './display.rules.ts';
 import { factWords } from './messages.ts';
 
@@ -234,7 +235,7 @@ export function FactTables({
   );
   const source = ({ fact }: Line): VNode => (
     <div>
-      <SourceLink source={fact.source}>{fact.source.title}</SourceLink>, {fact.source.publisher},{' '}
+      <SourceLink source={fact.source}>{sourceName(fact.source)}</SourceLink>, {fact.source.publisher},{' '}
       {w.readOn(formatPartialDate(fact.readOn, lang))} <Mark visit={visit} mark={fact.mark} />
     </div>
   );

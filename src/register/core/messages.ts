@@ -9,6 +9,19 @@ export const listWords = {
     fr: 'Organisations du territoire : recherche, filtres, sources, CSV et JSON.',
     en: 'Organisations of the territory: search, filters, sources, CSV and JSON.',
   },
+  facetTitle: { fr: (name: string) => `Annuaire : ${name}`, en: (name: string) => `Directory: ${name}` },
+  domainDescription: {
+    fr: (name: string, count: string) =>
+      `${count} du domaine « ${name} » : activité, chiffres et mise en relation.`,
+    en: (name: string, count: string) =>
+      `${count} in the “${name}” sector, with activities, figures and introductions.`,
+  },
+  communeDescription: {
+    fr: (name: string, count: string) =>
+      `${name} compte ${count} dans l’annuaire : activité, chiffres et mise en relation.`,
+    en: (name: string, count: string) =>
+      `${count} based in ${name}, with activities, figures and introductions.`,
+  },
   search: { fr: 'Nom, activité, commune ou SIREN', en: 'Name, activity, town or SIREN' },
   searchHint: {
     fr: 'Les accents et les majuscules sont facultatifs. Cherchez un nom, une commune ou un mot comme « energie ».',

@@ -22,6 +22,7 @@ import { periodSaid } from '../model/indicator.rules.ts';
 import { addressWith, picturePaths } from '../model/pictures.rules.ts';
 import { readLooking } from '../search/filters.queries.ts';
 import { SourceLink } from '../sources/citation.component.tsx';
+import { sourceName } from '../sources/name.rules.ts';
 import { coverageSaid } from './cards.component.tsx';
 import { showCompanies } from './companies.page.tsx';
 import { CountedApart } from './counted.component.tsx';
@@ -175,7 +176,7 @@ function ToldTable({ visit, indicator, isLatest, lines }: TableProps) {
               <>
                 <Mark visit={{ lang }} mark={line.figure.mark} />{' '}
                 <SourceLink source={line.figure.source} lang="fr">
-                  {line.figure.source.title}
+                  {sourceName(line.figure.source)}
                 </SourceLink>
               </>
             ),

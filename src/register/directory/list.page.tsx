@@ -38,6 +38,7 @@ import { ignoredNotices } from '../search/read-filters.rules.ts';
 import { untranslatedNotice } from '../settings/translations.page.tsx';
 import { ShortlistBar, shortlistFields, withShortlist } from '../shortlist-links/links.component.tsx';
 import { ActorCard } from './card.component.tsx';
+import { facetPages } from './facet-pages.component.ts';
 import { directoryFrame, LandscapeTable, ReuseNotes, SortLinks } from './list.component.tsx';
 import { readCardMarks } from './marks.queries.ts';
 import type { CardMarks, FindCohorts } from './marks.rules.ts';
@@ -113,9 +114,15 @@ export async function showActors(asked: Visit, findCohorts: FindCohorts): Promis
   const w = inLang(listWords, visit.lang);
   const { request, list, finder } = await readDirectory(visit, findCohorts);
   const { lead, heading, about } = await registerTexts(visit.ctx, visit.lang);
+  const address = addressOf('/acteurs', { filters: request.filters });
+  const own =
+    countFilters(request.filters) === 1
+      ? facetPages(list.counts).find((one) => one.path === address)
+      : undefined;
   return page(visit, {
-    title: w.title,
-    description: w.description,
+    title: own?.title[visit.lang] ?? w.title,
+    description: own?.detail?.[visit.lang] ?? w.description,
+    listedAt: own?.path,
     feed: addressOf(feedPath, { filters: appliedFilters(request.filters, list.counts.own) }),
     heading: {
       lead: lead,

@@ -16,6 +16,7 @@ import { settingsWords } from '../core/settings.messages.ts';
 import { figureKinds, type Indicator } from '../model/indicator.rules.ts';
 import { SourceLink } from '../sources/citation.component.tsx';
 import { sourceFaultWords } from '../sources/messages.ts';
+import { sourceName } from '../sources/name.rules.ts';
 import { listedSources } from '../sources/queries.ts';
 import { defineIndicator, withdrawIndicator } from './indicators.actions.ts';
 import { totalledIndicators, usedIndicators } from './indicators.queries.ts';
@@ -96,7 +97,7 @@ function IndicatorFacts({ visit, indicator }: { visit: Visit; indicator: Indicat
         ) : (
           <dd>
             <SourceLink source={source} lang="fr">
-              {source.title}
+              {sourceName(source)}
             </SourceLink>
             , <span lang="fr">{source.publisher}</span>, {w.readOn.toLowerCase()}{' '}
             {formatPartialDate(source.consulted, lang)}

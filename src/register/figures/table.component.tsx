@@ -8,6 +8,7 @@ import { valueWords } from '../actors/values.messages.ts';
 import { figureSaid } from '../model/figure.rules.ts';
 import { figureKinds, type Indicator, periodSaid } from '../model/indicator.rules.ts';
 import { SourceLink } from '../sources/citation.component.tsx';
+import { sourceName } from '../sources/name.rules.ts';
 import type { FiguresOfIndicator, FiguresOfYear, ToldFigure } from './figures.queries.ts';
 import { figureWords } from './messages.ts';
 
@@ -102,7 +103,7 @@ function FigureLine({ visit, slug, indicator, year, figure, acts }: LineProps) {
       <td data-label={w.source} data-flow="text">
         <Mark visit={{ lang }} mark={figure.mark} />{' '}
         <SourceLink source={figure.source} lang="fr">
-          {figure.source.title}
+          {sourceName(figure.source)}
         </SourceLink>
         , <span lang="fr">{figure.source.publisher}</span>
         {figure.source.published !== null && `, ${formatPartialDate(figure.source.published, lang)}`}

@@ -15,6 +15,7 @@ import { actorSuggestions } from '../search/suggestions.component.ts';
 import { SourceLink } from '../sources/citation.component.tsx';
 import { givenSource } from '../sources/form.page.ts';
 import { importFaultWords } from '../sources/messages.ts';
+import { sourceName } from '../sources/name.rules.ts';
 import { sourceQuestions } from '../sources/questions.page.ts';
 import { addLink, withdrawLink } from './links.actions.ts';
 import { type KeptLink, keptLinks } from './links.queries.ts';
@@ -108,7 +109,7 @@ export function LinksKept({ visit, slug, links }: Props) {
           cell: ({ source, mark }) => (
             <>
               <Mark visit={{ lang }} mark={mark} />{' '}
-              <SourceLink source={source} title={source.title}>
+              <SourceLink source={source} title={sourceName(source)}>
                 {source.publisher}
               </SourceLink>
             </>

@@ -9,6 +9,7 @@ import { datePhrase } from '../core/date-phrase.rules.ts';
 import { profileWords } from '../core/profile.messages.ts';
 import type { ActorSite } from '../model/site.rules.ts';
 import { SourceLink } from '../sources/citation.component.tsx';
+import { sourceName } from '../sources/name.rules.ts';
 import { groupRelations } from './links.rules.ts';
 import { siteWords } from './messages.ts';
 import type { ToldSite } from './sites.queries.ts';
@@ -38,7 +39,7 @@ export function RelationGroups({ visit, slug, relations }: GroupsProps) {
                   {[relation.source, ...relation.otherSources].map((source, rank) => (
                     <span key={source.slug}>
                       {rank > 0 && ', '}
-                      <SourceLink source={source} title={source.title}>
+                      <SourceLink source={source} title={sourceName(source)}>
                         {source.publisher}
                       </SourceLink>
                     </span>
@@ -95,7 +96,7 @@ export function SiteList(props: { visit: Visit; sites: readonly ToldSite[]; head
           )}
           , {siteDates(site, lang)} <Mark visit={{ lang }} mark={site.mark} />{' '}
           <small class="muted">
-            <SourceLink source={site.source} lang="fr" title={site.source.title}>
+            <SourceLink source={site.source} lang="fr" title={sourceName(site.source)}>
               {site.source.publisher}
             </SourceLink>
           </small>

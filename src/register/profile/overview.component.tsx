@@ -152,7 +152,7 @@ function ContactLinks({
       )}
       <ShortlistToggle visit={visit} slug={slug} name={actor.name} />
       {website !== null && websiteStanding(website) === 'linked' && (
-        <a class="button" data-kind="secondary" href={website} rel="external">
+        <a class="button" data-kind="secondary" href={website} rel="external" referrerpolicy="origin">
           {siteName(website)}
         </a>
       )}

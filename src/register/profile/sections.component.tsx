@@ -31,6 +31,7 @@ import { periodSaid } from '../model/indicator.rules.ts';
 import { type MatchState, matchStates } from '../model/match-state.rules.ts';
 import type { ToldInclusion } from '../settings/inclusion.queries.ts';
 import { SourceLine, SourceLink } from '../sources/citation.component.tsx';
+import { sourceName } from '../sources/name.rules.ts';
 import { reviewWords } from '../updates/review.messages.ts';
 import type { ActivityRead } from '../updates/review.queries.ts';
 import { freshnessOf, monthsMax } from '../updates/review.rules.ts';
@@ -124,7 +125,7 @@ function SirenFact({ actor, unitHref, supervised, unitState, lang }: SirenProps)
     <>
       {unitHref === null ? formatSiren(actor.siren) : <a href={unitHref}>{formatSiren(actor.siren)}</a>}{' '}
       <small class="muted">
-        <SourceLink source={actor.sirenSource}>{w.sirenFrom(actor.sirenSource.title)}</SourceLink>
+        <SourceLink source={actor.sirenSource}>{w.sirenFrom(sourceName(actor.sirenSource))}</SourceLink>
       </small>
     </>
   );
@@ -160,7 +161,7 @@ function WebsiteFact({ website, lang }: { website: string; lang: Lang }) {
   const w = inLang(profileWords, lang);
   if (websiteStanding(website) === 'linked') {
     return (
-      <a href={website} rel="external">
+      <a href={website} rel="external" referrerpolicy="origin">
         {website}
       </a>
     );
@@ -192,7 +193,7 @@ export function WhyHere({ visit, reasons }: { visit: Visit; reasons: readonly To
               <Mark visit={{ lang }} mark={mark} />{' '}
               <small class="muted">
                 {knownBy === 'link' && `${w.byLink}, `}
-                <SourceLink source={source} lang="fr" title={source.title}>
+                <SourceLink source={source} lang="fr" title={sourceName(source)}>
                   {source.publisher}
                 </SourceLink>
               </small>
@@ -292,7 +293,7 @@ function ShownValue({ visit, indicator, year }: ShownProps) {
       <FigureCell visit={visit} indicator={indicator} figure={shown} />{' '}
       <Mark visit={{ lang }} mark={shown.mark} />{' '}
       <small class="muted">
-        <SourceLink source={shown.source} lang="fr" title={shown.source.title}>
+        <SourceLink source={shown.source} lang="fr" title={sourceName(shown.source)}>
           {shown.source.publisher}
         </SourceLink>
         {contested && `, ${w.rivals(countDifferent(year.figures, indicator.type))}`}

@@ -9,6 +9,7 @@ import { findActors } from '../actors/actor.queries.ts';
 import { kindText, summaryIn } from '../actors/display.rules.ts';
 import type { Actor } from '../core/actor.rules.ts';
 import type { ServiceName } from '../model/entity-types.rules.ts';
+import { sourceName } from '../sources/name.rules.ts';
 import { type ToldUnit, unitEntity } from './entities.rules.ts';
 import { viewOf } from './manifest.rules.ts';
 import { reconciliationWords } from './messages.ts';
@@ -60,7 +61,7 @@ function actorPreview(visit: Visit, actor: Actor): Response {
     [w.kind, kindText(actor, lang)],
     [w.commune, actor.commune ?? w.unknown],
     ['SIREN', actor.siren === null ? w.unknown : formatSiren(actor.siren)],
-    [w.source, `${actor.source.publisher}, ${actor.source.title}`],
+    [w.source, `${actor.source.publisher}, ${sourceName(actor.source)}`],
   ] as const;
   const summary = summaryIn(actor, lang);
   return cardPage(

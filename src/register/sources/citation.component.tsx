@@ -3,6 +3,7 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { FactSource } from '../core/actor.rules.ts';
 import { profileWords } from '../core/profile.messages.ts';
+import { sourceName } from './name.rules.ts';
 
 interface Props {
   readonly source: Pick<FactSource, 'url'>;
@@ -29,7 +30,7 @@ export function SourceLine({ source, lang }: { source: FactSource; lang: Lang })
   return (
     <>
       <SourceLink source={source} lang="fr">
-        {source.title}
+        {sourceName(source)}
       </SourceLink>
       {source.url === null && ` (${w.internalSource})`}, <span lang="fr">{source.publisher}</span>,{' '}
       {published}, {w.readOn(formatPartialDate(source.consulted, lang))}.

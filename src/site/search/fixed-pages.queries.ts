@@ -1,11 +1,11 @@
 import type { Said } from '#kit/base/i18n.ts';
-import { hasArea, isOffered } from '#kit/context/areas.ts';
+import { hasArea, isOffered, offered } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { type Entry, inBoth, type PublicPages } from '#kit/http/public-pages.ts';
 import { defaultAxes } from '../core/axes.rules.ts';
 import { type PageName, pages, type Section, sectionAreas } from '../core/page.rules.ts';
-import { siteSections, siteState } from '../core/site.queries.ts';
+import { type SiteState, siteSections, siteState } from '../core/site.queries.ts';
 import { findPage } from '../pages/queries.ts';
-import { type Entry, inBoth } from './rules.ts';
 
 function textsOf(ctx: Ctx, { kind, title, text, items = [] }: Section): (Said | undefined)[] {
   const area = sectionAreas[kind];
@@ -14,16 +14,32 @@ function textsOf(ctx: Ctx, { kind, title, text, items = [] }: Section): (Said | 
   return [title, text, ...shown.flatMap((item) => [item.title, item.text])];
 }
 
-/** The published home, territory, programme and legal pages, and the other sections of the site's menu. */
-export async function fixedPages(ctx: Ctx): Promise<Entry[]> {
-  const entries = new Map<string, Entry>();
-  const blank = { detail: inBoth(() => ''), text: '', date: null, flag: null };
-  for (const { path, label, about } of siteSections(await siteState(ctx), ctx.territory))
-    entries.set(path, { ...blank, path, title: label, detail: about ?? blank.detail });
+/** The sections of a site's menu, and the pages that are declared under them. */
+export function listedPages(
+  declared: readonly PublicPages[],
+  state: SiteState,
+  territory: Ctx['territory'],
+): Entry[] {
+  const sections = siteSections(state, territory);
+  const paths = new Set(sections.map((one) => one.path));
+  const others = declared
+    .flatMap((one) => one.fixed ?? [])
+    .filter(({ path, section }) => paths.has(section) && !paths.has(path));
+  return [
+    ...sections.map(({ path, label, about }) => ({ path, title: label, detail: about })),
+    ...offered(state, others),
+  ];
+}
+
+/** The published home, territory, programme and legal pages, and the other pages without a parameter. */
+export async function fixedPages(declared: readonly PublicPages[], ctx: Ctx): Promise<Entry[]> {
+  const entries = new Map(
+    listedPages(declared, await siteState(ctx), ctx.territory).map((one) => [one.path, one]),
+  );
   for (const name of Object.keys(pages) as PageName[]) {
     const { path } = pages[name];
     const inMenu = entries.get(path);
-    if (!inMenu && name !== 'legal' && name !== 'privacy') continue;
+    if (!inMenu) continue;
     const { heading, sections, axes = defaultAxes } = (await findPage(ctx, name)).content;
     const title = heading.title ?? inMenu?.title;
     const texts = [inMenu?.title, heading.kicker, ...sections.flatMap((section) => textsOf(ctx, section))];
@@ -31,10 +47,9 @@ export async function fixedPages(ctx: Ctx): Promise<Entry[]> {
     const body = inBoth((lang) => texts.flatMap((one) => one?.[lang] ?? []).join('\n'));
     if (title)
       entries.set(path, {
-        ...blank,
         path,
         title,
-        detail: heading.lead ?? blank.detail,
+        detail: heading.lead,
         body,
         text: `${body.fr}\n${body.en}`,
       });

@@ -1,8 +1,9 @@
 import type { Said } from '#kit/base/i18n.ts';
-import type { ResultKind } from './rules.ts';
+import type { ResultKind } from '#kit/http/public-pages.ts';
 
 export const kindNames: Readonly<Record<ResultKind, Said>> = {
   acteurs: { fr: 'Organisations', en: 'Organisations' },
+  evenements: { fr: 'Événements et missions', en: 'Events and missions' },
   actualites: { fr: 'Actualités', en: 'News' },
   pages: { fr: 'Pages', en: 'Pages' },
   appels: { fr: 'Appels', en: 'Calls' },
@@ -44,5 +45,6 @@ export const searchPageWords = {
   elsewhere: { fr: 'Organisations des autres territoires', en: 'Organisations in other territories' },
   restricted: { fr: 'Non public', en: 'Not public' },
   closed: { fr: 'Activité terminée', en: 'Closed' },
+  cancelled: { fr: 'Annulé', en: 'Cancelled' },
   rehearsal: { fr: 'Répétition', en: 'Rehearsal' },
 } as const;

@@ -5,6 +5,7 @@ import { formatNumber } from '#kit/base/numbers.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { type Area, hasArea } from '#kit/context/areas.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { type Entry, type ResultKind, resultKinds } from '#kit/http/public-pages.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
@@ -23,7 +24,7 @@ import {
   searchSite,
   type TerritoryResults,
 } from './queries.ts';
-import { type Entry, queryLengthMax, type ResultKind, readQuery, resultKinds } from './rules.ts';
+import { queryLengthMax, readQuery } from './rules.ts';
 
 /** How many results of each kind the first page shows. */
 const overviewSize = 5;
@@ -68,6 +69,7 @@ export const showSearch: Screen = async (visit) => {
 
 const kindAreas: Readonly<Record<ResultKind, readonly Area[]>> = {
   acteurs: [],
+  evenements: ['events', 'places', 'international'],
   actualites: ['posts'],
   pages: [],
   appels: ['labels', 'funding'],
@@ -86,7 +88,7 @@ async function answer(search: Search): Promise<VNode> {
   const { visit, query, only } = search;
   const w = inLang(searchPageWords, visit.lang);
   const reader = { ...actionContextOf(visit), writesPosts: await canEdit(visit, 'post.write') };
-  const all = await searchSite(reader, query, only ? askedPage(visit) : 1);
+  const all = await searchSite(visit.site.publicPages ?? [], reader, query, only ? askedPage(visit) : 1);
   const found = all.filter((one) => one.total > 0);
   const partial = all.flatMap((one) => {
     if (only) return one.kind === only ? one.partial : [];
@@ -182,10 +184,10 @@ function ResultList({ results, ...search }: Search & { readonly results: Results
 
 function Result({ visit, query, entry }: Search & { readonly entry: Entry }): VNode {
   const { lang } = visit;
-  const lines =
-    !entry.body || hasMatch(entry.detail[lang], query) ? [] : entry.body[lang].split(/\n|(?<=[.!?]) /);
+  const about = entry.detail ?? { fr: '', en: '' };
+  const lines = !entry.body || hasMatch(about[lang], query) ? [] : entry.body[lang].split(/\n|(?<=[.!?]) /);
   const line = lines.find((one) => hasMatch(one, query));
-  const detail = <Marked text={(line && summaryOf(line)) || entry.detail[lang]} query={query} />;
+  const detail = <Marked text={(line && summaryOf(line)) || about[lang]} query={query} />;
   return (
     <li class="post-entry">
       <h3>
@@ -214,7 +216,7 @@ function Result({ visit, query, entry }: Search & { readonly entry: Entry }): VN
           </span>
         </p>
       ) : (
-        <p lang={entry.summary ? undefined : untranslated(entry.detail, lang)}>{detail}</p>
+        <p lang={entry.summary ? undefined : untranslated(about, lang)}>{detail}</p>
       )}
     </li>
   );

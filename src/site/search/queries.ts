@@ -2,18 +2,25 @@ import { offered } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import {
+  type Entry,
+  type PublicPages,
+  type ResultKind,
+  resultKinds,
+  type SearchReader,
+} from '#kit/http/public-pages.ts';
+import {
   type Actor,
+  actorEntry,
   actorsPerPage,
   countActors,
   everyActor,
   isClosedOn,
-  kinds,
   searchDirectory,
 } from '#register/public.ts';
 import { hostedTerritories, isRoot, sitePath, siteState } from '../core/site.queries.ts';
-import { entriesOf, type SearchReader } from './entries.queries.ts';
+import { entriesOf, kindsOf } from './entries.queries.ts';
 import { fixedPages } from './fixed-pages.queries.ts';
-import { type Entry, inBoth, matchEntries, type ResultKind, resultKinds } from './rules.ts';
+import { matchEntries } from './rules.ts';
 
 export const resultsPerPage = actorsPerPage;
 
@@ -29,16 +36,22 @@ export interface Results {
 }
 
 /** The results of each kind. */
-export async function searchSite(reader: SearchReader, query: string, page: number): Promise<Results[]> {
+export async function searchSite(
+  declared: readonly PublicPages[],
+  reader: SearchReader,
+  query: string,
+  page: number,
+): Promise<Results[]> {
   const all: Results[] = [];
   for (const kind of resultKinds) {
     if (kind === 'acteurs') {
       all.push(await searchActors(reader.ctx, query, page));
       continue;
     }
+    const kinds = kindsOf(declared).filter((one) => one.foundAs === kind);
     const entries = [
-      ...(await entriesOf[kind](reader)),
-      ...(kind === 'pages' ? await fixedPages(reader.ctx) : []),
+      ...(kind === 'pages' ? await fixedPages(declared, reader.ctx) : []),
+      ...(await Promise.all(kinds.map((one) => entriesOf(one, reader)))).flat(),
     ];
     const { full: matches, partial } = matchEntries(offered(reader.ctx, entries), query);
     const from = (Math.min(page, Math.ceil(matches.length / resultsPerPage)) - 1) * resultsPerPage;
@@ -71,18 +84,6 @@ async function searchActors(ctx: Ctx, q: string, page: number): Promise<Results>
     entries: list.actors.map(entryOf),
     partial: partial?.actors.map(entryOf) ?? [],
     near: list.counts.match === 'near',
-  };
-}
-
-export function actorEntry({ slug, name, kind, ownKind, commune, summary }: Actor): Entry {
-  return {
-    path: `/acteurs/${slug}`,
-    title: { fr: name, en: name },
-    detail: inBoth((lang) => [(ownKind?.name ?? kinds[kind])[lang], commune].filter(Boolean).join(' · ')),
-    summary: inBoth((lang) => summary[lang] ?? summary.fr ?? summary.en ?? ''),
-    text: '',
-    date: null,
-    flag: null,
   };
 }
 

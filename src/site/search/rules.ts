@@ -1,35 +1,9 @@
-import type { Lang, Said } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { memoize } from '#kit/base/memoize.ts';
 import { recentResults } from '#kit/base/recent-results.ts';
 import { compareTexts } from '#kit/cache/sorted-rows.ts';
-import type { InArea } from '#kit/context/areas.ts';
-import type { PartialDate } from '#kit/dates/partial-date.ts';
+import type { Entry } from '#kit/http/public-pages.ts';
 import { documentOf, indexDocuments, type Matches, type SearchIndex, searchItems } from '#register/public.ts';
-
-/** The kinds of result, in the order shown; also the values of `?type=`. */
-export const resultKinds = ['acteurs', 'actualites', 'pages', 'appels', 'deliberations', 'aides'] as const;
-export type ResultKind = (typeof resultKinds)[number];
-
-/** A page that can be found. */
-export interface Entry extends InArea {
-  readonly path: string;
-  /** The path has its own territory's prefix, and takes none from the site that is searched. */
-  readonly isFullPath?: boolean;
-  /** An open call: it comes before the other results. */
-  readonly isCurrent?: boolean;
-  readonly title: Said;
-  /** Shown under the title. */
-  readonly detail: Said;
-  /** Follows the detail; the French one where there is no translation. */
-  readonly summary?: Said | undefined;
-  /** Searched too. It holds only what the page shows to whoever may open it. */
-  readonly text: string;
-  /** Its first line that matches is shown, when the detail does not match. */
-  readonly body?: Said;
-  readonly date: PartialDate | null;
-  readonly flag: 'restricted' | 'rehearsal' | 'closed' | null;
-}
 
 export const queryLengthMax = 100;
 
@@ -50,7 +24,7 @@ function indexOf(entries: readonly Entry[]): SearchIndex {
     entries.map(({ title, detail, text }, at) => {
       const [names, texts] = [
         [title.fr, title.en],
-        [detail.fr, detail.en, text],
+        [detail?.fr ?? '', detail?.en ?? '', text ?? ''],
       ];
       // Digits written in groups also count as one word, as in a query.
       const numbers = [...names, ...texts].join('|').match(/\b\d+(?:[\s.,/-]\d+)+/g) ?? [];
@@ -65,9 +39,4 @@ export function matchEntries(entries: readonly Entry[], query: string): Matches<
   const index = recentIndexes(sha256(byDate.map((entry) => hashOf(entry)).join()), () => indexOf(byDate));
   const { full, partial } = searchItems(byDate, index, query);
   return { full: full.sort((a, b) => Number(b.isCurrent ?? false) - Number(a.isCurrent ?? false)), partial };
-}
-
-/** One text in each language. */
-export function inBoth(text: (lang: Lang) => string): Said {
-  return { fr: text('fr'), en: text('en') };
 }

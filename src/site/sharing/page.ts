@@ -18,7 +18,7 @@ export const showRobots: Screen = ({ site }) =>
 
 /** GET /sitemap.xml: every public page, or the index of `?page=1`, `?page=2`… when one file is not enough. */
 export const showSitemap: Screen = async ({ ctx, site, url }) => {
-  const paths = await publicPaths(ctx);
+  const paths = await publicPaths(site.publicPages ?? [], ctx);
   const parts = Math.ceil(paths.total / pagesPerSitemap);
   const asked = url.searchParams.get('page');
   const part = Number(asked ?? 1);
@@ -66,13 +66,15 @@ function busy(): Response {
   return new Response(null, { status: 503, headers: { 'retry-after': '5' } });
 }
 
-async function contentOf({ ctx, lang, url }: Visit): Promise<Content> {
+async function contentOf({ ctx, lang, site, url }: Visit): Promise<Content> {
   const { name, signature, logo, colour = '#1c4450' } = identityOf(await siteState(ctx), ctx.territory);
   const home = async (): Promise<PreviewSubject> => {
     const { title, lead } = (await findPage(ctx, 'home')).content.heading;
     return { title: title ?? { fr: name, en: name }, detail: lead, picture: logo?.sha256 };
   };
-  const subject = (await previewSubject(ctx, url.searchParams.get('page') ?? '/')) ?? (await home());
+  const subject =
+    (await previewSubject(site.publicPages ?? [], ctx, url.searchParams.get('page') ?? '/')) ??
+    (await home());
   return {
     title: unbreakable(shortened(subject.title[lang], 120)),
     detail: unbreakable(shortened(subject.detail?.[lang] ?? '', 140)),

@@ -1,5 +1,7 @@
 import { addressIn, languages } from '#kit/base/i18n.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import { xml, xmlDocument } from '#kit/formats/xml.ts';
+import type { PageAddress } from '#kit/http/public-pages.ts';
 
 /** Each page has two addresses. The protocol allows 50,000 a file (sitemaps.org); fewer keep a file quick to write. */
 export const pagesPerSitemap = 2500;
@@ -7,13 +9,18 @@ export const pagesPerSitemap = 2500;
 const xmlns = 'http://www.sitemaps.org/schemas/sitemap/0.9';
 
 /** These pages, in both languages, each naming its translation. */
-export function sitemap(origin: string, paths: readonly string[]): string {
-  const urls = paths.flatMap((path) => {
-    const alternates = languages.map((hreflang) =>
-      xml('xhtml:link', { rel: 'alternate', hreflang, href: origin + addressIn(hreflang, path) }),
+export function sitemap(origin: string, pages: readonly PageAddress[]): string {
+  const urls = pages.flatMap(({ path, changedAt }) => {
+    const alternates = [...languages, 'x-default' as const].map((hreflang) =>
+      xml('xhtml:link', {
+        rel: 'alternate',
+        hreflang,
+        href: origin + addressIn(hreflang === 'x-default' ? 'en' : hreflang, path),
+      }),
     );
+    const lastmod = changedAt ? [xml('lastmod', {}, civilDay(changedAt))] : [];
     return languages.map((lang) =>
-      xml('url', {}, xml('loc', {}, origin + addressIn(lang, path)), alternates),
+      xml('url', {}, xml('loc', {}, origin + addressIn(lang, path)), lastmod, alternates),
     );
   });
   return xmlDocument(xml('urlset', { xmlns, 'xmlns:xhtml': 'http://www.w3.org/1999/xhtml' }, urls));

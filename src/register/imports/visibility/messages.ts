@@ -26,9 +26,9 @@ export const publicationWords = {
   },
   fileAsSource: {
     fr: (name: string) =>
-      `Les pages publiques citeront le nom du fichier, « ${name} », comme source. Pour la renommer, abandonnez ce brouillon et renvoyez le fichier sous un autre nom.`,
+      `Les pages publiques citeront la liste de votre équipe comme source. Le nom du fichier, « ${name} », figurera dans les données ouvertes.`,
     en: (name: string) =>
-      `Public pages will cite the file’s name, “${name}”, as the source. To rename it, discard this draft and upload the file under another name.`,
+      `Public pages will cite your team’s list as the source. The file’s name, “${name}”, will be in the open data.`,
   },
   columns: {
     fr: (names: readonly string[]) =>

@@ -1,0 +1,49 @@
+import { eachMandate } from '#kit/context/viewer.ts';
+import {
+  type Entry,
+  inBoth,
+  type PublicPages,
+  rehearsalFlag,
+  type SearchReader,
+} from '#kit/http/public-pages.ts';
+import { insideReader } from '../assemblies/closed-doors.rules.ts';
+import { deliberationTitles } from './titles.queries.ts';
+
+async function deliberations({ ctx, viewer }: SearchReader): Promise<Entry[]> {
+  const inside = eachMandate(viewer).flatMap((one) => insideReader(one) ?? []);
+  const readers = new Map(inside.map((one) => [one.organisationId, one]));
+  const entries = new Map<string, Entry>();
+  for (const reader of readers.size > 0 ? readers.values() : [null])
+    for (const one of await deliberationTitles(ctx, reader))
+      entries.set(one.slug, {
+        path: `/conseil/deliberations/${one.slug}`,
+        title: one.title,
+        detail: inBoth(() => [one.assemblyName, one.number].filter(Boolean).join(' · ')),
+        text: one.object,
+        date: one.date,
+        ...(one.openTo === 'everybody' && { area: 'council' }),
+        flag: one.openTo === 'members' ? 'restricted' : rehearsalFlag(one.standing),
+      });
+  return [...entries.values()];
+}
+
+export const deliberationPages: PublicPages = {
+  kinds: [
+    {
+      routes: ['/conseil/deliberations/:slug'],
+      foundAs: 'deliberations',
+      isReadEachTime: true,
+      hasRehearsals: true,
+      entries: deliberations,
+    },
+  ],
+  fixed: [
+    {
+      path: '/conseil/deliberations',
+      section: '/conseil',
+      title: { fr: 'Délibérations', en: 'Resolutions' },
+    },
+  ],
+  details: ['/conseil/deliberations/:slug/extrait'],
+  notIndexed: ['/sujets/council/deliberation/:id'],
+};

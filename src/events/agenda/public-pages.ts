@@ -1,0 +1,20 @@
+import { type Entry, inBoth, type PublicPages, type SearchReader } from '#kit/http/public-pages.ts';
+import { publicEvents } from '../core/queries.ts';
+import { isOver, publicEventPath, publicPlace } from '../core/rules.ts';
+import { whenText } from '../core/schedule.rules.ts';
+
+async function events({ ctx }: SearchReader): Promise<Entry[]> {
+  return (await publicEvents(ctx)).map((event) => ({
+    path: publicEventPath(event),
+    title: inBoth(() => event.title),
+    detail: inBoth((lang) => [whenText(event, lang), publicPlace(event, lang)].filter(Boolean).join(' · ')),
+    text: event.description,
+    isCurrent: event.state === 'published' && !isOver(event, ctx.now()),
+    changedAt: event.updatedAt,
+    flag: event.state === 'cancelled' ? 'cancelled' : null,
+  }));
+}
+
+export const eventPages: PublicPages = {
+  kinds: [{ routes: ['/agenda/:id'], foundAs: 'evenements', isBySite: true, entries: events }],
+};

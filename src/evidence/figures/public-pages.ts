@@ -1,0 +1,17 @@
+import type { Entry, PublicPages, SearchReader } from '#kit/http/public-pages.ts';
+import { listIndicators } from './queries.ts';
+
+async function indicators({ ctx }: SearchReader): Promise<Entry[]> {
+  const english = new Map((await listIndicators(ctx, 'en')).map((one) => [one.id, one]));
+  return (await listIndicators(ctx, 'fr')).map(({ id, slug, name, definition }) => ({
+    path: `/chiffres/${slug}`,
+    title: { fr: name, en: english.get(id)?.name ?? name },
+    detail: { fr: definition, en: english.get(id)?.definition ?? definition },
+  }));
+}
+
+export const figurePages: PublicPages = {
+  kinds: [{ routes: ['/chiffres/:slug'], foundAs: 'pages', isBySite: true, entries: indicators }],
+  fixed: [{ path: '/sources', section: '/chiffres', title: { fr: 'Sources', en: 'Sources' } }],
+  details: ['/engagements', '/engagements/:id'],
+};

@@ -1,0 +1,106 @@
+// What a feature says about its public pages, in its `public-pages.ts`: see docs/reference/site-search.md.
+
+import type { Lang, Said } from '../base/i18n.ts';
+import type { ActionContext } from '../context/action-context.ts';
+import type { InArea } from '../context/areas.ts';
+import type { Ctx } from '../context/ctx.ts';
+import type { PartialDate } from '../dates/partial-date.ts';
+
+/** The kinds of search result, in the order shown; also the values of `?type=`. */
+export const resultKinds = [
+  'acteurs',
+  'evenements',
+  'actualites',
+  'pages',
+  'appels',
+  'deliberations',
+  'aides',
+] as const;
+export type ResultKind = (typeof resultKinds)[number];
+
+/** A page, as the sitemap, the search and a link preview describe it. */
+export interface Entry extends InArea {
+  readonly path: string;
+  /** The path has its own territory's prefix, and takes none from the site that is searched. */
+  readonly isFullPath?: boolean;
+  /** Whose it is, for a kind that is not read by site. */
+  readonly territoryId?: string | null | undefined;
+  /** An open call or a coming event: it comes before the other results. */
+  readonly isCurrent?: boolean;
+  readonly title: Said;
+  /** Shown under the title. */
+  readonly detail?: Said | undefined;
+  /** Follows the detail; the French one where there is no translation. */
+  readonly summary?: Said | undefined;
+  /** Searched too. It holds only what the page shows to whoever may open it. */
+  readonly text?: string;
+  /** Its first line that matches is shown, when the detail does not match. */
+  readonly body?: Said;
+  readonly date?: PartialDate | null;
+  /** The sitemap's `lastmod`, where it is known. */
+  readonly changedAt?: Date | null | undefined;
+  /** The hash of a stored image, for its preview. */
+  readonly picture?: string | undefined;
+  readonly flag?: 'restricted' | 'rehearsal' | 'closed' | 'cancelled' | null;
+}
+
+export interface SearchReader extends ActionContext {
+  /** Whether they write this site's posts, and so see the unpublished ones. */
+  readonly writesPosts: boolean;
+}
+
+/** Records that each have a page. The feature's own queries decide what a reader may see. */
+export interface PageKind {
+  readonly routes: readonly string[];
+  readonly foundAs: ResultKind;
+  /** Read for each site, with `ctx.territory`; otherwise once for the instance. */
+  readonly isBySite?: true;
+  /** Its entries depend on the reader or on the hour. Those of other kinds are read as a visitor, and cached. */
+  readonly isReadEachTime?: true;
+  /** A rehearsal's page, and those below it, are not indexed. */
+  readonly hasRehearsals?: true;
+  entries(reader: SearchReader): Promise<readonly Entry[]>;
+}
+
+export type PageAddress = Pick<Entry, 'path' | 'territoryId' | 'changedAt'>;
+
+/** Records that are too many to list at once, and have their own search index. */
+export interface LargePageKind {
+  readonly routes: readonly string[];
+  /** These two cover the whole instance. */
+  count(ctx: Ctx): Promise<number>;
+  range(ctx: Ctx, offset: number, limit: number): Promise<readonly PageAddress[]>;
+  find(ctx: Ctx, path: string): Promise<Entry | undefined>;
+}
+
+/** A page without a parameter that is not in the site's menu. */
+export interface FixedPage {
+  readonly path: string;
+  readonly title: Said;
+  /** It is listed on the sites that have this section. */
+  readonly section: string;
+}
+
+export interface PublicPages {
+  readonly kinds?: readonly PageKind[];
+  readonly largeKinds?: readonly LargePageKind[];
+  readonly fixed?: readonly FixedPage[];
+  /** Routes that add detail to a listed page. They may be indexed, and are reached from it. */
+  readonly details?: readonly string[];
+  /** Routes of forms, tools and redirections. */
+  readonly notIndexed?: readonly string[];
+}
+
+/** One text in each language. */
+export function inBoth(text: (lang: Lang) => string): Said {
+  return { fr: text('fr'), en: text('en') };
+}
+
+export function rehearsalFlag(standing: string): 'rehearsal' | null {
+  return standing === 'rehearsal' ? 'rehearsal' : null;
+}
+
+export function matchesRoute(route: string, path: string): boolean {
+  const [wanted, given] = [route.split('/'), path.replace(/\?.*/s, '').split('/')];
+  return wanted.length === given.length && wanted.every((part, at) => part[0] === ':' || part === given[at]);
+}

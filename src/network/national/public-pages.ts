@@ -1,0 +1,44 @@
+import { callOrigin, isOnThisSite, listPublishedCalls, phaseNames } from '#intake/public.ts';
+import { type Entry, inBoth, type PublicPages, type SearchReader } from '#kit/http/public-pages.ts';
+import { callListings } from './calls.queries.ts';
+
+async function calls({ ctx }: SearchReader): Promise<Entry[]> {
+  const isMainSite = ctx.territory?.main ?? true;
+  const all = await listPublishedCalls(ctx, callListings);
+  return all
+    .filter((call) => isMainSite || isOnThisSite(ctx, call))
+    .map((call) => ({
+      path: call.path,
+      isFullPath: true,
+      title: call.title,
+      detail: inBoth((lang) => `${callOrigin(call, lang)} · ${phaseNames[call.phase][lang]}`),
+      text: [call.text, call.keywords].map((one) => (one ? `${one.fr}\n${one.en}` : '')).join('\n'),
+      date: call.opensOn,
+      territoryId: call.territoryId,
+      changedAt: call.updatedAt ?? call.publishedAt,
+      isCurrent: call.phase === 'open',
+      flag: call.isRehearsal ? 'rehearsal' : null,
+    }));
+}
+
+export const networkPages: PublicPages = {
+  kinds: [
+    {
+      routes: ['/appels/:slug', '/financements/appels/:slug', '/places/:slug'],
+      foundAs: 'appels',
+      isReadEachTime: true,
+      hasRehearsals: true,
+      entries: calls,
+    },
+  ],
+  fixed: [
+    { path: '/appels', section: '/programme', title: { fr: 'Appels', en: 'Calls' } },
+    {
+      path: '/reseau/champions',
+      section: '/reseau',
+      title: { fr: 'Champions du réseau', en: 'The network’s champions' },
+    },
+  ],
+  details: ['/places', '/territoire/reseau'],
+  notIndexed: ['/places/:slug/inscription'],
+};

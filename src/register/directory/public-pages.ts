@@ -1,0 +1,47 @@
+import type { Entry, PublicPages, SearchReader } from '#kit/http/public-pages.ts';
+import { everyActor } from '../model/filters.rules.ts';
+import { countActors } from '../search/filters.queries.ts';
+import { facetPages } from './facet-pages.component.ts';
+
+async function sectorsAndTowns({ ctx }: SearchReader): Promise<Entry[]> {
+  return ctx.territory ? facetPages(await countActors(ctx, everyActor)) : [];
+}
+
+export const directoryPages: PublicPages = {
+  kinds: [{ routes: ['/acteurs'], foundAs: 'pages', isBySite: true, entries: sectorsAndTowns }],
+  fixed: [
+    { path: '/acteurs/carte', section: '/acteurs', title: { fr: 'Carte', en: 'Map' } },
+    { path: '/acteurs/paysage', section: '/acteurs', title: { fr: 'Paysage', en: 'Landscape' } },
+    { path: '/acteurs/tableau', section: '/acteurs', title: { fr: 'Tableau de bord', en: 'Dashboard' } },
+    { path: '/acteurs/chronologie', section: '/acteurs', title: { fr: 'Chronologie', en: 'Timeline' } },
+    {
+      path: '/acteurs/graphe',
+      section: '/acteurs',
+      title: { fr: 'Liens entre les organisations', en: 'Links between organisations' },
+    },
+    {
+      path: '/territoire/guide',
+      section: '/acteurs',
+      title: { fr: 'Guide du visiteur et de l’investisseur', en: 'Guide for visitors and investors' },
+    },
+  ],
+  details: [
+    '/acteurs/activites',
+    '/acteurs/comparaison',
+    '/acteurs/indicateurs',
+    '/acteurs/tableau/:measure',
+    '/donnees/registre',
+    '/donnees/registre/:number',
+    '/territoire/perimetre',
+    '/territoire/taxonomie',
+    '/territoire/adherer',
+    '/territoire/ajouter-mon-entreprise',
+  ],
+  notIndexed: [
+    '/acteurs/carte/couches',
+    '/acteurs/suggestions',
+    '/territoire/ma-liste',
+    '/territoire/mise-en-relation',
+    '/territoire/suivre-une-recherche',
+  ],
+};

@@ -1,0 +1,10 @@
+import type { PublicPages } from '#kit/http/public-pages.ts';
+
+export const sitePages: PublicPages = {
+  fixed: [
+    { path: '/accessibilite', section: '/', title: { fr: 'Accessibilité', en: 'Accessibility' } },
+    { path: '/mentions-legales', section: '/', title: { fr: 'Mentions légales', en: 'Legal notice' } },
+    { path: '/confidentialite', section: '/', title: { fr: 'Confidentialité', en: 'Privacy' } },
+  ],
+  notIndexed: ['/recherche'],
+};

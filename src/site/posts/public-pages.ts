@@ -1,0 +1,37 @@
+import { civilDay } from '#kit/dates/instant.ts';
+import { type Entry, inBoth, type PublicPages, type SearchReader } from '#kit/http/public-pages.ts';
+import { listPosts } from './queries.ts';
+import { summaryOf } from './text.rules.ts';
+
+async function posts({ ctx, writesPosts }: SearchReader, kind: 'news' | 'page'): Promise<Entry[]> {
+  const all = await listPosts(ctx, writesPosts ? { kind, state: 'any' } : { kind });
+  return all.map((post) => ({
+    path: post.path,
+    title: post.title,
+    detail: inBoth((lang) => summaryOf(post.body[lang])),
+    text: `${post.typedBody.fr}\n${post.typedBody.en}`,
+    date: kind === 'page' ? null : (post.happenedOn ?? civilDay(post.publishedAt)),
+    changedAt: post.versionAt,
+    picture: post.images[0]?.sha256,
+    flag: post.withdrawn ? 'restricted' : null,
+  }));
+}
+
+export const postPages: PublicPages = {
+  kinds: [
+    {
+      routes: ['/actualites/:slug'],
+      foundAs: 'actualites',
+      isBySite: true,
+      isReadEachTime: true,
+      entries: (reader) => posts(reader, 'news'),
+    },
+    {
+      routes: ['/pages/:slug'],
+      foundAs: 'pages',
+      isBySite: true,
+      isReadEachTime: true,
+      entries: (reader) => posts(reader, 'page'),
+    },
+  ],
+};
