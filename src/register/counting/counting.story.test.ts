@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { highlightWords } from '#site/pages/highlights.messages.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { addFact } from '../../../test/harness/fact-steps.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
@@ -73,6 +74,7 @@ onPeople('members elsewhere stay listed, and are neither counted nor featured', 
   await addFact(lead, 'arvelune', 'round', { date: '2026', value: '2 M€' });
   const visitor = world.visitor();
   (await visitor.get('/acteurs')).shows('Dorsavel');
+  (await visitor.get('/')).shows(highlightWords.withoutLarge.fr(1));
   for (const path of ['/', '/acteurs?local=yes', '/acteurs/tableau']) {
     const page = await visitor.get(path);
     page.shows('Arvelune');

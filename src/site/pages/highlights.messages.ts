@@ -1,3 +1,4 @@
+import { counted } from '#kit/base/grammar.ts';
 /** Words of the sections that present a territory. */
 export const highlightWords = {
   totals: { fr: 'Chiffres clés', en: 'Key figures' },
@@ -8,6 +9,10 @@ export const highlightWords = {
   towns: { fr: 'Communes', en: 'Towns' },
   onMap: { fr: 'sur la carte', en: 'on the map' },
   inYear: { fr: (year: number) => `en ${year}`, en: (year: number) => `in ${year}` },
+  withoutLarge: {
+    fr: (count: number) => `hors ${counted(count, 'fr', 'grand employeur', 'grands employeurs')}`,
+    en: (count: number) => `excluding ${counted(count, 'en', 'large employer')}`,
+  },
   company: { fr: 'entreprise', en: 'company' },
   companies: { fr: 'entreprises', en: 'companies' },
   champions: { fr: 'Nos champions', en: 'Our champions' },

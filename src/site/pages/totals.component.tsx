@@ -50,7 +50,7 @@ export async function keyFigures(visit: Visit): Promise<VNode | null> {
     territoryWords[measured.perimeter.codes.length > 0 ? 'inTerritory' : 'inDirectory'][visit.lang];
   const figures = [
     companies > 0 && count(companies, territoryWords.companies[visit.lang], where, countedCompaniesPath),
-    ...(await sums(visit)),
+    ...(await sums(visit, measured.companies.filter((one) => one.standing === 'large' && !one.jobs).length)),
     // A small share more often means that most kinds are unknown.
     startups > companies / 2 &&
       startups < companies &&
@@ -76,7 +76,7 @@ export async function keyFigures(visit: Visit): Promise<VNode | null> {
 }
 
 /** The latest jobs and turnover, as in the annual report, and the funds raised in one year, if they cover enough. */
-async function sums({ ctx, lang }: Visit): Promise<KeyFigure[]> {
+async function sums({ ctx, lang }: Visit, largeLeftOut: number): Promise<KeyFigure[]> {
   const w = inLang(highlightWords, lang);
   const thisYear = Number(civilDay(ctx.now()).slice(0, 4));
   const totals = await keyTotals(ctx, localActors, thisYear);
@@ -89,7 +89,11 @@ async function sums({ ctx, lang }: Visit): Promise<KeyFigure[]> {
       value: quantityText(type, BigInt(Math.round(Number(total.sum))), lang),
       isMinimum: Boolean(total.inBrackets),
       label: type === 'headcount' ? w.jobs : headlineWords[type][lang],
-      note: `${period}, ${counted(total.known, lang, w.company, w.companies)}`,
+      note: [
+        period,
+        counted(total.known, lang, w.company, w.companies),
+        ...(type === 'headcount' && largeLeftOut > 0 ? [w.withoutLarge(largeLeftOut)] : []),
+      ].join(', '),
       path: territoryTotalPath(total, known !== undefined),
     };
   });
