@@ -105,6 +105,7 @@ function figureOf(row: FigureRow, sources: ReadonlyMap<string, Source>): Figure 
  * Several values are several values: showing one of them alone goes through `singleValue`.
  */
 export async function figuresOf(ctx: ScopedCtx, slugs: readonly string[]): Promise<IndicatorFigures[]> {
+  if (slugs.length === 0) return [];
   const all = await readFigures(ctx, { slugs, owners: await ownersShown(ctx) });
   return slugs.flatMap((slug) => all.filter((one) => one.indicator.slug === slug)).map(inForce);
 }

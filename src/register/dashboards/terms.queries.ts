@@ -1,9 +1,10 @@
 // Counts by kind and by sector, under the names that the territory gave.
 
 import { kindOf, sectorsOf, standingFields } from '../actors/display.rules.ts';
-import { ownKindsOfActors } from '../actors/own-kinds.queries.ts';
+import { ownKinds, ownKindsOfActors } from '../actors/own-kinds.queries.ts';
 import { facetNames, subdomainNames } from '../actors/subdomains.queries.ts';
 import type { OwnField } from '../core/actor.rules.ts';
+import { keptDuringEdits } from '../core/cache.queries.ts';
 import { keptUntilAct } from '../core/last-change.queries.ts';
 import { type ListedRow, listedRows } from '../core/listed.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
@@ -74,9 +75,11 @@ export const localTerms: (ctx: Reader) => Promise<TermLines> = keptUntilAct(asyn
 );
 
 export async function hasOwnTerms(ctx: Reader): Promise<boolean> {
-  return (await subdomainNames(ctx)).size > 0 || (await keptOwnKinds(ctx)).size > 0;
+  if ((await subdomainNames(ctx)).size > 0) return true;
+  return (await definedKinds(ctx)).length > 0 && (await keptOwnKinds(ctx)).size > 0;
 }
 
+const definedKinds = keptDuringEdits(ownKinds);
 const keptOwnKinds = keptUntilAct(ownKindsOfActors);
 
 function add(counts: Map<string, TermCount>, { code, name }: OwnField): void {

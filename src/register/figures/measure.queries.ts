@@ -53,17 +53,29 @@ const joinedWith = memoize((figures: readonly FiguresRow[]) => ({
   lists: new WeakMap<Rows, Actors>(),
 }));
 
+/** Each is searched for in the list, which for so few is quicker than making the list again. */
+const replacedMax = 8;
+
 /** The array stays the same after an edit that changes nothing which is measured. */
 function withFigures(rows: Rows, figures: readonly FiguresRow[]): Actors {
   const { years, lists } = joinedWith(figures);
-  const known = lists.get(rows);
-  if (known) return known;
-  const difference = differenceOf(rows);
-  const before = lists.get(difference?.before.deref() ?? []);
-  const actors =
-    difference && before && measuredText(difference.removed) === measuredText(difference.added)
-      ? before
-      : rows.map((row) => measuredActor(row, years.get(row.id) ?? noYears));
+  const actorOf = (row: ListedRow): MeasuredActor => measuredActor(row, years.get(row.id) ?? noYears);
+  const afterEdit = (): Actors | null => {
+    const difference = differenceOf(rows);
+    const before = lists.get(difference?.before.deref() ?? []);
+    if (!difference || !before) return null;
+    const { removed, added } = difference;
+    if (measuredText(removed) === measuredText(added)) return before;
+    if (added.length !== removed.length || added.length > replacedMax) return null;
+    const actors = before.slice();
+    for (const row of added) {
+      const at = before.findIndex((one) => one.id === row.id);
+      if (at < 0) return null;
+      actors[at] = actorOf(row);
+    }
+    return actors;
+  };
+  const actors = lists.get(rows) ?? afterEdit() ?? rows.map(actorOf);
   lists.set(rows, actors);
   return actors;
 }

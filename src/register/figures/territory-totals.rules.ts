@@ -35,7 +35,8 @@ export function jobsTotal(
   indicator: TypedIndicator,
   year: number,
 ): LatestTotal {
-  const counted = companies.flatMap((one) => (one.jobs ? atLowerBound(one.jobs.figures) : []));
+  const counted: YearFigures[] = [];
+  for (const one of companies) if (one.jobs) counted.push(atLowerBound(one.jobs.figures));
   return {
     ...totalWithAges(indicator, year, counted),
     sum: jobs.minimum === null ? null : String(jobs.minimum),
