@@ -95,7 +95,7 @@ onEmpty(
       dashboard,
       /Fonds levés, 2025 5 M ?€ connu pour 1 organisation sur 4 ; 1 montant dans une autre devise, hors du total ; 1 levée sans/,
     );
-    assert.match(dashboard, /Chiffre d’affaires, 2025 non connu/);
+    assert.match(dashboard, /Non connu : Chiffre d’affaires/);
     assert.match(
       (await visitor.get('/acteurs/tableau/effectif')).text,
       /Alpha 1 200 emplois.*Annuaire.*Non connu pour 1/,

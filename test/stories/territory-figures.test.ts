@@ -47,13 +47,15 @@ async function onHomePage({ visitor }, code) {
 async function checkYear({ lead, visitor }, organisations, year) {
   const expected = Object.values(expectedFigures(organisations, year));
   const dashboard = await visitor.get(`${site}/acteurs/tableau?annee=${year}`);
-  const cards = dashboard.root.querySelectorAll('[aria-labelledby=key-figures] .figure');
-  const shown = cards.map((card) => numberIn(card.querySelector('.figure-number').text));
+  const links = ['entreprises-du-territoire', 'effectif', 'fonds-leves'].map((code) =>
+    dashboard.root.querySelector(`[aria-labelledby=key-figures] a[href*="/${code}"]`),
+  );
+  const shown = links.map((link) => numberIn(link.closest('.figure')?.querySelector('.figure-number').text));
   assert.deepEqual(shown, expected, `dashboard, ${year}`);
 
   const lists = [];
-  for (const card of cards) {
-    const list = await visitor.get(card.querySelector('a').getAttribute('href'));
+  for (const link of links) {
+    const list = await visitor.get(link.getAttribute('href'));
     const rows = list.root.querySelector('#behind')?.closest('table').querySelectorAll('tbody tr') ?? [];
     lists.push(rows.map((row) => numberIn(row.querySelector('td').text)));
   }

@@ -13,12 +13,18 @@ export interface Sketch {
 /** A way of looking at some actors, whole: its page, its file and its frame are made of the same things. */
 export interface Drawing {
   readonly title: string;
+  /** Of its SVG file, without the extension, where it is not the page's. */
+  readonly fileName?: string;
   readonly lead: string;
   /** What in the address was not understood, said. */
   readonly notices: readonly string[];
   /** What only this picture asks, to be kept in its addresses. */
   readonly extra: Extra;
   readonly controls: ComponentChildren;
+  /** Pages show it first, before the filters. */
+  readonly answer?: ComponentChildren;
+  /** Pages and frames show it in place of the sketch, its legend and its facts. */
+  readonly body?: VNode;
   /** How many actors it draws, where it narrows the filters further; absent, it draws all those of the filters. */
   readonly said?: string;
   /** Null when there is nothing to draw; `facts` then say why. */

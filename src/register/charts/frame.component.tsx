@@ -13,6 +13,7 @@ import { lookingWords } from './messages.ts';
 
 /** The drawing, its key, what must be known to read it: the same in a page and in a frame. */
 export function PictureBody({ visit, drawing }: { visit: Visit; drawing: Drawing }) {
+  if (drawing.body) return drawing.body;
   const w = inLang(lookingWords, visit.lang);
   return (
     <div class="stack" data-gap="small">

@@ -15,8 +15,8 @@ export const lookingWords = {
   timelineTitle: { fr: 'Chronologie des organisations', en: 'Timeline of organisations' },
   dashboardTitle: { fr: 'Le tableau de bord', en: 'Dashboard' },
   dashboardLead: {
-    fr: 'Les chiffres de l’annuaire, par lieu et par année. Chaque chiffre indique sa définition et le nombre d’organisations couvertes, et donne accès au détail.',
-    en: 'The directory’s figures by place and year. Each figure gives its definition and the number of organisations it covers, and links to the details.',
+    fr: 'Entreprises, emplois et fonds levés, par lieu et par année.',
+    en: 'Companies, jobs and funds raised, by place and year.',
   },
   mapLead: {
     fr: 'Le nombre d’organisations de l’annuaire dans chaque commune.',

@@ -29,7 +29,7 @@ async function save(button: HTMLButtonElement): Promise<void> {
     paper.drawImage(picture, 0, 0, canvas.width, canvas.height);
     const blob = await new Promise<Blob | null>((resolve) => canvas.toBlob(resolve, 'image/png'));
     if (blob === null) throw new Error('no picture');
-    const name = /([a-z]+)\.svg/.exec(png)?.[1] ?? 'totem';
+    const name = button.dataset['name'] ?? /([a-z]+)\.svg/.exec(png)?.[1] ?? 'totem';
     const link = Object.assign(document.createElement('a'), {
       href: URL.createObjectURL(blob),
       download: `${name}.png`,

@@ -29,7 +29,7 @@ function isKeyFigure({ measured }: Board, { type }: TypedIndicator): boolean {
   return measured !== null && (type === 'headcount' || type === 'round');
 }
 
-function scopeName({ measured, perimeter }: Board): Said {
+export function scopeName({ measured, perimeter }: Board): Said {
   return measured && perimeter.kind === 'territory' ? perimeterName(measured.perimeter) : perimeter.name;
 }
 
@@ -43,6 +43,7 @@ export function TerritoryCards({ visit, board }: Props): VNode {
       </p>
     );
   const { companies, withoutTown, perimeter } = board.measured;
+  const indicators = board.indicators.filter((one) => isKeyFigure(board, one));
   return (
     <section class="stack" aria-labelledby="key-figures">
       <h2 id="key-figures">
@@ -58,12 +59,11 @@ export function TerritoryCards({ visit, board }: Props): VNode {
           definition={w.companiesDefinition}
           path={addressWith(countedCompaniesPath, board.asked, board.extra)}
         />
-        {board.indicators
-          .filter((indicator) => isKeyFigure(board, indicator))
-          .map((indicator) => (
-            <IndicatorCard key={indicator.code} {...{ visit, board, indicator }} />
-          ))}
+        {indicators.map((indicator) => (
+          <IndicatorCard key={indicator.code} {...{ visit, board, indicator }} />
+        ))}
       </ul>
+      <UnknownLine {...{ visit, board, indicators }} />
     </section>
   );
 }
@@ -76,6 +76,9 @@ export function DashboardCards({ visit, board }: Props) {
   const number = (count: number) => formatNumber(count, lang);
   const active = activeIn(numbers.spans, year);
   const created = createdIn(numbers.spans, year);
+  const indicators = board.indicators.filter(
+    (one) => !isKeyFigure(board, one) && !(board.measured && one.code === localJobsCode),
+  );
   return (
     <section class="stack" aria-labelledby="year">
       <h2 id="year">{w.yearTitle(year)}</h2>
@@ -104,22 +107,18 @@ export function DashboardCards({ visit, board }: Props) {
           definition={w.createdDefinition}
           path={behindAddress(board, 'creations', year)}
         />
-        {board.indicators
-          .filter(
-            (indicator) =>
-              !isKeyFigure(board, indicator) && !(board.measured && indicator.code === localJobsCode),
-          )
-          .map((indicator) => (
-            <IndicatorCard key={indicator.code} {...{ visit, board, indicator }} />
-          ))}
+        {indicators.map((indicator) => (
+          <IndicatorCard key={indicator.code} {...{ visit, board, indicator }} />
+        ))}
       </ul>
+      <UnknownLine {...{ visit, board, indicators }} />
     </section>
   );
 }
 
 type OwnProps = Props & {
   label: string;
-  /** Null when it is not known. */
+  /** Null when it is not known: no card is drawn. */
   value: string | null;
   unit?: string;
   coverage: string | null;
@@ -129,6 +128,7 @@ type OwnProps = Props & {
 
 /** A count that the register makes by itself. */
 function OwnCard({ visit, board, label, value, unit, coverage, definition, path }: OwnProps) {
+  if (value === null) return null;
   const { lang } = visit;
   const w = inLang(dashboardWords, lang);
   return (
@@ -137,16 +137,10 @@ function OwnCard({ visit, board, label, value, unit, coverage, definition, path 
         <a href={visit.href(path)}>{label}</a>
       </p>
       <p class="figure-value">
-        {value === null ? (
-          <span class="figure-number unknown">{w.countUnknown}</span>
-        ) : (
-          <>
-            <span class="figure-number">{value}</span>{' '}
-            <span class="figure-unit">
-              {unit ?? unitAfter(value, { unit: dashboardWords.organisations }, lang)}
-            </span>
-          </>
-        )}
+        <span class="figure-number">{value}</span>{' '}
+        <span class="figure-unit">
+          {unit ?? unitAfter(value, { unit: dashboardWords.organisations }, lang)}
+        </span>
       </p>
       {coverage !== null && <p class="figure-perimeter">{coverage}</p>}
       <CardProof visit={visit} name={label}>
@@ -159,12 +153,50 @@ function OwnCard({ visit, board, label, value, unit, coverage, definition, path 
   );
 }
 
+function cardTotal(board: Board, indicator: TypedIndicator): FigureTotal {
+  const { code, type } = indicator;
+  if (!isKeyFigure(board, indicator)) return totalOf(board, code, board.year);
+  return (type === 'headcount' && board.latest.get(code)) || totalOf(board, code, fundsYear(board));
+}
+
+/** Whether its card has a value to show: the year's, or one carried over from an earlier year. */
+function hasValue(board: Board, indicator: TypedIndicator): boolean {
+  return (
+    cardTotal(board, indicator).sum !== null ||
+    (carriesOver(indicator) && Boolean(board.latest.get(indicator.code)?.sum))
+  );
+}
+
+/** The figures that have no card. Each links to the list of who lacks it. */
+function UnknownLine({
+  visit,
+  board,
+  indicators,
+}: Props & { indicators: readonly TypedIndicator[] }): VNode | null {
+  const unknown = indicators.filter((one) => !hasValue(board, one));
+  if (unknown.length === 0) return null;
+  return (
+    <p class="muted" data-unknown-figures>
+      {dashboardWords.notKnownYet[visit.lang]}
+      {unknown.map((one, rank) => (
+        <span key={one.code}>
+          {rank > 0 ? ', ' : ' '}
+          <a href={visit.href(behindAddress(board, one.code, cardTotal(board, one).year))}>
+            {one.name[visit.lang]}
+          </a>
+        </span>
+      ))}
+    </p>
+  );
+}
+
 function IndicatorCard({ visit, board, indicator }: Props & { indicator: TypedIndicator }) {
+  if (!hasValue(board, indicator)) return null;
   const { lang } = visit;
   const w = inLang(dashboardWords, lang);
   const isKey = isKeyFigure(board, indicator);
   const jobs = isKey && indicator.type === 'headcount' ? board.latest.get(indicator.code) : undefined;
-  const total = jobs ?? totalOf(board, indicator.code, isKey ? fundsYear(board) : board.year);
+  const total = cardTotal(board, indicator);
   const said = sumSaid(total.sum, indicator, lang);
   // A sum to the cent is for the list behind it; here it must be read at a glance.
   const value = total.sum === null ? said : sumShort(total.sum, indicator.measure, lang);

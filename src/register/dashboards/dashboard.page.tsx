@@ -4,7 +4,9 @@ import { figuresOf, type IndicatorFigures } from '#evidence/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { Fold } from '#kit/ui/fold.tsx';
 import { activeIn, createdIn, isCountUnknown } from '../actors/active-years.rules.ts';
 import { type Drawing, type Href, PictureKey } from '../charts/drawing.component.tsx';
 import { lookingWords } from '../charts/messages.ts';
@@ -13,7 +15,9 @@ import { asMinimum, sumSaid, sumShort } from '../figures/totals.rules.ts';
 import { type ActorFilters, addressOf } from '../model/filters.rules.ts';
 import { type Indicator, periodSaid } from '../model/indicator.rules.ts';
 import { addressWith } from '../model/pictures.rules.ts';
-import { DashboardCards, TerritoryCards } from './cards.component.tsx';
+import { DashboardCards, scopeName, TerritoryCards } from './cards.component.tsx';
+import { ChartList, chartParameter } from './chart-list.component.tsx';
+import { type Chart, chartSketch, dashboardCharts, dashboardSketch } from './charts.component.tsx';
 import {
   type Board,
   type BoardNotice,
@@ -32,9 +36,10 @@ import {
   usesLayers,
   withOwnTerms,
 } from './dashboard.rules.ts';
-import { behindAddress, dashboardSketch } from './drawing.component.tsx';
+import { behindAddress } from './drawing.component.tsx';
 import { DashboardForm } from './form.component.tsx';
 import { FundingTables } from './funding.component.tsx';
+import { fundingWords } from './funding.messages.ts';
 import { yearFunding } from './funding.queries.ts';
 import { leadingLines } from './leading.queries.ts';
 import { dashboardWords } from './messages.ts';
@@ -244,11 +249,16 @@ function GroupTable({ visit, id, title, note, lines, total }: GroupProps) {
   );
 }
 
-async function fundingSection(visit: Visit, board: Board): Promise<VNode> {
+async function fundingSection(visit: Visit, board: Board): Promise<VNode | null> {
   const code = board.indicators.find((one) => one.type === 'round')?.code ?? '';
   const year = fundsYear(board);
   const funding = await yearFunding(visit.ctx, board.filters, year);
-  return <FundingTables visit={visit} funding={funding} detailsPath={behindAddress(board, code, year)} />;
+  if (funding.largest.length === 0) return null;
+  return (
+    <Fold title={fundingWords.largest[visit.lang]}>
+      <FundingTables visit={visit} funding={funding} detailsPath={behindAddress(board, code, year)} />
+    </Fold>
+  );
 }
 
 type PublishedBesideProps = { visit: Visit; board: Board; published: readonly IndicatorFigures[] };
@@ -258,8 +268,7 @@ export function PublishedBeside({ visit, board, published }: PublishedBesideProp
   const w = inLang(dashboardWords, visit.lang);
   if (published.length === 0) return null;
   return (
-    <section class="stack" aria-labelledby="published">
-      <h2 id="published">{w.published}</h2>
+    <Fold title={<h2 id="published">{w.published}</h2>}>
       <p>{w.publishedNote}</p>
       {published.map(({ indicator, figures }) => (
         <div key={indicator.slug} class="stack" data-gap="small">
@@ -267,7 +276,7 @@ export function PublishedBeside({ visit, board, published }: PublishedBesideProp
           <p>{oursSaid(board, indicator.slug, visit)}</p>
         </div>
       ))}
-    </section>
+    </Fold>
   );
 }
 
@@ -294,47 +303,96 @@ export async function drawDashboard(visit: Visit, filters: ActorFilters, href: H
   const today = civilDay(visit.ctx.now());
   // The released file holds the whole directory unless it is given a perimeter, as the page's link does.
   const token = visit.path.endsWith('.csv') ? '' : usualToken(filters);
-  const board = await readBoard(visit.ctx, visit.url.searchParams, filters, today, token);
-  const beside = (await readDescription(visit.ctx))?.beside;
-  const slugs = [...(beside ? [beside] : []), ...board.indicators.flatMap((one) => one.beside ?? [])];
-  const published = await figuresOf(visit.ctx, [...new Set(slugs)]);
-  const views = await viewPerimeters(visit.ctx);
+  const [board, description, views] = await Promise.all([
+    readBoard(visit.ctx, visit.url.searchParams, filters, today, token),
+    readDescription(visit.ctx),
+    viewPerimeters(visit.ctx),
+  ]);
+  const slugs = [description, ...board.indicators].flatMap((one) => one?.beside || []);
+  const [published, leading, funding] = await Promise.all([
+    figuresOf(visit.ctx, [...new Set(slugs)]),
+    leadingLines(visit.ctx, board.filters),
+    fundingSection(visit, board),
+  ]);
+  const charts = dashboardCharts({ board, leading, lang, href });
+  const chartKey = visit.path.endsWith('.svg') ? visit.url.searchParams.get(chartParameter) : null;
+  const yearCards = <DashboardCards visit={visit} board={board} />;
   return {
     title: lookingWords.dashboardTitle[lang],
     lead: lookingWords.dashboardLead[lang],
     notices: board.notices.map((one) => noticeSaid(one, visit)),
     extra: board.extra,
-    controls: (
+    answer: (
       <>
-        <DashboardForm visit={visit} board={board} years={yearsOfBoard(board, today)} views={views} />
         <TerritoryCards visit={visit} board={board} />
-        <DashboardCards visit={visit} board={board} />
-        {await fundingSection(visit, board)}
+        {!board.measured && yearCards}
       </>
     ),
+    controls: <DashboardForm visit={visit} board={board} years={yearsOfBoard(board, today)} views={views} />,
     said: w.inPerimeter(
       board.numbers.total,
       formatNumber(board.numbers.total, lang),
       board.perimeter.name[lang],
     ),
-    sketch: dashboardSketch({ board, leading: await leadingLines(visit.ctx, board.filters), lang, href }),
+    sketch: dashboardSketch(charts, lang),
     facts: factsOf(board, visit),
-    legend: <Legend visit={visit} />,
-    table: (
+    legend: null,
+    body: (
       <>
-        <YearsTable visit={visit} board={board} />
-        <GroupTables visit={visit} board={board} />
+        <ChartList visit={visit} board={board} charts={charts.filter((one) => one.isMain)} />
+        <Fold title={w.otherCharts}>
+          <ChartList visit={visit} board={board} charts={charts.filter((one) => !one.isMain)} />
+          <Legend visit={visit} />
+          <p>{factsOf(board, visit).join(' ')}</p>
+        </Fold>
+        {funding}
+        {board.measured && <Fold title={w.otherFigures}>{yearCards}</Fold>}
+        <Fold title={w.tables}>
+          <YearsTable visit={visit} board={board} />
+          <GroupTables visit={visit} board={board} />
+        </Fold>
         <PublishedBeside visit={visit} board={board} published={published} />
         <p>
           <a href={visit.href('/acteurs/indicateurs')}>{w.definitions}</a>
         </p>
       </>
     ),
-    file: boardFile(board),
+    table: null,
+    get file() {
+      return boardFile(board);
+    },
     credits: [],
     live: null,
     moreFiles: [
       { path: addressWith('/acteurs/chiffres.csv', board.filters, [['faits', 'oui']]), label: w.files },
+    ],
+    ...(chartKey && chartAlone(visit, board, found(charts.find((one) => one.key === chartKey)))),
+  };
+}
+
+/** With its margins and its sources, the file has about the shape of a slide. */
+const slideWidth = 760;
+const sourcesMax = 3;
+
+function chartAlone(
+  { lang, site }: Visit,
+  board: Board,
+  chart: Chart,
+): Pick<Drawing, 'title' | 'fileName' | 'said' | 'sketch' | 'facts'> {
+  const w = inLang(dashboardWords, lang);
+  const { indicator } = chart;
+  const totals = board.numbers.totals.filter((one) => one.code === indicator?.code);
+  const sources = [...new Set(totals.flatMap((one) => totalOf(board, one.code, one.year).sources))];
+  const others = sources.splice(sourcesMax).length;
+  if (others > 0) sources.push(w.otherGroups(others));
+  return {
+    title: site.identity.name,
+    fileName: chart.key,
+    said: w.bar(w.within, scopeName(board)[lang]),
+    sketch: chartSketch(chart, slideWidth),
+    facts: [
+      ...(indicator ? [`${indicator.definition[lang]} ${w.columnNote}`] : []),
+      `${w.bar(w.sources, sources.join(' ; ') || w.ownSource)}.`,
     ],
   };
 }

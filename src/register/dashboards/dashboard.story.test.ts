@@ -1,11 +1,13 @@
 import assert from 'node:assert/strict';
 import { parse } from 'csv-parse/sync';
 import { sql } from 'kysely';
+import { parse as parseHtml } from 'node-html-parser';
 import { type TableSchema, tableFaults } from '../../../test/harness/table-schema.ts';
 import { onEmpty, story, type World } from '../../../test/harness/world.ts';
 import { actorFigures, figureBatches } from '../figures/figures.queries.ts';
 import { rawContent } from '../model/figure.rules.ts';
 import { everyActor } from '../model/filters.rules.ts';
+import { dashboardWords } from './messages.ts';
 
 const metropole = 'epci-200040715';
 const cards = 'h2#year + ul.figures';
@@ -27,7 +29,7 @@ story(
     const sum = figures.reduce((total, one) => total + Number(one['number']), 0);
     assert.equal(sum, 42677);
     assert.match(said, /Étudiants inscrits, 2013-2014 42 677 étudiants connu pour 4 organisations sur 159/);
-    assert.match(said, /Emplois salariés, 31 décembre 2013 non connu connu pour 0 organisation sur 159/);
+    assert.ok(page.root.querySelector('[data-unknown-figures] a[href*="/emplois-salaries"]'));
     assert.match(
       said,
       /L’établissement entier, tous ses sites\. Périmètre Tout l’annuaire Sources Statistiques/,
@@ -133,6 +135,23 @@ story('the dashboard is a file, a frame, a saved view and an English page', asyn
     (await visitor.get('/en/acteurs/tableau?annee=2013')).text,
     /42,677 students known for 4 organisations out of 159/,
   );
+});
+
+story('each chart downloads alone, with the territory and its source', async (world) => {
+  const visitor = world.visitor();
+  const page = await visitor.get(`/acteurs/tableau?perimetre=${metropole}`);
+  const charts = page.root.querySelectorAll('.chart-list > div');
+  assert.ok(charts.length > 5);
+  for (const chart of charts) {
+    const file = await visitor.raw(chart.querySelector('p > a').getAttribute('href'));
+    const svg = parseHtml(await file.text());
+    const links = (root) =>
+      root.querySelectorAll('svg a').map((one) => one.getAttribute('href').split('/acteurs')[1]);
+    assert.deepEqual(links(svg), links(chart));
+    assert.equal(svg.querySelector('.p-title').text, 'Digital Grenoble');
+    assert.match(svg.text, new RegExp(`Grenoble-Alpes-Métropole.*${dashboardWords.sources.fr}`));
+  }
+  assert.equal((await visitor.raw('/acteurs/tableau.svg?graphique=aucun')).status, 404);
 });
 
 story('two years: the difference is over those known twice', async (world) => {

@@ -1,25 +1,7 @@
 import type { ComponentChildren } from 'preact';
-import { inLang, type Lang } from '#kit/base/i18n.ts';
-import { formatNumber } from '#kit/base/numbers.ts';
-import { createdIn } from '../actors/active-years.rules.ts';
-import type { Href, Sketch } from '../charts/drawing.component.tsx';
 import { fitted, textWidth } from '../charts/placement.rules.ts';
-import { asMinimum, type FigureTotal, sumSaid, sumShort } from '../figures/totals.rules.ts';
-import { addressOf } from '../model/filters.rules.ts';
-import { type Indicator, periodSaid } from '../model/indicator.rules.ts';
 import { addressWith } from '../model/pictures.rules.ts';
-import { type Board, coverageBase, totalOf } from './dashboard.queries.ts';
-import {
-  type BoardLine,
-  epciLines,
-  facetLines,
-  firstLines,
-  usesLayers,
-  withOwnTerms,
-} from './dashboard.rules.ts';
-import { fundingWords } from './funding.messages.ts';
-import type { LeadingLines } from './leading.queries.ts';
-import { dashboardWords } from './messages.ts';
+import type { Board } from './dashboard.queries.ts';
 import { dashboardExtra } from './request.rules.ts';
 
 /** Rows of bars: a label, a bar from zero, a count. What is not known is a dashed bar, last. */
@@ -100,11 +82,13 @@ type ColumnsProps = {
   title: string;
   note: string;
   columns: readonly Column[];
+  /** The widest that a year may be. */
+  stepMax?: number;
 };
 
 /** A column by year, from zero; the year chosen in the warm colour. */
-export function ColumnBlock({ x, y, width, title, note, columns }: ColumnsProps) {
-  const step = Math.min(64, width / Math.max(1, columns.length));
+export function ColumnBlock({ x, y, width, title, note, columns, stepMax = 64 }: ColumnsProps) {
+  const step = Math.min(stepMax, width / Math.max(1, columns.length));
   const line = y + head + 22 + plot;
   // Words need room: where years are many, only some are written.
   const every = Math.max(1, Math.ceil(34 / step));
@@ -217,181 +201,7 @@ interface LinkedProps {
   readonly children: ComponentChildren;
 }
 
-const width = 1120;
-const half = 540;
-const right = width - half;
-const gap = 26;
-const communesMax = 9;
-const yearsMax = 40;
-const indicatorYears = 12;
-
-type Props = { board: Board; leading: LeadingLines; lang: Lang; href: Href };
-
-/** The blocks of bars on the left, and those on the right. */
-function barSides({ board, leading, lang, href }: Props): Pick<BarsProps, 'title' | 'note' | 'bars'>[][] {
-  const w = inLang(dashboardWords, lang);
-  const { groups, terms } = board.numbers;
-  const bars = (lines: readonly BoardLine[]): Bar[] => lines.map((line) => barOf(line, lang, href));
-  const facet = (name: keyof typeof groups): BoardLine[] => facetLines(name, groups[name], board.filters);
-  const communes = firstLines(facet('commune'), communesMax, (count) => ({
-    fr: dashboardWords.others.fr(String(count)),
-    en: dashboardWords.others.en(String(count)),
-  }));
-  const epcis = firstLines(epciLines(groups.commune, board.filters), communesMax, (count) => ({
-    fr: dashboardWords.otherGroups.fr(count),
-    en: dashboardWords.otherGroups.en(count),
-  }));
-  const known = leading.stages.reduce((sum, one) => sum + one.count, 0);
-  const note = w.coverage(known, formatNumber(known, lang), formatNumber(board.numbers.total, lang));
-  const stages = { title: fundingWords.companiesByStage[lang], note, bars: bars(leading.stages) };
-  return [
-    [
-      { title: w.byKind, note: '', bars: bars(withOwnTerms('kind', facet('kind'), terms)) },
-      { title: w.byEpci, note: '', bars: bars(epcis) },
-      { title: w.byCommune, note: '', bars: bars(communes) },
-    ],
-    [
-      ...(usesLayers(groups) ? [{ title: w.byLayer, note: '', bars: bars(facet('layer')) }] : []),
-      { title: w.byDomain, note: w.several, bars: bars(leading.sectors) },
-      ...(stages.bars.length > 0 ? [stages] : []),
-    ],
-  ];
-}
-
-/** The numbers of a perimeter as bars and columns, as a yearbook prints them: each leads to the list behind it. */
-export function dashboardSketch({ board, leading, lang, href }: Props): Sketch | null {
-  if (board.numbers.total === 0) return null;
-  const w = inLang(dashboardWords, lang);
-  const { numbers } = board;
-  const sides = barSides({ board, leading, lang, href });
-  const placed = sides.map((blocks, side) => {
-    let y = 1;
-    return blocks.map((block) => {
-      const at = { ...block, x: side * right, y };
-      y += barsHeight(block.bars) + gap;
-      return at;
-    });
-  });
-  const under = Math.max(...placed.flat().map((one) => one.y + barsHeight(one.bars) + gap));
-  const charts = board.indicators.filter((one) => numbers.totals.some((each) => each.code === one.code));
-  const height = under + (1 + Math.ceil(charts.length / 2)) * (columnsHeight + gap);
-  const created = creations(board, lang, href);
-  const known = numbers.spans.reduce((sum, one) => (one.from === null ? sum : sum + one.count), 0);
-  const node = (
-    <svg class="picture" data-wide="yes" viewBox={`0 0 ${width} ${height}`} aria-label={w.caption}>
-      {placed.flat().map((one) => (
-        <BarBlock key={one.title} {...one} width={half} />
-      ))}
-      <ColumnBlock
-        x={0}
-        y={under}
-        width={width}
-        title={w.creations}
-        note={w.creationsNote(formatNumber(known, lang), formatNumber(numbers.total, lang))}
-        columns={created}
-      />
-      {charts.map((indicator, rank) => (
-        <ColumnBlock
-          key={indicator.code}
-          x={(rank % 2) * right}
-          y={under + (1 + Math.floor(rank / 2)) * (columnsHeight + gap)}
-          width={half}
-          title={indicator.name[lang]}
-          note={indicator.unit[lang]}
-          columns={indicatorColumns(board, indicator, lang, href)}
-        />
-      ))}
-    </svg>
-  );
-  return { width, height, node };
-}
-
-function barOf(line: BoardLine, lang: Lang, href: Href): Bar {
-  const text = formatNumber(line.count, lang);
-  return {
-    key: line.key,
-    label: line.label[lang],
-    count: line.count,
-    text,
-    said: dashboardWords.bar[lang](line.label[lang], text),
-    href: line.filters === null ? null : href(addressOf('/acteurs', { filters: line.filters })),
-    unknown: line.unknown,
-  };
-}
-
 /** The address of the list behind the number of a year. */
 export function behindAddress(board: Board, code: string, year: number): string {
   return addressWith(`/acteurs/tableau/${code}`, board.asked, dashboardExtra(board.perimeter.token, year));
-}
-
-function creations(board: Board, lang: Lang, href: Href): Column[] {
-  const { spans } = board.numbers;
-  const told = spans.flatMap((one) => (one.from === null ? [] : [one.from]));
-  if (told.length === 0) return [];
-  const last = Math.max(...told, board.year);
-  const first = Math.max(Math.min(...told), last - yearsMax + 1);
-  const years = Array.from({ length: last - first + 1 }, (_one, rank) => first + rank);
-  const counts = years.map((year) => createdIn(spans, year).created);
-  const most = Math.max(1, ...counts);
-  return years.map((year, rank) => {
-    const count = counts[rank] ?? 0;
-    return {
-      year,
-      label: String(year),
-      height: count / most,
-      text: count === 0 ? '' : formatNumber(count, lang),
-      coverage: '',
-      said: dashboardWords.bar[lang](String(year), formatNumber(count, lang)),
-      href: count === 0 ? null : href(behindAddress(board, 'creations', year)),
-      chosen: year === board.year,
-    };
-  });
-}
-
-function indicatorColumns(board: Board, indicator: Indicator, lang: Lang, href: Href): Column[] {
-  const years = yearsShown(board, indicator.code);
-  const totals = years.map((year) => totalOf(board, indicator.code, year));
-  const most = Math.max(...totals.map((one) => Math.abs(Number(one.expected ?? one.sum ?? 0))), 1);
-  return totals.map((total) => ({
-    year: total.year,
-    label: periodLabel(indicator, total.year),
-    height: total.sum === null ? null : Math.max(0, Number(total.sum)) / most,
-    expectedHeight: total.expected === undefined ? undefined : Number(total.expected) / most,
-    text: columnText(total, indicator, lang),
-    coverage: `${total.known}/${formatNumber(coverageBase(board, total), lang)}`,
-    said: columnSaid(total, indicator, board, lang),
-    href: href(behindAddress(board, indicator.code, total.year)),
-    chosen: total.year === board.year,
-  }));
-}
-
-function columnText({ sum, expected, inBrackets }: FigureTotal, { measure }: Indicator, lang: Lang): string {
-  if (sum === null) return '';
-  return `${expected === undefined && !inBrackets ? '' : '≥'}${sumShort(sum, measure, lang).replace(/\s?€/, '')}`;
-}
-
-function columnSaid(total: FigureTotal, indicator: Indicator, board: Board, lang: Lang): string {
-  const number = (count: number) => formatNumber(count, lang);
-  const period = periodSaid(indicator.kind, String(total.year), lang);
-  const mark = total.expected === undefined ? '' : `, ${dashboardWords.incompleteYear[lang]}`;
-  const covered = dashboardWords.coverage[lang](
-    total.known,
-    number(total.known),
-    number(coverageBase(board, total)),
-  );
-  return `${dashboardWords.bar[lang](period, asMinimum(sumSaid(total.sum, indicator, lang), total, lang))}, ${covered}${mark}`;
-}
-
-/** An academic year is written short: « 13-14 ». */
-function periodLabel(indicator: Indicator, year: number): string {
-  if (indicator.kind !== 'academic_year') return String(year);
-  return `${String(year).slice(2)}-${String(year + 1).slice(2)}`;
-}
-
-/** The last years that hold a figure, and those between: a gap is a fact. */
-function yearsShown(board: Board, code: string): number[] {
-  const told = board.numbers.totals.filter((one) => one.code === code).map((one) => one.year);
-  const last = Math.max(...told);
-  const first = Math.max(Math.min(...told), last - indicatorYears + 1);
-  return Array.from({ length: last - first + 1 }, (_one, rank) => first + rank);
 }

@@ -22,6 +22,12 @@ export const dashboardWords = {
       count === 1 ? `${text} organisation: ${name}` : `${text} organisations: ${name}`,
   },
   yearTitle: { fr: (year: number) => `En ${year}`, en: (year: number) => `In ${year}` },
+  otherFigures: { fr: 'Autres chiffres', en: 'Other figures' },
+  otherCharts: { fr: 'Autres graphiques et légende', en: 'Other charts and key' },
+  tables: { fr: 'Tableaux détaillés', en: 'Detailed tables' },
+  download: { fr: 'Télécharger :', en: 'Download:' },
+  chartOf: { fr: (title: string) => `Graphique : ${title}`, en: (title: string) => `Chart: ${title}` },
+  notKnownYet: { fr: 'Non connu :', en: 'Not known:' },
   listed: { fr: 'Organisations listées', en: 'Organisations listed' },
   listedDefinition: {
     fr: 'Organisations inscrites aujourd’hui à l’annuaire dans ce périmètre. L’annuaire n’est pas exhaustif.',
@@ -122,12 +128,6 @@ export const dashboardWords = {
   share: { fr: 'Part', en: 'Share' },
   creations: { fr: 'Créations par année', en: 'New organisations by year' },
   incompleteYear: { fr: 'année incomplète', en: 'incomplete year' },
-  creationsNote: {
-    fr: (known: string, total: string) =>
-      `organisations dont l’année de création est connue : ${known} sur ${total}`,
-    en: (known: string, total: string) =>
-      `year known for ${known} of ${counted(total, 'en', 'organisation')}`,
-  },
   columnNote: {
     fr: 'Les nombres sous chaque année indiquent pour combien d’organisations le chiffre est connu, et sur combien.',
     en: 'The numbers below each year show how many organisations the figure covers, and out of how many.',

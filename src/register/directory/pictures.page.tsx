@@ -61,6 +61,7 @@ export function showPicture(picture: Drawn): Screen {
         <>
           <ViewTabs visit={visit} filters={filters} current={picture} />
           <ListNotices notices={notices} lang={lang} more={drawing.notices} />
+          {counts.total > 0 && drawing.answer}
           <details class="filter-box">
             <summary>{w.openFilters}</summary>
             <FacetForm {...forms} action={path} extra={drawing.extra} />
@@ -111,7 +112,7 @@ export function showPictureSvg(picture: Drawn): Screen {
     const said = filtersSaid(filters, lang, namesIn(counts.facets), counts.own);
     const lines = [
       ...(drawing.said === undefined ? [] : [`${drawing.said}.`]),
-      w.filtersSaid(said === '' ? w.noFilter : said),
+      ...(said === '' && drawing.fileName ? [] : [w.filtersSaid(said === '' ? w.noFilter : said)]),
       ...drawing.facts,
       ...creditLines(visit, await registerDate(visit.ctx), drawing.credits),
       `${site.publicUrl}${visit.href(picturePaths[picture])}`,
@@ -119,7 +120,7 @@ export function showPictureSvg(picture: Drawn): Screen {
     const { title } = drawing;
     return svgFile(
       { lang, title, lines, width: sketch.width, height: sketch.height, picture: sketch.node },
-      `${nameOf(picture)}.svg`,
+      `${drawing.fileName ?? nameOf(picture)}.svg`,
     );
   };
 }
@@ -159,10 +160,12 @@ export const showFrame: Screen = async (visit) => {
           </p>
         </header>
         <PictureBody visit={visit} drawing={drawing} />
-        <details open={mapTableIds.some((id) => visit.url.searchParams.has(id))}>
-          <summary>{w.table}</summary>
-          {drawing.table}
-        </details>
+        {drawing.table && (
+          <details open={mapTableIds.some((id) => visit.url.searchParams.has(id))}>
+            <summary>{w.table}</summary>
+            {drawing.table}
+          </details>
+        )}
         <p class="muted">
           <small>
             {lines.join(' ')}{' '}

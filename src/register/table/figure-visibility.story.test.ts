@@ -86,10 +86,11 @@ onPeople('figures imported earlier become confidential or public for a selection
     [true],
   );
   const dashboard = await visitor.get('/acteurs/tableau');
-  const counts = dashboard.root.querySelectorAll('[aria-labelledby=year] .figure-number').slice(0, 3);
+  const counts = dashboard.root.querySelectorAll('[aria-labelledby=by-year] [aria-current] td').slice(0, 2);
+  assert.equal(dashboard.root.querySelector('[aria-labelledby=year] .figure-number').text, '2');
   assert.deepEqual(
     counts.map((one) => one.text),
-    ['2', dashboardWords.countUnknown.fr, dashboardWords.countUnknown.fr],
+    [dashboardWords.countUnknown.fr, dashboardWords.countUnknown.fr],
   );
   await choose(lead, { figures: ['accounts', 'funding'] });
   assert.deepEqual(await amountsSeen(visitor), []);
