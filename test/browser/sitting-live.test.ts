@@ -66,7 +66,12 @@ test('a sitting followed on five screens at once', async () => {
   assert.deepEqual(await axeViolations(member), []);
 
   // When the ballot closes, the form that was kept goes away all the same.
+  const announced = president
+    .locator('[aria-live]', { hasText: 'soixante-trois' })
+    .waitFor({ state: 'attached' });
   await press(president, 'Clore le scrutin du point 2');
+  await announced;
+  assert.equal(await president.locator('main :focus:not(button)').count(), 1);
   await member.getByText('Le président va proclamer le résultat.').waitFor();
   assert.equal(await member.getByRole('button', { name: 'Voter' }).count(), 0);
   await press(president, 'Proclamer le résultat du point 2');
@@ -88,6 +93,11 @@ test('a refusal stays on the page that refreshes itself, until the next act', as
   await secretariat.locator('#presence-search').fill('siege 5');
   await press(secretariat, 'Arrivée du siège 5');
   await president.getByText('37 présents', { exact: true }).waitFor();
+  const leaves = secretariat.getByRole('button', { name: 'Départ du siège 5', exact: true });
+  await leaves.waitFor();
+  assert.equal(await secretariat.locator('#presence-search:focus').inputValue(), 'siege 5');
+  await leaves.press('Escape');
+  assert.equal(await secretariat.locator('#presence-search:focus').count(), 1);
   assert.equal(await president.getByRole('alert').count(), 1);
   assert.deepEqual(await axeViolations(president), []);
   await press(president, 'Suspendre la séance');

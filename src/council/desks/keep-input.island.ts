@@ -34,7 +34,9 @@ function keepFields(): void {
   });
   document.addEventListener('turbo:submit-start', ({ target }) => {
     if (!(target instanceof HTMLFormElement)) return;
-    for (const field of target.elements) for (const part of answerOf(field)) touched.delete(part);
+    // A search box is not sent, so it keeps its text.
+    const sent = [...target.elements].filter((field) => !field.matches('.name-search input'));
+    for (const field of sent) for (const part of answerOf(field)) touched.delete(part);
   });
   document.addEventListener('turbo:before-morph-attribute', (event) => {
     const { target } = event;

@@ -10,7 +10,25 @@ export function startNameSearch(): void {
   document.addEventListener('keydown', (event) => {
     if (event.key === 'Enter' && event.target instanceof Element && event.target.matches(boxes))
       event.preventDefault();
+    if (event.key === 'Escape') returnTo(boxAbove(event.target));
   });
+  document.addEventListener('turbo:submit-end', (event) => {
+    const box = event.target instanceof Element ? event.target.querySelector<HTMLInputElement>(boxes) : null;
+    const { success } = (event as CustomEvent<{ success: boolean }>).detail;
+    if (success && box?.value && box !== document.activeElement) returnTo(box);
+  });
+}
+
+function boxAbove(target: EventTarget | null): HTMLInputElement | undefined {
+  return [...document.querySelectorAll<HTMLInputElement>(boxes)].find(
+    (box) => target instanceof Element && target.closest(box.dataset['rows'] ?? ''),
+  );
+}
+
+/** Its text is selected, so that the next name replaces it. */
+function returnTo(box: HTMLInputElement | undefined): void {
+  box?.focus();
+  box?.select();
 }
 
 function filter({ target }: Event): void {

@@ -12,6 +12,7 @@ export function NameSearch({ lang, id, rows }: { lang: Lang; id: string; rows: s
         type="search"
         autocomplete="off"
         aria-label={label}
+        aria-keyshortcuts="Escape"
         placeholder={label}
         data-rows={rows}
       />

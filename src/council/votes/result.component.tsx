@@ -164,12 +164,19 @@ export function VoteResult(props: CountedVote) {
   const closed = item.amends ? d.counted(itemName(item, lang)) : w.counted(item.rank);
   const title = proclamation ? done : (proposal?.title ?? closed);
   const verdict = proclamation?.prose[lang] ?? (proposal ? prose(tally, by)[lang] : null);
+  const toCheck = !proclamation && proposal ? '' : undefined;
   return (
     <section class="result" data-state={state} aria-labelledby={id}>
-      <h3 id={id}>{title}</h3>
-      <p class="result-verdict">{verdict === null ? w.awaiting : w.verdict(verdict)}</p>
+      <h3 id={id} data-announce={toCheck}>
+        {title}
+      </h3>
+      <p class="result-verdict" data-announce={toCheck}>
+        {verdict === null ? w.awaiting : w.verdict(verdict)}
+      </p>
       {!proclamation && proposal && <p>{proposal.note}</p>}
-      <VoteCounts lang={lang} counted={count.counted} />
+      <div data-announce={toCheck}>
+        <VoteCounts lang={lang} counted={count.counted} />
+      </div>
       <CountFacts visit={visit} sitting={sitting} count={count} vote={vote} outcome={outcome} />
       {vote.deliberationSlug && (
         <p>

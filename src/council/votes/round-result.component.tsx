@@ -40,7 +40,9 @@ export function RoundResult({ visit, sitting, item, vote, count, proposal }: Cou
     <section class="result" data-state={state} aria-labelledby={id}>
       <h3 id={id}>{!proclamation && proposal && said ? w.proposed(title, proposal.title) : title}</h3>
       {said ? (
-        <p class="result-verdict">{r.verdict(said[lang])}</p>
+        <p class="result-verdict" data-announce={proclamation ? undefined : ''}>
+          {r.verdict(said[lang])}
+        </p>
       ) : (
         <TieOrWait visit={visit} item={item} vote={vote} />
       )}

@@ -1,5 +1,6 @@
 // Turbo draws a page without loading it, so the browser neither says its title nor resets the focus. This does both.
 import { announce } from './announce.island.ts';
+import { announceNewResult, focusNearestPart, startKeepingPlace } from './live-focus.island.ts';
 
 /** On a link, a form or an ancestor: the page that it draws at the same path leaves the focus where it was. */
 const keepsFocus = '[data-keep-focus]';
@@ -18,6 +19,7 @@ let focusedBefore: Element | null = null;
 let wasInKeptPart = false;
 
 export function startFocus(): void {
+  startKeepingPlace();
   document.addEventListener('turbo:click', (event) => {
     if (!followsInPage(event)) cause = causeOf(event.target, null);
   });
@@ -107,7 +109,7 @@ function afterPage(): void {
   const isDeskAct = asked?.isPost === true && !isRedrawn && 'live' in document.body.dataset;
   const nextItem = document.querySelector<HTMLElement>('.notice [data-focus-on]');
   if (outcome && nextItem && outcome.role !== 'alert') moveToNextItem(nextItem);
-  else if (outcome && (outcome.role === 'alert' || !staysInPlace)) {
+  else if (outcome && (outcome.role === 'alert' || !(staysInPlace || isDeskAct))) {
     outcome.focus();
     if (before.title !== shown.title) announce(shown.title);
   } else if (staysInPlace || isDeskAct) {
@@ -117,6 +119,10 @@ function afterPage(): void {
   } else if (asked || isRedrawn) {
     moveTo(anchorTarget() ?? document.querySelector('h1') ?? document.querySelector('main'));
     announce([shown.title, confirmation].filter(Boolean).join('. '));
+  }
+  if ('live' in document.body.dataset) {
+    if (isDeskAct || (focusedBefore && focusedBefore !== document.body)) focusNearestPart();
+    announceNewResult();
   }
   forgetFocus();
 }
