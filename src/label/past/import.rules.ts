@@ -14,6 +14,7 @@ import {
   type ValueOption,
   type Vocabulary,
 } from '#kit/imports/target.ts';
+import type { SheetRow } from '#kit/tables/sheet.ts';
 import type { SourceRef } from '../model/call-content.rules.ts';
 import { departmentsIn } from '../model/past-step.rules.ts';
 import { freeSlug } from './paths.rules.ts';
@@ -233,8 +234,8 @@ export function labelsTarget({
         headings: ['lien', 'url', 'link'],
       },
     ],
-    review: (fields, headings, rows) =>
-      fields.map((field, index) => {
+    review: (found, headings, rows) =>
+      withoutSharedTitle(found, rows).map((field, index, fields) => {
         const cells = samplesOf(rows, index);
         if (field === 'title' && mostly('yes-no', cells)) return null;
         if (field === 'status' && mostly('date', cells)) return fields.includes('date') ? null : 'date';
@@ -329,4 +330,20 @@ export function readRow(
       ? { ...fileSource, name: cell('source'), url }
       : { ...fileSource, url: url ?? fileSource.url },
   };
+}
+
+/** A title that several territories have, such as « Capitale », names a kind of label: the territory's name is the title then. */
+function withoutSharedTitle(
+  fields: readonly (string | null)[],
+  sheet: readonly SheetRow[],
+): readonly (string | null)[] {
+  const rows = sheet.map((row) => row.cells);
+  const [title, territory] = [fields.indexOf('title'), fields.indexOf('territory')];
+  if (rows.some((row) => row[title] && !row[territory])) return fields;
+  const holders = Map.groupBy(
+    rows.filter((row) => row[title]),
+    (row) => row[title],
+  );
+  const isShared = [...holders.values()].some((same) => new Set(same.map((row) => row[territory])).size > 1);
+  return isShared ? fields.with(title, null) : fields;
 }
