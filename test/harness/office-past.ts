@@ -13,8 +13,9 @@ export async function importLabels(
   office: Visitor,
   rows: readonly string[],
   answers: Answers = {},
+  headings = 'Nom;Date;Fin;Départements',
 ): Promise<void> {
-  const file = new File([['Nom;Date;Fin;Départements', ...rows].join('\n')], 'labels.csv');
+  const file = new File([[headings, ...rows].join('\n')], 'labels.csv');
   const columns = await office.send((await office.get('/labels/imports')).form(uploadWords.next), {
     file,
     name: 'Liste fictive',
@@ -25,8 +26,12 @@ export async function importLabels(
 }
 
 /** Each row is « territory;year;jobs ». Answers the preview. */
-export async function importDeclared(office: Visitor, rows: readonly string[]): Promise<SeenPage> {
-  const file = new File([['Territoire;Année;Emplois', ...rows].join('\n')], 'chiffres.csv');
+export async function importDeclared(
+  office: Visitor,
+  rows: readonly string[],
+  headings = 'Territoire;Année;Emplois',
+): Promise<SeenPage> {
+  const file = new File([[headings, ...rows].join('\n')], 'chiffres.csv');
   const preview = await office.send((await office.get('/reseau/territoires/import')).form(uploadWords.next), {
     file,
   });

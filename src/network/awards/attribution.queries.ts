@@ -64,6 +64,20 @@ const labelledTerritories = cached({
   },
 });
 
+/** A label that names no place takes the departments of its territory's spreadsheet or site. */
+async function placedTerritories(ctx: Reader): Promise<LabelledTerritory[]> {
+  const labels = await labelledTerritories(ctx);
+  const teams = new Map(labels.map((one) => [one.slug, one.teamId]));
+  const departments = new Map(
+    (await cachedMembers(ctx)).map((one) => [teams.get(one.labelSlug ?? ''), one.content?.departments]),
+  );
+  return labels.map((one) =>
+    one.communes.size > 0 || one.departments?.length
+      ? one
+      : { ...one, departments: departments.get(one.teamId) },
+  );
+}
+
 /** By SIREN, the teams that list it. */
 async function listingTeams(
   ctx: Reader,
@@ -101,7 +115,7 @@ async function registeredCommunes(ctx: Reader, sirens: readonly string[]): Promi
 async function loadTerritories(ctx: Reader): Promise<Map<string, AwardTerritory>> {
   const awards = await readAwards(ctx);
   if (awards.length === 0) return new Map();
-  const labels = await labelledTerritories(ctx);
+  const labels = await placedTerritories(ctx);
   const titles = new Map(labels.map((one) => [one.slug, one.title]));
   const sirens = labels.length > 0 ? [...new Set(awards.flatMap((one) => sirenOf(one) ?? []))] : [];
   const listings = await listingTeams(ctx, sirens, labels);

@@ -17,7 +17,7 @@ import {
   SimulatedTerritory,
   startSite,
 } from '../../../test/harness/network-site.ts';
-import { importLabels, programmeIn, valuesOf } from '../../../test/harness/office-past.ts';
+import { importDeclared, importLabels, programmeIn, valuesOf } from '../../../test/harness/office-past.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { runTask } from '../../../test/harness/scheduler.ts';
 import { lastEntry } from '../../../test/harness/stored.ts';
@@ -149,7 +149,14 @@ story(
     );
     await importAwards(world, awards, { axis: 'acceleration', place: 'Département' });
     const office = await world.enter('mandate/programme-office');
-    await importLabels(office, ['Causses;2019;2022;48', 'Causses;2023;2030;48', 'Morvan;2019;2030;58']);
+    await importLabels(
+      office,
+      ['Causses;2019;2022;48;Capitale', 'Causses;2023;2030;48;Capitale', 'Morvan;2019;2030;;Capitale'],
+      {},
+      'Territoire;Date;Fin;Départements;Label',
+    );
+    await importDeclared(office, ['Morvan;2025;700;58'], 'Territoire;Année;Emplois;Département');
+    (await office.get('/programme')).row(programmeWords.byTerritory, 'Morvan').lacks('0 €');
     assert.deepEqual(await paidByLabel(world), { elsewhere: 7000 });
     await office.send((await office.get(`${awardsPath}?act=choose&selection=tout`)).form(awardWords.save), {
       territory: '_propose',

@@ -12,5 +12,6 @@ export function yearStatusText({ state, versions }: YearStatus, lang: Lang): str
       const text = rank === 0 ? yearWords.final[lang](day) : yearWords.corrected[lang](rank + 1, day);
       return reason ? `${text} (${reason.replace(/\.$/, '')}).` : `${text}.`;
     })
+    .concat(yearWords.moneyFollowsBooks[lang])
     .join(' ');
 }

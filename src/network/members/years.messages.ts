@@ -26,7 +26,18 @@ export const yearWords = {
     fr: 'Provisoire : les chiffres de l’année sont pris en compte jusqu’au 30 juin suivant.',
     en: 'Provisional: the year’s figures are taken until the next 30 June.',
   },
-  final: { fr: (day: string) => `Définitif depuis le ${day}`, en: (day: string) => `Final since ${day}` },
+  final: {
+    fr: (day: string) => `Emplois, entreprises et champions définitifs depuis le ${day}`,
+    en: (day: string) => `Jobs, companies and champions final since ${day}`,
+  },
+  moneyFollowsBooks: {
+    fr: 'Les montants sont ceux des comptes, à la date de chaque écriture.',
+    en: 'Amounts are those in the books, by the date of each entry.',
+  },
+  toPublish: {
+    fr: (years: string) => `Publier les chiffres corrigés de ${years}`,
+    en: (years: string) => `Publish the corrected figures of ${years}`,
+  },
   corrected: {
     fr: (version: number, day: string) => `Version ${version}, corrigée le ${day}`,
     en: (version: number, day: string) => `Version ${version}, corrected on ${day}`,

@@ -3,10 +3,18 @@ import { cached } from '#journal/public.ts';
 import { present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { ReadDirectory } from '../model/directory.rules.ts';
+import type { Total } from '../model/summary.rules.ts';
 import { directoryInYear, type YearReading, type YearStatus } from '../model/year.rules.ts';
 import { subjectsOn } from './label-on-day.queries.ts';
 import { cachedMembers } from './queries.ts';
-import { networkOwner, subjectsOfYear, type YearRow, type YearSubject, yearStatusOf } from './years.rules.ts';
+import {
+  figuresUpTo,
+  networkOwner,
+  subjectsOfYear,
+  type YearRow,
+  type YearSubject,
+  yearStatusOf,
+} from './years.rules.ts';
 
 type Reader = Pick<Ctx, 'db'>;
 
@@ -33,6 +41,22 @@ export async function finalYears(ctx: Reader): Promise<YearStatus[]> {
   return [...new Set(rows.map((one) => one.year))]
     .map((year) => yearStatusOf(rows, year))
     .filter((one) => one.state === 'final');
+}
+
+/** The final years whose last version has other figures than a territory's spreadsheet has now. */
+export async function yearsToPublishAgain(ctx: Reader): Promise<number[]> {
+  const years = (await finalYears(ctx)).map(({ year }) => year);
+  if (years.length === 0) return [];
+  const today = new Map((await cachedMembers(ctx)).map((one) => [one.id, one.content?.totals]));
+  const { rows } = await sql<{ year: number; memberId: string; declared: Total[] }>`
+    select distinct on (year, directory_id) year, subject ->> 'memberId' as "memberId", content -> 'declared' as declared
+    from network.year where owner_id = ${networkOwner} and (subject ->> 'isDeclared')::boolean
+    order by year, directory_id, version desc`.execute(ctx.db);
+  const changed = rows.filter(
+    ({ year, memberId, declared }) =>
+      figuresUpTo(declared, year) !== figuresUpTo(today.get(memberId) ?? declared, year),
+  );
+  return years.filter((year) => changed.some((one) => one.year === year));
 }
 
 export async function yearReading(

@@ -1,6 +1,7 @@
 // The state of a past year, and which territories are in it.
 import { civilDay } from '#kit/dates/instant.ts';
 import { type Member, yearOf } from '../model/member.rules.ts';
+import type { Total } from '../model/summary.rules.ts';
 import type { YearStatus } from '../model/year.rules.ts';
 import type { ResultSubject } from './label-on-day.rules.ts';
 
@@ -108,4 +109,13 @@ export function subjectsOfYear(
     return one.isLabelled ? { ...one, member: undefined } : [];
   });
   return [...kept, ...others];
+}
+
+/** A spreadsheet's figures, as a text to compare. An earlier figure may be the year's baseline, or still its latest. */
+export function figuresUpTo(totals: readonly Total[], last: number): string {
+  return totals
+    .filter(({ year }) => (year ?? 0) <= last)
+    .map(({ measure, year, value }) => `${measure} ${year} ${value}`)
+    .sort()
+    .join();
 }

@@ -4,19 +4,9 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { activeMembers } from '../members/queries.ts';
 import { yearWords } from '../members/years.messages.ts';
 import { finalYears } from '../members/years.queries.ts';
-import { yearsPath } from '../members/years.rules.ts';
-import type { Total } from '../model/summary.rules.ts';
+import { figuresUpTo, yearsPath } from '../members/years.rules.ts';
 import { spreadsheetWords } from './messages.ts';
 import type { Declared } from './plan.rules.ts';
-
-/** An earlier figure may be the year's baseline, or still its latest. */
-function figuresUpTo(totals: readonly Total[], last: number): string {
-  return totals
-    .filter(({ year }) => (year ?? 0) <= last)
-    .map(({ measure, year, value }) => `${measure} ${year} ${value}`)
-    .sort()
-    .join();
-}
 
 /** Names the final years whose results will not follow this import. */
 export async function finalYearsWarning(

@@ -7,6 +7,9 @@ import { ownSites } from '#people/public.ts';
 import { memberWords } from '../members/messages.ts';
 import { listMembers } from '../members/queries.ts';
 import { statusOf } from '../members/status.rules.ts';
+import { yearWords } from '../members/years.messages.ts';
+import { yearsToPublishAgain } from '../members/years.queries.ts';
+import { yearsPath } from '../members/years.rules.ts';
 import { membersPath, ownNetworkPath } from '../model/member.rules.ts';
 import { networkPermissions } from '../model/permissions.ts';
 import { territoryWords } from '../territory/messages.ts';
@@ -23,6 +26,12 @@ async function officeTasks(ctx: Ctx): Promise<Task[]> {
   });
 }
 
+async function correctionTasks(ctx: Ctx): Promise<Task[]> {
+  const years = (await yearsToPublishAgain(ctx)).join(', ');
+  const label: Said = { fr: yearWords.toPublish.fr(years), en: yearWords.toPublish.en(years) };
+  return years === '' ? [] : [{ path: yearsPath, label, due: null }];
+}
+
 export const networkWorkspace: WorkspaceSource = {
   dependsOn: ['network', 'label/draft', 'people/organisation'],
   tools: async (viewer, ctx) => {
@@ -34,7 +43,8 @@ export const networkWorkspace: WorkspaceSource = {
   },
   lines: ownSiteLines,
   tasks: async (ctx, viewer) => {
-    if (may(viewer, networkPermissions, 'network.manage')) return officeTasks(ctx);
+    if (may(viewer, networkPermissions, 'network.manage'))
+      return [...(await officeTasks(ctx)), ...(await correctionTasks(ctx))];
     if (!may(viewer, networkPermissions, 'network.join')) return [];
     const office = await findOffice(ctx, viewer.acting?.organisationId);
     if (office?.offeredKey) return [{ path: ownNetworkPath, label: taskWords.officeKey, due: null }];

@@ -10,6 +10,8 @@ import type { Period } from './period.rules.ts';
 export interface Ledger extends Position {
   /** By label's slug; null for elsewhere. Each award is in one group. */
   readonly byLabel: ReadonlyMap<string | null, readonly Award[]>;
+  /** The slugs of the labels that may get an award which the office has not attributed yet. */
+  readonly awaiting?: ReadonlySet<string>;
 }
 
 const cachedPosition = cached({
@@ -27,6 +29,12 @@ export async function readLedger(ctx: Ctx, period: Period): Promise<Ledger> {
     ...position,
     envelopes: position.envelopes.filter((one) => one.totals.authorised > 0n || one.awards.length > 0),
     byLabel: Map.groupBy(position.awards, (one) => territories.get(one.id)?.labelSlug ?? null),
+    awaiting: new Set(
+      position.awards.flatMap(({ id }) => {
+        const found = territories.get(id);
+        return found?.isDoubtful ? found.candidates : [];
+      }),
+    ),
   };
 }
 

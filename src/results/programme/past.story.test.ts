@@ -74,7 +74,9 @@ onEmpty(
     );
     (await office.get('/reseau?au=2020-12-31')).shows(nationalWords.recounted);
     assert.deepEqual(await in2020(), ['final', 1, 6700]);
+    (await office.get('/mon-espace')).shows(filled(yearWords.toPublish, '2020'));
     await publish({ reason: 'Enquête révisée' });
+    (await office.get('/mon-espace')).lacks(filled(yearWords.toPublish, '2020'));
     const { id } = (await networkJson(world)).territories.find((one) => one.name === 'Causses');
     await order(world, 'remove', id);
     assert.deepEqual(await in2020(), ['final', 2, 6800]);

@@ -25,7 +25,10 @@ export interface TerritoryRecords {
   readonly network: Network;
   readonly progress: NetworkProgress;
   readonly commitments: ReadonlyMap<string, readonly PublicCommitment[]>;
-  readonly ledger: Position & { readonly byLabel: ReadonlyMap<string | null, readonly Award[]> };
+  readonly ledger: Position & {
+    readonly byLabel: ReadonlyMap<string | null, readonly Award[]>;
+    readonly awaiting?: ReadonlySet<string>;
+  };
 }
 
 export interface TerritoryRow {
@@ -81,7 +84,11 @@ function labelRow(
       ...(progress || isInForce(status) ? measured : []),
       keptFigure(commitments.get(slug) ?? [], `${href}#engagements`),
       championsFigure(progress?.champions, progress?.url ?? null, period.day),
-      ...moneyOf(records, ledger.byLabel.get(slug) ?? (mayPredateLedger(label) ? null : []), { label: slug }),
+      ...moneyOf(
+        records,
+        ledger.byLabel.get(slug) ?? (mayPredateLedger(label) || ledger.awaiting?.has(slug) ? null : []),
+        { label: slug },
+      ),
       ...contributedFigures(progress, `${href}#indicateurs`),
     ],
   };

@@ -41,7 +41,10 @@ async function recordsHere(
   const isRehearsal = ledger.standing === 'rehearsal' && awards.length > 0;
   const isKept =
     awards.length > 0 ||
-    (row && !mayPredateLedger(row) && ledger.envelopes.some((one) => one.standing === 'real'));
+    (row &&
+      !mayPredateLedger(row) &&
+      !ledger.awaiting?.has(slug) &&
+      ledger.envelopes.some((one) => one.standing === 'real'));
   return {
     label: status && { ...status, since: progress?.since ?? status.since },
     office: null,
