@@ -25,6 +25,7 @@ import { benchLedger } from './ledger.ts';
 import { benchLedgerBalances, benchLedgerCrash, benchLedgerHistories } from './ledger-at-length.ts';
 import { benchMatching } from './matching.ts';
 import { benchNetwork } from './network.ts';
+import { benchPageViews } from './page-views.ts';
 import { benchPages } from './pages.ts';
 import { benchPagesBaseline } from './pages-baseline.ts';
 import { benchPeer } from './peer.ts';
@@ -45,6 +46,7 @@ const benches = {
   page: benchActorPage,
   pages: benchPages,
   'pages-baseline': benchPagesBaseline,
+  'page-views': benchPageViews,
   peer: benchPeer,
   import: benchImport,
   'import-peer': benchImportPeer,

@@ -45,6 +45,7 @@ import type { IdentityProvider } from '#people/oidc/provider.rules.ts';
 import { findViewers } from '#people/public.ts';
 import { teamViews } from '#register/saved-views/list-views.page.ts';
 import type { OnlineRegister } from '#sirene/public.ts';
+import { createViewCounter, type ViewCounter } from '#site/page-views/counter.rules.ts';
 import { createApi, isApiRequest } from './api/v1/server.ts';
 import { createScopeCache, type DispatchParts, dispatch } from './dispatch.ts';
 import { createSiteIdentity } from './navigation.ts';
@@ -92,6 +93,8 @@ export interface AppParts {
   readonly visitorWaitMs?: number;
   /** Set by tests. */
   readonly jobDelays?: JobDelays;
+  /** Replaced by the benchmark that measures its cost. */
+  readonly countView?: ViewCounter;
 }
 
 const smallBodyBytes = 1_000_000;
@@ -110,6 +113,7 @@ export function createServedApp(parts: AppParts): App {
     parts,
     memory: createPageMemory(pageMemoryBytes),
     slowPages: createSlowPages(parts.visitorWaitMs ?? 0),
+    countView: parts.countView ?? createViewCounter(publicPages, parts.live),
     allowance: createRateLimits(),
     head: shareNext(() => journalHead(read)),
     viewer: readTogether((tokens) => findViewers(read, tokens, false)),
@@ -262,6 +266,7 @@ interface Shared {
   readonly parts: AppParts;
   readonly dispatching: DispatchParts;
   readonly memory: PageMemory;
+  readonly countView: ViewCounter;
   readonly slowPages: SlowPages;
   readonly pushedPages: PushedPages;
   readonly allowance: ReturnType<typeof createRateLimits>;
@@ -308,6 +313,7 @@ async function answer(
     dispatching,
     memory,
     slowPages,
+    countView,
     pushedPages,
     head,
     viewer: realViewer,
@@ -352,9 +358,9 @@ async function answer(
       .answer(`${demo} ${request.url}`, version, request, drawAnew)
       .catch((error: unknown) => answerFailure(route, visit, error, dispatching.log));
   };
-  if (info && viewer.personId === null && mayShowWaiting(route, visit))
-    return slowPages(visit, info.client.key, draw);
-  const response = await draw();
+  const mayWait = info && viewer.personId === null && mayShowWaiting(route, visit);
+  const response = await (mayWait ? slowPages(visit, info.client.key, draw) : draw());
+  countView(route.path, visit, response.status);
   if (viewer.personId !== null && !response.headers.has('cache-control')) {
     response.headers.set('cache-control', 'private, no-store');
   }

@@ -11,6 +11,7 @@ import type { MonthlySources } from '#register/monthly-mail/rules.ts';
 import { needItems } from '#register/needs/company.component.ts';
 import { ownPageItems } from '#register/own-page/company.component.ts';
 import { gapItems } from '#register/own-page/gaps.component.ts';
+import { viewItems } from '#register/page-views/company.component.tsx';
 import type { CompanySource } from '#register/public.ts';
 import { surveyItems } from '#register/survey/company.component.ts';
 
@@ -22,6 +23,7 @@ export const companySources: readonly CompanySource[] = [
   ownPageItems,
   gapItems,
   needItems,
+  viewItems,
   championItems,
   placeItems,
   fundingItems,

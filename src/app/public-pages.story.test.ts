@@ -112,6 +112,7 @@ testAmongStories(
       ...sectionsOf(['territory', 'programme', 'council'], true, undefined, true, true, true).map(
         (one) => one.path,
       ),
+      ...publicPages.flatMap((one) => one.booklets ?? []).flatMap(({ route, page }) => [route, page]),
       ...publicPages.flatMap(({ kinds = [], largeKinds = [], fixed = [], details = [], notIndexed = [] }) => [
         ...[...kinds, ...largeKinds].flatMap((kind) => kind.routes),
         ...fixed.map((one) => one.path),

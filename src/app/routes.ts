@@ -61,6 +61,7 @@ import { showOpenData } from '#opendata/datasets.page.tsx';
 import { acceleratorSection } from '#outreach/accelerators/section.component.tsx';
 import { placeSignUps } from '#outreach/applications/sign-up.actions.ts';
 import { missionsForIntroductions } from '#outreach/missions/introductions.queries.ts';
+import { latestMissionNames } from '#outreach/missions/latest.queries.ts';
 import { placeCalls } from '#outreach/review/jury.page.ts';
 import { placeDesk } from '#outreach/review/list.page.tsx';
 import { placeRoutes } from '#outreach/review/routes.ts';
@@ -88,6 +89,7 @@ import { ownPageRoutes } from '#register/own-page/routes.ts';
 import { registerRoutes, withActorChecks } from '#register/routes.ts';
 import { listViewRoutes } from '#register/saved-views/routes.ts';
 import { visitorGuidePath } from '#register/shortlist-links/rules.ts';
+import { translationRoutes } from '#register/translations/routes.ts';
 import { reportRoutes } from '#reports/routes.ts';
 import { labelMeasures } from '#results/parts.tsx';
 import { programmeLayout } from '#results/programme/programme.page.tsx';
@@ -118,6 +120,7 @@ const fixedRoutes: readonly Route[] = [
   at('GET', visitorGuidePath, everybody(), showVisitorGuide, steady),
   ...withActorChecks(companyRoutes(companySources, historySources)),
   ...ownPageRoutes(companyPage),
+  ...translationRoutes([latestMissionNames, latestCohortTitles]),
   ...ownNeedRoutes(companyPage),
   ...joiningRoutes(companyPage),
   ...introductionPageRoutes(companyPage, missionsForIntroductions),

@@ -28,10 +28,12 @@ import { claimContactsTask } from '#register/updates/tasks.ts';
 import { senderLookOf } from '#site/core/mail-look.queries.ts';
 import { siteState } from '#site/core/site.queries.ts';
 import { healthTasks } from '#site/health/tasks.ts';
+import { pageViewsTask } from '#site/page-views/tasks.ts';
 import { followedListsTask } from './api/v1/followed-lists.ts';
 import type { AppParts } from './app.ts';
 import { monthlySources } from './company-sources.ts';
 import { dataDeclarations } from './data.ts';
+import { publicPages } from './public-pages.ts';
 import { retentionTasks } from './retention-tasks.ts';
 import { webhookSources } from './webhook-sources.ts';
 
@@ -78,6 +80,7 @@ export function recurringTasks(parts: TaskParts): RecurringTask[] {
     withAreas(monthlyMailTask(monthlySources)),
     followUpsTask,
     needsTask,
+    pageViewsTask(publicPages),
     withAreas(eventRemindersTask, 'events'),
     followedSearchesTask,
     credentialsTask,

@@ -1,9 +1,11 @@
 import { type AppParts, contextOf, createServedApp } from '#app/app.ts';
+import { publicPages } from '#app/public-pages.ts';
 import type { Settings } from '#app/settings.ts';
 import { recurringTasks } from '#app/tasks.ts';
 import { Scheduler } from '#journal/scheduler/actions.ts';
 import { addressIn, inLang } from '#kit/base/i18n.ts';
 import { runStepsWithPauses } from '#kit/base/steps.ts';
+import { within } from '#kit/base/within.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { smtpMailer } from '#kit/context/mail.ts';
 import { mailWarnings } from '#kit/context/mail-settings.ts';
@@ -24,6 +26,7 @@ import { foldStoredDistricts } from '#register/actors/districts.actions.ts';
 import { restoreKeptValues } from '#register/duplicates/upgrade.actions.ts';
 import { preloadPlaces } from '#register/places/preload.rules.ts';
 import { startBackups } from '#site/backups/runs.actions.ts';
+import { storeViews } from '#site/page-views/actions.ts';
 import { followTimeZone } from '#site/public.ts';
 import type { ChosenMode } from '#site/restore/rules.ts';
 import { issueSetUpLink } from '#site/settings/set-up.actions.ts';
@@ -186,7 +189,14 @@ function startScheduler(settings: Settings, parts: AppParts, hosting: ServerHost
   });
   hosting.scheduler = scheduler;
   scheduler.start();
-  return () => scheduler.stop();
+  return async () => {
+    await scheduler.stop();
+    const stored = storeViews(publicPages, contextOf(parts, nobody)).catch((error: unknown) =>
+      parts.log({ level: 'warn', part: 'page-views', error: String(error) }),
+    );
+    // A database that does not answer must not delay the stop.
+    await within(2000, stored);
+  };
 }
 
 /** The link of the administrator just appointed, or that of the set-up form of an instance without the example. */

@@ -23,6 +23,7 @@ import { needData } from './need-data/data.ts';
 import { needsData } from './needs/data.ts';
 import { openData } from './open-data/data.ts';
 import { ownPageData } from './own-page/data.ts';
+import { pageViewsData } from './page-views/data.ts';
 import { publishingData } from './publishing/data.ts';
 import { savedViewsData } from './saved-views/data.ts';
 import { settingsData } from './settings/data.ts';
@@ -53,6 +54,7 @@ export const registerData: readonly DataDeclaration[] = [
   openData,
   followingData,
   savedViewsData,
+  pageViewsData,
   ownPageData,
   needsData,
   surveyData,

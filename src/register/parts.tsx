@@ -6,6 +6,7 @@ export { ClosedTag, closureText } from './core/closed-tag.component.tsx';
 export { homeSearch } from './directory/home-search.component.tsx';
 export { Logo } from './logos/logo.component.tsx';
 export { NeedTags, PurchaseTag } from './need-data/tags.component.tsx';
+export { MonthlyViews, viewColumns } from './page-views/tables.component.tsx';
 export { companyHistory } from './panel/company-history.component.ts';
 export type { HistorySource } from './panel/record.component.ts';
 export { personResults } from './persons/results.component.tsx';

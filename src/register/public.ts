@@ -210,6 +210,8 @@ export { publicNeeds } from './need-data/queries.ts';
 export { changedAnswers, companyTexts } from './own-page/answers.queries.ts';
 export { readOwnAdditions } from './own-page/queries.ts';
 export type { OwnCorrection } from './own-page/rules.ts';
+export { countsViews, viewsByMonth, viewsByPage } from './page-views/queries.ts';
+export type { CountedViews } from './page-views/rules.ts';
 export {
   askedEntries,
   type HistoryEntry,

@@ -35,3 +35,4 @@ export async function storePerimeter(
     on conflict (territory_id) do update set codes = excluded.codes, set_at = excluded.set_at`.execute(tx);
   return { event: 'perimeter.set', subject: `register/perimeter/${territoryId}`, data: { codes } };
 }
+export { addViews, storeViewCounting } from './page-views/writes.ts';

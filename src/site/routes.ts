@@ -3,6 +3,7 @@ import { inSite } from './core/scope.page.ts';
 import { healthRoutes } from './health/routes.ts';
 import { organisationRoutes } from './organisations/routes.ts';
 import { ownPagesRoutes } from './own-pages/routes.ts';
+import { pageViewRoutes } from './page-views/routes.ts';
 import { pagesRoutes } from './pages/routes.ts';
 import { postsRoutes } from './posts/routes.ts';
 import { searchRoutes } from './search/routes.ts';
@@ -18,4 +19,5 @@ export const siteRoutes: readonly Route[] = [
   ...ownPagesRoutes,
   ...searchRoutes,
   ...sharingRoutes,
+  ...pageViewRoutes,
 ].map((route) => ({ ...route, screen: inSite(route.screen) }));

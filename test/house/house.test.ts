@@ -202,6 +202,7 @@ const writesWithoutRequester = [
   'sirene/stock/import.actions.ts',
   'site/backups/runs.actions.ts',
   'site/health/actions.ts',
+  'site/page-views/actions.ts',
 ];
 
 test('what a person asks for goes through `runAction`, not straight to `record`', () => {

@@ -14,6 +14,7 @@ async function cohorts({ ctx }: SearchReader): Promise<Entry[]> {
 }
 
 export const cohortPages: PublicPages = {
+  booklets: [{ route: '/champions/entreprises/:slug/fiche.pdf', page: '/acteurs/:slug' }],
   kinds: [{ routes: ['/champions/cohortes/:slug'], foundAs: 'pages', entries: cohorts }],
   details: ['/champions/cohortes', '/champions/editions', '/champions/editions/:edition'],
   notIndexed: ['/champions/cohortes/:slug/verification'],

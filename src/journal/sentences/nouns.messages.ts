@@ -58,6 +58,8 @@ export const nouns: Phrases = {
   company_access: ['une demande d’accès à une entreprise', 'a request for access to a company'],
   company_fact: ['un chiffre ou un fait d’une entreprise', 'a company’s figure or event'],
   company_facts: ['une liste de chiffres d’entreprises', 'a list of company figures'],
+  summaries: ['des résumés', 'summaries'],
+  view_counting: ['le réglage du comptage des visites', 'the setting for counting views'],
   company_settings: ['les paramètres des espaces des entreprises', 'the settings of companies’ pages'],
   competition: ['un concours', 'a competition'],
   conflict: ['un conflit d’intérêts', 'a conflict of interest'],

@@ -81,7 +81,17 @@ export interface FixedPage {
   readonly section: string;
 }
 
+/** A PDF that presents companies. Its downloads are counted. */
+export interface Booklet {
+  readonly route: string;
+  /** The route of the page that offers it, with the same parameters. */
+  readonly page: string;
+  /** The slugs of its companies, if it has several. */
+  companies?(ctx: Ctx, params: Readonly<Record<string, string>>, query: URLSearchParams): Promise<string[]>;
+}
+
 export interface PublicPages {
+  readonly booklets?: readonly Booklet[];
   readonly kinds?: readonly PageKind[];
   readonly largeKinds?: readonly LargePageKind[];
   readonly fixed?: readonly FixedPage[];

@@ -1,5 +1,6 @@
 // Remembers each person's last view of each list, in a cookie sent to that list only.
 import { sha256 } from '../base/ids.ts';
+import { isPrefetch } from '../http/prefetch.ts';
 import type { Visit } from '../http/visit.ts';
 import { mainOnlyHeader } from './names.ts';
 import type { ListProps } from './props.ts';
@@ -42,8 +43,7 @@ export function lastViewAddress<Row>(props: ListProps<Row>): string | null {
 export function lastViewCookie<Row>(props: ListProps<Row>): string | null {
   const { visit, list, query } = props;
   const { url, request, site } = visit;
-  const isPrefetch = request.headers.has('x-sec-purpose') || request.headers.has('sec-purpose');
-  if (!isRemembered(props) || isPrefetch || isBlocked(query)) return null;
+  if (!isRemembered(props) || isPrefetch(request) || isBlocked(query)) return null;
   const view = storedText(list, { ...query, search: '', kept: [] });
   const value = Buffer.from(view).toString('base64url');
   // The address that follows an action often holds nothing but its notice.

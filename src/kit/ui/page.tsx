@@ -169,6 +169,8 @@ function Document({ visit, options }: { visit: Visit; options: DrawnOptions }) {
         <meta name="color-scheme" content="light dark" />
         <meta name="turbo-refresh-method" content="morph" />
         <meta name="turbo-refresh-scroll" content="preserve" />
+        {/* A prefetch is not counted as a view, and the click that follows it would send no request. */}
+        {visit.viewer.mandates.length === 0 && <meta name="turbo-prefetch" content="false" />}
         {/* A visit by Turbo would ignore the `Refresh` header. */}
         {options.reloadSeconds && <meta name="turbo-visit-control" content="reload" />}
         {site.fontHref && (

@@ -7,7 +7,8 @@ import {
   type SearchReader,
 } from '#kit/http/public-pages.ts';
 import { whereAndWhen } from '../core/display.component.tsx';
-import { listMissions } from './queries.ts';
+import { delegationOf } from '../core/model.rules.ts';
+import { findMission, listMissions } from './queries.ts';
 
 async function missions({ ctx, today }: SearchReader): Promise<Entry[]> {
   const all = await listMissions(ctx);
@@ -29,6 +30,16 @@ async function missions({ ctx, today }: SearchReader): Promise<Entry[]> {
 }
 
 export const missionPages: PublicPages = {
+  booklets: [
+    {
+      route: '/international/missions/:slug/livret.pdf',
+      page: '/international/missions/:slug',
+      companies: async (ctx, params) => {
+        const mission = await findMission(ctx, params['slug']);
+        return mission ? delegationOf(mission).map((one) => one.slug) : [];
+      },
+    },
+  ],
   kinds: [
     {
       routes: ['/international/missions/:slug'],

@@ -4,7 +4,7 @@ export const actorsData: DataDeclaration = {
   download: 'organisations.xlsx',
   tables: {
     'register.actor': {
-      plain: `slug kind siren commune_code layer domains active_from active_until mark state subdomains
+      plain: `translated_hash slug kind siren commune_code layer domains active_from active_until mark state subdomains
         visibility country`,
       text: `name other_names commune website summary_fr summary_en sort_name search_names search_text
         archive_reason city`,

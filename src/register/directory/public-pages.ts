@@ -1,6 +1,8 @@
 import type { Entry, PublicPages, SearchReader } from '#kit/http/public-pages.ts';
 import { everyActor } from '../model/filters.rules.ts';
 import { countActors } from '../search/filters.queries.ts';
+import { readShortlist } from '../shortlist-links/queries.ts';
+import { bookletPath, companiesIn, shortlistPath } from '../shortlist-links/rules.ts';
 import { facetPages } from './facet-pages.component.ts';
 
 async function sectorsAndTowns({ ctx }: SearchReader): Promise<Entry[]> {
@@ -8,6 +10,14 @@ async function sectorsAndTowns({ ctx }: SearchReader): Promise<Entry[]> {
 }
 
 export const directoryPages: PublicPages = {
+  booklets: [
+    {
+      route: bookletPath,
+      page: shortlistPath,
+      companies: async (ctx, _, query) =>
+        (await readShortlist(ctx, companiesIn(query))).companies.map((one) => one.slug),
+    },
+  ],
   kinds: [{ routes: ['/acteurs'], foundAs: 'pages', isBySite: true, entries: sectorsAndTowns }],
   fixed: [
     { path: '/acteurs/carte', section: '/acteurs', title: { fr: 'Carte', en: 'Map' } },

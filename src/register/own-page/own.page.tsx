@@ -8,6 +8,7 @@ import type { CompanyFrame } from '../companies/frame.page.ts';
 import { Logo } from '../logos/logo.component.tsx';
 import { logoBytes } from '../logos/queries.ts';
 import { pngAddress } from '../logos/rules.ts';
+import { companyViews } from '../page-views/company.component.tsx';
 import { perimeterCodes } from '../places/perimeter.queries.ts';
 import { claimWords, correctedFieldNames } from '../updates/claims.messages.ts';
 import { type PageContent, pageAnswersOf, readPageEdit, withChanges } from '../updates/page-answers.rules.ts';
@@ -132,6 +133,7 @@ export async function drawOwnPage(frame: CompanyFrame, page: OwnPage): Promise<R
             <figuresForm.Form {...props} />
           </Part>
         )}
+        {await companyViews(visit)}
         <Part name="introductions" lang={lang}>
           <p>
             <a href={visit.href(companyPath(company, introductionsTab))}>

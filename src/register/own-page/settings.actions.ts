@@ -13,9 +13,9 @@ export function saveCompanySettings(ctx: Ctx, settings: CompanySettings): Promis
     once: null,
     events: { event: 'company_settings.saved', subject: 'register/company-settings' },
     work: async (tx) => {
-      await sql`insert into register.company_settings (territory_id, content)
+      await sql`insert into register.company_settings as stored (territory_id, content)
         values (${territoryOf(ctx)}, ${JSON.stringify(settings)}::jsonb)
-        on conflict (territory_id) do update set content = excluded.content`.execute(tx);
+        on conflict (territory_id) do update set content = stored.content || excluded.content`.execute(tx);
       return ok(null);
     },
   });

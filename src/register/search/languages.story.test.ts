@@ -9,6 +9,7 @@ import { onPeople } from '../../../test/harness/world.ts';
 import { needWords } from '../needs/messages.ts';
 import { translationRefusals, translationWords as w } from '../settings/translations.messages.ts';
 import { untranslatedNames } from '../settings/translations.queries.ts';
+import { summaryWords } from '../translations/messages.ts';
 import { languageHintWords, matchWords } from './messages.ts';
 
 const taxonomy = '/territoire/taxonomie';
@@ -105,7 +106,9 @@ onPeople(
     (await visitor.get('/en/acteurs')).lacks(w.translateSummaries);
 
     (await team.get('/en/acteurs')).shows(filled(w.summaries, 1));
-    const link = (await team.get(taxonomy)).link(w.translateSummaries);
+    const link = (await team.follow(await team.get(taxonomy), w.translateSummaries)).link(
+      summaryWords.inTable,
+    );
     const rows = await rowsOf(team, link.split('?')[1]);
     assert.deepEqual(
       rows.map((row) => row.cells.name),

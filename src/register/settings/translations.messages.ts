@@ -2,6 +2,7 @@ import { counted } from '#kit/base/grammar.ts';
 import type { Said } from '#kit/base/i18n.ts';
 
 export const translationsPath = '/territoire/taxonomie#traductions';
+export const summariesPath = '/territoire/traductions';
 
 export const translationWords = {
   title: { fr: 'Traductions en anglais', en: 'English translations' },
@@ -22,7 +23,8 @@ export const translationWords = {
     en: (column: string) => `Choice of “${column}”`,
   },
   save: { fr: 'Enregistrer les traductions', en: 'Save the translations' },
-  task: {
+  task: { fr: 'Traduire l’annuaire en anglais', en: 'Translate the directory into English' },
+  filters: {
     fr: 'Traduire les filtres de l’annuaire en anglais',
     en: 'Translate the directory’s filters into English',
   },
@@ -37,8 +39,8 @@ export const translationWords = {
       `${counted(count, 'en', 'public summary has', 'public summaries have')} no English translation, so a search in English finds fewer organisations.`,
   },
   translateSummaries: {
-    fr: 'Traduire les résumés dans le tableau',
-    en: 'Translate the summaries in the table',
+    fr: 'Traduire les résumés',
+    en: 'Translate the summaries',
   },
   translate: { fr: 'Les traduire', en: 'Translate them' },
 } as const;

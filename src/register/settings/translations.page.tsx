@@ -13,7 +13,12 @@ import { choiceNameMax } from '../fields/names.rules.ts';
 import { countUntranslatedSummaries } from '../search/summaries.queries.ts';
 import { taxonomyPath } from './terms.page.tsx';
 import { saveTranslations, translationField } from './translations.actions.ts';
-import { translationRefusals, translationsPath, translationWords } from './translations.messages.ts';
+import {
+  summariesPath,
+  translationRefusals,
+  translationsPath,
+  translationWords,
+} from './translations.messages.ts';
 import { type OwnName, ownNames, untranslatedNames } from './translations.queries.ts';
 
 function mayTranslate({ ctx, viewer }: Visit): boolean {
@@ -69,9 +74,6 @@ export const translationsForm: DeclaredForm<readonly OwnName[]> = fieldForm({
   refusals: translationRefusals,
   back: () => translationsPath,
 });
-
-const summariesPath =
-  '/territoire/acteurs?colonne=name&colonne=summary_fr&colonne=summary_en&summary_fr-vide=non&summary_en-vide=oui&visibility=public';
 
 async function summariesLine(visit: Visit): Promise<VNode | null> {
   const count = (await countUntranslatedSummaries(visit.ctx)).get('fr') ?? 0;

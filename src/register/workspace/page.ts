@@ -44,9 +44,10 @@ import { addressOf, everyActor } from '../model/filters.rules.ts';
 import { companySettingsWords } from '../own-page/settings.messages.ts';
 import { mapSettingsWords } from '../settings/map.messages.ts';
 import { taxonomyWords } from '../settings/taxonomy.messages.ts';
-import { translationsPath, translationWords } from '../settings/translations.messages.ts';
+import { summariesPath, translationsPath, translationWords } from '../settings/translations.messages.ts';
 import { untranslatedNames } from '../settings/translations.queries.ts';
 import { campaignWords } from '../survey/messages.ts';
+import { countToTranslate } from '../translations/queries.ts';
 import { countStale } from '../updates/review.queries.ts';
 import { unpaidDues } from './dues.page.ts';
 import { countListed, draftImports, hasActors, listedName } from './queries.ts';
@@ -62,6 +63,7 @@ const tools: readonly Tool[] = [
   rareTab('directory', '/territoire/personnes', { fr: 'Personnes', en: 'People' }),
   rareTab('directory', '/acteurs/imports', { fr: 'Imports', en: 'Imports' }),
   rareTab('directory', '/territoire/logos/import', { fr: 'Importer des logos', en: 'Import logos' }),
+  rareTab('directory', summariesPath, translationWords.title),
   rareTab('directory', '/acteurs/a-revoir', { fr: 'À revoir', en: 'To review' }),
   rareTab('directory', '/acteurs/rapprochements', { fr: 'SIREN à retrouver', en: 'Find SIRENs' }),
   rareTab('directory', '/territoire/liens-personnels', { fr: 'Liens personnels', en: 'Personal links' }),
@@ -189,7 +191,7 @@ export const workspace: SourceWithCards = {
   tasks: async (ctx, viewer) => {
     if (!ctx.territory || !may(viewer, registerPermissions, 'actor.edit')) return [];
     // Asked at once, so that the caches share one look at the journal.
-    const [drafts, staleByKind, matches, inbox, introductions, untranslated, exposures, doubts] =
+    const [drafts, staleByKind, matches, inbox, introductions, untranslated, summaries, exposures, doubts] =
       await Promise.all([
         draftImports(ctx, ctx.territory.id),
         countStale(ctx, civilDay(ctx.now())),
@@ -197,6 +199,7 @@ export const workspace: SourceWithCards = {
         inboxTasks(ctx),
         introductionTasks(ctx),
         untranslatedNames(ctx),
+        countToTranslate(ctx),
         countExposures(ctx, ctx.territory.id),
         countDoubts(ctx, civilDay(ctx.now())),
       ]);
@@ -219,7 +222,11 @@ export const workspace: SourceWithCards = {
         fr: 'Revoir les informations anciennes',
         en: 'Review old information',
       }),
-      ...queue(translationsPath, untranslated.length, translationWords.task),
+      ...queue(
+        summaries > 0 ? summariesPath : translationsPath,
+        summaries + untranslated.length,
+        translationWords.task,
+      ),
     ];
   },
 };

@@ -136,6 +136,18 @@ export const measureNames = {
     fr: ['Mises en relation acceptées', 'Demandes de mise en relation qu’une organisation a acceptées.'],
     en: ['Introductions accepted', 'Requests for an introduction that an organisation accepted.'],
   },
+  pageViews: {
+    fr: ['Pages vues', 'Affichages des pages publiques. Ce ne sont pas des visiteurs uniques.'],
+    en: ['Page views', 'Views of public pages. These are not unique visitors.'],
+  },
+  englishPageViews: {
+    fr: ['Pages vues en anglais', 'Affichages des pages publiques dans leur version anglaise.'],
+    en: ['Page views in English', 'Views of the English version of public pages.'],
+  },
+  booklets: {
+    fr: ['Livrets téléchargés', 'Téléchargements des livrets et des fiches d’entreprise en PDF.'],
+    en: ['Booklets downloaded', 'Downloads of PDF booklets and company sheets.'],
+  },
   introductionMeetings: {
     fr: [
       'Rendez-vous après une mise en relation',
@@ -210,6 +222,9 @@ export const singularNames: Readonly<Partial<Record<keyof typeof measureNames, S
   events: { fr: 'Événement', en: 'Event' },
   registered: { fr: 'Inscription', en: 'Registration' },
   attended: { fr: 'Présence', en: 'Attendance' },
+  pageViews: { fr: 'Page vue', en: 'Page view' },
+  englishPageViews: { fr: 'Page vue en anglais', en: 'Page view in English' },
+  booklets: { fr: 'Livret téléchargé', en: 'Booklet downloaded' },
   introductions: { fr: 'Mise en relation acceptée', en: 'Introduction accepted' },
   missions: { fr: 'Mission à l’étranger', en: 'Mission abroad' },
   delegates: { fr: 'Organisation en délégation', en: 'Organisation in a delegation' },
@@ -372,6 +387,15 @@ export const measureWords = {
   largestEvents: {
     fr: (count: number) => `les ${count} événements les plus suivis`,
     en: (count: number) => `the ${count} best attended events`,
+  },
+  publicPages: {
+    fr: 'Site public du territoire, hors personnes connectées avec un rôle, robots connus et préchargements',
+    en: 'The territory’s public site, without people signed in with a role, known robots and prefetches',
+  },
+  viewCounter: { fr: 'Comptage du site, sans cookie', en: 'The site’s own count, without cookies' },
+  monthsCounted: {
+    fr: (count: number) => `Visites comptées sur ${count} des 12 mois`,
+    en: (count: number) => `Views counted in ${count} of 12 months`,
   },
   introductionsOfYear: {
     fr: 'Demandes faites dans l’année, comptées une fois par organisation sollicitée.',

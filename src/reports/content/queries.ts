@@ -22,6 +22,7 @@ import {
   type StoredLogo,
   type SurveyResults,
   surveyResults,
+  viewsByMonth,
 } from '#register/public.ts';
 import type { Draft, Edition } from '../core/rules.ts';
 import { cohortBefore, cohortOfYear, reportedYears } from './cohorts.rules.ts';
@@ -38,6 +39,8 @@ export interface YearData {
   readonly eventsHeld: Awaited<ReturnType<typeof eventsHeld>>;
   readonly missions: readonly HeldMission[];
   readonly introductions: Awaited<ReturnType<typeof introductionYear>>;
+  /** The months of the year in which views were counted. */
+  readonly views: Awaited<ReturnType<typeof viewsByMonth>>;
   readonly survey: SurveyResults | null;
   /** The territory's cohort of the year and the one before it, with every member as published. */
   readonly cohort: CohortWithMembers | null;
@@ -93,6 +96,7 @@ async function readYear(
     eventsHeld: await eventsHeld(ctx, year),
     missions: await missionsHeld(ctx, territoryId, `${year}-01-01`, until),
     introductions: await introductionYear(ctx, year),
+    views: (await viewsByMonth(ctx)).filter(({ month, fr }) => fr !== null && month.startsWith(`${year}-`)),
     survey: await surveyResults(ctx, year),
     cohort: cohort ? { ...cohort, members } : null,
     earlierCohort: earlier

@@ -28,6 +28,7 @@ import { availableHeadlines, defaultHeadlines, withNotesInReadingOrder } from '.
 import { introductionMeasures } from './introductions.component.ts';
 import { mapMeasures } from './map.component.ts';
 import { missionMeasures } from './missions.component.ts';
+import { pageViewMeasures } from './page-views.component.ts';
 import { type YearData, yearReader } from './queries.ts';
 import { companyMeasures, totalMeasures } from './register.component.ts';
 import { surveyMeasures } from './survey.component.ts';
@@ -57,6 +58,7 @@ export async function draftContent(
       ...eventMeasures(data),
       ...missionMeasures(data),
       ...introductionMeasures(data),
+      ...pageViewMeasures(data),
       ...surveyMeasures(data, earlier, publishedMeasures(reports, data.year)),
       ...cohortMeasures(data),
       ...goalMeasures(data),

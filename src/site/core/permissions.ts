@@ -12,6 +12,7 @@ const writers = [
 export const sitePermissions = {
   'post.write': writers,
   'page.edit': writers,
+  'views.keep': ['territory_lead', 'territory_editor'],
   'identity.edit': ['territory_lead', 'administrator'],
   'instance_page.edit': ['programme_office', 'administrator'],
   'settings.edit': ['administrator'],

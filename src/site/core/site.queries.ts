@@ -179,7 +179,10 @@ const instancePaths =
   /^\/($|actualites|appels|pages\/|recherche|apercu|territoire\/(identite|pages($|\/accueil)))/;
 
 /** The territory whose site this request reads; undefined for the instance's own. */
-export function territoryRead(state: SiteState, { ctx, address }: Visit): Scope | undefined {
+export function territoryRead(
+  state: SiteState,
+  { ctx, address }: Pick<Visit, 'ctx' | 'address'>,
+): Scope | undefined {
   return !ctx.territory || (!state.root && instancePaths.test(address)) ? state.root : ctx.territory;
 }
 

@@ -22,6 +22,8 @@ import { mayEditSite, pageVerbs, type SiteVerb, sitePermissions } from '../core/
 import { type SiteState, sitePath, siteState } from '../core/site.queries.ts';
 import { ownPageWords } from '../own-pages/messages.ts';
 import { pageListPath } from '../own-pages/paths.rules.ts';
+import { viewsPath } from '../page-views/counter.rules.ts';
+import { audienceWords } from '../page-views/messages.ts';
 import { findPage } from '../pages/queries.ts';
 import { siteWords } from '../posts/messages.ts';
 import { listPosts } from '../posts/queries.ts';
@@ -70,6 +72,7 @@ async function tools(viewer: Viewer, ctx: Ctx): Promise<Tool[]> {
     ...editor('home', territory),
     ...(territory ? editor('territory', territory) : []),
     ...editor('programme'),
+    ...offer(territory, 'views.keep', tab('figures', viewsPath, audienceWords.title)),
     ...offer(territory, 'post.write', tab('site', pageListPath, ownPageWords.title)),
     ...offer(
       territory,

@@ -1,0 +1,9 @@
+import type { Route } from '#kit/http/route.ts';
+import { form, those } from '#kit/http/route-line.ts';
+import { registerPermissions } from '../core/permissions.ts';
+import type { FindCohorts } from '../directory/marks.rules.ts';
+import { summariesForm } from './page.tsx';
+
+export function translationRoutes(firsts: readonly FindCohorts[]): readonly Route[] {
+  return form('/territoire/traductions', those(registerPermissions, 'actor.edit'), summariesForm(firsts));
+}
