@@ -53,6 +53,7 @@ import { publicPages } from './public-pages.ts';
 import { publicationsNaming } from './publications.ts';
 import { createPushedPages, type PushedPages } from './pushed-pages.ts';
 import { routes as knownRoutes, routesWith } from './routes.ts';
+import { toolsOf } from './searched-tools.ts';
 import { createMenuReader } from './workspace-menu.ts';
 
 export interface AppParts {
@@ -389,6 +390,7 @@ function visitWith(
     publicUrl: parts.publicUrl,
     PageForms,
     publicPages,
+    toolsOf,
     wasSubmitted,
     listViews: teamViews,
     publicationsNaming,

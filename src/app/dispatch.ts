@@ -92,7 +92,7 @@ async function tryMandates(route: Route, request: Visit, parts: DispatchParts): 
     const [site, menu] = await Promise.all([parts.frame(visit), parts.menu(route, visit, request.viewer)]);
     const frenchTexts = await frenchTextsFor(route, visit, parts.log);
     const isNotIndexed = await isKeptFromIndex(route, visit);
-    const framed = { ...visit, site: { ...site, menu, frenchTexts, isNotIndexed } };
+    const framed = { ...visit, person: request.viewer, site: { ...site, menu, frenchTexts, isNotIndexed } };
     keepFrame(framed);
     return runScreen(await withOwnSite(route, framed), framed, parts.log);
   };

@@ -41,7 +41,7 @@ export type MenuReader = (route: Route, visit: Visit, person: Viewer) => Promise
 export function createMenuReader(read: Pick<Ctx, 'db'>, log: Log): MenuReader {
   return async (route, visit, person) => {
     if (person.personId === null || noPage.test(route.path) || liveSitting.test(route.path)) return undefined;
-    const isPublic = route.gate.kind === 'public' && !followsWork(visit);
+    const isPublic = route.gate.kind === 'public' && route.path !== '/recherche' && !followsWork(visit);
     if (isPublic && route.path === '/') return undefined;
     const { territory, council, ...ctx } = visit.ctx;
     const { menus, tools } = cachesOf(ctx.live);
@@ -90,6 +90,10 @@ export const showWaitingCounts: Screen = async ({ ctx, viewer }) => {
   response.headers.set('cache-control', 'private, no-store');
   return response;
 };
+
+export async function cachedTools(under: UnderMandate): Promise<Tool[]> {
+  return readSources(cachesOf(under.ctx.live).tools, readTools, under, await journalState(under.ctx));
+}
 
 function keyOf(ctx: Ctx, person: Viewer): string {
   return `${person.personId} ${JSON.stringify(person.mandates)} ${civilDay(ctx.now())} ${ctx.areasOff}`;

@@ -13,6 +13,7 @@ export { personResults } from './persons/results.component.tsx';
 export { YearChart, yearChartSize } from './profile/year-chart.component.tsx';
 export { languageHint } from './search/language-hint.component.tsx';
 export { Marked, MatchingNotes, PartialMatches } from './search/matches.component.tsx';
+export { actorSuggestionsFor } from './search/suggested-actors.component.ts';
 export { actorSuggestions } from './search/suggestions.component.ts';
 export {
   ShortlistBar,

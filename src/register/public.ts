@@ -99,6 +99,7 @@ export { placeText } from './core/country.rules.ts';
 export { surveyLinkKind } from './core/link-kinds.rules.ts';
 export { registerPermissions } from './core/permissions.ts';
 export { byProperty } from './core/plain-fields.rules.ts';
+export { plainText } from './core/plain-text.rules.ts';
 export { actorOwner } from './core/territory.queries.ts';
 export {
   codesOf,
@@ -284,6 +285,7 @@ export {
 export { hasMatch } from './search-index/marks.rules.ts';
 export { createSearchIndex, type SearchIndex } from './search-index/search-index.rules.ts';
 export { publicTags } from './search-index/tags.queries.ts';
+export { rootOf } from './search-index/word-forms.rules.ts';
 export { namedCompanies } from './shortlist-links/companies.queries.ts';
 export { readShortlist } from './shortlist-links/queries.ts';
 export { bookletPath, companiesIn, shortlistPath, withCompanies } from './shortlist-links/rules.ts';

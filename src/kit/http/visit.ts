@@ -12,7 +12,7 @@ import type { ChosenCompany, LabelResults, SinceTitle } from './label-results.ts
 import type { NetworkReads } from './network-reads.ts';
 import type { OnlineMaps } from './online-maps.ts';
 import type { PublicPages } from './public-pages.ts';
-import type { HostingProblem, WorkspaceMenu } from './workspace.ts';
+import type { HostingProblem, MandateTools, WorkspaceMenu } from './workspace.ts';
 
 /** What the header and the page titles show of this site. */
 export interface SiteIdentity {
@@ -77,6 +77,7 @@ export interface SiteFrame {
   readonly searchPath?: string;
   /** The path of this site's link preview images. */
   readonly previewPath?: string;
+  readonly toolsOf?: (visit: Visit) => Promise<readonly MandateTools[]>;
   readonly publicPages?: readonly PublicPages[];
   /** Search engines are asked to leave this page out. */
   readonly isNotIndexed?: boolean;
@@ -156,6 +157,8 @@ export interface SiteFrame {
 export interface Visit {
   readonly ctx: Ctx;
   readonly viewer: Viewer;
+  /** The same with their mandates in other territories and councils. */
+  readonly person?: Viewer;
   readonly lang: Lang;
   readonly url: URL;
   /** The path without its language prefix. */

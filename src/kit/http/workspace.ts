@@ -140,6 +140,11 @@ export interface MandateWorkspace {
   readonly tasks: readonly Task[];
 }
 
+export interface MandateTools extends Omit<MandateWorkspace, 'tasks'> {
+  /** Those of these links that the mandate may open, with its prefix. */
+  admitted<T extends Link>(links: readonly T[]): T[];
+}
+
 export interface MenuLink extends Link {
   /** The paths of the pages whose waiting things it counts. */
   readonly counts: readonly string[];

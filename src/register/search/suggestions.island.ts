@@ -11,6 +11,14 @@ export function startSearchAsYouType(): void {
   document.addEventListener('turbo:load', () => {
     for (const input of document.querySelectorAll<HTMLInputElement>('input[data-suggestions]')) open(input);
   });
+  // The header's box is on every page, and is seldom used.
+  document.addEventListener('focusin', ({ target }) => {
+    if (!(target instanceof HTMLInputElement) || !target.dataset['suggestionsOnFocus']) return;
+    // A page that was refreshed in place has lost the list.
+    leave(target);
+    target.dataset['suggestions'] = target.dataset['suggestionsOnFocus'];
+    open(target);
+  });
   // The page kept by the browser’s history is the one without suggestions.
   document.addEventListener('turbo:before-cache', () => {
     for (const input of document.querySelectorAll<HTMLInputElement>('input[data-suggestions]')) leave(input);
@@ -99,7 +107,8 @@ function typedName({ input: { dataset, value } }: Box): string {
 async function ask(box: Box): Promise<void> {
   const asked = new AbortController();
   box.asked = asked;
-  const address = `${box.input.dataset['suggestions']}?${new URLSearchParams({ q: typedName(box) })}`;
+  const address = new URL(box.input.dataset['suggestions'] ?? '', location.href);
+  address.searchParams.set('q', typedName(box));
   try {
     const answer = await fetch(address, { signal: asked.signal });
     const found = (await answer.json()) as Suggestions;
@@ -137,7 +146,7 @@ function option(
     className: 'suggestion-name',
     textContent: name,
   });
-  const facts = [also, kind, place, legalForm].filter((fact) => fact !== null).join(', ');
+  const facts = [also, kind, place, legalForm].filter(Boolean).join(', ');
   const rest = Object.assign(document.createElement('span'), {
     className: 'suggestion-facts',
     textContent: facts,

@@ -4,7 +4,7 @@ import { type Area, type AreaState, isOffered } from '#kit/context/areas.ts';
 import type { Role } from '#kit/context/viewer.ts';
 import { frameWords } from '#kit/http/messages.ts';
 import { found } from '#kit/http/stop.ts';
-import type { Screen } from '#kit/http/visit.ts';
+import type { Screen, Visit } from '#kit/http/visit.ts';
 import type { WorkspaceSource } from '#kit/http/workspace.ts';
 import { page } from '#kit/ui/page.tsx';
 import { guideText } from './text.rules.ts';
@@ -96,8 +96,29 @@ export const showVisitorGuide: Screen = async (visit) =>
     ),
   });
 
+async function readGuide(name: string, lang: Lang, state: AreaState): Promise<string> {
+  const file = new URL(`../../../docs/guides/${name}.${lang}.md`, import.meta.url);
+  return guideText(await readFile(file, 'utf8'), state);
+}
+
 async function render(name: string, lang: Lang, state: AreaState): Promise<string> {
   const { default: MarkdownIt } = await import('markdown-it');
-  const file = new URL(`../../../docs/guides/${name}.${lang}.md`, import.meta.url);
-  return new MarkdownIt({ html: false }).render(guideText(await readFile(file, 'utf8'), state));
+  const [start, ...parts] = new MarkdownIt({ html: false })
+    .render(await readGuide(name, lang, state))
+    .split('<h2>');
+  return start + parts.map((part, at) => `<h2 id="section-${at + 1}">${part}`).join('');
+}
+
+/** The sections of the guide at this path, for the search. */
+export async function guideSections(
+  { ctx, lang }: Visit,
+  path: string,
+): Promise<{ path: string; title: string; text: string }[]> {
+  const guide = guides.find(({ name }) => path.endsWith(`?guide=${name}`));
+  const parts = guide ? (await readGuide(guide.name, lang, ctx)).split(/^## /m).slice(1) : [];
+  return parts.map((text, at) => ({
+    path: `${path}#section-${at + 1}`,
+    title: text.split('\n', 1)[0] ?? '',
+    text,
+  }));
 }

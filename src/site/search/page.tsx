@@ -16,6 +16,7 @@ import { hasMatch } from '#register/public.ts';
 import { canEdit } from '../core/scope.page.ts';
 import { isRoot, siteState } from '../core/site.queries.ts';
 import { summaryOf } from '../posts/text.rules.ts';
+import { suggestWork, workResults } from '../work-search/results.page.tsx';
 import { kindNames, searchPageWords } from './messages.ts';
 import {
   type Results,
@@ -41,6 +42,7 @@ export const showSearch: Screen = async (visit) => {
   const w = inLang(searchPageWords, visit.lang);
   const typed = readQuery(visit.url.searchParams.get('q'));
   const query = typed.slice(0, queryLengthMax).toWellFormed().trim();
+  if (visit.url.searchParams.get('format') === 'suggestions') return suggestWork(visit, query);
   const only = resultKinds.find((kind) => kind === visit.url.searchParams.get('type'));
   return page(visit, {
     title: query ? `${query} · ${w.title}` : w.title,
@@ -99,10 +101,12 @@ async function answer(search: Search): Promise<VNode> {
   const inNetwork =
     !only && isRoot(await siteState(visit.ctx), visit.ctx.territory) && (await networkResults(visit, query));
   const persons = !only && (await personResults(visit, registrants, query));
+  const work = !only && (await workResults(visit, query));
   return (
     <>
+      {work}
       {found.length > 0 && <KindLinks {...search} found={found} />}
-      {shown.length + elsewhere.length + partial.length === 0 && !inNetwork && !persons && (
+      {shown.length + elsewhere.length + partial.length === 0 && !inNetwork && !persons && !work && (
         <div class="empty">
           <h2>
             {only && `${kindNames[only][visit.lang]} · `}
