@@ -52,6 +52,7 @@ CREATE TABLE register.actor (
   public_since timestamptz,
   city text,
   country text,
+  translated_hash text,
   PRIMARY KEY (id),
   CONSTRAINT actor_slug UNIQUE (slug),
   FOREIGN KEY (merged_into) REFERENCES register.actor(id),
@@ -93,6 +94,7 @@ CREATE INDEX actor_team_only ON register.actor (id) WHERE visibility = 'team';
 CREATE INDEX actor_with_subdomains ON register.actor (territory_id) WHERE subdomains <> '{}'::text[];
 CREATE TRIGGER actor_change_noted BEFORE INSERT OR UPDATE ON register.actor FOR EACH ROW EXECUTE FUNCTION register.note_actor_change();
 CREATE TRIGGER actor_state_noted AFTER UPDATE OF state, survivor_id ON register.actor FOR EACH ROW WHEN (old.state <> new.state OR old.survivor_id IS DISTINCT FROM new.survivor_id) EXECUTE FUNCTION register.note_linked();
+CREATE TRIGGER actor_translation BEFORE UPDATE OF summary_fr, summary_en ON register.actor FOR EACH ROW WHEN (old.summary_en IS NOT NULL AND (old.summary_fr IS DISTINCT FROM new.summary_fr OR old.summary_en IS DISTINCT FROM new.summary_en)) EXECUTE FUNCTION register.note_outdated_translation();
 CREATE TRIGGER company_renamed AFTER UPDATE OF name ON register.actor FOR EACH ROW WHEN (old.name IS DISTINCT FROM new.name) EXECUTE FUNCTION register.rename_company();
 CREATE TRIGGER survivor_not_withdrawn BEFORE UPDATE OF state ON register.actor FOR EACH ROW WHEN (new.state = 'withdrawn' AND new.archive_reason IS NULL) EXECUTE FUNCTION register.refuse_survivor_withdrawal();
 
@@ -1449,6 +1451,27 @@ CREATE TABLE register.own_value (
   FOREIGN KEY (mandate_id) REFERENCES people.mandate(id) /* checked by statement */
 );
 CREATE INDEX own_value_by_column ON register.own_value (field, actor_id);
+
+CREATE TABLE register.page_view (
+  id uuid NOT NULL DEFAULT gen_random_uuid(),
+  territory_id uuid NOT NULL,
+  month text NOT NULL,
+  path text,
+  actor_id uuid,
+  lang text NOT NULL,
+  kind text NOT NULL,
+  count integer NOT NULL,
+  PRIMARY KEY (id),
+  CONSTRAINT page_view_once UNIQUE NULLS NOT DISTINCT (territory_id, month, path, actor_id, lang, kind),
+  FOREIGN KEY (actor_id) REFERENCES register.actor(id) ON DELETE CASCADE,
+  FOREIGN KEY (territory_id) REFERENCES people.organisation(id),
+  CHECK ((path IS NULL) <> (actor_id IS NULL)),
+  CHECK (count > 0),
+  CHECK (kind IN ('view', 'booklet', 'in_booklet')),
+  CHECK (lang IN ('fr', 'en')),
+  CHECK (month ~ '^\d{4}-\d{2}$')
+);
+CREATE INDEX page_view_actor ON register.page_view (actor_id);
 
 CREATE TABLE register.pair_decision (
   id uuid NOT NULL,
@@ -2829,6 +2852,16 @@ AS $function$
 begin
   perform register.note_actors(array(select from_id from added where type in ('member_of', 'located_in')));
   return null;
+end $function$;
+
+CREATE OR REPLACE FUNCTION register.note_outdated_translation()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+begin
+  new.translated_hash := case when new.summary_en = old.summary_en
+    then nullif(coalesce(old.translated_hash, md5(old.summary_fr)), md5(new.summary_fr)) end;
+  return new;
 end $function$;
 
 CREATE OR REPLACE FUNCTION register.plain(p_text text)

@@ -1,6 +1,6 @@
 // Remembers each person's last view of each list, in a cookie sent to that list only.
 import { sha256 } from '../base/ids.ts';
-import { isPrefetch } from '../http/prefetch.ts';
+import { isPrefetch } from '../http/request-info.ts';
 import type { Visit } from '../http/visit.ts';
 import { mainOnlyHeader } from './names.ts';
 import type { ListProps } from './props.ts';

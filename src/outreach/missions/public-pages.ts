@@ -32,7 +32,7 @@ async function missions({ ctx, today }: SearchReader): Promise<Entry[]> {
 export const missionPages: PublicPages = {
   booklets: [
     {
-      route: '/international/missions/:slug/livret.pdf',
+      route: '/international/missions/:slug/presse.pdf',
       page: '/international/missions/:slug',
       companies: async (ctx, params) => {
         const mission = await findMission(ctx, params['slug']);

@@ -16,8 +16,8 @@ export const viewWords = {
   },
   how: { fr: 'Ce qui est compté', en: 'What is counted' },
   method: {
-    fr: 'Ce site compte chaque affichage d’une page publique et chaque livret ou fiche en PDF, sans cookie ni adresse IP : ce ne sont pas des visiteurs uniques. Les personnes connectées avec un rôle, les robots connus et les préchargements sont exclus. Les mises en relation sont les demandes transmises à l’entreprise. Les totaux sont mis à jour dans la minute.',
-    en: 'This site counts each view of a public page and each PDF booklet or sheet, without a cookie or an IP address, so these are not unique visitors. People signed in with a role, known robots and prefetches are left out. Introductions are the requests passed on to the company. Totals are updated within a minute.',
+    fr: 'Ce site compte chaque affichage d’une page publique et chaque livret en PDF, sans cookie ni adresse IP : ce ne sont pas des visiteurs uniques. Les personnes connectées avec un rôle, les robots connus et les préchargements sont exclus. Les mises en relation sont les demandes transmises à l’entreprise. Les totaux sont mis à jour dans la minute.',
+    en: 'This site counts each view of a public page and each PDF booklet, without a cookie or an IP address, so these are not unique visitors. People signed in with a role, known robots and prefetches are left out. Introductions are the requests passed on to the company. Totals are updated within a minute.',
   },
   ofCompany: { fr: 'Visites de votre page', en: 'Views of your page' },
   summary: {

@@ -39,7 +39,7 @@ export const toolWords: Readonly<Record<string, string>> = {
   '/territoire/contacts': 'téléphone adresse fondateur dirigeant courriel exporter phone address founder',
   '/territoire/donnees': 'exporter sauvegarde zip',
   '/territoire/enquetes': 'réponse relancer answer response',
-  '/territoire/espace-entreprises': 'tarif cotisation helloasso',
+  '/territoire/espace-entreprises?partie=cotisations': 'tarif cotisation helloasso',
   '/territoire/evenements': 'inscrit',
   '/territoire/frequentation': 'site statistique vue livret booklet',
   '/territoire/identite': 'modifier logo couleur nom site titre renommer favicon name rename',
