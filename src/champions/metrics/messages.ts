@@ -1,4 +1,5 @@
 import type { Lang, Said } from '#kit/base/i18n.ts';
+import { formatNumber } from '#kit/base/numbers.ts';
 import { words } from '../core/messages.ts';
 import type { Operator } from '../evaluator/condition.rules.ts';
 import { type FactName, isYear, metricOf, metrics, splitFact, type Unit } from './catalogue.rules.ts';
@@ -61,22 +62,13 @@ export function factText(fact: FactName, lang: Lang): string {
   return `${name} sur ${period} ${metrics[key].period === 'accounts' ? 'exercice' : 'an'}${plural}`;
 }
 
-function formats(maximumFractionDigits: number): Said<Intl.NumberFormat> {
-  return {
-    fr: new Intl.NumberFormat('fr-FR', { maximumFractionDigits }),
-    en: new Intl.NumberFormat('en-GB', { maximumFractionDigits }),
-  };
-}
-
-const [exact, rounded] = [formats(6), formats(2)];
-
 /** A value with its unit. One that has more than six decimals is rounded, and says so. */
 export function valueText(value: string, unit: Unit, lang: Lang): string {
   if (unit === 'yes_no') return words[value === '0' ? 'no' : 'yes'][lang];
   if (unit === 'year') return value;
   const isLong = /\.\d{7}/.test(value);
   const about = isLong ? '≈\u00a0' : '';
-  const number = (isLong ? rounded : exact)[lang].format(value as `${number}`);
+  const number = formatNumber(value as `${number}`, lang, isLong ? 2 : 6);
   if (unit === 'count') return about + number;
   const sign = { EUR: '€', USD: '$', percent: '%' }[unit];
   if (lang === 'fr') return `${about}${number}\u00a0${sign}`;

@@ -57,7 +57,7 @@ export const ruleWords = {
   threshold: { fr: 'Seuil', en: 'Threshold' },
   thresholdHint: {
     fr: 'Par exemple 5 M€, 25 %, 50, oui, une métropole, ou une liste : Sète ; Mèze.',
-    en: 'For example €5 M, 25%, 50, yes, a group of towns, or a list: Sète; Mèze.',
+    en: 'For example €5M, 25%, 50, yes, a group of towns, or a list: Sète; Mèze.',
   },
   profileField: { fr: (name: string) => `Annuaire : ${name}`, en: (name: string) => `Directory: ${name}` },
   blankFails: {

@@ -1,15 +1,15 @@
 // A threshold as people type it, in the unit of its fact.
 import { parseBoolean } from '#kit/base/boolean.ts';
-import { namesOtherCurrency, parseDecimal } from '#kit/base/decimal.ts';
+import { decimalText, namesOtherCurrency } from '#kit/base/decimal.ts';
 import type { Lang } from '#kit/base/i18n.ts';
+import { formatDecimal, typedNumber } from '#kit/base/numbers.ts';
+import { parseNumber } from '#kit/base/parse-number.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { tidyValue } from '#kit/base/text.ts';
 import type { Objection } from '#kit/http/objection.ts';
-import { decimalOf } from '../evaluator/decimal.rules.ts';
 import type { Unit } from '../metrics/catalogue.rules.ts';
 
 const lengthMax = 40;
-const powers: Readonly<Record<string, number>> = { k: 3, m: 6, md: 9, bn: 9 };
 const unitSigns: Partial<Record<Unit, RegExp>> = { EUR: /€|eur(os?)?/i, USD: /\$|usd/i, percent: /%/ };
 
 /** « 40 M€ », "1,500,000", « 39,90 % » or « oui », as a decimal string. A fault is about `field`. */
@@ -28,17 +28,14 @@ export function parseThreshold(
   }
   const bare = text.replace(unitSigns[unit] ?? '', '').trim();
   if (namesOtherCurrency(bare) || /[€%]|eur/i.test(bare)) return refuse({ field, code: 'WRONG_UNIT' });
-  const [, minus, digits = '', multiple = ''] = /^([-−])?(.*?)\s*(k|md|m|bn)?$/i.exec(bare) ?? [];
-  const number = parseDecimal(digits, lang === 'fr' ? ',' : '.');
+  // A threshold may have three decimals, so the language always settles them.
+  const number = parseNumber(bare, 'money', lang === 'fr' ? ',' : '.');
   if (!number.ok || number.value.scale > 6) return refuse({ field, code: 'NUMBER_INVALID' });
-  const units = BigInt(number.value.digits) * 10n ** BigInt(powers[multiple.toLowerCase()] ?? 0);
-  return ok(decimalOf(minus ? -units : units, number.value.scale));
+  return ok(decimalText(number.value));
 }
 
 /** What `parseThreshold` reads back as the same value, in either language. */
 export function thresholdText(value: string, unit: Unit, lang: Lang): string {
   if (unit === 'yes_no') return { fr: ['non', 'oui'], en: ['no', 'yes'] }[lang][Number(value)] ?? '';
-  const [whole = '', decimals] = value.split('.');
-  const grouped = unit === 'year' ? whole : whole.replace(/\B(?=(\d{3})+$)/g, ' ');
-  return decimals ? `${grouped}${lang === 'fr' ? ',' : '.'}${decimals}` : grouped;
+  return unit === 'year' ? typedNumber(value, lang) : formatDecimal(value, lang, ' ');
 }

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { formatShortAmount } from '#kit/base/money.ts';
 import { noFacts } from '#register/figure-data/count-once.rules.ts';
-import { shortAmount } from '#register/figure-data/short-amount.rules.ts';
 import { type Actor, type CompanyFact, headlineText, raisedToDate, yearText } from '#register/public.ts';
 import { type Champion, championOf, filtered, readFilters } from './rules.ts';
 import { cohortTotal } from './totals.rules.ts';
@@ -41,14 +41,14 @@ function company(name: string, turnover: Amounts, round: Amounts = {}): Champion
 test('amounts are written to three digits, in the reader’s language', () => {
   const cents = [0n, 85_000_000n, 1_254_000_000n, 99_990_000_000n];
   assert.deepEqual(
-    cents.map((one) => shortAmount(one, 'en')),
+    cents.map((one) => formatShortAmount(one, 'en')),
     ['€0', '€850k', '€12.5M', '€1bn'],
   );
   assert.deepEqual(
-    cents.map((one) => plain(shortAmount(one, 'fr'))),
+    cents.map((one) => plain(formatShortAmount(one, 'fr'))),
     ['0 €', '850 k€', '12,5 M€', '1 Md€'],
   );
-  assert.equal(plain(shortAmount(millions(3), 'en', 'USD')), 'USD 3M');
+  assert.equal(plain(formatShortAmount(millions(3), 'en', 'USD')), 'USD 3M');
 });
 
 test('there is no growth from zero or across a missing year, and an old figure says so', () => {

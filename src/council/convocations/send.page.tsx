@@ -56,7 +56,7 @@ export function NoticeJudged({ visit, draft, notice }: Props) {
       <dl class="facts">
         <Fact term={w.sentToday}>{formatDay(visit.ctx.now(), lang)}</Fact>
         <Fact term={w.sittingOn}>{formatDay(draft.plannedAt, lang)}</Fact>
-        <Fact term={w.lastSending}>{dayOf(notice.lastSending, visit)}</Fact>
+        <Fact term={w.lastSending}>{formatPartialDate(notice.lastSending, visit.lang)}</Fact>
         <Fact term={w.article}>
           {citation(notice.article, lang)}
           {lang === 'fr' ? ' : ' : ': '}
@@ -78,12 +78,15 @@ function LawfulWays({ visit, draft, notice }: Props) {
     <Notice kind="info" title={w.ways}>
       <ul>
         <li>
-          {w.wayLater(dayOf(earliest, visit))} <small>({citation(notice.article, visit.lang)})</small>
+          {w.wayLater(formatPartialDate(earliest, visit.lang))}{' '}
+          <small>({citation(notice.article, visit.lang)})</small>
         </li>
         {urgencyWouldDo === 'yes' ? (
           <li>{w.wayUrgent}</li>
         ) : (
-          earliestUrgent !== null && <li>{w.wayUrgentLater(dayOf(earliestUrgent, visit))}</li>
+          earliestUrgent !== null && (
+            <li>{w.wayUrgentLater(formatPartialDate(earliestUrgent, visit.lang))}</li>
+          )
         )}
       </ul>
       <p>
@@ -91,11 +94,6 @@ function LawfulWays({ visit, draft, notice }: Props) {
       </p>
     </Notice>
   );
-}
-
-function dayOf(day: string, visit: Visit): string {
-  // Noon: the same civil day in Paris all year round.
-  return formatPartialDate(day, visit.lang);
 }
 
 /** GET /conseil/seances/:slug/convocation: before the sending what it takes, after it what became of it. */

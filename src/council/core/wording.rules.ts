@@ -1,5 +1,4 @@
 import type { Lang, Said } from '#kit/base/i18n.ts';
-import { timeZone } from '#kit/dates/instant.ts';
 
 const number = String.raw`[LRD]\d+(?:-\d+)+`;
 const between: readonly (readonly [RegExp, string])[] = [
@@ -26,19 +25,6 @@ export function bracketed(article: string | null, lang: Lang): string {
 
 export function capitalised(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
-}
-
-// Made once per zone and language: a full hall reads its receipts at the same second.
-const formats = new Map<string, Intl.DateTimeFormat>();
-
-/** An hour to the second, for a receipt: « 19:42:07 ». */
-export function preciseHour(at: Date, lang: Lang): string {
-  const key = `${lang} ${timeZone()}`;
-  const format =
-    formats.get(key) ??
-    new Intl.DateTimeFormat(lang === 'fr' ? 'fr-FR' : 'en-GB', { timeStyle: 'medium', timeZone: timeZone() });
-  formats.set(key, format);
-  return format.format(at);
 }
 
 /** A title in both languages; without an English one the French stands, and says that it is French. */

@@ -1,4 +1,5 @@
 import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { withoutMarks } from '#kit/base/text.ts';
 
 export type ActsNumberRefusal = 'NUMBER_EMPTY' | 'NUMBER_OVER_15_CHARACTERS';
 
@@ -12,9 +13,7 @@ const sentObjectMax = 499;
  * actes v1.1). « 2022.00112 » becomes « 2022_00112 »; a longer one is refused, never cut: it would collide.
  */
 export function actsNumber(id: string): Result<string, ActsNumberRefusal> {
-  const number = id
-    .normalize('NFD')
-    .replace(/\p{M}/gu, '')
+  const number = withoutMarks(id)
     .replace(/[^a-zA-Z0-9]+/g, '_')
     .replace(/^_+|_+$/g, '');
   if (number === '') return refuse('NUMBER_EMPTY');

@@ -1,4 +1,4 @@
-import { plainWords } from '#kit/base/text.ts';
+import { foldedText } from '#kit/base/text.ts';
 import { announceMatches, showNoMatch } from '#kit/forms/matches.island.ts';
 
 const boxes = '.name-search input';
@@ -33,10 +33,10 @@ function returnTo(box: HTMLInputElement | undefined): void {
 
 function filter({ target }: Event): void {
   for (const box of document.querySelectorAll<HTMLInputElement>(boxes)) {
-    const typed = plainWords(box.value).split(' ').filter(Boolean);
+    const typed = foldedText(box.value).split(' ').filter(Boolean);
     const rows = [...document.querySelectorAll<HTMLElement>(box.dataset['rows'] ?? '')];
     for (const row of rows) {
-      const name = plainWords((row.querySelector('th, legend') ?? row).textContent ?? '');
+      const name = foldedText((row.querySelector('th, legend') ?? row).textContent ?? '');
       row.hidden = !typed.every((word) => name.includes(word));
     }
     if (typed.length > 0) rows[0]?.closest('details')?.setAttribute('open', '');

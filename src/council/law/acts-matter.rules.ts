@@ -1,4 +1,5 @@
 import type { Said } from '#kit/base/i18n.ts';
+import { spelled } from '#kit/base/text.ts';
 
 /** The nine first-level matters of the ACTES nomenclature, in its order: the digit before the dot is the rank. */
 export const actsDomains: readonly Said[] = [
@@ -120,14 +121,10 @@ export function actsMatterOf(code: string): ActsMatter | null {
   return byCode.get(code) ?? null;
 }
 
-const plainDomains = new Set(actsDomains.map((domain) => withoutAccents(domain.fr)));
+const plainDomains = new Set(actsDomains.map((domain) => spelled(domain.fr)));
 
 /** True when the text before the first slash is a first-level matter, whatever its case and accents. */
 export function opensWithActsDomain(name: string): boolean {
   const slash = name.indexOf('/');
-  return slash !== -1 && plainDomains.has(withoutAccents(name.slice(0, slash)));
-}
-
-function withoutAccents(text: string): string {
-  return text.toLowerCase().normalize('NFD').replace(/\p{M}/gu, '');
+  return slash !== -1 && plainDomains.has(spelled(name.slice(0, slash)));
 }

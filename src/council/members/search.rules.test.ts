@@ -15,3 +15,6 @@ test('a search finds a seat by its number and a member by words of the name, acc
   ];
   for (const [q, expected] of cases) assert.equal(answersSearch(member, q), expected, q);
 });
+
+test('a name is found without its ligatures', () =>
+  assert.ok(answersSearch({ number: 1, name: 'Lætitia Lebœuf' }, 'leboeuf laet')));

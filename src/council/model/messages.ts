@@ -1,5 +1,5 @@
 import { counted } from '#kit/base/grammar.ts';
-import { preciseHour } from '../core/wording.rules.ts';
+import { preciseHour } from '#kit/dates/instant.ts';
 
 /** What the pages of sittings say to everybody. Desks and refusals have words of their own. */
 export const councilWords = {

@@ -1,14 +1,14 @@
-import { plainWords } from '#kit/base/text.ts';
+import { foldedText } from '#kit/base/text.ts';
 import type { ItemNow, SeatNow, SittingNow } from './sitting.rules.ts';
 
 const civilities = new Set(['m', 'mr', 'mme', 'monsieur', 'madame', 'dr']);
 
 /** Whether a typed rapporteur, such as « Mme C. Martin, vice-présidente », names this member. */
 export function namesMember(rapporteur: string, name: string): boolean {
-  const own = plainWords(name).split(' ');
-  const all = plainWords(rapporteur).split(' ');
+  const own = foldedText(name).split(' ');
+  const all = foldedText(rapporteur).split(' ');
   if (own.every((word) => all.includes(word))) return true;
-  const typed = plainWords(rapporteur.split(/[,(]| [-–] /)[0] ?? '')
+  const typed = foldedText(rapporteur.split(/[,(]| [-–] /)[0] ?? '')
     .split(' ')
     .filter((word) => !civilities.has(word));
   const isInitial = (word: string): boolean => /^\p{L}$/u.test(word);

@@ -1,8 +1,9 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { preciseHour } from '#kit/dates/instant.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
-import { capitalised, preciseHour } from '../core/wording.rules.ts';
+import { capitalised } from '../core/wording.rules.ts';
 import { ItemEnded } from '../desks/agenda.component.tsx';
 import { ballotModes } from '../law/ballot-mode.rules.ts';
 import { councilWords } from '../model/messages.ts';

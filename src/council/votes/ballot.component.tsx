@@ -1,8 +1,8 @@
 import type { ComponentChildren } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { preciseHour } from '#kit/dates/instant.ts';
 import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
 import type { Visit } from '#kit/http/visit.ts';
-import { preciseHour } from '../core/wording.rules.ts';
 import { substituteWords } from '../members/substitutes.messages.ts';
 import { itemVoices, recusalOf } from '../model/item-voices.rules.ts';
 import { roundOf } from '../model/nomination-round.rules.ts';

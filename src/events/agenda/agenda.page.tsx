@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
-import { civilDay } from '#kit/dates/instant.ts';
+import { civilDay, formatShortMonth } from '#kit/dates/instant.ts';
 import { type CalendarEvent, iCalendar } from '#kit/formats/icalendar.ts';
 import { download } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
@@ -39,8 +39,7 @@ function EventCard({ visit, event }: { visit: Visit; event: TerritoryEvent }): V
   return (
     <li class="card">
       <p class="event-day" aria-hidden="true">
-        <strong>{day.getUTCDate()}</strong>{' '}
-        {day.toLocaleDateString(lang, { month: 'short', timeZone: 'UTC' })}
+        <strong>{day.getUTCDate()}</strong> {formatShortMonth(event.startsAt, lang)}
       </p>
       <div>
         <h2 class="card-title">

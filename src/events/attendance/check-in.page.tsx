@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
-import { plainWords } from '#kit/base/text.ts';
+import { foldedText } from '#kit/base/text.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldForm, hiddenField } from '#kit/fields/field-form.ts';
 import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
@@ -134,11 +134,11 @@ export const showCheckIn: Screen = async (visit) => {
   const w = inLang(attendanceWords, lang);
   const event = await ownEvent(visit);
   if (scannedId(visit)) return ticketPage(visit, event);
-  const words = plainWords(searchOf(visit)).split(' ');
+  const words = foldedText(searchOf(visit)).split(' ');
   const { compare } = new Intl.Collator(lang);
   const rows = (await readRegistrations(visit.ctx, event.id))
     .filter((row) => {
-      const text = plainWords([row.name, row.organisation, row.email].join(' '));
+      const text = foldedText([row.name, row.organisation, row.email].join(' '));
       return isActive(row) && words.every((word) => text.includes(word));
     })
     .sort((a, b) => compare(personName(a, lang), personName(b, lang)));

@@ -1,4 +1,5 @@
 import type { Lang, Said } from '#kit/base/i18n.ts';
+import { withUnit } from '#kit/base/money.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { type Scope, scopedPath } from '#kit/context/scope.ts';
@@ -119,6 +120,10 @@ const notKnown: Said = { fr: 'non connu', en: 'not known' };
 /** The value as it is read: « environ 400 », « 12 novembre 2014 », and « non connu » rather than a zero. Without its unit. */
 export function figureWords(figure: Figure, lang: Lang): string {
   return `${precisionOf(figure, lang)}${bareWords(figure, lang)}`;
+}
+
+export function figureWithUnit(figure: Figure, indicator: Indicator, lang: Lang): string {
+  return withUnit(figureWords(figure, lang), unitOf(figure, indicator)[lang], lang);
 }
 
 /** The value without the word of its precision, for a card that sets the two in different sizes. */

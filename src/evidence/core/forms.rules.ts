@@ -1,4 +1,6 @@
-import type { Said } from '#kit/base/i18n.ts';
+import { decimalText } from '#kit/base/decimal.ts';
+import type { Lang, Said } from '#kit/base/i18n.ts';
+import { parseNumber } from '#kit/base/parse-number.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { Figure, Indicator, Mark, Source } from './figure.rules.ts';
@@ -73,12 +75,14 @@ export interface SourcedEvent extends EventEntry {
 }
 
 /** A figure's number, with or without a per cent sign. */
-export function parseFigureValue(text: string): Result<number, EntryRefusal> {
-  const typed = text.replace(/\s/g, '').replace(',', '.').replace(/%$/, '');
-  if (!/^-?\d+(\.\d{1,6})?$/.test(typed) || typed.replace(/\D/g, '').length > 15)
-    return refuse('NUMBER_INVALID');
-  // « 1,250 » is a thousand times larger in English than in French.
-  return /^-?[1-9]\d{0,2}\.\d{3}$/.test(typed) ? refuse('NUMBER_AMBIGUOUS') : ok(Number(typed));
+export function parseFigureValue(
+  text: string,
+  { lang }: { readonly lang: Lang },
+): Result<number, EntryRefusal> {
+  const read = parseNumber(text.replace(/\s|%$/g, ''), 'number', lang);
+  if (!read.ok) return refuse(read.refusals[0] === 'NUMBER_UNREAD' ? 'NUMBER_INVALID' : 'NUMBER_AMBIGUOUS');
+  const isTooLong = read.value.scale > 6 || /\d{16}/.test(read.value.digits);
+  return isTooLong ? refuse('NUMBER_INVALID') : ok(Number(decimalText(read.value)));
 }
 
 export function isSourceAddress(url: string): boolean {

@@ -59,7 +59,7 @@ onPeople('a refused figure names the cause, keeps what was typed and writes noth
   const lead = await world.enter('mandate/territory-lead');
   const cases: [Record<string, string>, RegExp][] = [
     [{ Valeur: '12 emplois' }, /un nombre sans unité/],
-    [{ Valeur: '1,250' }, /Ce nombre est ambigu/],
+    [{ Valeur: '1.250' }, /Ce nombre est ambigu/],
     [{ Valeur: '' }, /soit un nombre, soit un texte/],
     [{ 'Texte à la place': 'dix' }, /soit un nombre, soit un texte/],
     [{ 'Date du chiffre': '30/02/2025' }, /une date valide/],

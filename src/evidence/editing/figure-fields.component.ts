@@ -1,4 +1,6 @@
 // The fields of a figure, with its indicator and its source.
+
+import { typedNumber } from '#kit/base/numbers.ts';
 import { present } from '#kit/base/result.ts';
 import { ask } from '#kit/fields/ask.ts';
 import type { Answers, FormField } from '#kit/fields/form-field.ts';
@@ -93,7 +95,7 @@ export function figureFields<Of extends Measured>(
       indicator,
       value: ask
         .text(w.value, { hint: w.valueHint, width: 'short' })
-        .resolve(parseFigureValue, String)
+        .resolve(parseFigureValue, typedNumber)
         .ifBlank(null),
       asOf: dateField(w.asOf).ifBlank(null),
       perimeter: ask.said(w.perimeter, { hint: w.perimeterHint, max: 500 }),

@@ -9,11 +9,10 @@ import { type Column, DataTable } from '#kit/ui/data-table.tsx';
 import { type Crumb, page } from '#kit/ui/page.tsx';
 import {
   figureAddress,
-  figureWords,
+  figureWithUnit,
   type Indicator,
   isInForce,
   type Source,
-  unitOf,
 } from '../core/figure.rules.ts';
 import { entryWords } from '../core/forms.messages.ts';
 import { figurePageWords } from '../core/messages.ts';
@@ -118,7 +117,7 @@ function Figures(props: Props): VNode {
         },
         {
           head: w.value,
-          cell: ({ indicator, figure }) => `${figureWords(figure, lang)} ${unitOf(figure, indicator)[lang]}`,
+          cell: ({ indicator, figure }) => figureWithUnit(figure, indicator, lang),
         },
         { head: w.perimeter, cell: ({ figure }) => figure.perimeter[lang] },
         {

@@ -1,4 +1,5 @@
 import { inLang, untranslated } from '#kit/base/i18n.ts';
+import { withUnit } from '#kit/base/money.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
@@ -7,7 +8,7 @@ import {
   bareWords,
   type Figure,
   figureAddress,
-  figureWords,
+  figureWithUnit,
   type Indicator,
   isUnknown,
   mayStandAlone,
@@ -51,12 +52,13 @@ export function FigureValue(props: FigureValueProps & { open?: boolean }) {
 
 /** A figure inside a sentence: a link to its proof, with its unit. */
 export function FigureInline({ visit, indicator, figure }: FigureValueProps) {
-  const unit = unitOf(figure, indicator)[visit.lang];
-  const shown = mayStandAlone(figure) ? figureWords(figure, visit.lang) : evidenceWords.unknown[visit.lang];
+  const shown = mayStandAlone(figure)
+    ? figureWithUnit(figure, indicator, visit.lang)
+    : evidenceWords.unknown[visit.lang];
   return (
     <>
       <a class="figure-inline" href={visit.href(figureAddress(indicator, figure))}>
-        {unit && mayStandAlone(figure) ? `${shown}\u00a0${unit}` : shown}
+        {shown}
       </a>{' '}
       <Mark visit={visit} mark={figure.mark} />
     </>
@@ -72,15 +74,18 @@ export function FigureBody({
 }: FigureValueProps & { open?: boolean }) {
   const w = inLang(evidenceWords, visit.lang);
   const unit = unitOf(figure, indicator)[visit.lang];
+  const bare = bareWords(figure, visit.lang);
+  const whole = withUnit(bare, unit, visit.lang);
+  const isSignFirst = !whole.endsWith(unit);
   const precision = precisionOf(figure, visit.lang);
   return (
     <>
       <p class="figure-value">
         {precision && <span class="figure-unit">{precision}</span>}
         <span class={isUnknown(figure) ? 'figure-number unknown' : 'figure-number'}>
-          {bareWords(figure, visit.lang)}
+          {isSignFirst ? whole : bare}
         </span>{' '}
-        {unit && <span class="figure-unit">{unit} </span>}
+        {unit && !isSignFirst && <span class="figure-unit">{unit} </span>}
         <Mark visit={visit} mark={figure.mark} />
       </p>
       {figure.unknownReason && <p class="unknown-reason">{figure.unknownReason[visit.lang]}</p>}
@@ -181,15 +186,10 @@ function Value({
   indicator,
   figure,
 }: Pick<FigureTableProps, 'visit' | 'indicator'> & { figure: Figure }) {
-  const unit = unitOf(figure, indicator)[visit.lang];
-  const words = figureWords(figure, visit.lang);
+  const words = figureWithUnit(figure, indicator, visit.lang);
   return (
     <>
-      {isUnknown(figure) ? (
-        <span class="unknown">{words}</span>
-      ) : (
-        <strong>{unit ? `${words}\u00a0${unit}` : words}</strong>
-      )}{' '}
+      {isUnknown(figure) ? <span class="unknown">{words}</span> : <strong>{words}</strong>}{' '}
       <Mark visit={visit} mark={figure.mark} />
       {figure.unknownReason && <p class="unknown-reason">{figure.unknownReason[visit.lang]}</p>}
       {figure.note && (

@@ -2,13 +2,7 @@ import type { VNode } from 'preact';
 import { type Lang, untranslated } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Fold } from '#kit/ui/fold.tsx';
-import {
-  figureWords,
-  type IndicatorFigures,
-  isUnknown,
-  mayStandAlone,
-  unitOf,
-} from '../core/figure.rules.ts';
+import { figureWithUnit, type IndicatorFigures, isUnknown, mayStandAlone } from '../core/figure.rules.ts';
 import { figurePageWords } from '../core/messages.ts';
 import { FigureValue, RivalFigures } from './figure.component.tsx';
 
@@ -19,7 +13,7 @@ function valuesText({ indicator, figures }: IndicatorFigures, lang: Lang): strin
       ? indicator.reading === 'rivals'
       : figures.every((one) => mayStandAlone(one) || isUnknown(one));
   if (!isShown) return figurePageWords.valueCount[lang](figures.length);
-  const values = figures.map((one) => `${figureWords(one, lang)} ${unitOf(one, indicator)[lang]}`.trim());
+  const values = figures.map((one) => figureWithUnit(one, indicator, lang));
   return [...new Set(values)].join(' · ');
 }
 

@@ -1,5 +1,6 @@
 import { countryName } from '#kit/base/countries.ts';
 import { inLang } from '#kit/base/i18n.ts';
+import { typedAmount } from '#kit/base/money.ts';
 import { formatShare } from '#kit/base/numbers.ts';
 import { countriesAbroad } from '#kit/base/registration.ts';
 import type { ActPage } from '#kit/forms/act-screens.tsx';
@@ -13,7 +14,6 @@ import { callWords } from '../calls/messages.ts';
 import { basisQuestion } from '../calls/questions.component.ts';
 import { thresholdText } from '../calls/threshold.messages.ts';
 import { fundingWords } from '../core/messages.ts';
-import { typedAmount } from '../core/typed-amount.component.ts';
 import { pendingAmendment } from '../model/amendment.rules.ts';
 import { isAward } from '../model/application.rules.ts';
 import { isKnownByName, legalUnitOf } from '../model/beneficiary.rules.ts';

@@ -2,6 +2,7 @@
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
+import { formatDecimal } from '#kit/base/numbers.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { registrationWords } from '#kit/fields/registration.messages.ts';
 import { registrationQuestion } from '#kit/fields/registration-field.ts';
@@ -64,12 +65,7 @@ export function receiptQuestion(lang: Lang): Question {
 }
 
 function formatExact(number: string, currency: string, lang: Lang): string {
-  const decimals = Math.min(number.split('.')[1]?.length ?? 0, 20);
-  const format = new Intl.NumberFormat(lang, {
-    minimumFractionDigits: decimals,
-    maximumFractionDigits: decimals,
-  });
-  return `${format.format(number as `${number}`)}\u00a0${currency}`;
+  return `${formatDecimal(number, lang)}\u00a0${currency}`;
 }
 
 interface ReceiptColumn {

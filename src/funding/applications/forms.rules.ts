@@ -1,9 +1,8 @@
-import { sumCents } from '#kit/base/money.ts';
+import { hundredthsText, sumCents } from '#kit/base/money.ts';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import type { Form } from '#kit/http/form.ts';
 import type { Filed } from '#kit/questionnaire/files.ts';
 import { type CeilingRefusal, ceilingsPassed } from '../calls/ceilings.rules.ts';
-import { hundredthsText } from '../calls/form.rules.ts';
 import { checkBases, type ScheduleRefusal, scheduleOf, splitBySchedule } from '../calls/schedule.rules.ts';
 import type { Application, Award, Report, Request, StoredStatements } from '../model/application.rules.ts';
 import { storedStatements } from '../model/application.rules.ts';

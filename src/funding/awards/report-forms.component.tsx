@@ -1,4 +1,5 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { typedAmount } from '#kit/base/money.ts';
 import type { Question } from '#kit/forms/questions.tsx';
 import { worded } from '#kit/http/objection.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -13,7 +14,6 @@ import { plannedCosts } from '../applications/costs.rules.ts';
 import { isAdvance, isOnCosts, reportKinds } from '../applications/forms.rules.ts';
 import { applicationWords, reportNames, stepWords } from '../applications/messages.ts';
 import { fundingWords } from '../core/messages.ts';
-import { typedAmount } from '../core/typed-amount.component.ts';
 import type { Application, Report } from '../model/application.rules.ts';
 import { nextTranche } from '../model/application-state.rules.ts';
 import { conditionIn } from '../model/call.rules.ts';

@@ -1,6 +1,7 @@
 // The forms that accept a report and correct its accepted costs. Both show the outcome before it is saved.
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { typedAmount } from '#kit/base/money.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import type { Revision } from '#kit/forms/declare-form.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
@@ -11,7 +12,6 @@ import { Fact } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import type { Reading } from '../applications/list.component.tsx';
 import { applicationWords, stepWords } from '../applications/messages.ts';
-import { typedAmount } from '../core/typed-amount.component.ts';
 import { entryQuestions } from '../ledger/entries.component.tsx';
 import type { Application, Report } from '../model/application.rules.ts';
 import { correctableReport, waitingReport } from '../model/application-state.rules.ts';

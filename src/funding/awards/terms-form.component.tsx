@@ -1,4 +1,5 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { typedAmount } from '#kit/base/money.ts';
 import { formatShare } from '#kit/base/numbers.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { choicesOf, type Question } from '#kit/forms/questions.tsx';
@@ -10,7 +11,6 @@ import { basisQuestion } from '../calls/questions.component.ts';
 import { scheduleSentence, scheduleWords } from '../calls/schedule.messages.ts';
 import { scheduledFinalReport, scheduledTranches, scheduleOf } from '../calls/schedule.rules.ts';
 import { fundingWords } from '../core/messages.ts';
-import { typedAmount } from '../core/typed-amount.component.ts';
 import { entryQuestions } from '../ledger/entries.component.tsx';
 import type { Application, Tranche } from '../model/application.rules.ts';
 import { conditionIn, type ScheduleLine } from '../model/call.rules.ts';

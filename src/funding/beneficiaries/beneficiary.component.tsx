@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
+import { foldedText } from '#kit/base/text.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { foldedText } from '#kit/lists/filters.ts';
 import type { DataColumn } from '#kit/lists/list.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { ClosedTag, closureText } from '#register/parts.tsx';

@@ -1,5 +1,6 @@
 import { closingHourFault, type closingRefusals } from '#intake/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
+import { hundredthsText } from '#kit/base/money.ts';
 import { parseHour } from '#kit/dates/parse-hour.ts';
 import { FormReader, rowsMax } from '#kit/forms/form-reader.ts';
 import type { Form } from '#kit/http/form.ts';
@@ -108,11 +109,6 @@ export function readCall(
   };
   if (rules.instruments.length === 0) read.object(null, 'NO_INSTRUMENT');
   return read.result({ title, purpose, opensOn, closesOn, rules });
-}
-
-/** Cents as euros, or hundredths of a per cent as a percentage, as a form shows them. */
-export function hundredthsText(hundredths: number | null): string {
-  return hundredths === null ? '' : (hundredths / 100).toFixed(2).replace(/\.00$/, '');
 }
 
 /** The form that `readCall` reads as this call, its questionnaire aside. */

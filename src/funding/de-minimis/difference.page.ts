@@ -1,5 +1,6 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { decimalEuros } from '#kit/base/money.ts';
+import { typedNumber } from '#kit/base/numbers.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { actScreens } from '#kit/forms/act-screens.tsx';
 import { worded } from '#kit/http/objection.ts';
@@ -42,7 +43,7 @@ export const differenceForm = actScreens({
       before: notice,
       closed: notice ? null : deMinimisRefusals.NO_DIFFERENCE[lang],
       saved: {
-        counted: check && decimalEuros(check.countedCents).replace('.', lang === 'fr' ? ',' : '.'),
+        counted: check && typedNumber(decimalEuros(check.countedCents), lang),
         reason: check?.reason,
       },
       questions: [

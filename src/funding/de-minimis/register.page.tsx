@@ -1,12 +1,12 @@
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { type Cents, formatAmount } from '#kit/base/money.ts';
+import { foldedText } from '#kit/base/text.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { worded } from '#kit/http/objection.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import { foldedText } from '#kit/lists/filters.ts';
 import type { List, ListColumn } from '#kit/lists/list.ts';
 import { listView } from '#kit/lists/list-view.tsx';
 import { meaningsOfTones, stateChoices } from '#kit/lists/states.ts';

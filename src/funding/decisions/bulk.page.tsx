@@ -113,7 +113,7 @@ async function loadSelection(visit: Visit, kind: LetterKind): Promise<Selection>
   return {
     kind,
     query: asked.url.search,
-    back: withParameters(list.path, queryParameters(readQuery(list, asked.url.searchParams))),
+    back: withParameters(list.path, queryParameters(readQuery(list, asked.url.searchParams, asked.lang))),
     lines: lines.filter((one) => mayTake(hand, one.application, 'award')),
     open: kind === 'award' ? await withKnownDetails(visit.ctx, open) : open,
     deMinimisWarning: kind === 'award' ? await selectionNotice(visit, open) : null,

@@ -1,5 +1,6 @@
 import type { Said } from '#kit/base/i18n.ts';
 import { type Cents, decimalEuros } from '#kit/base/money.ts';
+import { typedNumber } from '#kit/base/numbers.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { disarmed } from '#kit/formats/csv.ts';
 import type { Batches } from '#kit/formats/csv-stream.ts';
@@ -152,7 +153,7 @@ function auxiliaryAccount(holder: Holder | undefined): string {
 }
 
 const date = (day: string) => day.replaceAll('-', '');
-const side = (cents: Cents) => decimalEuros(cents > 0n ? cents : 0n).replace('.', ',');
+const side = (cents: Cents) => typedNumber(decimalEuros(cents > 0n ? cents : 0n), 'fr');
 
 /** A FEC has no quoting: a text loses both lawful separators, and the quotes behind which a spreadsheet would find a formula. */
 const cell = (text: string) =>

@@ -1,6 +1,7 @@
 import { piecesOf } from '#evidence/public.ts';
 import { attachFiles, storeFiles } from '#intake/writes.ts';
 import { newId } from '#kit/base/ids.ts';
+import { numberIn } from '#kit/base/parse-number.ts';
 import { ok } from '#kit/base/result.ts';
 import { identifierDigits, isSiret } from '#kit/base/siren.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
@@ -53,7 +54,7 @@ function readRow({ form, files }: Sent, awards: readonly Award[], today: string)
     beneficiary_name: read.text('beneficiary'),
     beneficiary_siret: siret('beneficiarySiret'),
     award_id: read.optional('text', 'award'),
-    quantity: read.text('quantity').replace(/\s/g, '').replace(',', '.'),
+    quantity: String(numberIn(read.text('quantity'), 'count', form.lang, 2)),
     unit: read.text('unit', 60),
     value_cents: read.optional('amount', 'value'),
     method: read.has('method') ? read.text('method', 1000) : null,
@@ -63,8 +64,7 @@ function readRow({ form, files }: Sent, awards: readonly Award[], today: string)
     pieces: files.length,
   };
   const { quantity, evidence_url: url } = row;
-  if (!/^\d{1,10}(\.\d\d?)?$/.test(quantity) || Number(quantity) === 0)
-    read.object('quantity', 'QUANTITY_INVALID');
+  if (!(Number(quantity) > 0 && Number(quantity) < 1e10)) read.object('quantity', 'QUANTITY_INVALID');
   if (read.has('value') && !row.method) read.object('method', 'METHOD_REQUIRED');
   if (!url && files.length === 0) read.object('url', 'EVIDENCE_REQUIRED');
   if (url && !(/^https?:\/\//.test(url) && URL.canParse(url))) read.object('url', 'URL_INVALID');

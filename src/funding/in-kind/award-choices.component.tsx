@@ -1,4 +1,5 @@
 import type { VNode } from 'preact';
+import { spelled } from '#kit/base/text.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Award } from '../model/application.rules.ts';
 import { inKindWords } from './messages.ts';
@@ -10,9 +11,9 @@ const soughtIn = ({ url }: Visit): string => (url.searchParams.get('q') ?? '').t
 /** The latest awards that match the search. A refused form lists them all, so that it keeps the one that was chosen. */
 export function offeredAwards(visit: Visit, awards: readonly Award[]): readonly Award[] {
   if (visit.request.method === 'POST') return awards;
-  const sought = soughtIn(visit).toLowerCase();
+  const sought = spelled(soughtIn(visit));
   const matches = ({ beneficiary, title, siret }: Award): boolean =>
-    `${beneficiary} ${title} ${siret ?? ''}`.toLowerCase().includes(sought);
+    spelled(`${beneficiary} ${title} ${siret ?? ''}`).includes(sought);
   return (sought === '' ? awards : awards.filter(matches)).slice(-offeredMax);
 }
 

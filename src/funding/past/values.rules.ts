@@ -1,6 +1,7 @@
 // What the words of a list of awards mean. Each reader knows only what is certain: the page asks about the rest.
 import { parseBoolean } from '#kit/base/boolean.ts';
 import { hasFixedRate, statedUnit } from '#kit/base/currency.ts';
+import { numberIn } from '#kit/base/parse-number.ts';
 import { plainWords } from '#kit/base/text.ts';
 import { type Decision, decisionOf, statusWords } from '#kit/imports/decision-words.ts';
 import { isUnit } from '#kit/imports/units.ts';
@@ -96,9 +97,8 @@ export const wholeShare = 1_000_000n;
 /** In millionths: « 0.7 », « 70 % » and « 70 » are one share, and « 1 » or a blank is the whole. */
 export function shareOf(text: string): bigint | undefined {
   if (text === '') return wholeShare;
-  const [, number, percent] = /^(\d{1,3}(?:[.,]\d+)?)\s?(%)?$/.exec(text) ?? [];
-  const read = Number(number?.replace(',', '.'));
-  const fraction = percent || read > 1 ? read / 100 : read;
+  const read = numberIn(text, 'percent', null, Infinity);
+  const fraction = text.endsWith('%') || read > 1 ? read / 100 : read;
   return fraction > 0 && fraction <= 1 ? BigInt(Math.round(fraction * Number(wholeShare))) : undefined;
 }
 

@@ -1,5 +1,6 @@
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { typedAmount } from '#kit/base/money.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { addDays } from '#kit/dates/calendar.ts';
 import type { ActPage } from '#kit/forms/act-screens.tsx';
@@ -10,7 +11,6 @@ import { Notice } from '#kit/ui/notice.tsx';
 import type { Reading } from '../applications/list.component.tsx';
 import { applicationWords, stepWords } from '../applications/messages.ts';
 import { fundingWords } from '../core/messages.ts';
-import { typedAmount } from '../core/typed-amount.component.ts';
 import type { Application, Claim } from '../model/application.rules.ts';
 import { awardTotals } from '../model/application-state.rules.ts';
 import { overpaymentToNotify } from '../model/debt.rules.ts';

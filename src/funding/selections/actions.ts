@@ -34,7 +34,7 @@ export function runRows(hand: ActionContext, jobs: readonly RowJob[], sent: Sent
   const key = sha256(`${hand.viewer.acting?.id} ${keyWithContent(sent)}`);
   return Promise.all(
     jobs.map(async ({ line, action, fields }) => {
-      const form = formOf(new URLSearchParams(fields));
+      const form = formOf(new URLSearchParams(fields), sent.form.lang);
       const done = await action(hand, { form, files: [], once: sha256(`${key} ${line.key}`) });
       // The key holds the form's content: if it is spent, this form spent it.
       const isSaved =

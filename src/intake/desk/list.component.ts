@@ -1,10 +1,10 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { memoize } from '#kit/base/memoize.ts';
+import { foldedText } from '#kit/base/text.ts';
 import { eachMandate } from '#kit/context/viewer.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { sheetOf } from '#kit/lists/export.ts';
 import { exportedColumns } from '#kit/lists/exported-columns.ts';
-import { foldedText } from '#kit/lists/filters.ts';
 import { type BulkAction, type DataColumn, dataColumns, type List, type ListSheet } from '#kit/lists/list.ts';
 import { stateChoices } from '#kit/lists/states.ts';
 import { textOf } from '#kit/lists/values.ts';

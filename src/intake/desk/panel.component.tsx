@@ -69,7 +69,7 @@ export async function deskPanel<Row>(
 ): Promise<Panel> {
   const { desk } = list;
   const examines = eachMandate(visit.viewer).some((one) => desk.mayExamine(one, row));
-  const filters = queryParameters(readQuery(list, visit.url.searchParams));
+  const filters = queryParameters(readQuery(list, visit.url.searchParams, visit.lang));
   const pages = [...visit.url.searchParams].filter(
     ([name]) => name === 'page' || list.sections?.all.some((one) => one.id === name),
   );

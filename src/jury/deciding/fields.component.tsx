@@ -1,5 +1,6 @@
 import type { Lang, Said } from '#kit/base/i18n.ts';
-import { type Cents, decimalEuros } from '#kit/base/money.ts';
+import { type Cents, hundredthsText } from '#kit/base/money.ts';
+import { typedNumber } from '#kit/base/numbers.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { FormField, type Label } from '#kit/fields/form-field.ts';
 import type { FormFields } from '#kit/fields/grouped-fields.ts';
@@ -31,11 +32,7 @@ interface Subject {
 function amountField(label: Label, min?: 0): FormField<Cents> {
   return new FormField({
     ...ask.amount(label, { min }).parts,
-    texts: (name, cents, lang) => ({
-      [name]: decimalEuros(cents)
-        .replace(/\.00$/, '')
-        .replace('.', lang === 'fr' ? ',' : '.'),
-    }),
+    texts: (name, cents, lang) => ({ [name]: typedNumber(hundredthsText(cents), lang) }),
   });
 }
 

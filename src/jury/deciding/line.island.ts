@@ -16,7 +16,7 @@ function typed(within: Element, name: string): string {
 }
 
 function centsOf(text: string): bigint | null {
-  const read = readAmount(text);
+  const read = readAmount(text, document.documentElement.lang === 'en' ? 'en' : 'fr');
   return read.ok ? read.value : null;
 }
 

@@ -1,3 +1,4 @@
+import { numberIn } from '#kit/base/parse-number.ts';
 import { plainWords } from '#kit/base/text.ts';
 import type { RuleFault } from '#kit/fields/form-field.ts';
 import { type Criterion, gridText, type ReadyCriterion } from '../model/grid.rules.ts';
@@ -43,8 +44,8 @@ const comparable = (name: string): string => plainWords(name) || name;
 
 /** Null if it cannot be read. */
 function weightOf(text: string): number | null {
-  const digits = /^(\d{1,3}(?:[.,]\d{1,2})?)\s?%?$/.exec(text)?.[1];
-  return digits === undefined ? null : Number(digits.replace(',', '.'));
+  const weight = numberIn(text.replace(/%$/, ''), 'count', null, 2);
+  return weight >= 0 && weight < 1000 ? weight : null;
 }
 
 /** Emptying its name removes a criterion that exists, but one must remain. `before` is null for a new jury. */

@@ -32,6 +32,20 @@ export function parseDecimal(
   return ok({ digits: whole.replace(/\D/g, '') + decimals, scale: decimals.length });
 }
 
+/** With a point and without needless zeros: « -12.5 ». */
+export function decimalText({ digits, scale }: Decimal): string {
+  const padded = digits.replace(/^-?0*/, '').padStart(scale + 1, '0');
+  const point = padded.length - scale;
+  const decimals = padded.slice(point).replace(/(?<!0)0+$/, '');
+  return (/^-0*[1-9]/.test(digits) ? '-' : '') + padded.slice(0, point) + (decimals && `.${decimals}`);
+}
+
+/** In hundredths; null if it is finer. */
+export function hundredthsOf({ digits, scale }: Decimal): bigint | null {
+  const [all, divisor] = [BigInt(digits) * 100n, 10n ** BigInt(scale)];
+  return all % divisor === 0n ? all / divisor : null;
+}
+
 /** The decimal mark of a column, from the cells that can be read only one way. Null when none tells, or they disagree. */
 export function decimalMarkOf(cells: Iterable<string>): DecimalMark | null {
   const marks = new Set<DecimalMark>();

@@ -12,6 +12,7 @@ test('an amount is read as French and English people type it', () => {
     '€1,234.50',
     '1234,50 EUR',
     '1234,5 euros',
+    '1,2345 k€',
   ])
     assert.deepEqual(readAmount(typed), { ok: true, value: 123_450n }, typed);
   assert.deepEqual(readAmount('1,200,000'), { ok: true, value: 120_000_000n });
@@ -23,7 +24,7 @@ test('what could be read in two ways is refused, with its reason', () => {
     AMOUNT_DECIMALS: ['1,234', '12.000', '1 000,005', '0,0001'],
     AMOUNT_NEGATIVE: ['-5', '−5 €', '(5)', '5-'],
     AMOUNT_CURRENCY: ['$5', '5 USD', '5 £', 'chf 5'],
-    AMOUNT_INVALID: ['douze', '1e3', '12 50', '12€50', '1,2 M€', '1,234,56', '€', '9'.repeat(14)],
+    AMOUNT_INVALID: ['douze', '1e3', '12 50', '12€50', '1,2 T€', '1,234,56', '€', '9'.repeat(14)],
   }))
     for (const typed of all) assert.deepEqual(readAmount(typed), { ok: false, refusals: [reason] }, typed);
 });

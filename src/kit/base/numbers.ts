@@ -1,14 +1,22 @@
 import type { Lang } from './i18n.ts';
 
 // Made once: making one takes longer than writing a hundred numbers, and a list of actors writes hundreds.
-const numbers: Readonly<Record<Lang, Intl.NumberFormat>> = {
-  fr: new Intl.NumberFormat('fr-FR', { maximumFractionDigits: 6 }),
-  en: new Intl.NumberFormat('en-GB', { maximumFractionDigits: 6 }),
-};
+const formats: Readonly<Record<Lang, Intl.NumberFormat[]>> = { fr: [], en: [] };
 
-/** A number as its reader writes it: « 40 000 », "40,000". */
-export function formatNumber(value: number | bigint, lang: Lang): string {
-  return numbers[lang].format(value);
+/** A number as its reader writes it, rounded to so many decimals: « 40 000 », "40,000". */
+export function formatNumber(value: number | bigint | `${number}`, lang: Lang, decimals = 6): string {
+  formats[lang][decimals] ??= new Intl.NumberFormat(lang, { maximumFractionDigits: decimals });
+  return formats[lang][decimals].format(value);
+}
+
+/** A number as a field holds it: ungrouped, with the reader's decimal mark. */
+export function typedNumber(value: number | string, lang: Lang): string {
+  return lang === 'fr' ? String(value).replace('.', ',') : String(value);
+}
+
+/** A decimal text with its thousands grouped, and every decimal kept. */
+export function formatDecimal(text: string, lang: Lang, separator = lang === 'fr' ? '\u202f' : ','): string {
+  return typedNumber(text, lang).replace(/\d+/, (whole) => whole.replace(/\B(?=(?:\d{3})+$)/g, separator));
 }
 
 /** A size of file in the reader's language: « 1,2 Mo », "1.2 MB" (decimal units). */
@@ -20,10 +28,7 @@ export function formatBytes(bytes: number, lang: Lang): string {
     value /= 1000;
     rank += 1;
   }
-  const text = new Intl.NumberFormat(lang === 'fr' ? 'fr-FR' : 'en-GB', {
-    maximumFractionDigits: rank === 0 ? 0 : 1,
-  }).format(value);
-  return `${text}\u00a0${units[rank]}`;
+  return `${formatNumber(value, lang, rank === 0 ? 0 : 1)}\u00a0${units[rank]}`;
 }
 
 /** Hundredths of a per cent as their reader writes them: « 33,5 % », "33.5%". */

@@ -1,38 +1,11 @@
-/** Lower-case Latin letters that removing accents does not turn into ASCII. */
-const spellings: Readonly<Record<string, string>> = {
-  œ: 'oe',
-  æ: 'ae',
-  ß: 'ss',
-  ø: 'o',
-  ł: 'l',
-  đ: 'd',
-  ð: 'd',
-  þ: 'th',
-  ħ: 'h',
-  ı: 'i',
-  ŋ: 'ng',
-  ŧ: 't',
-  ŀ: 'l',
-  ə: 'e',
-  ĳ: 'ij',
-  ﬀ: 'ff',
-  ﬁ: 'fi',
-  ﬂ: 'fl',
-};
-
-function withoutAccents(text: string): string {
-  return text.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase();
-}
+import { spelled, withoutMarks } from './text.ts';
 
 /** Lower-case ASCII words joined by hyphens. Other letters are dropped, as in the addresses of organisations made by earlier releases. */
 export function unspelledWords(text: string): string {
-  return withoutAccents(text)
+  return withoutMarks(text)
+    .toLowerCase()
     .replace(/[^a-z0-9]+/g, '-')
     .replace(/^-|-$/g, '');
-}
-
-function spelled(text: string): string {
-  return withoutAccents(text).replace(/[^a-z0-9]/g, (letter) => spellings[letter] ?? letter);
 }
 
 /** The same with œ, ß, ø and the like spelled out. It may be empty, and has no length limit. */
@@ -47,7 +20,8 @@ export function slugOf(title: string): string {
 
 /** A slug that is computed again to find a stored record. Its result must never change, so it spells only œ. */
 export function slugKey(title: string): string {
-  const slug = withoutAccents(title)
+  const slug = withoutMarks(title)
+    .toLowerCase()
     .replace(/œ/g, 'oe')
     .replace(/[^a-z0-9]+/g, '-')
     .slice(0, 80)

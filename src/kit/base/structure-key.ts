@@ -1,3 +1,5 @@
+import { withoutMarks } from './text.ts';
+
 const legalForms = new Set([
   'sa',
   'sas',
@@ -16,9 +18,7 @@ const legalForms = new Set([
  * Two spellings of one name meet; two structures that differ by a word do not.
  */
 export function structureKey(name: string): string {
-  const words = name
-    .normalize('NFKD')
-    .replace(/\p{M}/gu, '')
+  const words = withoutMarks(name, 'NFKD')
     .toLowerCase()
     .replace(/&/g, ' et ')
     // « S.A.S. » and « SAS » are one word.

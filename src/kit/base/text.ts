@@ -14,7 +14,12 @@ export function tidyValue(text: string): string {
     .trim();
 }
 
-/** Accents, case and punctuation dropped: « N° de siège » is « n de siege ». */
+/** Without accents or other combining marks. NFKD also makes « ﬁ » and « ² » plain. */
+export function withoutMarks(text: string, form: 'NFD' | 'NFKD' = 'NFD'): string {
+  return text.normalize(form).replace(/\p{M}/gu, '');
+}
+
+/** « N° de siège » is « n de siege ». Stored keys are made with it: to search, use `foldedText`. */
 export function plainWords(text: string): string {
   const bare = text.normalize('NFD').replace(/[\u0300-\u036f]/g, '');
   // Most texts: three times quicker without Unicode's classes.
@@ -23,10 +28,43 @@ export function plainWords(text: string): string {
       .toLowerCase()
       .replace(/[^a-z0-9]{2,}|[^a-z0-9 ]/g, ' ')
       .trim();
-  return withoutInvisibleMarks(text)
-    .normalize('NFD')
-    .replace(/\p{M}/gu, '')
+  return withoutMarks(withoutInvisibleMarks(text))
     .toLowerCase()
     .replace(/[^\p{L}\p{N}]+/gu, ' ')
     .trim();
+}
+
+/** Lower-case Latin letters that removing accents does not turn into ASCII. */
+const spellings: Readonly<Record<string, string>> = {
+  œ: 'oe',
+  æ: 'ae',
+  ß: 'ss',
+  ø: 'o',
+  ł: 'l',
+  đ: 'd',
+  ð: 'd',
+  þ: 'th',
+  ħ: 'h',
+  ı: 'i',
+  ŋ: 'ng',
+  ŧ: 't',
+  ŀ: 'l',
+  ə: 'e',
+  ĳ: 'ij',
+  ﬀ: 'ff',
+  ﬁ: 'fi',
+  ﬂ: 'fl',
+};
+
+/** Lower case, without accents, and with œ, ß, ø and the like spelled out. */
+export function spelled(text: string): string {
+  return withoutMarks(text)
+    .toLowerCase()
+    .replace(/[^a-z0-9]/g, (letter) => spellings[letter] ?? letter);
+}
+
+/** A name, or what is typed to find it, as searches compare them: « Lætitia Lebœuf » is « laetitia leboeuf ». */
+export function foldedText(text: string): string {
+  const words = plainWords(text);
+  return /[^ -~]/.test(words) ? spelled(words) : words;
 }

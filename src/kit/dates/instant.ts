@@ -29,6 +29,8 @@ const formatters = (options: Intl.DateTimeFormatOptions): Record<Lang, ReturnTyp
 const instants = formatters({ dateStyle: 'long', timeStyle: 'short' });
 const days = formatters({ dateStyle: 'long' });
 const hours = formatters({ timeStyle: 'short' });
+const seconds = formatters({ timeStyle: 'medium' });
+const months = formatters({ month: 'short' });
 const civilDays = formatter('sv-SE', { dateStyle: 'short' });
 
 /** French says « 1er février », which `Intl` does not know. */
@@ -47,6 +49,15 @@ export function formatDay(at: Date, lang: Lang): string {
 
 export function formatHour(at: Date, lang: Lang): string {
   return hours[lang].format(at);
+}
+
+/** An hour to the second, for a receipt: « 19:42:07 ». */
+export function preciseHour(at: Date, lang: Lang): string {
+  return seconds[lang].format(at);
+}
+
+export function formatShortMonth(at: Date, lang: Lang): string {
+  return months[lang].format(at);
 }
 
 let lastDay = { zone, second: Number.NaN, day: '' };

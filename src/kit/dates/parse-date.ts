@@ -1,5 +1,6 @@
+import type { Lang } from '../base/i18n.ts';
 import { ok, type Result, refuse } from '../base/result.ts';
-import { tidyValue } from '../base/text.ts';
+import { tidyValue, withoutMarks } from '../base/text.ts';
 import { isPartialDate, type PartialDate } from './partial-date.ts';
 
 /** How 03/04/2012 is read. In a `mixed` column, only the dates that can be read one way are. */
@@ -26,7 +27,7 @@ const weekday = /^(?:le )?(?:(?:(?:lun|mar|mercre|jeu|vendre|same)di|dimanche|[a
 const numeric = /^(\d{1,2})[/. -](\d{1,2})[/. -](\d{4}|\d{2})(?: \D.*)?$/;
 
 function simplified(text: string): string {
-  const plain = tidyValue(text).normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
+  const plain = withoutMarks(tidyValue(text), 'NFKD').toLowerCase();
   return plain.replace(weekday, '').replace(time, '').replace(/\.0$/, '');
 }
 
@@ -51,6 +52,13 @@ export function parseDate(text: string, order: DateOrder = 'day-first'): Result<
   const parts = named?.groups ?? {};
   const rank = months.findIndex((names) => names.includes(parts['month'] ?? ''));
   return rank < 0 ? refuse('DATE_UNREAD') : dateOf(parts['year'], String(rank + 1), parts['day']);
+}
+
+/** A typed date as YYYY-MM-DD, YYYY-MM or YYYY; null if it cannot be read. */
+export function standardDate(text: string, lang?: Lang): string | null {
+  // In French 03/04/2026 is 3 April. An English reader may mean 4 March, so it is not guessed.
+  const date = parseDate(text, lang === 'fr' && dependsOnOrder(text) ? 'day-first' : 'mixed');
+  return date.ok ? date.value : null;
 }
 
 function dateOf(year = '', month?: string, day?: string): Result<PartialDate, DateRefusal> {

@@ -1,5 +1,6 @@
 import { type RawBuilder, sql } from 'kysely';
 import { withoutAccents } from '../base/accents.ts';
+import { spelled } from '../base/text.ts';
 
 function characters(first: number, last: number): string[] {
   return Array.from({ length: last - first + 1 }, (_, at) => String.fromCodePoint(first + at));
@@ -14,7 +15,7 @@ function escaped(text: string): string {
   return text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&').replace(/['’]/g, "['’]");
 }
 
-/** A PostgreSQL pattern for this name in lower-case text, with or without accents and hyphens. */
+/** A PostgreSQL pattern for this name in lower-case text, with or without accents, ligatures and hyphens. */
 export function namePattern(name: string): string {
   const letterPattern = (letter: string): string => {
     const plain = withoutAccents(letter);
@@ -22,11 +23,15 @@ export function namePattern(name: string): string {
       ? `[${letter}${plain}${accented.get(plain)?.join('') ?? ''}]`
       : escaped(letter);
   };
+  const partPattern = (part: string): string => {
+    const letters = [...part].map(letterPattern).join('');
+    return part === 'oe' || part === 'ae' ? `(?:${letters}|${part === 'oe' ? 'œ' : 'æ'})` : letters;
+  };
   return name
     .normalize('NFC')
     .toLowerCase()
     .split(/[\s-]+/)
-    .map((word) => [...word].map(letterPattern).join(''))
+    .map((word) => word.replace(/[œæ]/g, spelled).replace(/[oa]e|./gu, partPattern))
     .join(`[${spaces}-]+`);
 }
 

@@ -1,5 +1,6 @@
 import type { Lang } from '../base/i18n.ts';
 import { formatAmount } from '../base/money.ts';
+import { formatDecimal, typedNumber } from '../base/numbers.ts';
 import { ok, type Result, refuse } from '../base/result.ts';
 import { formatInstant } from '../dates/instant.ts';
 import { formatPartialDate } from '../dates/partial-date.ts';
@@ -132,10 +133,6 @@ function showOne({ type, choices }: Declared, value: string, lang: Lang): string
 }
 
 function showNumber(value: string, lang: Lang): string {
-  const [whole = '', decimals] = value.split('.');
   // Four digits are not grouped: they are often a year.
-  const grouped = /\d{5}/.test(whole)
-    ? whole.replace(/\B(?=(?:\d{3})+$)/g, lang === 'fr' ? '\u202f' : ',')
-    : whole;
-  return decimals === undefined ? grouped : `${grouped}${lang === 'fr' ? ',' : '.'}${decimals}`;
+  return /^-?\d{5}/.test(value) ? formatDecimal(value, lang) : typedNumber(value, lang);
 }

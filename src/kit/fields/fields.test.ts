@@ -96,7 +96,7 @@ test('what is absent is untouched, what is blank is cleared, and an empty tick b
 });
 
 test('every fault is named at once, one a field, with the rules across fields', () => {
-  const typed = { email: 'ana', seats: '0', ratio: '5001', price: '1,234', dueOn: '03/04/2026', colour: 'x' };
+  const typed = { email: 'ana', seats: '0', ratio: '5001', price: '1.234', dueOn: '03/04/2026', colour: 'x' };
   const changes = formChanges(fields, sent({ ...typed, siret: '356000000' }), 'en');
   const done = applyChanges(fields, null, changes, () => [
     { field: 'email', code: 'TAKEN' },

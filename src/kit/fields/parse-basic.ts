@@ -1,7 +1,7 @@
 // The types of field whose reading needs no library, so that the browser can test conditions on them too.
-import { type DecimalMark, parseDecimal } from '../base/decimal.ts';
-import type { Lang } from '../base/i18n.ts';
+import { decimalText } from '../base/decimal.ts';
 import { readAmount } from '../base/money.ts';
+import { numberIn, parseNumber } from '../base/parse-number.ts';
 import { ok, type Result, refuse } from '../base/result.ts';
 import { parseSiren, parseSiret } from '../base/siren.ts';
 import { tidyValue } from '../base/text.ts';
@@ -24,47 +24,24 @@ export function parser(
   };
 }
 
-function markOf(text: string, { lang, decimalMark }: Notation): DecimalMark | null {
-  // French has no decimal point, but French keypads do: « 1.234 » stays ambiguous.
-  return decimalMark ?? (lang === 'en' ? '.' : lang === 'fr' && text.includes(',') ? ',' : null);
-}
-
-/** For an answer to a questionnaire: on an English page, "300,000" has thousands, even as an amount. */
-export function answerNotation(text: string, lang: Lang | undefined): Notation {
-  const hasThousands =
-    lang === 'en' && /^(€|eur)? ?[1-9]\d{0,2},\d{3} ?(€|eur|euros?)?$/i.test(tidyValue(text));
-  return { lang, decimalMark: hasThousands ? '.' : null };
-}
-
-function parseNumber(text: string, notation: Notation): Parsed {
-  const read = parseDecimal(text.replace(/^[-+−] ?/, ''), markOf(text, notation));
+function parseAnyNumber(text: string, { decimalMark, lang }: Notation): Parsed {
+  const read = parseNumber(text, 'number', decimalMark ?? lang);
   if (!read.ok)
     return refuse(faultOf(read.refusals[0] === 'NUMBER_AMBIGUOUS' ? 'NUMBER_AMBIGUOUS' : 'NUMBER_INVALID'));
-  const { digits, scale } = read.value;
-  const whole = digits.slice(0, digits.length - scale).replace(/^0+(?=\d)/, '');
-  const decimals = digits.slice(digits.length - scale).replace(/(?<!0)0+$/, '');
-  if (whole.length > 15 || decimals.length > 20) return refuse(faultOf('NUMBER_INVALID'));
-  const number = decimals === '' ? whole : `${whole}.${decimals}`;
-  return ok(/^[-−]/.test(text) && number !== '0' ? `-${number}` : number);
+  const number = decimalText(read.value);
+  return /^-?\d{16}|\.\d{21}/.test(number) ? refuse(faultOf('NUMBER_INVALID')) : ok(number);
 }
 
 function integerParser(min: number, max: number): Parser {
-  return (text, notation) => {
-    const read = parseNumber(/^[\d\s]+$/.test(text) ? text.replace(/\s/g, '') : tidyValue(text), notation);
-    // In French « 1,000 » is one with three decimals, but whoever types it for a count may mean a thousand.
-    const isDoubtful = read.ok && !notation.decimalMark && /[.,]000$/.test(text) && read.value.length < 4;
-    const value = read.ok && !isDoubtful ? Number(read.value) : Number.NaN;
-    if (Number.isInteger(value) && value >= min && value <= max) return ok(String(value));
+  return (text, { decimalMark, lang }) => {
+    const value = numberIn(text, 'count', decimalMark ?? lang);
+    if (value >= min && value <= max) return ok(String(value));
     return refuse(faultOf('COUNT_INVALID', { text: `${min}–${max}` }));
   };
 }
 
 function parseAmount(text: string, notation: Notation): Parsed {
-  // "€1,200", with its sign first, is how an English page shows the amount that is being edited or pasted.
-  const decimalMark = notation.decimalMark ?? (/^€[1-9]\d{0,2},\d{3}$/.test(text) ? '.' : null);
-  // Otherwise only a file's own decimal mark settles « 1,234 »: a language is not sure enough for money.
-  const group = decimalMark === '.' ? /(?<=\d),(?=\d{3}(?!\d))/g : /(?<=\d)\.(?=\d{3}(?!\d))/g;
-  const read = readAmount(decimalMark ? text.replace(group, ' ') : text);
+  const read = readAmount(text, notation.decimalMark ?? notation.lang);
   if (read.ok && read.value !== null) return ok(String(read.value));
   return refuse(faultOf(read.ok ? 'AMOUNT_INVALID' : (read.refusals[0] ?? 'AMOUNT_INVALID')));
 }
@@ -98,7 +75,7 @@ export function basicParser({ type, min, max }: Pick<FieldOptions, 'type' | 'min
     case 'year':
       return integerParser(min ?? 1900, max ?? 2199);
     case 'number':
-      return parseNumber;
+      return parseAnyNumber;
     case 'amount':
       return parseAmount;
     case 'date':

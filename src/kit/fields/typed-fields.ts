@@ -2,6 +2,8 @@
 import type { ComponentChildren } from 'preact';
 import type { Lang, Said } from '../base/i18n.ts';
 import type { Cents } from '../base/money.ts';
+import { typedNumber } from '../base/numbers.ts';
+import { parseShare } from '../base/parse-number.ts';
 import { earliestDay, type PartialDate } from '../dates/partial-date.ts';
 import type { IncomingFile } from '../files/incoming-file.ts';
 import type { Question } from '../forms/questions.tsx';
@@ -104,13 +106,8 @@ function amount(label: Label, options: Look & Bounds = {}): FormField<Cents> {
 
 /** A percentage above 0 and up to 100, in hundredths of a per cent. */
 function share(label: Label, look: Look = {}): FormField<number> {
-  const hundredths = (text: string): number | null => {
-    const [, whole = '0', part = ''] = /^(\d{1,3})(?:[.,](\d{1,2}))?\s*%?$/.exec(text) ?? [];
-    const value = Number(whole) * 100 + Number(part.padEnd(2, '0'));
-    return value >= 1 && value <= 10_000 ? value : null;
-  };
-  return typed('text', label, { width: 'short', ...look }).parse(hundredths, 'SHARE_INVALID', (value, lang) =>
-    String(value / 100).replace('.', lang === 'fr' ? ',' : '.'),
+  return typed('text', label, { width: 'short', ...look }).parse(parseShare, 'SHARE_INVALID', (value, lang) =>
+    typedNumber(value / 100, lang),
   );
 }
 

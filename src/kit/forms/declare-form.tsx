@@ -149,7 +149,7 @@ function postHandler<Thing, Done>(
     const read = await (isPlain
       ? readPlainForm(visit.request, texts)
       : readUpload(visit.request, fields, texts));
-    const posted = formOf(texts);
+    const posted = formOf(texts, visit.lang);
     if (!read.ok) return refuse({ ...submission, posted }, read.refusals, posted);
     const otherFiles = new Map(others.map((name) => [name, read.value.files(name)]));
     const sent = read.value.files(fileField);

@@ -1,5 +1,5 @@
 // Adds a search box to each long list of names, announces conditional questions, and fetches the Markdown editor where a page needs it.
-import { plainWords } from '../base/text.ts';
+import { foldedText } from '../base/text.ts';
 import { announceQuestions } from './conditions.island.ts';
 import { pickerWords } from './messages.ts';
 
@@ -65,10 +65,10 @@ function filter(input: HTMLInputElement): void {
   const list = listOf(input);
   const status = input.nextElementSibling;
   if (!list || !status) return;
-  const typed = plainWords(input.value).split(' ').filter(Boolean);
+  const typed = foldedText(input.value).split(' ').filter(Boolean);
   const names = [...list.options].filter((option) => option.value !== '');
   for (const option of names) {
-    const name = plainWords(option.text);
+    const name = foldedText(option.text);
     option.hidden = !typed.every((word) => name.includes(word));
   }
   const [first, ...others] = names.filter((option) => !option.hidden && !option.disabled);

@@ -1,8 +1,8 @@
 import type { Said } from '../base/i18n.ts';
 import { type Cents, readAmount } from '../base/money.ts';
+import { numberIn, parseShare } from '../base/parse-number.ts';
 import { ok, type Result, refuse } from '../base/result.ts';
-import { withoutInvisibleMarks } from '../base/text.ts';
-import { parseDate } from '../dates/parse-date.ts';
+import { standardDate } from '../dates/parse-date.ts';
 import type { Form } from '../http/form.ts';
 import type { Objection, Particulars } from '../http/objection.ts';
 import type { fieldRefusals } from './messages.ts';
@@ -59,7 +59,7 @@ export class FormReader<Code extends string = never> {
   }
 
   amountOrZero(field: string): Cents {
-    const read = readAmount(this.text(field));
+    const read = readAmount(this.text(field), this.#form.lang);
     if (read.ok) return read.value ?? 0n;
     for (const code of read.refusals) this.object(field, code);
     return 0n;
@@ -73,27 +73,25 @@ export class FormReader<Code extends string = never> {
 
   /** YYYY-MM-DD. With `today`, a day that is not still to come. */
   day(field: string, today?: string): string {
-    // No column tells the order here: 03/04/2015 is refused, 29/01/2015 is read.
-    const read = parseDate(this.text(field), 'mixed');
-    const day = read.ok ? read.value : this.text(field);
-    if (!read.ok || !/^(199|2[01]\d)\d-\d\d-\d\d$/.test(day)) this.object(field, 'DAY_INVALID');
+    const read = standardDate(this.text(field), this.#form.lang);
+    const day = read ?? this.text(field);
+    if (read === null || !/^(199|2[01]\d)\d-\d\d-\d\d$/.test(day)) this.object(field, 'DAY_INVALID');
     if (today !== undefined && day > today) this.object(field, 'DAY_TO_COME');
     return day;
   }
 
   count(field: string, least = 0, most = 999_999_999): number {
-    const digits = withoutInvisibleMarks(this.text(field)).replace(/\s/g, '');
-    if (/^\d+$/.test(digits) && Number(digits) >= least && Number(digits) <= most) return Number(digits);
+    const count = numberIn(this.text(field), 'count', this.#form.lang);
+    if (count >= least && count <= most) return count;
     this.object(field, 'COUNT_INVALID', { text: `${least}–${most}` });
     return least;
   }
 
   /** A percentage above 0 and up to 100, in hundredths of a per cent. */
   share(field: string): number {
-    const [, whole = '0', part = ''] = /^(\d{1,3})(?:[.,](\d{1,2}))?\s*%?$/.exec(this.text(field)) ?? [];
-    const share = Number(whole) * 100 + Number(part.padEnd(2, '0'));
-    if (share < 1 || share > 10_000) this.object(field, 'SHARE_INVALID');
-    return share;
+    const share = parseShare(this.text(field));
+    if (share === null) this.object(field, 'SHARE_INVALID');
+    return share ?? 0;
   }
 
   choice<T extends string>(field: string, among: readonly T[]): T {

@@ -1,5 +1,5 @@
 import type { Lang } from '../base/i18n.ts';
-import { parseDate } from '../dates/parse-date.ts';
+import { parseDate, standardDate } from '../dates/parse-date.ts';
 import { parseHour } from '../dates/parse-hour.ts';
 import { type Form, formOf } from '../http/form.ts';
 import { versionField } from './form-version.ts';
@@ -14,19 +14,12 @@ export function withStandardDates(form: Form, fields: readonly Question[], lang:
   const read = new URLSearchParams();
   for (const name of Object.keys(form.values).filter((one) => one !== versionField))
     for (const text of form.all(name)) read.append(name, standardText(kinds.get(name), text, lang) ?? text);
-  return formOf(read);
+  return formOf(read, lang);
 }
 
 function standardText(kind: Question['kind'] | undefined, text: string, lang: Lang): string | null {
   if (kind === 'hour') return parseHour(text);
   return kind === 'day' || kind === 'date' ? standardDate(text, lang) : null;
-}
-
-/** A typed date as YYYY-MM-DD, YYYY-MM or YYYY; null if it cannot be read. */
-export function standardDate(text: string, lang: Lang): string | null {
-  // In French 03/04/2026 is 3 April. An English reader may mean 4 March, so it is not guessed.
-  const date = parseDate(text, lang === 'fr' && isAmbiguousDate(text) ? 'day-first' : 'mixed');
-  return date.ok ? date.value : null;
 }
 
 export function isAmbiguousDate(text: string): boolean {

@@ -1,3 +1,5 @@
+import type { Lang } from '../base/i18n.ts';
+
 /** What is wrong with one field (or with the whole form when `field` is null). `code` names the sentence in the module's words. */
 export interface Fault<Code extends string = string> {
   readonly field: string | null;
@@ -6,6 +8,8 @@ export interface Fault<Code extends string = string> {
 
 /** The texts somebody typed, kept whole so that a refused form is shown again with nothing lost. */
 export interface Form {
+  /** Of the page that sent it, which settles "1,200" and « 03/04/2026 ». */
+  readonly lang?: Lang | undefined;
   text(name: string): string;
   all(name: string): readonly string[];
   readonly values: Readonly<Record<string, string>>;
@@ -22,7 +26,7 @@ export const untouched: FormState = { values: {}, faults: [] };
 /** Above what the longest selection can send in the megabyte that a form may take. */
 export const formValuesMax = 100_000;
 
-export function formOf(data: FormData | URLSearchParams): Form {
+export function formOf(data: FormData | URLSearchParams, lang?: Lang): Form {
   const values: Record<string, string> = {};
   const lists = new Map<string, string[]>();
   for (const [name, value] of data.entries()) {
@@ -35,6 +39,7 @@ export function formOf(data: FormData | URLSearchParams): Form {
     else lists.set(name, [text]);
   }
   return {
+    lang,
     values,
     text: (name) => values[name]?.trim() ?? '',
     all: (name) => lists.get(name) ?? [],

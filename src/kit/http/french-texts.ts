@@ -1,3 +1,4 @@
+import { withoutMarks } from '../base/text.ts';
 // Marks the French texts on an English page with `lang="fr"` (WCAG 3.1.2), once for the whole page's markup.
 
 /** Texts that have no English version, escaped as in markup, by their first word, longest first. */
@@ -24,8 +25,7 @@ function hasLetter(markup: string): boolean {
 }
 
 function folded(markup: string): string {
-  return markup
-    .normalize('NFKD')
+  return withoutMarks(markup, 'NFKD')
     .replace(/&\w+;|[^\p{L}\p{N}]/gu, '')
     .toLowerCase();
 }

@@ -1,29 +1,24 @@
 // A cell's amount in euros, given its column's unit and currency.
 import { inEuroCents, namesPacificFrancs, splitCurrency, statedUnit } from '../base/currency.ts';
-import { parseDecimal } from '../base/decimal.ts';
+import { hundredthsOf } from '../base/decimal.ts';
 import { type Cents, decimalEuros } from '../base/money.ts';
+import { parseNumber } from '../base/parse-number.ts';
 import { tidyValue } from '../base/text.ts';
 import type { ColumnChoice } from './target.ts';
 import { isUnit } from './units.ts';
 
 type Unit = Pick<ColumnChoice, 'power' | 'currency'>;
 
-function hundredthsOf(digits: string, zeros: number): bigint | false {
-  if (zeros < 0)
-    return /^0+$/.test(digits.slice(zeros)) && digits.length <= 20 && BigInt(digits.slice(0, zeros));
-  return digits.length + zeros <= 15 && BigInt(digits + '0'.repeat(zeros));
-}
-
 function centsOf(written: string, column: Unit): Cents | false {
   const cell = namesPacificFrancs(written) ? `${splitCurrency(written).rest} XPF` : written;
   const [, before = '', number = '', after = ''] = /^(€|EUR)? ?(\d[\d .,'’]*)(\D*)$/.exec(cell) ?? [];
   const unit = `${after} ${before}`.trim();
-  const read = parseDecimal(number.trim());
-  if (!read.ok || (unit !== '' && !isUnit(unit))) return false;
+  if (unit !== '' && !isUnit(unit)) return false;
   const { power = unit === '' ? column.power : 0, currency = column.currency } = statedUnit(unit);
   if (typeof power !== 'number') return false;
-  const hundredths = hundredthsOf(read.value.digits, 2 + power - read.value.scale);
-  return hundredths !== false && (inEuroCents(hundredths, currency) ?? false);
+  const read = parseNumber(number, 'number', null, power);
+  const hundredths = read.ok ? hundredthsOf(read.value) : null;
+  return hundredths !== null && hundredths < 10n ** 15n && (inEuroCents(hundredths, currency) ?? false);
 }
 
 /** Accountants write a negative amount as -90, (90) or 90-. */

@@ -131,7 +131,7 @@ export function bulkForm<Row>({ load, refusals, faultFields }: Options<Bulk<Row>
             .join(),
         ),
         query: visit.url.search,
-        filters: queryParameters(readQuery(list, visit.url.searchParams)),
+        filters: queryParameters(readQuery(list, visit.url.searchParams, visit.lang)),
       };
     },
     page: ({ lang }, { bulk: { list, page, mails }, rows, leftOut, seen, query, filters }) => {

@@ -26,7 +26,7 @@ export async function exportList<Row>(
   list: List<Row>,
   format: ExportFormat,
 ): Promise<Response> {
-  const chosen = readQuery(list, visit.url.searchParams).columns;
+  const chosen = readQuery(list, visit.url.searchParams, visit.lang).columns;
   const kept = dataColumns(list).filter((one) => one.isId || (chosen?.includes(one.id) ?? !one.pageOnly));
   const columns = exportedColumns(kept, list.exportNames, visit.lang);
   const exported = await exportedRows(visit, list);

@@ -1,7 +1,9 @@
 // What a list can be filtered by, and the condition that an address puts on each.
-import { parseDecimal } from '../base/decimal.ts';
-import { readAmount } from '../base/money.ts';
-import { plainWords } from '../base/text.ts';
+import { decimalText } from '../base/decimal.ts';
+import type { Lang } from '../base/i18n.ts';
+import { hundredthsText, readAmount } from '../base/money.ts';
+import { parseNumber } from '../base/parse-number.ts';
+import { foldedText } from '../base/text.ts';
 import { lastDay } from '../dates/calendar.ts';
 import { parseDate } from '../dates/parse-date.ts';
 import { earliestDay } from '../dates/partial-date.ts';
@@ -81,7 +83,11 @@ export function noCondition<Row>(filter: Filter<Row>): Condition<Row> {
 }
 
 /** Null when the address asks nothing of this filter. What it cannot hold is left to `readUnapplied`. */
-export function readCondition<Row>(filter: Filter<Row>, parameters: URLSearchParams): Condition<Row> | null {
+export function readCondition<Row>(
+  filter: Filter<Row>,
+  parameters: URLSearchParams,
+  lang?: Lang,
+): Condition<Row> | null {
   const text = (suffix: string): string =>
     (parameters.get(`${filter.id}-${suffix}`) ?? '').trim().slice(0, 100);
   const empty = text('vide') === 'oui' ? true : text('vide') === 'non' ? false : null;
@@ -90,7 +96,7 @@ export function readCondition<Row>(filter: Filter<Row>, parameters: URLSearchPar
   else if (filter.type === 'text') condition = { ...condition, contains: text('contient') };
   else {
     const bound = (side: 'min' | 'max'): Bound | null =>
-      text(side) === '' ? null : { typed: text(side), value: readBound(filter.type, side, text(side)) };
+      text(side) === '' ? null : boundOf(filter.type, side, text(side), lang);
     condition = { ...condition, min: bound('min'), max: bound('max') };
   }
   return conditionParameters(condition).length > 0 ? condition : null;
@@ -114,9 +120,19 @@ function readChoices<Row>(
   return { ...base, oneOf: known(wanted), noneOf: known(unwanted), empty };
 }
 
-function readBound(type: RangeType, side: 'min' | 'max', typed: string): Bound['value'] {
+function boundOf(type: RangeType, side: 'min' | 'max', typed: string, lang?: Lang): Bound {
+  const value = readBound(type, side, typed, lang);
+  if (value === readBound(type, side, typed)) return { typed, value };
+  // Links and saved views are also opened in the other language, so they get a text that reads one way.
+  return {
+    typed: typeof value === 'bigint' ? hundredthsText(value) : String(value).replace(/\.\d{3}$/, '$&0'),
+    value,
+  };
+}
+
+function readBound(type: RangeType, side: 'min' | 'max', typed: string, lang?: Lang): Bound['value'] {
   if (type === 'money') {
-    const amount = readAmount(typed);
+    const amount = readAmount(typed, lang);
     return amount.ok ? amount.value : null;
   }
   if (type === 'date') {
@@ -124,9 +140,8 @@ function readBound(type: RangeType, side: 'min' | 'max', typed: string): Bound['
     if (!date.ok) return null;
     return side === 'min' ? earliestDay(date.value) : lastDay(date.value);
   }
-  const number = parseDecimal(typed.replace(/^-/, ''));
-  if (!number.ok) return null;
-  return Number(`${typed.startsWith('-') ? '-' : ''}${number.value.digits}e${-number.value.scale}`);
+  const number = parseNumber(typed, 'number', lang);
+  return number.ok ? Number(decimalText(number.value)) : null;
 }
 
 export function isUnreadable<Row>({ min, max }: Condition<Row>): boolean {
@@ -149,11 +164,6 @@ export function conditionParameters<Row>(condition: Condition<Row>): [string, st
 /** Whether the condition is « one of these values » and nothing else. */
 export function isOneOf<Row>({ oneOf, noneOf, empty }: Condition<Row>): boolean {
   return oneOf.length > 0 && noneOf.length === 0 && empty === null;
-}
-
-/** Without case or accents. */
-export function foldedText(text: string): string {
-  return plainWords(text).replaceAll('œ', 'oe').replaceAll('æ', 'ae');
 }
 
 /** An empty row is outside every range and every « one of », and inside « none of ». */

@@ -2,7 +2,8 @@
 import { inLang, type Lang } from '../base/i18n.ts';
 import { formatAmount } from '../base/money.ts';
 import { formatNumber } from '../base/numbers.ts';
-import { type Filter, foldedText } from './filters.ts';
+import { foldedText } from '../base/text.ts';
+import type { Filter } from './filters.ts';
 import { type DataColumn, type Group, type GroupSum, type List, valueSeparator } from './list.ts';
 import { listWords } from './messages.ts';
 import { isShown, type ListQuery, offeredColumns } from './query.ts';

@@ -36,7 +36,7 @@ export async function listView<Row>(
   list: List<Row>,
   { isSection, aboveRows }: Options = {},
 ): Promise<VNode | null> {
-  const asked = { visit, list, query: readQuery(list, visit.url.searchParams) };
+  const asked = { visit, list, query: readQuery(list, visit.url.searchParams, visit.lang) };
   if (!isSection && (await answersInPlaceOfPage(asked))) return null;
   const hasTable = !aboveRows || visit.request.headers.get(mainOnlyHeader) !== withoutTable;
   const [all, views, panel, above] = await Promise.all([

@@ -1,4 +1,6 @@
 // Menus and a chip's editor: they close on Escape or a click elsewhere, and their search box narrows their options.
+
+import { foldedText } from '../base/text.ts';
 import { announceMatches, showNoMatch } from '../forms/matches.island.ts';
 import { editorFrame } from './names.ts';
 
@@ -99,12 +101,7 @@ export function placeEditor(): void {
   editor.style.insetInlineStart = `${Math.max(0, start)}px`;
 }
 
-function plain(text: string): string {
-  return text
-    .normalize('NFD')
-    .replace(/[^\p{L}\p{N}]/gu, '')
-    .toLowerCase();
-}
+const plain = (text: string): string => foldedText(text).replaceAll(' ', '');
 
 function narrow(search: HTMLInputElement): void {
   const sought = plain(search.value);

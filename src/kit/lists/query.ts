@@ -1,4 +1,6 @@
 // What an address asks of a list, and the addresses that ask it.
+
+import type { Lang } from '../base/i18n.ts';
 import { isId } from '../base/ids.ts';
 import {
   type Condition,
@@ -49,13 +51,13 @@ function withCurrentChoices<Row>(
 }
 
 /** An unknown order or group is ignored. */
-export function readQuery<Row>(list: List<Row>, address: URLSearchParams): ListQuery<Row> {
+export function readQuery<Row>(list: List<Row>, address: URLSearchParams, lang?: Lang): ListQuery<Row> {
   const undated = Object.entries(list.datedIds ?? {}).map(([id, dated]) => [dated, id]);
   const declared = filtersOf(list);
   const parameters = withCurrentChoices(declared, withIdsReplaced([...address], Object.fromEntries(undated)));
   const text = (name: string): string => (parameters.get(name) ?? '').trim().slice(0, 100);
   const filters = declared.map((filter) => withAskedChoices(list, filter, parameters));
-  const conditions = filters.flatMap((filter) => readCondition(filter, parameters) ?? []);
+  const conditions = filters.flatMap((filter) => readCondition(filter, parameters, lang) ?? []);
   const unapplied = readUnapplied(list, filters, parameters);
   const sorted = dataColumns(list).find(
     (one) => one.sortable !== false && one.id === text('tri').replace(/^-/, ''),

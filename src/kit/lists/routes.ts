@@ -50,7 +50,7 @@ export function listRoutes<Row>(path: string, { readers, writers, load }: Option
     assert(recipients.length === rows.length, 'a list gives one recipient for each row');
     return {
       listTitle: list.title,
-      back: withParameters(list.path, queryParameters(readQuery(list, visit.url.searchParams))),
+      back: withParameters(list.path, queryParameters(readQuery(list, visit.url.searchParams, visit.lang))),
       recipients,
       fields: mergeFields(list, rows, recipients),
     };

@@ -1,13 +1,14 @@
 // The rows of a list that a request asks for: filtered, sorted, cut into pages, selected.
 
 import type { Lang } from '../base/i18n.ts';
+import { foldedText } from '../base/text.ts';
 import { type Batches, inBatches } from '../formats/csv-stream.ts';
 import { isResuming, keptForm } from '../http/expired-sign-in.ts';
 import { Stop, type StopPage } from '../http/stop.ts';
 import type { Visit } from '../http/visit.ts';
 import { reportProgress } from '../jobs/progress.ts';
 import { askedPage } from '../ui/paged.tsx';
-import { type Condition, combinedTest, conditionTest, foldedText } from './filters.ts';
+import { type Condition, combinedTest, conditionTest } from './filters.ts';
 import { groupRows, summedColumns } from './groups.ts';
 import { dataColumns, type Group, type List, type RowReader, type Section, type Slice } from './list.ts';
 import { listWords } from './messages.ts';
@@ -238,7 +239,7 @@ export async function withSelection(visit: Visit): Promise<Visit> {
 }
 
 function checkedQuery<Row>(visit: Visit, list: List<Row>): ListQuery<Row> {
-  const query = readQuery(list, visit.url.searchParams);
+  const query = readQuery(list, visit.url.searchParams, visit.lang);
   const faults = filterFaults(query).filter((one) => one.blocksRows);
   if (faults.length === 0) return query;
   const why = (lang: Lang): string =>

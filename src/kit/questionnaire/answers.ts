@@ -1,7 +1,7 @@
 // Answers as they are stored, and as the texts of a form.
 import type { Lang } from '../base/i18n.ts';
 import { memoize } from '../base/memoize.ts';
-import { type Cents, decimalEuros, sumCents } from '../base/money.ts';
+import { type Cents, hundredthsText, sumCents } from '../base/money.ts';
 import type { CellValue } from '../fields/field.ts';
 import { formValue } from '../fields/form.ts';
 import type { Form } from '../http/form.ts';
@@ -166,7 +166,7 @@ export function answerTexts({ items }: Questionnaire, answers: Answers, lang: La
       );
     if (item.kind !== 'budget') return [];
     return budgetLines(item, answers, lang).flatMap(({ side, key, label, cents }) => [
-      [answerName(item.key, side, key), decimalEuros(cents).replace(/\.00$/, '')] as const,
+      [answerName(item.key, side, key), hundredthsText(cents)] as const,
       ...(key.startsWith(addedLinePrefix[side])
         ? [[answerName(item.key, side, key, 'label'), label] as const]
         : []),

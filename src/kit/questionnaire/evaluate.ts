@@ -7,7 +7,6 @@ import { describeField } from '../fields/describe.ts';
 import { faultOf } from '../fields/faults.ts';
 import { type CellValue, type Field, type FieldFault, isChoice } from '../fields/field.ts';
 import { readCodes } from '../fields/form.ts';
-import { answerNotation } from '../fields/parse-basic.ts';
 import { type Particulars, worded } from '../http/objection.ts';
 import { ageOn, ageQuestions, dependsOnAge } from './age.ts';
 import {
@@ -72,9 +71,7 @@ export function ruleName({ key }: EligibilityRule): string {
 
 export function readText(field: Field, text: string | undefined, lang: Lang): Result<CellValue, FieldFault> {
   const typed = text ?? '';
-  return isChoice(field)
-    ? readCodes(field, typed.split('\n'))
-    : field.parseAnswer(typed, answerNotation(typed, lang));
+  return isChoice(field) ? readCodes(field, typed.split('\n')) : field.parseAnswer(typed, lang);
 }
 
 export function evaluate(questionnaire: Questionnaire, texts: Texts, context: AnswerContext): Evaluation {

@@ -132,7 +132,7 @@ function formWith(posted: Form, texts: Texts): Form {
     const isUntouched = name in posted.values && !name.startsWith('reply') && posted.text(name) === text;
     for (const one of isUntouched ? posted.all(name) : [text]) fields.append(name, one);
   }
-  return formOf(fields);
+  return formOf(fields, posted.lang);
 }
 
 function withRowChange({ items }: Questionnaire, texts: Texts, stored: Texts, asked: string): Texts {

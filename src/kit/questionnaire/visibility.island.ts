@@ -1,6 +1,6 @@
 // Shows and hides conditional questions as the answers change, without asking the server.
 import type { CellValue } from '../fields/field.ts';
-import { answerNotation, basicParser } from '../fields/parse-basic.ts';
+import { basicParser } from '../fields/parse-basic.ts';
 import { pageLang } from '../forms/background.island.ts';
 import { announceQuestions } from '../forms/conditions.island.ts';
 import { itemsInView, type PageConditions, type TestedField } from './visibility.ts';
@@ -37,6 +37,6 @@ function answerTo(field: TestedField, data: FormData): CellValue {
   if (field.type === 'choices') return texts;
   if (field.type === 'email') return text.toLowerCase();
   if (field.isIban) return text.replace(/[^a-z\d]/gi, '').replace(/^iban/i, '');
-  const read = basicParser(field)(text, answerNotation(text, pageLang()));
+  const read = basicParser(field)(text, { lang: pageLang() });
   return read.ok ? read.value : null;
 }

@@ -47,7 +47,7 @@ export function visitOf(parts: VisitParts): Visit {
     path: splitScope(address).path,
     href: (to) => addressIn(lang, to),
     form: () => {
-      const form = forms.get(request) ?? readSmallForm(request);
+      const form = forms.get(request) ?? readSmallForm(request, lang);
       forms.set(request, form);
       return form;
     },
@@ -123,16 +123,16 @@ async function signInFirst(route: Route, visit: Visit): Promise<Response> {
   return new Response(null, { status: 303, headers: { location, ...(cookie && { 'set-cookie': cookie }) } });
 }
 
-async function readSmallForm(request: Request): Promise<Form> {
+async function readSmallForm(request: Request, lang: Lang): Promise<Form> {
   const type = request.headers.get('content-type') ?? '';
   if (!/^(application\/x-www-form-urlencoded|multipart\/form-data)\b/i.test(type))
     throw new Stop('BODY_UNREADABLE');
   try {
-    if (/^multipart/i.test(type)) return formOf(await request.formData());
+    if (/^multipart/i.test(type)) return formOf(await request.formData(), lang);
     // `text` reads the socket directly; `formData` first builds a web request and its stream.
     const values = new URLSearchParams(await request.text());
     if (values.size > formValuesMax) throw new Stop('BODY_TOO_LARGE');
-    return formOf(values);
+    return formOf(values, lang);
   } catch (error) {
     if (error instanceof Stop) throw error;
     throw new Stop('BODY_UNREADABLE');

@@ -1,6 +1,7 @@
+import { numberIn } from '#kit/base/parse-number.ts';
 import type { Json } from '#kit/formats/canonical-json.ts';
 import type { Form } from '#kit/http/form.ts';
-import { measureKeys } from '../model/call-content.rules.ts';
+import { measureIn, measureKeys } from '../model/call-content.rules.ts';
 import {
   type DraftField,
   type DraftList,
@@ -32,7 +33,7 @@ function readField(field: DraftField, form: Form, at: string): Json {
     case 'text':
       return text === '' && field.optional ? null : text;
     case 'number':
-      return numberOf(text);
+      return numberOf(form, at);
     case 'choice':
       return (field.choices.find((one) => String(one.value) === text) ?? field.choices[0])?.value ?? null;
     case 'among':
@@ -50,7 +51,7 @@ function readField(field: DraftField, form: Form, at: string): Json {
     case 'declared':
       return Object.fromEntries(
         measureKeys.flatMap((measure) => {
-          const value = numberOf(form.text(`${at}.${measure}`));
+          const value = numberOf(form, `${at}.${measure}`);
           return value === null ? [] : [[measure, value] as const];
         }),
       );
@@ -84,10 +85,14 @@ function rows(form: Form, at: string): string[] {
 }
 
 /** A number as French or English write it; null where nothing is typed; the text itself where it is no number. */
-function numberOf(text: string): number | string | null {
+function numberOf(form: Form, at: string): number | string | null {
+  const text = form.text(at);
   if (text === '') return null;
-  const plain = text.replace(/[\s\u00a0\u202f]|%$/g, '').replace(',', '.');
-  return /^-?\d{1,9}(?:\.\d{1,4})?$/.test(plain) ? Number(plain) : text;
+  const ofRule = form.text(at.replace(/values\.\d+\.value$/, 'measure'));
+  const measure = measureKeys.find((one) => one === ofRule || at.endsWith(`.${one}`));
+  const kind = /(?:weight|threshold|step)$/.test(at) || text.endsWith('%') ? 'percent' : 'number';
+  const value = measure ? measureIn(text, measure, form.lang) : numberIn(text, kind, form.lang, 4);
+  return Math.abs(value) < 1e9 ? value : text;
 }
 
 /** What a button of a list does: `add:questions`, `up:questions.2`, `remove:rules.1.values.0`. */

@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
+import { typedNumber } from '#kit/base/numbers.ts';
 import type { Json } from '#kit/formats/canonical-json.ts';
 import { SelectField, TextArea, TextField } from '#kit/forms/fields.tsx';
 import { formWords } from '#kit/forms/messages.ts';
@@ -129,7 +130,7 @@ export function DeclaredField({ drawn, field, at, value }: Of<'declared'>) {
         <label for={`f-${name}`}>{shared.label}</label>
         <input
           {...{ id: `f-${name}`, name, type: 'text', inputmode: 'decimal', autocomplete: 'off' }}
-          value={lang === 'fr' ? typed.replace('.', ',') : typed}
+          value={typedNumber(typed, lang)}
           placeholder={w.notDeclared}
         />
       </div>
@@ -312,8 +313,7 @@ function ItemButton({ act, text, about }: { act: string; text: string; about: st
 }
 
 function numberTyped(value: Json, lang: 'fr' | 'en'): string {
-  const text = textUnder({ value }, 'value');
-  return typeof value === 'number' && lang === 'fr' ? text.replace('.', ',') : text;
+  return typeof value === 'number' ? typedNumber(value, lang) : textUnder({ value }, 'value');
 }
 
 const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);

@@ -2,7 +2,7 @@ import type { ExpertTie } from '#jury/public.ts';
 import type { Lang } from '#kit/base/i18n.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { identifierDigits } from '#kit/base/siren.ts';
-import { standardDate } from '#kit/forms/typed-answers.ts';
+import { standardDate } from '#kit/dates/parse-date.ts';
 import type { Fault } from '#kit/http/form.ts';
 import { placeOf } from '#register/public.ts';
 import { isSiren } from '#sirene/public.ts';

@@ -1,11 +1,12 @@
 import { slugOf } from '#kit/base/slug-of.ts';
+import { withoutMarks } from '#kit/base/text.ts';
 
 /** Addresses under `/jury` that are pages of their own. */
 const taken = new Set(['experts']);
 
 /** The address of a session from its title: ASCII, lower case, hyphens, at most 80 characters, never that of another page. */
 export function sessionSlug(title: string): string {
-  if (!/[a-z0-9œ]/i.test(title.normalize('NFD'))) return 'seance';
+  if (!/[a-z0-9œ]/i.test(withoutMarks(title))) return 'seance';
   const slug = slugOf(title);
   return taken.has(slug) ? `seance-${slug}` : slug;
 }

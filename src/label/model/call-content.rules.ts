@@ -1,4 +1,5 @@
-import type { Said } from '#kit/base/i18n.ts';
+import type { Lang, Said } from '#kit/base/i18n.ts';
+import { numberIn } from '#kit/base/parse-number.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { Questionnaire } from '#kit/questionnaire/definition.ts';
 
@@ -282,4 +283,11 @@ export function wholeContent(kept: CallContent): CallContent {
 function wholeCriterion(kept: CallCriterion): CallCriterion {
   const { weight = null, threshold = null, guidance = null } = kept;
   return { ...kept, weight, threshold, guidance };
+}
+
+/** A typed value of a measure; NaN if it is unreadable. */
+export function measureIn(text: string, measure: Measure, lang?: Lang): number {
+  const { unit } = measures[measure];
+  const kind = unit === 'share' || lang !== 'en' ? 'percent' : 'number';
+  return numberIn(text, unit === 'count' ? unit : kind, lang, 4);
 }

@@ -1,9 +1,11 @@
+import { withoutMarks } from '#kit/base/text.ts';
+
 const between = '[^\\p{L}\\p{N}]+';
 const titles = 'm\\.|mme|monsieur|madame|mr|mrs|ms|dr|pr';
 
 /** The ways to write a name: in full in either order, or the surname after a title or an initial. Accents are optional. */
 function spellingsOf(name: string): string[] {
-  const plain = name.normalize('NFD').replace(/\p{M}/gu, '');
+  const plain = withoutMarks(name);
   const words = plain.match(/[\p{L}\p{N}]+/gu) ?? [];
   const patterns = words.map((word) => [...word].map((letter) => `${letter}\\p{M}*`).join(''));
   const closing = plain.trim().endsWith(')') ? '\\)?' : '';

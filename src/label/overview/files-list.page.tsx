@@ -95,7 +95,7 @@ async function readListed(
   me: string,
   slice: Slice | null,
 ): ReturnType<RowReader<FileRow>> {
-  const query = readQuery(list, visit.url.searchParams);
+  const query = readQuery(list, visit.url.searchParams, visit.lang);
   const withClosed = query.conditions.some(
     ({ filter, oneOf }) => filter.id === 'appel' || (filter.id === 'etat' && oneOf.includes('closed')),
   );

@@ -1,9 +1,10 @@
 import { type RawBuilder, sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay, timeZone } from '#kit/dates/instant.ts';
+import { namePattern } from '#kit/db/mentions.ts';
 import type { Slice } from '#kit/lists/list.ts';
 import { type FileNow, fileOf, filesNow, isFiled, withEditions } from '../candidatures/progress.queries.ts';
-import { type FileFilters, type FileSort, filedStates, soughtText } from './file-filters.rules.ts';
+import { type FileFilters, type FileSort, filedStates } from './file-filters.rules.ts';
 
 export interface FileList {
   readonly files: readonly FileNow[];
@@ -40,7 +41,7 @@ export async function listFiles(
   if (contact === 'nobody') kept.push(sql`not exists (${contacts})`);
   else if (contact !== null)
     kept.push(sql`exists (${contacts} and contact_id = ${contact === 'me' ? me : contact})`);
-  for (const word of soughtText(q).split(/\s+/)) if (word) kept.push(sql`strpos(c.sought, ${word}) > 0`);
+  for (const word of q.split(/\s+/)) if (word) kept.push(sql`c.sought ~ ${namePattern(word)}`);
   if (late !== null) kept.push(sql`${due()} < ${civilDay(today)}`);
   const order = orders(descending ? sql`desc` : sql`asc`)[sort];
   // The page is cut from ids alone; only its fifty are read whole.

@@ -1,5 +1,6 @@
 import { meanOf, type ScoreScale, shareOf } from '#jury/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
+import { typedNumber } from '#kit/base/numbers.ts';
 import { withoutNames } from '../model/expert-names.rules.ts';
 
 /** What one expert said of one criterion, in an opinion given and counted. In points; null: does not pronounce. */
@@ -84,7 +85,7 @@ function sentence(of: {
       en: `${key}. ${name.en}: no expert scored this criterion.`,
     };
   const { fr, en } = verdicts[verdict];
-  const given = { fr: String(mean).replace('.', ','), en: String(mean) };
+  const given = { fr: typedNumber(String(mean), 'fr'), en: String(mean) };
   return {
     fr: `${key}. ${name.fr}\u00a0: ${fr}, ${given.fr} sur ${max} en moyenne (${count} avis).`,
     en: `${key}. ${name.en}: ${en}, ${given.en} out of ${max} on average (${count} ${count === 1 ? 'review' : 'reviews'}).`,

@@ -1,7 +1,7 @@
 import { CorrectionLink } from '#evidence/parts.tsx';
 import { scoreText } from '#jury/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
-import { formatNumber } from '#kit/base/numbers.ts';
+import { formatNumber, typedNumber } from '#kit/base/numbers.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
 import { ErrorSummary, TextField } from '#kit/forms/fields.tsx';
@@ -41,7 +41,7 @@ export function WhatIfForm({ visit, jury, state, asked }: WhatIfFormProps) {
   const { lang } = visit;
   const w = inLang(whatIfWords, lang);
   const values = asked === null ? {} : whatIfValues(asked);
-  const shown = (name: string) => String(values[name] ?? '').replace('.', lang === 'fr' ? ',' : '.');
+  const shown = (name: string) => typedNumber(values[name] ?? '', lang);
   const field = { state, sentences: w, width: 'short', inputmode: 'decimal' } as const;
   const most = formatNumber(scaleOf(jury.content).max, lang);
   const limits = [
@@ -90,7 +90,7 @@ export function WhatIfForm({ visit, jury, state, asked }: WhatIfFormProps) {
 const saving = declareForm<{ jury: ReviewedJurySession; asked: WhatIf }, string, { id: string }>({
   load: async (visit) => {
     const jury = await officeJury(visit);
-    return { jury, asked: found(readAsked(jury, (await visit.form()).values).asked) };
+    return { jury, asked: found(readAsked(visit, jury, (await visit.form()).values).asked) };
   },
   form: ({ lang }, { jury, asked }) => {
     const w = inLang(whatIfWords, lang);
@@ -185,19 +185,19 @@ export const showWhatIf: Screen = async (visit) => {
     return draw(visit, jury, past, { asked, state: untouched, status: 200 });
   }
   const values = Object.fromEntries(visit.url.searchParams);
-  return draw(visit, jury, past, readAsked(jury, values));
+  return draw(visit, jury, past, readAsked(visit, jury, values));
 };
 
 /** POST of the same: keeps what is asked, under a name. */
 export const postWhatIf: Screen = async (visit) => {
   const jury = await officeJury(visit);
-  const shown = readAsked(jury, (await visit.form()).values);
+  const shown = readAsked(visit, jury, (await visit.form()).values);
   const again: Screen = async () => draw(visit, jury, await keptWhatIfs(visit.ctx, jury.id), shown);
   return shown.asked ? saving.postOn(again)(visit) : again(visit);
 };
 
-function readAsked(jury: ReviewedJurySession, values: Readonly<Record<string, string>>): Shown {
-  const read = readWhatIf(values, weightsOf(jury.content), scaleOf(jury.content));
+function readAsked(visit: Visit, jury: ReviewedJurySession, values: Readonly<Record<string, string>>): Shown {
+  const read = readWhatIf(values, weightsOf(jury.content), scaleOf(jury.content), visit.lang);
   if (read.ok) return { asked: read.value, state: untouched, status: 200 };
   return { asked: null, state: { values, faults: read.refusals }, status: 422 };
 }

@@ -1,5 +1,7 @@
 import type { ScoreScale, WeighedCriterion } from '#jury/public.ts';
 import { type CountedReview, missedMarks, type Placing, rankScored, sidesOf } from '#jury/public.ts';
+import type { Lang } from '#kit/base/i18n.ts';
+import { numberIn } from '#kit/base/parse-number.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Fault } from '#kit/http/form.ts';
 import type { WhatIf } from '../model/score-scale.rules.ts';
@@ -21,13 +23,15 @@ export function readWhatIf(
   values: Readonly<Record<string, string | undefined>>,
   criteria: readonly WeighedCriterion[],
   scale: ScoreScale,
+  lang?: Lang,
 ): Result<WhatIf, Fault<WhatIfFault>> {
   const faults: Fault<WhatIfFault>[] = [];
   const read = (field: string, code: WhatIfFault, fits: (value: number) => boolean): number | null => {
-    const text = (values[field] ?? '').replace(/[\s\u00a0\u202f]/g, '').replace(',', '.');
+    const text = (values[field] ?? '').trim();
     if (text === '') return null;
-    const value = /^\d{1,12}(\.\d{1,4})?$/.test(text) ? Number(text) : Number.NaN;
-    if (fits(value)) return value;
+    const kind = code === 'NOT_AN_AMOUNT' ? 'money' : code === 'NOT_A_COUNT' ? 'count' : 'percent';
+    const value = numberIn(text, kind, lang, 4);
+    if (value >= 0 && value < 1e12 && fits(value)) return value;
     faults.push({ field, code });
     return null;
   };

@@ -4,13 +4,13 @@ import { callTabs, colleagueWords, deskList, deskPanel } from '#intake/parts.tsx
 import { type DeskKind, type DeskList, type JuryResult, storedCompleteness } from '#intake/public.ts';
 import { figuresOf, ownApplicant, rankingOf } from '#jury/public.ts';
 import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
+import { foldedText } from '#kit/base/text.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { exportedColumns } from '#kit/lists/exported-columns.ts';
-import { foldedText } from '#kit/lists/filters.ts';
 import { type DataColumn, dataColumns, type List, valueSeparator } from '#kit/lists/list.ts';
 import { listView } from '#kit/lists/list-view.tsx';
 import { meaningsOfTones, stateChoices } from '#kit/lists/states.ts';

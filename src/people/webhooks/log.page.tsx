@@ -103,7 +103,7 @@ export async function deliveryList(visit: Visit): Promise<List<Delivery>> {
     exportNames: deliveryExportNames,
     count: w.deliveryCount,
     rows: (slice) => {
-      const query = readQuery(list, visit.url.searchParams);
+      const query = readQuery(list, visit.url.searchParams, visit.lang);
       return readFiltered(query, slice, isOneOf, (conditions, part) => {
         const chosen = (id: string): readonly string[] | undefined =>
           conditions.find((one) => one.filter.id === id)?.oneOf;

@@ -1,3 +1,4 @@
+import { typedNumber } from '#kit/base/numbers.ts';
 import { type CellValue, valueList } from '#kit/fields/field.ts';
 import { ownField } from '../fields/describe.rules.ts';
 import type { OwnColumn } from '../fields/field.rules.ts';
@@ -29,7 +30,7 @@ export function retype(before: OwnColumn, type: FieldType, cells: readonly Cell[
   const from = ownField(before);
   // Without digit grouping, which a text would keep.
   const textOf = (value: CellValue): string =>
-    before.type === 'number' ? String(value).replace('.', ',') : from.show(value, 'fr');
+    before.type === 'number' ? typedNumber(String(value), 'fr') : from.show(value, 'fr');
   const names =
     hasChoices(type) && !hasChoices(before.type)
       ? cells.flatMap(({ value }) => (value === null ? [] : textOf(value)))

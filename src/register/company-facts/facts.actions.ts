@@ -1,5 +1,6 @@
 import { sql } from 'kysely';
 import { runAction } from '#journal/action.ts';
+import type { Lang } from '#kit/base/i18n.ts';
 import { isId, newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -18,7 +19,7 @@ import { type FactEntry, hideNewFacts } from '../publishing/figures.actions.ts';
 import { storeSource } from '../sources/actions.ts';
 import { orTeamSource, type SourceFault, sourceFaults, sourceOf } from '../sources/rules.ts';
 import { factSources, isFactOf, withListedParties } from './facts.queries.ts';
-import { type FactFault, type GivenFact, readFact } from './read-fact.rules.ts';
+import { type FactFault, type GivenFact, readFact, typedIn } from './read-fact.rules.ts';
 
 export interface NewFact extends FactEntry {
   readonly sourceId: string;
@@ -87,6 +88,7 @@ export interface FactDraft {
   readonly slug: string;
   readonly type: FactType;
   readonly given: GivenFact;
+  readonly lang?: Lang | undefined;
   readonly source: GivenFigureSource;
   /** The fact that this one corrects, or empty. */
   readonly replaces: string;
@@ -112,7 +114,7 @@ export async function enterFact(
   const known = await factSources(ctx, actor.id);
   const team = found(viewer.acting).organisationName;
   const source = orTeamSource(fullSource(draft.source, known), team, civilDay(at));
-  const read = readFact(draft.type, draft.given, civilDay(at));
+  const read = readFact(draft.type, draft.given, civilDay(at), typedIn(draft.lang));
   const faults = [...(read.ok ? [] : read.refusals), ...sourceFaults(source, civilDay(at))];
   if (!read.ok || faults.length > 0) return refuse(...faults);
   const content = await withListedParties(ctx, read.value);

@@ -231,6 +231,7 @@ export const factForm: ActScreens = actScreens({
       slug: actor.slug,
       type,
       given: givenFact(form.text),
+      lang: form.lang,
       source: sourceGiven(form),
       replaces,
       once,

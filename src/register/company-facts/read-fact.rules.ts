@@ -1,9 +1,10 @@
 import { parseBoolean } from '#kit/base/boolean.ts';
 import { parseCountry } from '#kit/base/countries.ts';
 import { inEuroCents, splitCurrency } from '#kit/base/currency.ts';
-import { type DecimalMark, namesOtherCurrency } from '#kit/base/decimal.ts';
-import type { Said } from '#kit/base/i18n.ts';
-import { type Cents, decimalEuros } from '#kit/base/money.ts';
+import { namesOtherCurrency } from '#kit/base/decimal.ts';
+import type { Lang, Said } from '#kit/base/i18n.ts';
+import { type Cents, hundredthsText } from '#kit/base/money.ts';
+import type { NumberNotation } from '#kit/base/parse-number.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { plainWords, tidyValue } from '#kit/base/text.ts';
 import { saysNothing } from '#kit/base/unknown-words.ts';
@@ -77,11 +78,11 @@ export interface FactFault {
 export interface Conventions {
   /** Of ten: 3 for « (k€) ». */
   readonly power: number;
-  readonly mark: DecimalMark | null;
+  readonly mark: NumberNotation;
   readonly order: DateOrder;
 }
 
-const typed: Conventions = { power: 0, mark: null, order: 'day-first' };
+export const typedIn = (lang?: Lang): Conventions => ({ power: 0, mark: lang, order: 'day-first' });
 
 function lookUp<Code extends string>(
   names: Readonly<Record<Code, Said>>,
@@ -143,10 +144,7 @@ export function readMoney(
   if (/\de[+-]?\d/i.test(text)) return refuse('NUMBER_ROUNDED');
   const { currency, rest } = splitCurrency(text);
   if (namesOtherCurrency(rest)) return refuse('CURRENCY_UNKNOWN');
-  const french = rest
-    .replace(/(?<=[\d ])(?:bn?|billions?|mrds?)$/i, 'Md')
-    .replace(/(?<=[\d ])(?:mn|mio)$/i, 'M');
-  const read = readNumber(currency === null ? french : `${french} €`, 'money', power, mark);
+  const read = readNumber(currency === null ? rest : `${rest} €`, 'money', power, mark);
   if (!read.ok) return read;
   if (read.value.is !== 'money') return refuse('VALUE_NOT_EXACT');
   return read.value.cents < 0n ? refuse('VALUE_NEGATIVE') : ok({ cents: read.value.cents, currency });
@@ -162,7 +160,12 @@ const noAmount: Amount = { cents: null, currency: null, euroCents: null };
 function readAmount(type: FactType, given: GivenFact, conventions: Conventions, fail: Fail): Amount | null {
   if (saysNothing(given.value)) {
     if (!saysNothing(given.euros))
-      return readAmount(type, { ...given, value: given.euros, currency: '', euros: '' }, typed, fail);
+      return readAmount(
+        type,
+        { ...given, value: given.euros, currency: '', euros: '' },
+        { ...conventions, power: 0 },
+        fail,
+      );
     return measures[type] === 'deal' ? noAmount : fail('value', 'VALUE_MISSING');
   }
   const read = readMoney(given.value, conventions);
@@ -234,7 +237,7 @@ export function readFact(
   type: FactType,
   given: GivenFact,
   today: string,
-  conventions: Conventions = typed,
+  conventions: Conventions = typedIn(),
 ): Result<FactContent, FactFault> {
   const faults: FactFault[] = [];
   const fail: Fail = (field, code) => {
@@ -281,10 +284,6 @@ export function readFact(
   return faults.length > 0 ? refuse(...faults) : ok(content);
 }
 
-function plainAmount(cents: Cents | null): string {
-  return cents === null ? '' : decimalEuros(cents).replace(/\.00$/, '');
-}
-
 /** The texts that `readFact` reads back as the same fact. */
 export function factAsGiven(fact: FactContent): GivenFact {
   const { number } = fact;
@@ -296,9 +295,10 @@ export function factAsGiven(fact: FactContent): GivenFact {
   const measure = measures[fact.type];
   return {
     date: fact.date,
-    value: measure in counts ? counts[measure as keyof typeof counts] : plainAmount(fact.cents),
+    value: measure in counts ? counts[measure as keyof typeof counts] : hundredthsText(fact.cents),
     currency: fact.currency === 'EUR' ? '' : (fact.currency ?? ''),
-    euros: fact.euroCents === inEuroCents(fact.cents ?? 0n, fact.currency) ? '' : plainAmount(fact.euroCents),
+    euros:
+      fact.euroCents === inEuroCents(fact.cents ?? 0n, fact.currency) ? '' : hundredthsText(fact.euroCents),
     kind: fact.kind ?? '',
     yearTotal: '',
     // A final semicolon keeps a name with a comma in one piece.

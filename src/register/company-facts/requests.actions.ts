@@ -1,6 +1,6 @@
 import { sql } from 'kysely';
 import { runAction } from '#journal/action.ts';
-import { inLang } from '#kit/base/i18n.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { linkIn } from '#kit/base/mail-text.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
@@ -23,7 +23,7 @@ import { findClaim } from '../updates/corrections.queries.ts';
 import { declarationSource, reasonMax } from '../updates/corrections.rules.ts';
 import { factsJson, storeFacts } from './facts.actions.ts';
 import { publicFacts, withListedParties } from './facts.queries.ts';
-import { type FactFaultCode, factAsGiven, type GivenFact, readFact } from './read-fact.rules.ts';
+import { type FactFaultCode, factAsGiven, type GivenFact, readFact, typedIn } from './read-fact.rules.ts';
 import { requestWords } from './requests.messages.ts';
 import { type FactRequest, findRequest } from './requests.queries.ts';
 import type { RequestContent } from './requests.rules.ts';
@@ -35,6 +35,7 @@ export interface TypedRequest {
   readonly type: FactType;
   /** Null to ask for the disputed fact's removal. */
   readonly given: GivenFact | null;
+  readonly lang?: Lang | undefined;
   /** The id of a fact that the sender may read, or empty. */
   readonly disputes: string;
   readonly reason: string;
@@ -65,7 +66,8 @@ export function readRequest(
   const disputed = shown.find((one) => one.id === sent.disputes && !one.fromFigures);
   if (disputed === undefined && (sent.disputes !== '' || sent.given === null))
     return refuse({ field: null, code: 'CHANGED_SINCE' });
-  const read = sent.given === null ? ok(null) : readFact(sent.type, sent.given, civilDay(at));
+  const read =
+    sent.given === null ? ok(null) : readFact(sent.type, sent.given, civilDay(at), typedIn(sent.lang));
   const faults: SendRefusal[] = read.ok ? [] : [...read.refusals];
   if (disputed && sent.reason === '') faults.push({ field: 'reason', code: 'REQUIRED' });
   if (sent.reason.length > reasonMax)

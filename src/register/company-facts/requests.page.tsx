@@ -91,7 +91,7 @@ function requestQuestions(type: FactType, disputed: FactReport | undefined, lang
 
 function typedRequest(type: FactType, form: Form): TypedRequest {
   const given = form.text('remove') === '' ? givenFact(form.text) : null;
-  return { type, given, disputes: form.text('conteste'), reason: form.text('reason') };
+  return { type, given, lang: form.lang, disputes: form.text('conteste'), reason: form.text('reason') };
 }
 
 /** The same questions for the company's own tab. `readRequest` checks the answers. */

@@ -1,6 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { Mark } from '#evidence/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
+import { formatShortAmount } from '#kit/base/money.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
@@ -11,7 +12,6 @@ import { page } from '#kit/ui/page.tsx';
 import { activeIn, createdIn, isCountUnknown } from '../actors/active-years.rules.ts';
 import { lookingWords } from '../charts/messages.ts';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
-import { shortAmount } from '../figure-data/short-amount.rules.ts';
 import type { TypedIndicator } from '../figures/built-in.rules.ts';
 import { ageDetail, ageText, carriesOver, latestWords } from '../figures/latest.rules.ts';
 import { lowerBoundWords } from '../figures/lower-bounds.rules.ts';
@@ -101,7 +101,7 @@ async function drawFigures(visit: Visit, board: Board, indicator: TypedIndicator
     body: (
       <>
         {indicator.measure === 'money' && total.sum && (
-          <p>{w.rounded(shortAmount(BigInt(total.sum), lang))}</p>
+          <p>{w.rounded(formatShortAmount(BigInt(total.sum), lang))}</p>
         )}
         {latest?.sum && (
           <p>

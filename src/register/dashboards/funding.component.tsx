@@ -1,10 +1,10 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
+import { formatShortAmount } from '#kit/base/money.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { factKinds } from '../figure-data/fact.rules.ts';
-import { shortAmount } from '../figure-data/short-amount.rules.ts';
 import { fundingWords } from './funding.messages.ts';
 import type { NamedRound, StageFunds, YearFunding } from './funding.rules.ts';
 
@@ -36,7 +36,7 @@ export function FundingTables({ visit, funding, detailsPath }: Props): VNode | n
           rows={largest}
           columns={[
             { head: w.company, cell: company },
-            { head: w.amount, num: true, cell: (one) => shortAmount(one.cents, lang) },
+            { head: w.amount, num: true, cell: (one) => formatShortAmount(one.cents, lang) },
             byStage.length > 0 && {
               head: w.stage,
               cell: ({ fact }) => fact.kind && factKinds[fact.kind][lang],
@@ -56,7 +56,7 @@ export function FundingTables({ visit, funding, detailsPath }: Props): VNode | n
             rows={byStage}
             columns={[
               { head: w.stage, cell: (one) => one.name[lang] },
-              { head: w.amount, num: true, cell: (one) => shortAmount(one.cents, lang) },
+              { head: w.amount, num: true, cell: (one) => formatShortAmount(one.cents, lang) },
             ]}
           />
         )}

@@ -1,5 +1,6 @@
 import type { VNode } from 'preact';
 import { inLang, type Lang, untranslated } from '#kit/base/i18n.ts';
+import { formatShortAmount } from '#kit/base/money.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { fieldsInOrder, kindOf, legalFormName, summaryIn } from '../actors/display.rules.ts';
 import type { Actor } from '../core/actor.rules.ts';
@@ -8,7 +9,6 @@ import { placeText } from '../core/country.rules.ts';
 import { listWords } from '../core/messages.ts';
 import { type FactsByType, roundKinds } from '../figure-data/fact.rules.ts';
 import { factText } from '../figure-data/fact-text.rules.ts';
-import { shortAmount } from '../figure-data/short-amount.rules.ts';
 import type { Stage } from '../figure-data/stage.rules.ts';
 import { latestOf } from '../figure-data/summary.rules.ts';
 import { Logo } from '../logos/logo.component.tsx';
@@ -118,7 +118,7 @@ function CardFigures({ lang, facts }: FiguresProps): VNode | null {
         <span>
           <strong>
             {!raised.isComplete && '≥\u00a0'}
-            {shortAmount(raised.euroCents, lang)}
+            {formatShortAmount(raised.euroCents, lang)}
           </strong>{' '}
           {w.raisedAfter}
         </span>

@@ -1,4 +1,6 @@
 // Reads one record of a service, or the same record in a downloaded file. Fields that name people are never read.
+
+import { readAmount } from '#kit/base/money.ts';
 import { parseSiren } from '#kit/base/siren.ts';
 import { tidyValue } from '#kit/base/text.ts';
 import { isPlainDate } from '#kit/dates/calendar.ts';
@@ -55,8 +57,8 @@ function sirenOf(value: unknown): string | null {
 }
 
 function centsOf(euros: unknown): string | null {
-  const match = /^(\d{1,13})(?:[.,](\d{1,2}))?$/.exec(textOf(euros).replace(/\s/g, ''));
-  return match && String(BigInt(`${match[1]}${(match[2] ?? '').padEnd(2, '0')}`));
+  const read = readAmount(textOf(euros).replace(/\s/g, ''));
+  return read.ok && read.value !== null ? String(read.value) : null;
 }
 
 function isRecent(year: number, { today }: Interest): boolean {

@@ -51,7 +51,7 @@ story(
     assert.deepEqual(rows(before), [figures, 1, 1]);
     assert.ok(figures > 5);
     assert.deepEqual(rows(await told(world, 'minatec')), [0, 0, 0]);
-    const total = /Produits de fonctionnement encaissables.*?([\d ,]+ M €)/;
+    const total = /Produits de fonctionnement encaissables.*?([\d ,]+ M€)/;
     const counted = total.exec((await lead.get('/acteurs/tableau?annee=2023')).text)?.[1];
 
     assert.ok(counted, 'the dashboard counts it');

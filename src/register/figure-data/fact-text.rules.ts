@@ -1,8 +1,8 @@
 import type { Lang, Said } from '#kit/base/i18n.ts';
+import { formatShortAmount } from '#kit/base/money.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { shortBracket } from './bracket.rules.ts';
 import type { CompanyFact } from './fact.rules.ts';
-import { shortAmount } from './short-amount.rules.ts';
 
 export const undisclosed: Said = { fr: 'non communiqué', en: 'undisclosed' };
 
@@ -11,6 +11,6 @@ export function factText(counted: CompanyFact, lang: Lang): string {
   if (counted.bracket) return shortBracket(counted.bracket, lang);
   const fact = counted.stated ?? counted;
   if (fact.number !== null) return formatNumber(fact.number, lang);
-  if (fact.euroCents !== null) return shortAmount(fact.euroCents, lang);
-  return fact.cents === null ? undisclosed[lang] : shortAmount(fact.cents, lang, fact.currency ?? '');
+  if (fact.euroCents !== null) return formatShortAmount(fact.euroCents, lang);
+  return fact.cents === null ? undisclosed[lang] : formatShortAmount(fact.cents, lang, fact.currency ?? '');
 }

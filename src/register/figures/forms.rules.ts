@@ -1,3 +1,4 @@
+import type { Lang } from '#kit/base/i18n.ts';
 import { ok, type Result } from '#kit/base/result.ts';
 import { isPartialDate } from '#kit/dates/partial-date.ts';
 import { plainText } from '../core/plain-text.rules.ts';
@@ -50,6 +51,7 @@ export function fullSource(given: GivenFigureSource, known: readonly Known[]): G
 
 /** A figure as the form gives it; one of `value`, `words` and `reason` is filled. */
 export interface GivenFigure {
+  readonly lang?: Lang | undefined;
   readonly indicator: string;
   readonly period: string;
   readonly value: string;
@@ -124,7 +126,8 @@ function contentGiven(
   if (filled > 1) faults.push({ field: 'value', code: 'SAYS_TWO_THINGS' });
   if (words.length > 200) faults.push({ field: 'words', code: 'WORDS_TOO_LONG' });
   if (value !== '') {
-    const read = type === 'headcount' ? readHeadcount(value) : readNumber(value, measure);
+    const read =
+      type === 'headcount' ? readHeadcount(value, 0, given.lang) : readNumber(value, measure, 0, given.lang);
     if (type === 'headcount' && read.ok && read.value.is === 'words' && readBracket(value)) return read.value;
     if (!read.ok) faults.push(...read.refusals.map((code) => ({ field: 'value' as const, code })));
     else if (read.value.is === 'words') faults.push({ field: 'value', code: 'VALUE_IN_WORDS' });

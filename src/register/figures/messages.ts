@@ -177,7 +177,7 @@ export const figureFormWords = {
   value: { fr: 'Un nombre', en: 'A number' },
   valueHint: {
     fr: 'Par exemple « 1 234,5 ». Pour un montant en euros, « 12 k€ » et « 3,5 M€ » sont aussi acceptés.',
-    en: 'For example “1234.5”. For an amount in euros, you can also enter “12 k€” or “3.5 M€”.',
+    en: 'For example “1234.5”. For an amount in euros, you can also enter “€12k” or “€3.5M”.',
   },
   words: {
     fr: 'Un texte, s’il n’y a pas de nombre exact',

@@ -1,4 +1,5 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { typedNumber } from '#kit/base/numbers.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
@@ -77,6 +78,7 @@ export const figureForm: ActScreens = actScreens({
       indicator: form.text('indicator'),
       period: form.text('period'),
       value: form.text('value'),
+      lang: form.lang,
       words: form.text('words'),
       reason: form.text('reason'),
       note: form.text('note'),
@@ -147,7 +149,7 @@ async function correctedFigure(visit: Visit, slug: string, id: string) {
       values: {
         indicator: indicator.code,
         period: one.period,
-        value: of(['number', 'money']),
+        value: typedNumber(of(['number']), lang) || of(['money']),
         words: of(['words']),
         reason: of(['unknown']),
         note: one.note ?? '',

@@ -1,4 +1,4 @@
-import type { DecimalMark } from '#kit/base/decimal.ts';
+import type { NumberNotation } from '#kit/base/parse-number.ts';
 import { ok, type Result } from '#kit/base/result.ts';
 import { tidyValue } from '#kit/base/text.ts';
 import { readBracket, withoutPeopleNoun } from '../figure-data/bracket.rules.ts';
@@ -8,10 +8,10 @@ import { type NumberFault, type ReadNumber, readNumber } from './read-number.rul
 export function readHeadcount(
   text: string,
   powerOfTen = 0,
-  mark: DecimalMark | null = null,
+  mark: NumberNotation = null,
 ): Result<ReadNumber, NumberFault> {
   const words = tidyValue(text);
   if (words.length <= 100 && readBracket(words)) return ok({ is: 'words', words });
-  const read = readNumber(words, 'number', powerOfTen, mark);
-  return read.ok ? read : readNumber(withoutPeopleNoun(words), 'number', powerOfTen, mark);
+  const read = readNumber(words, 'count', powerOfTen, mark);
+  return read.ok ? read : readNumber(withoutPeopleNoun(words), 'count', powerOfTen, mark);
 }

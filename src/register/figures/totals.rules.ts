@@ -1,5 +1,5 @@
 import type { Lang } from '#kit/base/i18n.ts';
-import { decimalEuros, formatAmount } from '#kit/base/money.ts';
+import { decimalEuros, formatAmount, formatShortAmount } from '#kit/base/money.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { figuresAgree } from '../figure-data/agreement.rules.ts';
 import type { ActorFigures, TotalledType, YearFigures, YearlyType } from '../figure-data/figures.rules.ts';
@@ -84,22 +84,9 @@ export function sumSaid(
   return `${formatNumber(Number(sum), lang)}\u00a0${unitAfter(sum, indicator, lang)}`;
 }
 
-const compact = {
-  style: 'currency',
-  currency: 'EUR',
-  notation: 'compact',
-  // Node 20 would take the currency's minimum.
-  minimumFractionDigits: 0,
-  maximumFractionDigits: 1,
-} as const;
-const shortEuros = {
-  fr: new Intl.NumberFormat('fr-FR', compact),
-  en: new Intl.NumberFormat('en-GB', compact),
-};
-
-/** A sum where there is little room: « 115,6 M € », « 52 369 ». */
+/** A sum where there is little room: « 116 M€ », « 52 369 ». */
 export function sumShort(sum: string, measure: Indicator['measure'], lang: Lang): string {
-  if (measure === 'money') return shortEuros[lang].format(Number(sum) / 100);
+  if (measure === 'money') return formatShortAmount(BigInt(Math.round(Number(sum))), lang);
   return formatNumber(Math.round(Number(sum) * 100) / 100, lang);
 }
 

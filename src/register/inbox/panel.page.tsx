@@ -94,7 +94,8 @@ export async function entryPanel(visit: Visit, list: InboxList<Entry>, key: stri
   if (!entry) return null;
   const { origin, row } = entry;
   const detail = await origin.show(visit, row);
-  const next = keyAfter(await orderedKeys(list, readQuery(list, visit.url.searchParams), lang), key) ?? '';
+  const next =
+    keyAfter(await orderedKeys(list, readQuery(list, visit.url.searchParams, visit.lang), lang), key) ?? '';
   const hidden = { item: key, seen: origin.version(row), list: placeOf(visit.url.search), next };
   const amend = (await origin.amend?.(visit, row)) ?? null;
   const thing = { hidden, entry, amend, asked: (await origin.ask?.(visit, row)) ?? null };

@@ -1,4 +1,5 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { formatShare } from '#kit/base/numbers.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -55,10 +56,7 @@ export function LinkReasons({ reasons, lang }: { reasons: readonly LinkReason[];
 
 /** A score as it is shown: « 87 % ». */
 export function scoreText(score: number, lang: Lang): string {
-  return new Intl.NumberFormat(lang === 'fr' ? 'fr-FR' : 'en-GB', {
-    style: 'percent',
-    maximumFractionDigits: 0,
-  }).format(score);
+  return formatShare(Math.round(score * 100) * 100, lang);
 }
 
 /** A unit to choose: one that the matcher proposed from the reference here, or one that the online register told. */

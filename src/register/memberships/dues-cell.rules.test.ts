@@ -11,5 +11,5 @@ test('dues are shown like any other amount, and what is shown can be typed back'
       assert.equal(show(String(cents), lang), formatAmount(cents, lang));
       assert.deepEqual(parse(formatAmount(cents, lang), lang), ok(String(cents)));
     }
-  for (const doubtful of ['1,200', '1,200 €', '€0,125']) assert.equal(parse(doubtful, 'en').ok, false);
+  for (const doubtful of ['1.200', '1.200 €', '€0,125']) assert.equal(parse(doubtful, 'en').ok, false);
 });

@@ -1,3 +1,4 @@
+import { numberIn } from '#kit/base/parse-number.ts';
 import { tidyValue } from '#kit/base/text.ts';
 
 const degrees = /^([-+−]?)(\d{1,3}(?:[.,]\d+)?) ?°? ?([a-z]?)$/i;
@@ -7,7 +8,7 @@ function readDegrees(text: string, max: number, letters: string): number | null 
   const [, sign, digits, letter = ''] = degrees.exec(tidyValue(text)) ?? [];
   const side = letters.indexOf(letter.toUpperCase());
   if (digits === undefined || side < 0 || (sign && letter)) return null;
-  const value = Number(Number(digits.replace(',', '.')).toFixed(6));
+  const value = Number(numberIn(digits, 'percent', null, Infinity).toFixed(6));
   if (value > max) return null;
   return side > 0 || sign === '-' || sign === '−' ? -value : value;
 }

@@ -1,12 +1,11 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
-import { sumCents } from '#kit/base/money.ts';
-import { formatNumber } from '#kit/base/numbers.ts';
+import { formatShortAmount, sumCents } from '#kit/base/money.ts';
+import { formatNumber, formatShare } from '#kit/base/numbers.ts';
 import { earliestDay } from '#kit/dates/partial-date.ts';
 import { type CompanyFact, type FactsByType, isYearTotal, lacksAmount } from '../figure-data/fact.rules.ts';
 import { factText, undisclosed } from '../figure-data/fact-text.rules.ts';
 import { type FactsWithWords, type Figure, raisedToDate } from '../figure-data/figures.rules.ts';
 import { latestHeadcount } from '../figure-data/latest-headcount.rules.ts';
-import { shortAmount } from '../figure-data/short-amount.rules.ts';
 import { isStale, latestFact, totalOf, totalRaised } from '../figure-data/summary.rules.ts';
 import { incompleteYears, type YearlyValues } from '../figures/coverage.rules.ts';
 
@@ -40,7 +39,7 @@ export function quantityOf(fact: CompanyFact): bigint | null {
 }
 
 export function quantityText(type: HeadlineType, quantity: bigint, lang: Lang): string {
-  return type === 'headcount' ? formatNumber(quantity, lang) : shortAmount(quantity, lang);
+  return type === 'headcount' ? formatNumber(quantity, lang) : formatShortAmount(quantity, lang);
 }
 
 /** In per cent. Null when a year is unknown, or the first is zero. */
@@ -51,7 +50,7 @@ export function growthOf(before: bigint | null, after: bigint | null): number | 
 export function growthText(percent: number, lang: Lang): string {
   const whole = Math.round(Math.abs(percent));
   const sign = whole === 0 ? '' : percent > 0 ? '+' : '−';
-  return `${sign}${formatNumber(whole, lang)}${lang === 'fr' ? '\u00a0' : ''}%`;
+  return sign + formatShare(Number(whole) * 100, lang);
 }
 
 export interface Headline {
@@ -105,7 +104,7 @@ export function headlineText(
   if (stated && quantity !== null)
     return {
       label: w[type],
-      value: atLeast + shortAmount(quantity, lang),
+      value: atLeast + formatShortAmount(quantity, lang),
       growth: null,
       note: w.statedTotal,
     };

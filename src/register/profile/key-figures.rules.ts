@@ -1,8 +1,8 @@
 import type { Lang } from '#kit/base/i18n.ts';
+import { formatShortAmount } from '#kit/base/money.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import type { FactsByType } from '../figure-data/fact.rules.ts';
 import { raisedToDateCode } from '../figure-data/figures.rules.ts';
-import { shortAmount } from '../figure-data/short-amount.rules.ts';
 import { type ActorFigure, unitAfter } from '../model/figure.rules.ts';
 import { type Indicator, periodSaid } from '../model/indicator.rules.ts';
 import {
@@ -80,7 +80,8 @@ export function keyFigures(
       source: '/chiffres',
       trend: [],
     };
-    if (content.is === 'money') return { ...told, value: shortAmount(content.cents, lang), detail: null };
+    if (content.is === 'money')
+      return { ...told, value: formatShortAmount(content.cents, lang), detail: null };
     if (content.is !== 'number') return [];
     return {
       ...told,

@@ -1,3 +1,4 @@
+import { numberIn } from '#kit/base/parse-number.ts';
 import { foldDistrict } from '#sirene/public.ts';
 import { domains, kinds, layers, nameOf, unknownValue } from '../core/vocabulary.rules.ts';
 import { type FigureFilters, figureFilters } from '../model/figure-filters.rules.ts';
@@ -65,9 +66,10 @@ function valuesOf(params: URLSearchParams, facet: Facet, notices: FilterNotice[]
 function limitsOf(params: URLSearchParams, notices: FilterNotice[]): FigureFilters {
   const limits = figureFilters.flatMap((name) => {
     const text = params.get(name) ?? '';
-    const digits = text.replace(/\s/g, '');
-    if (/^\d{1,15}$/.test(digits)) return [[name, Number(digits)]];
-    if (digits !== '') notices.push(notice('LIMIT_INVALID', null, text));
+    // A limit is whole, so "1,200" has thousands in either language.
+    const limit = numberIn(text, name === 'raisedMin' ? 'money' : 'count', /[a-z]/i.test(text) ? null : 'en');
+    if (limit >= 0 && limit < 1e15) return [[name, limit]];
+    if (text.trim() !== '') notices.push(notice('LIMIT_INVALID', null, text));
     return [];
   });
   return Object.fromEntries(limits);

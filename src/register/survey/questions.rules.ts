@@ -1,16 +1,14 @@
 // What a survey asks, as fields: the profile, the year's figures and the team's own questions.
 
 import type { Lang, Said } from '#kit/base/i18n.ts';
-import { decimalEuros, formatAmount, readAmount } from '#kit/base/money.ts';
+import { formatAmount, hundredthsText, readAmount } from '#kit/base/money.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import type { CellValue } from '#kit/fields/field.ts';
-import { answerNotation } from '#kit/fields/parse-basic.ts';
 import { fieldRefusals } from '#kit/forms/messages.ts';
 import type { Questionnaire } from '#kit/questionnaire/definition.ts';
 import { ownField } from '../fields/describe.rules.ts';
 import type { Field } from '../fields/field.rules.ts';
 import type { FigureChoices } from '../figure-data/choices.rules.ts';
-import { readNumber } from '../figures/read-number.rules.ts';
 import { exactHeadcountField } from '../table/headcount.rules.ts';
 import { answerable, itemField, valueKey } from './own-questions.rules.ts';
 
@@ -39,23 +37,16 @@ export function isAmount(key: string): boolean {
   return key === 'turnover' || key === 'raised';
 }
 
-/** The limit of `readAmount`: 13 digits of euros. */
-const centsMax = 10n ** 15n;
-
 /** Its value is in cents. It also reads « 1,2 M€ » and « 300 k€ ». */
 function amountField(key: string, label: Said): Field {
   return {
     ...ownField({ key, label, type: 'number', choices: [], public: true }),
     parse: (text, notation) => {
-      const read = readAmount(text);
+      const read = readAmount(text, typeof notation === 'string' ? notation : notation?.lang);
       if (read.ok) return ok(read.value?.toString() ?? null);
-      const lang = typeof notation === 'string' ? notation : notation?.lang;
-      const short = readNumber(text, 'money', 0, answerNotation(text, lang).decimalMark);
-      if (short.ok && short.value.is === 'money' && short.value.cents >= 0n && short.value.cents < centsMax)
-        return ok(short.value.cents.toString());
       return refuse(...read.refusals.map((code) => ({ code, message: fieldRefusals[code] })));
     },
-    show: (value) => (value === null ? '' : decimalEuros(BigInt(String(value))).replace(/\.00$/, '')),
+    show: (value) => (value === null ? '' : hundredthsText(BigInt(String(value)))),
   };
 }
 

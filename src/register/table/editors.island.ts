@@ -1,6 +1,6 @@
 // The editors of cells that hold choices or several lines, made of the browser's own controls.
 import type { ICellEditorComp, ICellEditorParams } from 'ag-grid-community';
-import { plainWords } from '#kit/base/text.ts';
+import { foldedText } from '#kit/base/text.ts';
 import { announceMatches } from '#kit/forms/matches.island.ts';
 import { button, choiceTag, element } from './element.island.ts';
 import { type GridChoice, type GridColumn, listSeparator } from './grid.rules.ts';
@@ -15,7 +15,7 @@ export interface EditorParams {
 type Params = ICellEditorParams<unknown, string> & EditorParams;
 
 function plain(text: string): string {
-  return plainWords(text) || text.trim();
+  return foldedText(text) || text.trim();
 }
 
 /** Those that are the typed text come first, then those that start with it. */

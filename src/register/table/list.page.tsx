@@ -190,7 +190,7 @@ async function tableWith(visit: Visit, only: readonly string[] | null): Promise<
     ],
     recipients: (actors) => actorRecipients(ctx, actors, { path: tablePath, query: visit.url.searchParams }),
   };
-  const query = readQuery(list, visit.url.searchParams);
+  const query = readQuery(list, visit.url.searchParams, visit.lang);
   const exported = exportedFields(fields, years, query, hasAbroad);
   const address = withParameters(tablePath, queryParameters(query));
   return { ...list, rows, groups, fields, years, query, address };

@@ -3,8 +3,8 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
+import { foldedText } from '#kit/base/text.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { foldedText } from '#kit/lists/filters.ts';
 import type { List, ListColumn, Panel } from '#kit/lists/list.ts';
 import { listView } from '#kit/lists/list-view.tsx';
 import { queryParameters, readQuery, withParameters } from '#kit/lists/query.ts';
@@ -184,7 +184,7 @@ export async function memberTable(visit: Visit): Promise<MemberTable> {
     all,
     list,
     fields,
-    query: readQuery(list, visit.url.searchParams),
+    query: readQuery(list, visit.url.searchParams, visit.lang),
     edited: ({ editedId, id, slug, rank, values, year: own, organisation, name }) => ({
       id: editedId,
       slug: editedId === id ? '' : slug,

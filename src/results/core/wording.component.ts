@@ -11,7 +11,7 @@ import { resultWords as w } from './messages.ts';
 
 export function valueText({ key, value, of, isFloor }: Figure, lang: Lang): string {
   if (value === null) return w.unknown[lang];
-  if (isMoney(key)) return sumShort(String(value), 'money', lang).replace(/(?<=\p{L})\s€/u, '€');
+  if (isMoney(key)) return sumShort(String(value), 'money', lang);
   if (isChange(key) || key === 'jobsTotalChange') return signedText(value, lang);
   const text = formatNumber(value, lang);
   if (key === 'commitmentsKept' && of) return `${text} ${w.outOf[lang]} ${formatNumber(of, lang)}`;

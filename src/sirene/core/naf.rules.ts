@@ -1,3 +1,4 @@
+import { plainWords } from '#kit/base/text.ts';
 /**
  * A code of activity is read with its nomenclature, never alone (decree 2007-1888 for NAF rév. 2; decree 2025-736 puts NAF 2025
  * in its place on 1 January 2027): the same sign names other activities in another one.
@@ -31,14 +32,7 @@ const spellings: ReadonlyMap<string, NafNomenclature> = new Map([
 /** The nomenclature that a file names: INSEE writes both `NAF2025` and `NAF25`, and people `NAF rév. 2`. */
 export function readNomenclature(text: string): NafNomenclature | null {
   if (isNomenclature(text)) return text;
-  return (
-    spellings.get(
-      text
-        .normalize('NFD')
-        .toLowerCase()
-        .replace(/[^a-z0-9]/g, ''),
-    ) ?? null
-  );
+  return spellings.get(plainWords(text).replace(/[^a-z0-9]/g, '')) ?? null;
 }
 
 /**

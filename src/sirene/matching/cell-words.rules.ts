@@ -1,3 +1,4 @@
+import { withoutMarks } from '#kit/base/text.ts';
 import { foldName } from '../core/fold-name.rules.ts';
 import { noteWords, withoutDecoration } from './decoration.rules.ts';
 import { letterDistance } from './letter-distance.rules.ts';
@@ -15,7 +16,7 @@ const wordsMax = 24;
 
 /** The words of a cell, without what is certainly not a name. A number of two digits or more is parted from its word. */
 export function cellWords(cell: string): readonly CellWord[] {
-  const text = repairName(cell.slice(0, 400)).normalize('NFKD').replace(/\p{M}/gu, '').replace(/[’‘]/g, "'");
+  const text = withoutMarks(repairName(cell.slice(0, 400)), 'NFKD').replace(/[’‘]/g, "'");
   const capitals = new Set(text.match(/\b[A-Z]{2,}\b/g)?.map((word) => word.toLowerCase()));
   return withoutDecoration(text.toLowerCase())
     .replace(/(?<=\w.* )r ?& ?d\b/, ' | ')

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import { nextEvents, publicPlace, whenText } from '#events/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
-import { civilDay, timeZone } from '#kit/dates/instant.ts';
+import { civilDay, formatShortMonth } from '#kit/dates/instant.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { mapOverview } from '#register/parts.tsx';
 import type { HighlightKind, Section } from '../core/page.rules.ts';
@@ -32,13 +32,13 @@ const events: Draw = async (visit) => {
   const w = inLang(highlightWords, lang);
   const next = await nextEvents(visit.ctx, 4);
   if (next.length === 0) return null;
-  const month = new Intl.DateTimeFormat(lang, { month: 'short', timeZone: timeZone() });
   const body = (
     <ol class="home-rows">
       {next.map((event) => (
         <li key={event.id}>
           <p class="home-day" aria-hidden="true">
-            <strong>{Number(civilDay(event.startsAt).slice(8))}</strong> {month.format(event.startsAt)}
+            <strong>{Number(civilDay(event.startsAt).slice(8))}</strong>{' '}
+            {formatShortMonth(event.startsAt, lang)}
           </p>
           <div>
             <a href={visit.href(`/agenda/${event.id}`)} lang={lang === 'fr' ? undefined : 'fr'}>

@@ -1,6 +1,6 @@
 // In a budget's form: the caps of its lines, and the resource that equals the amount requested.
 import { inLang, type Lang, type Said } from '../../base/i18n.ts';
-import { decimalEuros } from '../../base/money.ts';
+import { hundredthsText } from '../../base/money.ts';
 import { plainWords } from '../../base/text.ts';
 import type { Choice } from '../../forms/fields.tsx';
 import type { FormValues } from '../../forms/form-spec.ts';
@@ -63,7 +63,7 @@ export function capQuestions(held: BudgetItem | undefined, lang: Lang): Question
 
 export function budgetRuleValues({ caps = [], grantLine = '' }: BudgetItem): FormValues {
   const typed = (hundredths: string | number | undefined): string =>
-    hundredths === undefined ? '' : decimalEuros(BigInt(hundredths)).replace(/\.00$/, '');
+    hundredths === undefined ? '' : hundredthsText(BigInt(hundredths));
   const fields = caps.flatMap(({ line, cents, share, of }, index) => [
     [`cap${index + 1}.line`, line],
     [`cap${index + 1}.amount`, typed(cents)],

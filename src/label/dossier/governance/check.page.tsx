@@ -31,7 +31,7 @@ export const showGovernanceCheck: Screen = async (visit) => {
   const wanted = measureKeys.filter((one) =>
     rulesOf(rules, variant?.key ?? '').some((rule) => rule.measure === one),
   );
-  const { declared, faults } = readDeclared(url.searchParams, wanted);
+  const { declared, faults } = readDeclared(url.searchParams, wanted, lang);
   const state: FormState = {
     values: Object.fromEntries(url.searchParams),
     faults: [

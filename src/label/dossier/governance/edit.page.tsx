@@ -101,7 +101,7 @@ const composition = declareForm({
   form: ({ lang }, { candidature, saved, means, groups }) => ({
     path: governancePath(candidature.slug),
     hidden: { version: String(saved?.version ?? 0) },
-    values: typedGovernance(saved?.content ?? noGovernance),
+    values: typedGovernance(saved?.content ?? noGovernance, lang),
     questions: governanceQuestions(lang, groups, means),
     button: governanceWords.save[lang],
   }),

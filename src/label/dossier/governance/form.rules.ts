@@ -1,6 +1,8 @@
+import type { Lang } from '#kit/base/i18n.ts';
+import { typedNumber } from '#kit/base/numbers.ts';
 import { ok, type Result } from '#kit/base/result.ts';
 import type { Fault, Form } from '#kit/http/form.ts';
-import { type Declared, type Measure, measures } from '../../model/call-content.rules.ts';
+import { type Declared, type Measure, measureIn, measures } from '../../model/call-content.rules.ts';
 import { type GovernanceContent, holderKeys, type SeatGroup } from '../../model/governance.rules.ts';
 
 /** What an address declares: `boardMembers=12&fullTimeStaff=2,5&legalPerson=oui`. Empty is not known. */
@@ -10,22 +12,17 @@ export interface ReadDeclared {
   readonly faults: readonly Measure[];
 }
 
-export function readDeclared(asked: URLSearchParams, wanted: readonly Measure[]): ReadDeclared {
+export function readDeclared(asked: URLSearchParams, wanted: readonly Measure[], lang?: Lang): ReadDeclared {
   const declared: Partial<Record<Measure, number>> = {};
   const faults: Measure[] = [];
   for (const measure of wanted) {
     const text = (asked.get(measure) ?? '').trim();
     if (text === '') continue;
-    const value = measures[measure].unit === 'yes' ? yesNoNumber(text) : numberOf(text);
-    if (value === null) faults.push(measure);
+    const value = measures[measure].unit === 'yes' ? yesNoNumber(text) : measureIn(text, measure, lang);
+    if (value === null || !(value >= 0 && value < 1e9)) faults.push(measure);
     else declared[measure] = value;
   }
   return { declared, faults };
-}
-
-function numberOf(text: string): number | null {
-  const plain = text.replace(/[\s\u00a0\u202f]|%$/g, '').replace(',', '.');
-  return /^\d{1,9}(?:\.\d{1,4})?$/.test(plain) ? Number(plain) : null;
 }
 
 function yesNoNumber(text: string): number | null {
@@ -62,7 +59,7 @@ export function readGovernance(form: Form, means: readonly Measure[]): Result<Go
       ...{ presides: text('presides') === 'yes', byRight: yesNo[text('byRight')] ?? null },
     });
   }
-  const declared = readDeclared(new URLSearchParams({ ...form.values }), means);
+  const declared = readDeclared(new URLSearchParams({ ...form.values }), means, form.lang);
   faults.push(...declared.faults.map((field) => ({ field, code: 'NUMBER_INVALID' })));
   return faults.length > 0 ? { ok: false, refusals: faults } : ok({ seats, means: declared.declared });
 }
@@ -78,7 +75,7 @@ function isEmptyGroup(form: Form, row: number): boolean {
 }
 
 /** A composition as its form would have typed it. */
-export function typedGovernance({ seats, means }: GovernanceContent): Record<string, string> {
+export function typedGovernance({ seats, means }: GovernanceContent, lang: Lang): Record<string, string> {
   const rows = seats.flatMap((one, row) =>
     Object.entries({
       ...{ college: one.college, capacity: one.capacity, holder: one.holder, seats: String(one.seats) },
@@ -91,7 +88,7 @@ export function typedGovernance({ seats, means }: GovernanceContent): Record<str
   );
   const typed = Object.entries(means).map(([measure, value]) => {
     const { unit } = measures[measure as Measure];
-    return [measure, unit !== 'yes' ? String(value) : value === 1 ? 'oui' : 'non'] as const;
+    return [measure, unit !== 'yes' ? typedNumber(value, lang) : value === 1 ? 'oui' : 'non'] as const;
   });
   return Object.fromEntries([...rows, ...typed]);
 }

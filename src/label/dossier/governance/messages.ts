@@ -74,7 +74,10 @@ export const governanceWords = {
     en: 'Tick “Chair” for one group only.',
   },
   TOO_LONG: { fr: '150 caractères au plus.', en: 'Maximum 150 characters.' },
-  NUMBER_INVALID: { fr: 'Saisissez un nombre, ou laissez vide.', en: 'Enter a number, or leave blank.' },
+  NUMBER_INVALID: {
+    fr: 'Saisissez un nombre, par exemple 1200 ou 12,5, ou laissez vide.',
+    en: 'Enter a number, for example 1200 or 12.5, or leave blank.',
+  },
   VERSION_REQUIRED: { fr: 'Rechargez la page avant d’enregistrer.', en: 'Reload the page before saving.' },
   DRAFT_CLOSED: {
     fr: 'Le dossier ne peut plus être modifié dans l’état actuel de la candidature.',

@@ -41,9 +41,7 @@ const parseAmount: Field['parse'] = (cell, given = {}) => {
   const { text } = cleanCell(cell);
   if (text === '') return ok(null);
   const { lang, decimalMark } = typeof given === 'string' ? { lang: given, decimalMark: null } : given;
-  // English pages show "€850,000". In French that is a thousand times less, which is asked rather than assumed.
-  const mark = decimalMark ?? (lang === 'en' ? '.' : null);
-  const read = readMoney(text.slice(0, 200), { power: 0, mark });
+  const read = readMoney(text.slice(0, 200), { power: 0, mark: decimalMark ?? lang });
   const fault = (code: keyof typeof amountFaults) => refuse({ code, message: amountFaults[code] });
   if (!read.ok) {
     const [code = 'NUMBER_UNREAD'] = read.refusals;
