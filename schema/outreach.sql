@@ -160,6 +160,23 @@ CREATE TABLE outreach.mission (
 );
 CREATE TRIGGER only_added BEFORE DELETE OR UPDATE OR TRUNCATE ON outreach.mission FOR EACH STATEMENT EXECUTE FUNCTION journal.refuse_change();
 
+CREATE TABLE outreach.mission_answer (
+  id uuid NOT NULL,
+  mission text NOT NULL,
+  delegate text NOT NULL,
+  token_hash text,
+  email text,
+  expires_at timestamptz,
+  answer jsonb,
+  revision integer,
+  at timestamptz NOT NULL,
+  PRIMARY KEY (id),
+  CONSTRAINT mission_answer_revision UNIQUE (mission, revision),
+  UNIQUE (token_hash),
+  FOREIGN KEY (mission) REFERENCES outreach.mission(slug),
+  CHECK ((answer IS NULL) = (revision IS NULL))
+);
+
 CREATE TABLE outreach.mission_plan (
   seq bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
   mission text NOT NULL,
@@ -169,6 +186,9 @@ CREATE TABLE outreach.mission_plan (
   starts_on date NOT NULL,
   ends_on date NOT NULL,
   award_id uuid,
+  intro jsonb,
+  picture jsonb,
+  stands jsonb,
   PRIMARY KEY (seq),
   FOREIGN KEY (award_id) REFERENCES funding.decision(first_of),
   FOREIGN KEY (mission) REFERENCES outreach.mission(slug),
@@ -184,9 +204,11 @@ CREATE TABLE outreach.mission_result (
   value bigint NOT NULL,
   as_of date NOT NULL,
   source jsonb NOT NULL,
+  answered integer,
+  delegates integer,
   PRIMARY KEY (seq),
   FOREIGN KEY (mission) REFERENCES outreach.mission(slug),
-  CHECK (measure IN ('contacts', 'press', 'investment', 'settlements', 'planned', 'spent')),
+  CHECK (measure IN ('contacts', 'press', 'investment', 'settlements', 'planned', 'spent', 'contracts')),
   CHECK (value >= 0)
 );
 CREATE TRIGGER only_added BEFORE DELETE OR UPDATE OR TRUNCATE ON outreach.mission_result FOR EACH STATEMENT EXECUTE FUNCTION journal.refuse_change();

@@ -40,6 +40,7 @@ import { jobsSince, labelFigures, labelMention, networkReads } from '#network/pa
 import { labelResults } from '#network/progress/label-results.page.tsx';
 import { applicantSite, officeLabelCalls } from '#network/public.ts';
 import { requestOwnSite } from '#network/writes.ts';
+import { comingMissions } from '#outreach/parts.tsx';
 import { isLocalRequest } from '#people/core/demo.rules.ts';
 import type { IdentityProvider } from '#people/oidc/provider.rules.ts';
 import { findViewers } from '#people/public.ts';
@@ -402,6 +403,7 @@ function visitWith(
     presentSiteOf,
     requestOwnSite,
     labelMention,
+    comingMissions,
     officeLabelCalls,
     styleHref: parts.assets.styleHref,
     scriptHref: parts.assets.scriptHref,

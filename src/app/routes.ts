@@ -62,6 +62,7 @@ import { acceleratorSection } from '#outreach/accelerators/section.component.tsx
 import { placeSignUps } from '#outreach/applications/sign-up.actions.ts';
 import { missionsForIntroductions } from '#outreach/missions/introductions.queries.ts';
 import { latestMissionNames } from '#outreach/missions/latest.queries.ts';
+import { missionSection } from '#outreach/parts.tsx';
 import { placeCalls } from '#outreach/review/jury.page.ts';
 import { placeDesk } from '#outreach/review/list.page.tsx';
 import { placeRoutes } from '#outreach/review/routes.ts';
@@ -85,6 +86,7 @@ import { followUpRoutes } from '#register/follow-ups/routes.ts';
 import { introductionPageRoutes } from '#register/introductions/routes.ts';
 import { joiningRoutes } from '#register/joining/routes.ts';
 import { ownNeedRoutes } from '#register/needs/routes.ts';
+import { fillProfile } from '#register/own-page/application.actions.ts';
 import { ownPageRoutes } from '#register/own-page/routes.ts';
 import { registerRoutes, withActorChecks } from '#register/routes.ts';
 import { listViewRoutes } from '#register/saved-views/routes.ts';
@@ -140,7 +142,7 @@ const fixedRoutes: readonly Route[] = [
   ...handoverRoutes([labelHandover, fundingHandover]),
   ...eventRoutes,
   ...outreachRoutes,
-  ...placeRoutes(addNamedActor),
+  ...placeRoutes(addNamedActor, fillProfile),
   ...deskRoutes(placeDesk),
   ...reportRoutes(labelMeasures),
   programmePageRoute(programmeLayout),
@@ -161,7 +163,7 @@ export function routesWith(
     ...registerRoutes(
       online,
       registrants,
-      [inArea('champions', championSection), acceleratorSection(networkSupport)],
+      [missionSection, inArea('champions', championSection), acceleratorSection(networkSupport)],
       ruleSetsUsing,
       historySources,
       latestCohortTitles,

@@ -31,6 +31,8 @@ const unsealed: Readonly<Record<string, string>> = {
   'hashes that only date the changes of the API’s lists': 'people.api_version',
   'it opens no application, and drafts are private; the roles that are given are sealed':
     'intake.company_application',
+  'links, and confidential answers that a hash would let one guess; their published totals are sealed':
+    'outreach.mission_answer',
   'it only dates the news of a feed': 'register.actor.public_since register.need.public_since',
   'it only keeps a reminder from being mailed twice, and drafts are private': 'intake.draft_reminder',
   'a person’s choice of mail, which an erasure removes, and the day of the last one':

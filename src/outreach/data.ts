@@ -3,6 +3,7 @@ import { applicationsData } from './applications/data.ts';
 import { callsData } from './calls/data.ts';
 import { competitionsData } from './competitions/data.ts';
 import { hubsData } from './hubs/data.ts';
+import { missionSurveyData } from './mission-survey/data.ts';
 import { missionsData } from './missions/data.ts';
 import { pressData } from './press/data.ts';
 import { reviewData } from './review/data.ts';
@@ -12,6 +13,7 @@ export const outreachData: readonly DataDeclaration[] = [
   competitionsData,
   pressData,
   missionsData,
+  missionSurveyData,
   callsData,
   applicationsData,
   reviewData,

@@ -142,7 +142,7 @@ story(
     });
     assert.match(
       (await office.post(`${path}/resultats`, { ...told, contacts: '12' })).text,
-      /fois. 12.*non connu.*1 000,50 €/,
+      /fois. 12.*1 000,50 €/,
     );
 
     const add = (actor: string) => office.post(`${path}/ajout`, { actor });

@@ -4,5 +4,5 @@ export { placeSummaries } from './applications/company.queries.ts';
 export { callsTopic, phaseOf } from './calls/call.rules.ts';
 export { placeListing } from './calls/listing.queries.ts';
 export { listCalls as listPlaceCalls, publicCallOwners } from './calls/queries.ts';
-export { countMissions } from './missions/started.queries.ts';
+export { type StartedMission, startedMissions } from './missions/started.queries.ts';
 export { type HeldMission, missionsHeld } from './missions/year.queries.ts';

@@ -186,7 +186,7 @@ export { territoryWords } from './figures/territory-definitions.rules.ts';
 export { perimeterName } from './figures/territory-totals.rules.ts';
 export { asMinimum, latestTotal, sumSaid, sumShort, sumText } from './figures/totals.rules.ts';
 export { introductionYear, missionIntroductions } from './introductions/funnel.queries.ts';
-export type { FindMissions } from './introductions/rules.ts';
+export { type FindMissions, requestPath as introductionRequestPath } from './introductions/rules.ts';
 export { actorLogos, logoBytes } from './logos/queries.ts';
 export { logoPath, monogramOf, type StoredLogo } from './logos/rules.ts';
 export { isMemberAddress } from './memberships/member-address.queries.ts';
@@ -209,6 +209,11 @@ export { publicPurchases } from './need-data/purchase.queries.ts';
 export { type Purchase, purchaseText } from './need-data/purchase.rules.ts';
 export { publicNeeds } from './need-data/queries.ts';
 export { changedAnswers, companyTexts } from './own-page/answers.queries.ts';
+export {
+  type LinkedApplication,
+  type ProfileOffer,
+  readProfileOffer,
+} from './own-page/application.queries.ts';
 export { readOwnAdditions } from './own-page/queries.ts';
 export type { OwnCorrection } from './own-page/rules.ts';
 export { countsViews, viewsByMonth, viewsByPage } from './page-views/queries.ts';

@@ -290,6 +290,8 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'competitions',
     'press',
     'missions',
+    'mission-survey',
+    'press-kit',
     'calls',
     'winners',
     'applications',

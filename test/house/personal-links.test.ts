@@ -42,7 +42,7 @@ test('only `people/links` hashes the secret of a link', () => {
     'an API token': apiTokens,
     'a sign-in under way': 'people/oidc/attempt.rules.ts people/passkeys/rules.ts',
     'a key for a program': 'cli/control.ts',
-    'confidential figures': 'reports/content/secrecy.rules.ts',
+    'confidential figures': 'kit/base/secrecy.ts',
     'a webhook’s key': 'people/webhooks/delivery.actions.ts people/webhooks/endpoints.actions.ts',
     'a code read out in the hall': 'council/attendance/presence.actions.ts',
   });

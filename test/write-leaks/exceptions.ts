@@ -31,6 +31,7 @@ export const openRoutes: Readonly<Record<string, string>> = {
   '/agenda/inscription/:token': 'the secret link is the right',
   '/agenda/invitation/:token': 'the secret link is the right',
   '/territoire/questionnaire/:token': 'the secret link is the right',
+  '/international/missions/:slug/bilan/:token': 'the secret link is the right',
   '/territoire/besoins/:token': 'the secret link is the right',
   '/territoire/adherer': 'anybody may ask to be a member, once the team has opened the form',
   '/territoire/ajouter-mon-entreprise': 'anybody may ask to be listed',

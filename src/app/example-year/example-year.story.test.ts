@@ -89,6 +89,11 @@ async function assertPublicPages(world: World): Promise<void> {
   const raising = await visitor.get('/en/acteurs?q=robotics&need=investors');
   raising.shows('Robotisère (fictive)', 'Sarclune (fictive)', 'Galerobo (fictive)');
   (await visitor.get('/acteurs?need=investors')).lacks('Cryptorelle (fictive)');
+  const show = await visitor.follow(await visitor.get('/en'), 'Tokyo Deep Tech Show (fictitious)');
+  assert.equal(show.root.querySelectorAll('.delegate').length, 6);
+  assert.ok(
+    show.root.querySelector('.delegate .need-tags') && show.root.querySelector('.delegation-hero img'),
+  );
   const report = await visitor.get('/rapports-annuels/2026');
   report.shows('Ce rapport est fictif.', 'Journée des investisseurs (fictive)', 'Vendez-vous à l’étranger ?');
   report.shows('Robotisère ouvre son atelier (fictif)');

@@ -9,6 +9,7 @@ import { findScopeBySlug } from '#people/public.ts';
 import { companiesById } from '#register/public.ts';
 import { addCompanies, addNeeds, addNotes } from './companies.example.ts';
 import { readContent, type YearContent } from './content.ts';
+import { addDelegation } from './delegation.example.ts';
 import { addEvents } from './events.example.ts';
 import { addIntroductions } from './introductions.example.ts';
 import { addMembers, addReminder } from './members.example.ts';
@@ -28,6 +29,7 @@ const parts: Readonly<Record<string, (year: Year) => Promise<number>>> = {
   needs: addNeeds,
   notes: addNotes,
   report: addReport,
+  delegation: addDelegation,
 };
 
 /**

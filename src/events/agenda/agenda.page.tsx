@@ -1,10 +1,10 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
-import { civilDay, formatShortMonth } from '#kit/dates/instant.ts';
+import { civilDay, formatMonthOfDay } from '#kit/dates/instant.ts';
 import { type CalendarEvent, iCalendar } from '#kit/formats/icalendar.ts';
 import { download } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
-import type { Screen, Visit } from '#kit/http/visit.ts';
+import type { AgendaEntry, Screen, Visit } from '#kit/http/visit.ts';
 import { EmbedCode } from '#kit/ui/embed-code.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { askedPage, pageLinks } from '#kit/ui/paged.tsx';
@@ -30,17 +30,38 @@ export function eventUrl(visit: Visit, { id }: TerritoryEvent): string {
   return visit.site.publicUrl + visit.href(`/agenda/${id}`);
 }
 
+function Day({ visit, day }: { visit: Visit; day: string }): VNode {
+  const date = new Date(day);
+  return (
+    <p class="event-day" aria-hidden="true">
+      <strong>{date.getUTCDate()}</strong> {formatMonthOfDay(day, visit.lang)}
+    </p>
+  );
+}
+
+function MissionCard({ visit, entry }: { visit: Visit; entry: AgendaEntry }): VNode {
+  return (
+    <li class="card">
+      <Day day={entry.day} visit={visit} />
+      <div>
+        <h2 class="card-title" lang={entry.lang}>
+          <a href={visit.href(entry.path)}>{entry.title}</a>
+        </h2>
+        <p>{entry.detail}</p>
+      </div>
+      {entry.picture && <img class="event-thumbnail" src={entry.picture} alt="" loading="lazy" />}
+    </li>
+  );
+}
+
 function EventCard({ visit, event }: { visit: Visit; event: TerritoryEvent }): VNode {
   const { lang, ctx } = visit;
-  const day = new Date(civilDay(event.startsAt));
   const isFull = event.takesRegistrations && givesSeats(event, ctx.now()) && seatsLeft(event) === 0;
   const tag =
     event.state === 'cancelled' ? eventWords.states[lang].cancelled : isFull && agendaWords.full[lang];
   return (
     <li class="card">
-      <p class="event-day" aria-hidden="true">
-        <strong>{day.getUTCDate()}</strong> {formatShortMonth(event.startsAt, lang)}
-      </p>
+      <Day day={civilDay(event.startsAt)} visit={visit} />
       <div>
         <h2 class="card-title">
           <a href={visit.href(`/agenda/${event.id}`)}>{event.title}</a>
@@ -57,16 +78,26 @@ function EventCard({ visit, event }: { visit: Visit; event: TerritoryEvent }): V
 
 async function eventList(visit: Visit, isPast: boolean): Promise<VNode> {
   const w = inLang(agendaWords, visit.lang);
-  const events = (await publicEvents(visit.ctx)).filter((one) => isOver(one, visit.ctx.now()) === isPast);
+  const own = (await publicEvents(visit.ctx)).filter((one) => isOver(one, visit.ctx.now()) === isPast);
+  const missions = isPast ? [] : ((await visit.site.comingMissions?.(visit)) ?? []);
+  const events = [...own.map((event) => ({ event, day: civilDay(event.startsAt) })), ...missions].sort(
+    (a, b) => a.day.localeCompare(b.day),
+  );
   if (events.length === 0) return <p class="empty">{isPast ? w.noPast : w.noUpcoming}</p>;
   if (isPast) events.reverse();
   const last = Math.min(askedPage(visit), Math.ceil(events.length / pageSize)) * pageSize;
   return (
     <>
       <ul class="event-list" id="liste">
-        {events.slice(last - pageSize, last).map((event) => (
-          <EventCard key={event.id} visit={visit} event={event} />
-        ))}
+        {events
+          .slice(last - pageSize, last)
+          .map((one) =>
+            'event' in one ? (
+              <EventCard key={one.event.id} visit={visit} event={one.event} />
+            ) : (
+              <MissionCard key={one.path} visit={visit} entry={one} />
+            ),
+          )}
       </ul>
       {pageLinks(visit, events.length, {
         label: w.title,

@@ -34,7 +34,7 @@ interface AreaDeclaration {
 const meetings = ['/conseil', '/convocations', '/assemblees'];
 const meetingRoles = ['council_secretariat', 'council_president', 'council_member'] as const;
 // Missions have one address, whether the programme or a territory runs them.
-const missions = ['/international/missions', '/international/nouvelle-mission'];
+const missions = ['/international/missions', '/international/nouvelle-mission', '/integrer/missions'];
 // Every kind of call is on one list. The addresses below it are the label's.
 const callList = ['/appels', '/nouvel-appel'];
 const applications = ['/candidatures', '/lettres', '/lectures', '/engagements'];

@@ -20,7 +20,7 @@ const scopeRoles: Readonly<Partial<Record<Role, ScopeKind>>> = {
 };
 
 const territoryPaths =
-  /^\/(?:$|[?#]|(?:territoire|mon-entreprise|acteurs|relations|vues|integrer|donnees\/registre|champions|places|appels(?!\/)|nouvel-appel|chiffres|sources|actualites|pages|agenda|rapports-annuels|recherche|apercu|\.well-known\/totem|api\/reconciliation\/acteurs)\b)/;
+  /^\/(?:$|[?#]|(?:territoire|mon-entreprise|acteurs|relations|vues|integrer(?!\/missions\/)|donnees\/registre|champions|places|appels(?!\/)|nouvel-appel|chiffres|sources|actualites|pages|agenda|rapports-annuels|recherche|apercu|\.well-known\/totem|api\/reconciliation\/acteurs)\b)/;
 // A sitting and a deliberation have one address in the whole instance, whichever assembly they belong to.
 const councilPaths = /^\/conseil\b(?!\/deliberations\/|\/seances\/(?!nouvelle(?:$|[?#])))/;
 

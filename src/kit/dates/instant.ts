@@ -91,3 +91,8 @@ export function timeZoneName(lang: Lang): string {
   if (lang === 'en') return `${place} time`;
   return /^[AEIOU]/.test(place) ? `heure d’${place}` : `heure de ${place}`;
 }
+
+/** The short name of a civil day's month. The 15th is in the same month in every time zone. */
+export function formatMonthOfDay(day: string, lang: Lang): string {
+  return formatShortMonth(new Date(`${day.slice(0, 7)}-15`), lang);
+}

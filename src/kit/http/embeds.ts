@@ -23,6 +23,9 @@ const embeds: ReadonlyMap<string, Embed> = new Map([
 ]);
 
 export function embedOf(path: string): Embed | undefined {
+  const mission = /^\/international\/missions\/([a-z0-9-]+)$/.exec(path)?.[1];
+  if (mission)
+    return { frame: `/integrer/missions/${mission}`, title: { fr: 'Délégation', en: 'Delegation' } };
   return embeds.get(path);
 }
 

@@ -45,6 +45,17 @@ export interface ListView {
   readonly query: string;
 }
 
+/** What another module adds to the agenda, in the reader's language. */
+export interface AgendaEntry {
+  readonly path: string;
+  readonly title: string;
+  /** Of a title that is not translated. */
+  readonly lang: Lang | undefined;
+  readonly day: string;
+  readonly detail: string;
+  readonly picture: string | null;
+}
+
 export interface LabelMention {
   readonly text: Said;
   /** Where anybody can check it. */
@@ -135,6 +146,7 @@ export interface SiteFrame {
     visit: Visit,
     path: string,
   ) => Promise<{ readonly id: string; readonly views: readonly ListView[] } | null>;
+  readonly comingMissions?: (visit: Visit) => Promise<readonly AgendaEntry[]>;
   readonly network?: NetworkReads;
   readonly styleHref: string;
   readonly scriptHref: string;

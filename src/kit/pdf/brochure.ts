@@ -45,6 +45,8 @@ export interface Profile {
   readonly text: string;
   /** Of `text`. */
   readonly lang: Lang;
+  /** Follow the text. With them, a PDF draws a larger card. */
+  readonly lines?: readonly string[];
 }
 
 /** A photograph, with its size in pixels. */
@@ -139,6 +141,8 @@ export interface Brochure extends Omit<PdfDocument, 'blocks'> {
   readonly isShort?: boolean;
   /** Takes the place of the cover's pattern. A PDF crops it to 3:2. */
   readonly coverPicture?: Picture | null;
+  /** An address, as a QR code beside `meta` on the cover of a PDF. */
+  readonly coverLink?: string;
   readonly blocks: readonly (SharedBlock | BrochureBlock)[];
 }
 

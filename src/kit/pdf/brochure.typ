@@ -195,7 +195,21 @@
     set text(lang: item.lang)
     small((item.text,))
   }))
-  grid(columns: (1fr, 1fr), column-gutter: 0.7cm, row-gutter: 0.45cm, ..items.map(card))
+  let large-card(item) = grid.cell(breakable: false, stroke: 0.6pt + line-colour, inset: 0.4cm, {
+    set par(leading: 0.4em, spacing: 0.22cm)
+    block(below: 0.35cm, grid(columns: (side, 1fr), column-gutter: 0.35cm, align: horizon, tile(item), {
+      par(text(size: 13pt, weight: "bold", item.name))
+      small((item.detail,))
+      if item.badge != "" { par(text(size: 10pt, weight: "bold", fill: deep, item.badge)) }
+    }))
+    { set text(lang: item.lang); small((item.text,), size: 10pt, fill: ink) }
+    set text(weight: "semibold")
+    set par(spacing: 0.3cm)
+    small(item.lines, fill: deep)
+  })
+  if items.any(it => "lines" in it) { grid(columns: (1fr, 1fr), gutter: 0.4cm, ..items.map(large-card)) } else {
+    grid(columns: (1fr, 1fr), column-gutter: 0.7cm, row-gutter: 0.45cm, ..items.map(card))
+  }
 }
 
 #let timeline(items) = {
@@ -371,6 +385,7 @@
 #let picture-height = 14cm
 
 #let cover-title(size, year-size) = {
+  let (size, year-size) = if "coverQr" in data and data.title.len() > 50 { (24pt, 60pt) } else { (size, year-size) }
   show title: set text(size: size, weight: "regular")
   show regex(" \d{4}$"): year => { linebreak(); text(size: year-size, weight: "bold", tracking: -4pt, year.text.trim()) }
   show title: set par(leading: 0.7cm)
@@ -421,6 +436,9 @@
       small((letterhead.details,), size: 8.5pt)
     }
     let cells = (issuer, align(right, { if stamp != none { par(stamp) }; small(data.meta.map(row => row.value)) }))
+    if "coverQr" in data {
+      cells.last() = grid(columns: (1fr, 3.6cm), align: horizon, cells.last(), image(bytes(data.coverQr), format: "svg", width: 100%, alt: "QR code"))
+    }
     let logo = if letterhead != none { letterhead.logo }
     if logo != none { cells.insert(0, pdf.artifact(image(bytes(logo.bytes), format: "png", width: logo.width * 1.15pt))) }
     v(1fr)

@@ -41,6 +41,7 @@ export function pageData(
     cover: document.cover,
     isShort: isBrochure(document) ? document.isShort : undefined,
     coverPicture: coverPicture && pictureData(coverPicture, set),
+    coverQr: isBrochure(document) && document.coverLink ? qrCode(document.coverLink) : undefined,
     colour: document.colour,
     colours: documentColours(document.colour),
     status: document.status && set(document.status),
@@ -153,8 +154,12 @@ function blocksData(blocks: readonly (PdfBlock | BrochureBlock)[], set: SetText)
   });
 }
 
+function qrCode(text: string): string {
+  return renderSVG(text, { ecc: 'M', border: 4 });
+}
+
 function hashData(block: Extract<PdfBlock, { kind: 'hash' }>, set: SetText): object {
-  const qr = block.qr && { kind: 'qr', svg: renderSVG(block.value, { ecc: 'M', border: 4 }) };
+  const qr = block.qr && { kind: 'qr', svg: qrCode(block.value) };
   return { kind: block.kind, label: set(block.label), value: set(block.value, block.qr ? 70 : 90), ...qr };
 }
 

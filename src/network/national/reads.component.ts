@@ -31,7 +31,9 @@ function measureBlocks(network: Network, measure: Measure, lang: Lang): PdfBlock
   ];
   const label = measureName(measure, network.years.raised, lang);
   return [
-    { kind: 'facts', rows: [{ label, value: `${value} (${coverage.join(', ')})` }] },
+    isKeyFigure(network, measure)
+      ? { kind: 'figures', items: [{ label, value, note: coverage.join(', ') }] }
+      : { kind: 'facts', rows: [{ label, value: `${value} (${coverage.join(', ')})` }] },
     { kind: 'paragraph', text: sentences.join(' ') },
   ];
 }

@@ -25,6 +25,8 @@ import { addressesOfApplicants } from '../calls/addresses.queries.ts';
 import { type Application, isUndecided, presentName, shownActor } from '../calls/application.rules.ts';
 import { applicationPath, applicationsPath, applyPath } from '../calls/call.rules.ts';
 import { callWords, stateNames, stateTones } from '../calls/messages.ts';
+import { ProfilesNotice } from '../winners/profiles.component.tsx';
+import { profilesPath } from '../winners/profiles.queries.ts';
 import { type Reading, readApplication } from './access.page.ts';
 import { filedAnswers, lastCorrection, notedOf } from './answers.component.tsx';
 import { examinedOf, placeContactForm } from './contact.page.ts';
@@ -101,6 +103,7 @@ async function teamPart(visit: Visit, reading: Reading, link: DeclaredForm<Linki
         </Fact>
       </dl>
       <link.Form visit={visit} thing={linking} />
+      {linking.hasOffer && <ProfilesNotice visit={visit} path={profilesPath(call, application.id)} />}
       <Examination
         visit={visit}
         listPath={applicationsPath(call)}

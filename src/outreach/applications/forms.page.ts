@@ -18,6 +18,7 @@ import { applicationPath, callPath, type PlaceCall } from '../calls/call.rules.t
 import { mailedOnLeaving, toApplicants, toOrganisers } from '../calls/mailed.component.ts';
 import type { AddActor } from '../winners/actions.ts';
 import type { Candidate } from '../winners/links.rules.ts';
+import { winnerOffers } from '../winners/profiles.queries.ts';
 import { namedCandidate, readMatcher } from '../winners/queries.ts';
 import { authoredApplication, examinedApplication, type Reading, readApplication } from './access.page.ts';
 import {
@@ -137,18 +138,19 @@ export const messageReplyForm: DeclaredForm<OnRequest> = replyForm<OnRequest>({
   back: pathOf,
 });
 
-export type Linking = Reading & { readonly offered: readonly Candidate[] };
+export type Linking = Reading & { readonly offered: readonly Candidate[]; readonly hasOffer: boolean };
 
 /** With the organisation that it is linked to, and those that have its SIREN or its name. */
-export async function withCandidates({ ctx }: Visit, reading: Reading): Promise<Linking> {
+export async function withCandidates(visit: Visit, reading: Reading): Promise<Linking> {
   const { call, application } = reading;
-  const { candidates } = (await readMatcher(ctx, call))({
+  const { candidates } = (await readMatcher(visit.ctx, call))({
     name: application.name,
     siren: sirenOf(application),
   });
   const { actor } = application;
   return {
     ...reading,
+    hasOffer: (await winnerOffers(visit, call, [application])).length > 0,
     offered: [...(actor ? [actor] : []), ...candidates.filter(({ id }) => id !== actor?.id)],
   };
 }

@@ -44,7 +44,7 @@ import { earlierCalls } from './earlier.component.tsx';
 import { toApplicantsIn } from './mailed.component.ts';
 import { callRefusals, callWords, ownFields } from './messages.ts';
 import { copySources, findCall, listCalls } from './queries.ts';
-import { readyQuestionnaireOn } from './ready-forms.messages.ts';
+import { readyQuestionnaireOn, withEnglishPitch } from './ready-forms.messages.ts';
 import { readyCriteria } from './ready-grid.rules.ts';
 
 const refusals: Readonly<Record<string, Said>> = { ...callRefusals, ...closingRefusals };
@@ -218,7 +218,12 @@ export const newCallForm: ActScreens = fieldScreens({
     values: { opensOn: actionContextOf(visit).today, ...(model && copiedValues(model, prizes)) },
     button: callWords.saveDraft[visit.lang],
   }),
-  act: (visit, { owner, forms }, sent) => createCall(actionContextOf(visit), { owner, ...forms }, sent),
+  act: (visit, { owner, forms, model }, sent) => {
+    const abroad = forms &&
+      !model &&
+      sent.values.reward.mission !== null && { questionnaire: withEnglishPitch(forms.questionnaire) };
+    return createCall(actionContextOf(visit), { owner, ...forms, ...abroad }, sent);
+  },
   refusals,
   next: (slug, _, { owner }) => callPath({ owner, slug }),
 });

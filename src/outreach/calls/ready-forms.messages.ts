@@ -1,6 +1,11 @@
 // The questionnaire that a new call for places starts with.
 import type { Questionnaire } from '#kit/questionnaire/definition.ts';
 
+const mayBePublished = {
+  fr: 'Si votre candidature est retenue, ce texte pourra figurer sur la page publique de votre entreprise.',
+  en: 'If you are selected, this text may appear on your company’s public page.',
+};
+
 export const readyQuestionnaire: Questionnaire = {
   items: [
     {
@@ -9,6 +14,7 @@ export const readyQuestionnaire: Questionnaire = {
       type: 'long',
       required: true,
       label: { fr: 'Que fait votre entreprise ?', en: 'What does your company do?' },
+      hint: mayBePublished,
       companyField: 'summary_fr',
     },
     {
@@ -79,4 +85,22 @@ export function readyQuestionnaireOn(today: string): Questionnaire {
     ],
     lastKey: 7,
   };
+}
+
+/** For a mission: the English pitch follows the first question. It is optional, so that a post without it is still accepted. */
+export function withEnglishPitch(questionnaire: Questionnaire): Questionnaire {
+  const lastKey = questionnaire.lastKey + 1;
+  const items = questionnaire.items.toSpliced(1, 0, {
+    key: String(lastKey),
+    kind: 'question',
+    type: 'long',
+    required: false,
+    label: {
+      fr: 'Votre entreprise en deux phrases, en anglais',
+      en: 'Your company in two sentences, in English',
+    },
+    hint: mayBePublished,
+    companyField: 'summary_en',
+  });
+  return { ...questionnaire, items, lastKey };
 }

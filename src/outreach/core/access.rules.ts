@@ -45,3 +45,11 @@ export const newMissionPath = `${abroadPath}/nouvelle-mission`;
 export const hubsPath = `${abroadPath}/hubs`;
 export const competitionPath = ({ slug }: { readonly slug: string }) => `${abroadPath}/concours/${slug}`;
 export const missionPath = ({ slug }: { readonly slug: string }) => `${abroadPath}/missions/${slug}`;
+
+/** A new picture has a new address, so that no cache shows the old one. */
+export function missionPicturePath(
+  mission: { readonly slug: string },
+  picture: { readonly sha256: string },
+): string {
+  return `${missionPath(mission)}/image.jpg?v=${picture.sha256.slice(0, 12)}`;
+}

@@ -12,6 +12,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import type { Crumb } from '#kit/ui/page.tsx';
 import { placeSaid } from '#label/public.ts';
+import { type Actor, placeText, sectorsOf } from '#register/public.ts';
 import { abroadPath, ownMissionsPath } from './access.rules.ts';
 import { words } from './messages.ts';
 import type { Count, MissionMeasure, MissionPlan } from './model.rules.ts';
@@ -23,7 +24,7 @@ export function crumbsOf(lang: Lang, ...more: Crumb[]): Crumb[] {
 
 /** The way back from a mission: to its territory's list, or to the programme's page. */
 export function missionCrumbs(lang: Lang, { owner }: Pick<MissionPlan, 'owner'>, ...more: Crumb[]): Crumb[] {
-  if (!owner) return crumbsOf(lang, ...more);
+  if (!owner) return [{ path: abroadPath, label: words.abroad[lang] }, ...more];
   return [{ path: scopedPath('territory', owner, ownMissionsPath), label: words.ownMissions[lang] }, ...more];
 }
 
@@ -34,7 +35,13 @@ export function cited(source: Count['source'], lang: Lang) {
 
 export function whereAndWhen(plan: MissionPlan, lang: Lang): string {
   const [from, to] = [formatPartialDate(plan.startsOn, lang), formatPartialDate(plan.endsOn, lang)];
-  return `${placeSaid(plan, lang)}, ${from === to ? from : words.dates[lang](from, to)}`;
+  const isOneMonth = plan.startsOn.slice(0, 7) === plan.endsOn.slice(0, 7);
+  const first = isOneMonth ? from.replace(/\s.*/, '') : from;
+  return `${placeSaid(plan, lang)}, ${from === to ? from : words.dates[lang](first, to)}`;
+}
+
+export function sectorAndTown(actor: Actor, lang: Lang): string {
+  return [sectorsOf(actor)[0]?.name[lang], placeText(actor, lang)].filter(Boolean).join(' · ');
 }
 
 /** A cell with a second, quieter line. */

@@ -5,6 +5,7 @@ import { may, type Viewer } from '#kit/context/viewer.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import { ask } from '#kit/fields/ask.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
+import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { withMandate } from '#kit/http/with-mandate.ts';
 import { type PlaceAbroad, placeSaid, readPlaceAbroad } from '#label/public.ts';
@@ -39,4 +40,19 @@ export function ctxForTie(visit: Visit, { call, owner }: Tie): Ctx {
       ? may(viewer, outreachPermissions, 'mission.own', owner.id)
       : writes({ ...actionContextOf(visit), viewer }, call);
   return withMandate(visit, fits).ctx;
+}
+
+/** Several forms without files at one path, chosen by a parameter of the address. Each posts to an address that keeps it. */
+export function byParameter(
+  name: string,
+  forms: Readonly<Record<string, ActScreens>>,
+  usual: ActScreens,
+): ActScreens {
+  const byValue = new Map(Object.entries(forms));
+  const asked = ({ url }: Visit): ActScreens => byValue.get(url.searchParams.get(name) ?? '') ?? usual;
+  return {
+    upload: false,
+    show: (visit) => asked(visit).show(visit),
+    post: (visit) => asked(visit).post(visit),
+  };
 }

@@ -1,7 +1,7 @@
 export const words = {
   dates: {
     fr: (from: string, to: string) => `du ${from} au ${to}`,
-    en: (from: string, to: string) => `from ${from} to ${to}`,
+    en: (from: string, to: string) => `${from} to ${to}`,
   },
   abroad: { fr: 'International', en: 'International' },
   tool: { fr: 'Missions et concours à l’étranger', en: 'Missions and competitions abroad' },

@@ -116,9 +116,25 @@ export function ratesOf(count: Count, counts: readonly Count[]): { of: Count; sh
 export type NamedTerritory = Scope & { readonly name: string };
 
 export const budgetLines = ['planned', 'spent'] as const;
-export type MissionMeasure = MeasureName | (typeof budgetLines)[number];
+export type MissionMeasure = MeasureName | 'contracts' | (typeof budgetLines)[number];
 
-export interface MissionPlan extends PlaceAbroad {
+export interface MissionPicture {
+  readonly sha256: string;
+  readonly width: number;
+  readonly height: number;
+  readonly alt: Said | null;
+  readonly credit: string | null;
+}
+
+/** What a delegation's page shows besides its companies. */
+export interface Presentation {
+  readonly intro: Said | null;
+  readonly picture: MissionPicture | null;
+  /** By delegate's key. */
+  readonly stands: Readonly<Record<string, string>> | null;
+}
+
+export interface MissionPlan extends PlaceAbroad, Presentation {
   /** The territory that runs it; null for the programme. */
   readonly owner: NamedTerritory | null;
   readonly slug: string;
@@ -144,6 +160,15 @@ export interface MissionResult {
   readonly value: bigint;
   readonly asOf: string;
   readonly source: Source;
+  /** For a total of the delegates' answers: how many gave one, and how many there were. */
+  readonly answered: number | null;
+  readonly delegates: number | null;
+}
+
+/** The latest of each measure. `all` is in the order of entry. */
+export function latestResults(all: readonly MissionResult[]): MissionResult[] {
+  const latestFirst = all.toReversed().sort((a, b) => b.asOf.localeCompare(a.asOf));
+  return latestFirst.filter((one) => latestFirst.find(({ measure }) => measure === one.measure) === one);
 }
 
 /** A member of a delegation. `key` is the slug of its profile, or `siren:` and its SIREN when it has none. */
@@ -179,4 +204,17 @@ export function isDelegate(mission: Mission, { actor, siren }: Pick<Delegate, 'a
 export function delegationOf({ turns }: Mission): Actor[] {
   const bySlug = new Map(turns.flatMap(({ goes }) => (goes ? [[goes.slug, goes] as const] : [])));
   return [...bySlug.values()].sort((a, b) => a.name.localeCompare(b.name, 'fr'));
+}
+
+/** A member's key, then those that it had before a merge, or before it had a profile. */
+export function keysOf({ turns }: Mission, { key, siren }: Pick<Delegate, 'key' | 'siren'>): string[] {
+  const merged = turns.filter((one) => one.goes?.slug === key).map((one) => one.actor);
+  const isOnlyHolder =
+    siren !== null && turns.every(({ goes }) => goes?.siren !== siren || goes.slug === key);
+  return [key, ...merged, ...(isOnlyHolder ? [`siren:${siren}`] : [])];
+}
+
+export function standOf(mission: Mission, delegate: Pick<Delegate, 'key' | 'siren'>): string | null {
+  const stands = new Map(Object.entries(mission.stands ?? {}));
+  return keysOf(mission, delegate).flatMap((key) => stands.get(key) ?? [])[0] ?? null;
 }

@@ -14,6 +14,14 @@ import type { MissionMeasure } from './model.rules.ts';
 /** A mission's budget is recorded like its results. */
 export const missionMeasures = {
   ...measures,
+  contracts: {
+    name: { fr: 'Contrats signés', en: 'Contracts signed' },
+    definition: {
+      fr: 'Contrats commerciaux signés à la suite de la mission.',
+      en: 'Commercial contracts signed as a result of the mission.',
+    },
+    unit: { fr: 'contrats', en: 'contracts' },
+  },
   planned: {
     name: { fr: 'Budget prévu', en: 'Planned budget' },
     definition: {
@@ -50,8 +58,8 @@ export function outcomeOf(awards: readonly Award[], name: MeasureName) {
 }
 
 /** Of one result, or of 1,000 € secured. Null for no result. */
-export function costOf(name: MeasureName, value: bigint, paid: bigint): bigint | null {
-  const per = measures[name].unit ? 1n : 100_000n;
+export function costOf(name: MissionMeasure, value: bigint, paid: bigint): bigint | null {
+  const per = missionMeasures[name].unit ? 1n : 100_000n;
   return value > 0n ? (paid * per + value / 2n) / value : null;
 }
 

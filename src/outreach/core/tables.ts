@@ -4,7 +4,7 @@ import type { Defaulted } from '#kit/db/defaulted.ts';
 import type { Jsonb } from '#kit/db/parameters.ts';
 import type { Source } from '#kit/fields/source-field.ts';
 import type { PlaceAbroad } from '#label/public.ts';
-import type { FunnelStage, HubAct, MissionMeasure, Unit } from './model.rules.ts';
+import type { FunnelStage, HubAct, MissionMeasure, Presentation, Unit } from './model.rules.ts';
 
 type Ordered = { seq: Defaulted<bigint> };
 type Sourced = { as_of: string; source: Jsonb<Source> };
@@ -31,8 +31,18 @@ export type OutreachTables = {
       starts_on: string;
       ends_on: string;
       award_id: string | null;
+      intro: Presentation['intro'];
+      picture: Presentation['picture'];
+      stands: Presentation['stands'];
     };
   'outreach.delegate_turn': { mission: string; actor: string; turn: number };
   'outreach.company_turn': { mission: string; siren: string; turn: number; name: string };
-  'outreach.mission_result': Ordered & Sourced & { mission: string; measure: MissionMeasure; value: bigint };
+  'outreach.mission_result': Ordered &
+    Sourced & {
+      mission: string;
+      measure: MissionMeasure;
+      value: bigint;
+      answered: number | null;
+      delegates: number | null;
+    };
 };

@@ -1,14 +1,24 @@
+import { sql } from 'kysely';
 import type { CohortWithMembers } from '#champions/public.ts';
 import type { CorrectionRequest } from '#evidence/public.ts';
 import { type CorrectionResult, correctRecord } from '#evidence/writes.ts';
 import { slugOf } from '#kit/base/slug-of.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import type { Tx } from '#kit/db/database.ts';
 import type { Submitted } from '#kit/fields/submitted.ts';
 import { those } from '#kit/http/route-line.ts';
 import type { PlaceAbroad } from '#label/public.ts';
 import { outreachPermissions } from '../core/access.rules.ts';
 import { type Written, writeAct } from '../core/actions.ts';
-import type { Delegate, Mission, MissionPlan, MissionResult, Tie } from '../core/model.rules.ts';
+import type {
+  Delegate,
+  Mission,
+  MissionPlan,
+  MissionResult,
+  Presentation,
+  Tie,
+} from '../core/model.rules.ts';
+import type { OutreachTables } from '../core/tables.ts';
 
 export interface NewPlan extends Pick<MissionPlan, 'name' | 'startsOn' | 'endsOn'> {
   readonly place: PlaceAbroad;
@@ -39,10 +49,34 @@ export function planMission(
         .insertInto('outreach.mission')
         .values({ slug, standing: tie.standing, owner_id: tie.owner?.id ?? null })
         .execute();
-    await tx
-      .insertInto('outreach.mission_plan')
-      .values({ ...data, mission: slug })
-      .execute();
+    await lockMission(tx, slug);
+    await sql`insert into outreach.mission_plan (mission, name, city, country, starts_on, ends_on, award_id, intro, picture, stands)
+      select slug, ${data.name}::jsonb, ${place.city}::text, ${place.country}::text, ${startsOn}::date, ${endsOn}::date,
+        ${tie.id}::uuid, intro, picture, stands
+      from outreach.mission left join outreach.mission_plan as plan on plan.mission = slug
+      where slug = ${slug} order by seq desc limit 1`.execute(tx);
+  });
+}
+
+export async function lockMission(tx: Tx | Tx<OutreachTables>, slug: string): Promise<void> {
+  await sql`select pg_advisory_xact_lock(hashtext('outreach.mission'), hashtext(${slug}))`.execute(tx);
+}
+
+/** Replaces the picture, the introduction and the stands, and keeps the rest of the plan. */
+export function presentMission(
+  ctx: Ctx,
+  { slug }: Pick<Mission, 'slug'>,
+  given: Presentation,
+  key: string,
+): Written {
+  const [intro, picture, stands] = [given.intro, given.picture, given.stands].map(
+    (one) => one && JSON.stringify(one),
+  );
+  return writeAct(ctx, key, { event: 'mission.presented', slug }, async (tx) => {
+    await lockMission(tx, slug);
+    await sql`insert into outreach.mission_plan (mission, name, city, country, starts_on, ends_on, award_id, intro, picture, stands)
+      select mission, name, city, country, starts_on, ends_on, award_id, ${intro}::jsonb, ${picture}::jsonb, ${stands}::jsonb
+      from outreach.mission_plan where mission = ${slug} order by seq desc limit 1`.execute(tx);
   });
 }
 

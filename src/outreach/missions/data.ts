@@ -7,7 +7,15 @@ export const missionsData: DataWithFiles = {
     'outreach.company_turn': { plain: 'mission siren', text: 'name' },
     'outreach.delegate_turn': { plain: 'mission actor', merge: { actor: 'survivor' } },
     'outreach.mission': { plain: 'slug standing' },
-    'outreach.mission_plan': { plain: 'mission country', text: 'name city' },
+    'outreach.mission_plan': {
+      plain: 'mission country',
+      text: 'name city intro picture stands',
+      files: {
+        key: 'seq',
+        hashes: ["picture ->> 'sha256'"],
+        name: { fr: ['image de mission', 'images de mission'], en: ['mission picture', 'mission pictures'] },
+      },
+    },
     'outreach.mission_result': { plain: 'mission measure', text: 'source' },
   },
   territoryFiles: jsonFile(

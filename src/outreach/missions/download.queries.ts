@@ -10,7 +10,14 @@ export async function ownMissions(ctx: Ctx, territory: Scope): Promise<object[]>
     const mission = plan.owner?.id === territory.id && (await findMission(ctx, plan.slug));
     if (!mission) continue;
     const delegation = delegationOf(mission).map(({ name, siren }) => ({ name, siren }));
-    missions.push({ ...plan, delegation, results: mission.results });
+    // `results` keeps the measures of the released file.
+    const contracts = mission.results.find((one) => one.measure === 'contracts') ?? null;
+    missions.push({
+      ...plan,
+      delegation,
+      results: mission.results.filter((one) => one !== contracts),
+      contracts,
+    });
   }
   return missions;
 }

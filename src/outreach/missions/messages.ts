@@ -29,7 +29,6 @@ export const missionWords = {
     fr: 'Nécessaire si l’entreprise n’est dans aucun annuaire. Son nom et son SIREN seront publics.',
     en: 'Required if the company is not in any directory. Its name and SIREN will be public.',
   },
-  noProfile: { fr: 'Entreprise hors annuaire', en: 'Company not in the directory' },
   withdraw: { fr: 'Retirer la mission', en: 'Withdraw the mission' },
   withdrawLead: {
     fr: 'Pour une mission annulée ou créée par erreur. Sa page et son dossier de presse ne seront plus en ligne. L’aide qui la finance ne change pas.',
@@ -148,6 +147,18 @@ export const pressWords = {
     fr: 'Ces organisations sont celles qui ont le plus de liens avec d’autres dans l’annuaire. Celles dont la fin d’activité est connue sont exclues. Il ne s’agit pas d’un classement.',
     en: 'These organisations have the most connections to others in the directory. Any known to have closed are left out. This is not a ranking.',
   },
+  champions: { fr: 'Champions', en: 'Champions' },
+  championsChosen: {
+    fr: 'Des champions de la dernière promotion, par ordre alphabétique, puis les organisations qui ont le plus de liens dans l’annuaire.',
+    en: 'Champions of the latest cohort in alphabetical order, then the organisations with the most connections in the directory.',
+  },
+  usualIntro: {
+    fr: (name: string, count: number) => `${name} recense ${counted(count, 'fr', 'entreprise')} en activité.`,
+    en: (name: string, count: number) =>
+      `${name} lists ${counted(count, 'en', 'active company', 'active companies')}.`,
+  },
+  logo: { fr: 'Télécharger le logo', en: 'Download the logo' },
+  sources: { fr: 'Détails, définitions et sources', en: 'Details, definitions and sources' },
   presentCohort: { fr: 'Inclure une promotion', en: 'Include a cohort' },
   pickCompanies: { fr: 'Choisir les entreprises', en: 'Choose the companies' },
   atMost: { fr: (count: number) => `${count} au plus.`, en: (count: number) => `At most ${count}.` },

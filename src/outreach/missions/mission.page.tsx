@@ -1,249 +1,153 @@
-import { type CohortWithMembers, findCohort, listCohorts } from '#champions/public.ts';
+import type { VNode } from 'preact';
 import { Corrections } from '#evidence/parts.tsx';
 import { correctionsOn } from '#evidence/public.ts';
 import { rehearsalNotice } from '#funding/parts.tsx';
 import { measuresOf, withAnyMandate } from '#funding/public.ts';
 import { addressIn, inLang } from '#kit/base/i18n.ts';
-import { formatSiren } from '#kit/base/siren.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { ask } from '#kit/fields/ask.ts';
-import { fieldScreens } from '#kit/fields/field-form.ts';
-import type { FormField } from '#kit/fields/form-field.ts';
-import type { ActScreens } from '#kit/forms/act-screens.tsx';
+import { imageResponse } from '#kit/http/image-response.ts';
 import { found } from '#kit/http/stop.ts';
-import type { Screen } from '#kit/http/visit.ts';
-import { DataTable } from '#kit/ui/data-table.tsx';
+import type { Screen, Visit } from '#kit/http/visit.ts';
+import { EmbedCode } from '#kit/ui/embed-code.tsx';
+import { Fold } from '#kit/ui/fold.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { paged } from '#kit/ui/paged.tsx';
-import { actorSuggestions, ClosedTag } from '#register/parts.tsx';
-import { kindOf } from '#register/public.ts';
-import { missionPath, runsMission } from '../core/access.rules.ts';
-import { cohortsByActor } from '../core/cohorts.queries.ts';
-import { AwardTable, cohortLinks, missionCrumbs, noted, whereAndWhen } from '../core/display.component.tsx';
-import { ctxForTie, placeField, tieField } from '../core/forms.page.ts';
-import { refusals, words } from '../core/messages.ts';
-import { delegatesOf, delegationOf, isDelegate } from '../core/model.rules.ts';
-import { crumbsTo, ownMission } from './access.page.ts';
-import { joinFromCohort, joinMission, leaveMission, type NewPlan, planMission } from './actions.ts';
+import { Actions } from '#kit/ui/page-head.tsx';
+import { missionPath, missionPicturePath, runsMission } from '../core/access.rules.ts';
+import { AwardTable, missionCrumbs, whereAndWhen } from '../core/display.component.tsx';
+import { words } from '../core/messages.ts';
 import { callsOfMission } from './calls.queries.ts';
+import { DelegateCards, type Delegation, DelegationHero } from './delegation.component.tsx';
+import { delegationWords } from './delegation.messages.ts';
+import { readDelegateCards } from './delegation.queries.ts';
 import { introductionResults } from './introductions.component.tsx';
-import { missionWords, pressWords } from './messages.ts';
-import { findDelegate, findMission, listTerritories, missionTies } from './queries.ts';
-import { Results } from './results.page.tsx';
+import { missionWords } from './messages.ts';
+import { findMission, listMissions } from './queries.ts';
+import { ResultFigures, Results } from './results.page.tsx';
 
-const all = { ...words, ...missionWords };
+const all = { ...words, ...missionWords, ...delegationWords };
 
-export const showMission: Screen = async (visit) => {
-  const { lang } = visit;
-  const w = inLang(all, lang);
+export async function readDelegation(visit: Visit): Promise<Delegation> {
   const mission = found(await findMission(visit.ctx, visit.params['slug']));
-  const { award, results, standing } = mission;
-  const places = await cohortsByActor(visit.ctx, delegationOf(mission));
-  const calls = await callsOfMission(visit.ctx, mission);
-  const hasBegun = mission.startsOn <= actionContextOf(visit).today;
+  return { visit, mission, cards: await readDelegateCards(visit.ctx, mission) };
+}
+
+/** The first two are buttons, and the others are in a menu. */
+function TeamActions({ visit, mission, cards }: Delegation): VNode {
+  const w = inLang(all, visit.lang);
+  const { today } = actionContextOf(visit);
   const forms = {
+    ...(mission.endsOn <= today && cards.length > 0 && { 'resultats?saisie=entreprises': w.survey }),
     ajout: w.join,
-    ...(delegatesOf(mission).length > 0 && { retrait: w.leave }),
-    ...(hasBegun && { resultats: w.record }),
+    'modification?saisie=page': w.present,
+    ...(cards.length > 0 && { retrait: w.leave }),
+    ...(mission.startsOn <= today && { resultats: w.record }),
     'resultats?saisie=budget': w.recordBudget,
     modification: w.change,
     annulation: w.withdraw,
   };
+  const links = Object.entries(forms).map(([noun, label], rank) => ({
+    path: `${visit.path}/${noun}`,
+    label,
+    main: rank === 0,
+  }));
+  return <Actions visit={visit} shown={links} folded={links.slice(2)} />;
+}
+
+/** Null until something is known. */
+async function outcome({ visit, mission }: Delegation, mayEdit: boolean): Promise<VNode | null> {
+  const w = inLang(all, visit.lang);
+  const { award, results } = mission;
+  const introductions = await introductionResults(visit, mission.slug);
+  const corrections = await correctionsOn(visit.ctx, visit.path);
+  if (results.length + corrections.length === 0 && !introductions && !award) return null;
+  return (
+    <section aria-labelledby="resultats">
+      <h2 id="resultats">{w.results}</h2>
+      <ResultFigures lang={visit.lang} results={results} />
+      <Fold title={w.details} open={mayEdit} compact>
+        <div class="stack" id="sources">
+          <Results visit={visit} results={results} mayEdit={mayEdit} hasAward={Boolean(award)} />
+          {introductions}
+          {award && <p>{w.wholeAward}</p>}
+          {award && <AwardTable visit={visit} awards={[award]} names={measuresOf[award.call.purpose]} />}
+          <Corrections visit={visit} corrections={corrections} mayEdit={mayEdit} />
+        </div>
+      </Fold>
+    </section>
+  );
+}
+
+/** GET /international/missions/:slug */
+export const showMission: Screen = async (visit) => {
+  const { lang } = visit;
+  const w = inLang(all, lang);
+  const delegation = await readDelegation(visit);
+  const { mission, cards } = delegation;
+  const { picture } = mission;
+  const title = mission.name[lang];
   const mayEdit = withAnyMandate(actionContextOf(visit), (hand) => runsMission(hand, mission));
-  const links = {
-    ...(mayEdit && forms),
-    presse: pressWords.title[lang],
-  };
+  const hasBegun = mission.startsOn <= actionContextOf(visit).today;
+  const summary = [
+    whereAndWhen(mission, lang),
+    cards.length > 0 && w.companies(cards.length),
+    mission.intro?.[lang],
+  ];
   return page(visit, {
-    title: mission.name[lang],
-    heading: { kicker: mission.owner?.name ?? w.one, lead: whereAndWhen(mission, lang) },
-    notice: rehearsalNotice(standing, visit.lang),
+    title,
+    description: summary.filter(Boolean).join(' · '),
+    image: picture && {
+      ...picture,
+      url: visit.site.publicUrl + missionPicturePath(mission, picture),
+      type: 'image/jpeg',
+      alt: picture.alt?.[lang] ?? title,
+    },
+    notice: rehearsalNotice(mission.standing, lang),
     crumbs: missionCrumbs(lang, mission),
-    actions: Object.entries(links).map(([noun, label], rank) => ({
-      path: `${visit.path}/${noun}`,
-      label,
-      main: rank === 0,
-    })),
     body: (
       <>
-        {calls.map((call) => (
+        {mayEdit && <TeamActions {...delegation} />}
+        <DelegationHero {...delegation} />
+        {cards.length > 0 ? (
+          <DelegateCards {...delegation} />
+        ) : (
+          <p>{hasBegun ? w.nobody : w.announcedSoon}</p>
+        )}
+        {(await callsOfMission(visit.ctx, mission)).map((call) => (
           <p key={call.path}>
             {w.call} <a href={addressIn(lang, call.path)}>{call.title[lang]}</a>
           </p>
         ))}
-        <DataTable
-          caption={w.delegation}
-          empty={w.nobody}
-          rows={delegatesOf(mission)}
-          columns={[
-            {
-              head: w.actor,
-              cell: ({ actor, name, siren }) =>
-                actor ? (
-                  <>
-                    <a href={visit.href(`/acteurs/${actor.slug}`)}>{name}</a>
-                    <ClosedTag visit={visit} of={actor} />
-                  </>
-                ) : (
-                  noted(name, `SIREN ${formatSiren(siren ?? '')}`)
-                ),
-            },
-            {
-              head: pressWords.kind[lang],
-              cell: ({ actor }) => (actor ? kindOf(actor).name[lang] : w.noProfile),
-            },
-            places.size > 0 && {
-              head: w.cohorts,
-              text: true,
-              cell: (one) => cohortLinks(visit, places.get(one.key)),
-            },
-          ]}
-        />
-        <Results visit={visit} results={results} mayEdit={mayEdit} hasAward={Boolean(award)} />
-        {await introductionResults(visit, mission.slug)}
+        {await outcome(delegation, mayEdit)}
         {mayEdit && !hasBegun && <p>{w.resultsLater(formatPartialDate(mission.startsOn, lang))}</p>}
-        {!mission.owner && <h2>{w.tie}</h2>}
-        {!mission.owner && <p>{award ? w.wholeAward : w.noEuros}</p>}
-        {award && <AwardTable visit={visit} awards={[award]} names={measuresOf[award.call.purpose]} />}
-        <Corrections
-          visit={visit}
-          corrections={await correctionsOn(visit.ctx, visit.path)}
-          mayEdit={mayEdit}
-        />
+        <EmbedCode visit={visit} path={`/integrer/missions/${mission.slug}`} title={title} />
       </>
     ),
   });
 };
 
-export const missionForm: ActScreens = fieldScreens({
-  load: async (visit) => {
-    const mission = 'slug' in visit.params ? await ownMission(visit) : null;
-    const ties = await missionTies(actionContextOf(visit), mission);
-    const asked = ties.filter((one) => one.owner && one.owner.id === visit.url.searchParams.get('pour'));
-    const offered = asked.length > 0 ? asked : ties;
-    const only = offered.length === 1 ? offered[0]?.owner : undefined;
-    const owner = only && (await listTerritories(visit.ctx)).find((one) => one.id === only.id);
-    return { mission, ties: offered, owner: owner ?? null };
-  },
-  fields: (_, { ties, owner }) =>
-    ask
-      .group<NewPlan>({
-        name: ask.said(all.name),
-        place: placeField,
-        startsOn: ask.day(all.startsOn),
-        endsOn: ask.day(all.endsOn),
-        tie: tieField(ties).askedIf(!owner),
-      })
-      .check(
-        ({ startsOn, endsOn }) => endsOn < startsOn && { field: 'endsOn', code: 'TOO_EARLY', day: startsOn },
-      ),
-  page: ({ lang }, { mission, ties, owner }) => {
-    const w = inLang(all, lang);
-    const form = owner ? { hidden: { tie: owner.id } } : { lead: w.planLead };
-    const closed = ties.length === 0 ? w.nothingToTie : null;
-    if (!mission) return { ...form, title: w.create, crumbs: missionCrumbs(lang, { owner }), closed };
-    const tie = owner ? null : { id: mission.award?.id ?? null, title: null, standing: mission.standing };
-    return {
-      ...form,
-      title: w.change,
-      crumbs: crumbsTo(mission, lang),
-      saved: { ...mission, place: mission, tie },
-    };
-  },
-  act: (visit, { mission }, sent) => planMission(ctxForTie(visit, sent.values.tie), mission, sent),
-  refusals,
-  next: missionPath,
-});
-
-export const joinForm: ActScreens = fieldScreens({
-  load: async (visit) => ({
-    mission: await ownMission(visit),
-    cohorts: await listCohorts({ db: visit.ctx.db }),
-  }),
-  fields: (visit, { mission }) =>
-    ask
-      .group({
-        name: ask.text(all.actor, { hint: all.actorHint, data: actorSuggestions(visit) }).named('actor'),
-        siren: ask.siren('SIREN', { hint: all.sirenHint, width: 'medium' }).optional(),
-      })
-      .resolve((typed) => findDelegate(visit.ctx, typed))
-      .check((one) => isDelegate(mission, one) && { field: 'actor', code: 'GOES_ALREADY' }),
-  page: ({ lang, href }, { mission, cohorts }) => ({
-    title: all.join[lang],
-    lead: all.delegationLead[lang],
-    crumbs: crumbsTo(mission, lang),
-    before: cohorts.length > 0 && (
-      <section aria-labelledby="cohorts">
-        <h2 id="cohorts">{all.pick[lang]}</h2>
-        <ul class="stack" data-gap="small">
-          {cohorts.map(({ slug, title, owner }) => (
-            <li key={slug}>
-              <a href={href(`${missionPath(mission)}/cohortes/${slug}`)}>{title[lang]}</a>, {owner.name}
-            </li>
-          ))}
-        </ul>
-      </section>
+/** GET /integrer/missions/:slug: the delegation alone, for another site's page. */
+export const showMissionFrame: Screen = async (visit) => {
+  const delegation = await readDelegation(visit);
+  const { mission, cards } = delegation;
+  return page(visit, {
+    title: mission.name[visit.lang],
+    frame: 'lent',
+    notice: rehearsalNotice(mission.standing, visit.lang),
+    body: (
+      <>
+        <DelegationHero {...delegation} />
+        {cards.length > 0 && <DelegateCards {...delegation} />}
+        <p>
+          <a href={visit.href(missionPath(mission))}>{all.wholePage[visit.lang]}</a>
+        </p>
+      </>
     ),
-  }),
-  act: ({ ctx }, { mission }, sent) => joinMission(ctx, mission, sent),
-  refusals,
-});
+  });
+};
 
-function memberBoxes(members: CohortWithMembers['members']): FormField<CohortWithMembers['members']> {
-  return ask
-    .ticked(members, ({ slug, name }) => ask.tick(name).named(`actor-${slug}`))
-    .check((ticked) => ticked.length === 0 && 'NOBODY_TICKED');
-}
-
-export const cohortForm: ActScreens = fieldScreens({
-  load: async (visit) => {
-    const mission = await ownMission(visit);
-    const cohort = found(await findCohort(visit.ctx, visit.params['cohort'] ?? ''));
-    const going = new Set(delegationOf(mission).map((one) => one.slug));
-    const others = cohort.members.filter((one) => !going.has(one.slug));
-    return {
-      mission,
-      cohort,
-      others,
-      ...paged(visit, others, { label: all.companies[visit.lang], size: 150 }),
-    };
-  },
-  // A post does not say from which page of the list it comes.
-  fields: (_, { others, rows }) =>
-    ask.section(
-      all.companies,
-      { members: memberBoxes(others).askedAs(memberBoxes(rows)) },
-      { kind: 'group' },
-    ),
-  page: ({ lang }, { mission, cohort, others, links }) => ({
-    kicker: cohort.title[lang],
-    title: all.pick[lang],
-    lead: all.delegationLead[lang],
-    crumbs: crumbsTo(mission, lang),
-    before: links,
-    closed: others.length === 0 ? all.allGo[lang] : null,
-    button: all.join[lang],
-  }),
-  act: ({ ctx }, loaded, sent) => joinFromCohort(ctx, loaded, sent),
-  refusals,
-});
-
-export const leaveForm: ActScreens = fieldScreens({
-  load: (visit) => ownMission(visit),
-  fields: (_, mission) => ({
-    member: ask
-      .one(all.actor, delegatesOf(mission), (one) => ({ value: one.key, label: one.name }), {
-        kind: 'picker',
-      })
-      .named('actor'),
-  }),
-  page: ({ lang }, mission) => ({
-    title: all.leave[lang],
-    lead: all.delegationLead[lang],
-    crumbs: crumbsTo(mission, lang),
-    closed: delegatesOf(mission).length === 0 ? all.nobody[lang] : null,
-  }),
-  act: ({ ctx }, mission, sent) => leaveMission(ctx, mission, sent),
-  refusals,
-});
+/** GET /international/missions/:slug/image.jpg */
+export const showMissionPicture: Screen = async (visit) => {
+  const mission = (await listMissions(visit.ctx)).find((one) => one.slug === visit.params['slug']);
+  return imageResponse(visit, found(mission?.picture).sha256, 'public, max-age=3600', 'jpeg');
+};

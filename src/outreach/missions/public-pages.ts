@@ -23,6 +23,7 @@ async function missions({ ctx, today }: SearchReader): Promise<Entry[]> {
     title: mission.name,
     detail: inBoth((lang) => whereAndWhen(mission, lang)),
     text: 'mission délégation salon trade show',
+    picture: mission.picture?.sha256,
     isCurrent: mission.endsOn >= today,
     changedAt: changes.get(mission.slug),
     flag: rehearsalFlag(mission.standing),

@@ -1,5 +1,4 @@
 import { sql } from 'kysely';
-import type { CohortWithMembers } from '#champions/public.ts';
 import { corrected, isWithdrawn } from '#evidence/public.ts';
 import { readAwards, standings } from '#funding/public.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
@@ -7,7 +6,6 @@ import type { ActionContext } from '#kit/context/action-context.ts';
 import { hasArea } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { eachMandate, may } from '#kit/context/viewer.ts';
-import { civilDay } from '#kit/dates/instant.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { listOrganisations, mainOrganisation } from '#people/public.ts';
 import {
@@ -15,26 +13,15 @@ import {
   everyActor,
   findActor,
   formerNames,
-  headlineOf,
-  keyTotals,
   listActors,
-  localActors,
-  localTerms,
-  measureTerritory,
-  noFacts,
-  portraitFacts,
-  portraitFigures,
-  raisedToDateCode,
   slugInLink,
   survivorOf,
-  totalledIndicators,
 } from '#register/public.ts';
 import { mayWrite, missionArea, outreachPermissions } from '../core/access.rules.ts';
-import { cohortsByActor } from '../core/cohorts.queries.ts';
 import {
   budgetLines,
   type Delegate,
-  delegationOf,
+  latestResults,
   type Mission,
   type MissionResult,
   type NamedTerritory,
@@ -42,7 +29,6 @@ import {
 } from '../core/model.rules.ts';
 import { isAbroad } from '../core/outcome.rules.ts';
 import type { OutreachTables } from '../core/tables.ts';
-import { readPressSettings } from '../press/queries.ts';
 
 export async function listTerritories(ctx: Pick<Ctx, 'db'>): Promise<NamedTerritory[]> {
   const main = await mainOrganisation(ctx, 'territory');
@@ -106,7 +92,15 @@ export async function readResults(
   const rows = await ctx.db
     .withTables<OutreachTables>()
     .selectFrom('outreach.mission_result')
-    .select([sql<string>`seq::text`.as('id'), 'measure', 'value', 'as_of as asOf', 'source'])
+    .select([
+      sql<string>`seq::text`.as('id'),
+      'measure',
+      'value',
+      'as_of as asOf',
+      'source',
+      'answered',
+      'delegates',
+    ])
     .where('mission', '=', slug)
     .orderBy('seq')
     .execute();
@@ -121,7 +115,7 @@ export async function listMissions(ctx: Ctx, options?: { withdrawn: true }) {
     .innerJoin('outreach.mission', 'slug', 'mission')
     .distinctOn('slug')
     .select(['slug', 'standing', 'name', 'city', 'country', 'award_id', 'owner_id'])
-    .select(['starts_on as startsOn', 'ends_on as endsOn'])
+    .select(['starts_on as startsOn', 'ends_on as endsOn', 'intro', 'picture', 'stands'])
     .orderBy('slug')
     .orderBy('seq', 'desc')
     .execute();
@@ -146,6 +140,15 @@ export async function missionsJoinedBy(
   return (await listMissions(ctx)).filter(({ slug }) => rows.some((row) => row.mission === slug));
 }
 
+/** The missions whose delegation holds this profile, or one that was merged into it. */
+export async function missionSlugsOf({ db }: Ctx, slug: string): Promise<string[]> {
+  const { rows } = await sql<{ mission: string }>`
+    select mission from outreach.delegate_turn join register.actor as a on a.slug = actor
+    where coalesce(a.survivor_id, a.id) = (select id from register.actor where slug = ${slug})
+    group by mission, actor having max(turn) % 2 = 1`.execute(db);
+  return rows.map((row) => row.mission);
+}
+
 export async function findMission(
   ctx: Ctx,
   slug = '',
@@ -154,10 +157,7 @@ export async function findMission(
   const plan = (await listMissions(ctx, options)).find((one) => one.slug === slug);
   if (!plan) return null;
   const db = ctx.db.withTables<OutreachTables>();
-  const latestFirst = (await readResults(ctx, slug)).reverse().sort((a, b) => b.asOf.localeCompare(a.asOf));
-  const results = latestFirst.filter(
-    (one) => latestFirst.find(({ measure }) => measure === one.measure) === one,
-  );
+  const results = latestResults(await readResults(ctx, slug));
   const companies = await db
     .selectFrom('outreach.company_turn')
     .distinctOn('siren')
@@ -214,60 +214,4 @@ export async function measuredMissions({ db }: Ctx): Promise<Set<string>> {
     .distinct()
     .execute();
   return new Set(rows.map((one) => one.mission));
-}
-
-export type PressFacts = Awaited<ReturnType<typeof readPressFacts>>;
-
-export const portraitsMax = 8;
-export const cohortPortraitsMax = 40;
-
-/** A published cohort, and the slugs picked in it; none picked means all. */
-export interface CohortChoice {
-  readonly cohort: CohortWithMembers;
-  readonly picked: readonly string[];
-}
-
-export function pickedMembers({ cohort, picked }: CohortChoice): CohortWithMembers['members'] {
-  const members = cohort.members.filter((one) => picked.length === 0 || picked.includes(one.slug));
-  return members.slice(0, cohortPortraitsMax);
-}
-
-async function pickedActors(ctx: Ctx, choice: CohortChoice): Promise<Actor[]> {
-  const actors: Actor[] = [];
-  for (const { slug } of pickedMembers(choice).filter((one) => !one.elsewhere)) {
-    const profile = await findActor(ctx, slug);
-    if (profile) actors.push(profile.actor);
-  }
-  return actors;
-}
-
-/** The territory as it is now: its counts, its totals, and the actors to present. */
-export async function readPressFacts(ctx: Ctx, mission: Mission | null, choice: CohortChoice | null = null) {
-  const { counts, actors } = await listActors(ctx, { filters: localActors, sort: 'linked', page: 1 });
-  const totals = await keyTotals(ctx, localActors, Number(civilDay(ctx.now()).slice(0, 4)));
-  const mostLinked = actors.filter((one) => one.activeUntil === null).slice(0, portraitsMax);
-  const shown = mission ? delegationOf(mission) : choice ? await pickedActors(ctx, choice) : mostLinked;
-  const places = await cohortsByActor(ctx, shown);
-  const slugs = shown.map((one) => one.slug);
-  const facts = await portraitFacts(ctx, slugs);
-  const bySlug = await portraitFigures(ctx, slugs);
-  const portraits = [];
-  for (const actor of shown) {
-    const { slug } = actor;
-    const [cohorts, rounds] = [places.get(slug) ?? [], facts.get(slug)?.round ?? []];
-    const raised = headlineOf(facts.get(slug) ?? noFacts, 'round', civilDay(ctx.now()));
-    const figures = (bySlug.get(slug) ?? []).filter((one) => one.indicator.code !== raisedToDateCode);
-    portraits.push({ actor, cohorts, rounds, raised, figures });
-  }
-  return {
-    mission,
-    cohort: choice?.cohort ?? null,
-    counts,
-    kindCounts: (await localTerms(ctx)).kind,
-    measured: await measureTerritory(ctx, civilDay(ctx.now())),
-    totals,
-    headcount: (await totalledIndicators(ctx)).find((one) => one.type === 'headcount'),
-    portraits,
-    settings: await readPressSettings(ctx),
-  };
 }

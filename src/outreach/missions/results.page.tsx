@@ -1,8 +1,8 @@
 // A mission's budget and results: their tables, and the form that records either.
 import type { ComponentChildren, VNode } from 'preact';
 import { CorrectionLink } from '#evidence/parts.tsx';
-import { type MeasureName, measuresOf } from '#funding/public.ts';
-import { inLang } from '#kit/base/i18n.ts';
+import { measuresOf } from '#funding/public.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { ask } from '#kit/fields/ask.ts';
@@ -11,12 +11,15 @@ import type { FormField } from '#kit/fields/form-field.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { type Column, DataTable } from '#kit/ui/data-table.tsx';
+import { LargeFigures } from '#register/parts.tsx';
+import { sumShort } from '#register/public.ts';
 import { cited, defined, noted } from '../core/display.component.tsx';
 import { refusals, words } from '../core/messages.ts';
 import { budgetLines, type Mission, type MissionMeasure, type MissionResult } from '../core/model.rules.ts';
 import { costOf, missionMeasures, resultSaid } from '../core/outcome.rules.ts';
 import { crumbsTo, ownMission } from './access.page.ts';
 import { type NewResults, recordResults } from './actions.ts';
+import { delegationWords } from './delegation.messages.ts';
 import { missionWords } from './messages.ts';
 
 const all = { ...words, ...missionWords };
@@ -30,10 +33,33 @@ interface Props {
 
 type Row = Partial<MissionResult> & { readonly name: MissionMeasure };
 
+const resultMeasures: readonly MissionMeasure[] = [...measuresOf.event_abroad, 'contracts'];
+
+/** Null unless it is a total of the delegates' answers whose source was not corrected since. */
+function coverageOf({ answered, delegates, source }: Partial<MissionResult>, lang: Lang): string | null {
+  const { coverage } = delegationWords;
+  if (!answered || !delegates || source?.name !== coverage.fr(answered, delegates)) return null;
+  return coverage[lang](answered, delegates);
+}
+
+/** The known results and the amount spent, in large type. */
+export function ResultFigures({ lang, results }: { lang: Lang; results: Props['results'] }): VNode | null {
+  const shown = [...resultMeasures, 'spent'].flatMap((name) => results.filter((one) => one.measure === name));
+  const figures = shown.map((one) => ({
+    value: missionMeasures[one.measure].unit
+      ? resultSaid(one.measure, one.value, lang)
+      : sumShort(String(one.value), 'money', lang),
+    label: missionMeasures[one.measure].name[lang],
+    note: coverageOf(one, lang) ?? formatPartialDate(one.asOf, lang),
+    href: '#sources',
+  }));
+  return <LargeFigures lang={lang} figures={figures} />;
+}
+
 export function Results({ visit, results, mayEdit, hasAward }: Props): VNode {
   const { lang } = visit;
   const w = inLang(all, lang);
-  const rowOf = <Name extends MissionMeasure>(name: Name): Row & { name: Name } => ({
+  const rowOf = (name: MissionMeasure): Row => ({
     name,
     ...results.find((one) => one.measure === name),
   });
@@ -41,7 +67,7 @@ export function Results({ visit, results, mayEdit, hasAward }: Props): VNode {
   const planned = rowOf('planned').value;
   const left = planned === undefined || spent === undefined ? null : planned - spent;
   const resultsNote = hasAward ? w.resultsNote : w.ownResultsNote;
-  const costSaid = ({ name, value }: Row & { name: MeasureName }): ComponentChildren => {
+  const costSaid = ({ name, value }: Row): ComponentChildren => {
     if (value === undefined || spent === undefined) return w.unknown;
     const cost = costOf(name, value, spent);
     if (cost === null) return w.noCost;
@@ -53,7 +79,7 @@ export function Results({ visit, results, mayEdit, hasAward }: Props): VNode {
   ];
   const origin: (Column<Row> | false)[] = [
     { head: w.date, cell: ({ asOf }) => (asOf ? formatPartialDate(asOf, lang) : '—') },
-    { head: w.source, cell: ({ source }) => (source ? cited(source, lang) : '—') },
+    { head: w.source, cell: (row) => coverageOf(row, lang) ?? (row.source && cited(row.source, lang)) },
     mayEdit && {
       head: w.actions,
       cell: ({ id, name }) =>
@@ -73,7 +99,7 @@ export function Results({ visit, results, mayEdit, hasAward }: Props): VNode {
       <DataTable<Row>
         caption={w.budget}
         note={hasAward ? w.budgetNote : undefined}
-        rows={budgetLines.map(rowOf)}
+        rows={budgetLines.map(rowOf).filter((row) => row.id)}
         columns={[...figure(w.line, w.amount), ...origin]}
       />
       {left !== null && (
@@ -81,10 +107,10 @@ export function Results({ visit, results, mayEdit, hasAward }: Props): VNode {
           {left < 0n ? w.overBudget(formatAmount(-left, lang)) : w.withinBudget(formatAmount(left, lang))}
         </p>
       )}
-      <DataTable<Row & { name: MeasureName }>
+      <DataTable<Row>
         caption={w.results}
         note={spent === undefined ? resultsNote : `${resultsNote} ${w.costNote}`}
-        rows={measuresOf.event_abroad.map(rowOf)}
+        rows={resultMeasures.map(rowOf).filter((row) => row.id)}
         columns={[
           ...figure(w.result, w.obtained),
           spent !== undefined && { head: w.cost, num: true, cell: costSaid },
@@ -110,7 +136,7 @@ export function resultDayField({ startsOn }: Mission, isBudget: boolean): FormFi
 }
 
 function resultsFields(mission: Mission, isBudget: boolean): FormField<NewResults> {
-  const measures: readonly MissionMeasure[] = isBudget ? budgetLines : measuresOf.event_abroad;
+  const measures: readonly MissionMeasure[] = isBudget ? budgetLines : resultMeasures;
   return ask.group<NewResults>({
     figures: ask
       .each(measures, (measure) =>

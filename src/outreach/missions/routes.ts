@@ -1,11 +1,12 @@
 import type { Route } from '#kit/http/route.ts';
 import { at, everybody, form, those } from '#kit/http/route-line.ts';
-import { outreachPermissions, ownMissionsPath, pressPath } from '../core/access.rules.ts';
-import { pressSettingsForm } from '../press/form.page.ts';
+import { outreachPermissions, ownMissionsPath } from '../core/access.rules.ts';
+import { byParameter } from '../core/forms.page.ts';
+import { downloadMissionBooklet } from './booklet.page.ts';
 import { missionWithdrawal, resultCorrection } from './corrections.page.ts';
-import { cohortForm, joinForm, leaveForm, missionForm, showMission } from './mission.page.tsx';
-import { showPressKit, showPressKitPdf } from './press-kit.page.tsx';
-import { resultsForm } from './results.page.tsx';
+import { cohortForm, joinForm, leaveForm, missionForm } from './forms.page.tsx';
+import { showMission, showMissionFrame, showMissionPicture } from './mission.page.tsx';
+import { presentationForm } from './presentation.page.ts';
 import { showOwnMissions } from './territory.page.tsx';
 
 const steady = { steady: true } as const;
@@ -15,18 +16,20 @@ export const missionsRoutes: readonly Route[] = [
   ...form('/international/nouvelle-mission', writers, missionForm),
   at('GET', ownMissionsPath, everybody(), showOwnMissions, steady),
   at('GET', '/international/missions/:slug', everybody(), showMission, steady),
-  ...form('/international/missions/:slug/modification', writers, missionForm),
+  at(
+    'GET',
+    '/international/missions/:slug/modification',
+    writers,
+    byParameter('saisie', { page: presentationForm }, missionForm).show,
+  ),
+  at('POST', '/international/missions/:slug/modification', writers, missionForm.post),
+  at('POST', '/international/missions/:slug/presentation', writers, presentationForm.post, { upload: true }),
   ...form('/international/missions/:slug/ajout', writers, joinForm),
   ...form('/international/missions/:slug/cohortes/:cohort', writers, cohortForm),
   ...form('/international/missions/:slug/retrait', writers, leaveForm),
-  ...form('/international/missions/:slug/resultats', writers, resultsForm),
   ...form('/international/missions/:slug/resultats/:id', writers, resultCorrection),
   ...form('/international/missions/:slug/annulation', writers, missionWithdrawal),
-  at('GET', '/international/missions/:slug/presse', everybody(), showPressKit, steady),
-  at('GET', '/international/missions/:slug/presse.pdf', everybody(), showPressKitPdf, steady),
-  at('GET', '/international/presse', everybody(), showPressKit, steady),
-  at('GET', '/international/presse.pdf', everybody(), showPressKitPdf, steady),
-  at('GET', pressPath, everybody(), showPressKit, steady),
-  at('GET', `${pressPath}.pdf`, everybody(), showPressKitPdf, steady),
-  ...form(`${pressPath}/modifier`, those(outreachPermissions, 'press.edit'), pressSettingsForm),
+  at('GET', '/international/missions/:slug/livret.pdf', everybody(), downloadMissionBooklet, steady),
+  at('GET', '/international/missions/:slug/image.jpg', everybody(), showMissionPicture),
+  at('GET', '/integrer/missions/:slug', everybody(), showMissionFrame, steady),
 ];

@@ -1,10 +1,23 @@
 import type { Standing } from '#funding/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { listMissions } from './queries.ts';
+import { latestResults, type MissionMeasure } from '../core/model.rules.ts';
+import { listMissions, readResults } from './queries.ts';
 
-/** How many of the programme's own missions had started by a day, in each set of books. */
-export async function countMissions(ctx: Ctx, day: string): Promise<Record<Standing, number>> {
-  const started = (await listMissions(ctx)).filter((one) => !one.owner && one.startsOn <= day);
-  const real = started.filter((one) => one.standing === 'real').length;
-  return { real, rehearsal: started.length - real };
+export interface StartedMission {
+  readonly standing: Standing;
+  readonly awardId: string | null;
+  /** What is absent is not known. Amounts are cents. */
+  readonly results: Readonly<Partial<Record<MissionMeasure, number>>>;
+}
+
+/** The programme's own missions that had started by a day, with their results as they were known then. */
+export async function startedMissions(ctx: Ctx, day: string): Promise<StartedMission[]> {
+  const started: StartedMission[] = [];
+  for (const { slug, owner, startsOn, standing, award_id } of await listMissions(ctx)) {
+    if (owner || startsOn > day) continue;
+    const known = latestResults((await readResults(ctx, slug)).filter((one) => one.asOf <= day));
+    const results = Object.fromEntries(known.map((one) => [one.measure, Number(one.value)]));
+    started.push({ standing, awardId: award_id, results });
+  }
+  return started;
 }

@@ -1,3 +1,4 @@
+import type { VNode } from 'preact';
 import { Corrections } from '#evidence/parts.tsx';
 import { withdrawalsOf } from '#evidence/public.ts';
 import { fundingTabs, RehearsalNotice } from '#funding/parts.tsx';
@@ -14,6 +15,7 @@ import {
 import { inLang, type Said } from '#kit/base/i18n.ts';
 import { type ActionContext, actionContextOf } from '#kit/context/action-context.ts';
 import { may, mayWithAny } from '#kit/context/viewer.ts';
+import { addDays } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { type Link, setting, type Task, tab, type WorkspaceSource } from '#kit/http/workspace.ts';
@@ -40,6 +42,10 @@ import { words } from '../core/messages.ts';
 import { delegatesOf, type Mission } from '../core/model.rules.ts';
 import { isAbroad } from '../core/outcome.rules.ts';
 import { hubWords } from '../hubs/messages.ts';
+import { missionSurveyWords } from '../mission-survey/messages.ts';
+import { askAfterDays } from '../mission-survey/rules.ts';
+import { comingPlans } from '../missions/coming.component.tsx';
+import { delegationWords } from '../missions/delegation.messages.ts';
 import { missionWords, pressWords } from '../missions/messages.ts';
 import { findMission, listMissions, measuredMissions, missionTies } from '../missions/queries.ts';
 import { pressSettingsWords } from '../press/messages.ts';
@@ -112,6 +118,7 @@ export const showAbroad: Screen = async (visit) => {
     ],
     body: (
       <>
+        {await comingDelegations(visit)}
         {awards.length > 0 && money}
         <div class="columns" data-align="stretch">
           <Listed visit={visit} said={competitionWords} rows={competitions} />
@@ -153,6 +160,17 @@ interface Props {
   readonly visit: Visit;
   readonly said: { readonly all: Said; readonly none: Said };
   readonly rows: readonly { path: string; name: Said; standing: Standing; note?: string }[];
+}
+
+/** The programme's and the territories'. */
+async function comingDelegations(visit: Visit): Promise<VNode | null> {
+  const rows = (await comingPlans(visit)).map((one) => ({
+    ...one,
+    path: missionPath(one),
+    note: [one.owner?.name, whereAndWhen(one, visit.lang)].filter(Boolean).join(' · '),
+  }));
+  if (rows.length === 0) return null;
+  return <Listed visit={visit} said={{ ...missionWords, all: delegationWords.coming }} rows={rows} />;
 }
 
 function Listed({ visit, said, rows }: Props) {
@@ -210,7 +228,10 @@ function missionTasks(mission: Mission, hasCall: boolean, today: string): Task[]
     label: { fr: `${what.fr} : ${mission.name.fr}`, en: `${what.en}: ${mission.name.en}` },
     due,
   });
-  if (mission.endsOn < today) return [task('resultats', missionWords.record, null)];
+  if (delegatesOf(mission).length > 0 && addDays(mission.endsOn, askAfterDays) <= today)
+    return [task('resultats?saisie=entreprises', missionSurveyWords.collect, null)];
+  if (mission.endsOn < today && delegatesOf(mission).length === 0)
+    return [task('resultats', missionWords.record, null)];
   return !hasCall && delegatesOf(mission).length === 0
     ? [task('ajout', missionWords.join, mission.startsOn)]
     : [];

@@ -27,7 +27,7 @@ onPeople(
     const kit = await visitor.get('/en/territoire/presse');
     assert.deepEqual(
       kit.root.querySelectorAll('main p[lang=fr]').map((one) => one.text),
-      ['Un territoire qui invente.', 'Des capteurs pour la vigne.'],
+      ['Un territoire qui invente.', 'Des capteurs pour la vigne.', 'Des capteurs pour la vigne.'],
     );
     assert.match(kit.text, /Press contact.*Léa \(fictive\).*presse@example\.org/);
     assert.deepEqual(

@@ -35,6 +35,7 @@ import {
   applyPath,
   type CallWithQuestions,
   callsPath,
+  editPath,
   questionsOf,
 } from '../calls/call.rules.ts';
 import { toApplicants } from '../calls/mailed.component.ts';
@@ -42,6 +43,7 @@ import { callWords, stateNames, stateTones } from '../calls/messages.ts';
 import { filedApplications } from '../calls/queries.ts';
 import { outreachPermissions } from '../core/access.rules.ts';
 import { doubtsAbout, type Matcher } from '../winners/links.rules.ts';
+import { profileWords } from '../winners/profiles.messages.ts';
 import { readMatcher } from '../winners/queries.ts';
 import { managerTabPaths } from './call.page.tsx';
 import { applicationExportNames, contactExportName, registrationExportNames } from './export-names.rules.ts';
@@ -176,6 +178,10 @@ export async function applicationList(visit: Visit): Promise<DeskList<Row> & { c
     name: presentName,
     alsoSearched: (row) => foldedText(row.name),
     columns: ownColumns(visit, await repeatedApplications(ctx, rows), await readMatcher(ctx, call)),
+    actions:
+      call.owner.kind === 'territory' && rows.some((one) => one.state === 'chosen')
+        ? [{ path: editPath(call), act: 'profiles', label: profileWords.title[lang] }]
+        : [],
     empty: { title: w.empty, text: w.emptyHint },
     recipients: async (selected) => {
       const addressesOf = await addressesOfApplicants(ctx, selected);

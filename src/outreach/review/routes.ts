@@ -21,15 +21,17 @@ import {
 import { callsPath, newCallSlug } from '../calls/call.rules.ts';
 import { editCallForm, newCallForm, questionnaireScreens } from '../calls/forms.page.tsx';
 import { outreachPermissions } from '../core/access.rules.ts';
+import { byParameter } from '../core/forms.page.ts';
 import { approval, showCall } from './call.page.tsx';
 import { applicationList, showApplications } from './list.page.tsx';
+import { type FillProfile, profilesForm } from './profiles.page.ts';
 import { type AddActor, callSteps } from './steps.page.tsx';
 
 const managers = those(outreachPermissions, 'call.manage');
 const either = those(outreachPermissions, 'call.file');
 const base = `${callsPath}/:slug`;
 
-function callRoutes(addActor: AddActor): Route[] {
+function callRoutes(addActor: AddActor, fill: FillProfile): Route[] {
   const steps = callSteps(addActor);
   const show: Screen = (visit) => showCall(visit, steps);
   const details =
@@ -37,10 +39,14 @@ function callRoutes(addActor: AddActor): Route[] {
     (visit) =>
       (visit.params['slug'] === newCallSlug ? newCallForm : editCallForm)[method](visit);
   const posts = Object.fromEntries(Object.entries(steps).map(([act, step]) => [act, step.postOn(show)]));
+  const edition = {
+    show: details('show'),
+    post: byField('act', { ...posts, '': details('post') }),
+    upload: false,
+  };
   return [
     at('GET', base, everybody(), show),
-    at('GET', `${base}/edition`, managers, details('show')),
-    at('POST', `${base}/edition`, managers, byField('act', { ...posts, '': details('post') })),
+    ...form(`${base}/edition`, managers, byParameter('act', { profiles: profilesForm(fill) }, edition)),
     ...form(`${base}/questionnaire`, managers, questionnaireScreens),
     at('POST', `${base}/inscriptions`, managers, approval.postOn(show)),
   ];
@@ -78,6 +84,6 @@ function applicationRoutes(addActor: AddActor): Route[] {
 }
 
 /** `app/` adds the shared parts: the sign-up, the desk and the jury. */
-export function placeRoutes(addActor: AddActor): Route[] {
-  return [...callRoutes(addActor), ...applicationRoutes(addActor)];
+export function placeRoutes(addActor: AddActor, fill: FillProfile): Route[] {
+  return [...callRoutes(addActor, fill), ...applicationRoutes(addActor)];
 }

@@ -17,26 +17,33 @@ import {
   type CallWithQuestions,
   callPath,
   editPath,
+  manages,
   ownerListPath,
 } from '../calls/call.rules.ts';
 import { toApplicantsIn } from '../calls/mailed.component.ts';
 import { winnersOf } from '../calls/queries.ts';
 import { type AddActor, publishWinners, setCancelled, unpublishWinners } from '../winners/actions.ts';
 import { winnerRefusals, winnerWords } from '../winners/messages.ts';
+import { ProfilesNotice } from '../winners/profiles.component.tsx';
+import { profilesPath, winnerOffers } from '../winners/profiles.queries.ts';
 import { incompleteWinners, type Unlinked, unlinkedAmong } from '../winners/queries.ts';
 
 export type { AddActor };
 
 export interface Steered extends Unlinked {
   readonly call: CallWithQuestions;
+  /** Some winner's application would add to its profile. */
+  readonly hasOffers: boolean;
   readonly chosen: readonly Application[];
   readonly incomplete: readonly { readonly slug: string; readonly name: string }[];
 }
 
-export async function steered({ ctx }: Visit, call: CallWithQuestions): Promise<Steered> {
+export async function steered(visit: Visit, call: CallWithQuestions): Promise<Steered> {
+  const { ctx } = visit;
   const chosen = (await winnersOf(ctx, call)).filter((one) => one.state === 'chosen');
   const incomplete = await incompleteWinners(ctx, call, chosen);
-  return { call, chosen, incomplete, ...(await unlinkedAmong(ctx, call, chosen)) };
+  const hasOffers = manages(visit.viewer, call) && (await winnerOffers(visit, call, chosen, 1)).length > 0;
+  return { call, chosen, incomplete, hasOffers, ...(await unlinkedAmong(ctx, call, chosen)) };
 }
 
 const shared = {
@@ -169,6 +176,9 @@ export function NextStep({ visit, thing, steps }: Props): ComponentChildren {
         intro={w.teamOnly}
         links={chosen.filter((one) => one.actor?.isTeamOnly).map(linkOf)}
       />
+      {thing.hasOffers || (doubtful.length > 0 && call.owner.kind === 'territory') ? (
+        <ProfilesNotice visit={visit} path={profilesPath(call)} />
+      ) : null}
       <Names visit={visit} intro={w.incomplete} links={pages} />
       {!call.resultsAt && chosen.length > 0 && <steps.winners.Form visit={visit} thing={thing} />}
     </>

@@ -40,14 +40,14 @@ interface NewRows {
 export async function insertRequest(
   tx: Tx,
   ctx: Ctx,
-  { name, email, organisation, message, lang }: IntroductionRequest,
+  { name, email, organisation, message, lang, mission = null }: IntroductionRequest,
   { requestId, actorIds, state }: NewRows,
 ): Promise<void> {
   const at = ctx.now();
   await sql`
-    insert into register.introduction (id, request_id, territory_id, actor_id, name, email, organisation, message, lang, at, state)
+    insert into register.introduction (id, request_id, territory_id, actor_id, name, email, organisation, message, lang, at, state, mission)
     select id, ${requestId}::uuid, ${territoryOf(ctx)}, actor_id, ${name}, ${email}, ${organisation}, ${message}, ${lang},
-      ${at}::timestamptz, ${state}
+      ${at}::timestamptz, ${state}, ${mission}::text
     from unnest(${actorIds.map(() => newId(at))}::uuid[], ${actorIds}::uuid[]) as given (id, actor_id)`.execute(
     tx,
   );

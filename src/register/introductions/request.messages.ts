@@ -4,6 +4,11 @@ import type { Said } from '#kit/base/i18n.ts';
 import { limits, type Outcome, type Stage } from './rules.ts';
 
 export const requestWords = {
+  meeting: { fr: 'Demander un rendez-vous', en: 'Ask for a meeting' },
+  meetAt: {
+    fr: (show: string) => `Je souhaite vous rencontrer à l’occasion de « ${show} ».`,
+    en: (show: string) => `I would like to meet you at ${show}.`,
+  },
   lead: {
     fr: 'Chaque organisation accepte ou décline. Vos adresses ne sont échangées que si elle accepte.',
     en: 'Each organisation accepts or declines. Your addresses are exchanged only if it accepts.',

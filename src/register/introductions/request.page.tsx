@@ -2,6 +2,7 @@ import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
+import type { ActPage } from '#kit/forms/act-screens.tsx';
 import { toOne } from '#kit/forms/mailed.ts';
 import { postedForm } from '#kit/forms/uploaded-form.ts';
 import type { ActScreens } from '#kit/http/route-line.ts';
@@ -26,7 +27,7 @@ import {
 import { introductionWords } from './messages.ts';
 import { requestIntroductions, sentOnce } from './request.actions.ts';
 import { requestRefusals, requestWords } from './request.messages.ts';
-import { limits, requestPath } from './rules.ts';
+import { type FindMissions, limits, type MissionChoice, requestPath } from './rules.ts';
 
 /** A longer shortlist is cut, so that the form stays readable. */
 const slugsMax = 50;
@@ -37,13 +38,17 @@ interface Named {
   readonly unavailable: readonly NamedCompany[];
   /** Unknown, archived and team-only slugs count alike. */
   readonly unknownCount: number;
+  /** The delegation from whose page the visitor came. */
+  readonly mission: MissionChoice | undefined;
 }
 
-async function load(visit: Visit): Promise<Named> {
+async function load(visit: Visit, findMissions: FindMissions): Promise<Named> {
   const posted = (await postedForm(visit))?.all('company') ?? [];
   const slugs = [...new Set([...visit.url.searchParams.getAll('company'), ...posted])].slice(0, slugsMax);
   const named = await namedCompanies({ db: visit.ctx.db, territory: found(visit.ctx.territory) }, slugs);
+  const asked = visit.url.searchParams.get('mission');
   return {
+    mission: asked ? (await findMissions(visit.ctx)).find((one) => one.slug === asked) : undefined,
     offered: named.filter((one) => one.obstacle === null),
     unavailable: named.filter((one) => one.obstacle !== null),
     unknownCount: slugs.length - named.flatMap((one) => one.asked).length,
@@ -67,45 +72,75 @@ function outcomeText(visit: Visit): string | null {
   return visit.site.mail === 'none' ? sentText(visit) : w.checkMail(introductionRetention.unconfirmedDays);
 }
 
-/** /territoire/mise-en-relation?company=<slug>&company=<slug> */
-export const requestForm: ActScreens = fieldScreens({
-  load,
-  fields: ({ lang }: Visit, { offered }: Named) => ({
-    companies: companiesField(offered),
-    name: nameField,
-    email: emailField,
-    organisation: organisationField,
-    message: messageField,
-    privacy: ask.note(requestWords.privacy[lang](introductionRetention.months)),
-  }),
-  page: (visit, named) => {
-    const { lang, site, url } = visit;
-    const { offered } = named;
-    const sent = outcomeText(visit);
-    const slugs = offered.map((one) => one.slug);
-    const shortlist = { path: withCompanies(shortlistPath, slugs), label: shortlistWords.title[lang] };
-    const lead = site.mail === 'none' ? introductionWords.lead : requestWords.lead;
-    return {
-      title: introductionWords.ask[lang],
-      lead: sent || offered.length === 0 ? undefined : lead[lang],
-      crumbs: slugs.length > 1 ? [...directoryCrumbs(lang), shortlist] : directoryCrumbs(lang, offered[0]),
-      path: withCompanies(requestPath, slugs),
-      headers: { 'x-robots-tag': 'noindex' },
-      before: <LeftOut visit={visit} named={named} />,
-      closed: !sent && offered.length === 0 ? requestWords.noneNamed[lang] : null,
-      sent,
-      after: url.searchParams.has('envoi') && site.mail === 'outbox' && (
-        <MailNotice visit={visit} forCompany />
-      ),
-      values: { companies: offered.slice(0, limits.companiesPerRequest) },
-      button: submissionWords.send[lang],
-    };
-  },
-  mails: toOne,
-  act: async ({ ctx, site, lang }, _, { values, key }) => {
-    const actorIds = values.companies.map((one) => one.id);
-    return sentOnce(await requestIntroductions(ctx, site, { ...values, lang }, { actorIds, once: key }));
-  },
-  refusals: { ...submissionRefusals, ...requestRefusals },
-  next: () => `${requestPath}?envoi`,
-});
+/** The form as a request for a meeting at a show. Of a whole delegation, the visitor ticks whom to meet. */
+function atShow(
+  { lang }: Visit,
+  { slug, name }: MissionChoice,
+  offered: readonly NamedCompany[],
+): Partial<Omit<ActPage, 'values' | 'saved'>> & { values: object } {
+  return {
+    kicker: name[lang],
+    title: requestWords.meeting[lang],
+    crumbs: [{ path: `/international/missions/${slug}`, label: name[lang] }],
+    path: withCompanies(
+      `${requestPath}?mission=${slug}`,
+      offered.map((one) => one.slug),
+    ),
+    values: {
+      companies: offered.length === 1 ? offered : [],
+      message: requestWords.meetAt[lang](name[lang]),
+    },
+  };
+}
+
+/** /territoire/mise-en-relation?company=<slug>&company=<slug>&mission=<slug> */
+export const requestForm = (findMissions: FindMissions): ActScreens =>
+  fieldScreens({
+    load: (visit) => load(visit, findMissions),
+    fields: ({ lang }: Visit, { offered }: Named) => ({
+      companies: companiesField(offered),
+      name: nameField,
+      email: emailField,
+      organisation: organisationField,
+      message: messageField,
+      privacy: ask.note(requestWords.privacy[lang](introductionRetention.months)),
+    }),
+    page: (visit, named) => {
+      const { lang, site, url } = visit;
+      const { offered } = named;
+      const sent = outcomeText(visit);
+      const slugs = offered.map((one) => one.slug);
+      const shortlist = { path: withCompanies(shortlistPath, slugs), label: shortlistWords.title[lang] };
+      const lead = site.mail === 'none' ? introductionWords.lead : requestWords.lead;
+      return {
+        title: introductionWords.ask[lang],
+        lead: sent || offered.length === 0 ? undefined : lead[lang],
+        crumbs: slugs.length > 1 ? [...directoryCrumbs(lang), shortlist] : directoryCrumbs(lang, offered[0]),
+        path: withCompanies(requestPath, slugs),
+        headers: { 'x-robots-tag': 'noindex' },
+        before: <LeftOut visit={visit} named={named} />,
+        closed: !sent && offered.length === 0 ? requestWords.noneNamed[lang] : null,
+        sent,
+        after: url.searchParams.has('envoi') && site.mail === 'outbox' && (
+          <MailNotice visit={visit} forCompany />
+        ),
+        values: { companies: offered.slice(0, limits.companiesPerRequest) },
+        button: submissionWords.send[lang],
+        ...(named.mission && atShow(visit, named.mission, offered)),
+      };
+    },
+    mails: toOne,
+    act: async ({ ctx, site, lang }, { mission }, { values, key }) => {
+      const actorIds = values.companies.map((one) => one.id);
+      return sentOnce(
+        await requestIntroductions(
+          ctx,
+          site,
+          { ...values, lang, mission: mission?.slug },
+          { actorIds, once: key },
+        ),
+      );
+    },
+    refusals: { ...submissionRefusals, ...requestRefusals },
+    next: (_done, _visit, { mission }) => `${requestPath}?envoi${mission ? `&mission=${mission.slug}` : ''}`,
+  });

@@ -19,8 +19,6 @@ const own = hidden(companyPermissions, 'company.read');
 export const introductionRoutes: readonly Route[] = [
   at('GET', '/acteurs/:slug/mise-en-relation', everybody(), singleForm.show),
   at('POST', '/acteurs/:slug/mise-en-relation', everybody(), singleForm.post, { mailsStrangers: true }),
-  at('GET', requestPath, everybody(), requestForm.show),
-  at('POST', requestPath, everybody(), requestForm.post, { mailsStrangers: true }),
   at('GET', `${requestPath}/:token`, everybody(), showLink),
   at('POST', `${requestPath}/:token`, everybody(), postLink),
   ...listRoutes(queuePath, { readers: edit, load: exportedIntroductions }),
@@ -28,8 +26,11 @@ export const introductionRoutes: readonly Route[] = [
 
 /** The pages that need something of a higher module: the frame of a company's pages, or the missions. */
 export function introductionPageRoutes(frame: CompanyFrame, findMissions: FindMissions): Route[] {
+  const request = requestForm(findMissions);
   return [
     ...form(companyHomePath + introductionsTab, own, { ...ownIntroductions(frame), upload: false }),
+    at('GET', requestPath, everybody(), request.show),
+    at('POST', requestPath, everybody(), request.post, { mailsStrangers: true }),
     at('GET', queuePath, edit, showIntroductions(findMissions)),
     ...form(followUpPath, edit, followUpForm(findMissions)),
     ...form(teamFormPath, edit, teamForm(findMissions)),

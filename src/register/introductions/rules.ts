@@ -33,6 +33,8 @@ export type Side = 'visitor' | 'company';
 export type HoldReason = 'approval' | 'no_contact' | 'company_limit' | 'repeated';
 
 export interface IntroductionRequest {
+  /** The slug of the mission at which a meeting is asked for. */
+  readonly mission?: string | null | undefined;
   readonly name: string;
   readonly email: string;
   readonly organisation: string | null;

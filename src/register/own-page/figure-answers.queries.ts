@@ -8,7 +8,7 @@ import {
   withDatedHeadcount,
 } from '#kit/questionnaire/company-fields.ts';
 import { companyFigures, isCompanyFigure } from '#kit/questionnaire/definition.ts';
-import type { CompanyVisit } from '../companies/company.rules.ts';
+import type { CompanyVisit, ListedCompany } from '../companies/company.rules.ts';
 import { factAsGiven, readFact } from '../company-facts/read-fact.rules.ts';
 import { waitingOwnRequests } from '../company-facts/requests.queries.ts';
 import { yearContent } from '../company-facts/yearly.rules.ts';
@@ -22,8 +22,8 @@ function thisYear({ ctx }: CompanyVisit): number {
 }
 
 /** What the register shows, then what the company has proposed and the team has not answered. */
-async function readYearly(
-  { ctx, company }: CompanyVisit,
+export async function readYearly(
+  { ctx, company }: Pick<CompanyVisit, 'ctx'> & { readonly company: ListedCompany },
   audience: Audience,
   without: ReadonlySet<string> = new Set(),
 ): Promise<FactContent[]> {

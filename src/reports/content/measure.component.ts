@@ -1,5 +1,6 @@
 import type { Said } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
+import type { Release } from '#kit/base/secrecy.ts';
 import {
   type Bar,
   both,
@@ -10,7 +11,6 @@ import {
   type SectionKey,
 } from '../core/rules.ts';
 import { measureNames, singularNames, measureWords as w } from './messages.ts';
-import type { Release } from './secrecy.rules.ts';
 
 /** By measure, the confidential sums that were published for the year. */
 export type Fingerprints = ReadonlyMap<string, string>;

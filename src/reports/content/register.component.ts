@@ -1,6 +1,7 @@
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatNumber, formatShare } from '#kit/base/numbers.ts';
+import { releaseSum, sumOf } from '#kit/base/secrecy.ts';
 import {
   ageDetail,
   ageText,
@@ -19,7 +20,6 @@ import { both, type Measure, type Note, noText } from '../core/rules.ts';
 import { type Fingerprints, figure, measuresFrom, orderedChart, withheldOf } from './measure.component.ts';
 import { measureWords as w } from './messages.ts';
 import type { YearData } from './queries.ts';
-import { releaseSum, sumOf } from './secrecy.rules.ts';
 
 export function companyPerimeter({ perimeter }: YearData['register']): Said {
   return both((lang) => `${perimeterName(perimeter)[lang]}.`);

@@ -1,12 +1,12 @@
 import type { Said } from '#kit/base/i18n.ts';
 import { formatNumber, formatShare } from '#kit/base/numbers.ts';
+import { countsOf, type Release, releaseCounts, releaseSum, sumOf } from '#kit/base/secrecy.ts';
 import type { SurveyResults } from '#register/public.ts';
 import { both, type Measure } from '../core/rules.ts';
 import { isQuestion } from './assembly.rules.ts';
 import { type Fingerprints, figure, measuresFrom, withheldOf } from './measure.component.ts';
 import { measureWords as w } from './messages.ts';
 import type { YearData } from './queries.ts';
-import { countsOf, type Release, releaseCounts, releaseSum, sumOf } from './secrecy.rules.ts';
 
 type Question = SurveyResults['questions'][number];
 

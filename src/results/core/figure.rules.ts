@@ -16,6 +16,8 @@ const moneyKeys = [
   'raised',
   'listedRaised',
   'investment',
+  'missionSpent',
+  'missionInvestment',
 ] as const;
 
 export type FigureKey =
@@ -34,6 +36,7 @@ export type FigureKey =
   | `commitments${'Kept' | 'Partly' | 'Missed'}`
   | 'awards'
   | 'accelerators'
+  | `mission${'Contacts' | 'Contracts' | 'Press' | 'Settlements'}`
   | 'missions';
 
 export interface Figure {

@@ -21,6 +21,14 @@ interface FigureWords {
   readonly source: Said;
 }
 
+function missionResult(name: FigureWords['name'], { fr, en }: Said): FigureWords {
+  const definition = {
+    fr: `${fr} Somme des missions du programme, moins ce que déclarent déjà les aides qui les financent.`,
+    en: `${en} Added up over the programme’s missions, less what the awards that fund them already report.`,
+  };
+  return { name, definition, source: sources.missions };
+}
+
 export const figureWords: Readonly<Record<FigureKey, FigureWords>> = {
   labelled: {
     name: {
@@ -394,6 +402,46 @@ export const figureWords: Readonly<Record<FigureKey, FigureWords>> = {
     },
     source: sources.missions,
   },
+  missionSpent: {
+    name: { fr: ['dépensés en missions, hors aides'], en: ['spent on missions, besides awards'] },
+    definition: {
+      fr: 'Dépenses des missions du programme, moins ce qu’ont versé les aides qui les financent.',
+      en: 'Spending on the programme’s missions, less what the awards that fund them have paid.',
+    },
+    source: sources.missions,
+  },
+  missionContacts: missionResult(
+    {
+      fr: ['contact d’affaires en mission', 'contacts d’affaires en mission'],
+      en: ['business contact on missions', 'business contacts on missions'],
+    },
+    measures.contacts.definition,
+  ),
+  missionContracts: missionResult(
+    {
+      fr: ['contrat après une mission', 'contrats après les missions'],
+      en: ['contract from missions', 'contracts from missions'],
+    },
+    { fr: 'Contrats commerciaux signés.', en: 'Commercial contracts signed.' },
+  ),
+  missionPress: missionResult(
+    {
+      fr: ['article après une mission', 'articles après les missions'],
+      en: ['press article from missions', 'press articles from missions'],
+    },
+    measures.press.definition,
+  ),
+  missionInvestment: missionResult(
+    { fr: ['d’investissements après les missions'], en: ['of investment from missions'] },
+    measures.investment.definition,
+  ),
+  missionSettlements: missionResult(
+    {
+      fr: ['implantation après une mission', 'implantations après les missions'],
+      en: ['company set up in France after missions', 'companies set up in France after missions'],
+    },
+    measures.settlements.definition,
+  ),
   startups: {
     name: {
       fr: ['start-up accélérée', 'start-up accélérées'],

@@ -1,5 +1,5 @@
 // A figure in words, the same on a page and in a document.
-import { isSingular } from '#kit/base/grammar.ts';
+import { counted, isSingular } from '#kit/base/grammar.ts';
 import type { Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
@@ -68,7 +68,9 @@ function coveredText({ key, known, of }: Figure, lang: Lang): string {
   if (key === 'commitmentsKept') return of && of !== known ? w.withoutOutcome[lang](of - (known ?? 0)) : '';
   if (!known || known === of) return '';
   const isOfCompanies = key !== 'jobs' && key.startsWith('jobs');
-  const count = (isOfCompanies ? w.companiesCovered : w.awardsCovered)[lang](known);
+  const count = key.startsWith('mission')
+    ? counted(known, lang, 'mission')
+    : (isOfCompanies ? w.companiesCovered : w.awardsCovered)[lang](known);
   return of ? `${count} ${w.outOf[lang]} ${formatNumber(of, lang)}` : count;
 }
 

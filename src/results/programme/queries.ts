@@ -4,7 +4,7 @@ import { hasArea } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { cachedLabelsOn, labelStarts } from '#label/public.ts';
 import { networkProgress, readNetwork } from '#network/public.ts';
-import { countMissions } from '#outreach/public.ts';
+import { startedMissions } from '#outreach/public.ts';
 import { listFunctions, listOrganisations } from '#people/public.ts';
 import { type AxesWording, defaultAxes, findPage } from '#site/public.ts';
 import type { Period } from '../core/period.rules.ts';
@@ -30,7 +30,7 @@ async function loadResults(ctx: Ctx, period: Period, wording: AxesWording): Prom
     progress: await networkProgress(ctx, year),
     commitments: await readCommitments(ctx, day),
     sheets: hasArea(ctx, 'funding') ? await listFactSheets(ctx) : [],
-    missions: await countMissions(ctx, day),
+    missions: await startedMissions(ctx, day),
     governance: governanceOf(holders, day),
   });
 }

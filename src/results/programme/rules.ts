@@ -3,12 +3,14 @@
 import type { FactSheet } from '#funding/public.ts';
 import { hasEnded, succeededLabels } from '#label/public.ts';
 import type { Network } from '#network/public.ts';
+import type { StartedMission } from '#outreach/public.ts';
 import { type AxesWording, type ProgrammeAxis, programmeAxes } from '#site/public.ts';
 import type { Card, Figure, FigureKey } from '../core/figure.rules.ts';
 import { isInForce, labelStatus } from '../core/label.rules.ts';
 import { firstYearOf, inPeriod, type Period, programmePath } from '../core/period.rules.ts';
 import { changeHeadlines } from '../core/progress.rules.ts';
 import type { GovernanceStep } from './governance.rules.ts';
+import { missionFigures } from './missions.rules.ts';
 import { axisMoney, ledgerFigures } from './money.rules.ts';
 import {
   elsewhereFigures,
@@ -22,7 +24,7 @@ import {
 interface Records extends TerritoryRecords {
   readonly wording: AxesWording;
   readonly sheets: readonly FactSheet[];
-  readonly missions: { readonly real: number; readonly rehearsal: number };
+  readonly missions: readonly StartedMission[];
   readonly governance: GovernanceStep[];
 }
 
@@ -101,21 +103,12 @@ function networkFigures({
   ];
 }
 
-function missionFigures({ missions, ledger }: Records): Figure[] {
-  const about = { key: 'missions', href: '/international' } as const;
-  const isRehearsed = ledger.standing === 'rehearsal' && missions.rehearsal > 0;
-  return [
-    { ...about, value: missions.real || null },
-    ...(isRehearsed ? [{ ...about, value: missions.rehearsal, isFictitious: true }] : []),
-  ];
-}
-
 function axisFigures(axis: ProgrammeAxis, records: Records, total: readonly Figure[]): Figure[] {
   const { ledger, sheets, wording, period } = records;
   const sheet = sheets.find((one) => one.kind === 'envelope' && one.slug === wording[axis].sheet);
   const money = axisMoney(axis, ledger, sheet, period);
   if (axis === 'acceleration') return money;
-  if (axis === 'attractiveness') return [...money, ...missionFigures(records)];
+  if (axis === 'attractiveness') return [...money, ...missionFigures(records.missions, ledger)];
   const keys: readonly FigureKey[] = [
     ...changeHeadlines(total),
     'jobsTotal',

@@ -86,7 +86,7 @@ export function sectionsOf(
         fr: 'Les appels, les critères et les responsables du programme.',
         en: 'The programme’s calls, criteria and team.',
       },
-      also: hasCalls ? ['/labels'] : ['/appels', '/labels'],
+      also: [...(hasCalls ? [] : ['/appels']), '/labels', '/international'],
     },
     programme && networkSection,
     territory && {
@@ -126,7 +126,6 @@ export function sectionsOf(
         fr: 'Les enveloppes, les aides attribuées et les paiements.',
         en: 'Budgets, awards and payments.',
       },
-      also: ['/international'],
       parent: '/programme',
     },
     territory && {

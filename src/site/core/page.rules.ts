@@ -51,7 +51,6 @@ export type SectionKind = (typeof sectionKinds)[number];
 /** A section is neither drawn nor offered while its area is off. */
 export const sectionAreas: Readonly<Partial<Record<SectionKind, Area>>> = {
   champions: 'champions',
-  events: 'events',
   posts: 'posts',
   calls: 'labels',
   functions: 'programme',

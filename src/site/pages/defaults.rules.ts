@@ -65,7 +65,13 @@ const text = (id: string, title: Said, body: Said): Section => ({ id, kind: 'tex
 function homeSections(runs: readonly Activity[]): Section[] {
   const automatic = (...kinds: HighlightKind[]): Section[] => kinds.map((kind) => ({ id: kind, kind }));
   const programme = runs.includes('programme') ? [calls] : [];
-  if (!runs.includes('territory')) return [contents, ...programme, ...automatic('posts')];
+  if (!runs.includes('territory'))
+    return [
+      contents,
+      ...programme,
+      ...(programme.length > 0 ? automatic('events') : []),
+      ...automatic('posts'),
+    ];
   return [
     ...automatic('totals', 'champions', 'map', 'rounds', 'events', 'posts'),
     ...programme,

@@ -1,9 +1,11 @@
 import type { VNode } from 'preact';
 import { nextEvents, publicPlace, whenText } from '#events/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
-import { civilDay, formatShortMonth } from '#kit/dates/instant.ts';
+import { hasArea } from '#kit/context/areas.ts';
+import { civilDay, formatMonthOfDay } from '#kit/dates/instant.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { mapOverview } from '#register/parts.tsx';
+import { comingMissions } from '#outreach/parts.tsx';
+import { headlineFigures, LargeFigures, mapOverview } from '#register/parts.tsx';
 import type { HighlightKind, Section } from '../core/page.rules.ts';
 import { hrefOf, langOf, PageText, TextLink } from '../core/text.component.tsx';
 import { PostList } from '../posts/list.component.tsx';
@@ -11,14 +13,17 @@ import { listPosts } from '../posts/queries.ts';
 import { champions, type Highlight, rounds } from './companies.component.tsx';
 import { highlightWords } from './highlights.messages.ts';
 import { PageImg } from './image.component.tsx';
-import { keyFigures } from './totals.component.tsx';
 
 /** Null while there is nothing to show. */
 type Draw = (visit: Visit, section: Section) => Promise<Highlight | null>;
 
 const totals: Draw = async (visit) => {
-  const body = await keyFigures(visit);
-  return body && { title: highlightWords.totals[visit.lang], body };
+  const figures = await headlineFigures(visit);
+  if (figures.length === 0) return null;
+  return {
+    title: highlightWords.totals[visit.lang],
+    body: <LargeFigures lang={visit.lang} figures={figures} />,
+  };
 };
 
 const map: Draw = async (visit) => {
@@ -30,27 +35,36 @@ const map: Draw = async (visit) => {
 const events: Draw = async (visit) => {
   const { lang } = visit;
   const w = inLang(highlightWords, lang);
-  const next = await nextEvents(visit.ctx, 4);
+  const hasAgenda = hasArea(visit.ctx, 'events') && Boolean(visit.ctx.territory);
+  const own = (hasAgenda ? await nextEvents(visit.ctx, 4) : []).map((event) => ({
+    path: `/agenda/${event.id}`,
+    title: event.title,
+    lang: lang === 'fr' ? undefined : 'fr',
+    day: civilDay(event.startsAt),
+    detail: [whenText(event, lang), publicPlace(event, lang)].filter(Boolean).join(' · '),
+  }));
+  const next = [...own, ...(await comingMissions(visit)).slice(0, 3)].sort((a, b) =>
+    a.day.localeCompare(b.day),
+  );
   if (next.length === 0) return null;
   const body = (
     <ol class="home-rows">
       {next.map((event) => (
-        <li key={event.id}>
+        <li key={event.path}>
           <p class="home-day" aria-hidden="true">
-            <strong>{Number(civilDay(event.startsAt).slice(8))}</strong>{' '}
-            {formatShortMonth(event.startsAt, lang)}
+            <strong>{Number(event.day.slice(8))}</strong> {formatMonthOfDay(event.day, lang)}
           </p>
           <div>
-            <a href={visit.href(`/agenda/${event.id}`)} lang={lang === 'fr' ? undefined : 'fr'}>
+            <a href={visit.href(event.path)} lang={event.lang}>
               {event.title}
             </a>
-            <p>{[whenText(event, lang), publicPlace(event, lang)].filter(Boolean).join(' · ')}</p>
+            <p>{event.detail}</p>
           </div>
         </li>
       ))}
     </ol>
   );
-  return { title: w.events, body, more: { path: '/agenda', label: w.agenda } };
+  return { title: w.events, body, ...(hasAgenda && { more: { path: '/agenda', label: w.agenda } }) };
 };
 
 const posts: Draw = async (visit) => {

@@ -1,20 +1,7 @@
-import { counted } from '#kit/base/grammar.ts';
 /** Words of the sections that present a territory. */
 export const highlightWords = {
   totals: { fr: 'Chiffres clés', en: 'Key figures' },
-  organisations: { fr: 'Organisations', en: 'Organisations' },
-  startups: { fr: 'Start-up', en: 'Startups' },
-  jobs: { fr: 'Emplois', en: 'Jobs' },
   largestRounds: { fr: 'Les plus grandes levées', en: 'Largest rounds' },
-  towns: { fr: 'Communes', en: 'Towns' },
-  onMap: { fr: 'sur la carte', en: 'on the map' },
-  inYear: { fr: (year: number) => `en ${year}`, en: (year: number) => `in ${year}` },
-  withoutLarge: {
-    fr: (count: number) => `hors ${counted(count, 'fr', 'grand employeur', 'grands employeurs')}`,
-    en: (count: number) => `excluding ${counted(count, 'en', 'large employer')}`,
-  },
-  company: { fr: 'entreprise', en: 'company' },
-  companies: { fr: 'entreprises', en: 'companies' },
   champions: { fr: 'Nos champions', en: 'Our champions' },
   allChampions: { fr: 'Tous les champions', en: 'All champions' },
   round: { fr: 'Les entreprises qui ont levé le plus de fonds', en: 'Companies that raised the most' },

@@ -7,7 +7,6 @@ import {
   headlineOf,
   isBasedHere,
   isYearTotal,
-  townSide,
 } from '#register/public.ts';
 
 export const companiesShown = 8;
@@ -36,11 +35,6 @@ export const leadingCompanies = memoize((measured: DirectoryMeasure, all: readon
   const employing = top(({ jobs }) => jobs?.value ?? 0);
   if (employing.length > raised.length) return { by: 'headcount', slugs: employing };
   return { by: raised.length > 0 ? 'round' : 'listed', slugs: raised };
-});
-
-export const countTowns = memoize(({ companies, perimeter }: DirectoryMeasure): number => {
-  const inside = companies.filter((one) => townSide(one.organisation, perimeter) === 'inside');
-  return new Set(inside.flatMap((one) => one.organisation.communeCode ?? [])).size;
 });
 
 export const companiesAmong = memoize((all: readonly Company[], slugs: ReadonlySet<string>): Company[] =>

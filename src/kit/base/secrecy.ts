@@ -1,6 +1,6 @@
 // INSEE's rule for business statistics: at least three companies, none above 85 % of the value. A reader knows every public value
 // and can subtract it, so the rule is applied to the confidential values alone, and again to those that were never public.
-import { sha256 } from '#kit/base/ids.ts';
+import { sha256 } from './ids.ts';
 
 const companiesMin = 3;
 const percentMax = 85;

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { countsOf, releaseCounts, releaseSum, sumOf } from './secrecy.rules.ts';
+import { countsOf, releaseCounts, releaseSum, sumOf } from './secrecy.ts';
 
 const secrets = <T>(values: readonly T[]) => values.map((value, rank) => ({ actorId: `c${rank}`, value }));
 const amount = fc.oneof(fc.bigInt(-2n, 9n), fc.bigInt(0n, 1000n));

@@ -14,7 +14,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import type { PdfBlock } from '#kit/pdf/pdf-document.ts';
 import { domains, headlineOf, headlineText, headlineTypes, summaryIn } from '#register/public.ts';
 import { words } from '../core/messages.ts';
-import { pressWords } from './messages.ts';
+import { pressWords } from '../missions/messages.ts';
 import { type CohortChoice, pickedMembers, portraitsMax } from './queries.ts';
 
 export interface NetworkPress {

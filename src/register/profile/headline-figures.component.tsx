@@ -1,46 +1,47 @@
 import type { VNode } from 'preact';
 import { counted } from '#kit/base/grammar.ts';
-import { inLang } from '#kit/base/i18n.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { memoize } from '#kit/base/memoize.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import {
-  ageText,
-  countActors,
-  countedCompaniesPath,
-  countStartups,
-  everyActor,
-  headlineWords,
-  keyTotals,
-  localActors,
-  lowerBoundWords,
-  measureTerritory,
-  quantityText,
-  territoryTotalPath,
-  territoryWords,
-} from '#register/public.ts';
-import { highlightWords } from './highlights.messages.ts';
-import { countTowns } from './highlights.rules.ts';
+import { keyTotals } from '../dashboards/key-totals.queries.ts';
+import { countedCompaniesPath, territoryTotalPath } from '../dashboards/request.rules.ts';
+import { ageText } from '../figures/latest.rules.ts';
+import { lowerBoundWords } from '../figures/lower-bounds.rules.ts';
+import { countStartups, type DirectoryMeasure, measureTerritory } from '../figures/measure.queries.ts';
+import { territoryWords } from '../figures/territory-definitions.rules.ts';
+import { everyActor } from '../model/filters.rules.ts';
+import { localActors } from '../model/local-filter.rules.ts';
+import { townSide } from '../places/in-perimeter.rules.ts';
+import { countActors } from '../search/filters.queries.ts';
+import { headlineWords, quantityText } from './company-figures.rules.ts';
+import { headlineFigureWords } from './headline-figures.messages.ts';
 
-interface KeyFigure {
+const countTowns = memoize(({ companies, perimeter }: DirectoryMeasure): number => {
+  const inside = companies.filter((one) => townSide(one.organisation, perimeter) === 'inside');
+  return new Set(inside.flatMap((one) => one.organisation.communeCode ?? [])).size;
+});
+
+export interface LargeFigure {
   readonly value: string;
   readonly isMinimum?: boolean;
   readonly label: string;
   readonly note: string;
   /** The page that lists what it counts. */
-  readonly path: string;
+  readonly href: string;
 }
 
-/** Up to four large figures of the territory. Null while the directory is empty. */
-export async function keyFigures(visit: Visit): Promise<VNode | null> {
-  const w = inLang(highlightWords, visit.lang);
+/** Up to four large figures of the territory. None while the directory is empty. */
+export async function headlineFigures(visit: Visit): Promise<LargeFigure[]> {
+  const w = inLang(headlineFigureWords, visit.lang);
   const { total } = await countActors(visit.ctx, everyActor);
-  if (total === 0) return null;
-  const count = (value: number, label: string, note: string, path: string): KeyFigure => ({
+  if (total === 0) return [];
+  const count = (value: number, label: string, note: string, path: string): LargeFigure => ({
     value: formatNumber(value, visit.lang),
     label,
     note,
-    path,
+    href: visit.href(path),
   });
   const measured = await measureTerritory(visit.ctx, civilDay(visit.ctx.now()));
   const companies = measured.companies.length;
@@ -58,13 +59,24 @@ export async function keyFigures(visit: Visit): Promise<VNode | null> {
     total > companies && count(total, w.organisations, territoryWords.inDirectory[visit.lang], '/acteurs'),
     towns > 1 && count(towns, w.towns, w.onMap, '/acteurs/carte?local=yes'),
   ].filter((one) => one !== false);
+  return figures.slice(0, 4);
+}
+
+export function LargeFigures({
+  lang,
+  figures,
+}: {
+  lang: Lang;
+  figures: readonly LargeFigure[];
+}): VNode | null {
+  if (figures.length === 0) return null;
   return (
     <ul class="territory-figures">
-      {figures.slice(0, 4).map(({ value, isMinimum, label, note, path }) => (
-        <li key={path}>
-          <a href={visit.href(path)}>
+      {figures.map(({ value, isMinimum, label, note, href }) => (
+        <li key={label}>
+          <a href={href}>
             <strong>
-              {isMinimum && <span class="territory-minimum">{lowerBoundWords.atLeast[visit.lang]} </span>}
+              {isMinimum && <span class="territory-minimum">{lowerBoundWords.atLeast[lang]} </span>}
               {value}
             </strong>{' '}
             <span>{label}</span> <small>{note}</small>
@@ -76,8 +88,8 @@ export async function keyFigures(visit: Visit): Promise<VNode | null> {
 }
 
 /** The latest jobs and turnover, as in the annual report, and the funds raised in one year, if they cover enough. */
-async function sums({ ctx, lang }: Visit, largeLeftOut: number): Promise<KeyFigure[]> {
-  const w = inLang(highlightWords, lang);
+async function sums({ ctx, lang, href }: Visit, largeLeftOut: number): Promise<LargeFigure[]> {
+  const w = inLang(headlineFigureWords, lang);
   const thisYear = Number(civilDay(ctx.now()).slice(0, 4));
   const totals = await keyTotals(ctx, localActors, thisYear);
   return (['headcount', 'round', 'turnover'] as const).flatMap((type) => {
@@ -94,7 +106,7 @@ async function sums({ ctx, lang }: Visit, largeLeftOut: number): Promise<KeyFigu
         counted(total.known, lang, w.company, w.companies),
         ...(type === 'headcount' && largeLeftOut > 0 ? [w.withoutLarge(largeLeftOut)] : []),
       ].join(', '),
-      path: territoryTotalPath(total, known !== undefined),
+      href: href(territoryTotalPath(total, known !== undefined)),
     };
   });
 }

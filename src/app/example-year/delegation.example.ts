@@ -1,0 +1,53 @@
+import { readFile } from 'node:fs/promises';
+import { present } from '#kit/base/result.ts';
+import { addDays } from '#kit/dates/calendar.ts';
+import { submitted } from '#kit/fields/submitted.ts';
+import { storeImage } from '#kit/files/stored-image.ts';
+import { joinMission, planMission, presentMission } from '#outreach/missions/actions.ts';
+import { actorNow, findMission } from '#outreach/missions/queries.ts';
+import { saved, type Year } from './year.ts';
+
+const once = 'example/year/delegation';
+const name = { fr: 'Salon deeptech de Tokyo (fictif)', en: 'Tokyo Deep Tech Show (fictitious)' };
+const intro = {
+  fr: 'Photonique, robotique, énergie : rencontrez nos entreprises sur le pavillon français. Ce salon et ses participants sont fictifs.',
+  en: 'Photonics, robotics and energy from the French Alps: meet our companies at the French pavilion. This show and its participants are fictitious.',
+};
+const stands = {
+  'cablelune-fictive': 'F11',
+  'cryptorelle-fictive': 'F12',
+  'lumivane-fictive': 'F14',
+  'robotisere-fictive': 'F15',
+  'sonaclair-fictive': 'F17',
+  'voltalpage-fictive': 'F18',
+};
+
+/** The territory takes six fictitious companies to a show in two months. */
+export async function addDelegation({ ctx, lead, today }: Year): Promise<number> {
+  const team = present(lead.acting, 'the lead has a mandate');
+  const plan = {
+    name,
+    place: { city: 'Tokyo', country: 'JP' },
+    startsOn: addDays(today, 60),
+    endsOn: addDays(today, 62),
+    tie: {
+      id: null,
+      title: null,
+      standing: 'real',
+      owner: { id: team.organisationId, name: team.organisationName },
+    },
+  } as const;
+  const { slug } = await saved(planMission(ctx, null, submitted(plan, once)));
+  const mission = present(await findMission(ctx, slug), 'the mission was just planned');
+  for (const company of Object.keys(stands)) {
+    const actor = await actorNow(ctx, company);
+    if (actor)
+      await saved(joinMission(ctx, mission, submitted({ actor, name: actor.name, siren: null }, once)));
+  }
+  const bytes = await readFile(new URL('../../../example/delegation.jpg', import.meta.url));
+  const image = await saved(storeImage(ctx.files, bytes, { width: 1200, height: 800, format: 'jpeg' }));
+  await saved(
+    presentMission(ctx, mission, { intro, stands, picture: { ...image, alt: null, credit: null } }, once),
+  );
+  return 1;
+}

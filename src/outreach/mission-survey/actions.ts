@@ -1,0 +1,166 @@
+// The journal is public, so its entries name no company and hold no answer.
+import { sql } from 'kysely';
+import { type Repeated, runAction } from '#journal/action.ts';
+import type { JournalEvent } from '#journal/record.ts';
+import { addressIn } from '#kit/base/i18n.ts';
+import { newId } from '#kit/base/ids.ts';
+import { translatedMail } from '#kit/base/mail-text.ts';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { readOnly, type Tx } from '#kit/db/database.ts';
+import { everybody, those } from '#kit/http/route-line.ts';
+import { aboutLink, addMessages, newLink, storeLinks } from '#people/writes.ts';
+import { missionPath, outreachPermissions } from '../core/access.rules.ts';
+import type { Mission } from '../core/model.rules.ts';
+import { lockMission } from '../missions/actions.ts';
+import { delegationWords } from '../missions/delegation.messages.ts';
+import { readResults } from '../missions/queries.ts';
+import { missionSurveyWords as w } from './messages.ts';
+import { type Recipient, readRespondents } from './queries.ts';
+import {
+  type Answer,
+  missionSurveyLinkKind,
+  type Respondent,
+  shownTotal,
+  type Total,
+  totalsOf,
+} from './rules.ts';
+
+const writers = those(outreachPermissions, 'mission.write');
+
+function missionEvent({ slug }: Mission, what: string): JournalEvent {
+  return { event: `mission.${what}`, subject: `outreach/mission/${slug}` };
+}
+
+/** A company that has not answered is asked at most once a day. */
+export function dueRecipients(
+  all: readonly Recipient[],
+  respondents: readonly Respondent[],
+  now: Date,
+): Recipient[] {
+  const due = respondents.filter(
+    ({ answer, askedAt }) => !answer && (!askedAt || civilDay(askedAt) < civilDay(now)),
+  );
+  return all.filter(({ key }) => due.some((one) => one.key === key));
+}
+
+async function mailLinks(
+  tx: Tx,
+  mission: Mission,
+  recipients: readonly Recipient[],
+  publicUrl: string,
+  at: Date,
+): Promise<void> {
+  const sent = recipients.map((one) => ({ ...one, link: newLink(missionSurveyLinkKind, at) }));
+  await storeLinks(
+    tx,
+    sent.map(({ link, key, email }) => ({
+      link,
+      id: newId(at),
+      mission: mission.slug,
+      delegate: key,
+      email,
+      at,
+    })),
+  );
+  await addMessages(
+    tx,
+    sent.map(({ link, name, email, companyId }) => ({
+      ...translatedMail((lang) => {
+        const url = publicUrl + addressIn(lang, `${missionPath(mission)}/bilan/${link.secret}`);
+        return {
+          subject: w.subject[lang](mission.name[lang]),
+          body: `${w.body[lang](name, mission.name[lang])}\n\n${url}`,
+        };
+      }),
+      recipient: email,
+      ...(companyId && { companyId }),
+      // The programme may not read a territory's contacts among its own messages.
+      ...(companyId && !mission.owner && { from: 'site' as const }),
+      about: aboutLink(link),
+      usefulUntil: link.expiresAt,
+      at,
+    })),
+  );
+}
+
+export function askDelegates(
+  ctx: Ctx,
+  { mission, recipients }: { readonly mission: Mission; readonly recipients: readonly Recipient[] },
+  publicUrl: string,
+  once: string,
+): Promise<Result<null, 'NOBODY_TO_ASK' | Repeated>> {
+  return runAction<null, 'NOBODY_TO_ASK'>(ctx, {
+    allowed: writers,
+    once,
+    events: missionEvent(mission, 'surveyed'),
+    work: async (tx) => {
+      await lockMission(tx, mission.slug);
+      const due = dueRecipients(recipients, await readRespondents({ db: readOnly(tx) }, mission), ctx.now());
+      if (due.length === 0) return refuse('NOBODY_TO_ASK');
+      await mailLinks(tx, mission, due, publicUrl, ctx.now());
+      return ok(null);
+    },
+  });
+}
+
+export interface Answering {
+  readonly mission: Mission;
+  readonly respondent: Respondent;
+  /** Of the link that the caller has checked. Null when the team types the answer. */
+  readonly linkId: string | null;
+}
+
+export function saveAnswer(
+  ctx: Ctx,
+  { mission, respondent, linkId }: Answering,
+  answer: Answer,
+  once: string,
+): Promise<Result<null, Repeated>> {
+  const at = ctx.now();
+  const signed: Ctx = linkId ? { ...ctx, author: { kind: 'link', id: linkId, mandateId: null } } : ctx;
+  return runAction<null, never>(signed, {
+    allowed: linkId ? everybody() : writers,
+    once,
+    events: missionEvent(mission, 'answered'),
+    work: async (tx) => {
+      await lockMission(tx, mission.slug);
+      await sql`insert into outreach.mission_answer (id, mission, delegate, answer, revision, at)
+        select ${newId(at)}::uuid, ${mission.slug}::text, ${respondent.key}::text, ${JSON.stringify(answer)}::jsonb,
+          coalesce(max(revision), 0) + 1, ${at}::timestamptz
+        from outreach.mission_answer where mission = ${mission.slug}`.execute(tx);
+      return ok(null);
+    },
+  });
+}
+
+/** Records these totals as the mission's results, if they are still those that were shown. */
+export function publishTotals(
+  ctx: Ctx,
+  mission: Mission,
+  shown: readonly Total[],
+  once: string,
+): Promise<Result<null, 'TOTALS_CHANGED' | Repeated>> {
+  const data = Object.fromEntries(shown.map((one) => [one.measure, String(one.value)]));
+  return runAction<null, 'TOTALS_CHANGED'>(ctx, {
+    allowed: writers,
+    once,
+    events: { ...missionEvent(mission, 'measured'), data },
+    work: async (tx) => {
+      await lockMission(tx, mission.slug);
+      const reader = { ...ctx, db: readOnly(tx) };
+      const respondents = await readRespondents(reader, mission);
+      const totals = totalsOf(respondents, await readResults(reader, mission.slug, { withdrawn: true }));
+      const ready = totals.filter((one) => one.state === 'ready').map(shownTotal);
+      if (!shown.every((one) => ready.includes(shownTotal(one)))) return refuse('TOTALS_CHANGED');
+      for (const { measure, value, answered } of shown) {
+        const source = { name: delegationWords.coverage.fr(answered, respondents.length), url: null };
+        await sql`insert into outreach.mission_result (mission, measure, value, as_of, source, answered, delegates)
+          values (${mission.slug}, ${measure}, ${value}, ${civilDay(ctx.now())}, ${JSON.stringify(source)}::jsonb,
+            ${answered}, ${respondents.length})`.execute(tx);
+      }
+      return ok(null);
+    },
+  });
+}

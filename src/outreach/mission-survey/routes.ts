@@ -1,0 +1,23 @@
+import { byField } from '#kit/forms/declare-form.tsx';
+import type { Route } from '#kit/http/route.ts';
+import { everybody, form, those } from '#kit/http/route-line.ts';
+import { outreachPermissions } from '../core/access.rules.ts';
+import { byParameter } from '../core/forms.page.ts';
+import { resultsForm } from '../missions/results.page.tsx';
+import { answerForm } from './answer.page.ts';
+import { publishForm, sendForm, showSurvey } from './team.page.tsx';
+
+const post = byField('act', { send: sendForm.postOn(showSurvey), publish: publishForm.postOn(showSurvey) });
+
+export const missionSurveyRoutes: readonly Route[] = [
+  ...form(
+    '/international/missions/:slug/resultats',
+    those(outreachPermissions, 'mission.write'),
+    byParameter(
+      'saisie',
+      { entreprises: { show: showSurvey, post, upload: false }, reponse: answerForm },
+      resultsForm,
+    ),
+  ),
+  ...form('/international/missions/:slug/bilan/:token', everybody(), answerForm),
+];

@@ -1,0 +1,160 @@
+import type { VNode } from 'preact';
+import { inLang } from '#kit/base/i18n.ts';
+import { civilDay, formatDay } from '#kit/dates/instant.ts';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldForm } from '#kit/fields/field-form.ts';
+import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
+import { found } from '#kit/http/stop.ts';
+import type { Screen, Visit } from '#kit/http/visit.ts';
+import { DataTable } from '#kit/ui/data-table.tsx';
+import { page } from '#kit/ui/page.tsx';
+import { unsubscribedAmong } from '#people/public.ts';
+import { missionPath } from '../core/access.rules.ts';
+import { words } from '../core/messages.ts';
+import type { Mission } from '../core/model.rules.ts';
+import { missionMeasures, resultSaid } from '../core/outcome.rules.ts';
+import { crumbsTo, ownMission } from '../missions/access.page.ts';
+import { readResults } from '../missions/queries.ts';
+import { askDelegates, dueRecipients, publishTotals } from './actions.ts';
+import { missionSurveyRefusals, missionSurveyWords } from './messages.ts';
+import { type Recipient, readRecipients, readRespondents } from './queries.ts';
+import { askedMeasures, type Respondent, shownTotal, surveyPath, type Total, totalsOf } from './rules.ts';
+
+const all = { ...words, ...missionSurveyWords };
+
+interface Survey {
+  readonly mission: Mission;
+  readonly respondents: readonly Respondent[];
+  readonly recipients: readonly Recipient[];
+  readonly totals: readonly Total[];
+}
+
+async function load(visit: Visit): Promise<Survey> {
+  const { ctx, site } = visit;
+  const mission = await ownMission(visit);
+  found(mission.startsOn <= civilDay(ctx.now()) ? mission : null);
+  const respondents = await readRespondents(ctx, mission);
+  const known = site.mail === 'none' ? [] : await readRecipients(ctx, mission);
+  const refusing = await unsubscribedAmong(
+    ctx,
+    known.map((one) => one.email),
+  );
+  const totals = totalsOf(respondents, await readResults(ctx, mission.slug, { withdrawn: true }));
+  return { mission, respondents, totals, recipients: known.filter((one) => !refusing.has(one.email)) };
+}
+
+function readyTotals({ totals }: Survey): Total[] {
+  return totals.filter((one) => one.state === 'ready');
+}
+
+export const sendForm: DeclaredForm<Survey> = fieldForm({
+  load,
+  form: ({ lang }, { mission, respondents }) => ({
+    path: surveyPath(mission),
+    hidden: { act: 'send' },
+    button: respondents.some((one) => one.askedAt)
+      ? { label: all.remind[lang], kind: 'secondary' }
+      : all.send[lang],
+  }),
+  mails: ({ ctx }, { recipients, respondents }) => ({
+    to: dueRecipients(recipients, respondents, ctx.now()).length,
+  }),
+  act: ({ ctx, site }, survey, { key }) => askDelegates(ctx, survey, site.publicUrl, key),
+  refusals: missionSurveyRefusals,
+  back: (_, { mission }) => surveyPath(mission),
+});
+
+export const publishForm: DeclaredForm<Survey> = fieldForm({
+  load,
+  fields: ({ lang }, survey) => ({
+    totals: ask
+      .several(
+        all.toPublish,
+        readyTotals(survey),
+        (one) => ({
+          value: shownTotal(one),
+          label: `${missionMeasures[one.measure].name[lang]} (${resultSaid(one.measure, one.value, lang)})`,
+        }),
+        { hint: all.publishHint },
+      )
+      .codes({ NOT_OFFERED: 'TOTALS_CHANGED' }),
+  }),
+  form: ({ lang }, survey) => ({
+    path: surveyPath(survey.mission),
+    hidden: { act: 'publish' },
+    values: { totals: readyTotals(survey) },
+    button: all.publish[lang],
+  }),
+  act: ({ ctx }, { mission }, { values, key }) => publishTotals(ctx, mission, values.totals, key),
+  refusals: missionSurveyRefusals,
+  back: (_, { mission }) => missionPath(mission),
+});
+
+function Answers({ visit, survey }: { visit: Visit; survey: Survey }): VNode {
+  const { lang } = visit;
+  const w = inLang(all, lang);
+  const stateOf = ({ key, answer, askedAt }: Respondent): string => {
+    if (answer) return w.answered;
+    if (askedAt) return w.askedOn(formatDay(askedAt, lang));
+    return survey.recipients.some((one) => one.key === key) ? w.notAsked : w.noAddress;
+  };
+  return (
+    <DataTable<Respondent>
+      caption={w.answers}
+      rows={survey.respondents}
+      columns={[
+        { head: w.company, cell: (one) => one.name },
+        visit.site.mail !== 'none' && { head: w.state, cell: stateOf },
+        ...askedMeasures.map((measure) => ({
+          head: missionMeasures[measure].name[lang],
+          num: true,
+          cell: ({ answer }: Respondent) =>
+            answer?.[measure] ? resultSaid(measure, BigInt(answer[measure]), lang) : '—',
+        })),
+        {
+          head: w.actions,
+          cell: ({ key, name }) => (
+            <a href={visit.href(`${visit.path}?saisie=reponse&entreprise=${key}`)}>
+              {w.enter}
+              <span class="visually-hidden">, {name}</span>
+            </a>
+          ),
+        },
+      ]}
+    />
+  );
+}
+
+/** GET /international/missions/:slug/resultats?saisie=entreprises */
+export const showSurvey: Screen = async (visit) => {
+  const { ctx, lang } = visit;
+  const w = inLang(all, lang);
+  const survey = await load(visit);
+  const { mission, recipients, respondents, totals } = survey;
+  return page(visit, {
+    title: w.title,
+    heading: { lead: w.lead },
+    crumbs: crumbsTo(mission, lang),
+    body: (
+      <>
+        {visit.site.mail === 'none' && <p>{w.noMail}</p>}
+        {dueRecipients(recipients, respondents, ctx.now()).length > 0 && (
+          <sendForm.Form visit={visit} thing={survey} />
+        )}
+        <Answers visit={visit} survey={survey} />
+        <DataTable<Total>
+          caption={w.totals}
+          note={w.secrecy}
+          rows={totals.filter((one) => one.answered > 0)}
+          columns={[
+            { head: w.result, cell: (one) => missionMeasures[one.measure].name[lang] },
+            { head: w.total, num: true, cell: (one) => resultSaid(one.measure, one.value, lang) },
+            { head: w.answers, num: true, cell: (one) => `${one.answered} / ${respondents.length}` },
+            { head: w.state, cell: (one) => w[one.state] },
+          ]}
+        />
+        {readyTotals(survey).length > 0 && <publishForm.Form visit={visit} thing={survey} />}
+      </>
+    ),
+  });
+};

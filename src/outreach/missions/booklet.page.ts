@@ -1,0 +1,95 @@
+import { buffer } from 'node:stream/consumers';
+import { shortened } from '#champions/public.ts';
+import { inLang } from '#kit/base/i18n.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { download } from '#kit/http/answers.ts';
+import { worded } from '#kit/http/objection.ts';
+import type { Screen, Visit } from '#kit/http/visit.ts';
+import type { Brochure, Picture, Profile } from '#kit/pdf/brochure.ts';
+import { renderPdf } from '#kit/pdf/pdf.ts';
+import { letterheadOf, programmeLetterhead } from '#people/public.ts';
+import { logoBytes, monogramOf, needText, summaryIn, websiteStanding } from '#register/public.ts';
+import { missionPath } from '../core/access.rules.ts';
+import { sectorAndTown, whereAndWhen } from '../core/display.component.tsx';
+import { words } from '../core/messages.ts';
+import type { Mission } from '../core/model.rules.ts';
+import { delegationWords } from './delegation.messages.ts';
+import type { DelegateCard } from './delegation.queries.ts';
+import { pressWords } from './messages.ts';
+import { readDelegation } from './mission.page.tsx';
+
+async function profileOf({ ctx, lang }: Visit, card: DelegateCard): Promise<Profile> {
+  const { actor, name, logo, stand, needs } = card;
+  const pitch = actor && summaryIn(actor, lang);
+  const website = actor?.website && websiteStanding(actor.website) === 'linked' ? actor.website : '';
+  return {
+    name,
+    logo: logo ? await logoBytes(ctx, logo.sha256) : null,
+    initials: monogramOf(name).letters,
+    badge: stand ? delegationWords.stand[lang](stand) : '',
+    detail: actor ? sectorAndTown(actor, lang) : '',
+    text: shortened(pitch?.text ?? '', 400),
+    lang: pitch?.lang ?? lang,
+    lines: [needs.map((need) => needText(need, lang)).join(' · '), website.replace(/^https?:\/\/|\/$/g, '')],
+  };
+}
+
+async function coverOf({ ctx, lang }: Visit, { picture }: Mission): Promise<Picture | null> {
+  const stream = picture && (await ctx.files.get(picture.sha256));
+  if (!picture || !stream) return null;
+  return {
+    ...picture,
+    jpeg: await buffer(stream),
+    alt: picture.alt?.[lang] ?? '',
+    credit: picture.credit ?? '',
+  };
+}
+
+/** GET /international/missions/:slug/livret.pdf */
+export const downloadMissionBooklet: Screen = async (visit) => {
+  const { ctx, lang, site } = visit;
+  const w = inLang(delegationWords, lang);
+  const { mission, cards } = await readDelegation(visit);
+  const { owner, intro } = mission;
+  const day = civilDay(ctx.now());
+  const url = site.publicUrl + visit.href(missionPath(mission));
+  const items: Profile[] = [];
+  for (const card of cards) items.push(await profileOf(visit, card));
+  const story =
+    intro &&
+    ({
+      title: '',
+      titleLang: lang,
+      paragraphs: [intro[lang]],
+      picture: null,
+      lang: intro.en === intro.fr ? 'fr' : lang,
+    } as const);
+  const booklet: Brochure = {
+    layout: 'brochure',
+    standard: 'ua-1',
+    lang,
+    title: mission.name[lang],
+    subtitle: whereAndWhen(mission, lang),
+    status: mission.standing === 'rehearsal' ? words.rehearsal[lang] : undefined,
+    colour: site.identity.colour,
+    coverPicture: await coverOf(visit, mission),
+    coverLink: url,
+    meta: [{ label: '', value: w.scan }],
+    blocks: [
+      { kind: 'heading', level: 1, text: w.companies(cards.length) },
+      { kind: 'stories', items: story ? [story] : [] },
+      { kind: 'profiles', items },
+      {
+        kind: 'contact',
+        title: w.meet,
+        name: w.ledBy(owner?.name ?? site.identity.name),
+        address: [worded(pressWords.drawn, { day }, lang)],
+        lines: [{ text: url.replace(/^https?:\/\//, ''), link: url }],
+      },
+    ],
+    footer: '',
+    at: new Date(`${day}T00:00:00Z`),
+  };
+  const letterhead = await (owner ? letterheadOf(ctx, owner.id) : programmeLetterhead(ctx));
+  return download(await renderPdf(booklet, letterhead), `${mission.slug}-${lang}.pdf`, 'application/pdf');
+};

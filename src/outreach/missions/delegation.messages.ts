@@ -1,0 +1,36 @@
+import { counted } from '#kit/base/grammar.ts';
+
+export const delegationWords = {
+  companies: {
+    fr: (count: number) => counted(count, 'fr', 'entreprise'),
+    en: (count: number) => counted(count, 'en', 'company', 'companies'),
+  },
+  ledBy: { fr: (name: string) => `Délégation ${name}`, en: (name: string) => `${name} delegation` },
+  meet: { fr: 'Demander un rendez-vous', en: 'Ask for a meeting' },
+  booklet: { fr: 'Livret (PDF)', en: 'Booklet (PDF)' },
+  scan: { fr: 'Scannez pour demander un rendez-vous', en: 'Scan to ask for a meeting' },
+  stand: { fr: (stand: string) => `Stand ${stand}`, en: (stand: string) => `Stand ${stand}` },
+  announcedSoon: { fr: 'Les entreprises seront annoncées ici.', en: 'The companies will be announced here.' },
+  wholePage: { fr: 'Voir la page de la délégation', en: 'Open the delegation’s page' },
+  coming: { fr: 'Prochaines délégations', en: 'Upcoming delegations' },
+  meetThere: { fr: 'À rencontrer à l’étranger', en: 'Meet them abroad' },
+  results: { fr: 'Résultats et budget', en: 'Results and budget' },
+  details: { fr: 'Détail, définitions et sources', en: 'Details, definitions and sources' },
+  coverage: {
+    fr: (answered: number, all: number) => `Somme des réponses de ${answered} entreprises sur ${all}`,
+    en: (answered: number, all: number) => `Sum of the answers of ${answered} of ${all} companies`,
+  },
+  survey: { fr: 'Demander leurs résultats aux entreprises', en: 'Ask the companies for their results' },
+  present: { fr: 'Image, texte et stands', en: 'Picture, text and stands' },
+  intro: { fr: 'Présentation', en: 'Introduction' },
+  introHint: {
+    fr: 'Deux phrases pour les acheteurs et la presse.',
+    en: 'Two sentences for buyers and the press.',
+  },
+  picture: { fr: 'Image', en: 'Picture' },
+  otherPicture: { fr: 'Remplacer l’image', en: 'Replace the picture' },
+  removePicture: { fr: 'Retirer l’image', en: 'Remove the picture' },
+  stands: { fr: 'Stands', en: 'Stands' },
+  standsHint: { fr: 'Par exemple : 60411, Hall G.', en: 'For example: 60411, Hall G.' },
+  save: { fr: 'Enregistrer', en: 'Save' },
+} as const;

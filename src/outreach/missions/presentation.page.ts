@@ -1,0 +1,69 @@
+import { readFile } from 'node:fs/promises';
+import { ok, refuse } from '#kit/base/result.ts';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldScreens } from '#kit/fields/field-form.ts';
+import { photoRefusals } from '#kit/fields/image.messages.ts';
+import { altField, creditField, photoFileField, photoLimits } from '#kit/fields/image-fields.ts';
+import { imageRefusals } from '#kit/files/images.ts';
+import { storeImage } from '#kit/files/stored-image.ts';
+import type { ActScreens } from '#kit/forms/act-screens.tsx';
+import { missionPath } from '../core/access.rules.ts';
+import { refusals } from '../core/messages.ts';
+import { delegatesOf, standOf } from '../core/model.rules.ts';
+import { crumbsTo, ownMission } from './access.page.ts';
+import { presentMission } from './actions.ts';
+import { delegationWords as w } from './delegation.messages.ts';
+
+/** JPEG, for link previews and the booklet's cover. */
+const storedSize = { width: 1600, height: 1600, format: 'jpeg' } as const;
+
+/** /international/missions/:slug/modification?saisie=page */
+export const presentationForm: ActScreens = fieldScreens({
+  load: (visit) => ownMission(visit),
+  fields: (_, mission) => ({
+    intro: ask.said(w.intro, { hint: w.introHint, max: 400 }).optional(),
+    files: photoFileField(mission.picture ? w.otherPicture : w.picture).optional(),
+    alt: altField().optional(),
+    credit: creditField.optional(),
+    remove: ask.tick(w.removePicture).askedIf(mission.picture !== null),
+    ...ask.section(
+      w.stands,
+      {
+        stands: ask.each(delegatesOf(mission), ({ key, name }) =>
+          ask
+            .text(name, { max: 40, width: 'medium' })
+            .named(`stand-${key.replace(':', '_')}`)
+            .optional(),
+        ),
+      },
+      { hint: w.standsHint },
+    ),
+  }),
+  page: ({ lang }, mission) => ({
+    title: w.present[lang],
+    path: `${missionPath(mission)}/presentation`,
+    crumbs: crumbsTo(mission, lang),
+    saved: {
+      intro: mission.intro,
+      alt: mission.picture?.alt,
+      credit: mission.picture?.credit,
+      stands: delegatesOf(mission).map((one) => standOf(mission, one)),
+    },
+    button: w.save[lang],
+  }),
+  act: async ({ ctx }, mission, { values: { intro, files, alt, credit, remove, stands }, key }) => {
+    const image = files
+      ? await storeImage(ctx.files, await readFile(files.path), storedSize)
+      : ok(remove ? null : mission.picture);
+    if (!image.ok) return refuse(...image.refusals.map((code) => ({ field: 'files', code })));
+    // The page writes the word itself.
+    const numbers = stands.map((stand) => stand?.replace(/^stand\s+/i, ''));
+    const given = delegatesOf(mission).flatMap((one, rank) =>
+      numbers[rank] ? [[one.key, numbers[rank]]] : [],
+    );
+    const picture = image.value && { ...image.value, alt, credit };
+    return presentMission(ctx, mission, { intro, picture, stands: Object.fromEntries(given) }, key);
+  },
+  refusals: { ...refusals, ...imageRefusals, ...photoRefusals },
+  files: photoLimits,
+});

@@ -1,0 +1,74 @@
+import { inLang } from '#kit/base/i18n.ts';
+import { formatAmount } from '#kit/base/money.ts';
+import { formatSiren } from '#kit/base/siren.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import type { PdfBlock } from '#kit/pdf/pdf-document.ts';
+import { figureSaid, kindOf, periodSaid, sectorsOf } from '#register/public.ts';
+import { delegatesOf } from '../core/model.rules.ts';
+import { raisedText } from '../core/raised.rules.ts';
+import { all, facts, heading, readIn, withFallback } from './blocks.component.ts';
+import { type NetworkPress, networkPortrait } from './network.component.ts';
+import type { PressFacts } from './queries.ts';
+
+/** A cohort's companies are in its own order, wherever they are listed. */
+export function everyPortrait(
+  visit: Visit,
+  { mission, cohort, portraits }: PressFacts,
+  { companies }: NetworkPress,
+): PdfBlock[] {
+  const here = cohort || companies.length === 0 ? portraits : [];
+  const bySlug = new Map([
+    ...here.map((one) => [one.actor.slug, portraitBlocks(visit, one)] as const),
+    ...companies.map((one) => [one.slug, networkPortrait(visit, one)] as const),
+  ]);
+  const withoutProfile = mission ? delegatesOf(mission).filter((one) => !one.actor) : [];
+  return [
+    ...(cohort ? cohort.members.flatMap((one) => bySlug.get(one.slug) ?? []) : [...bySlug.values()].flat()),
+    ...withoutProfile.flatMap(({ name, siren }) => [
+      heading(2, name),
+      facts([['SIREN', siren && formatSiren(siren)]]),
+    ]),
+  ];
+}
+
+function portraitBlocks(
+  visit: Visit,
+  { actor, figures, cohorts, rounds, raised }: PressFacts['portraits'][number],
+): PdfBlock[] {
+  const { lang } = visit;
+  const w = inLang(all, lang);
+  // The last year of each indicator, rivals included.
+  const items = figures.flatMap(({ indicator, years }) =>
+    (years[0]?.figures ?? []).map(({ period, content, source, readOn }) =>
+      [
+        `${indicator.name[lang]}, ${periodSaid(indicator.kind, period, lang)}`,
+        figureSaid(content, indicator, lang),
+        readIn(source.publisher, readOn, lang),
+      ].join(' — '),
+    ),
+  );
+  const amount = raised.stated ? formatAmount(raised.quantity, lang) : raisedText(rounds, lang);
+  const cited = raised.stated ? [raised.stated, ...rounds] : rounds;
+  const roundSources = [...new Set(cited.map((one) => one.source.publisher))];
+  return [
+    heading(2, actor.name),
+    ...withFallback(actor.summary, lang),
+    facts([
+      [w.kind, [kindOf(actor).name[lang], actor.commune].filter(Boolean).join(', ')],
+      [
+        w.domains,
+        sectorsOf(actor)
+          .map((one) => one.name[lang])
+          .join(', '),
+      ],
+      [w.cohorts, cohorts.map((one) => one.title[lang]).join(', ')],
+      [w.raised, cited.length > 0 ? `${amount} — ${roundSources.join(', ')}` : null],
+      [w.until, actor.activeUntil && formatPartialDate(actor.activeUntil, lang)],
+      [w.website, actor.website],
+      [w.profile, visit.site.publicUrl + visit.href(`/acteurs/${actor.slug}`)],
+      [w.source, readIn(actor.source.publisher, actor.source.consulted, lang)],
+    ]),
+    ...(items.length > 0 ? [{ kind: 'list', items } as const] : []),
+  ];
+}

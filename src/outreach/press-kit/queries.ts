@@ -1,0 +1,100 @@
+import { type CohortWithMembers, findCohort, listCohorts } from '#champions/public.ts';
+import { hasArea } from '#kit/context/areas.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import {
+  type Actor,
+  actorLogos,
+  findActor,
+  headlineOf,
+  keyTotals,
+  listActors,
+  listedActors,
+  localActors,
+  localTerms,
+  measureTerritory,
+  noFacts,
+  portraitFacts,
+  portraitFigures,
+  raisedToDateCode,
+  totalledIndicators,
+} from '#register/public.ts';
+import { cohortsByActor } from '../core/cohorts.queries.ts';
+import { delegationOf, type Mission } from '../core/model.rules.ts';
+import { readPressSettings } from '../press/queries.ts';
+
+export type PressFacts = Awaited<ReturnType<typeof readPressFacts>>;
+
+export const portraitsMax = 8;
+export const cohortPortraitsMax = 40;
+
+/** A published cohort, and the slugs picked in it; none picked means all. */
+export interface CohortChoice {
+  readonly cohort: CohortWithMembers;
+  readonly picked: readonly string[];
+}
+
+export function pickedMembers({ cohort, picked }: CohortChoice): CohortWithMembers['members'] {
+  const members = cohort.members.filter((one) => picked.length === 0 || picked.includes(one.slug));
+  return members.slice(0, cohortPortraitsMax);
+}
+
+async function pickedActors(ctx: Ctx, choice: CohortChoice): Promise<Actor[]> {
+  const actors: Actor[] = [];
+  for (const { slug } of pickedMembers(choice).filter((one) => !one.elsewhere)) {
+    const profile = await findActor(ctx, slug);
+    if (profile) actors.push(profile.actor);
+  }
+  return actors;
+}
+
+/** The first active members of the territory's latest cohort. */
+async function latestChampions(ctx: Ctx): Promise<Actor[]> {
+  const cohorts = hasArea(ctx, 'champions') ? await listCohorts(ctx) : [];
+  const latest = cohorts.find((one) => one.owner.id === ctx.territory?.id);
+  const members = (latest && (await findCohort(ctx, latest.slug)))?.members ?? [];
+  const actors = await listedActors(
+    ctx,
+    members.map((one) => one.slug),
+  );
+  return actors.filter((one) => one.activeUntil === null).slice(0, portraitsMax);
+}
+
+/** The territory as it is now: its counts, its totals, and the actors to present. */
+export async function readPressFacts(ctx: Ctx, mission: Mission | null, choice: CohortChoice | null = null) {
+  const { counts, actors } = await listActors(ctx, { filters: localActors, sort: 'linked', page: 1 });
+  const totals = await keyTotals(ctx, localActors, Number(civilDay(ctx.now()).slice(0, 4)));
+  const mostLinked = actors.filter((one) => one.activeUntil === null).slice(0, portraitsMax);
+  const champions = mission || choice ? [] : await latestChampions(ctx);
+  const others = mostLinked.filter(({ slug }) => !champions.some((one) => one.slug === slug));
+  const shown = mission
+    ? delegationOf(mission)
+    : choice
+      ? await pickedActors(ctx, choice)
+      : [...champions, ...others];
+  const places = await cohortsByActor(ctx, shown);
+  const slugs = shown.map((one) => one.slug);
+  const facts = await portraitFacts(ctx, slugs);
+  const bySlug = await portraitFigures(ctx, slugs);
+  const portraits = [];
+  for (const actor of shown) {
+    const { slug } = actor;
+    const [cohorts, rounds] = [places.get(slug) ?? [], facts.get(slug)?.round ?? []];
+    const raised = headlineOf(facts.get(slug) ?? noFacts, 'round', civilDay(ctx.now()));
+    const figures = (bySlug.get(slug) ?? []).filter((one) => one.indicator.code !== raisedToDateCode);
+    portraits.push({ actor, cohorts, rounds, raised, figures });
+  }
+  return {
+    mission,
+    cohort: choice?.cohort ?? null,
+    counts,
+    kindCounts: (await localTerms(ctx)).kind,
+    measured: await measureTerritory(ctx, civilDay(ctx.now())),
+    totals,
+    headcount: (await totalledIndicators(ctx)).find((one) => one.type === 'headcount'),
+    portraits,
+    champions,
+    logos: await actorLogos(ctx, slugs),
+    settings: await readPressSettings(ctx),
+  };
+}

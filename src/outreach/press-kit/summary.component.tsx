@@ -1,0 +1,95 @@
+import type { VNode } from 'preact';
+import { inLang } from '#kit/base/i18n.ts';
+import { slugOf } from '#kit/base/slug-of.ts';
+import { Logo } from '#register/parts.tsx';
+import { logoPath, summaryIn } from '#register/public.ts';
+import { sectorAndTown } from '../core/display.component.tsx';
+import { delegatesOf } from '../core/model.rules.ts';
+import { pressSettingsWords } from '../press/messages.ts';
+import { all } from './blocks.component.ts';
+import { companiesTitle, type PressKit } from './document.component.ts';
+
+interface Featured {
+  readonly name: string;
+  readonly path?: string;
+  readonly detail?: string | null;
+  readonly pitch?: ReturnType<typeof summaryIn>;
+  readonly logo?: { readonly sha256: string } | undefined;
+}
+
+function featuredIn({ visit: { lang }, known, network }: PressKit): Featured[] {
+  const { mission, cohort, champions, portraits, logos } = known;
+  const local = champions.length > 0 ? champions : portraits.map((one) => one.actor);
+  return [
+    ...(cohort || network.companies.length === 0 ? local : []).map((actor) => ({
+      name: actor.name,
+      path: `/acteurs/${actor.slug}`,
+      detail: sectorAndTown(actor, lang),
+      pitch: summaryIn(actor, lang),
+      logo: logos.get(actor.slug),
+    })),
+    ...network.companies.map(({ name, url, commune, pitch }) => ({
+      name,
+      path: url,
+      detail: commune,
+      pitch: pitch ? summaryIn({ summary: pitch }, lang) : null,
+    })),
+    ...(mission ? delegatesOf(mission).filter((one) => !one.actor) : []),
+  ];
+}
+
+export function PressCompanies({ kit }: { kit: PressKit }): VNode | null {
+  const { lang, href } = kit.visit;
+  const w = inLang(all, lang);
+  const featured = featuredIn(kit);
+  const areChampions = kit.known.champions.length > 0 && kit.network.companies.length === 0;
+  if (featured.length === 0) return null;
+  return (
+    <section aria-labelledby="entreprises">
+      <h2 id="entreprises">{areChampions ? w.champions : companiesTitle(kit)}</h2>
+      <ul class="champions">
+        {featured.map(({ name, path, detail, pitch, logo }) => (
+          <li key={path ?? name} class="champion">
+            <div class="logo-row">
+              <Logo name={name} logo={logo} />
+              <div>
+                <h3>{path ? <a href={href(path)}>{name}</a> : name}</h3>
+                <p class="card-meta">{detail}</p>
+              </div>
+            </div>
+            {pitch && (
+              <p class="champion-pitch" lang={pitch.lang === lang ? undefined : pitch.lang}>
+                {pitch.text}
+              </p>
+            )}
+            {logo && (
+              <p class="champion-links no-print">
+                <a href={logoPath(logo.sha256)} download={`${slugOf(name)}.png`}>
+                  {w.logo}
+                  <span class="visually-hidden">, {name}</span>
+                </a>
+              </p>
+            )}
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+export function PressContact({ kit }: { kit: PressKit }): VNode | null {
+  const { name, email, phone } = kit.known.settings;
+  if (!email) return null;
+  return (
+    <section class="champion-membership" aria-labelledby="contact">
+      <div>
+        <h2 id="contact">{pressSettingsWords.contact[kit.visit.lang]}</h2>
+        <p>
+          {name && `${name} · `}
+          <a href={`mailto:${email.split('@').map(encodeURIComponent).join('@')}`}>{email}</a>
+          {phone && ` · ${phone}`}
+        </p>
+      </div>
+    </section>
+  );
+}

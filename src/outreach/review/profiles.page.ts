@@ -1,0 +1,147 @@
+// Links the selected winners to the directory, and copies their answers to their profiles.
+import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
+import { sha256 } from '#kit/base/ids.ts';
+import { formatAmount } from '#kit/base/money.ts';
+import { formatNumber } from '#kit/base/numbers.ts';
+import { ask } from '#kit/fields/ask.ts';
+import { fieldScreens } from '#kit/fields/field-form.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
+import type { ActScreens } from '#kit/forms/act-screens.tsx';
+import { mailConditions } from '#kit/forms/mailed.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { selectedRows } from '#kit/lists/rows.ts';
+import { companyFieldNames } from '#kit/questionnaire/messages.ts';
+import { factTypes } from '#register/public.ts';
+import { inState } from '../calls/application.rules.ts';
+import { callPath, editPath, type PlaceCall } from '../calls/call.rules.ts';
+import { type Candidate, doubtsAbout } from '../winners/links.rules.ts';
+import { winnerRefusals } from '../winners/messages.ts';
+import { type Completion, completeProfiles, type FillProfile } from '../winners/profiles.actions.ts';
+import { profileRefusals, profileWords } from '../winners/profiles.messages.ts';
+import { type WinnerOffer, winnerOffers } from '../winners/profiles.queries.ts';
+import { readMatcher } from '../winners/queries.ts';
+import { applicationList } from './list.page.tsx';
+
+export type { FillProfile };
+
+interface Doubt {
+  readonly id: string;
+  readonly name: string;
+  readonly candidates: readonly Candidate[];
+}
+
+interface Selection {
+  readonly call: PlaceCall;
+  readonly doubts: readonly Doubt[];
+  readonly offers: readonly WinnerOffer[];
+  /** The hash of all that the page proposes. */
+  readonly shown: string;
+}
+
+async function load(visit: Visit): Promise<Selection> {
+  const list = await applicationList(visit);
+  const { call } = list;
+  const winners = inState(await selectedRows(visit, list), 'chosen');
+  const match = await readMatcher(visit.ctx, call);
+  const doubts = winners
+    .map((one) => ({ ...one, candidates: doubtsAbout(match, one) }))
+    .filter((one) => one.candidates.length > 0);
+  const offers = await winnerOffers(visit, call, winners);
+  const shown = sha256(
+    JSON.stringify(offers, (_, value) => (typeof value === 'bigint' ? String(value) : value)),
+  );
+  return { call, doubts, offers, shown };
+}
+
+function linkField({ id, name, candidates }: Doubt, lang: Lang): FormField<Completion['links'][number]> {
+  const names = Object.fromEntries(candidates.map((one) => [one.id, `${one.name} (/acteurs/${one.slug})`]));
+  return ask
+    .choice(profileWords.which[lang](name), names, { hint: profileWords.whichHint })
+    .named(`link-${id}`)
+    .map((actorId) => ({ id, actorId }))
+    .optional();
+}
+
+function offerField(winner: WinnerOffer, lang: Lang): FormField<WinnerOffer> {
+  const w = inLang(profileWords, lang);
+  const { id, offer } = winner;
+  const names: Partial<Record<string, Said>> = companyFieldNames;
+  const box = (name: string, label: string, hint: string): FormField<boolean> =>
+    ask.tick(label, { hint }).named(`${name}-${id}`);
+  const boxes = {
+    changes: ask.ticked(offer.changes, ({ field, after }) =>
+      box(
+        field,
+        names[field]?.[lang] ?? field,
+        typeof after === 'string' ? after : 'name' in after ? after.name : '',
+      ),
+    ),
+    figures: ask.ticked(offer.figures, ({ type, date, number, euroCents }) =>
+      box(
+        `${type}-${date}`,
+        `${factTypes[type][lang]} ${date} (${w.confidential})`,
+        number === null ? formatAmount(euroCents, lang) : formatNumber(number, lang),
+      ),
+    ),
+    newcomers: ask.ticked(offer.newcomers, ({ name, email }) =>
+      box(
+        `access-${sha256(email).slice(0, 12)}`,
+        w.access(name ? `${name}, ${email}` : email),
+        offer.hasManager ? w.hasManager : w.asManager,
+      ),
+    ),
+  };
+  return ask.group(boxes).map<WinnerOffer>(
+    (ticked) => ({ ...winner, offer: { ...offer, ...ticked } }),
+    (one) => one.offer,
+  );
+}
+
+function fields(
+  { lang }: Visit,
+  { doubts, offers, shown }: Selection,
+): FormField<Completion & { shown: string }> {
+  return ask
+    .group({
+      shown: ask.hidden(),
+      links: ask.each(doubts, (one) => linkField(one, lang)),
+      offers: ask.each(
+        offers,
+        (one) => ask.section(one.offer.company.name, { boxes: offerField(one, lang) }).boxes,
+      ),
+    })
+    .check((sent) => sent.shown !== shown && 'OFFER_CHANGED');
+}
+
+/** Nothing is ticked for a company that has a manager. */
+function proposed(winner: WinnerOffer): WinnerOffer {
+  const { offer } = winner;
+  return offer.hasManager
+    ? { ...winner, offer: { ...offer, changes: [], figures: [], newcomers: [] } }
+    : winner;
+}
+
+/** /places/:slug/edition?act=profiles, with a selection of the call's applications. */
+export function profilesForm(fill: FillProfile): ActScreens {
+  return fieldScreens({
+    load,
+    fields,
+    page: ({ lang, url }, { call, doubts, offers, shown }) => ({
+      title: profileWords.title[lang],
+      lead: offers.length > 0 ? profileWords.lead[lang] : undefined,
+      path: editPath(call) + url.search,
+      crumbs: [{ path: callPath(call), label: call.title[lang] }],
+      closed: doubts.length + offers.length === 0 ? profileWords.nothing[lang] : null,
+      hidden: { shown },
+      values: { offers: offers.map(proposed) },
+      button: profileWords.save[lang],
+    }),
+    mails: { to: profileWords.mailed, when: mailConditions.accessGiven },
+    act: (visit, { call }, sent) => completeProfiles(visit, call, fill, sent),
+    refusals: { ...winnerRefusals, ...profileRefusals } as Readonly<Record<string, Said>>,
+    next: (_done, _visit, { call, doubts }) =>
+      doubts.length > 0
+        ? `${editPath(call)}?act=profiles&${doubts.map(({ id }) => `ligne=${id}`).join('&')}`
+        : callPath(call),
+  });
+}

@@ -1,0 +1,39 @@
+export const profileWords = {
+  title: { fr: 'Compléter les fiches des lauréats', en: 'Complete the winners’ profiles' },
+  offered: {
+    fr: 'Les réponses d’une candidature retenue peuvent compléter la fiche de l’entreprise, et son auteur y avoir accès.',
+    en: 'A winning application’s answers can fill in the company’s profile, and its author can be given access.',
+  },
+  lead: {
+    fr: 'Voici ce que leur candidature dit et que leur fiche n’a pas. Les textes cochés deviennent publics. Les chiffres restent confidentiels tant que l’entreprise ne les publie pas.',
+    en: 'This is what their application says and their profile lacks. Ticked texts become public. Figures stay confidential until the company publishes them.',
+  },
+  nothing: {
+    fr: 'Il n’y a rien à ajouter pour ces lauréats.',
+    en: 'There is nothing to add for these winners.',
+  },
+  which: {
+    fr: (name: string) => `Quelle organisation de l’annuaire est ${name} ?`,
+    en: (name: string) => `Which organisation in the directory is ${name}?`,
+  },
+  whichHint: { fr: 'Ses réponses seront proposées ensuite.', en: 'Its answers are proposed next.' },
+  confidential: { fr: 'confidentiel', en: 'confidential' },
+  access: { fr: (who: string) => `Donner l’accès à ${who}`, en: (who: string) => `Give access to ${who}` },
+  asManager: {
+    fr: 'La première personne cochée gère l’espace de l’entreprise.',
+    en: 'The first person ticked manages the company’s pages.',
+  },
+  hasManager: {
+    fr: 'Cette entreprise a déjà un responsable, qui sera prévenu.',
+    en: 'This company already has a manager, who will be told.',
+  },
+  mailed: { fr: 'chaque personne cochée', en: 'each person ticked' },
+  save: { fr: 'Compléter les fiches', en: 'Complete the profiles' },
+} as const;
+
+export const profileRefusals = {
+  OFFER_CHANGED: {
+    fr: 'Une candidature ou une fiche a changé. Relisez cette page, puis renvoyez-la.',
+    en: 'An application or a profile has changed. Read this page again, then send it.',
+  },
+} as const;

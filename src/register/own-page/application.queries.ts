@@ -1,0 +1,106 @@
+// What an application would add to the profile that the team linked it to.
+import { sql } from 'kysely';
+import { civilDay } from '#kit/dates/instant.ts';
+import { found } from '#kit/http/stop.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { type CompanyTexts, figuresIn, withDatedHeadcount } from '#kit/questionnaire/company-fields.ts';
+import { uninvitableAmong } from '#people/public.ts';
+import { shownActor } from '../actors/values.queries.ts';
+import { companiesById } from '../companies/company.queries.ts';
+import type { ListedCompany } from '../companies/company.rules.ts';
+import { readPeople } from '../companies/people.queries.ts';
+import { roleForNewcomer } from '../companies/people.rules.ts';
+import { factAsGiven, readFact } from '../company-facts/read-fact.rules.ts';
+import { yearContent } from '../company-facts/yearly.rules.ts';
+import type { FactContent } from '../figure-data/fact.rules.ts';
+import { perimeterCodes } from '../places/perimeter.queries.ts';
+import { type AskedChange, readCorrection } from '../updates/corrections.rules.ts';
+import { readYearly } from './figure-answers.queries.ts';
+import { withPitchInItsLanguage } from './pitch.rules.ts';
+
+export interface LinkedApplication {
+  readonly actorId: string;
+  /** The applicant's account. Null when the team filed. */
+  readonly organisationId: string | null;
+  readonly answers: CompanyTexts;
+  readonly filedAt: Date;
+  readonly emails: readonly string[];
+}
+
+export interface ProfileOffer {
+  readonly company: ListedCompany;
+  readonly changes: readonly AskedChange[];
+  /** All confidential, since an application is private. The company can publish them. */
+  readonly figures: readonly FactContent[];
+  readonly newcomers: readonly { readonly name: string | null; readonly email: string }[];
+  readonly hasManager: boolean;
+}
+
+/** Only for fields that never had a value, so that no edit or removal is undone. */
+async function newTexts(
+  { ctx }: Visit,
+  company: ListedCompany,
+  answers: CompanyTexts,
+): Promise<readonly AskedChange[]> {
+  const { facts } = found(await shownActor(ctx.db, company.slug));
+  const { rows } = await sql<{ field: string }>`
+    select field from register.field_value where actor_id = any(${company.ids}::uuid[])
+    union select field from register.correction_field join register.correction as c on c.id = correction_id
+      where c.actor_id = any(${company.ids}::uuid[])`.execute(ctx.db);
+  const texts = new Map(Object.entries(withPitchInItsLanguage(answers, {})));
+  for (const field of [...facts.keys(), ...rows.map((row) => row.field)]) texts.delete(field);
+  return readCorrection(
+    (field) => texts.get(field) ?? '',
+    facts,
+    () => [],
+    await perimeterCodes(ctx),
+  ).changes;
+}
+
+/** Only for years that have no figure. */
+async function newFigures(
+  { ctx }: Visit,
+  company: ListedCompany,
+  { answers, filedAt }: LinkedApplication,
+): Promise<FactContent[]> {
+  const given = figuresIn(withDatedHeadcount(answers, {}, Number(civilDay(filedAt).slice(0, 4))));
+  const known = given.length === 0 ? [] : await readYearly({ ctx, company }, 'team');
+  return given
+    .filter(
+      ({ type, year, value }) =>
+        value >= 0n && !known.some((one) => one.type === type && one.date.startsWith(String(year))),
+    )
+    .map((one) => yearContent(one, one.value, true))
+    .filter((one) => readFact(one.type, factAsGiven(one), civilDay(ctx.now())).ok);
+}
+
+/** Without those who have, or once had, a role in the company. */
+async function newcomersAmong(
+  visit: Visit,
+  company: ListedCompany,
+  emails: readonly string[],
+): Promise<ProfileOffer['newcomers']> {
+  const { rows } = await sql<{ name: string | null; email: string }>`
+    select p.name, given.email from unnest(${emails.map((one) => one.toLowerCase())}::text[]) as given (email)
+    left join people.person as p using (email)
+    where not exists (select from people.mandate where person_id = p.id and organisation_id = any(${company.ids}::uuid[]))
+    order by p.id, given.email`.execute(visit.ctx.db);
+  const barred = await uninvitableAmong(visit, emails);
+  return rows.filter((one) => !barred.includes(one.email));
+}
+
+/** Null if it adds nothing, or if the profile is not the territory's or was merged into its buyer's. */
+export async function readProfileOffer(
+  visit: Visit,
+  application: LinkedApplication,
+): Promise<ProfileOffer | null> {
+  const { ctx } = visit;
+  const [company] = await companiesById(ctx, [application.actorId]);
+  if (!company?.ids.includes(application.actorId) || company.territory.id !== ctx.territory?.id) return null;
+  const changes = await newTexts(visit, company, application.answers);
+  const figures = await newFigures(visit, company, application);
+  const newcomers = await newcomersAmong(visit, company, application.emails);
+  if (changes.length + figures.length + newcomers.length === 0) return null;
+  const people = (await readPeople(ctx, [company])).get(company.id) ?? [];
+  return { company, changes, figures, newcomers, hasManager: roleForNewcomer(people) === 'company_member' };
+}

@@ -1,0 +1,16 @@
+import { counted } from '#kit/base/grammar.ts';
+
+export const headlineFigureWords = {
+  organisations: { fr: 'Organisations', en: 'Organisations' },
+  startups: { fr: 'Start-up', en: 'Startups' },
+  jobs: { fr: 'Emplois', en: 'Jobs' },
+  towns: { fr: 'Communes', en: 'Towns' },
+  onMap: { fr: 'sur la carte', en: 'on the map' },
+  inYear: { fr: (year: number) => `en ${year}`, en: (year: number) => `in ${year}` },
+  company: { fr: 'entreprise', en: 'company' },
+  companies: { fr: 'entreprises', en: 'companies' },
+  withoutLarge: {
+    fr: (count: number) => `hors ${counted(count, 'fr', 'grand employeur', 'grands employeurs')}`,
+    en: (count: number) => `excluding ${counted(count, 'en', 'large employer')}`,
+  },
+} as const;
