@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { matchesRoute } from '#kit/http/public-pages.ts';
+import { matchesRoute } from '#kit/context/public-pages.ts';
 import { mainOrganisation } from '#people/public.ts';
 import { sectionsOf } from '#site/core/menu.rules.ts';
 import { entriesOf, kindsOf, visitor as readerOf } from '#site/search/entries.queries.ts';

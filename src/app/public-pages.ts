@@ -6,7 +6,7 @@ import { figurePages } from '#evidence/figures/public-pages.ts';
 import { fundingPages } from '#funding/overview/public-pages.ts';
 import { journalPages } from '#journal/public-pages.ts';
 import { juryPages } from '#jury/public-pages.ts';
-import type { PublicPages } from '#kit/http/public-pages.ts';
+import type { PublicPages } from '#kit/context/public-pages.ts';
 import { labelPages } from '#label/overview/public-pages.ts';
 import { networkPages } from '#network/national/public-pages.ts';
 import { openDataPages } from '#opendata/public-pages.ts';

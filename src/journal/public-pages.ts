@@ -1,4 +1,4 @@
-import type { PublicPages } from '#kit/http/public-pages.ts';
+import type { PublicPages } from '#kit/context/public-pages.ts';
 
 export const journalPages: PublicPages = {
   notIndexed: [

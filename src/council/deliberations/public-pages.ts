@@ -5,7 +5,7 @@ import {
   type PublicPages,
   rehearsalFlag,
   type SearchReader,
-} from '#kit/http/public-pages.ts';
+} from '#kit/context/public-pages.ts';
 import { insideReader } from '../assemblies/closed-doors.rules.ts';
 import { deliberationTitles } from './titles.queries.ts';
 

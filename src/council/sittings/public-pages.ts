@@ -5,7 +5,7 @@ import {
   type PublicPages,
   rehearsalFlag,
   type SearchReader,
-} from '#kit/http/public-pages.ts';
+} from '#kit/context/public-pages.ts';
 import { listOrganisations } from '#people/public.ts';
 import { listSittings } from './list.queries.ts';
 

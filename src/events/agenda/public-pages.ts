@@ -1,4 +1,4 @@
-import { type Entry, inBoth, type PublicPages, type SearchReader } from '#kit/http/public-pages.ts';
+import { type Entry, inBoth, type PublicPages, type SearchReader } from '#kit/context/public-pages.ts';
 import { publicEvents } from '../core/queries.ts';
 import { isOver, publicEventPath, publicPlace } from '../core/rules.ts';
 import { whenText } from '../core/schedule.rules.ts';

@@ -1,4 +1,4 @@
-import type { Entry, PublicPages, SearchReader } from '#kit/http/public-pages.ts';
+import type { Entry, PublicPages, SearchReader } from '#kit/context/public-pages.ts';
 import { listIndicators } from './queries.ts';
 
 async function indicators({ ctx }: SearchReader): Promise<Entry[]> {

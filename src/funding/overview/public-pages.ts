@@ -5,7 +5,7 @@ import {
   type PublicPages,
   rehearsalFlag,
   type SearchReader,
-} from '#kit/http/public-pages.ts';
+} from '#kit/context/public-pages.ts';
 import { ownApplications, readAwards } from '../applications/queries.ts';
 import { readEnvelopes } from '../ledger/envelopes.queries.ts';
 import { type Application, isAward, presentName } from '../model/application.rules.ts';

@@ -11,7 +11,7 @@ import type { FrenchTexts } from './french-texts.ts';
 import type { ChosenCompany, LabelResults, SinceTitle } from './label-results.ts';
 import type { NetworkReads } from './network-reads.ts';
 import type { OnlineMaps } from './online-maps.ts';
-import type { PublicPages } from './public-pages.ts';
+import type { PublicPages } from '../context/public-pages.ts';
 import type { HostingProblem, MandateTools, WorkspaceMenu } from './workspace.ts';
 
 /** What the header and the page titles show of this site. */

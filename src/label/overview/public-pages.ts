@@ -4,7 +4,7 @@ import {
   type PublicPages,
   rehearsalFlag,
   type SearchReader,
-} from '#kit/http/public-pages.ts';
+} from '#kit/context/public-pages.ts';
 import { listCandidatures } from '../candidatures/queries.ts';
 
 async function applications({ ctx }: SearchReader): Promise<Entry[]> {

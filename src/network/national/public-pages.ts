@@ -1,5 +1,5 @@
 import { callOrigin, isOnThisSite, listPublishedCalls, phaseNames } from '#intake/public.ts';
-import { type Entry, inBoth, type PublicPages, type SearchReader } from '#kit/http/public-pages.ts';
+import { type Entry, inBoth, type PublicPages, type SearchReader } from '#kit/context/public-pages.ts';
 import { callListings } from './calls.queries.ts';
 
 async function calls({ ctx }: SearchReader): Promise<Entry[]> {

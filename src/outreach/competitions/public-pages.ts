@@ -1,5 +1,5 @@
 import { lastWritten } from '#journal/public.ts';
-import { type Entry, type PublicPages, rehearsalFlag, type SearchReader } from '#kit/http/public-pages.ts';
+import { type Entry, type PublicPages, rehearsalFlag, type SearchReader } from '#kit/context/public-pages.ts';
 import { listCompetitions } from './queries.ts';
 
 async function competitions({ ctx }: SearchReader): Promise<Entry[]> {

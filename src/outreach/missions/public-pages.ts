@@ -5,7 +5,7 @@ import {
   type PublicPages,
   rehearsalFlag,
   type SearchReader,
-} from '#kit/http/public-pages.ts';
+} from '#kit/context/public-pages.ts';
 import { whereAndWhen } from '../core/display.component.tsx';
 import { delegationOf } from '../core/model.rules.ts';
 import { findMission, listMissions } from './queries.ts';

@@ -1,6 +1,6 @@
 import { sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
-import type { PageAddress } from '#kit/http/public-pages.ts';
+import type { PageAddress } from '#kit/context/public-pages.ts';
 import { listedFor } from '../core/visibility.queries.ts';
 
 const isHosted = sql`territory_id not in (select organisation_id from people.own_site)`;

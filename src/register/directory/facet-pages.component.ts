@@ -1,5 +1,5 @@
 import { formatNumber } from '#kit/base/numbers.ts';
-import { type Entry, inBoth } from '#kit/http/public-pages.ts';
+import { type Entry, inBoth } from '#kit/context/public-pages.ts';
 import { listWords } from '../core/messages.ts';
 import { unknownValue } from '../core/vocabulary.rules.ts';
 import { facetLabel } from '../model/facet-label.rules.ts';

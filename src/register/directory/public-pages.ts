@@ -1,4 +1,4 @@
-import type { Entry, PublicPages, SearchReader } from '#kit/http/public-pages.ts';
+import type { Entry, PublicPages, SearchReader } from '#kit/context/public-pages.ts';
 import { everyActor } from '../model/filters.rules.ts';
 import { countActors } from '../search/filters.queries.ts';
 import { readShortlist } from '../shortlist-links/queries.ts';

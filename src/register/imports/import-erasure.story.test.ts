@@ -52,7 +52,7 @@ onPeople('an imported contact that is erased or expires stays in no table and no
   await lead.submit(await judgeList(lead, list('01 99 00 00 13')), 'Abandonner ce brouillon');
   assert.deepEqual(await placesWith(world, anne), ['register.contact', 'register.contact_undo']);
   const profile = await world.visitor().get('/acteurs/algorel');
-  assert.match(profile.text, /liste\.csv/);
+  assert.match(profile.text, /Liste d/);
   assert.doesNotMatch(profile.body, anne);
 
   const draft = await judgeList(lead, list('01 99 00 00 12'));

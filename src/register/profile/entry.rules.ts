@@ -1,4 +1,4 @@
-import { type Entry, inBoth } from '#kit/http/public-pages.ts';
+import { type Entry, inBoth } from '#kit/context/public-pages.ts';
 import type { Actor } from '../core/actor.rules.ts';
 import { kinds } from '../core/vocabulary.rules.ts';
 

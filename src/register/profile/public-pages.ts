@@ -1,5 +1,5 @@
 import type { Ctx } from '#kit/context/ctx.ts';
-import type { Entry, PublicPages } from '#kit/http/public-pages.ts';
+import type { Entry, PublicPages } from '#kit/context/public-pages.ts';
 import { findActor } from '../actors/actor.queries.ts';
 import { actorAddresses, countActorAddresses } from '../actors/addresses.queries.ts';
 import { actorLogos } from '../logos/queries.ts';

@@ -1,4 +1,4 @@
-import type { Entry, PublicPages, SearchReader } from '#kit/http/public-pages.ts';
+import type { Entry, PublicPages, SearchReader } from '#kit/context/public-pages.ts';
 import { listSavedViews } from '../charts/saved-views.queries.ts';
 
 async function views({ ctx }: SearchReader): Promise<Entry[]> {

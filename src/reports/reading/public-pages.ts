@@ -1,4 +1,4 @@
-import { type Entry, inBoth, type PublicPages, type SearchReader } from '#kit/http/public-pages.ts';
+import { type Entry, inBoth, type PublicPages, type SearchReader } from '#kit/context/public-pages.ts';
 import { reportWords } from '../core/messages.ts';
 import { readEditions } from '../core/queries.ts';
 import { publicPath } from '../core/rules.ts';

@@ -4,7 +4,7 @@ import {
   type PublicPages,
   rehearsalFlag,
   type SearchReader,
-} from '#kit/http/public-pages.ts';
+} from '#kit/context/public-pages.ts';
 import { cachedLabelsOn, listCandidatures } from '#label/public.ts';
 import { labelStatus } from '../core/label.rules.ts';
 import { labelResultsPath } from '../core/period.rules.ts';

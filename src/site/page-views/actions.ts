@@ -2,7 +2,7 @@ import { runAction } from '#journal/action.ts';
 import { record } from '#journal/record.ts';
 import { ok, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import type { PublicPages } from '#kit/http/public-pages.ts';
+import type { PublicPages } from '#kit/context/public-pages.ts';
 import { those } from '#kit/http/route-line.ts';
 import { addViews, storeViewCounting } from '#register/writes.ts';
 import { sitePermissions } from '../core/permissions.ts';

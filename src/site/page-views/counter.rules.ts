@@ -2,7 +2,7 @@ import { isbot } from 'isbot';
 import type { Lang } from '#kit/base/i18n.ts';
 import { memoize } from '#kit/base/memoize.ts';
 import { recentResults } from '#kit/base/recent-results.ts';
-import type { PublicPages } from '#kit/http/public-pages.ts';
+import type { PublicPages } from '#kit/context/public-pages.ts';
 import { isPrefetch } from '#kit/http/request-info.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Live } from '#kit/live/live.ts';

@@ -1,4 +1,4 @@
-import type { PublicPages } from '#kit/http/public-pages.ts';
+import type { PublicPages } from '#kit/context/public-pages.ts';
 import type { RecurringTask } from '#kit/jobs/recurring-task.ts';
 import { storeViews } from './actions.ts';
 

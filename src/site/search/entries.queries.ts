@@ -11,7 +11,7 @@ import {
   type PageKind,
   type PublicPages,
   type SearchReader,
-} from '#kit/http/public-pages.ts';
+} from '#kit/context/public-pages.ts';
 import type { Live } from '#kit/live/live.ts';
 import { sitePath, siteState } from '../core/site.queries.ts';
 import { listedPages } from './fixed-pages.queries.ts';

@@ -1,7 +1,7 @@
 import type { Said } from '#kit/base/i18n.ts';
 import { hasArea, isOffered, offered } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { type Entry, inBoth, type PublicPages } from '#kit/http/public-pages.ts';
+import { type Entry, inBoth, type PublicPages } from '#kit/context/public-pages.ts';
 import { defaultAxes } from '../core/axes.rules.ts';
 import { type PageName, pages, type Section, sectionAreas } from '../core/page.rules.ts';
 import { type SiteState, siteSections, siteState } from '../core/site.queries.ts';

@@ -1,5 +1,5 @@
 import type { Said } from '#kit/base/i18n.ts';
-import type { ResultKind } from '#kit/http/public-pages.ts';
+import type { ResultKind } from '#kit/context/public-pages.ts';
 
 export const kindNames: Readonly<Record<ResultKind, Said>> = {
   acteurs: { fr: 'Organisations', en: 'Organisations' },

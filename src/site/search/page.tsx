@@ -5,7 +5,7 @@ import { formatNumber } from '#kit/base/numbers.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { type Area, hasArea } from '#kit/context/areas.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { type Entry, type ResultKind, resultKinds } from '#kit/http/public-pages.ts';
+import { type Entry, type ResultKind, resultKinds } from '#kit/context/public-pages.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';

@@ -7,7 +7,7 @@ import {
   type ResultKind,
   resultKinds,
   type SearchReader,
-} from '#kit/http/public-pages.ts';
+} from '#kit/context/public-pages.ts';
 import {
   type Actor,
   actorEntry,

@@ -2,7 +2,7 @@ import { sha256 } from '#kit/base/ids.ts';
 import { memoize } from '#kit/base/memoize.ts';
 import { recentResults } from '#kit/base/recent-results.ts';
 import { compareTexts } from '#kit/cache/sorted-rows.ts';
-import type { Entry } from '#kit/http/public-pages.ts';
+import type { Entry } from '#kit/context/public-pages.ts';
 import { documentOf, indexDocuments, type Matches, type SearchIndex, searchItems } from '#register/public.ts';
 
 export const queryLengthMax = 100;

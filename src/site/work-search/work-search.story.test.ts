@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { routes } from '#app/routes.ts';
-import { matchesRoute } from '#kit/http/public-pages.ts';
+import { matchesRoute } from '#kit/context/public-pages.ts';
 import { companyWithManager } from '../../../test/harness/company-steps.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople } from '../../../test/harness/world.ts';
