@@ -1,4 +1,3 @@
-import { eachMandate } from '#kit/context/viewer.ts';
 import {
   type Entry,
   inBoth,
@@ -6,6 +5,7 @@ import {
   rehearsalFlag,
   type SearchReader,
 } from '#kit/context/public-pages.ts';
+import { eachMandate } from '#kit/context/viewer.ts';
 import { insideReader } from '../assemblies/closed-doors.rules.ts';
 import { deliberationTitles } from './titles.queries.ts';
 

@@ -1,4 +1,3 @@
-import { civilDay } from '#kit/dates/instant.ts';
 import {
   type Entry,
   inBoth,
@@ -6,6 +5,7 @@ import {
   rehearsalFlag,
   type SearchReader,
 } from '#kit/context/public-pages.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import { listOrganisations } from '#people/public.ts';
 import { listSittings } from './list.queries.ts';
 

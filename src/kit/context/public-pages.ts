@@ -1,10 +1,10 @@
 // What a feature says about its public pages, in its `public-pages.ts`: see docs/reference/site-search.md.
 
 import type { Lang, Said } from '../base/i18n.ts';
+import type { PartialDate } from '../dates/partial-date.ts';
 import type { ActionContext } from './action-context.ts';
 import type { InArea } from './areas.ts';
 import type { Ctx } from './ctx.ts';
-import type { PartialDate } from '../dates/partial-date.ts';
 
 /** The kinds of search result, in the order shown; also the values of `?type=`. */
 export const resultKinds = [

@@ -2,6 +2,7 @@ import type { ComponentChildren, VNode } from 'preact';
 import type { Lang, Said } from '../base/i18n.ts';
 import type { Area } from '../context/areas.ts';
 import type { Ctx } from '../context/ctx.ts';
+import type { PublicPages } from '../context/public-pages.ts';
 import type { Viewer } from '../context/viewer.ts';
 import type { Tx } from '../db/database.ts';
 import type { MapLibrary } from './assets.ts';
@@ -11,7 +12,6 @@ import type { FrenchTexts } from './french-texts.ts';
 import type { ChosenCompany, LabelResults, SinceTitle } from './label-results.ts';
 import type { NetworkReads } from './network-reads.ts';
 import type { OnlineMaps } from './online-maps.ts';
-import type { PublicPages } from '../context/public-pages.ts';
 import type { HostingProblem, MandateTools, WorkspaceMenu } from './workspace.ts';
 
 /** What the header and the page titles show of this site. */

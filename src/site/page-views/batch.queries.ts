@@ -1,7 +1,7 @@
 import type { Ctx } from '#kit/context/ctx.ts';
+import type { PublicPages } from '#kit/context/public-pages.ts';
 import { type Scope, scopeKindOf, splitScope } from '#kit/context/scope.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import type { PublicPages } from '#kit/context/public-pages.ts';
 import { type CountedViews, countsViews } from '#register/public.ts';
 import { siteState, territoryRead } from '../core/site.queries.ts';
 import { findEntry } from '../search/entries.queries.ts';

@@ -1,5 +1,5 @@
-import { civilDay } from '#kit/dates/instant.ts';
 import { type Entry, inBoth, type PublicPages, type SearchReader } from '#kit/context/public-pages.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import { listPosts } from './queries.ts';
 import { summaryOf } from './text.rules.ts';
 

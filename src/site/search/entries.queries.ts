@@ -2,9 +2,6 @@ import { journalState } from '#journal/public.ts';
 import { memoize } from '#kit/base/memoize.ts';
 import { createCache } from '#kit/cache/cache.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { splitScope } from '#kit/context/scope.ts';
-import { nobody } from '#kit/context/viewer.ts';
-import { civilDay } from '#kit/dates/instant.ts';
 import {
   type Entry,
   matchesRoute,
@@ -12,6 +9,9 @@ import {
   type PublicPages,
   type SearchReader,
 } from '#kit/context/public-pages.ts';
+import { splitScope } from '#kit/context/scope.ts';
+import { nobody } from '#kit/context/viewer.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import type { Live } from '#kit/live/live.ts';
 import { sitePath, siteState } from '../core/site.queries.ts';
 import { listedPages } from './fixed-pages.queries.ts';

@@ -1,6 +1,5 @@
 import { offered } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { civilDay } from '#kit/dates/instant.ts';
 import {
   type Entry,
   type PublicPages,
@@ -8,6 +7,7 @@ import {
   resultKinds,
   type SearchReader,
 } from '#kit/context/public-pages.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import {
   type Actor,
   actorEntry,

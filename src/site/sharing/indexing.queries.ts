@@ -1,8 +1,8 @@
 import { memoize } from '#kit/base/memoize.ts';
 import { createCache } from '#kit/cache/cache.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { splitScope } from '#kit/context/scope.ts';
 import type { PageKind } from '#kit/context/public-pages.ts';
+import { splitScope } from '#kit/context/scope.ts';
 import type { Route } from '#kit/http/route.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Live } from '#kit/live/live.ts';

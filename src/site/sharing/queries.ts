@@ -1,7 +1,7 @@
 import { isOffered, offered } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import type { Scope } from '#kit/context/scope.ts';
 import { type Entry, inBoth, type PageAddress, type PublicPages } from '#kit/context/public-pages.ts';
+import type { Scope } from '#kit/context/scope.ts';
 import { hostedTerritories, sitePath, siteState } from '../core/site.queries.ts';
 import { entriesOf, findEntry, kindsOf, visitor } from '../search/entries.queries.ts';
 import { listedPages } from '../search/fixed-pages.queries.ts';

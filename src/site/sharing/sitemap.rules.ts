@@ -1,7 +1,7 @@
 import { addressIn, languages } from '#kit/base/i18n.ts';
+import type { PageAddress } from '#kit/context/public-pages.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { xml, xmlDocument } from '#kit/formats/xml.ts';
-import type { PageAddress } from '#kit/context/public-pages.ts';
 
 /** Each page has two addresses. The protocol allows 50,000 a file (sitemaps.org); fewer keep a file quick to write. */
 export const pagesPerSitemap = 2500;
