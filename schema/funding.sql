@@ -775,6 +775,7 @@ CREATE TABLE funding.proposal (
   final_report_on date NOT NULL,
   on_day date NOT NULL,
   at timestamptz NOT NULL,
+  yearly_report_on date,
   PRIMARY KEY (id),
   UNIQUE (application_id, version),
   UNIQUE (id, application_id),
@@ -922,6 +923,7 @@ CREATE TABLE funding.report (
   at timestamptz NOT NULL,
   replies jsonb,
   costs jsonb,
+  startups jsonb,
   PRIMARY KEY (id),
   FOREIGN KEY (application_id) REFERENCES funding.agreement(application_id),
   FOREIGN KEY (tranche_id) REFERENCES funding.tranche(id),
@@ -960,9 +962,15 @@ CREATE TABLE funding.report_waiver (
   reasons text,
   on_day date NOT NULL,
   at timestamptz NOT NULL,
+  reopening_reasons text,
+  reopened_report_id uuid,
   PRIMARY KEY (seq),
+  CONSTRAINT report_reopened_once UNIQUE (reopened_report_id),
   FOREIGN KEY (application_id) REFERENCES funding.agreement(application_id),
-  CHECK (reasons <> '')
+  FOREIGN KEY (reopened_report_id) REFERENCES funding.report(id),
+  CONSTRAINT reopening_waives_nothing CHECK (reasons IS NULL OR reopening_reasons IS NULL),
+  CHECK (reasons <> ''),
+  CHECK (reopening_reasons <> '')
 );
 CREATE INDEX report_waiver_application ON funding.report_waiver (application_id);
 CREATE TRIGGER only_added BEFORE DELETE OR UPDATE OR TRUNCATE ON funding.report_waiver FOR EACH STATEMENT EXECUTE FUNCTION journal.refuse_change();
@@ -1050,6 +1058,17 @@ CREATE TABLE funding.signed_copy_review (
   CHECK (rank > 0)
 );
 CREATE TRIGGER signed_copy_review_only_added BEFORE DELETE OR UPDATE OR TRUNCATE ON funding.signed_copy_review FOR EACH STATEMENT EXECUTE FUNCTION journal.refuse_change();
+
+CREATE TABLE funding.startup_list (
+  seq bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
+  application_id uuid NOT NULL,
+  startups jsonb NOT NULL,
+  at timestamptz NOT NULL,
+  PRIMARY KEY (seq),
+  FOREIGN KEY (application_id) REFERENCES funding.agreement(application_id)
+);
+CREATE INDEX startup_list_application ON funding.startup_list (application_id);
+CREATE TRIGGER only_added BEFORE DELETE OR UPDATE OR TRUNCATE ON funding.startup_list FOR EACH STATEMENT EXECUTE FUNCTION journal.refuse_change();
 
 CREATE TABLE funding.statement (
   id uuid NOT NULL,

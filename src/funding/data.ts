@@ -18,6 +18,7 @@ import { pastData } from './past/data.ts';
 import { paymentsData } from './payments/data.ts';
 import { recoveriesData } from './recoveries/data.ts';
 import { refusalWithdrawalsData } from './refusal-withdrawals/data.ts';
+import { startupsData } from './startups/data.ts';
 
 export const fundingData: readonly DataDeclaration[] = [
   modelData,
@@ -32,6 +33,7 @@ export const fundingData: readonly DataDeclaration[] = [
   recoveriesData,
   refusalWithdrawalsData,
   awardsData,
+  startupsData,
   certificatesData,
   exchangesData,
   decisionsData,

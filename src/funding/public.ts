@@ -32,7 +32,8 @@ export {
   standings,
 } from './model/envelope.rules.ts';
 export { applicationPath, callPath } from './model/paths.rules.ts';
-export { awardAsOf, type Position } from './model/position.rules.ts';
+export { awardAsOf, holdingTotals, type Position } from './model/position.rules.ts';
 export { type PublicAward, publicAmounts, publicAward } from './model/public-award.rules.ts';
 export { type MeasureName, measureNames, measures, measuresOf } from './model/results.rules.ts';
 export { manages, withAnyMandate } from './model/rights.rules.ts';
+export { CompanyList, type FundedStartup, startupsOf } from './model/startups.rules.ts';

@@ -20,6 +20,7 @@ import { overviewRoutes } from './overview/routes.ts';
 import { pastRoutes } from './past/routes.ts';
 import { paymentRoutes } from './payments/routes.ts';
 import { selectionRoutes } from './selections/routes.ts';
+import { startupRoutes } from './startups/routes.ts';
 
 export const fundingRoutes: readonly Route[] = [
   ...callRoutes,
@@ -31,6 +32,7 @@ export const fundingRoutes: readonly Route[] = [
   ...committeeRoutes,
   ...envelopeRoutes,
   ...paymentRoutes,
+  ...startupRoutes,
   ...awardRoutes,
   ...assessmentRoutes,
   ...certificateRoutes,

@@ -6,9 +6,10 @@ export { type ActorProfile, findActor, findActors } from './actors/actor.queries
 export { kindOf, sectorsOf, summaryIn } from './actors/display.rules.ts';
 export { type ActorFinder, actorFinder, namedActors, publicActorFinder } from './actors/finder.queries.ts';
 export { formerNames } from './actors/former-names.queries.ts';
+export { readSiren } from './actors/identifier.rules.ts';
 export { nameKey } from './actors/identity-names.rules.ts';
 export { actorNames, actorSirens, holderOf, survivorOf } from './actors/lookup.queries.ts';
-export { slugInLink } from './actors/name-index.rules.ts';
+export { ActorIndex, slugInLink } from './actors/name-index.rules.ts';
 export { readPlace } from './actors/read-place.rules.ts';
 export { type SirenHolder, sharedSirenHolders } from './actors/shared-sirens.queries.ts';
 export { unknownSizeKind } from './actors/unknown-size.rules.ts';

@@ -74,7 +74,7 @@ async function sends({ page }: Walker): Promise<void> {
   await page.waitForURL((url) => url.href !== form);
 }
 
-async function reportIsAccepted(name: string, fields: Record<string, string>): Promise<void> {
+async function reportIsAccepted(name: string, fields: Record<string, string | [string]>): Promise<void> {
   await begins(applicant, file, 'Remettre un rapport');
   if (name === 'lancement') await look(applicant, 'rapport');
   await answers(applicant, { 'Actions réalisées': `Rapport de ${name}.`, ...fields });
@@ -217,17 +217,20 @@ test('one tranche is paid by file and statement, the last by hand, and anybody f
   await begins(operator, payments, 'Confirmer le paiement');
   await answers(operator, { 'Référence bancaire': 'VIR-2027-118' });
   await sends(operator);
-  await reportIsAccepted('fin', { 'Start-up accélérées': '19', Emplois: '73' });
+  await reportIsAccepted('fin', { 'Start-up accélérées': '19', Emplois: '73', Objet: ['Rapport final'] });
 
   const anybody = await street.passerBy();
   await anybody.opens(file);
+  await anybody.follows('Décision et documents');
   await anybody.reads('Soldé', /unanimité/, 'Décision 2026-1');
   assert.match(await wordsOf(anybody.page.locator('.thread')), /Rapports acceptés : 3Payé1 200 000 €/);
   await look(anybody, 'dossier');
+  await anybody.follows('Rapports');
   await anybody.follows('73');
   await anybody.heading(/Emplois créés/);
   const auditor = await street.as('Auditeur 1 (fictif)');
   await auditor.opens(file);
+  await auditor.follows('Décision et documents');
   await auditor.follows('Procès-verbal');
   await auditor.reads(/personnalité qualifiée/i);
   await auditor.opens('/financements/rapport');

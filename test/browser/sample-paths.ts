@@ -56,6 +56,8 @@ export const samplePaths: Readonly<Record<string, string | null>> = {
   '/financements/dossiers/:id/abandon-avenant': null,
   '/financements/dossiers/:id/avenants/:file': null,
   '/financements/dossiers/:id/observations': null,
+  '/financements/dossiers/:id/reouverture': null,
+  '/financements/dossiers/:id/start-up': `/financements/dossiers/${exampleId('application/equity')}/start-up`,
   '/financements/dossiers/:id/titre': null,
   '/financements/dossiers/:id/abandon-recouvrement': null,
   '/financements/dossiers/:id/dispense-rapport': `/financements/dossiers/${exampleId('application/loan')}/dispense-rapport`,

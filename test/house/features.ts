@@ -254,6 +254,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'amendments',
     'recoveries',
     'refusal-withdrawals',
+    'startups',
     'awards',
     'jury',
     'certificates',

@@ -35,6 +35,7 @@ export async function assertAwardFigures({
       paid: sum('payment') + sum('past_payment'),
     });
     assert.ok(award.proposal?.tranches.every((one) => !one.basis));
+    assert.equal(award.proposal?.yearlyReportOn, null);
     for (const report of award.reports.filter((one) => one.kind !== 'progress')) {
       const spent = reports.find((one) => one['id'] === report.id)?.['spent_cents'] ?? null;
       const costs = costsOf(report);

@@ -43,7 +43,8 @@ import {
   unknownParties,
 } from '../model/parties.rules.ts';
 import { rateOf } from '../model/rate.rules.ts';
-import { measures, measuresChosen } from '../model/results.rules.ts';
+import { measures, measuresChosen, namesStartups } from '../model/results.rules.ts';
+import { firstYearlyDay } from '../model/yearly-report.rules.ts';
 import { quotedAnswer } from './answer-fields.rules.ts';
 import { budgetAnnex } from './budget-annex.actions.ts';
 import { clauses, deMinimisRegulations, documentNames, documentWords } from './documents.messages.ts';
@@ -253,6 +254,11 @@ function paymentClauses({ proposal: { tranches } }: Award, lang: Lang): (PdfBloc
   ];
 }
 
+function yearlyClauses({ proposal, call }: Award, lang: Lang): (PdfBlock | Absent)[] {
+  const [say, day] = [clausesIn(lang), firstYearlyDay(proposal)];
+  return day ? [say('yearlyReport', { day }), namesStartups(call) && say('namedStartups')] : [];
+}
+
 /** Without the tranches that an amendment removed. */
 function schedule({ proposal }: Award, lang: Lang): PdfBlock {
   const w = inLang(applicationWords, lang);
@@ -290,12 +296,16 @@ function awardSections(award: Award, { template: { lang }, inKind }: DocumentOpt
 
 function amountClauses(award: Award, lang: Lang, inKind: string | null): (PdfBlock | Absent)[] {
   const say = clausesIn(lang);
-  const { cents, stake, seat } = award.proposal;
+  const { cents, stake, seat, partners } = award.proposal;
   const share = award.call.rules.costShareMax;
   const rate = rateOf(award);
   const rows = [
     ...(stake === null ? [] : [{ label: applicationWords.stake[lang], value: formatShare(stake, lang) }]),
     ...(seat === null ? [] : [{ label: demandNames.seat[lang], value: seat }]),
+    ...partners.map((one) => ({
+      label: applicationWords.partner[lang],
+      value: one.cents === null ? one.name : `${one.name} (${formatAmount(one.cents, lang)})`,
+    })),
   ];
   const text = instrumentNames[award.instrument][lang].toLowerCase();
   return [
@@ -398,6 +408,7 @@ export function agreementContent(award: Award, options: DocumentOptions): Docume
     ],
     [
       w.control,
+      ...yearlyClauses(award, lang),
       say('control', { day: award.proposal.finalReportOn }),
       isGrant && say('financialReport'),
       say(results.length > 0 ? 'measures' : 'evaluation'),
@@ -442,7 +453,12 @@ export function amendmentContent(award: Award, amendment: AmendmentText, lang: L
       w.changes,
       { kind: 'table', caption: title, head: [w.changed, w.before, w.after], rows },
     ],
-    [applicationWords.terms[lang], ...amountClauses(award, lang, null), schedule(award, lang)],
+    [
+      applicationWords.terms[lang],
+      ...amountClauses(award, lang, null),
+      schedule(award, lang),
+      ...yearlyClauses(award, lang),
+    ],
     deMinimisSection(award, lang, day),
     [w.otherClauses, beforeSignatures(clauses.unchanged[lang])],
   ];

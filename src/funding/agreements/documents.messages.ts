@@ -42,6 +42,14 @@ export const documentWords = {
 } as const;
 
 export const clauses = {
+  yearlyReport: {
+    fr: 'Le bénéficiaire remet un rapport annuel au plus tard le {day}, puis chaque année à la même date jusqu’au rapport final. Ce rapport donne ses résultats cumulés depuis le début du projet.',
+    en: 'The beneficiary submits a yearly report by {day}, then each year by the same date until the final report. That report gives its total results since the project began.',
+  },
+  namedStartups: {
+    fr: 'Ce rapport nomme les start-up accompagnées.',
+    en: 'That report names the startups supported.',
+  },
   project: {
     fr: 'Le financeur soutient le projet « {text} », que le bénéficiaire a conçu et réalise sous sa responsabilité.',
     en: 'The funder supports the project “{text}”, which the beneficiary designed and is responsible for carrying out.',

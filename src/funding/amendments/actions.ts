@@ -65,6 +65,7 @@ export const draftAmendment = stepAction('amend', async ({ hand, db, form, appli
     seat: award.proposal.seat,
     pari_passu: award.proposal.pariPassu,
     final_report_on: terms.finalReportOn,
+    yearly_report_on: terms.yearlyReportOn,
   };
   const amendment = {
     ...row,

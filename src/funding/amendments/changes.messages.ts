@@ -3,7 +3,7 @@ import { formatAmount } from '#kit/base/money.ts';
 import { formatShare } from '#kit/base/numbers.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { worded } from '#kit/http/objection.ts';
-import { applicationWords } from '../applications/messages.ts';
+import { applicationWords, stepWords } from '../applications/messages.ts';
 import { conditionSaid } from '../calls/schedule.messages.ts';
 import { fundingWords } from '../core/messages.ts';
 import type { Amendment } from '../model/application.rules.ts';
@@ -52,6 +52,9 @@ export function changesOf(amendment: Amendment, lang: Lang): [string, string, st
     row(names.total, ({ terms }) => formatAmount(terms.cents, lang)),
     ...tranches,
     row(said.stake, ({ terms }) => (terms.stake === null ? '' : formatShare(terms.stake, lang))),
+    row(said.yearlyReportOn, ({ terms }) =>
+      terms.yearlyReportOn ? formatPartialDate(terms.yearlyReportOn, lang) : stepWords.noYearly[lang],
+    ),
     row(said.finalReportOn, ({ terms }) => formatPartialDate(terms.finalReportOn, lang)),
   ].filter(([, from, to]) => from !== to);
 }

@@ -8,6 +8,7 @@ import type { FormContent } from '#kit/forms/form-spec.ts';
 import type { Question } from '#kit/forms/questions.tsx';
 import { worded } from '#kit/http/objection.ts';
 import { partyQuestions } from '../agreements/parties.component.tsx';
+import { yearlyQuestions } from '../agreements/yearly-question.component.ts';
 import type { Reading } from '../applications/list.component.tsx';
 import { applicationWords, stepWords } from '../applications/messages.ts';
 import { callWords } from '../calls/messages.ts';
@@ -46,10 +47,11 @@ export function draftForm(
   };
   const stake: Question = { kind: 'number', name: 'stake', label: said.stake, hint: callWords.perCent[lang] };
   return {
-    hidden: { seen: (application.amendments.at(-1)?.terms ?? application.proposal).id },
+    hidden: { seen: (application.amendments.at(-1)?.terms ?? application.proposal).id, asksYearly: 'yes' },
     button: w.saveDraft,
     values: {
       reasons: draft?.reasons ?? '',
+      yearlyReportOn: terms.yearlyReportOn ?? '',
       finalReportOn: terms.finalReportOn,
       stake: terms.stake === null ? '' : formatShare(terms.stake, lang),
       organisation: holder.organisationId,
@@ -81,6 +83,7 @@ export function draftForm(
           ...(application.instrument === 'guarantee' ? [] : [basisQuestion(lang)]),
         ],
       },
+      ...yearlyQuestions(application, lang),
       { kind: 'day', name: 'finalReportOn', label: said.finalReportOn },
       ...(terms.stake === null ? [] : [stake]),
       {

@@ -40,7 +40,7 @@ type Reader = Omit<FormReader<IdentityRefusal | ScheduleRefusal | 'DAY_BEFORE'>,
 /** What an amendment can change. */
 export interface Change {
   readonly holder: Holder;
-  readonly terms: Pick<Proposal, 'cents' | 'stake' | 'finalReportOn'> & {
+  readonly terms: Pick<Proposal, 'cents' | 'stake' | 'finalReportOn' | 'yearlyReportOn'> & {
     readonly tranches: readonly Omit<Tranche, 'id'>[];
   };
 }
@@ -57,11 +57,19 @@ export function unchanged(award: Award): Change {
       basis,
     }))
     .filter((one) => one.cents > 0n);
-  const { stake, finalReportOn } = proposal;
+  const { stake, finalReportOn, yearlyReportOn } = proposal;
   return {
     holder: { organisationId, beneficiary, siret, country, registration, deMinimisCents },
-    terms: { tranches, cents: awardTotals(award).committed, stake, finalReportOn },
+    terms: { tranches, cents: awardTotals(award).committed, stake, finalReportOn, yearlyReportOn },
   };
+}
+
+/** Only a form that showed the field can remove the duty. */
+function readYearlyDay(read: Reader, { proposal, filedOn }: Award): string | null {
+  if (!read.has('yearlyReportOn')) return read.has('asksYearly') ? null : proposal.yearlyReportOn;
+  const day = read.day('yearlyReportOn');
+  if (day < filedOn) read.object('yearlyReportOn', 'DAY_BEFORE', { day: filedOn });
+  return day;
 }
 
 /** A tranche's rank is its row in the form. A row left blank, or at zero, is removed. */
@@ -89,6 +97,7 @@ export function readChange(read: Reader, award: Award, organisationIds: readonly
     cents: sumCents(tranches.map((one) => one.cents)),
     stake: award.proposal.stake === null ? null : read.share('stake'),
     finalReportOn: nextDay('finalReportOn'),
+    yearlyReportOn: readYearlyDay(read, award),
   };
   const isKept =
     (award.siret !== null || isKnownByName(award)) &&

@@ -1,6 +1,7 @@
 // What the list of awards needs for the steps that are taken on a selection.
 
 import { inLang } from '#kit/base/i18n.ts';
+import { actionContextOf } from '#kit/context/action-context.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { BulkAction, ListColumn } from '#kit/lists/list.ts';
@@ -8,7 +9,8 @@ import { stateChoices } from '#kit/lists/states.ts';
 import { actTitles, awaitedNames, selectionWords } from '../core/messages.ts';
 import type { Application } from '../model/application.rules.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
-import { awardActs, selectionPath, waitsFor } from '../model/selection.rules.ts';
+import { type ActName, awardActs, selectionPath, waitsFor } from '../model/selection.rules.ts';
+import { lateReport } from './deadlines.rules.ts';
 
 /** A filter, which is neither shown nor exported unless the reader chooses it. */
 export function awaitedColumn({ lang }: Visit): ListColumn<Application> {
@@ -30,9 +32,11 @@ export function awaitedColumn({ lang }: Visit): ListColumn<Application> {
 }
 
 /** Only the steps for which some award waits. */
-export function awardActions({ viewer, lang }: Visit, awards: readonly Application[]): BulkAction[] {
+export function awardActions(visit: Visit, awards: readonly Application[]): BulkAction[] {
+  const { viewer, lang } = visit;
   if (!mayWithAny(viewer, fundingPermissions, 'envelope.manage')) return [];
-  return awardActs
-    .filter((act) => awards.some((one) => waitsFor(one, act)))
-    .map((act) => ({ path: selectionPath, act, label: actTitles[act][lang] }));
+  const { today } = actionContextOf(visit);
+  const acts: ActName[] = awardActs.filter((act) => awards.some((one) => waitsFor(one, act)));
+  if (awards.some((one) => lateReport(one, today))) acts.push('relance');
+  return acts.map((act) => ({ path: selectionPath, act, label: actTitles[act][lang] }));
 }

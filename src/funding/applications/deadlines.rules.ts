@@ -2,10 +2,11 @@ import { memoize } from '#kit/base/memoize.ts';
 import { addMonths, daysBetween } from '#kit/dates/calendar.ts';
 import { type Application, isAward, isImported } from '../model/application.rules.ts';
 import { needsClaim, stateOf, tranchesNow } from '../model/application-state.rules.ts';
+import { yearlyDaysOwed } from '../model/yearly-report.rules.ts';
 
 /** Something that the beneficiary owes by a day. */
 export interface Due {
-  readonly what: 'agreement' | 'tranche' | 'final';
+  readonly what: 'agreement' | 'tranche' | 'yearly' | 'final';
   /** Of the tranche; 0 otherwise. */
   readonly rank: number;
   readonly day: string;
@@ -38,12 +39,16 @@ export const duesOf = memoize((application: Application, today: string): readonl
   const hasFinal = application.reports.some(
     (one) => one.kind === 'final' && one.review?.outcome !== 'returned',
   );
+  const reports = [
+    ...yearlyDaysOwed(application, today).map((day) => due('yearly', day)),
+    due('final', application.proposal.finalReportOn),
+  ];
   return [
     ...tranches
       .filter((one) => one.state === 'waiting' && needsClaim(application, one))
       .map((one) => due('tranche', one.dueOn, one.rank)),
-    ...(hasFinal || application.reportWaiver ? [] : [due('final', application.proposal.finalReportOn)]),
-  ];
+    ...(hasFinal || application.reportWaiver ? [] : reports),
+  ].sort((a, b) => a.day.localeCompare(b.day));
 });
 
 /** The time to accept is over, even if the award has not gone back to its envelope yet. */
@@ -57,3 +62,7 @@ export function aboutOf({ what, rank, day }: Due): string {
 
 /** The mail topic of a reminder. */
 export const dueTopicName = 'award.due';
+
+export function lateReport(application: Application, today: string): Due | undefined {
+  return duesOf(application, today).find((one) => one.stage === 'late' && one.what !== 'agreement');
+}

@@ -188,6 +188,7 @@ export function readTerms(form: Form, application: Application, awards: readonly
     tranches,
     cents: sumCents(tranches.map((one) => one.cents)),
     finalReportOn: nextDay('finalReportOn'),
+    yearlyReportOn: read.has('yearlyReportOn') ? read.day('yearlyReportOn') : null,
     partners: read
       .rows('partner')
       .map((row) => ({ name: read.text(`${row}name`), cents: read.optional('amount', `${row}amount`) })),
@@ -195,6 +196,7 @@ export function readTerms(form: Form, application: Application, awards: readonly
     seat: read.optional('text', 'seat'),
     pariPassu: read.has('pariPassu') ? read.choice('pariPassu', ['yes', 'no']) : null,
   };
+  if ((terms.yearlyReportOn ?? today) < today) read.object('yearlyReportOn', 'DAY_BEFORE', { day: today });
   if (terms.cents > application.askedCents)
     read.object(null, 'OVER_ASKED', { amount: terms.cents, limit: application.askedCents });
   if (rules.demands.includes('seat') && terms.seat === null) read.object('seat', 'SEAT_REQUIRED');

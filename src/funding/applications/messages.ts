@@ -35,7 +35,6 @@ export const applicationWords = {
   applicant: { fr: 'En attente du bénéficiaire', en: 'Waiting for the beneficiary' },
   nobody: { fr: 'Terminés', en: 'Finished' },
   request: { fr: 'La demande', en: 'Application' },
-  sections: { fr: 'Sur cette page', en: 'On this page' },
   filedOn: { fr: 'Déposée le', en: 'Submitted on' },
   decision: { fr: 'La décision', en: 'Decision' },
   reasons: { fr: 'Motifs', en: 'Reasons' },
@@ -60,6 +59,7 @@ export const applicationWords = {
   paidBefore: { fr: 'Montant versé : {amount}, le {day}', en: 'Amount paid: {amount}, on {day}' },
   repaid: { fr: 'Montant remboursé : {amount}', en: 'Amount repaid: {amount}' },
   finalReportOn: { fr: 'Rapport final attendu le', en: 'Final report due on' },
+  yearlyReportOn: { fr: 'Premier rapport annuel attendu le', en: 'First yearly report due on' },
   stake: { fr: 'Part du capital', en: 'Stake' },
   partner: { fr: 'Co-investisseur privé', en: 'Private co-investor' },
   leverage: { fr: 'Effet de levier', en: 'Leverage' },
@@ -182,6 +182,7 @@ export const debtWords = {
 } as const;
 
 export const stepTitles = {
+  reopen: { fr: 'Rouvrir l’aide', en: 'Reopen the award' },
   propose: { fr: 'Proposer des conditions', en: 'Propose terms' },
   award: { fr: 'Attribuer', en: 'Award' },
   refuse: { fr: 'Refuser la demande', en: 'Refuse the application' },
@@ -214,6 +215,7 @@ export const stepTitles = {
 
 /** What the application's page says after these steps. */
 export const stepDone = {
+  reopen: { fr: 'L’aide est rouverte.', en: 'The award has been reopened.' },
   decline: { fr: 'La renonciation est enregistrée.', en: 'The award has been declined.' },
   withdrawRefusal: {
     fr: 'Le refus est retiré. La demande est de nouveau en instruction.',
@@ -271,6 +273,10 @@ export const declineWords = {
 } as const;
 
 export const stepLeads = {
+  reopen: {
+    fr: 'Pour une aide soldée par erreur. Son rapport final devient un rapport d’étape, et les rapports suivants sont de nouveau attendus. Les montants ne changent pas : pour rétablir un solde dégagé, préparez un avenant.',
+    en: 'For an award that was closed by mistake. Its final report becomes a progress report, and later reports are due again. Amounts do not change: to restore a released balance, prepare an amendment.',
+  },
   decline: {
     fr: 'Vous renoncez à toute l’aide et quittez la liste des lauréats. Son montant peut aller à un candidat de la liste d’attente.',
     en: 'You give up the whole award and leave the list of winners. Its amount may go to an applicant on the waiting list.',
@@ -386,6 +392,15 @@ export const stepLeads = {
 } as const;
 
 export const stepWords = {
+  yearlyHint: {
+    fr: 'Puis chaque année à cette date, jusqu’au rapport final. Laissez vide pour ne pas en demander.',
+    en: 'Then each year on that date, until the final report. Leave blank to require none.',
+  },
+  yearlyForInvestments: {
+    fr: 'Demander un rapport annuel, sauf pour les subventions',
+    en: 'Require a yearly report, except for grants',
+  },
+  noYearly: { fr: 'Aucun', en: 'None' },
   waivedOn: { fr: 'Dispense de rapport final, le {day}', en: 'Final report waived on {day}' },
   waiverHint: {
     fr: 'Le bénéficiaire les reçoit. Ils ne sont pas publics.',

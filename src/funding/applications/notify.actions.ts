@@ -24,13 +24,13 @@ export interface News extends Particulars {
   readonly toManager?: Said | 'copy' | undefined;
   /** Sent right after this one, to the same sides. */
   readonly next?: Omit<News, 'to'> | undefined;
+  readonly about?: Message['about'];
   readonly attachment?: MailAttachment | undefined;
 }
 
 /** News of an application, from the act that gives it. */
 export interface Letter extends News {
   readonly hand: ActionContext;
-  readonly about?: Message['about'];
   readonly application: Pick<Application, 'id' | 'title' | 'call' | 'organisationId'>;
 }
 

@@ -50,6 +50,7 @@ const tables = [
   'insolvency',
   'report_waiver',
   'cost_review',
+  'reminder',
 ] as const;
 type ChildTable = (typeof tables)[number];
 

@@ -113,7 +113,7 @@ export const proposeTerms = stepAction('propose', planTerms);
 export async function planTerms({ hand, form, application, awards, row }: StepScene): Promise<StepResult> {
   const terms = readTerms(form, application, await awards(), hand.today);
   if (!terms.ok) return terms;
-  const { tranches, partners, pariPassu, finalReportOn, ...same } = terms.value;
+  const { tranches, partners, pariPassu, finalReportOn, yearlyReportOn, ...same } = terms.value;
   const id = newId(row.at);
   const version = (application.proposal?.version ?? application.lapsedTerms) + 1;
   const proposal = {
@@ -124,6 +124,7 @@ export async function planTerms({ hand, form, application, awards, row }: StepSc
     asked_cents: application.askedCents,
     pari_passu: pariPassu,
     final_report_on: finalReportOn,
+    yearly_report_on: yearlyReportOn,
   };
   const ranked = <T>(one: T, index: number) => ({ ...one, proposal_id: id, rank: index + 1 });
   return ok({

@@ -38,6 +38,8 @@ type Sequel = Pick<
   | 'recoveries'
   | 'insolvency'
   | 'reportWaiver'
+  | 'reopenings'
+  | 'remindedOn'
 > &
   Partial<Holder>;
 
@@ -67,7 +69,8 @@ const columns = `
   ${one(`select on_day as day, reason, added, excluded, instrument, face_cents as "faceCents", equivalent_cents as "equivalentCents"
     from funding.de_minimis_basis ${its} order by seq desc limit 1`)} as "deMinimisBasis",
   ${all(`select on_day as day, cents, method from funding.valuation ${its} order by on_day, seq`)} as valuations,
-  ${all(`select id, kind, said, results, replies, on_day as day, tranche_id as "trancheId", spent_cents as "spentCents", costs,
+  ${all(`select id, kind, said, results, replies, on_day as day, tranche_id as "trancheId", spent_cents as "spentCents", costs, startups,
+      (select on_day from funding.report_waiver where reopened_report_id = report.id) as "reopenedOn",
       ${all(`select version, rejections, reasons, entry_key as "entryKey", recovery_id as "recoveryId", on_day as day, at
         from funding.cost_review where report_id = report.id order by version`)} as "costReviews",
       ${all(`select label, currency, amount::text, rate::text, on_day as day, cents
@@ -80,6 +83,9 @@ const columns = `
     from funding.entry where award_id = asked order by seq`)} as entries,
   ${one(`select reasons, on_day as day from funding.report_waiver
     where seq = (select max(seq) from funding.report_waiver ${its}) and reasons is not null`)} as "reportWaiver",
+  ${all(`select reopening_reasons as reasons, on_day as day from funding.report_waiver ${its}
+    and reopening_reasons is not null order by seq`)} as reopenings,
+  (select max(on_day) from funding.reminder ${its} and about like 'manual/%') as "remindedOn",
   ${one(`select published_on as "publishedOn", declared_on as "declaredOn"
     from funding.insolvency where application_id = asked order by seq desc limit 1`)} as insolvency`;
 
@@ -164,6 +170,7 @@ function revived({
     valuations: valuations.map(priced),
     reports: reports.map((row) => ({
       ...row,
+      kind: row.reopenedOn ? 'progress' : row.kind,
       spentCents: exact(row.spentCents),
       foreignReceipts: row.foreignReceipts.map(priced),
     })),

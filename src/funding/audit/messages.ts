@@ -25,6 +25,7 @@ export const auditWords = {
   noLate: { fr: 'Aucun retard à cette date.', en: 'Nothing was overdue on that date.' },
   agreement: { fr: 'convention à accepter', en: 'agreement awaiting acceptance' },
   tranche: { fr: 'rapport de la tranche', en: 'report for instalment' },
+  yearly: { fr: 'rapport annuel', en: 'yearly report' },
   final: { fr: 'rapport final', en: 'final report' },
   dueOn: { fr: (day: string) => `échéance du ${day}`, en: (day: string) => `due on ${day}` },
   reversals: { fr: 'Contre-passations', en: 'Reversals' },

@@ -4,11 +4,11 @@ import { inLang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import type { Crumb } from '#kit/ui/page.tsx';
 import { amendmentSteps } from '../amendments/section.component.tsx';
-import { duesOf, hasLapsed } from '../applications/deadlines.rules.ts';
+import { duesOf, hasLapsed, lateReport } from '../applications/deadlines.rules.ts';
 import { exchangeActions } from '../applications/filing.component.tsx';
 import type { Reading } from '../applications/list.component.tsx';
-import { applicationWords, stepTitles } from '../applications/messages.ts';
-import { openSteps } from '../applications/section.component.tsx';
+import { applicationWords } from '../applications/messages.ts';
+import { openSteps, stepTitle } from '../applications/section.component.tsx';
 import { needsNewAccount } from '../model/amendment.rules.ts';
 import { type Application, isImported } from '../model/application.rules.ts';
 import {
@@ -18,20 +18,26 @@ import {
   stateOf,
   steps,
   tranchesNow,
+  waitingReport,
 } from '../model/application-state.rules.ts';
+import { closureToReview } from '../model/closure.rules.ts';
 import { debtOf } from '../model/debt.rules.ts';
-import { mayPrepare } from '../model/order.rules.ts';
+import { mayPrepare, type Order, orderVerbs } from '../model/order.rules.ts';
 import { applicationPath, envelopePath, inBooks, paymentsPath } from '../model/paths.rules.ts';
+import { insolvencyDeadlines } from '../model/recovery.rules.ts';
 import { mayQuestion, withAnyMandate } from '../model/rights.rules.ts';
+import { selectionPath, waitsFor } from '../model/selection.rules.ts';
 import { copyState } from '../model/signed-copy.rules.ts';
+import { mayApprove } from '../payments/lists.component.tsx';
 import { paymentWords } from '../payments/messages.ts';
 import { readPaymentObstacles } from '../payments/queries.ts';
 import { recoverySteps } from '../recoveries/section.component.tsx';
+import { reportingWords } from './reporting.messages.ts';
 
 /** Their links are beside what they change, and at the top only when they are the next step. */
 const sectionSteps: readonly Step[] = [
-  ...amendmentSteps,
-  ...recoverySteps,
+  ...amendmentSteps.filter((step) => step !== 'amend'),
+  ...recoverySteps.filter((step) => step !== 'notifyRecovery'),
   'sendCopy',
   'reopenCopy',
   'reissue',
@@ -42,6 +48,7 @@ const sectionSteps: readonly Step[] = [
 /** The steps that the application waits for, the most pressing first. */
 function awaitedSteps(application: Application, today: string): Step[] {
   const debt = debtOf(application, today)?.stage;
+  const hasClosed = closureToReview(application, today) !== null;
   const isAwaited: Partial<Record<Step, boolean>> = {
     award: true,
     propose: true,
@@ -50,10 +57,12 @@ function awaitedSteps(application: Application, today: string): Step[] {
     reviewCopy: true,
     sendCopy: copyState(application.signedCopies) === 'rejected',
     review: true,
-    notifyRecovery: debt === 'to_notify',
+    notifyRecovery: debt === 'to_notify' || hasClosed,
+    decommit: hasClosed || waitsFor(application, 'cloture'),
     replyToRecovery: debt === 'notified' || debt === 'unanswered',
     claim: debt === 'replied' || debt === 'unanswered',
     recover: debt === 'claimed',
+    noteInsolvency: insolvencyDeadlines(application) !== null,
     changeAccount: needsNewAccount(application),
     report: stateOf(application) === 'running' && (!debt || duesOf(application, today).length > 0),
   };
@@ -80,10 +89,36 @@ async function orderLinks({ visit, application, reader }: Reading): Promise<Crum
     : [];
 }
 
+function approvalLinks({ visit }: Reading, orders: readonly Order[]): Crumb[] {
+  const order = orders.find((one) => mayApprove(visit, one));
+  if (!order) return [];
+  return [
+    {
+      path: `${paymentsPath}/ordres/${order.id}/${orderVerbs.approve}`,
+      label: paymentWords.approve[visit.lang],
+    },
+  ];
+}
+
+/** While a report waits for review, the beneficiary cannot submit another. */
+function reminderLinks({ visit, application }: Reading): Crumb[] {
+  const context = actionContextOf(visit);
+  const isOwed = lateReport(application, context.today) && !waitingReport(application);
+  if (!isOwed || application.remindedOn === context.today) return [];
+  if (!withAnyMandate(context, (one) => mayQuestion(one, application))) return [];
+  return [
+    {
+      path: `${selectionPath}?act=relance&ligne=${application.id}`,
+      label: reportingWords.remind[visit.lang],
+    },
+  ];
+}
+
 /** The main button is what this reader has to do next. There is none when it is somebody else's turn. */
 export async function applicationActions(
   reading: Reading,
   isAwardable: boolean,
+  orders: readonly Order[],
 ): Promise<(Crumb & { main?: boolean })[]> {
   const { visit, application, reader } = reading;
   const { today } = actionContextOf(visit);
@@ -99,7 +134,7 @@ export async function applicationActions(
       .filter((step) => !blocked[step])
       .map((step) => ({
         path: `${applicationPath(id)}/${steps[step].noun}`,
-        label: stepTitles[step][visit.lang],
+        label: stepTitle(application, step)[visit.lang],
       }));
   const awaited = awaitedSteps(application, today);
   const { payable, paid } = awardTotals(application);
@@ -110,6 +145,11 @@ export async function applicationActions(
     stateOf(application) === 'running' &&
     application.accounts.length === 0 &&
     withAnyMandate(actionContextOf(visit), (one) => mayQuestion(one, application));
+  const payments =
+    reader === 'overseer' && payable > paid
+      ? [{ path: inBooks(paymentsPath, call.envelope.standing), label: w.payments }]
+      : [];
+  const awaitsApproval = orders.some((one) => one.state === 'prepared');
   const next = [
     ...urgent,
     ...(needsContact ? [{ path: `${applicationPath(id)}/invitation`, label: w.inviteHolder }] : []),
@@ -117,13 +157,18 @@ export async function applicationActions(
       ? [{ path: `${envelopePath(call.envelope)}/comite`, label: w.committee }]
       : []),
     ...(await orderLinks(reading)),
-    ...(reader === 'overseer' && payable > paid
-      ? [{ path: inBooks(paymentsPath, call.envelope.standing), label: w.payments }]
-      : []),
+    ...approvalLinks(reading, orders),
+    ...reminderLinks(reading),
+    ...(awaitsApproval ? [] : payments),
     ...links(awaited),
   ];
   const rest = (Object.keys(steps) as Step[]).filter(
     (step) => !awaited.includes(step) && !sectionSteps.includes(step),
   );
-  return [...next.map((one, rank) => ({ ...one, main: rank === 0 })), ...links(rest), ...others];
+  return [
+    ...next.map((one, rank) => ({ ...one, main: rank === 0 })),
+    ...(awaitsApproval ? payments : []),
+    ...links(rest),
+    ...others,
+  ];
 }

@@ -16,22 +16,20 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { Documents, SignedCopies, StepLink } from '../agreements/documents.component.tsx';
-import { agreementWords } from '../agreements/messages.ts';
 import { partiesParts } from '../agreements/parties.component.tsx';
 import { documentFile, documentsOf } from '../agreements/queries.ts';
 import { draftDocument } from '../amendments/document.actions.ts';
-import { amendmentWords } from '../amendments/messages.ts';
 import { Amendments } from '../amendments/section.component.tsx';
 import { contactNotice } from '../applicants/contact.page.tsx';
 import { managerNotes } from '../applications/desk.component.tsx';
 import { filingWords } from '../applications/drafts.messages.ts';
 import { filingDetails, filingNotice } from '../applications/filing.component.tsx';
 import { withoutHiddenFiles } from '../applications/filling.component.ts';
-import { expectedNow, Pieces, type Reading, StateBadge } from '../applications/list.component.tsx';
+import { Pieces, type Reading } from '../applications/list.component.tsx';
 import { applicationWords, stepDone } from '../applications/messages.ts';
+import { readOrders } from '../applications/orders.queries.ts';
 import { findApplication } from '../applications/queries.ts';
 import { downloadNamed } from '../applications/section.component.tsx';
-import { waitlistedAmong } from '../applications/waiting.queries.ts';
 import { CompanyNotice } from '../beneficiaries/beneficiary.component.tsx';
 import { withCompanies } from '../beneficiaries/companies.queries.ts';
 import { callCrumbs } from '../calls/call.component.tsx';
@@ -43,7 +41,8 @@ import { fundingRefusals } from '../core/refusals.messages.ts';
 import { DoneNotice } from '../core/selection.page.tsx';
 import { deMinimisNotices } from '../de-minimis/notice.component.tsx';
 import { EntryTable } from '../ledger/entries.component.tsx';
-import { ledgerSource, TotalFigures } from '../ledger/position.component.tsx';
+import { TotalFigures } from '../ledger/position.component.tsx';
+import { pendingAmendment } from '../model/amendment.rules.ts';
 import {
   type Application,
   type Award,
@@ -52,6 +51,7 @@ import {
   presentName,
 } from '../model/application.rules.ts';
 import { acceptedReports, awardTotals } from '../model/application-state.rules.ts';
+import { sirenOf } from '../model/beneficiary.rules.ts';
 import { callCitation } from '../model/call.rules.ts';
 import { minutesPath } from '../model/committee.rules.ts';
 import {
@@ -70,16 +70,19 @@ import {
   withAnyMandate,
 } from '../model/rights.rules.ts';
 import { copySlot } from '../model/signed-copy.rules.ts';
+import { acceptedStartups } from '../model/startups.rules.ts';
 import { AccountNotice } from '../payments/account.component.tsx';
 import type { Accounts } from '../payments/account.queries.ts';
 import { recoveryDocuments } from '../recoveries/documents.component.ts';
-import { recoveryWords } from '../recoveries/messages.ts';
 import { Recoveries, RecoveryNotice } from '../recoveries/section.component.tsx';
 import { WithdrawnRefusals } from '../refusal-withdrawals/section.component.tsx';
+import { startupWords } from '../startups/messages.ts';
 import { AccountFacts, accountsFor } from './account.component.tsx';
 import { applicationActions } from './buttons.component.ts';
+import { nextStep } from './next-step.component.tsx';
 import { awardObstacle } from './obstacles.queries.ts';
 import { Reports, RequestFacts, Terms } from './summary.component.tsx';
+import { AwardPanels, awardTabs, tabPath } from './tabs.component.tsx';
 
 /** From the envelope to the euro, each step opening onto what carries it. */
 export function AwardThread({ visit, award }: { readonly visit: Visit; readonly award: Award }) {
@@ -96,9 +99,14 @@ export function AwardThread({ visit, award }: { readonly visit: Visit; readonly 
       'figure',
       w.evidence,
       worded(applicationWords.acceptedReports, { text: `${reports}` }, lang),
-      reports > 0 && '#rapports',
+      reports > 0 && visit.href(tabPath(award, 'rapports')),
     ],
-    ['euro', totalNames.paid[lang], formatAmount(paid, lang), paid > 0n && '#ecritures'],
+    [
+      'euro',
+      totalNames.paid[lang],
+      formatAmount(paid, lang),
+      paid > 0n && visit.href(tabPath(award, 'comptes')),
+    ],
   ] as const;
   return (
     <ol class="thread">
@@ -201,68 +209,145 @@ function readerOf(hand: ActionContext, application: Application): Reading['reade
   return withAnyMandate(hand, (one) => isApplicant(one, application)) ? 'applicant' : 'public';
 }
 
-interface SectionLinksProps {
-  readonly label: string;
-  /** Titles by id; null for a section that the page does not have. */
-  readonly sections: Readonly<Record<string, string | null>>;
+function AwardLedger({ visit, reader, award }: Reading & { readonly award: Award }): VNode {
+  const { lang } = visit;
+  const w = inLang(applicationWords, lang);
+  return (
+    <>
+      <div id="ecritures">
+        <EntryTable visit={visit} entries={award.entries} />
+      </div>
+      {reader === 'overseer' && (
+        <DataTable
+          caption={w.valuations}
+          rows={award.valuations}
+          columns={[
+            { head: fundingWords.day[lang], cell: (one) => formatPartialDate(one.day, lang) },
+            { head: w.method, cell: (one) => one.method },
+            { head: fundingWords.amount[lang], num: true, cell: (one) => formatAmount(one.cents, lang) },
+          ]}
+        />
+      )}
+    </>
+  );
 }
 
-function SectionLinks({ label, sections }: SectionLinksProps): VNode {
+function AwardOverview({ award, ...reading }: Reading & { readonly award: Award }): VNode {
+  const { visit } = reading;
+  const siren = acceptedStartups(award).length > 0 && sirenOf(award);
   return (
-    <nav class="row no-print" aria-label={label}>
-      {Object.entries(sections).map(
-        ([id, title]) =>
-          title && (
-            <a key={id} href={`#${id}`}>
-              {title}
-            </a>
-          ),
+    <>
+      <TotalFigures
+        lang={visit.lang}
+        totals={awardTotals(award)}
+        of="award"
+        award={award}
+        day={actionContextOf(visit).today}
+      />
+      {siren && (
+        <p>
+          <a href={visit.href(`/reseau?accelerateur=${siren}`)}>{startupWords.results[visit.lang]}</a>
+        </p>
       )}
-    </nav>
+      {pendingAmendment(award) && <Amendments {...reading} />}
+      {award.recoveries.length > 0 && <Recoveries {...reading} />}
+      <Terms {...reading} />
+    </>
   );
+}
+
+/** An award's sections are in tabs. Any other application is short enough for one page. */
+async function sectionsOf(
+  reading: Reading,
+  accounts: Accounts | null,
+  partiesLink: VNode | null,
+): Promise<VNode> {
+  const { visit, application, reader } = reading;
+  const notes = await managerNotes(reading);
+  const decision = (
+    <>
+      <DecisionFacts {...reading} accounts={accounts} linksMinutes={await mayReadMinutes(reading)} />
+      <WithdrawnRefusals {...reading} />
+      {await decisionFiles(reading, partiesLink)}
+    </>
+  );
+  const request = (
+    <>
+      <RequestFacts {...reading} />
+      {await filingDetails(reading)}
+      <p class="no-print">
+        <a href={visit.href(`/journal?sujet=${applicationSubject(application.id)}`)}>
+          {applicationWords.history[visit.lang]}
+        </a>
+      </p>
+    </>
+  );
+  if (!isAward(application))
+    return (
+      <>
+        {reader === 'overseer' && <Terms {...reading} />}
+        {decision}
+        {request}
+        {notes}
+      </>
+    );
+  const panels = {
+    apercu: (
+      <>
+        <AwardOverview {...reading} award={application} />
+        {notes}
+      </>
+    ),
+    rapports: (
+      <Reports
+        {...reading}
+        reports={reader === 'public' ? acceptedReports(application) : application.reports}
+      />
+    ),
+    comptes: (
+      <>
+        <AwardLedger {...reading} award={application} />
+        {application.recoveries.length === 0 && <Recoveries {...reading} />}
+      </>
+    ),
+    decision: (
+      <>
+        {!isImported(application) && <AwardThread visit={visit} award={application} />}
+        {decision}
+        {!pendingAmendment(application) && <Amendments {...reading} />}
+      </>
+    ),
+    demande: request,
+  };
+  return <AwardPanels visit={visit} panels={panels} />;
 }
 
 /** GET /financements/dossiers/:id */
 export const showApplication: Screen = async (visit) => {
   const { lang } = visit;
-  const w = inLang(applicationWords, lang);
   const reading = await readingOf(visit);
   const { application, reader } = reading;
-  const expected = expectedNow(
-    application,
-    actionContextOf(visit).today,
-    lang,
-    reader === 'public' ? 'public' : 'parties',
-    (await waitlistedAmong(actionContextOf(visit), [application])).ids.has(application.id),
-  );
-  const award = isAward(application) ? application : null;
   const hand = actionContextOf(visit);
   const obstacle = reader === 'overseer' ? await awardObstacle(hand, application) : null;
   const hasConflict =
     isInterested(hand, application) &&
     withAnyMandate(hand, (one) => keepsBooks(one) || manages(one, application.call.envelope));
   const accounts = await accountsFor(reading);
-  const [amendments, recoveries] = [Amendments(reading), Recoveries(reading)];
   const parties = await partiesParts(reading);
+  const orders = reader === 'overseer' ? await readOrders(visit.ctx, [application]) : [];
   return page(visit, {
     title: application.title,
-    heading: { kicker: `${instrumentNames[application.instrument][lang]}, ${presentName(application)}` },
+    heading: {
+      kicker: `${instrumentNames[application.instrument][lang]}, ${presentName(application)}`,
+      details: await nextStep(reading, orders),
+    },
     crumbs: callCrumbs(lang, application.call),
     notice: rehearsalNotice(application.call.envelope.standing, visit.lang),
-    actions: await applicationActions(reading, obstacle === null),
+    actions: await applicationActions(reading, obstacle === null, orders),
+    tabs: awardTabs(visit, application),
     body: (
       <>
         {reader !== 'public' && <DoneNotice visit={visit} messages={stepDone} />}
-        <p class="row">
-          <StateBadge lang={lang} application={application} />
-          {isImported(application) && <span class="badge">{w.imported}</span>}
-          {expected[0]?.of === 'late' && (
-            <span class="badge" data-tone="warning">
-              {w.late}
-            </span>
-          )}
-          <span>{expected.map((one) => one.text).join(' ')}</span>
-        </p>
         {await filingNotice(reading)}
         {await contactNotice(reading)}
         <RecoveryNotice {...reading} />
@@ -278,55 +363,7 @@ export const showApplication: Screen = async (visit) => {
         <CompanyNotice visit={visit} application={application} isOverseer={reader === 'overseer'} />
         {await deMinimisNotices(reading)}
         {accounts && <AccountNotice visit={visit} accounts={accounts} award={application} />}
-        {award && reader !== 'public' && (
-          <SectionLinks
-            label={w.sections}
-            sections={{
-              documents: agreementWords.documents[lang],
-              avenants: amendments && amendmentWords.amendments[lang],
-              recouvrements: recoveries && recoveryWords.recoveries[lang],
-              rapports: award.agreedOn && w.reports,
-              demande: w.request,
-            }}
-          />
-        )}
-        {award && <TotalFigures lang={lang} totals={awardTotals(award)} of="award" award={award} />}
-        {award && <p class="muted">{ledgerSource(actionContextOf(visit).today, lang)}</p>}
-        {award && !isImported(award) && <AwardThread visit={visit} award={award} />}
-        {(award || reader === 'overseer') && <Terms {...reading} />}
-        <DecisionFacts {...reading} accounts={accounts} linksMinutes={await mayReadMinutes(reading)} />
-        <WithdrawnRefusals {...reading} />
-        {await decisionFiles(reading, parties.link)}
-        {amendments}
-        {recoveries}
-        {application.agreedOn && (
-          <Reports
-            {...reading}
-            reports={reader === 'public' ? acceptedReports(application) : application.reports}
-          />
-        )}
-        {reader === 'overseer' && (
-          <DataTable
-            caption={w.valuations}
-            rows={application.valuations}
-            columns={[
-              { head: fundingWords.day[lang], cell: (one) => formatPartialDate(one.day, lang) },
-              { head: w.method, cell: (one) => one.method },
-              { head: fundingWords.amount[lang], num: true, cell: (one) => formatAmount(one.cents, lang) },
-            ]}
-          />
-        )}
-        {award && (
-          <div id="ecritures">
-            <EntryTable visit={visit} entries={award.entries} />
-          </div>
-        )}
-        <RequestFacts {...reading} />
-        {await filingDetails(reading)}
-        {await managerNotes(reading)}
-        <p class="no-print">
-          <a href={visit.href(`/journal?sujet=${applicationSubject(application.id)}`)}>{w.history}</a>
-        </p>
+        {await sectionsOf(reading, accounts, parties.link)}
       </>
     ),
   });

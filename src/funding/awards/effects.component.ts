@@ -1,6 +1,6 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { type Cents, formatAmount } from '#kit/base/money.ts';
-import { formatNumber, formatShare } from '#kit/base/numbers.ts';
+import { formatShare } from '#kit/base/numbers.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { PdfFact } from '#kit/pdf/pdf-document.ts';
 import { leverageOf } from '../calls/ceilings.rules.ts';
@@ -9,6 +9,7 @@ import { portfolioWords } from '../ledger/position.messages.ts';
 import type { Award, Partner } from '../model/application.rules.ts';
 import { acceptedReports, lastResult } from '../model/application-state.rules.ts';
 import { type MeasureName, measures, measuresShown } from '../model/results.rules.ts';
+import { resultText } from './reporting.messages.ts';
 
 export function leverageSaid(publicCents: Cents, partners: readonly Partner[], lang: Lang): string {
   const w = inLang(portfolioWords, lang);
@@ -25,7 +26,7 @@ export function awardEffects(award: Award, lang: Lang): PdfFact[] {
   const result = (name: MeasureName) => {
     const last = lastResult(award, name);
     if (last === null) return fundingWords.unknown[lang];
-    const figure = (measures[name].unit ? formatNumber : formatAmount)(BigInt(last.value), lang);
+    const figure = resultText(name, last.value, lang);
     return `${figure} (${w.reported(formatPartialDate(last.day, lang))})`;
   };
   return [

@@ -1,5 +1,6 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { typedAmount } from '#kit/base/money.ts';
+import { actionContextOf } from '#kit/context/action-context.ts';
 import type { Question } from '#kit/forms/questions.tsx';
 import { worded } from '#kit/http/objection.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -11,13 +12,20 @@ import { siretFacts } from '#register/public.ts';
 import { receiptQuestion } from '../applications/abroad.component.tsx';
 import { costWords } from '../applications/costs.messages.ts';
 import { plannedCosts } from '../applications/costs.rules.ts';
+import { duesOf } from '../applications/deadlines.rules.ts';
 import { isAdvance, isOnCosts, reportKinds } from '../applications/forms.rules.ts';
 import { applicationWords, reportNames, stepWords } from '../applications/messages.ts';
 import { fundingWords } from '../core/messages.ts';
 import type { Application, Report } from '../model/application.rules.ts';
-import { nextTranche } from '../model/application-state.rules.ts';
+import { isOpenTo, lastResult, nextTranche } from '../model/application-state.rules.ts';
 import { conditionIn } from '../model/call.rules.ts';
-import { measures, measuresAsked } from '../model/results.rules.ts';
+import { startupsPath } from '../model/paths.rules.ts';
+import { measureNames, measures, measuresAsked, namesStartups } from '../model/results.rules.ts';
+import { reportOpensOn } from '../model/yearly-report.rules.ts';
+import { StartupList } from '../startups/list.component.tsx';
+import { startupWords } from '../startups/messages.ts';
+import { endsEarly, proposedKind } from './report-due.rules.ts';
+import { earlierTotalText, reportingWords } from './reporting.messages.ts';
 import type { StepPage, StepReading } from './step-content.component.ts';
 
 /** Null where the call has no question of its own for reports. */
@@ -38,50 +46,112 @@ export async function reportFilling(visit: Visit, { call, reports }: Application
   });
 }
 
-/** A report that was returned is the start of the next one. */
-export function reportForm({ visit: { lang }, application, filling }: StepReading): StepPage {
-  const w = inLang(stepWords, lang);
-  const next = nextTranche(application);
-  const choices = reportKinds(application).map((value) => ({
+export function fallQuestion(lang: Lang): Question {
+  return { kind: 'tick', name: 'confirmsFall', label: reportingWords.confirmFall[lang], optional: true };
+}
+
+function kindQuestion(application: Application, today: string, lang: Lang): Question {
+  const { instrument, proposal } = application;
+  const [next, kinds] = [nextTranche(application), reportKinds(application)];
+  const yearly = duesOf(application, today).find((one) => one.what === 'yearly');
+  const isYearlyOpen = yearly && reportOpensOn(yearly.day) <= today;
+  const choices = kinds.map((value) => ({
     value,
-    label: worded(reportNames[value], { text: `${next?.rank}` }, lang),
+    label:
+      value === 'progress' && isYearlyOpen
+        ? worded(reportingWords.yearly, { day: yearly.day }, lang)
+        : worded(reportNames[value], { text: `${next?.rank}` }, lang),
   }));
-  const last = application.reports.at(-1);
-  const returned = last?.review?.outcome === 'returned' ? last : null;
-  const mayEndNow =
-    next && application.instrument !== 'guarantee' && choices.some((one) => one.value === 'final');
-  const results: Question & { kind: 'group' } = {
-    kind: 'group',
-    name: 'results',
-    label: w.results,
-    hint: w.resultsHint,
-    questions: measuresAsked(application.call).map((name) => ({
+  const hints: string[] = [];
+  if (yearly && !isYearlyOpen)
+    hints.push(worded(reportingWords.yearlyOpens, { day: reportOpensOn(yearly.day) }, lang));
+  if (kinds.includes('final') && next && instrument !== 'guarantee') hints.push(costWords.oneReport[lang]);
+  if (kinds.includes('final') && proposal && endsEarly(application, today))
+    hints.push(worded(reportingWords.finalCloses, { day: proposal.finalReportOn }, lang));
+  return {
+    kind: 'choice',
+    name: 'kind',
+    label: stepWords.about[lang],
+    choices,
+    ...(hints.length > 0 && { hint: hints.join(' ') }),
+  };
+}
+
+/** The box that confirms a fall is offered only once the form has come back. */
+function resultQuestions({ visit: { lang, request }, application, startups }: StepReading): Question[] {
+  const hasEarlier = measureNames.some((name) => lastResult(application, name));
+  const questions = measuresAsked(application.call).map(
+    (name): Question => ({
       kind: 'number',
       name,
       label: measures[name].name[lang],
-      hint: measures[name].definition[lang],
+      hint: `${measures[name].definition[lang]} ${earlierTotalText(application, name, lang)}`.trim(),
       optional: true,
-    })),
-  };
+    }),
+  );
+  if (startups.length > 0)
+    questions.unshift({
+      kind: 'tick',
+      name: 'withStartups',
+      label: startupWords.attach[lang](startups.length),
+      optional: true,
+    });
+  if (hasEarlier && request.method === 'POST') questions.push(fallQuestion(lang));
+  const hint = (hasEarlier ? reportingWords.totalsHint : stepWords.resultsHint)[lang];
+  return questions.length > 0
+    ? [{ kind: 'group', name: 'results', label: stepWords.results[lang], hint, questions }]
+    : [];
+}
+
+function resultValues({ results }: Report, lang: Lang): Record<string, string> {
+  return Object.fromEntries(
+    measureNames.flatMap((name) => {
+      const value = results[name];
+      if (value === undefined) return [];
+      return [[name, measures[name].unit ? `${value}` : typedAmount(BigInt(value), lang)]];
+    }),
+  );
+}
+
+/** A report that was returned is the start of the next one, unless it ended the award too early. */
+export function reportForm(reading: StepReading): StepPage {
+  const { visit, application, filling, startups } = reading;
+  const { lang } = visit;
+  const { today } = actionContextOf(visit);
+  const w = inLang(stepWords, lang);
+  const next = nextTranche(application);
+  const last = application.reports.at(-1);
+  const returned = last?.review?.outcome === 'returned' ? last : null;
+  const keptKind = reportKinds(application).find(
+    (kind) => kind === returned?.kind && !(kind === 'final' && endsEarly(application, today)),
+  );
   return {
-    before: next?.rank === 1 && isOnCosts(application) && (
-      <Notice kind="info" text={isAdvance(application) ? w.claimAdvance : w.claimOnCosts} />
+    before: (
+      <>
+        {next?.rank === 1 && isOnCosts(application) && (
+          <Notice kind="info" text={isAdvance(application) ? w.claimAdvance : w.claimOnCosts} />
+        )}
+        {namesStartups(application.call) && isOpenTo(application, 'report') && (
+          <p class="row">
+            <a class="button" data-kind="secondary" href={visit.href(startupsPath(application.id))}>
+              {startupWords.edit[lang]}
+            </a>
+            <span>{startupWords.editFirst[lang]}</span>
+          </p>
+        )}
+        <StartupList lang={lang} startups={startups} />
+      </>
     ),
-    hidden: filling ? { typedIn: lang } : {},
+    hidden: { checksTotals: 'yes', ...(filling && { typedIn: lang }) },
     values: {
       ...filling?.values,
-      kind: choices.find((one) => one.value === returned?.kind)?.value ?? choices[0]?.value ?? '',
+      kind: keptKind ?? proposedKind(application, today),
       said: returned?.said ?? '',
-      ...(returned && spentValues(application, returned, lang)),
+      withStartups: 'yes',
+      ...(returned && { ...spentValues(application, returned, lang), ...resultValues(returned, lang) }),
     },
     questions: [
-      {
-        kind: 'choice',
-        name: 'kind',
-        label: w.about,
-        choices,
-        ...(mayEndNow && { hint: costWords.oneReport[lang] }),
-      },
+      kindQuestion(application, today, lang),
       {
         kind: 'long',
         name: 'said',
@@ -89,7 +159,7 @@ export function reportForm({ visit: { lang }, application, filling }: StepReadin
         ...(next && { hint: worded(stepWords.saidHint, { text: conditionIn(next.condition, lang) }, lang) }),
       },
       ...(filling ? [fillingQuestion(filling)] : []),
-      ...(results.questions.length > 0 ? [results] : []),
+      ...resultQuestions(reading),
       ...spentQuestions(application, lang),
       receiptQuestion(lang),
       { kind: 'files', name: 'files', label: w.receipts, hint: w.fileHint },

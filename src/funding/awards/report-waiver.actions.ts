@@ -1,6 +1,7 @@
 import { FormReader } from '#kit/forms/form-reader.ts';
 import { stepAction } from '../applications/step.actions.ts';
 import { mailWords } from '../core/mail.messages.ts';
+import { acceptedReports } from '../model/application-state.rules.ts';
 
 /** Lets an award close without its final report, or corrects the reasons. Left blank, they withdraw the waiver. */
 export const waiveReport = stepAction('waiveReport', async ({ form, application, row }) => {
@@ -16,5 +17,21 @@ export const waiveReport = stepAction('waiveReport', async ({ form, application,
       says: isWithdrawn ? mailWords.reportRequired : mailWords.reportWaived,
       text: reasons ?? '',
     },
+  });
+});
+
+/** Undoes a closing: any waiver is withdrawn, and the accepted final report becomes a progress report. The ledger does not change. */
+export const reopenAward = stepAction('reopen', async ({ form, application, row }) => {
+  const read = new FormReader(form);
+  const reasons = read.text('reasons', 2000);
+  const final = acceptedReports(application).find((one) => one.kind === 'final');
+  return read.result({
+    event: 'award.reopened',
+    rows: {
+      report_waiver: [
+        { ...row, reasons: null, reopening_reasons: reasons, reopened_report_id: final?.id ?? null },
+      ],
+    },
+    news: { to: ['applicant'], subject: 'reopened', says: mailWords.reopened, text: reasons },
   });
 });

@@ -10,15 +10,39 @@ import { readReport } from '../applications/forms.rules.ts';
 import { type StepScene, stepAction } from '../applications/step.actions.ts';
 import { mailWords } from '../core/mail.messages.ts';
 import type { FundingRefusal } from '../core/refusals.messages.ts';
-import type { Report } from '../model/application.rules.ts';
+import type { Application, Report } from '../model/application.rules.ts';
+import { lastResult } from '../model/application-state.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
 import { reportSlot } from '../model/questionnaire.rules.ts';
-import { indicatorSlug, type MeasureName, measures } from '../model/results.rules.ts';
+import { indicatorSlug, type MeasureName, measures, type Results } from '../model/results.rules.ts';
+import { fallingTotals } from '../model/running-totals.rules.ts';
+import { acceptedStartups } from '../model/startups.rules.ts';
+import { listedStartups } from '../startups/queries.ts';
+
+/** Left blank, the number of startups follows the list, unless an earlier report declared more than it named. */
+function withNamedCount(application: Application, results: Results, named: number): Results {
+  if (named === 0) return results;
+  const earlier = lastResult(application, 'startups')?.value ?? 0;
+  const isListPartial = earlier > Math.max(named, acceptedStartups(application).length);
+  return isListPartial ? results : { startups: named, ...results };
+}
+
+/** Only the page sends `checksTotals`: a program cannot be asked to confirm a fall. */
+function faultsOfTotals(
+  { form, application }: Pick<StepScene, 'form' | 'application'>,
+  results: Results,
+  named: number,
+): Objection<FundingRefusal>[] {
+  if ((results.startups ?? named) < named)
+    return [{ field: 'startups', code: 'FEWER_THAN_NAMED', text: `${named}` }];
+  if (form.text('checksTotals') === '' || form.text('confirmsFall') !== '') return [];
+  return fallingTotals(application, results).map(({ name }) => ({ field: name, code: 'TOTAL_FALLS' }));
+}
 
 /** The beneficiary reports, with receipts: to claim the next tranche, to end, or to give news. */
 export const fileReport = stepAction(
   'report',
-  async ({ hand, form, files, otherFiles, application, row }) => {
+  async ({ hand, db, form, files, otherFiles, application, row }) => {
     const typed = readReport(form, application, files.length, hand.today);
     const { items, rules, lastKey } = application.call.reportForm?.questionnaire ?? emptyQuestionnaire;
     const asked = { items, rules, lastKey };
@@ -31,7 +55,11 @@ export const fileReport = stepAction(
     const worded = faults as readonly Objection[] as readonly Objection<FundingRefusal>[];
     if (!typed.ok) return refuse(...typed.refusals, ...worded);
     if (worded.length > 0) return refuse(...worded);
-    const { kind, said, trancheId, spentCents, costs, results, foreignReceipts } = typed.value;
+    const { kind, said, trancheId, spentCents, costs, foreignReceipts } = typed.value;
+    const startups = form.text('withStartups') === '' ? [] : await listedStartups({ db }, application.id);
+    const results = withNamedCount(application, typed.value.results, startups.length);
+    const totalFaults = faultsOfTotals({ form, application }, results, startups.length);
+    if (totalFaults.length > 0) return refuse(...totalFaults);
     const id = newId(row.at);
     const report = {
       ...row,
@@ -42,6 +70,7 @@ export const fileReport = stepAction(
       spent_cents: spentCents,
       costs: costs && JSON.stringify(costs),
       results: JSON.stringify(results),
+      startups: startups.length > 0 ? JSON.stringify(startups) : null,
       replies: items.length > 0 ? JSON.stringify({ asked, answers }) : null,
     };
     return ok({

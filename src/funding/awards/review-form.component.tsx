@@ -16,8 +16,11 @@ import { entryQuestions } from '../ledger/entries.component.tsx';
 import type { Application, Report } from '../model/application.rules.ts';
 import { correctableReport, waitingReport } from '../model/application-state.rules.ts';
 import { awardCosts, costsOf, reviewVersion } from '../model/costs.rules.ts';
+import { fallingTotals } from '../model/running-totals.rules.ts';
 import { bankRefusals } from '../payments/messages.ts';
 import { reviewWords, settlementFacts, shareRule } from './costs.messages.ts';
+import { fallQuestion } from './report-forms.component.tsx';
+import { reportWarnings } from './reporting.messages.ts';
 import { reviewOutcome } from './settlement.queries.ts';
 import { outcomeKey, readAssessment } from './settlement.rules.ts';
 import type { ReviewPreview, StepPage, StepReading } from './step-content.component.ts';
@@ -142,17 +145,19 @@ function assessmentForm(reading: StepReading, save: string, last: readonly Quest
     name: 'calculate',
     value: 'yes',
   };
+  const warnings = report.review ? [] : reportWarnings(application, report, lang);
   const shown = (outcome.isFinal || report.trancheId) && <Outcome {...reading} preview={preview} />;
   return {
     before: (
       <>
         {revision && shown}
+        {warnings.length > 0 && <Notice kind="warning" text={warnings.join(' ')} />}
         <Terms {...reading} />
         <Reports {...reading} reports={[report]} />
         {!revision && shown}
       </>
     ),
-    hidden: { seen: reviewVersion(report), shown: outcomeKey(outcome) },
+    hidden: { seen: reviewVersion(report), shown: outcomeKey(outcome), checksTotals: 'yes' },
     questions: [...questions, ...last],
     button: outcome.costs ? [{ label: save }, calculate] : save,
     // A recalculation answers the POST itself, without a redirection.
@@ -163,6 +168,7 @@ function assessmentForm(reading: StepReading, save: string, last: readonly Quest
 export function reviewForm(reading: StepReading): StepPage {
   const { lang } = reading.visit;
   const w = inLang(applicationWords, lang);
+  const falls = fallingTotals(reading.application, reading.preview?.report.results ?? {});
   return assessmentForm(reading, stepWords.conclude[lang], [
     {
       kind: 'choice',
@@ -170,6 +176,7 @@ export function reviewForm(reading: StepReading): StepPage {
       label: stepWords.outcome[lang],
       choices: choicesOf(w, ['accepted', 'returned']),
     },
+    ...(falls.length > 0 ? [fallQuestion(lang)] : []),
     { kind: 'long', name: 'reasons', label: w.reasons },
   ]);
 }

@@ -27,6 +27,7 @@ import {
   waitingReport,
 } from '../model/application-state.rules.ts';
 import { reviewVersion } from '../model/costs.rules.ts';
+import { fallingTotals } from '../model/running-totals.rules.ts';
 import { planOverpaymentNotice } from '../recoveries/actions.ts';
 import { costStatement } from './cost-statement.actions.ts';
 import { settlementText, statementWords } from './costs.messages.ts';
@@ -172,6 +173,8 @@ export const reviewReport = stepAction('review', async (scene) => {
       ...reviewed,
       news: { to: ['applicant'], subject: 'reportReturned', says: mailWords.returned, text: reasons },
     });
+  const mustConfirm = read.has('checksTotals') && fallingTotals(application, report.results).length > 0;
+  if (mustConfirm && !read.has('confirmsFall')) read.object('confirmsFall', 'FALL_UNCONFIRMED');
   const typed = read.result({ ...readAssessment(read, report), reasons, shown: form.text('shown') });
   if (!typed.ok) return typed;
   if (!isReleasedClosing(application, report, typed.value)) return planAcceptance(scene, report, typed.value);

@@ -7,7 +7,7 @@ import type { Filling } from '#kit/questionnaire/filling.ts';
 import type { IssuedDocument } from '../agreements/queries.ts';
 import type { PossibleHolder } from '../amendments/queries.ts';
 import type { Reading } from '../applications/list.component.tsx';
-import type { Report } from '../model/application.rules.ts';
+import type { NamedStartup, Report } from '../model/application.rules.ts';
 import type { LetterParties } from '../model/parties.rules.ts';
 import type { ReviewOutcome } from './settlement.queries.ts';
 
@@ -28,6 +28,8 @@ export interface StepReading extends Reading {
   readonly documents: readonly IssuedDocument[];
   /** The call's own questions, in a report's form. */
   readonly filling: Filling | null;
+  /** The beneficiary's list, in a report's form. */
+  readonly startups: readonly NamedStartup[];
   readonly preview: ReviewPreview | null;
   /** In the forms of the terms, which only warns, and of the award. */
   readonly exclusions: ExclusionCheck | null;

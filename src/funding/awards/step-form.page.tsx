@@ -31,6 +31,7 @@ import { isOpenTo, type Step, stateOf, steps } from '../model/application-state.
 import { applicationPath } from '../model/paths.rules.ts';
 import { mayTake, stopUnlessMayTake } from '../model/rights.rules.ts';
 import { nextWaiting } from '../model/selection.rules.ts';
+import { listedStartups } from '../startups/queries.ts';
 import { accountNotice } from './account.component.tsx';
 import { readingOf } from './detail.page.tsx';
 import { checkExclusions } from './exclusions.component.ts';
@@ -50,6 +51,7 @@ const files = {
   allowed: documentTypes,
 } as const;
 
+const uploadingSteps: readonly Step[] = ['agree', 'sendCopy', 'changeAccount', 'report', 'replyToRecovery'];
 const issuingSteps: readonly Step[] = ['award', 'refuse', 'reissue'];
 const awardingSteps: readonly Step[] = ['propose', 'award'];
 const partySteps: readonly Step[] = ['award', 'reissue', 'amend'];
@@ -65,6 +67,7 @@ const mailingSteps: readonly Step[] = [
   'correctCosts',
   'decommit',
   'waiveReport',
+  'reopen',
   'recover',
   'approveAmendment',
   'notifyRecovery',
@@ -99,9 +102,8 @@ export function stepForm(
 ): ActScreens {
   return actScreens({
     refusals: { ...fundingRefusals, ...exclusionRefusals },
-    ...(['agree', 'sendCopy', 'report', 'replyToRecovery'].includes(step) && { files }),
+    ...(uploadingSteps.includes(step) && { files }),
     ...(step === 'approveAmendment' && { files: { ...files, maxCount: 1, allowed: ['pdf'] as const } }),
-    ...((step === 'agree' || step === 'changeAccount') && { files }),
     takesPlainPost: step === 'changeAccount',
     load: async (visit) => {
       const reading = await readingOf(visit);
@@ -123,6 +125,7 @@ export function stepForm(
         templates: issuingSteps.includes(step) ? await offeredTemplates(visit.ctx, hand) : [],
         documents: signingSteps.includes(step) ? await documentsOf(visit.ctx, reading.application.id) : [],
         filling: step === 'report' ? await reportFilling(visit, reading.application) : null,
+        startups: step === 'report' ? await listedStartups(visit.ctx, reading.application.id) : [],
         preview: step === 'review' || step === 'correctCosts' ? await reviewPreview(reading, step) : null,
         parties: step === 'claim' ? await letterParties(visit.ctx, reading.application) : null,
         documentLang:

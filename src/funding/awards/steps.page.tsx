@@ -50,7 +50,7 @@ import {
 import { declineForm } from './decline.page.tsx';
 import { recordReturn, valueHolding } from './investment.actions.ts';
 import { reportForm } from './report-forms.component.tsx';
-import { waiveReport } from './report-waiver.actions.ts';
+import { reopenAward, waiveReport } from './report-waiver.actions.ts';
 import { fileReport } from './reports.actions.ts';
 import { correctCosts, reviewReport } from './review.actions.ts';
 import { costCorrectionForm, reviewForm } from './review-form.component.tsx';
@@ -144,6 +144,9 @@ export const stepForms: Readonly<Record<Step, ActScreens>> = {
         optional: reportWaiver !== null,
       },
     ],
+  })),
+  reopen: stepForm('reopen', reopenAward, (_, { ask, w }) => ({
+    questions: [{ ...ask.reasons, hint: w.waiverHint }],
   })),
   recover: stepForm('recover', recordReturn, ({ application, visit }, { ask, w, lang }) => ({
     values: { day: actionContextOf(visit).today, ...claimValues(application) },

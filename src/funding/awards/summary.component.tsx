@@ -1,6 +1,7 @@
+import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
-import { formatNumber, formatShare } from '#kit/base/numbers.ts';
+import { formatShare } from '#kit/base/numbers.ts';
 import { formatSiren } from '#kit/base/siren.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { worded } from '#kit/http/objection.ts';
@@ -25,7 +26,10 @@ import { costsOf } from '../model/costs.rules.ts';
 import { withholdsCosts } from '../model/debt.rules.ts';
 import { reportSlot } from '../model/questionnaire.rules.ts';
 import { indicatorSlug, type MeasureName, measures, measuresShown } from '../model/results.rules.ts';
+import { firstYearlyDay } from '../model/yearly-report.rules.ts';
+import { StartupList } from '../startups/list.component.tsx';
 import { CostDetails } from './costs.component.tsx';
+import { earlierTotalText, reportingWords, resultText } from './reporting.messages.ts';
 
 const reportTones = { accepted: 'success', returned: 'warning', waiting: 'info' };
 
@@ -42,12 +46,43 @@ export function Reports({ reports, ...reading }: Reading & { readonly reports: r
           </Fact>
         </dl>
       )}
+      {reading.reader !== 'public' &&
+        reading.application.reopenings.map(({ day, reasons }) => (
+          <dl key={day} class="facts">
+            <Fact term={worded(reportingWords.reopened, { day }, reading.visit.lang)}>
+              <TypedText text={reasons} />
+            </Fact>
+          </dl>
+        ))}
       {reports.length === 0 && <p class="muted">{w.noReport}</p>}
       {reports.toReversed().map((report) => (
         <ReportCard key={report.id} {...reading} report={report} />
       ))}
       <StepLinks {...reading} among={['waiveReport']} />
     </section>
+  );
+}
+
+function ReportedResult({
+  visit,
+  application,
+  report,
+  name,
+}: Reading & { readonly report: Report; readonly name: MeasureName }): VNode {
+  const { lang } = visit;
+  const value = report.results[name];
+  const text =
+    value === undefined ? <Unknown text={fundingWords.unknown[lang]} /> : resultText(name, value, lang);
+  if (value !== undefined && report.review?.outcome === 'accepted')
+    return (
+      <a href={visit.href(`/chiffres/${indicatorSlug(name, application.call.envelope.standing)}`)}>{text}</a>
+    );
+  const earlier = !report.review && earlierTotalText(application, name, lang);
+  return (
+    <>
+      {text}
+      {earlier && <p class="muted">{earlier}</p>}
+    </>
   );
 }
 
@@ -60,16 +95,6 @@ function ReportCard({ report, ...reading }: Reading & { readonly report: Report 
   const state = report.review?.outcome ?? 'waiting';
   const rank = proposal?.tranches.find((one) => one.id === report.trancheId)?.rank;
   const showsCosts = reader !== 'public' || !withholdsCosts(application);
-  const result = (name: MeasureName) => {
-    const value = report.results[name];
-    if (value === undefined) return <Unknown text={fundingWords.unknown[lang]} />;
-    const text = measures[name].unit ? formatNumber(value, lang) : formatAmount(BigInt(value), lang);
-    return state === 'accepted' ? (
-      <a href={visit.href(`/chiffres/${indicatorSlug(name, call.envelope.standing)}`)}>{text}</a>
-    ) : (
-      text
-    );
-  };
   return (
     <article class="panel stack" data-gap="small">
       <div class="row" data-align="apart">
@@ -106,7 +131,7 @@ function ReportCard({ report, ...reading }: Reading & { readonly report: Report 
           ))}
         {measuresShown(call, [report]).map((name) => (
           <Fact key={name} term={measures[name].name[lang]}>
-            {result(name)}
+            <ReportedResult {...reading} report={report} name={name} />
           </Fact>
         ))}
         {reader !== 'public' && report.review && (
@@ -115,6 +140,7 @@ function ReportCard({ report, ...reading }: Reading & { readonly report: Report 
           </Fact>
         )}
       </dl>
+      {reader !== 'public' && <StartupList lang={lang} startups={report.startups ?? []} />}
       {reader !== 'public' && <CostDetails {...reading} report={report} />}
       {reader !== 'public' && <ForeignReceipts lang={lang} receipts={report.foreignReceipts} />}
       <Pieces {...reading} slot={report.id} />
@@ -230,6 +256,9 @@ export function Terms({ visit: { lang }, application }: Reading) {
             {worded(applicationWords.perEuro, { amount: BigInt(leverage.hundredths) }, lang)}{' '}
             {leverage.partial && `(${w.partial})`}
           </Fact>
+        )}
+        {firstYearlyDay(proposal) && (
+          <Fact term={w.yearlyReportOn}>{formatPartialDate(proposal.yearlyReportOn, lang)}</Fact>
         )}
         {!isImported(application) && (
           <Fact term={w.finalReportOn}>{formatPartialDate(proposal.finalReportOn, lang)}</Fact>

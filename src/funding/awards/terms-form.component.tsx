@@ -3,6 +3,7 @@ import { typedAmount } from '#kit/base/money.ts';
 import { formatShare } from '#kit/base/numbers.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { choicesOf, type Question } from '#kit/forms/questions.tsx';
+import { yearlyQuestions } from '../agreements/yearly-question.component.ts';
 import { isOnCosts } from '../applications/forms.rules.ts';
 import type { Reading } from '../applications/list.component.tsx';
 import { applicationWords, stepWords } from '../applications/messages.ts';
@@ -14,6 +15,7 @@ import { fundingWords } from '../core/messages.ts';
 import { entryQuestions } from '../ledger/entries.component.tsx';
 import type { Application, Tranche } from '../model/application.rules.ts';
 import { conditionIn, type ScheduleLine } from '../model/call.rules.ts';
+import { proposedYearlyDay } from '../model/yearly-report.rules.ts';
 import type { StepPage } from './step-content.component.ts';
 import { RequestFacts } from './summary.component.tsx';
 
@@ -78,6 +80,7 @@ export function termsForm(reading: Reading): StepPage {
           ...(application.instrument === 'guarantee' ? [] : [basisQuestion(lang)]),
         ],
       },
+      ...yearlyQuestions(application, lang),
       { kind: 'day', name: 'finalReportOn', label: said.finalReportOn },
       ...(application.instrument === 'equity' ? [stake] : []),
       ...investment.filter((one) => application.instrument !== 'grant' || !one.optional),
@@ -106,6 +109,7 @@ function trancheValues(tranches: readonly Omit<Tranche, 'id' | 'rank'>[], lang: 
 function scheduledTerms(application: Application, today: string, lang: Lang): Record<string, string> {
   const schedule = scheduleOf(application);
   return {
+    yearlyReportOn: proposedYearlyDay(application, today) ?? '',
     finalReportOn: scheduledFinalReport(schedule, today) ?? '',
     ...Object.fromEntries(
       trancheValues(scheduledTranches(schedule, application.askedCents, today, lang), lang),
@@ -116,6 +120,7 @@ function scheduledTerms(application: Application, today: string, lang: Lang): Re
 function lastTerms({ proposal, answers }: Application, lang: Lang): Record<string, string> {
   if (proposal === null) return {};
   return {
+    yearlyReportOn: proposal.yearlyReportOn ?? '',
     finalReportOn: proposal.finalReportOn,
     seat: proposal.seat ?? '',
     pariPassu: proposal.pariPassu ?? '',

@@ -191,6 +191,7 @@ export function agendaItem(file: Application, terms: Proposal) {
     ...terms.tranches.map(
       (one) => `Tranche ${one.rank} : ${euros(one.cents)} le ${day(one.dueOn)}. Condition : ${one.condition}`,
     ),
+    terms.yearlyReportOn && `Premier rapport annuel attendu le ${day(terms.yearlyReportOn)}.`,
     `Rapport final attendu le ${day(terms.finalReportOn)}.`,
     ...file.call.rules.checklist.map(
       (one, rank) => `« ${one.fr} ». Réponse du demandeur : ${file.answers[rank]}`,

@@ -1,4 +1,8 @@
 export const mailWords = {
+  reopened: {
+    fr: 'L’aide est rouverte : ses rapports sont de nouveau attendus. Motifs : {text}',
+    en: 'The award has been reopened, and its reports are due again. Reasons: {text}',
+  },
   /** In French, `text` starts with « de » or « d’ ». */
   invitedToAward: {
     fr: 'Vous pouvez suivre les aides {text} et en demander le solde. Connectez-vous avec cette adresse électronique.',
@@ -122,6 +126,13 @@ export const reminderWords = {
       en: 'The report for instalment {text} has been overdue since {day}.',
     },
   },
+  yearly: {
+    soon: { fr: 'Le rapport annuel est attendu d’ici le {day}.', en: 'The yearly report is due by {day}.' },
+    late: {
+      fr: 'Le rapport annuel est en retard depuis le {day}.',
+      en: 'The yearly report has been overdue since {day}.',
+    },
+  },
   final: {
     soon: { fr: 'Le rapport final est attendu d’ici le {day}.', en: 'The final report is due by {day}.' },
     late: {
@@ -133,6 +144,7 @@ export const reminderWords = {
 
 /** What happened. The call and the project follow it in the subject. */
 export const mailSubjects = {
+  reopened: { fr: 'Aide rouverte', en: 'Award reopened' },
   finalReport: { fr: 'Rapport final', en: 'Final report' },
   receipt: { fr: 'Demande reçue', en: 'Application received' },
   filed: { fr: 'Nouvelle demande', en: 'New application' },

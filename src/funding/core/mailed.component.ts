@@ -69,6 +69,7 @@ const sidesOfStep: Readonly<Record<Step, Sides | null>> = {
   review: 'applicant',
   correctCosts: 'applicant',
   waiveReport: 'applicant',
+  reopen: 'applicant',
   recover: 'applicant',
   amend: null,
   approveAmendment: 'applicant',

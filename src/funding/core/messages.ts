@@ -42,6 +42,7 @@ export const fundingWords = {
 
 /** The steps that work on a selection, by `act`. */
 export const actTitles = {
+  relance: { fr: 'Relancer les bénéficiaires', en: 'Send reminders' },
   convention: { fr: 'Accepter les conventions signées', en: 'Accept the signed agreements' },
   rapport: { fr: 'Accepter les rapports', en: 'Accept the reports' },
   cloture: { fr: 'Solder les aides', en: 'Close the awards' },
@@ -51,6 +52,7 @@ export const actTitles = {
 } as const;
 
 export const actsDone = {
+  relance: { fr: 'Les relances sont enregistrées.', en: 'The reminders have been recorded.' },
   convention: {
     fr: 'Conventions acceptées. Ce qui peut être payé est dans les paiements.',
     en: 'Agreements accepted. What can be paid is listed under payments.',
@@ -116,6 +118,10 @@ export const totalNames = {
 } as const;
 
 export const totalMeanings = {
+  available: {
+    fr: 'Le montant autorisé, moins le montant engagé.',
+    en: 'The amount authorised, less the amount committed.',
+  },
   authorised: {
     fr: 'Montant qui peut être engagé, d’après les décisions officielles.',
     en: 'Amount that may be committed under official decisions.',

@@ -11,6 +11,23 @@ export type FundingRefusal = keyof typeof fundingRefusals | FieldRefusal;
 export type FundingAnswer = Promise<Result<unknown, Objection<FundingRefusal>>>;
 
 export const fundingRefusals = {
+  NO_LATE_REPORT: { fr: 'Aucun rapport n’est en retard.', en: 'No report is late.' },
+  REMINDED_TODAY: {
+    fr: 'Ce bénéficiaire a déjà été relancé aujourd’hui.',
+    en: 'This beneficiary has already been reminded today.',
+  },
+  TOTAL_FALLS: {
+    fr: 'Ce total est inférieur au précédent. Ajoutez les années précédentes, ou confirmez la baisse ci-dessous.',
+    en: 'This total is lower than the previous one. Add the earlier years, or confirm the fall below.',
+  },
+  FALL_UNCONFIRMED: {
+    fr: 'Un total publié va baisser. Confirmez la baisse, ou renvoyez le rapport.',
+    en: 'A published total will fall. Confirm the fall, or return the report.',
+  },
+  FEWER_THAN_NAMED: {
+    fr: 'Votre liste en nomme {text}. Saisissez au moins ce nombre, ou corrigez la liste.',
+    en: 'Your list names {text}. Enter at least that number, or correct the list.',
+  },
   ...closingRefusals,
   OVER_ENVELOPE: {
     fr: 'Il faudrait {amount} d’autorisations d’engagement ; il en reste {limit} dans l’enveloppe.',

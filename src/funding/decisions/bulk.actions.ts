@@ -99,6 +99,7 @@ function proposalOf({ proposal, tranche = [], partner = [] }: Rows): Proposal {
     seat: row.seat ?? null,
     pariPassu: row.pari_passu ?? null,
     finalReportOn: row.final_report_on,
+    yearlyReportOn: row.yearly_report_on ?? null,
     partners: partner.map(({ name, cents = null }) => ({ name, cents })),
     tranches: tranche.map(({ id, rank, cents, due_on, condition, basis = null }) => ({
       id,

@@ -12,7 +12,7 @@ import { type ActPage, type ActScreens, actScreens, type Sent } from '#kit/forms
 import { FormReader } from '#kit/forms/form-reader.ts';
 import type { Button } from '#kit/forms/form-spec.ts';
 import { mailConditions } from '#kit/forms/mailed.ts';
-import { fieldsOf, type Question } from '#kit/forms/questions.tsx';
+import { choicesOf, fieldsOf, type Question } from '#kit/forms/questions.tsx';
 import { type Objection, worded } from '#kit/http/objection.ts';
 import { Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -152,6 +152,13 @@ export function termsQuestion(open: readonly Application[], lang: Lang): Questio
   );
   const optional = areScheduled(open);
   const onSignature: Question = { kind: 'tick', name: 'onSignature', label: w.onSignature };
+  const yearly: Question = {
+    kind: 'choice',
+    name: 'yearlyReport',
+    label: stepWords.yearlyForInvestments[lang],
+    choices: choicesOf(inLang(applicationWords, lang), ['yes', 'no']),
+    prompt: false,
+  };
   return {
     kind: 'group',
     name: 'terms',
@@ -162,6 +169,7 @@ export function termsQuestion(open: readonly Application[], lang: Lang): Questio
       ...(schedules.some((one) => one.length === 0) ? [onSignature] : []),
       { kind: 'day', name: 'dueOn', label: w.dueOn, optional },
       { kind: 'text', name: 'condition', label: w.condition, optional },
+      ...(open.some((one) => takesSimpleTerms(one) && one.instrument !== 'grant') ? [yearly] : []),
       { kind: 'day', name: 'finalReportOn', label: applicationWords.finalReportOn[lang], optional },
       { kind: 'tick', name: 'eligible', label: w.eligible },
     ],
@@ -291,6 +299,7 @@ async function previewOrDecide(
     'onSignature',
     'dueOn',
     'condition',
+    'yearlyReport',
     'finalReportOn',
     'eligible',
     despiteJury,

@@ -9,6 +9,7 @@ import { scheduledFinalReport, scheduledTranches, scheduleOf } from '../calls/sc
 import type { Application, Tranche } from '../model/application.rules.ts';
 import { basisNames, type Call } from '../model/call.rules.ts';
 import { fundingPath } from '../model/paths.rules.ts';
+import { proposedYearlyDay } from '../model/yearly-report.rules.ts';
 
 export const resultsPath = `${fundingPath}/decisions`;
 export const kindSlugs = { award: 'attribution', refusal: 'refus' } as const;
@@ -161,9 +162,12 @@ export function termsFields(
     tranches.map((one) => one.cents),
     cents,
   );
+  const askedYearly = form.text('yearlyReport') === 'yes' ? proposedYearlyDay(application, today) : null;
+  const yearly = proposal ? proposal.yearlyReportOn : askedYearly;
   const isChecked = proposal !== null || form.text('eligible') !== '';
   return Object.fromEntries([
     ['finalReportOn', future(proposal?.finalReportOn ?? finalReportOn)],
+    ['yearlyReportOn', yearly ? future(yearly) : ''],
     ['stake', proposal?.stake ? (proposal.stake / 100).toFixed(2) : ''],
     ['seat', proposal?.seat ?? ''],
     ['pariPassu', proposal?.pariPassu ?? ''],

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { exampleId, newId, sha256 } from '#kit/base/ids.ts';
 import { type Cents, readAmount } from '#kit/base/money.ts';
-import { present, type Result } from '#kit/base/result.ts';
+import { assert, present, type Result } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { addDays } from '#kit/dates/calendar.ts';
@@ -36,6 +36,7 @@ import { accountInForce } from '../model/order.rules.ts';
 import { questionnaireOf } from '../model/questionnaire.rules.ts';
 import { copyVersion } from '../model/signed-copy.rules.ts';
 import { approveOrder, confirmPayment, prepareOrder } from '../payments/orders.actions.ts';
+import { importStartups, storeStartups } from '../startups/actions.ts';
 
 export type Fields = Readonly<Record<string, string>>;
 
@@ -246,6 +247,8 @@ export interface Project {
   readonly papers?: true;
   /** Added to each of its forms. */
   readonly says?: Fields;
+  /** The names of the startups that its first report lists. */
+  readonly startups?: readonly string[];
 }
 
 /** Books to try things on, all fictitious. Answers the applications added; 0 when loaded before, or where their people are not. */
@@ -278,6 +281,23 @@ export async function loadFundingExample(ctx: Ctx): Promise<number> {
   return projects.length;
 }
 
+async function listStartups(
+  stage: Stage,
+  applicant: ActionContext,
+  id: string,
+  names: readonly string[],
+): Promise<void> {
+  const award = await stage.application(id);
+  const since = stage.day(-3 * 365).slice(0, 4);
+  const startups = names.map((name) => ({ name, siren: null, since }));
+  const done = await importStartups(
+    applicant,
+    { once: null, work: (tx) => storeStartups(tx, applicant, award, startups) },
+    award,
+  );
+  assert(done.ok, 'the example lists its startups');
+}
+
 /** Takes a project as far as it says, within 25 days. Answers the id of its application. */
 export async function rehearseProject(stage: Stage, project: Project): Promise<string> {
   const { key, by, days, tranches, until, title, instrument } = project;
@@ -306,6 +326,7 @@ export async function rehearseProject(stage: Stage, project: Project): Promise<s
         ],
       ]),
     ),
+    ...(project.startups && { withStartups: 'yes', yearlyReportOn: stage.day(days + 420) }),
     ...project.says,
   };
   played(
@@ -324,6 +345,8 @@ export async function rehearseProject(stage: Stage, project: Project): Promise<s
         ? [from === 'awarded' ? await signedAgreement() : rehearsalPaper]
         : [];
     const today = stage.day(days + later);
+    if (from === 'agreed' && project.startups)
+      await listStartups(stage, { ...hand, today }, id, project.startups);
     await stage.step(action, { ...hand, today }, id, fields, files);
     if (project.papers && from === 'awarded') {
       const seen = copyVersion((await stage.application(id)).signedCopies);

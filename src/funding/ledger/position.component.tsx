@@ -5,6 +5,8 @@ import { ErrorSummary, TextField } from '#kit/forms/fields.tsx';
 import type { AwardLabels } from '#kit/http/network-reads.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { type Column, DataTable } from '#kit/ui/data-table.tsx';
+import { Fact } from '#kit/ui/fact.tsx';
+import { Fold } from '#kit/ui/fold.tsx';
 import { paged } from '#kit/ui/paged.tsx';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
 import { axisNames, fundingWords, totalMeanings, totalNames } from '../core/messages.ts';
@@ -217,6 +219,7 @@ interface TotalFiguresProps {
   readonly repaid?: Cents;
   readonly lang: Lang;
   readonly totals: Totals;
+  readonly day: string;
   /** An award has no authorisations of its own. */
   readonly of: 'envelopes' | 'award';
 }
@@ -225,29 +228,45 @@ interface TotalFiguresProps {
 export function TotalFigures({
   lang,
   totals,
+  day,
   of,
   award,
   repaid = award ? repaidOf(award) : 0n,
 }: TotalFiguresProps) {
-  const names = (['authorised', 'committed', 'payable', 'paid'] as const).slice(of === 'award' ? 1 : 0);
+  const names = (['available', 'authorised', 'committed', 'payable', 'paid'] as const).slice(
+    of === 'award' ? 2 : 0,
+  );
   const finalAid = award && repaid > 0n ? finalAidOf(award) : null;
   // Beside a final amount, "payable" would read as still owed. It equals what was paid.
   const figures = names
     .filter((name) => name !== 'payable' || finalAid === null)
     .map((name): [keyof typeof totalMeanings, Cents] => [name, totals[name]]);
+  const label = (name: keyof typeof totalMeanings): string =>
+    (name === 'available' ? lookWords.left : totalNames[name])[lang];
   if (repaid > 0n) figures.push(['repaid', repaid]);
   if (finalAid !== null) figures.push(['finalAid', finalAid]);
   return (
-    <ul class="figures" data-kind="amounts">
-      {figures.map(([name, cents]) => (
-        <li key={name} class="figure">
-          <p class="figure-label">{totalNames[name][lang]}</p>
-          <p class="figure-value">
-            <span class="figure-number">{formatAmount(cents, lang)}</span>
-          </p>
-          <p class="figure-perimeter">{totalMeanings[name][lang]}</p>
-        </li>
-      ))}
-    </ul>
+    <>
+      <ul class="figures" data-kind="amounts">
+        {figures.map(([name, cents]) => (
+          <li key={name} class="figure">
+            <p class="figure-label">{label(name)}</p>
+            <p class="figure-value">
+              <span class="figure-number">{formatAmount(cents, lang)}</span>
+            </p>
+          </li>
+        ))}
+      </ul>
+      <Fold compact title={lookWords.method[lang]}>
+        <dl class="facts">
+          {figures.map(([name]) => (
+            <Fact key={name} term={label(name)}>
+              {totalMeanings[name][lang]}
+            </Fact>
+          ))}
+        </dl>
+        <p class="muted">{ledgerSource(day, lang)}</p>
+      </Fold>
+    </>
   );
 }

@@ -1,10 +1,13 @@
 export const lookWords = {
+  method: { fr: 'Définitions et source', en: 'Definitions and source' },
+  left: { fr: 'Reste à attribuer', en: 'Left to award' },
+  byEnvelope: { fr: 'Par enveloppe', en: 'By budget' },
+  details: { fr: 'Répartition des aides et calendrier', en: 'Breakdown of awards and schedule' },
   lead: {
     fr: 'Les montants engagés et payés, leurs bénéficiaires et les décisions correspondantes.',
     en: 'Amounts committed and paid, with their beneficiaries and decisions.',
   },
   open: { fr: 'Créer une enveloppe', en: 'Create a budget' },
-  kept: { fr: 'Comptes gérés dans Totem', en: 'Accounts managed in Totem' },
   emptyTitle: { fr: 'Aucune enveloppe à afficher', en: 'No budgets to show' },
   emptyHint: {
     fr: 'Une enveloppe est un budget autorisé par un acte. L’opérateur la crée et la confie à un gestionnaire, qui publie un appel. Les aides attribuées et les paiements s’affichent ensuite ici.',

@@ -41,6 +41,7 @@ export const steps = {
   review: { by: 'manager', from: ['running', 'closed'], noun: 'examen' },
   correctCosts: { by: 'manager', from: ['running', 'closed', 'cancelled'], noun: 'depenses' },
   waiveReport: { by: 'manager', from: ['running', 'closed'], noun: 'dispense-rapport' },
+  reopen: { by: 'manager', from: ['running', 'closed'], noun: 'reouverture' },
   recover: { by: 'manager', from: ['running', 'closed'], noun: 'retour' },
   value: { by: 'manager', from: ['running', 'closed'], noun: 'valorisation' },
   decommit: { by: 'manager', from: ['awarded', 'running'], noun: 'degagement' },
@@ -104,6 +105,7 @@ export function isOpenTo(application: Application, step: Step): boolean {
     waiveReport:
       lacksFinalReport(application) &&
       (application.reportWaiver !== null || (committed === paid && waitingReport(application) === null)),
+    reopen: step === 'reopen' && isReopenable(application),
     recover: paid > 0n,
     value: outstanding > 0n && application.instrument !== 'grant',
     decommit: committed > payable,
@@ -116,6 +118,13 @@ export function isOpenTo(application: Application, step: Step): boolean {
     noteInsolvency: outstanding > 0n || application.insolvency !== null,
   };
   return needs[step] ?? true;
+}
+
+/** A final report or a waiver ended its reporting, and no payment or debt is pending. */
+function isReopenable(application: Application): boolean {
+  const { payable, paid } = awardTotals(application);
+  const hasEnded = !lacksFinalReport(application) || application.reportWaiver !== null;
+  return hasEnded && !isImported(application) && payable === paid && !hasOpenDebt(application);
 }
 
 /** Nothing was paid or is being paid, and no report was accepted. */

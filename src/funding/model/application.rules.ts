@@ -115,6 +115,8 @@ export interface Proposal {
   readonly seat: string | null;
   readonly pariPassu: 'yes' | 'no' | null;
   readonly finalReportOn: string;
+  /** When the first yearly report is due; null if none is required. */
+  readonly yearlyReportOn: string | null;
   readonly partners: readonly Partner[];
   readonly tranches: readonly Tranche[];
 }
@@ -173,6 +175,14 @@ export interface CostReview {
   readonly at: string;
 }
 
+/** A company that an accelerator says it supported. */
+export interface NamedStartup {
+  readonly name: string;
+  readonly siren: string | null;
+  /** When it joined: a year, a month or a day. */
+  readonly since: string | null;
+}
+
 export interface Report {
   readonly id: string;
   readonly kind: 'tranche' | 'progress' | 'final';
@@ -183,6 +193,10 @@ export interface Report {
   readonly costs: readonly ClaimedLine[] | null;
   readonly costReviews: readonly CostReview[];
   readonly results: Results;
+  /** All of them since the start; null if the report has no list. */
+  readonly startups?: readonly NamedStartup[] | null;
+  /** It was the final report until the award was reopened, on that day. */
+  readonly reopenedOn?: string | null;
   /** The call's own questions as they were then, with the answers. Never public. */
   readonly replies?: { readonly asked: Questionnaire; readonly answers: Answers } | null;
   readonly foreignReceipts: readonly ForeignReceipt[];
@@ -365,6 +379,9 @@ export interface Application extends Request {
   readonly recoveries: readonly Recovery[];
   /** The manager's decision to close the award without a final report. */
   readonly reportWaiver: { readonly reasons: string; readonly day: string } | null;
+  readonly reopenings: readonly { readonly reasons: string; readonly day: string }[];
+  /** When the manager last sent a reminder. */
+  readonly remindedOn: string | null;
   readonly insolvency: { readonly publishedOn: string | null; readonly declaredOn: string | null } | null;
   /** Present after `withKnownDetails`, for the actions that write a letter or an agreement. */
   readonly known?: { readonly parties: Parties; readonly declaredAidNumber: string | null };

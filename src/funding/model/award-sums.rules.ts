@@ -7,6 +7,7 @@ import { awardTotals, lastResult } from './application-state.rules.ts';
 import { legalUnitOf } from './beneficiary.rules.ts';
 import { balancesAfter, type Entry } from './entry.rules.ts';
 import { type MeasureName, measureNames, measuresAsked } from './results.rules.ts';
+import { repeatedStartups } from './startups.rules.ts';
 
 export interface Amounts {
   readonly committed: Cents;
@@ -65,7 +66,8 @@ function resultsOf(awards: readonly Award[]): AwardSums['results'] {
     const values = awards.flatMap((one) => lastResult(one, name)?.value ?? []);
     if (values.length === 0) continue;
     const awaited = awards.filter((one) => !lastResult(one, name) && measuresAsked(one.call).includes(name));
-    const value = values.reduce((sum, one) => sum + one, 0);
+    const repeated = name === 'startups' ? repeatedStartups(awards) : 0;
+    const value = Math.max(values.reduce((sum, one) => sum + one, 0) - repeated, 0);
     sums[name] = { value, known: values.length, of: values.length + awaited.length };
   }
   return sums;

@@ -1,3 +1,4 @@
+import { isClosedOn } from '#register/public.ts';
 import type { Application } from './application.rules.ts';
 import { awardTotals, stateOf } from './application-state.rules.ts';
 import { openRecovery } from './recovery.rules.ts';
@@ -9,4 +10,12 @@ export function needsClosureReview(application: Application): boolean {
     state === 'closed' && application.instrument !== 'grant' && awardTotals(application).outstanding > 0n;
   const isHandled = application.insolvency !== null || openRecovery(application) !== null;
   return (state === 'awarded' || state === 'running' || isOwed) && !isHandled;
+}
+
+/** What happened to its company, if that calls for a decision today. */
+export function closureToReview(application: Application, today: string): 'closed' | 'archived' | null {
+  const { company } = application;
+  if (!company || !needsClosureReview(application)) return null;
+  if (isClosedOn(company.activeUntil, today)) return 'closed';
+  return company.isArchived ? 'archived' : null;
 }

@@ -18,6 +18,7 @@ export const envelopePath = ({ slug }: { readonly slug: string }) => `${fundingP
 export const callPath = ({ slug }: { readonly slug: string }) => `${callsPath}/${slug}`;
 export const applicationPath = (id: string) => `${applicationsPath}/${id}`;
 export const exchangesPath = (id: string): string => `${applicationPath(id)}/echanges`;
+export const startupsPath = (id: string): string => `${applicationPath(id)}/start-up`;
 export const draftPath = (id: string): string => `${fundingPath}/brouillons/${id}`;
 export const giveSiretPath = (id: string): string => `${applicationPath(id)}/correction?objet=siret`;
 export const signUpLinksPath = `${fundingPath}/inscriptions`;

@@ -34,6 +34,7 @@ export const awardAsOf = memoize((award: Award, day: string): Award => {
     entries: entries.map((one) => (reversed.has(one.id) ? one : { ...one, reversedBy: null })),
     reports: award.reports
       .filter(happened)
+      .map((one) => ((one.reopenedOn ?? '') > day ? { ...one, kind: 'final' as const } : one))
       .map((one) => ({ ...one, costReviews: one.costReviews.filter(happened) }))
       .map((one) => (one.review && happened(one.review) ? one : { ...one, review: null })),
     valuations: award.valuations.filter(happened),
@@ -97,7 +98,14 @@ export function promiseKept({ promised, awards }: EnvelopePosition, day: string)
 const holdingAfter = memoize((entries: Award['entries']) => {
   const balances = balancesAfter(entries);
   const proceeds = sumCents(entries.filter((one) => one.kind === 'proceeds').map(signedCents));
-  return { ...totalsOf(balances), writtenOff: balances.written_off, gain: proceeds - balances.disposed };
+  const interest = sumCents(entries.filter((one) => one.kind === 'interest').map(signedCents));
+  return {
+    ...totalsOf(balances),
+    proceeds,
+    interest,
+    writtenOff: balances.written_off,
+    gain: proceeds - balances.disposed,
+  };
 });
 
 /** The totals of investments, with what was lost and what sales fetched above their cost. */

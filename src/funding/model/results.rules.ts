@@ -112,3 +112,8 @@ export function measuresShown(call: Call, reports: readonly { readonly results: 
 export function indicatorSlug(name: MeasureName, standing: 'real' | 'rehearsal'): string {
   return `financement-${name}${standing === 'rehearsal' ? '-repetition' : ''}`;
 }
+
+/** Its reports can list their startups. */
+export function namesStartups(call: Call): boolean {
+  return call.purpose === 'accelerator' || measuresAsked(call).includes('startups');
+}

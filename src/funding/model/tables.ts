@@ -9,6 +9,7 @@ import type {
   ClaimedLine,
   CostRejection,
   Decision,
+  NamedStartup,
   Report,
   StoredCorrection,
   StoredStatements,
@@ -121,6 +122,7 @@ export type FundingTables = {
     seat: string | null;
     pari_passu: 'yes' | 'no' | null;
     final_report_on: string;
+    yearly_report_on: string | null;
   };
   'funding.partner': { proposal_id: string; rank: number; name: string; cents: bigint | null };
   'funding.tranche': {
@@ -176,7 +178,9 @@ export type FundingTables = {
       costs: Jsonb<ClaimedLine[]> | null;
       replies: string | null;
       results: Jsonb<Results>;
+      startups: Jsonb<NamedStartup[]> | null;
     };
+  'funding.startup_list': Ordered & { application_id: string; startups: Jsonb<NamedStartup[]>; at: Date };
   'funding.foreign_receipt': {
     report_id: string;
     rank: number;
@@ -244,7 +248,8 @@ export type FundingTables = {
   };
   'funding.recovery_abandonment': Dated & { recovery_id: string; reasons: string };
   'funding.insolvency': OfApplication & Ordered & { published_on: string | null; declared_on: string | null };
-  'funding.report_waiver': OfApplication & Ordered & { reasons: string | null };
+  'funding.report_waiver': OfApplication &
+    Ordered & { reasons: string | null; reopening_reasons: string | null; reopened_report_id: string | null };
   'funding.reminder': { application_id: string; about: string; stage: 'soon' | 'late'; on_day: string };
   'funding.entry': Dated &
     Ordered & {

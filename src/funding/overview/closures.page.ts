@@ -3,9 +3,8 @@ import type { ActionContext } from '#kit/context/action-context.ts';
 import { may } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Task, WorkspaceSource } from '#kit/http/workspace.ts';
-import { isClosedOn } from '#register/public.ts';
 import { ownApplications } from '../applications/queries.ts';
-import { needsClosureReview } from '../model/closure.rules.ts';
+import { closureToReview } from '../model/closure.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
 import { fundingPermissions, mayQuestion } from '../model/rights.rules.ts';
 import { taskWords } from './workspace.messages.ts';
@@ -13,10 +12,9 @@ import { taskWords } from './workspace.messages.ts';
 async function closureTasks(context: ActionContext): Promise<Task[]> {
   return (await ownApplications(context)).flatMap((one) => {
     const { company } = one;
-    const isClosed = isClosedOn(company?.activeUntil, context.today);
-    if (!company || !(isClosed || company.isArchived)) return [];
-    if (!mayQuestion(context, one) || !needsClosureReview(one)) return [];
-    const what = isClosed ? taskWords.companyClosed : taskWords.companyArchived;
+    const closure = closureToReview(one, context.today);
+    if (!company || !closure || !mayQuestion(context, one)) return [];
+    const what = closure === 'closed' ? taskWords.companyClosed : taskWords.companyArchived;
     const label = (lang: Lang): string =>
       `${what[lang]}${lang === 'fr' ? ' : ' : ': '}${one.title} (${company.name})`;
     return { path: applicationPath(one.id), due: null, label: { fr: label('fr'), en: label('en') } };

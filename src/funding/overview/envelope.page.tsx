@@ -24,7 +24,7 @@ import { balancesOn, findEntry, pageEntries, tiedEntries } from '../ledger/entri
 import { findEnvelope, publishedCalls, readEnvelopes } from '../ledger/envelopes.queries.ts';
 import { hasDependentEntries } from '../ledger/locking.queries.ts';
 import { entryWords } from '../ledger/messages.ts';
-import { LookForm, ledgerSource, TotalFigures } from '../ledger/position.component.tsx';
+import { LookForm, TotalFigures } from '../ledger/position.component.tsx';
 import { envelopePageWords, lookWords } from '../ledger/position.messages.ts';
 import { type Account, accounts, type Balances, totalsOf } from '../model/accounts.rules.ts';
 import { type Application, presentName } from '../model/application.rules.ts';
@@ -69,8 +69,13 @@ export const showEnvelope: Screen = async (visit) => {
       <>
         <CallDrafts visit={visit} drafts={drafts} />
         <LookForm visit={visit} look={look} />
-        <TotalFigures lang={lang} totals={totalsOf(balances)} repaid={balances.repaid} of="envelopes" />
-        <p class="muted">{ledgerSource(look.day, lang)}</p>
+        <TotalFigures
+          lang={lang}
+          totals={totalsOf(balances)}
+          repaid={balances.repaid}
+          of="envelopes"
+          day={look.day}
+        />
         <Particulars visit={visit} envelope={envelope} calls={calls} />
         <Corrections visit={visit} corrections={await correctionsOn(ctx, path)} mayEdit={false} />
         <h2>{w.balance}</h2>

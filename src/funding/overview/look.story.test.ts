@@ -36,7 +36,7 @@ story(
     const reader = world.visitor();
     const past = new Stage(world.ctx).day(-360);
     const { text } = await reader.get('/financements');
-    assert.match(text, /200 000 000 €.*Autorisé 1 200 000 €.*Engagé 639 000 €.*Payé 466 000 €/);
+    assert.match(text, /561 000 €.*Autorisé 1 200 000 €.*Engagé 639 000 €.*Payé 466 000 €.*200 000 000 €/);
     assert.match(text, /35 jours de retard 580 000 € 430 000 €/);
     for (const by of groupings) {
       const { rows } = JSON.parse((await reader.get(`/financements/tableau.json?par=${by}`)).body);

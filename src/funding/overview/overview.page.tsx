@@ -1,3 +1,4 @@
+import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { type Cents, decimalEuros, formatAmount } from '#kit/base/money.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
@@ -5,14 +6,18 @@ import { toCsv } from '#kit/formats/csv.ts';
 import { csvDownload, json } from '#kit/http/answers.ts';
 import type { AwardLabels } from '#kit/http/network-reads.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { DataTable } from '#kit/ui/data-table.tsx';
+import { Fold } from '#kit/ui/fold.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { readPosition } from '../audit/report.queries.ts';
 import { fundingTabs, RehearsalNotice } from '../core/layout.component.tsx';
 import { axisNames, fundingWords, totalMeanings, totalNames } from '../core/messages.ts';
+import { factWords } from '../facts/messages.ts';
 import { listFactSheets } from '../facts/queries.ts';
 import { AnnouncedCards } from '../facts/sheets.component.tsx';
 import { breakdownOf, type Look, readLook, spendingTotals } from '../ledger/breakdown.rules.ts';
 import {
+  amountColumn,
   BreakdownTable,
   LookForm,
   ledgerSource,
@@ -24,7 +29,7 @@ import { lookWords } from '../ledger/position.messages.ts';
 import { presentName } from '../model/application.rules.ts';
 import { repaidOfAll } from '../model/final-aid.rules.ts';
 import { applicationPath, envelopePath, fundingPath } from '../model/paths.rules.ts';
-import type { EnvelopePosition } from '../model/position.rules.ts';
+import type { EnvelopePosition, Position } from '../model/position.rules.ts';
 import { keepsBooks, withAnyMandate } from '../model/rights.rules.ts';
 import { flowOf, type Ribbon } from './flow.rules.ts';
 
@@ -87,12 +92,40 @@ async function labelsFor({ ctx, site }: Visit, { by }: Look): Promise<AwardLabel
   return by === 'label' ? site.network?.awardLabels(ctx) : undefined;
 }
 
-/** GET /financements: what the programme announced, then the books kept here. */
+function EnvelopeTable({
+  visit: { lang, href },
+  look,
+  position,
+}: {
+  visit: Visit;
+  look: Look;
+  position: Position;
+}): VNode {
+  return (
+    <DataTable<EnvelopePosition>
+      caption={lookWords.byEnvelope[lang]}
+      rows={position.envelopes}
+      columns={[
+        {
+          head: fundingWords.envelope[lang],
+          cell: (one) => <a href={href(look.to(envelopePath(one)))}>{one.name[lang]}</a>,
+        },
+        amountColumn(lang, lookWords.left[lang], (one) => one.totals.available),
+        amountColumn(lang, totalNames.committed[lang], (one) => one.totals.committed),
+        amountColumn(lang, totalNames.paid[lang], (one) => one.totals.paid),
+      ]}
+    />
+  );
+}
+
+/** GET /financements: what is left to award. The breakdown and the programme's announcements are folded. */
 export const showOverview: Screen = async (visit) => {
   const { ctx, lang } = visit;
   const w = inLang(lookWords, lang);
   const look = readLook(visit);
   const position = await readPosition(ctx, look);
+  const announced = AnnouncedCards({ visit, sheets: await listFactSheets(ctx) });
+  const isOtherDay = visit.url.searchParams.has('au');
   const shown = { visit, look, position };
   return page(visit, {
     title: fundingWords.funding[lang],
@@ -104,11 +137,9 @@ export const showOverview: Screen = async (visit) => {
       : [],
     body: (
       <>
-        <AnnouncedCards visit={visit} sheets={await listFactSheets(ctx)} />
-        <h2>{w.kept}</h2>
-        {/* Not at the top of the page: the cards above are no rehearsal. */}
+        {/* Not the page's notice: the announced amounts are no rehearsal. */}
         {position.standing === 'rehearsal' && <RehearsalNotice lang={lang} />}
-        <LookForm {...shown} />
+        {isOtherDay && <LookForm {...shown} />}
         {position.envelopes.length === 0 ? (
           <div class="empty">
             <h2>{w.emptyTitle}</h2>
@@ -121,19 +152,32 @@ export const showOverview: Screen = async (visit) => {
               totals={position.totals}
               repaid={repaidOfAll(position.awards)}
               of="envelopes"
+              day={look.day}
             />
-            <p class="muted">{ledgerSource(look.day, lang)}</p>
-            <section class="stack">
-              <h2>{w.flow}</h2>
-              <p class="muted">{w.flowNote}</p>
-              {position.envelopes.map((one) => (
-                <FlowPicture key={one.id} visit={visit} look={look} envelope={one} />
-              ))}
-            </section>
-            <BreakdownTable {...shown} labels={await labelsFor(visit, look)} />
-            <PromiseTable {...shown} />
+            <EnvelopeTable {...shown} />
+            <Fold
+              compact
+              title={w.details}
+              open={[...visit.url.searchParams.keys()].some((key) => /^(par$|groupe)/.test(key))}
+            >
+              <section class="stack">
+                <h2>{w.flow}</h2>
+                <p class="muted">{w.flowNote}</p>
+                {position.envelopes.map((one) => (
+                  <FlowPicture key={one.id} visit={visit} look={look} envelope={one} />
+                ))}
+              </section>
+              <BreakdownTable {...shown} labels={await labelsFor(visit, look)} />
+              <PromiseTable {...shown} />
+            </Fold>
           </>
         )}
+        {announced && (
+          <Fold compact title={factWords.announced[lang]} open={position.envelopes.length === 0}>
+            {announced}
+          </Fold>
+        )}
+        {!isOtherDay && <LookForm {...shown} />}
       </>
     ),
   });

@@ -60,12 +60,23 @@ const tools: readonly (readonly [Verb, Tool])[] = [
 /** Funding is their whole job, so each of its subjects is a menu entry. The other roles get tabs: a team, beside its other applications. */
 const fundingRoles: readonly Role[] = ['fund_manager', 'operator', 'auditor', 'beneficiary'];
 
+/** Where funding is one menu entry, its other pages are under « Outils ». */
+const usualPaths: readonly string[] = [
+  fundingPath,
+  applicationsPath,
+  awardsPath,
+  paymentsPath,
+  `${fundingPath}/portefeuille`,
+];
+
 export function fundingTools(viewer: Viewer): Tool[] {
   const own = tools.filter(([verb]) => may(viewer, fundingPermissions, verb)).map(([, tool]) => tool);
   if (viewer.mandates.some((one) => fundingRoles.includes(one.role))) return own;
   const isTeam = viewer.acting && scopeKindOfMandate(viewer.acting) === 'territory';
   const section = isTeam ? 'ownApplications' : 'funding';
-  return own.map((tool) => (tool.kind === 'tab' ? { ...tool, section } : tool));
+  return own.map((tool) =>
+    tool.kind === 'tab' ? { ...tool, section, isRare: !usualPaths.includes(tool.path) } : tool,
+  );
 }
 
 /** Of the applications that this mandate filed or oversees. Real and rehearsal amounts are never added together. */

@@ -7,7 +7,7 @@ import { may } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Task, WorkspaceSource } from '#kit/http/workspace.ts';
 import { areOthers, cachedApplications } from '../applications/cache.queries.ts';
-import { duesOf, hasLapsed } from '../applications/deadlines.rules.ts';
+import { duesOf, hasLapsed, lateReport } from '../applications/deadlines.rules.ts';
 import { stepTitles } from '../applications/messages.ts';
 import { readOrders } from '../applications/orders.queries.ts';
 import { ownApplications } from '../applications/queries.ts';
@@ -184,7 +184,7 @@ function examinationTasks(hand: ActionContext, application: Application): readon
 }
 
 const lateTasks = memoize((application: Application, today: string): readonly Task[] => {
-  const late = duesOf(application, today).find((one) => one.stage === 'late' && one.what !== 'agreement');
+  const late = lateReport(application, today);
   return late ? [task(applicationPath(application.id), taskWords.late, application, late.day)] : [];
 });
 

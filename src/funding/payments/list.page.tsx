@@ -32,7 +32,7 @@ import { applicationPath, awardsPath, inBooks, paymentsPath, statementsPath } fr
 import { fundingPermissions, isInterested, oversees, withAnyMandate } from '../model/rights.rules.ts';
 import { paymentActs, selectionPath } from '../model/selection.rules.ts';
 import { paymentExportNames } from './export-names.rules.ts';
-import { Links, linksOf, type Owed, orderStateCell } from './lists.component.tsx';
+import { awaitedApprover, Links, linksOf, type Owed, orderStateCell } from './lists.component.tsx';
 import { bankRefusals, doneWords, paymentStateNames, paymentWords, statementWords } from './messages.ts';
 import { type PaymentObstacles, readPaymentObstacles } from './queries.ts';
 
@@ -275,7 +275,16 @@ function columnsOf(
 function nextStep(visit: Visit, payment: Payment, obstacles: PaymentObstacles): ComponentChildren {
   if (payment.state !== 'payable') {
     const links = linksOf(visit, payment, obstacles);
-    return links.length > 0 && <Links visit={visit} links={links} />;
+    const awaited = awaitedApprover(visit, payment);
+    const offered = links.length > 0 && <Links visit={visit} links={links} />;
+    return awaited ? (
+      <div class="stack" data-gap="small">
+        <p>{awaited}</p>
+        {offered}
+      </div>
+    ) : (
+      offered
+    );
   }
   const { lang } = visit;
   const hand = actionContextOf(visit);

@@ -18,6 +18,7 @@ import {
   certificateSteps,
   hasCertificate,
 } from '../model/certificate.rules.ts';
+import { managerOn } from '../model/envelope.rules.ts';
 import {
   certificateReference,
   hasAccountChanged,
@@ -116,6 +117,21 @@ export function certificateStepLabel(step: CertificateStep, { state }: Order): S
   return step === 'mandate' && (state === 'mandated' || state === 'paid')
     ? paymentWords.editMandate
     : paymentWords[step];
+}
+
+export function mayApprove(visit: Visit, order: Order): boolean {
+  const context = actionContextOf(visit);
+  return (
+    !orderObstacle(context, order, 'approve') && withAnyMandate(context, (one) => mayPay(one, order.award))
+  );
+}
+
+/** Who must approve this order; null unless it waits for somebody other than the reader. */
+export function awaitedApprover(visit: Visit, order: Order): string | null {
+  if (order.state !== 'prepared' || mayApprove(visit, order)) return null;
+  const { envelope } = order.award.call;
+  const { name } = managerOn(envelope, actionContextOf(visit).today) ?? envelope.funder;
+  return worded(paymentWords.awaitsApproval, { text: name }, visit.lang);
 }
 
 export function linksOf(visit: Visit, order: Order, obstacles: PaymentObstacles): Crumb[] {

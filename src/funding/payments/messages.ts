@@ -2,6 +2,10 @@ import { counted } from '#kit/base/grammar.ts';
 import { type FundingRefusal, fundingRefusals } from '../core/refusals.messages.ts';
 
 export const paymentWords = {
+  awaitsApproval: {
+    fr: 'Ordre à approuver par l’opérateur ou un gestionnaire de {text}, autre que la personne qui l’a préparé.',
+    en: 'The order must be approved by the operator or a manager at {text}, other than the person who prepared it.',
+  },
   payments: { fr: 'Les paiements', en: 'Payments' },
   lead: {
     fr: 'Paiements de vos enveloppes au {day}, d’après le grand livre. Chaque ordre est préparé par une personne, approuvé par une autre, puis payé par la banque ou le comptable public.',

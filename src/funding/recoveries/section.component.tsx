@@ -65,7 +65,8 @@ export function Recoveries(reading: Reading): VNode | null {
 }
 
 /** Says at the top of the page that a recovery is open, since its section is far below. */
-export function RecoveryNotice({ application, reader, visit: { lang } }: Reading): VNode | null {
+export function RecoveryNotice({ application, reader, visit }: Reading): VNode | null {
+  const { lang } = visit;
   const recovery = openRecovery(application);
   if (reader === 'public' || !recovery) return null;
   const text = recovery.claim
@@ -74,7 +75,7 @@ export function RecoveryNotice({ application, reader, visit: { lang } }: Reading
   return (
     <Notice kind="warning" text={text}>
       <p>
-        <a href="#recouvrements">{recoveryWords.see[lang]}</a>
+        <a href={visit.href(`${applicationPath(application.id)}#recouvrements`)}>{recoveryWords.see[lang]}</a>
       </p>
     </Notice>
   );

@@ -6,13 +6,17 @@ import type { Visit } from '#kit/http/visit.ts';
 import { missingWords } from '../agreements/parties.messages.ts';
 import { missingSides } from '../agreements/parties.queries.ts';
 import { reviewCopy } from '../agreements/signed-copy.actions.ts';
+import { lateReport } from '../applications/deadlines.rules.ts';
 import { applicationWords } from '../applications/messages.ts';
 import { decommitAward } from '../awards/award.actions.ts';
 import { settlementFacts } from '../awards/costs.messages.ts';
+import { remindBeneficiary } from '../awards/reminder.actions.ts';
+import { reportWarnings } from '../awards/reporting.messages.ts';
 import { acceptReport } from '../awards/review.actions.ts';
 import { consequences } from '../awards/review-form.component.tsx';
 import { type ReviewOutcome, reviewOutcome } from '../awards/settlement.queries.ts';
 import { outcomeKey } from '../awards/settlement.rules.ts';
+import { reminderWords } from '../core/mail.messages.ts';
 import { entryQuestions } from '../ledger/entries.component.tsx';
 import { approvedAmendments } from '../model/amendment.rules.ts';
 import {
@@ -93,7 +97,7 @@ export const reportAct: SelectionAct = {
         cents: outcome.toPay,
         effects: [effectWords.reportAccepted[lang], ...(needsAttention ? [] : results)],
         figures: outcome.isFinal || report.trancheId ? settlementFacts(outcome, lang) : [],
-        warnings: needsAttention ? [results.join(' ')] : [],
+        warnings: [...reportWarnings(award, report, lang), ...(needsAttention ? [results.join(' ')] : [])],
         said: report.said,
         pieces: accounts.piecesOf(award).filter((one) => one.slot === report.id),
         seen: { seen: report.id, shown: acceptance.shown },
@@ -133,4 +137,23 @@ export const closeAct: SelectionAct = {
     },
   asks: ({ lang }) => ({ questions: [{ ...entryQuestions(lang).act, name: 'grounds' }] }),
   fields: (read) => ({ act: read.text('grounds') }),
+};
+
+export const remindAct: SelectionAct = {
+  list: 'awards',
+  may: mayQuestion,
+  planner:
+    async (visit) =>
+    ({ award }) => {
+      const { today } = actionContextOf(visit);
+      const due = lateReport(award, today);
+      if (!due) return refuse({ field: null, code: 'NO_LATE_REPORT' });
+      if (award.remindedOn === today) return refuse({ field: null, code: 'REMINDED_TODAY' });
+      return ok({
+        cents: 0n,
+        effects: [worded(reminderWords[due.what].late, { day: due.day, text: `${due.rank}` }, visit.lang)],
+        seen: { due: due.day },
+        action: (context, sent) => remindBeneficiary(context, award, sent),
+      });
+    },
 };

@@ -2,6 +2,10 @@ import { counted } from '#kit/base/grammar.ts';
 import { bankRefusals } from '../payments/messages.ts';
 
 export const actLeads = {
+  relance: {
+    fr: 'Chaque bénéficiaire coché reçoit ce rappel par e-mail, avec le lien de son dossier.',
+    en: 'Each ticked beneficiary gets this reminder by email, with a link to its award.',
+  },
   convention: {
     fr: 'Ouvrez chaque exemplaire et vérifiez qu’il est complet et signé. Pour en refuser un, décochez sa ligne et ouvrez son dossier.',
     en: 'Open each copy and check that it is complete and signed. To reject one, untick its row and open its application.',
@@ -32,6 +36,7 @@ const amount = { fr: 'Montant', en: 'Amount' } as const;
 const toPay = { fr: 'Montant à payer', en: 'Amount to pay' } as const;
 
 export const amountHeads = {
+  relance: null,
   convention: toPay,
   rapport: toPay,
   cloture: { fr: 'Montant dégagé', en: 'Amount released' },

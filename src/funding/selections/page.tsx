@@ -31,7 +31,7 @@ import { paymentsList } from '../payments/list.page.tsx';
 import { paymentWords } from '../payments/messages.ts';
 import type { Plan, SelectionAct } from './act.page.ts';
 import { type RowJob, type RowResult, refusing, runRows } from './actions.ts';
-import { closeAct, copyAct, reportAct } from './award-acts.page.ts';
+import { closeAct, copyAct, remindAct, reportAct } from './award-acts.page.ts';
 import { actLeads, amountHeads, pageWords, rowRefusals, selectionRefusals } from './messages.ts';
 import { approveAct, confirmAct, prepareAct } from './payment-acts.page.ts';
 import { rowsQuestion } from './rows.component.tsx';
@@ -49,6 +49,7 @@ const acts: Readonly<Record<ActName, SelectionAct>> = {
   convention: copyAct,
   rapport: reportAct,
   cloture: closeAct,
+  relance: remindAct,
   ordre: prepareAct,
   approbation: approveAct,
   confirmation: confirmAct,
@@ -140,7 +141,9 @@ function selectionPage(visit: Visit, selection: Selection): ActPage {
   const nothing = (leftOut.length === 0 ? listWords.noneSelected : selectionWords.noneApplies)[lang];
   const byAttention = Map.groupBy(
     ready,
-    (one) => Boolean(one.attestation || one.warnings?.length) || accountNeedsAttention({ ...one, accounts }),
+    (one) =>
+      Boolean(one.attestation || one.warnings?.length) ||
+      (name !== 'relance' && accountNeedsAttention({ ...one, accounts })),
   );
   const [marked = [], ticked = []] = [byAttention.get(true), byAttention.get(false)];
   const isPractice =
@@ -163,7 +166,7 @@ function selectionPage(visit: Visit, selection: Selection): ActPage {
     hidden: { act: name, lines: encodeLines(ready) },
     values: { ...values, ...Object.fromEntries(ticked.map((one) => [lineField('row', one), 'yes'])) },
     questions: [
-      rowsQuestion({ visit, rows: [...marked, ...ticked], accounts, amountHead: amountHeads[name][lang] }),
+      rowsQuestion({ visit, rows: [...marked, ...ticked], accounts, amountHead: amountHeads[name]?.[lang] }),
       ...questions,
     ],
     button: { label: actTitles[name][lang], blocked: ready.length === 0 ? nothing : undefined },

@@ -54,7 +54,8 @@ interface Props {
   readonly visit: Visit;
   readonly rows: readonly Row[];
   readonly accounts: Accounts;
-  readonly amountHead: string;
+  /** Undefined for a step that moves no money: it shows neither amounts nor accounts. */
+  readonly amountHead: string | undefined;
 }
 
 /** The rows as a part of the form. */
@@ -130,7 +131,7 @@ function Rows({ visit, rows, accounts, amountHead, ask }: Props & Pick<Drawing, 
             text: true,
             cell: (row) => <Documents visit={visit} row={row} />,
           },
-          {
+          amountHead !== undefined && {
             head: accountWords.account[lang],
             text: true,
             cell: ({ award, order }) => (
@@ -151,21 +152,26 @@ function Rows({ visit, rows, accounts, amountHead, ask }: Props & Pick<Drawing, 
                 ...ownQuestions(row).map(ask),
               ),
           },
-          { head: amountHead, num: true, cell: (row) => formatAmount(row.cents, lang) },
+          amountHead !== undefined && {
+            head: amountHead,
+            num: true,
+            cell: (row) => formatAmount(row.cents, lang),
+          },
         ]}
       />
       {/* Real and practice amounts are never added together. */}
-      {[...books].map(([standing, own]) => (
-        <p key={standing}>
-          <strong>
-            {selectionWords.total[lang](
-              own.length,
-              formatAmount(sumCents(own.map((one) => one.cents)), lang),
-            )}
-          </strong>
-          {books.size > 1 && standing === 'rehearsal' && ` ${fundingWords.rehearsal[lang]}`}
-        </p>
-      ))}
+      {amountHead &&
+        [...books].map(([standing, own]) => (
+          <p key={standing}>
+            <strong>
+              {selectionWords.total[lang](
+                own.length,
+                formatAmount(sumCents(own.map((one) => one.cents)), lang),
+              )}
+            </strong>
+            {books.size > 1 && standing === 'rehearsal' && ` ${fundingWords.rehearsal[lang]}`}
+          </p>
+        ))}
     </div>
   );
 }

@@ -275,6 +275,8 @@ export const kinds: Phrases = {
   'register.map_configured': ['a paramétré la carte', 'configured the map'],
   'event.reminded': ['a envoyé le rappel d’un événement', 'sent an event’s reminder'],
   'registrations.undone': ['a annulé une modification d’inscriptions', 'undid a change to registrations'],
+  'award.reopened': ['a rouvert une aide', 'reopened an award'],
+  'startups.listed': ['a mis à jour une liste de start-up', 'updated a list of startups'],
   'report.waived': ['a dispensé un bénéficiaire de compte rendu', 'waived a beneficiary’s report'],
   'secrecy.decided': [
     'a enregistré une décision sur le scrutin secret',

@@ -242,6 +242,12 @@ export const unreadRowWords = {
 } as const;
 
 export const uploadWords = {
+  paste: { fr: 'Ou collez les lignes de votre tableur', en: 'Or paste the rows from your spreadsheet' },
+  pasted: { fr: 'Lignes collées', en: 'Pasted rows' },
+  notBoth: {
+    fr: 'Choisissez un fichier ou collez des lignes, pas les deux.',
+    en: 'Choose a file or paste rows, not both.',
+  },
   file: { fr: 'Fichier', en: 'File' },
   notKept: {
     fr: 'Excel, ODS ou CSV, tel que votre logiciel l’exporte. Le fichier n’est pas conservé.',

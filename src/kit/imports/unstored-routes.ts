@@ -37,6 +37,8 @@ export interface UnstoredImportSpec<Place, Item, Event>
   extends ImportSpec<Place, UnstoredImport<Place>, Item, Event> {
   /** The name of the upload's file field, and the last part of the address of the page's form. */
   readonly names: { readonly file: string; readonly post: string };
+  /** The rows may be pasted instead of uploaded. */
+  readonly takesPaste?: boolean;
   /** Keeps only the part of a large file that concerns this place. */
   reduce?(visit: Visit, place: Place, bytes: Uint8Array, sent: Form): ImportResult<Uint8Array>;
   /** Hidden fields that a program of an earlier release reads in the preview. */
@@ -107,7 +109,17 @@ function uploadForm<Place, Item, Event>(spec: UnstoredImportSpec<Place, Item, Ev
       return {
         ...shown,
         questions: [
-          { kind: 'files', name: field, label: w.file, hint: w.notKept, accept: tableExtensions },
+          {
+            kind: 'files',
+            name: field,
+            label: w.file,
+            hint: w.notKept,
+            accept: tableExtensions,
+            ...(spec.takesPaste && { optional: true }),
+          },
+          ...(spec.takesPaste
+            ? [{ kind: 'long', name: 'pasted', label: w.paste, optional: true } as const]
+            : []),
           ...(shown.questions ?? []),
         ],
         hidden: { [asksField]: 'yes', [asksAmountsField]: 'yes', [asksRefusalsField]: 'yes' },
@@ -117,18 +129,27 @@ function uploadForm<Place, Item, Event>(spec: UnstoredImportSpec<Place, Item, Ev
     },
     act: async (visit, place, { files: [file], form: sent }): ImportResult<Response> => {
       const { lang } = visit;
-      const bytes = await readTableUpload(
-        file,
-        { field, lang },
-        async (whole) => (await spec.reduce?.(visit, place, whole, sent)) ?? ok(whole),
-      );
+      const reduce = async (whole: Uint8Array): ImportResult<Uint8Array> =>
+        (await spec.reduce?.(visit, place, whole, sent)) ?? ok(whole);
+      const pasted = spec.takesPaste ? sent.text('pasted') : '';
+      if (pasted && file) return refuse({ field, code: 'FILE_UNREAD', sentence: uploadWords.notBoth[lang] });
+      const bytes = pasted
+        ? await readTableBytes(Buffer.from(pasted), { field: 'pasted', lang }, reduce)
+        : await readTableUpload(file, { field, lang }, reduce);
       if (!bytes.ok) return bytes;
       const packed = bytes.value.length > bytesMax ? null : deflateSync(bytes.value).toString('base64url');
       if (packed === null || packed.length > packedMax)
         return refuse({ field, code: 'FILE_UNREAD', sentence: uploadWords.tooLarge[lang] });
       const draft = draftOf(visit, place, bytes.value, sent);
       const read = await readDraft(spec, visit, draft, sent);
-      return ok(await draw(spec, visit, draft, { read, packed, fileName: file?.name ?? '', sent }));
+      return ok(
+        await draw(spec, visit, draft, {
+          read,
+          packed,
+          fileName: file?.name ?? uploadWords.pasted[lang],
+          sent,
+        }),
+      );
     },
     refusals: { ...spec.refusals, ...importRefusals },
     next: (page) => page,

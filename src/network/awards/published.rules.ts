@@ -28,8 +28,16 @@ const awardShape = z.object({
 export const publishedAwardsShape = z.object({
   list: z.array(awardShape).describe('Those under a label first, then the latest, within 2 MB'),
   incompleteLabels: z.array(slugShape).describe('The labels of which an award did not fit'),
+  namedStartups: z
+    .record(sirenShape, z.int().min(0))
+    .optional()
+    .describe('How many startups each accelerator’s accepted reports name'),
 });
 export type PublishedAwards = z.output<typeof publishedAwardsShape>;
+
+const jobsShape = z
+  .object({ year: z.int(), value: z.number().min(0), isLowerBound: z.literal(true).optional() })
+  .nullable();
 
 const supportShape = z.object({
   accelerator: sirenShape,
@@ -38,11 +46,19 @@ const supportShape = z.object({
   territory: lineShape,
   territoryId: z.uuid().nullable().describe('As in its summary'),
   since: sharedDateShape.nullable(),
-  jobs: z
-    .object({ year: z.int(), value: z.number().min(0), isLowerBound: z.literal(true).optional() })
-    .nullable(),
+  jobs: jobsShape,
   raisedCents: z.int().min(0).nullable(),
   closedIn: z.int().nullable(),
+  outcome: z
+    .object({
+      fromYear: z.int(),
+      jobsBefore: jobsShape,
+      hasGrown: z.boolean().nullable(),
+      raisedCents: z.int().min(0).nullable(),
+      isChampion: z.boolean(),
+    })
+    .optional()
+    .describe('For a startup that an accepted report names: its public figures since the year it joined'),
 });
 export type Support = z.output<typeof supportShape>;
 

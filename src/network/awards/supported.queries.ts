@@ -5,9 +5,11 @@ import {
   type Award,
   type AwardSums,
   applicationPath,
+  CompanyList,
   fundsAccelerator,
   legalUnitOf,
   sirenOf,
+  startupsOf,
   sumAwards,
 } from '#funding/public.ts';
 import { cached } from '#journal/public.ts';
@@ -65,7 +67,7 @@ export interface FundedAccelerator {
   readonly name: string;
   readonly path: string;
   readonly sums: AwardSums;
-  /** How many companies the directories link to it. Null if none does. */
+  /** How many companies its reports name, or the directories link to it. Null if there is none. */
   readonly companies: number | null;
 }
 
@@ -80,11 +82,15 @@ export async function acceleratorsOf(ctx: Reader, awards: readonly Award[]): Pro
     .map((own): FundedAccelerator => {
       const last = present(own.at(-1), 'a group has an award');
       const siren = sirenOf(last);
+      const named = new CompanyList(startupsOf(own));
+      const linked = eachCompanyOnce(supports.get(siren ?? '') ?? []).filter(
+        (one) => named.find(one).position === null,
+      );
       return {
         name: last.beneficiary,
         path: siren ? acceleratorPath(siren) : applicationPath(last.id),
         sums: sumAwards(own),
-        companies: eachCompanyOnce(supports.get(siren ?? '') ?? []).length || null,
+        companies: named.companies.length + linked.length || null,
       };
     })
     .filter((one) => one.sums.count > 0)

@@ -1,18 +1,32 @@
 import { awardsTo, fundsAccelerator, publicAward } from '#funding/public.ts';
 import { formatSiren } from '#kit/base/siren.ts';
 import { hasArea } from '#kit/context/areas.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { AcceleratorResults } from '#outreach/parts.tsx';
-import type { ReadNetworkSupport } from '#outreach/public.ts';
-import { acceleratorParameter } from '../awards/published.rules.ts';
+import type { ReadNetworkSupport, ReportedStartups } from '#outreach/public.ts';
+import { acceleratorParameter, type Support } from '../awards/published.rules.ts';
+import { findStartups, reportedStartups } from '../awards/startups.queries.ts';
 import { supportsByAccelerator } from '../awards/supported.queries.ts';
 import { networkPath } from '../model/member.rules.ts';
 import { networkWords } from '../model/messages.ts';
 import { fromOfficeWords } from './messages.ts';
 import { followedOffice, officeAwards } from './queries.ts';
+
+/** This territory's own startups are measured again, from its directory as it is now. */
+async function startupsFromOffice(
+  ctx: Ctx,
+  told: readonly (Support & { readonly url: string })[],
+): Promise<ReportedStartups['found']> {
+  const named = told.flatMap(({ outcome, ...one }) =>
+    outcome ? { ...one, outcome, fromYear: outcome.fromYear } : [],
+  );
+  const byOwn = Map.groupBy(named, (one) => one.territoryId === ctx.territory?.id);
+  return [...(await findStartups(ctx, byOwn.get(true) ?? [])), ...(byOwn.get(false) ?? [])];
+}
 
 /** This territory's own companies are left out: its directory is more recent than any reading of it, and may have hidden one. */
 export const networkSupport: ReadNetworkSupport = async (ctx, siren) => {
@@ -24,7 +38,11 @@ export const networkSupport: ReadNetworkSupport = async (ctx, siren) => {
       url: `${office?.url}${networkPath}?q=${encodeURIComponent(one.siren ?? one.name)}`,
     }));
   const read = (await supportsByAccelerator(ctx)).get(siren) ?? [];
+  const count = office?.content.parts?.awards?.namedStartups?.[siren];
   return {
+    reported: count
+      ? { count, found: await startupsFromOffice(ctx, told), isRehearsal: false }
+      : await reportedStartups(ctx, hasArea(ctx, 'funding') ? await awardsTo(ctx, siren) : []),
     companies: [...read, ...told].filter((one) => one.territoryId !== ctx.territory?.id),
     ledger: office?.content.parts?.awards
       ? {
@@ -50,7 +68,15 @@ export function withAcceleratorPage(showNetwork: Screen): Screen {
       title: beneficiary,
       crumbs: [{ path: networkPath, label: networkWords.network[lang] }],
       heading: { kicker: fromOfficeWords.accelerator[lang], lead: `SIREN ${formatSiren(siren)}` },
-      body: <AcceleratorResults visit={visit} ledgers={[ledger]} companies={[]} elsewhere={elsewhere} />,
+      body: (
+        <AcceleratorResults
+          visit={visit}
+          ledgers={[ledger]}
+          companies={[]}
+          elsewhere={elsewhere}
+          reported={await reportedStartups(ctx, awards)}
+        />
+      ),
     });
   };
 }

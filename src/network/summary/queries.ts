@@ -106,6 +106,15 @@ function entryOf(row: DirectoryRow): Entry {
   };
 }
 
+/** Some organisations of the public directory, by slug. */
+export async function publicEntries(
+  ctx: TerritoryCtx,
+  slugs: ReadonlySet<string>,
+): Promise<Map<string, Entry>> {
+  const rows = (await publicDirectory(ctx)).filter((row) => slugs.has(row.slug));
+  return new Map(rows.map((row) => [row.slug, entryOf(row)]));
+}
+
 async function withFacts(ctx: TerritoryCtx, entries: readonly Entry[]): Promise<Entry[]> {
   const companies = new Map((await companiesWithPublicFacts(ctx)).map((one) => [one.slug, one.facts]));
   const links = await publicSupportLinks(ctx);

@@ -26,11 +26,42 @@ export interface NetworkListing {
   readonly closedIn: number | null;
 }
 
+/** What public figures say of a startup since `fromYear`. */
+export interface StartupOutcome {
+  readonly fromYear: number;
+  readonly jobsBefore: NetworkListing['jobs'];
+  readonly hasGrown: boolean | null;
+  readonly raisedCents: number | null;
+  readonly isChampion: boolean;
+}
+
+/** The startups that an accelerator's accepted reports name. */
+export interface ReportedStartups {
+  readonly count: number;
+  /** Those that a public directory lists. */
+  readonly found: readonly (NetworkListing & { readonly outcome: StartupOutcome })[];
+  readonly isRehearsal: boolean;
+}
+
+/** Those that are not among `others`. */
+export function listingsBeside<One extends NetworkListing>(
+  listings: readonly One[],
+  others: readonly NetworkListing[],
+): One[] {
+  const keyOf = ({ siren, territory, name }: NetworkListing): string => siren ?? `${territory} ${name}`;
+  const known = new Set(others.map(keyOf));
+  return listings.filter((one) => !known.has(keyOf(one)));
+}
+
 /** What the network, which is above this module, knows of an accelerator. */
 export type ReadNetworkSupport = (
   ctx: Ctx,
   siren: string,
-) => Promise<{ readonly ledger: AcceleratorLedger | null; readonly companies: readonly NetworkListing[] }>;
+) => Promise<{
+  readonly ledger: AcceleratorLedger | null;
+  readonly companies: readonly NetworkListing[];
+  readonly reported: ReportedStartups | null;
+}>;
 
 /** One row for each SIREN, with its latest headcount and the most that a territory says it raised. */
 export function eachCompanyOnce(listings: readonly NetworkListing[]): NetworkListing[] {

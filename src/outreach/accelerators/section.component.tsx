@@ -2,7 +2,6 @@ import type { ComponentChildren, JSX } from 'preact';
 import { publicAward, standings } from '#funding/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
-import { formatNumber } from '#kit/base/numbers.ts';
 import { hasArea } from '#kit/context/areas.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
@@ -19,9 +18,12 @@ import { readAccelerator, type SupportedCompany } from './queries.ts';
 import {
   type AcceleratorLedger,
   eachCompanyOnce,
+  listingsBeside,
   type NetworkListing,
   type ReadNetworkSupport,
+  type ReportedStartups,
 } from './rules.ts';
+import { jobsText, listingColumns, StartupOutcomes } from './startups.component.tsx';
 
 const all = { ...words, ...acceleratorWords };
 
@@ -32,7 +34,11 @@ export function acceleratorSection(
   return async (visit, actor) => {
     const { ctx, viewer } = visit;
     if (actor.kind !== 'accelerator') return null;
-    const { ledger, companies: elsewhere = [] } = actor.siren ? await readNetwork(ctx, actor.siren) : {};
+    const {
+      ledger,
+      companies: elsewhere = [],
+      reported = null,
+    } = actor.siren ? await readNetwork(ctx, actor.siren) : {};
     const hasLedger = hasArea(ctx, 'funding');
     if (!hasLedger && !ledger && elsewhere.length === 0) return null;
     const { awards, companies } = await readAccelerator(ctx, actor);
@@ -50,6 +56,7 @@ export function acceleratorSection(
         ledgers={actor.siren ? ledgers : null}
         companies={companies}
         elsewhere={elsewhere}
+        reported={reported}
       />
     );
   };
@@ -60,20 +67,24 @@ interface Props {
   /** Null without a SIREN: its awards cannot be looked for. */
   readonly ledgers: readonly AcceleratorLedger[] | null;
   readonly companies: readonly SupportedCompany[];
+  readonly reported: ReportedStartups | null;
   readonly elsewhere: readonly NetworkListing[];
 }
 
-export function AcceleratorResults({ visit, ledgers, companies, elsewhere }: Props): JSX.Element {
+export function AcceleratorResults({ visit, ledgers, companies, elsewhere, reported }: Props): JSX.Element {
   const w = inLang(all, visit.lang);
   const sirens = new Set(companies.flatMap((one) => one.actor.siren ?? []));
-  const others = eachCompanyOnce(elsewhere).filter((one) => !sirens.has(one.siren ?? ''));
-  const hasCompanies = companies.length + others.length > 0;
+  const others = eachCompanyOnce(listingsBeside(elsewhere, reported?.found ?? [])).filter(
+    (one) => !sirens.has(one.siren ?? ''),
+  );
+  const hasCompanies = companies.length + others.length > 0 || reported !== null;
   const hasMoney = ledgers?.some(({ awards }) => awards.some((one) => one.standing === 'real'));
   const noMoney = ledgers?.some((one) => one.office) ? w.noNationalMoney : w.noMoney;
   return (
     <section class="stack" aria-labelledby="accelerator">
       <h2 id="accelerator">{w.title}</h2>
       {hasCompanies && <p>{w.noCause}</p>}
+      {reported && <StartupOutcomes visit={visit} reported={reported} />}
       {!hasMoney && <p class="muted">{ledgers ? noMoney : w.noSiren}</p>}
       {standings.map((standing) =>
         ledgers?.map((ledger) => (
@@ -96,11 +107,6 @@ function NetworkCompanies({
 }): JSX.Element {
   const { lang } = visit;
   const w = inLang(all, lang);
-  const headcount = ({ jobs }: NetworkListing): string => {
-    if (!jobs) return w.unknown;
-    const count = formatNumber(jobs.value, lang);
-    return `${jobs.isLowerBound ? w.atLeast(count) : count} (${jobs.year})`;
-  };
   return (
     <PagedTable
       visit={visit}
@@ -109,26 +115,14 @@ function NetworkCompanies({
       note={w.inNetworkNote}
       rows={companies}
       columns={[
-        {
-          head: w.company,
-          cell: ({ name, url, since }) =>
-            noted(
-              url ? <a href={visit.href(url)}>{name}</a> : name,
-              since && w.since(formatPartialDate(since, lang)),
-            ),
-        },
-        {
-          head: w.listedBy,
-          text: true,
-          cell: (one) => noted(one.territory, one.closedIn === null ? null : `${w.ended} (${one.closedIn})`),
-        },
+        ...listingColumns(visit),
         {
           head: w.raised,
           num: true,
           cell: ({ raisedCents }) =>
             raisedCents === null ? w.unknown : formatAmount(BigInt(raisedCents), lang),
         },
-        { head: w.headcount, num: true, cell: headcount },
+        { head: w.headcount, num: true, cell: (one) => jobsText(one.jobs, lang) },
       ]}
     />
   );

@@ -2,6 +2,7 @@ import {
   type Award,
   type AwardSums,
   applicationPath,
+  holdingTotals,
   type MeasureName,
   measures,
   sumAwards,
@@ -31,6 +32,24 @@ export function reportedFigures(
     : [...figures, { ...about, key: 'privateMoney', value: Number(cents), known, of }];
 }
 
+/** What investments brought back or lost, as in the public portfolio. Pages leave out a zero. */
+export function returnFigures(awards: readonly Award[], about: Omit<Figure, 'key' | 'value'>): Figure[] {
+  const investments = awards.filter((one) => one.instrument !== 'grant');
+  if (investments.length === 0) return [];
+  const { proceeds, interest, writtenOff } = holdingTotals(investments);
+  const figure = (key: Figure['key'], cents: bigint): Figure => ({
+    ...about,
+    key,
+    value: Number(cents),
+    isOnlyInFiles: cents === 0n,
+  });
+  return [
+    figure('saleProceeds', proceeds),
+    figure('interestReceived', interest),
+    figure('writtenOff', writtenOff),
+  ];
+}
+
 export function awardLine(award: Award): AwardLine {
   const sums = sumAwards([award]);
   return {
@@ -42,7 +61,10 @@ export function awardLine(award: Award): AwardLine {
     paid: Number(sums.paid),
     recovered: Number(sums.recovered),
     net: Number(sums.net),
-    results: reportedFigures(sums, { href: null }),
+    results: [
+      ...reportedFigures(sums, { href: null }),
+      ...returnFigures([award], { href: null }).filter((one) => one.value !== 0),
+    ],
   };
 }
 

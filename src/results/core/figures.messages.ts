@@ -364,6 +364,30 @@ export const figureWords: Readonly<Record<FigureKey, FigureWords>> = {
     },
     source: sources.ledger,
   },
+  saleProceeds: {
+    name: { fr: ['tirés de cessions de parts'], en: ['from share sales'] },
+    definition: {
+      fr: 'Prix encaissé pour les parts cédées. Il n’est pas déduit des montants versés.',
+      en: 'The price received for the shares sold. It is not deducted from the amounts paid.',
+    },
+    source: sources.ledger,
+  },
+  interestReceived: {
+    name: { fr: ['d’intérêts et de dividendes'], en: ['of interest and dividends'] },
+    definition: {
+      fr: 'Intérêts, dividendes et commissions de garantie encaissés.',
+      en: 'Interest, dividends and guarantee fees received.',
+    },
+    source: sources.ledger,
+  },
+  writtenOff: {
+    name: { fr: ['passés en perte'], en: ['written off'] },
+    definition: {
+      fr: 'Participations, prêts, avances et garanties passés en perte, à leur coût d’origine.',
+      en: 'Equity, loans, advances and guarantees written off, at their original cost.',
+    },
+    source: sources.ledger,
+  },
   privateMoney: {
     name: { fr: ['des co-investisseurs'], en: ['from co-investors'] },
     definition: {

@@ -47,9 +47,6 @@ export const programmeWords = {
   accelerators: { fr: 'Les accélérateurs financés', en: 'Accelerators funded' },
   accelerator: { fr: 'Accélérateur', en: 'Accelerator' },
   privateMoney: { fr: 'Co-investisseurs', en: 'Co-investors' },
-  supported: {
-    fr: 'Entreprises accompagnées, dans les annuaires',
-    en: 'Companies supported, in the directories',
-  },
+  supported: { fr: 'Entreprises accompagnées', en: 'Companies supported' },
   ledger: { fr: 'Voir les comptes', en: 'See the accounts' },
 } as const;

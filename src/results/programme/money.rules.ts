@@ -11,7 +11,7 @@ import {
 import type { Lang } from '#kit/base/i18n.ts';
 import { sumCents } from '#kit/base/money.ts';
 import { earliestDay } from '#kit/dates/partial-date.ts';
-import { reportedFigures } from '../core/awards.rules.ts';
+import { reportedFigures, returnFigures } from '../core/awards.rules.ts';
 import { amountFigures, type Figure } from '../core/figure.rules.ts';
 import { awardsPath, inPeriod, type Period } from '../core/period.rules.ts';
 
@@ -76,6 +76,7 @@ export function ledgerFigures(axis: Axis, position: Position, period: Period): F
       ? [{ ...about, key: 'accelerators', value: accelerators, href: acceleratorsHref } as const]
       : []),
     ...reportedFigures(sums, about, expectedResults[axis]),
+    ...returnFigures(awards, about),
   ];
 }
 

@@ -1,0 +1,34 @@
+import { addMonths } from '#kit/dates/calendar.ts';
+import type { Application, Proposal, Report } from './application.rules.ts';
+
+/** The first yearly report that pages propose for an investment. */
+export function proposedYearlyDay({ instrument }: Application, today: string): string | null {
+  return instrument === 'grant' ? null : addMonths(today, 12);
+}
+
+/** The first day on which a report counts for this deadline. */
+export function reportOpensOn(deadline: string): string {
+  return addMonths(deadline, -3);
+}
+
+/** Null too when the final report comes first. */
+export function firstYearlyDay({ yearlyReportOn, finalReportOn }: Proposal): string | null {
+  return yearlyReportOn && yearlyReportOn < finalReportOn ? yearlyReportOn : null;
+}
+
+function givesResults({ kind, results, review }: Report): boolean {
+  return review?.outcome !== 'returned' && (kind !== 'tranche' || Object.keys(results).length > 0);
+}
+
+/** The missed deadlines, then the next one. Results are running totals, so one report answers all the deadlines before it. */
+export function yearlyDaysOwed({ proposal, reports, agreedOn }: Application, today: string): string[] {
+  if (!proposal?.yearlyReportOn || agreedOn === null) return [];
+  const reportedOn = reports.findLast(givesResults)?.day ?? '';
+  const days: string[] = [];
+  for (let years = 0; (days.at(-1) ?? '') < today; years += 1) {
+    const day = addMonths(proposal.yearlyReportOn, 12 * years);
+    if (day >= proposal.finalReportOn) break;
+    if (day > agreedOn && reportedOn < reportOpensOn(day)) days.push(day);
+  }
+  return days;
+}

@@ -1,0 +1,33 @@
+export const outcomeWords = {
+  title: { fr: 'Ce que sont devenues ses start-up', en: 'How its startups have done' },
+  rehearsal: { fr: 'Répétition : cette liste est fictive.', en: 'Rehearsal: this list is fictitious.' },
+  named: { fr: 'Nommées dans ses rapports', en: 'Named in its reports' },
+  grown: { fr: 'Ont grandi', en: 'Grew' },
+  funded: { fr: 'Ont levé des fonds', en: 'Raised funds' },
+  champions: { fr: 'Champions', en: 'Champions' },
+  listed: {
+    fr: (count: number) => `dont ${count} dans un annuaire public`,
+    en: (count: number) => `${count} of them in a public directory`,
+  },
+  ofCompared: {
+    fr: (count: number) => `sur ${count} dont l’évolution est connue`,
+    en: (count: number) => `of ${count} whose change is known`,
+  },
+  ofListed: {
+    fr: (count: number) => `sur ${count} dans un annuaire`,
+    en: (count: number) => `of ${count} in a directory`,
+  },
+  table: { fr: 'Start-up retrouvées dans les annuaires', en: 'Startups found in the directories' },
+  jobsBefore: { fr: 'Effectif à l’entrée', en: 'Headcount on joining' },
+  raisedSince: { fr: 'Fonds levés depuis', en: 'Funds raised since' },
+  champion: { fr: 'Champion', en: 'Champion' },
+  method: { fr: 'Définitions et sources', en: 'Definitions and sources' },
+  sources: {
+    fr: 'Start-up nommées dans les rapports acceptés, retrouvées par SIREN ou par nom dans les annuaires publics, au {day} ou à leur dernière lecture. Les autres ne sont ni affichées ni mesurées.',
+    en: 'Startups named in accepted reports, found by SIREN or by name in the public directories, as of {day} or when last read. The others are neither shown nor measured.',
+  },
+  definitions: {
+    fr: 'Une start-up a grandi si son dernier effectif dépasse celui de son année d’entrée ; une entreprise fermée n’a pas grandi. Les fonds sont les montants publics levés depuis cette année-là, incluse. Sans date d’entrée, l’année de l’aide est retenue. Un champion figure dans une promotion publiée sur ce site, ou dans la dernière de son territoire.',
+    en: 'A startup grew if its latest headcount exceeds that of the year it joined; a company that closed did not grow. Funds are the public amounts raised in or after that year. Without a date of joining, the award’s year is used. A champion is in a cohort published on this site, or in its territory’s latest one.',
+  },
+} as const;
