@@ -159,8 +159,8 @@ async function askForMeeting(buyer: Walker): Promise<void> {
   await buyer.page.locator('[name="author"]').waitFor({ state: 'detached' });
   await buyer.opens(await mailedLink('sam@buyer.invalid', /\/en\/territoire\/mise-en-relation\/[\w-]+/));
   await buyer.sends(requestWords.confirm);
-  const { rows } = await sql`select mission, lang, state from register.introduction`.execute(ctx.db);
-  assert.deepEqual(rows, [{ mission: 'ces-2027', lang: 'en', state: 'forwarded' }]);
+  const { rows } = await sql`select mission, lang, held from register.introduction`.execute(ctx.db);
+  assert.deepEqual(rows, [{ mission: 'ces-2027', lang: 'en', held: 'approval' }]);
 }
 
 async function collectResults(team: Walker): Promise<void> {

@@ -5,6 +5,8 @@ import { submitted } from '#kit/fields/submitted.ts';
 import { storeImage } from '#kit/files/stored-image.ts';
 import { joinMission, planMission, presentMission } from '#outreach/missions/actions.ts';
 import { actorNow, findMission } from '#outreach/missions/queries.ts';
+import { savePressSettings } from '#outreach/press/actions.ts';
+import { readPressSettings } from '#outreach/press/queries.ts';
 import { saved, type Year } from './year.ts';
 
 const once = 'example/year/delegation';
@@ -48,6 +50,28 @@ export async function addDelegation({ ctx, lead, today }: Year): Promise<number>
   const image = await saved(storeImage(ctx.files, bytes, { width: 1200, height: 800, format: 'jpeg' }));
   await saved(
     presentMission(ctx, mission, { intro, stands, picture: { ...image, alt: null, credit: null } }, once),
+  );
+  return 1;
+}
+
+/** A team that wrote its own press kit keeps it. */
+export async function addPressContact({ ctx }: Year): Promise<number> {
+  if (Object.values(await readPressSettings(ctx)).some(Boolean)) return 0;
+  const settings = {
+    introFr:
+      'Digital Grenoble réunit les entreprises, les laboratoires et les financeurs du numérique de la région grenobloise. Les champions et le contact de cet exemple sont fictifs.',
+    introEn:
+      'Digital Grenoble brings together the technology companies, laboratories and funders of the Grenoble area. The champions and the contact in this example are fictitious.',
+    name: 'Service de presse (fictif)',
+    email: 'presse@exemple.invalid',
+    phone: '',
+  };
+  await saved(
+    savePressSettings(
+      ctx,
+      present(ctx.territory, 'the year has its territory').id,
+      submitted(settings, once),
+    ),
   );
   return 1;
 }

@@ -9,7 +9,7 @@ import { findScopeBySlug } from '#people/public.ts';
 import { companiesById } from '#register/public.ts';
 import { addCompanies, addNeeds, addNotes } from './companies.example.ts';
 import { readContent, type YearContent } from './content.ts';
-import { addDelegation } from './delegation.example.ts';
+import { addDelegation, addPressContact } from './delegation.example.ts';
 import { addEvents } from './events.example.ts';
 import { addIntroductions } from './introductions.example.ts';
 import { addMembers, addReminder } from './members.example.ts';
@@ -30,6 +30,7 @@ const parts: Readonly<Record<string, (year: Year) => Promise<number>>> = {
   notes: addNotes,
   report: addReport,
   delegation: addDelegation,
+  press: addPressContact,
 };
 
 /**

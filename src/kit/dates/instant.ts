@@ -56,10 +56,6 @@ export function preciseHour(at: Date, lang: Lang): string {
   return seconds[lang].format(at);
 }
 
-export function formatShortMonth(at: Date, lang: Lang): string {
-  return months[lang].format(at);
-}
-
 let lastDay = { zone, second: Number.NaN, day: '' };
 
 /** The civil day in the instance's zone as YYYY-MM-DD: the unit of mandates and of clear days. */
@@ -94,5 +90,5 @@ export function timeZoneName(lang: Lang): string {
 
 /** The short name of a civil day's month. The 15th is in the same month in every time zone. */
 export function formatMonthOfDay(day: string, lang: Lang): string {
-  return formatShortMonth(new Date(`${day.slice(0, 7)}-15`), lang);
+  return months[lang].format(new Date(`${day.slice(0, 7)}-15`));
 }

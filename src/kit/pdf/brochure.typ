@@ -384,8 +384,12 @@
 #let cover-top = 2.4cm
 #let picture-height = 14cm
 
-#let cover-title(size, year-size) = {
-  let (size, year-size) = if "coverQr" in data and data.title.len() > 50 { (24pt, 60pt) } else { (size, year-size) }
+#let cover-title(size, year-size) = if "coverQr" in data {
+  let length = data.title.len()
+  show title: set text(size: if length > 70 { 22pt } else if length > 16 { 40pt } else { 72pt }, weight: "bold")
+  show title: set block(above: 0.7cm)
+  title(data.title)
+} else {
   show title: set text(size: size, weight: "regular")
   show regex(" \d{4}$"): year => { linebreak(); text(size: year-size, weight: "bold", tracking: -4pt, year.text.trim()) }
   show title: set par(leading: 0.7cm)

@@ -34,10 +34,14 @@ export function cited(source: Count['source'], lang: Lang) {
 }
 
 export function whereAndWhen(plan: MissionPlan, lang: Lang): string {
+  return `${placeSaid(plan, lang)}, ${missionDates(plan, lang)}`;
+}
+
+export function missionDates(plan: MissionPlan, lang: Lang): string {
   const [from, to] = [formatPartialDate(plan.startsOn, lang), formatPartialDate(plan.endsOn, lang)];
   const isOneMonth = plan.startsOn.slice(0, 7) === plan.endsOn.slice(0, 7);
   const first = isOneMonth ? from.replace(/\s.*/, '') : from;
-  return `${placeSaid(plan, lang)}, ${from === to ? from : words.dates[lang](first, to)}`;
+  return from === to ? from : words.dates[lang](first, to);
 }
 
 export function sectorAndTown(actor: Actor, lang: Lang): string {

@@ -33,7 +33,7 @@ async function missions({ ctx, today }: SearchReader): Promise<Entry[]> {
 export const missionPages: PublicPages = {
   booklets: [
     {
-      route: '/international/missions/:slug/presse.pdf',
+      route: '/international/missions/:slug/livret.pdf',
       page: '/international/missions/:slug',
       companies: async (ctx, params) => {
         const mission = await findMission(ctx, params['slug']);
