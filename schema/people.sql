@@ -71,6 +71,19 @@ CREATE TABLE people.erased_address (
   PRIMARY KEY (id)
 );
 
+CREATE TABLE people.former_address (
+  id uuid NOT NULL,
+  former_email text NOT NULL,
+  former_mailbox_hash text NOT NULL,
+  email text,
+  organisation_id uuid,
+  at timestamptz NOT NULL,
+  PRIMARY KEY (id),
+  FOREIGN KEY (organisation_id) REFERENCES people.organisation(id)
+);
+CREATE INDEX former_address_email ON people.former_address (email);
+CREATE INDEX former_address_mailbox ON people.former_address (former_mailbox_hash);
+
 CREATE TABLE people.former_name (
   person_id uuid NOT NULL,
   name text NOT NULL,
@@ -188,6 +201,7 @@ CREATE TABLE people.organisation (
   name text NOT NULL,
   kind text NOT NULL,
   figure_choices jsonb,
+  published_groups text[],
   PRIMARY KEY (id),
   UNIQUE (slug),
   CHECK (kind IN ('territory', 'council', 'ministry', 'programme_office', 'operator', 'fund_manager', 'agency', 'jury', 'applicant', 'audit', 'instance', 'other', 'company')),
@@ -224,7 +238,7 @@ CREATE TABLE people.outbox_message (
   mailing_id uuid,
   PRIMARY KEY (id),
   FOREIGN KEY (mandate_id) REFERENCES people.mandate(id),
-  CHECK (failure IN ('permanent', 'temporary', 'configuration', 'quota', 'unconfirmed', 'expired', 'outdated', 'stopped', 'refused')),
+  CHECK (failure IN ('permanent', 'temporary', 'configuration', 'quota', 'unconfirmed', 'expired', 'outdated', 'stopped', 'refused', 'stale')),
   CHECK (format IN ('plain', 'markdown')),
   CHECK (state IN ('waiting', 'sending', 'sent', 'given_up')),
   CONSTRAINT outbox_sent_has_moment CHECK ((state = 'sent') = (sent_at IS NOT NULL))
@@ -339,7 +353,10 @@ CREATE TABLE people.retention (
   mail_days integer,
   withdrawn_file_days integer,
   counted_from timestamptz,
+  call_days integer DEFAULT 1825,
+  asks_call_days boolean NOT NULL DEFAULT false,
   PRIMARY KEY (only_row),
+  CHECK (call_days >= 30 AND call_days <= 3650),
   CHECK (mail_days >= 30 AND mail_days <= 3650),
   CHECK (only_row),
   CHECK (withdrawn_file_days >= 30 AND withdrawn_file_days <= 3650)

@@ -1303,6 +1303,16 @@ CREATE TRIGGER merge_applied AFTER INSERT ON register.merge FOR EACH ROW EXECUTE
 CREATE TRIGGER merge_marks_contacts AFTER INSERT ON register.merge FOR EACH ROW EXECUTE FUNCTION register.mark_merged_contacts();
 CREATE TRIGGER merge_only_added BEFORE DELETE OR UPDATE OR TRUNCATE ON register.merge FOR EACH STATEMENT EXECUTE FUNCTION journal.refuse_change();
 
+CREATE TABLE register.merge_access (
+  merge_id uuid NOT NULL,
+  mandate_id uuid NOT NULL,
+  state text NOT NULL,
+  PRIMARY KEY (merge_id, mandate_id),
+  FOREIGN KEY (mandate_id) REFERENCES people.mandate(id),
+  FOREIGN KEY (merge_id) REFERENCES register.merge(id),
+  CHECK (state IN ('ended', 'to_review'))
+);
+
 CREATE TABLE register.merge_undo (
   merge_id uuid NOT NULL,
   at timestamptz NOT NULL,

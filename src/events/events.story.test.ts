@@ -324,6 +324,7 @@ onPeople(
       ['Léo', email],
       ['Ana', address('ana')],
       ['Bob', address('bob')],
+      ['Eva', address('eva')],
     ])
       assert.equal((await visitor.send(form, { name: person, email: given })).path, `/agenda/${id}?envoi=1`);
     assert.deepEqual(
@@ -332,7 +333,8 @@ onPeople(
     );
     assert.deepEqual(await toldOf(world, 'registered'), [address('ana'), email]);
     assert.deepEqual(await toldOf(world, 'alreadyRegistered'), [email]);
-    assert.deepEqual(await toldOf(world, 'notMember'), [address('bob')]);
+    assert.deepEqual(await toldOf(world, 'membershipEnded'), [address('bob')]);
+    assert.deepEqual(await toldOf(world, 'notMember'), [address('eva')]);
     assert.deepEqual((await signUp(world.visitor(), id, 'bob')).refusals(registrationRefusals), {
       email: 'MEMBERS_ONLY',
     });

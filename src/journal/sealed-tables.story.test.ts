@@ -13,7 +13,9 @@ import type { Seal } from './seals.rules.ts';
 const unsealed: Readonly<Record<string, string>> = {
   'it is the proof itself': 'journal',
   'it describes the installation, and is written outside the journal': 'totem',
-  'it expires, and its seal would confirm a guess afterwards': 'people.erased_address',
+  'it expires, and its seal would confirm a guess afterwards': 'people.erased_address people.former_address',
+  'a list that a migration writes; the roles that are ended or given are sealed': 'register.merge_access',
+  'it only confirms a sealed choice': 'people.organisation.published_groups',
   'a copy of a public register, replaced at each import': 'sirene',
   'an erasure removes it, and its hash would confirm a guess afterwards': `people.person people.outbox_message
     label.letter_signatory label.site_visit_names people.unsubscription register.survey_invitation register.survey_answer

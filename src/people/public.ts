@@ -43,11 +43,12 @@ export { hasSecret, isClosedLink, readLink } from './links/queries.ts';
 export { isLinkSecret, lifetimeMs, linkState } from './links/rules.ts';
 export { mailboxOf } from './mail-status/mailbox.rules.ts';
 export {
-  hasRefusals,
+  deadAmong,
   mailStatusesOf,
   readMailRefusals,
   unrecordedRefusals,
   unsubscribedAmong,
+  withFormerAddresses,
   withMailStatus,
 } from './mail-status/queries.ts';
 export {
@@ -86,6 +87,7 @@ export { languagesOf, type MessageState, messageStates } from './outbox/queries.
 export type { MessageTemplate, TemplateRefusal, TemplateStore } from './outbox/templates.rules.ts';
 export { listPasskeys } from './passkeys/queries.ts';
 export { passkeysPath } from './passkeys/rules.ts';
+export { readErasedAddresses } from './privacy/addresses.queries.ts';
 export { takenAddresses, withCorrectableAddress } from './privacy/correction.queries.ts';
 export { findRetention } from './privacy/retention.queries.ts';
 export {

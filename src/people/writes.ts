@@ -23,13 +23,14 @@ import type { OutboxTables } from './outbox/tables.ts';
 export { removeOwnSite, setOwnSite } from './core/own-sites.writes.ts';
 export { aboutLink, newLink } from './links/rules.ts';
 export { type Revocation, revokeLinksOf, revokeLinksWhere, storeLinks, useLink } from './links/writes.ts';
+export { type AddressChange, changeAddresses } from './mail-status/address-change.writes.ts';
 export {
   removeMailRefusals,
   storeImportedRefusals,
   storeMailRefusals,
   undoImportedRefusals,
 } from './mail-status/writes.ts';
-export { endRolesIn, grantCompanyRoles } from './mandates/company.writes.ts';
+export { type CompanyGrant, endRolesIn, grantCompanyRoles } from './mandates/company.writes.ts';
 export { postponeHolders, replaceHolders } from './mandates/holders.writes.ts';
 export { changeOrganisationKind } from './mandates/kind.writes.ts';
 export {

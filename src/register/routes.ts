@@ -1,5 +1,6 @@
 import type { Route } from '#kit/http/route.ts';
 import type { OnlineRegister } from '#sirene/public.ts';
+import { accessAsSent } from './access/merge.page.ts';
 import { accessRoutes } from './access/routes.ts';
 import { chartsRoutes } from './charts/routes.ts';
 import { allowingTiles } from './charts/tile-policy.page.ts';
@@ -91,7 +92,7 @@ export function registerRoutes(
     ...chartsRoutes,
     ...savedViewsRoutes,
     ...tableRoutes,
-    ...registerMergeRoutes(duesWarnings),
+    ...registerMergeRoutes(duesWarnings, accessAsSent),
     ...registerLivingRoutes.map(skippingClaim),
     ...reconciliationRoutes,
     ...registerMatchRoutes(online),

@@ -4,7 +4,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { Tx } from '#kit/db/database.ts';
 import type { NamedTerritory } from './places/territory-codes.rules.ts';
 
-export { invitePeople } from './companies/access.writes.ts';
+export { invitePeople, tellManagers } from './companies/access.writes.ts';
 export {
   linkApplicant,
   openCompanyApplicant,
@@ -20,6 +20,7 @@ export {
 } from './companies/people.writes.ts';
 export { addAccessRequest, answerAccessRequest } from './companies/requests.writes.ts';
 export { endAddresses } from './contacts/access.writes.ts';
+export { followNewAddresses } from './contacts/address-change.writes.ts';
 export { proposeOwnCorrection } from './own-page/correction.writes.ts';
 
 /** Replaces a territory's perimeter. The caller records the returned event, which keeps the history. */

@@ -13,7 +13,8 @@ const exceptions = {
   'a shared form says it': `council/member-import/import.page.tsx council/member-import/renewal.page.tsx
     council/members/substitute.page.ts funding/awards/steps.page.tsx funding/decisions/ranking.page.tsx
     funding/selections/award-acts.page.ts funding/selections/payment-acts.page.ts label/calls/late-filing.page.ts
-    outreach/review/jury.page.ts funding/applicants/contact.page.tsx outreach/applications/contact.page.ts`,
+    outreach/review/jury.page.ts funding/applicants/contact.page.tsx outreach/applications/contact.page.ts
+    register/access/merge.page.ts`,
   'it shares code that mails, and has nothing to send': `events/attendance/check-in.page.tsx
     funding/de-minimis/difference.page.ts funding/envelopes/forms.page.tsx`,
 };

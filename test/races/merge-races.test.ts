@@ -38,7 +38,12 @@ async function pressTogether(pairs: readonly (readonly [string, string])[]): Pro
   const reads = await Promise.all(pairs.map((pair) => profilesPrint(ctx.db, pair.map(id))));
   const results = await race(pairs.length, (index) => {
     const [survivor = '', absorbed = ''] = pairs[index] ?? [];
-    return mergeActors(ctx, lead, { survivor, absorbed, read: reads[index] ?? '', once: randomUUID() });
+    return mergeActors(
+      ctx,
+      lead,
+      { survivor, absorbed, read: reads[index] ?? '', once: randomUUID() },
+      async () => {},
+    );
   });
   return results.flatMap((one) => (one.ok ? ['done'] : [one.refusals.join(' ')]));
 }

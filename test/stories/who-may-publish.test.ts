@@ -1,32 +1,38 @@
 // The team and two companies act in random order. After each move, every reader must find what a separate model allows, and no more.
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
+import { mailAllContacts } from '../harness/person-steps.ts';
 import { twoCompanies, waitAMinute } from '../harness/publishing-steps.ts';
 import { onPeople, type World } from '../harness/world.ts';
 import { Model, type Profile } from './publishing/model.ts';
-import { type Life, type MoveName, moves, offeredMoves, type Turn } from './publishing/moves.ts';
+import { type Life, type Move, type MoveName, moves, offeredMoves, type Turn } from './publishing/moves.ts';
+import { peopleMoves } from './publishing/people-moves.ts';
 import { disagreements } from './publishing/readings.ts';
 
 const firstSeed = Number(process.env['TOTEM_TEST_SEED'] ?? 1);
 const lives = Number(process.env['TOTEM_TEST_LIVES'] ?? 3);
-const movesPerLife = 25;
+const movesPerLife = 30;
 const opening: readonly MoveName[] = [
   'the company writes a need',
   'the company writes its pitch',
   'the team enters a fact',
 ];
 
-async function live(world: World, seed: number): Promise<void> {
+const allMoves: Record<string, Move> = { ...moves, ...peopleMoves };
+
+async function live(world: World, seed: number, among: Record<string, Move>): Promise<void> {
   const numbers = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: movesPerLife * 10 });
   const draw = <Choice>(choices: readonly Choice[]): Choice => choices[(numbers.pop() ?? 0) % choices.length];
   const model = new Model();
   const life: Life = {
     model,
     companies: await twoCompanies(world),
-    formerManagers: [],
+    strangers: new Map(),
+    mailed: '',
     hasReport: false,
     undo: null,
   };
+  for (const { email } of Object.values(life.companies)) model.mayBeMailed.set(email, true);
   const history: string[] = [];
   const play = async (profile: Profile, given?: MoveName): Promise<void> => {
     const pick = <Choice>(...choices: Choice[]): Choice => {
@@ -35,15 +41,18 @@ async function live(world: World, seed: number): Promise<void> {
       return choice;
     };
     const turn: Turn = { life, model, profile, company: life.companies[profile], pick };
-    const name = given ?? draw(offeredMoves(turn));
+    const name = given ?? draw(offeredMoves(turn, among));
     history.push(`${profile}: ${name}`);
     waitAMinute(world);
-    await moves[name].play(turn).catch((error: Error) => assert.fail([...history, error.stack].join('\n')));
+    await allMoves[name]
+      .play(turn)
+      .catch((error: Error) => assert.fail([...history, error.stack].join('\n')));
   };
   for (const name of opening) for (const profile of ['a', 'b'] as const) await play(profile, name);
 
   const problems = new Set<string>();
   const everPublic = new Set<string>();
+  await mailAllContacts(world, life.companies.a.team, 'Première lettre');
   for (let count = 0; count < movesPerLife; count += 1) {
     const profile = model.isMerged ? 'a' : draw<Profile>(['a', 'a', 'b']);
     await play(profile);
@@ -56,4 +65,8 @@ async function live(world: World, seed: number): Promise<void> {
 }
 
 for (let seed = firstSeed; seed < firstSeed + lives; seed += 1)
-  onPeople(`only whoever hid a thing publishes it (seed ${seed})`, (world) => live(world, seed));
+  onPeople(`only whoever hid a thing publishes it (seed ${seed})`, (world) => live(world, seed, allMoves));
+
+onPeople(`access, consent and refusals follow the person (seed ${firstSeed})`, (world) =>
+  live(world, firstSeed, peopleMoves),
+);

@@ -26,7 +26,7 @@ import {
   companyPermissions,
   registerPermissions,
 } from '#register/public.ts';
-import { invitePeople, lockCompany } from '#register/writes.ts';
+import { invitePeople, lockCompany, tellManagers } from '#register/writes.ts';
 import { noticeMail, type peopleRefusals } from './messages.ts';
 import { type PeopleList, peopleOf } from './queries.ts';
 import { examiningRoles } from './rules.ts';
@@ -100,6 +100,12 @@ export async function setRole(
   const ended = await endRolesIn(tx, email, company.ids, at);
   if (role === null) return ok(ended);
   if (held !== null) {
+    if (role === 'company_manager')
+      await tellManagers(tx, [{ company, name, email, role }], {
+        name: editorName(change),
+        site: visit.site,
+        at,
+      });
     const grant = { companyId: company.id, companyName: company.name, name: name ?? email, email, role };
     await grantCompanyRoles(tx, [grant], { at, grantedBy: grantedBy(change) });
     return ok(ended);

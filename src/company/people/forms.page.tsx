@@ -84,6 +84,11 @@ function personFields(_: Visit, { list: { editor }, person }: OnePerson): FormFi
     .check(({ name }) => details && name === null && { field: 'name', code: 'REQUIRED' });
 }
 
+/** The newcomer, and the other managers. */
+function countTold({ people, editor }: PeopleList): number {
+  return 1 + people.filter((one) => one.role === 'company_manager' && one.email !== editor?.email).length;
+}
+
 function cancelLink({ visit, path }: PeopleList): VNode {
   return <a href={visit.href(path())}>{peopleWords.cancel[visit.lang]}</a>;
 }
@@ -98,7 +103,7 @@ export const personForm: DeclaredForm<OnePerson> = fieldForm({
     button: peopleWords[person ? 'save' : 'add'][lang],
     beside: cancelLink(list),
   }),
-  mails: { to: 1, when: mailConditions.accessGiven },
+  mails: (_, { list }) => ({ to: countTold(list), when: mailConditions.accessGiven }),
   act: (_, { list, key }, sent) => savePerson(list, key === newPerson ? null : key, sent),
   refusals,
   back: (_, { list }) => list.path(),
@@ -140,7 +145,7 @@ export const departureForm: DeclaredForm<OnePerson> = fieldForm({
     },
     beside: cancelLink(list),
   }),
-  mails: { to: 1, when: mailConditions.accessGiven },
+  mails: (_, { list }) => ({ to: countTold(list), when: mailConditions.accessGiven, atMost: true }),
   act: (_, { list, key }, sent) => removePerson(list, key, sent),
   refusals,
   back: (_, { list, person }) => (isSelf(list.editor, person) ? '/mon-espace' : list.path()),
@@ -173,7 +178,7 @@ export const requestForm: DeclaredForm<OneRow> = fieldForm({
       ],
     };
   },
-  mails: { to: 1, when: mailConditions.accepted },
+  mails: (_, { list }) => ({ to: countTold(list), when: mailConditions.accepted }),
   act: (_, { list, id }, { values, key }) => answerRequest(list, id, values.answer, key),
   refusals,
   back: (_, { list }) => list.path(),

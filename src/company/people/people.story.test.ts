@@ -94,7 +94,9 @@ onPeople('a typed SIRET only proposes a link, and a link opens no application', 
   (await stranger.get('/mon-entreprise')).lacks(name);
   (await manager.get(people)).lacks(emailOf(1));
 
-  const accepted = await decide(team, await openItem(team, 'acces'), 'accept');
+  const item = await openItem(team, 'acces');
+  assert.equal(item.root.querySelector('[name=invites][checked]'), null);
+  const accepted = await decide(team, item, 'accept', { invites: true });
   (await stranger.get('/mon-entreprise')).find('region', homeWords.ongoing).link('Cap sur Lisbonne');
   assert.equal((await manager.get(application)).status, 403);
   (await manager.get('/mon-entreprise/historique')).lacks('Cap sur Lisbonne');

@@ -6,7 +6,10 @@ export const deliberationsData: DataDeclaration = {
   numbers: [deliberationSeries],
   tables: {
     'council.correction': { plain: 'kind former_number', text: 'reason body' },
-    'council.deliberation': { plain: 'slug standing subject' },
+    'council.deliberation': {
+      page: "'/conseil/deliberations/' || slug",
+      plain: 'slug standing subject',
+    },
     'council.deliberation_matter': { plain: 'code' },
     'council.deliberation_number': { plain: 'series number acts_number', text: 'source' },
     'council.deliberation_version': {

@@ -5,6 +5,7 @@ export const editingData: DataWithFiles = {
   download: 'evenements.xlsx',
   tables: {
     'events.event': {
+      page: "'/agenda/' || id",
       plain: 'state venue picture_sha256',
       text: 'title description place price picture',
       files: {

@@ -25,7 +25,7 @@ import type { Answered } from '../questions/rules.ts';
 import { type EnteredRegistration, linkHolderFields, registrationFields } from './fields.rules.ts';
 import { registrationLinkKind } from './link-kind.rules.ts';
 import { eventMail, urlOf } from './mail.rules.ts';
-import { admits } from './members.queries.ts';
+import { admits, wasMemberLastYear } from './members.queries.ts';
 import { mailWords } from './messages.ts';
 import { readRegistrations } from './queries.ts';
 import {
@@ -38,7 +38,12 @@ import {
 } from './rules.ts';
 import { addLinks, fillSeats, type Locked, type Sender, store, tell } from './seats.actions.ts';
 
-type Refusal = 'ALREADY_REGISTERED' | 'REGISTRATION_CLOSED' | 'LIST_FULL' | 'MEMBERS_ONLY';
+type Refusal =
+  | 'ALREADY_REGISTERED'
+  | 'REGISTRATION_CLOSED'
+  | 'LIST_FULL'
+  | 'MEMBERS_ONLY'
+  | 'MEMBERSHIP_ENDED';
 type Done<Value, Other = never> = Promise<Result<Value, Refusal | Other | Repeated>>;
 
 interface MailboxBusy {
@@ -119,11 +124,15 @@ export function register(
       }
       const reader = { db: tx, territory: ctx.territory };
       if (!same && !isInvited && !(await admits(reader, event, person.email, ctx.now()))) {
+        const hasLapsed = await wasMemberLastYear(reader, person.email, ctx.now());
+        if (hasLapsed && ownsAddress) return refuse('MEMBERSHIP_ENDED');
         if (!answersByMail || ownsAddress) return refuse('MEMBERS_ONLY');
         const closing = urlOf(locked, publicEventPath(event), person.lang);
         await addMessage(
           tx,
-          eventMail(locked, person, mailWords.notMember[person.lang], { closing }),
+          eventMail(locked, person, mailWords[hasLapsed ? 'membershipEnded' : 'notMember'][person.lang], {
+            closing,
+          }),
           ctx.now(),
         );
         return ok(null);

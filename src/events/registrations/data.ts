@@ -1,5 +1,6 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 import { eraseExpiredRegistrations } from './actions.ts';
+import { moveRegistrations } from './address-change.actions.ts';
 import { registrationLinkKind } from './link-kind.rules.ts';
 import { registrationTopic } from './waiting-mail.queries.ts';
 
@@ -19,6 +20,7 @@ export const registrationsData: DataDeclaration = {
       download: { none: 'Means of access' },
     },
     'events.registration': {
+      page: "'/territoire/evenements/' || event_id || '/inscrits/' || id",
       plain: 'state lang change_id earlier imported',
       personal: 'name organisation answers',
       people: {
@@ -32,6 +34,7 @@ export const registrationsData: DataDeclaration = {
     },
   },
   retention: [{ name: 'registrations', run: (ctx) => eraseExpiredRegistrations(ctx) }],
+  followAddresses: moveRegistrations,
   mail: [registrationTopic],
   links: [registrationLinkKind],
 };

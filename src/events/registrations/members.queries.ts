@@ -8,3 +8,7 @@ export async function admits(ctx: Reader, event: TerritoryEvent, email: string, 
   const years = [now, event.startsAt].map((at) => Number(civilDay(at).slice(0, 4)));
   return !event.membersOnly || isMemberAddress(ctx, email, years);
 }
+
+export function wasMemberLastYear(ctx: Reader, email: string, now: Date): Promise<boolean> {
+  return isMemberAddress(ctx, email, [Number(civilDay(now).slice(0, 4)) - 1]);
+}

@@ -103,6 +103,16 @@ export const mailWords = {
       'This address was already on the waiting list, and keeps its position: nobody was added. To register somebody else, use their own address.',
     ],
   },
+  membershipEnded: {
+    fr: [
+      'Adhésion à renouveler',
+      'Cet événement est réservé aux adhérents, et votre adhésion a pris fin le 31 décembre. Votre inscription n’est pas enregistrée. Répondez à ce message pour renouveler votre adhésion, puis inscrivez-vous de nouveau.',
+    ],
+    en: [
+      'Your membership has ended',
+      'This event is for members only, and your membership ended on 31 December. You are not registered. Reply to this message to renew your membership, then register again.',
+    ],
+  },
   notMember: {
     fr: [
       'Inscription non enregistrée',
@@ -153,6 +163,10 @@ export const ticketSentence = {
 } as const;
 
 export const registrationRefusals = {
+  MEMBERSHIP_ENDED: {
+    fr: 'Votre adhésion a pris fin le 31 décembre. Renouvelez-la dans l’espace de votre entreprise ou auprès de l’organisateur, puis inscrivez-vous.',
+    en: 'Your membership ended on 31 December. Renew it on your company’s pages or with the organiser, then register.',
+  },
   MEMBERS_ONLY: {
     fr: 'Cet événement est réservé aux adhérents. Saisissez l’adresse donnée lors de l’adhésion, ou contactez l’organisateur.',
     en: 'This event is for members only. Enter the address given for the membership, or contact the organiser.',

@@ -5,6 +5,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { rowsAsJson } from '#kit/db/parameters.ts';
 import type { SiteFrame } from '#kit/http/visit.ts';
+import { deadAmong } from '#people/public.ts';
 import { addMessages, newLink, storeLinks } from '#people/writes.ts';
 import { givesSeats, isOver, type TerritoryEvent } from '../core/rules.ts';
 import { registrationLinkKind } from './link-kind.rules.ts';
@@ -61,7 +62,8 @@ export async function tell(
   note = '',
 ): Promise<void> {
   const { ctx, site, tx, event, isSilent } = locked;
-  const reached = isSilent ? [] : rows.filter((row) => row.email !== null);
+  const dead = await deadAmong({ db: tx, territory: ctx.territory }, kind === 'reminder' ? rows : []);
+  const reached = isSilent ? [] : rows.filter((row) => row.email !== null && !dead.has(row.email));
   if (reached.length === 0 || site.mail === 'none' || event.state === 'draft' || isOver(event, ctx.now()))
     return;
   const links = await addLinks(

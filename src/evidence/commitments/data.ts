@@ -9,6 +9,7 @@ export const commitmentsData: DataDeclaration = {
       download: { none: 'A copy of what another site publishes' },
     },
     'evidence.commitment': {
+      page: "'/engagements/' || id",
       plain: 'key subject kind due due_mark as_of mark',
       text: `target wording_fr wording_en owner amount_reason_fr amount_reason_en due_words_fr due_words_en
         note_fr note_en`,

@@ -8,7 +8,11 @@ export const awardsData: DataDeclaration = {
   tables: {
     'funding.cost_review': { plain: 'entry_key', text: 'rejections reasons' },
     'funding.reminder': { plain: 'about stage', download: { none: 'The fund’s records' } },
-    'funding.report': { plain: 'kind', text: 'said results replies costs startups' },
+    'funding.report': {
+      page: "'/financements/dossiers/' || application_id",
+      plain: 'kind',
+      text: 'said results replies costs startups',
+    },
     'funding.report_review': { plain: 'outcome', text: 'reasons' },
     'funding.report_waiver': { text: 'reasons reopening_reasons' },
     'funding.tranche': { plain: 'basis', text: 'condition' },

@@ -5,7 +5,10 @@ export const decisionsData: DataDeclaration = {
   tables: {
     'funding.bulk_decision': { plain: 'key kind', text: 'results', download: { none: 'The fund’s records' } },
     'funding.decision': { plain: 'outcome first_of', text: 'act reasons vote' },
-    'funding.proposal': { plain: 'seat pari_passu' },
+    'funding.proposal': {
+      page: "'/financements/dossiers/' || application_id",
+      plain: 'seat pari_passu',
+    },
     'funding.valuation': { text: 'method', download: { none: 'The fund’s records' } },
   },
 };

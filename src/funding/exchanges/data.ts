@@ -8,6 +8,7 @@ export const exchangesData: DataDeclaration = {
       download: { none: 'History: the download has the current values' },
     },
     'funding.request': {
+      page: "'/financements/dossiers/' || application_id",
       plain: 'reason clock state resolution',
       text: 'item about',
       authors: { funding: 'person_id mandate_id' },

@@ -6,7 +6,12 @@ export const ledgerData: DataDeclaration = {
   tables: {
     'funding.account': { plain: 'name scope' },
     'funding.balance': { plain: 'holder_id account' },
-    'funding.entry': { plain: 'key kind', text: 'act bank_reference', authors: { funding: 'person_id' } },
+    'funding.entry': {
+      page: "'/financements/ecritures/' || id",
+      plain: 'key kind',
+      text: 'act bank_reference',
+      authors: { funding: 'person_id' },
+    },
     'funding.move': { plain: 'kind credit debit side' },
     'funding.turnover': { plain: 'grain account' },
   },

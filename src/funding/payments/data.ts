@@ -17,6 +17,10 @@ export const paymentsData: DataDeclaration = {
         name: { fr: ['relevé bancaire', 'relevés bancaires'], en: ['bank statement', 'bank statements'] },
       },
     },
-    'funding.statement_line': { plain: 'end_to_end_id', text: 'bank_references label' },
+    'funding.statement_line': {
+      page: "'/financements/releves/lignes/' || id",
+      plain: 'end_to_end_id',
+      text: 'bank_references label',
+    },
   },
 };

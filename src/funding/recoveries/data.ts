@@ -4,7 +4,10 @@ export const recoveriesData: DataDeclaration = {
   download: 'financements/',
   tables: {
     'funding.insolvency': {},
-    'funding.recovery': { text: 'grounds calculation parties' },
+    'funding.recovery': {
+      page: "'/financements/dossiers/' || application_id",
+      text: 'grounds calculation parties',
+    },
     'funding.recovery_abandonment': { text: 'reasons' },
     'funding.recovery_claim': { text: 'reference grounds calculation appeal capacity parties signatory' },
     'funding.recovery_entry': {},

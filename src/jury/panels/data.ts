@@ -2,6 +2,8 @@ import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 import { jurorLinkKind } from './link-kind.rules.ts';
 import { jurorTopic } from './mail-topic.queries.ts';
 
+const panelEnd = 'coalesce(p.closed_at, p.due_on)';
+
 export const panelsData: DataDeclaration = {
   download: { none: 'Confidential to a call’s jury' },
   mail: [jurorTopic],
@@ -31,6 +33,10 @@ export const panelsData: DataDeclaration = {
     },
     'jury.juror': {
       personal: 'name organisation siren',
+      expiresAfterCall: {
+        from: `(select ${panelEnd} from jury.panel as p where p.id = panel_id)`,
+        erase: { clear: 'name email organisation siren' },
+      },
       people: {
         email: { kind: 'outside', erase: { clear: 'name email organisation siren' }, exported: 'rows' },
       },
@@ -38,6 +44,10 @@ export const panelsData: DataDeclaration = {
     },
     'jury.link': {
       plain: 'token_hash',
+      expiresAfterCall: {
+        from: `(select ${panelEnd} from jury.juror as j join jury.panel as p on p.id = j.panel_id where j.id = juror_id)`,
+        erase: 'delete',
+      },
       people: {
         juror_id: {
           kind: 'outside',

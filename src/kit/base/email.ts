@@ -13,3 +13,14 @@ export function firstEmailIn(text: string): string | undefined {
     .map((word) => word.replace(/\.$/, ''))
     .find(isEmail);
 }
+
+/** Anybody can type any name, so a decision about somebody also shows their address. */
+export function nameWithAddress({
+  name,
+  email,
+}: {
+  readonly name: string | null;
+  readonly email: string;
+}): string {
+  return name && name !== email ? `${name} (${email})` : email;
+}

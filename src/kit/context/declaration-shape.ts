@@ -112,6 +112,10 @@ export interface TableData {
   readonly authors?: Readonly<Partial<Record<KeptKind, Columns>>>;
   readonly address?: Address | readonly Address[];
   readonly expires?: Expiry;
+  /** For jurors and applicants, whose period the administrator sets. `from` is SQL on the table: when its call ended. */
+  readonly expiresAfterCall?: Pick<Expiry, 'from' | 'erase'>;
+  /** SQL on the table: the path of a row's page. The erasure page links a mention to its row's page, or to that of a row that it names. */
+  readonly page?: string;
   readonly files?: OwnedFiles;
   /**
    * For each column that holds a company. A merge moves no row: it is read on the `survivor`, on the `holder` (the survivor
@@ -166,6 +170,14 @@ export interface NumberSeries {
   readonly owners: string;
 }
 
+/** A person's new address. Both are in lower case. */
+export interface AddressMove {
+  readonly from: string;
+  readonly to: string;
+  /** The territory whose team changed it. Null when the person confirmed it, for the whole site. */
+  readonly territoryId: string | null;
+}
+
 export interface ErasedPerson {
   readonly email: string | null;
   /** Their address and names, to look for in texts. */
@@ -192,6 +204,10 @@ export interface Declaration<Ctx> {
   readonly retention?: readonly Step<Ctx>[];
   /** What `people` cannot say. It runs in the erasure's transaction, after the declared rows are erased. */
   readonly erase?: (tx: Tx, person: ErasedPerson, ctx: Ctx) => Promise<void>;
+  /** Moves its rows to these people's new addresses. */
+  readonly followAddresses?: (tx: Tx, moves: readonly AddressMove[]) => Promise<void>;
+  /** Selects the applicant organisations that it still needed after this time, whose accounts must not expire. */
+  readonly activeApplicants?: (since: Date) => RawBuilder<unknown>;
   /** After the commit of an erasure that began at this time: removes stored files. */
   readonly afterErasure?: (ctx: Ctx, at: Date) => Promise<void>;
   /** In a transaction that erased messages, on request or by age. */

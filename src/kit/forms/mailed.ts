@@ -49,3 +49,8 @@ export function mailedText({ to, when, atMost = false }: Mailed, lang: Lang): st
   if (lang === 'fr') return `${when ? `${when.fr}, un` : 'Un'} e-mail ${verb.fr} envoyé à ${people}.`;
   return `${when ? `${when.en}, an` : 'An'} email ${verb.en} sent to ${people}.`;
 }
+
+export const unsentNote: Said = {
+  fr: 'Sans serveur de courriel, le message prévu ne partira pas : prévenez vous-même les personnes concernées.',
+  en: 'There is no mail server, so the usual message will not be sent: tell the people concerned yourself.',
+};

@@ -23,6 +23,15 @@ export function isFullerName(one: string, other: string): boolean {
   return short.length > 1 && short.length < long.length && short.every((word) => long.includes(word));
 }
 
+/** Whether a record that had one name and now has the other is about somebody else. A name that is completed or unknown is not. */
+export function isAnotherPerson(one: string | null, other: string | null): boolean {
+  if (!one || !other) return false;
+  const [a = [], b = []] = [one, other].map((name) => nameKey(name).split(' '));
+  const isWithin = (short: readonly string[], long: readonly string[]): boolean =>
+    short.every((word) => long.some((full) => full === word || full[0] === word));
+  return !isWithin(a, b) && !isWithin(b, a);
+}
+
 function isCapitals(word: string): boolean {
   return /\p{Lu}{2}/u.test(word) && !/\p{Ll}/u.test(word);
 }

@@ -6,6 +6,7 @@ export const candidaturesData: DataDeclaration = {
   mail: [deadlineTopic],
   tables: {
     'label.candidature': {
+      page: "'/candidatures/' || slug",
       plain: 'slug standing state known_from variant country',
       text: 'carrier title_fr title_en about_fr about_en sought city',
     },
@@ -24,6 +25,7 @@ export const candidaturesData: DataDeclaration = {
       download: { none: 'The programme office’s or a jury’s records' },
     },
     'label.request': {
+      page: "(select '/candidatures/' || slug from label.candidature where id = candidature_id)",
       plain: 'reason clock state resolution',
       text: 'item about',
       authors: { label: 'person_id mandate_id' },

@@ -24,7 +24,11 @@ export const decisionsData: DataDeclaration = {
       authors: { label: 'person_id mandate_id' },
       download: { none: 'The programme office’s or a jury’s records' },
     },
-    'label.decision': { plain: 'state', text: 'steps' },
+    'label.decision': {
+      page: "(select '/candidatures/' || slug from label.candidature where id = candidature_id)",
+      plain: 'state',
+      text: 'steps',
+    },
     'label.decision_act': {
       plain: 'until',
       text: 'capacity_fr capacity_en',

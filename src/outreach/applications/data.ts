@@ -1,18 +1,22 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 import { placeDraftTopic } from './closing-drafts.queries.ts';
+import { activeApplicants, applicationEnd } from './retention.queries.ts';
 import { applicationSeries } from './series.queries.ts';
 
 export const applicationsData: DataDeclaration = {
   download: 'appels/',
   mail: [placeDraftTopic],
+  activeApplicants,
   numbers: [applicationSeries],
   tables: {
     'outreach.application': {
+      page: "(select '/places/' || slug from outreach.call where id = call_id) || '/dossiers/' || id",
       plain: 'state siret country seat',
       text: 'name registration draft answers earlier reason',
       people: { contact_email: { kind: 'contact', erase: { clear: 'contact_email' }, exported: 'count' } },
       merge: { actor_id: 'holder' },
       address: { email: 'contact_email' },
+      expiresAfterCall: { from: applicationEnd, erase: { clear: 'contact_email' } },
     },
     'outreach.request': {
       plain: 'reason clock state resolution',

@@ -5,6 +5,7 @@ export const callsData: DataWithFiles = {
   download: 'appels.json',
   tables: {
     'outreach.call': {
+      page: "'/places/' || slug",
       plain: 'slug prize mission state added_kind closes_at',
       text: 'title text cancel_reason working_copy starting_grid',
     },

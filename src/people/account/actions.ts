@@ -12,6 +12,7 @@ import type { PeopleTables } from '../core/tables.ts';
 import { emailChangeLinkKind, signInLinkKind } from '../links/kinds.rules.ts';
 import { newLink } from '../links/rules.ts';
 import { revokeLinksOf, storeLinks } from '../links/writes.ts';
+import { changeAddresses } from '../mail-status/address-change.writes.ts';
 import { addMessage } from '../writes.ts';
 import { renamePerson } from './former-names.writes.ts';
 import { accountWords } from './messages.ts';
@@ -110,8 +111,10 @@ export function confirmEmail(ctx: Ctx, given: Confirmation): Promise<Result<null
         .where('person_id', '=', personId)
         .where('token_hash', '<>', sha256(given.sessionToken))
         .execute();
-      if (before.email !== null)
-        await leaveAddress(tx, { from: before.email, to: email, lang: given.lang }, at);
+      if (before.email === null) return ok(null);
+      const change = { from: before.email, to: email, territoryId: null, follows: 'everything' } as const;
+      await changeAddresses(tx, [change], { at, data: ctx.data });
+      await leaveAddress(tx, { from: before.email, to: email, lang: given.lang }, at);
       return ok(null);
     },
     constraints: { person_email_key: 'EMAIL_TAKEN' },

@@ -3,6 +3,23 @@ import type { DataDeclaration } from '#kit/context/data-declaration.ts';
 export const outboxData: DataDeclaration = {
   download: { none: 'Accounts and their mail: each person exports their own' },
   tables: {
+    'people.former_address': {
+      personal: 'former_mailbox_hash',
+      people: {
+        email: { kind: 'mail', erase: 'delete', exported: 'rows' },
+        former_email: { kind: 'mail', erase: 'delete', exported: 'rows' },
+      },
+      address: [{ email: 'former_email' }, { email: 'email', id: 'md5(id::text)::uuid' }],
+      expires: {
+        from: 'at',
+        days: 365,
+        erase: 'delete',
+        about: {
+          fr: 'Ancienne adresse d’une personne, pour retrouver ses courriels et son refus',
+          en: 'A person’s former address, to find their mail and their refusal',
+        },
+      },
+    },
     'people.mail_refusal': {
       plain: 'status source import_id',
       personal: 'address_hash',

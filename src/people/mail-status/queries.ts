@@ -1,4 +1,4 @@
-import { sql } from 'kysely';
+import { type RawBuilder, sql } from 'kysely';
 import { sha256 } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -61,7 +61,7 @@ async function possiblyRefused({ db }: Reader, addresses: readonly string[]): Pr
   return hashes.size === 0 ? [] : addresses.filter((address) => hashes.has(sha256(mailboxOf(address))));
 }
 
-export async function hasRefusals({ db }: Reader): Promise<boolean> {
+async function hasRefusals({ db }: Reader): Promise<boolean> {
   const { rows } =
     await sql`select 1 from people.unsubscription union all select 1 from people.mail_refusal limit 1`.execute(
       db,
@@ -103,4 +103,36 @@ export async function unrecordedRefusals(
     const held = known.get(email)?.status;
     return held === undefined || (held === 'dead' && status === 'objected');
   });
+}
+
+/** Those of these addresses that do not exist, even if their owner also refuses mailings. */
+export async function deadAmong(
+  ctx: Reader,
+  people: readonly { readonly email: string | null }[],
+): Promise<Set<string>> {
+  const { rows } = await sql<{ hash: string }>`select address_hash as hash from people.mail_refusal
+    where organisation_id = ${ctx.territory?.id ?? null} and status = 'dead'`.execute(ctx.db);
+  const hashes = new Set(rows.map((row) => row.hash));
+  if (hashes.size === 0) return new Set();
+  return new Set(
+    people.flatMap(({ email }) => (email && hashes.has(sha256(email.toLowerCase())) ? email : [])),
+  );
+}
+
+/** An SQL array: these addresses, and those that the territory knew their owners by. */
+export function withFormerAddresses(
+  addresses: readonly string[],
+  territoryId: RawBuilder<unknown>,
+): RawBuilder<string[]> {
+  return sql`(${addresses}::text[] || array(select former_email from people.former_address
+    where email = any(${addresses}::text[]) and (organisation_id is null or organisation_id = ${territoryId})))`;
+}
+
+/** This mailbox's hash, and those of the addresses that replaced it. */
+export async function withLaterMailboxes({ db }: Reader, mailboxHash: string): Promise<string[]> {
+  const { rows } = await sql<{ email: string }>`
+    select email from people.former_address where former_mailbox_hash = ${mailboxHash} and email is not null`.execute(
+    db,
+  );
+  return [mailboxHash, ...rows.map((row) => hashedAddress(row.email).mailboxHash)];
 }

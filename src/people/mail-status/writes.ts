@@ -81,13 +81,15 @@ export async function undoImportedRefusals(
   return Number(numAffectedRows);
 }
 
-/** Only for a team's own mail to its contacts: a sign-in link or an expert's mail must tell it nothing about an address. */
+/** Only for a team's own mail to its contacts and registrants: a sign-in link or an expert's mail must tell it nothing about an address. */
 export async function noteDeadAddress(tx: Tx, messageId: string, at: Date): Promise<void> {
   const { rows } = await sql<{ recipient: string; organisationId: string }>`
     select recipient, o.id as "organisationId" from people.outbox_message as m
     left join people.mandate as held on held.id = m.mandate_id
     join people.organisation as o on o.id = coalesce(held.organisation_id, m.organisation_id)
-    where m.id = ${messageId} and m.kept_text is not null and not m.confidential`.execute(tx);
+    where m.id = ${messageId} and m.kept_text is not null and (not m.confidential or m.office_role = 'territory_lead')`.execute(
+    tx,
+  );
   for (const { recipient, organisationId } of rows) {
     const refusal = { ...hashedAddress(recipient), status: 'dead', since: null } as const;
     await storeMailRefusals(tx, [refusal], { organisationId, source: 'mail_server', at });

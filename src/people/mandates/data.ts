@@ -14,7 +14,11 @@ export const mandatesData: DataDeclaration = {
       authors: { mandates: 'granted_by' },
       standsForPerson: true,
     },
-    'people.organisation': { plain: 'slug kind figure_choices', text: 'name', organisationName: 'name' },
+    'people.organisation': {
+      plain: 'slug kind figure_choices published_groups',
+      text: 'name',
+      organisationName: 'name',
+    },
     'people.person': {
       plain: 'standing',
       personal: 'name email mail_lang sign_in_lang',

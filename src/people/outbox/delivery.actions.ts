@@ -1,5 +1,5 @@
 import { sql } from 'kysely';
-import { record } from '#journal/record.ts';
+import { type JournalEvent, record } from '#journal/record.ts';
 import { ok } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { MailError, type Mailer } from '#kit/context/mail.ts';
@@ -107,11 +107,38 @@ export function deliverOutbox(
   });
 }
 
+const staleAfterMs = 86_400_000;
+
+/** Mail that nothing tried to send for a day waited for a mail server. It stays on `/courriels`, where somebody can still send it. */
+async function setAsideStaleMail(ctx: Ctx): Promise<void> {
+  const at = ctx.now();
+  const isStale = sql`state = 'waiting' and attempts = 0 and failure is null and ${isNotHeld}
+    and next_attempt_at < ${new Date(at.getTime() - staleAfterMs)} and (useful_until is null or useful_until > ${at})`;
+  const events = (ids: readonly { id: string }[]): JournalEvent[] =>
+    ids.map(({ id }) => ({
+      event: 'message.abandoned',
+      subject: `people/message/${id}`,
+      data: { attempts: 0 },
+    }));
+  await record<{ id: string }[], never>(ctx, events, async (tx) => {
+    const { rows } = await sql<{ id: string }>`update people.outbox_message
+      set state = 'given_up', failure = 'stale', last_error = 'TOO_LATE', next_attempt_at = ${at} where ${isStale} returning id`.execute(
+      tx,
+    );
+    return ok(rows);
+  });
+}
+
 export function mailTask(mailer: Mailer, findLook: FindLook): RecurringTask {
+  let hasRun = false;
   return {
     name: 'outbox.mail',
     every: { pollSeconds: 2 },
-    run: (ctx, { log, signal }) => deliverOutbox(ctx, mailer, log, signal, findLook),
+    run: async (ctx, { log, signal }) => {
+      if (!hasRun && (await somethingDue(ctx))) await setAsideStaleMail(ctx);
+      hasRun = true;
+      return deliverOutbox(ctx, mailer, log, signal, findLook);
+    },
   };
 }
 

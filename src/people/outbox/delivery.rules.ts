@@ -1,8 +1,8 @@
 import type { MailFailure } from '#kit/context/mail-failures.ts';
 import type { DropReason } from '../waiting-mail/rules.ts';
 
-/** `expired`: its link ran out before the message could leave. */
-export type Failure = MailFailure | 'expired' | DropReason;
+/** `expired`: its link ran out before the message could leave. `stale`: it was already old when sending began. */
+export type Failure = MailFailure | 'expired' | 'stale' | DropReason;
 
 const waitMinutes = [1, 5, 15, 60, 240, 720] as const;
 

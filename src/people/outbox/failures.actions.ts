@@ -38,7 +38,7 @@ interface Resending {
  */
 export async function resendMessages(ctx: Ctx, { id, causes, demoOnly }: Resending): Promise<number> {
   if (id !== null && !isId(id)) throw new Stop('NOT_FOUND');
-  const harmless = sql`state <> 'sending' and coalesce(failure, '') not in ('permanent', 'unconfirmed')`;
+  const harmless = sql`state <> 'sending' and coalesce(failure, '') not in ('permanent', 'unconfirmed', 'stale')`;
   const several = causes.length > 0 ? causedBy(causes) : harmless;
   return requeue(ctx, allowed, id === null ? several : sql`id = ${id}`, demoOnly);
 }

@@ -51,7 +51,7 @@ export const showFailedMail: Screen = async (visit) => {
         {/^\d{1,6}$/.test(queued) && <Notice kind="info" role="status" text={w.queued(Number(queued))} />}
         <PauseNotice lang={lang} pause={pause} />
         {(delayed.total > 0 ||
-          causes.some((one) => one.failure !== 'permanent' && one.failure !== 'unconfirmed')) && (
+          causes.some((one) => !['permanent', 'unconfirmed', 'stale'].includes(one.failure))) && (
           <resendForm.Form visit={visit} thing={null} button={w.resendAll} intro={w.resendAllHint} />
         )}
         {causes.length > 0 && <causesForm.Form visit={visit} thing={causes} />}

@@ -156,6 +156,10 @@ export const failureWords: Readonly<Record<Failure, Said>> = {
     fr: 'Non envoyé : cette adresse ne reçoit plus les envois groupés.',
     en: 'Not sent: this address no longer receives mailings.',
   },
+  stale: {
+    fr: 'Ce message a attendu plus d’un jour un serveur de courriel. Il ne partira que si vous le renvoyez.',
+    en: 'This message waited more than a day for a mail server. It will only leave if you resend it.',
+  },
   expired: {
     fr: 'Le lien du message a expiré avant son envoi. Il faut en demander un nouveau.',
     en: 'The link in this message expired before it could be sent. The recipient needs to request a new one.',

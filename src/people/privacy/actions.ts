@@ -1,4 +1,4 @@
-import { type RawBuilder, sql } from 'kysely';
+import { sql } from 'kysely';
 import { type Repeated, runAction } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
@@ -12,6 +12,8 @@ import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import { revokeLinksOf } from '../links/writes.ts';
 import { isLastAdministrator } from '../mandates/mandates.queries.ts';
+import { eraseMessages } from '../outbox/writes.ts';
+import { erasedDigest, formerAddressesOf } from './addresses.queries.ts';
 import { type PersonalData, readPersonalData } from './export.queries.ts';
 import { eraseMailAbout } from './mail.actions.ts';
 import { fullNamesOf, termsOf } from './mentions.queries.ts';
@@ -60,19 +62,16 @@ export async function erasePerson(
       const subject = found(await findSubject(reader, given.id, false));
       const refusals = await whyNotErasable(reader, viewer, subject);
       if (refusals.length > 0) return refuse(...refusals);
-      if (subject.email !== null)
+      for (const email of subject.email === null
+        ? []
+        : [subject.email, ...(await formerAddressesOf(reader, subject.email))])
         await sql`insert into people.erased_address (id, digest, at)
-          values (${newId(at)}, ${erasedDigest(sql`${subject.email}::text`)}, ${at})`.execute(tx);
+          values (${newId(at)}, ${erasedDigest(sql`${email}::text`)}, ${at})`.execute(tx);
       return ok(await eraseSubject(tx, ctx, subject, at));
     },
   });
   for (const { afterErasure } of ctx.data) await afterErasure?.(ctx, at);
   return done;
-}
-
-/** Differs from every other hash of an address, so it cannot be joined to the records that an erasure keeps. */
-export function erasedDigest(email: RawBuilder<unknown>): RawBuilder<string> {
-  return sql`encode(sha256(convert_to('erased ' || ${email}, 'UTF8')), 'hex')`;
 }
 
 /** The caller has checked that it may, and journals it. */
@@ -83,6 +82,8 @@ export async function eraseSubject(tx: Tx, ctx: Ctx, subject: Subject, at: Date)
   const names = await fullNamesOf(reader, subject);
   await revokeLinksOf(tx, subject, at, declaredLinks(ctx.data));
   await eraseMailAbout(tx, ctx, { email: subject.email, names }, at);
+  const former = await formerAddressesOf(reader, subject.email);
+  await eraseMessages(tx, sql`lower(recipient) = any(${former}::text[])`, at);
   await eraseReferences(tx, ctx.data, keys, at);
   const person = { email: subject.email, terms: termsOf(subject, names) };
   for (const { erase } of ctx.data) await erase?.(tx, person, ctx);

@@ -3,9 +3,11 @@ import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { declaredLinks } from '#kit/context/declared-tables.ts';
 import type { Tx } from '#kit/db/database.ts';
 import type { Fault } from '#kit/http/form.ts';
+import { isAnotherPerson } from '#kit/imports/person-names.ts';
 import { renamePerson } from '../account/former-names.writes.ts';
 import type { PeopleTables } from '../core/tables.ts';
 import { type Revocation, revokeLinksOf } from '../links/writes.ts';
+import { changeAddresses } from '../mail-status/address-change.writes.ts';
 
 /**
  * Corrects an account for the organisation that entered it, and answers the fields that changed. Whoever sets the address can
@@ -40,6 +42,15 @@ export async function correctPerson(
     if (await hasSignedIn(tx, id)) return refuse({ field: 'email', code: 'ACCOUNT_USED' });
     // What was sent to the wrong address must stop working.
     await revokeLinksOf(tx, { personId: id }, at, declaredLinks(data));
+    if (before.email && email && !isAnotherPerson(before.name, name)) {
+      const change = {
+        from: before.email,
+        to: email,
+        territoryId: managed.organisationId,
+        follows: 'refusals',
+      } as const;
+      await changeAddresses(tx, [change], { at, data });
+    }
   }
   await renamePerson(tx, id, name, at);
   await db.updateTable('people.person').set({ email }).where('id', '=', id).execute();

@@ -1,4 +1,5 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
+import { eraseAfterCalls } from './call-expiry.actions.ts';
 import { peopleObligations } from './obligations.actions.ts';
 import { eraseExpiredMail } from './retention.actions.ts';
 
@@ -20,5 +21,8 @@ export const privacyData: DataDeclaration = {
       },
     },
   },
-  retention: [{ name: 'messages', run: (ctx) => eraseExpiredMail(ctx) }],
+  retention: [
+    { name: 'messages', run: (ctx) => eraseExpiredMail(ctx) },
+    { name: 'calls', run: (ctx) => eraseAfterCalls(ctx) },
+  ],
 };

@@ -12,6 +12,8 @@ type Reader = Pick<Ctx, 'db' | 'data'>;
 export interface MentionCount {
   readonly module: string;
   readonly count: number;
+  /** The pages that show them. Some records have none, such as the journal. */
+  readonly paths: readonly string[];
 }
 
 /** A single word, or an organisation's name typed in place of one's own, would find texts that are about something else. */
@@ -44,13 +46,38 @@ export async function countMentions(ctx: Reader, subject: Subject): Promise<Ment
   const found: MentionCount[] = [];
   for (const [module, tables] of Map.groupBy(searched, ({ table }) => table.replace(/\..*/, ''))) {
     const records = tables.map(
-      (one) => sql`select from ${sql.table(one.table)} where ${mentionsAny(keptText(one, keys), terms)}`,
+      (one) =>
+        sql`select ${idsIn(one)} as ids from ${sql.table(one.table)} as record where ${mentionsAny(keptText(one, keys), terms)}`,
     );
-    const { rows } = await sql<{ count: number }>`
-      select count(*)::int from (${sql.join(records, sql` union all `)}) as records`.execute(ctx.db);
-    if (rows[0]?.count) found.push({ module, count: rows[0].count });
+    const { rows } = await sql<{ ids: string[] }>`${sql.join(records, sql` union all `)}`.execute(ctx.db);
+    if (rows.length > 0) found.push({ module, count: rows.length, paths: await pagesOf(ctx, rows) });
   }
   return found;
+}
+
+/** The ids that a row holds, its own first. None for a jury's rows: an administrator must not learn which application they are about. */
+function idsIn(table: DeclaredTable): RawBuilder<string[]> {
+  if (referencesIn(table).some((one) => one.kind === 'jury' || one.exported === 'withheld'))
+    return sql`'{}'::text[]`;
+  return sql`array(select value from jsonb_each_text(to_jsonb(record))
+    where value ~ '^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$' order by key <> 'id', key)`;
+}
+
+async function pagesOf(
+  ctx: Reader,
+  mentions: readonly { readonly ids: readonly string[] }[],
+): Promise<string[]> {
+  const selects = declaredTables(ctx.data).flatMap(({ table, page }) =>
+    page
+      ? sql`select id, ${sql.raw(page)} as path from ${sql.table(table)} where id in (select id from wanted)`
+      : [],
+  );
+  const { rows } = await sql<{ id: string; path: string | null }>`
+    with wanted as (select unnest(${mentions.flatMap((one) => one.ids)}::uuid[]) as id) ${sql.join(selects, sql` union all `)}`.execute(
+    ctx.db,
+  );
+  const paths = new Map(rows.map((row) => [row.id, row.path]));
+  return [...new Set(mentions.flatMap(({ ids }) => ids.flatMap((id) => paths.get(id) ?? []).slice(0, 1)))];
 }
 
 /** A row's texts, without those that the erasure removes. */

@@ -71,7 +71,7 @@ onPeople(
       );
     });
     const [subject = assert.fail()] = await searchSubjects(world.ctx, email, false);
-    assert.deepEqual(await countMentions(world.ctx, subject), [{ module: 'intake', count: 3 }]);
+    assert.deepEqual(await countMentions(world.ctx, subject), [{ module: 'intake', count: 3, paths: [] }]);
     for (const typed of ["elise  d'anjou", 'D’ANJOU Élise'])
       assert.deepEqual(await searchSubjects(world.ctx, typed, false), [subject], typed);
     for (const typed of ['Élise', '.*', '[(\\', 'é a'.repeat(85)])

@@ -79,8 +79,8 @@ export const privacyWords = {
     en: 'Their name or address also appears in records that erasure does not change',
   },
   mentionsHint: {
-    fr: 'Il peut s’agir d’un homonyme. Demandez aux équipes concernées de corriger ces enregistrements si possible.',
-    en: 'This may be someone else with the same name. Ask the teams concerned to correct these records where possible.',
+    fr: 'Il peut s’agir d’un homonyme. Corrigez-les si possible, ou transmettez les liens aux équipes qui y ont accès.',
+    en: 'This may be someone else with the same name. Correct them where possible, or pass the links to the teams that can open them.',
   },
   mentionCount: {
     fr: (module: string, count: number) => `${module} : ${count}`,
@@ -124,6 +124,22 @@ export const retentionWords = {
   mailHint: {
     fr: 'Par défaut 365 : une notification peut être contestée pendant un an. Laissez vide pour ne rien supprimer.',
     en: 'The default is 365, as a notification may be disputed for a year. Leave blank to keep them indefinitely.',
+  },
+  callField: { fr: 'Jurés et candidats, en jours', en: 'Jurors and applicants, in days' },
+  callHint: {
+    fr: 'Durée conseillée : 1825 jours, soit cinq ans (code civil, art. 2224). Elle vaut aussi pour les appels passés, dès la nuit suivante. Laissez vide pour ne rien supprimer.',
+    en: 'We suggest 1825 days, or five years (code civil, art. 2224). It also applies to past calls, from the next night. Leave blank to keep them indefinitely.',
+  },
+  calls: { fr: 'Jurés et candidats', en: 'Jurors and applicants' },
+  callsKept: {
+    fr: (days: number) =>
+      `Leur nom, leur adresse et le compte d’un candidat inactif sont effacés ${days} jours après la fin de l’appel. Les dossiers, les notes et les comptes des bénéficiaires d’une aide restent.`,
+    en: (days: number) =>
+      `Their name, their address and an inactive applicant’s account are erased ${days} days after the call ends. Applications, scores and the accounts of those who were funded are kept.`,
+  },
+  callsTask: {
+    fr: 'Choisir la durée de conservation des jurés et des candidats',
+    en: 'Choose how long jurors and applicants are kept',
   },
   fileField: { fr: 'Fichiers retirés, en jours', en: 'Withdrawn files, in days' },
   fileHint: {

@@ -28,6 +28,10 @@ export function RetentionNotice({ lang, retention }: { lang: Lang; retention: Re
           {withdrawnFileDays === null ? w.filesUnlimited : w.filesKept(withdrawnFileDays)}
         </li>
         <li>
+          <strong>{w.calls}.</strong>{' '}
+          {retention.callDays === null ? w.filesUnlimited : w.callsKept(retention.callDays)}
+        </li>
+        <li>
           <strong>{w.contacts}.</strong> {w.contactsKept(contactRetentionYears)}
         </li>
         <li>

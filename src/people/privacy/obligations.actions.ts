@@ -11,8 +11,8 @@ import { those } from '#kit/http/route-line.ts';
 import { hashColumn } from '../links/rules.ts';
 import { revokeLinksWhere } from '../links/writes.ts';
 import { dropMessages } from '../waiting-mail/writes.ts';
-import { erasedDigest, eraseSubject } from './actions.ts';
-import { knownAddresses } from './addresses.queries.ts';
+import { eraseSubject } from './actions.ts';
+import { erasedDigest, knownAddresses } from './addresses.queries.ts';
 import { privacyPermissions } from './permissions.ts';
 import { findSubject } from './subject.queries.ts';
 

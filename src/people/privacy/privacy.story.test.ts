@@ -181,7 +181,9 @@ story(
     for (const text of [email, 'Signataire 1']) assert.deepEqual(await tablesWith(world, text), []);
     assert.deepEqual(await tablesWith(world, 'Nos équipes y prendront part'), ['label.letter']);
     const quoted = { id: '', personId: null, name: 'NOS équipes y prendront', email: null, erasedAt: null };
-    assert.deepEqual(await countMentions(world.ctx, quoted), [{ module: 'label', count: 1 }]);
+    assert.deepEqual(await countMentions(world.ctx, quoted), [
+      { module: 'label', count: 1, paths: [/^\/candidatures\/[^/]+/.exec(letters)?.[0]] },
+    ]);
     assert.match((await team.get(letters)).text, /Structure 1 \(fictive\)/);
   },
 );

@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { addressIn, inLang, type Lang } from '#kit/base/i18n.ts';
 import { refuse } from '#kit/base/result.ts';
 import { may } from '#kit/context/viewer.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
@@ -151,8 +151,19 @@ function Mentions({ lang, mentions }: { lang: Lang; mentions: readonly MentionCo
   return (
     <Notice kind="info" title={w.mentions}>
       <ul>
-        {mentions.map(({ module, count }) => (
-          <li key={module}>{w.mentionCount(moduleNames[module]?.[lang] ?? module, count)}</li>
+        {mentions.map(({ module, count, paths }) => (
+          <li key={module}>
+            {w.mentionCount(moduleNames[module]?.[lang] ?? module, count)}
+            {paths.length > 0 && (
+              <ul>
+                {paths.map((path) => (
+                  <li key={path}>
+                    <a href={addressIn(lang, path)}>{path}</a>
+                  </li>
+                ))}
+              </ul>
+            )}
+          </li>
         ))}
       </ul>
       <p>{w.mentionsHint}</p>
@@ -207,7 +218,7 @@ export const eraseForm: ActScreens = actScreens({
 export const retentionForm: ActScreens = actScreens({
   refusals: {},
   load: ({ ctx }) => findRetention(ctx),
-  page: ({ lang }, { mailDays, withdrawnFileDays }) => {
+  page: ({ lang }, { mailDays, withdrawnFileDays, callDays }) => {
     const w = inLang(retentionWords, lang);
     return {
       title: w.title,
@@ -217,15 +228,24 @@ export const retentionForm: ActScreens = actScreens({
       questions: [
         { kind: 'number', name: 'mailDays', label: w.mailField, hint: w.mailHint, optional: true },
         { kind: 'number', name: 'fileDays', label: w.fileField, hint: w.fileHint, optional: true },
+        { kind: 'number', name: 'callDays', label: w.callField, hint: w.callHint, optional: true },
       ],
-      saved: { mailDays: String(mailDays ?? ''), fileDays: String(withdrawnFileDays ?? '') },
+      saved: {
+        mailDays: String(mailDays ?? ''),
+        fileDays: String(withdrawnFileDays ?? ''),
+        callDays: String(callDays ?? ''),
+      },
     };
   },
   act: async ({ ctx }, _, { form, once }) => {
     const read = new FormReader(form);
     const days = (field: string): number | null =>
       read.has(field) ? read.count(field, retentionDaysMin, retentionDaysMax) : null;
-    const periods = read.result({ mailDays: days('mailDays'), withdrawnFileDays: days('fileDays') });
+    const periods = read.result({
+      mailDays: days('mailDays'),
+      withdrawnFileDays: days('fileDays'),
+      ...('callDays' in form.values && { callDays: days('callDays') }),
+    });
     if (!periods.ok) return periods;
     return setRetention(ctx, periods.value, once);
   },
@@ -239,5 +259,8 @@ const about = {
 export const privacyWorkspace: WorkspaceSource = {
   tools: (viewer) =>
     may(viewer, privacyPermissions, 'personal_data.manage') ? [setting(base, privacyWords.title, about)] : [],
-  tasks: async () => [],
+  tasks: async (ctx, viewer) =>
+    may(viewer, privacyPermissions, 'personal_data.manage') && (await findRetention(ctx)).asksCallDays
+      ? [{ path: `${base}/conservation`, label: retentionWords.callsTask, due: null }]
+      : [],
 };

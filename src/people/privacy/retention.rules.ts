@@ -4,11 +4,15 @@ import type { Expiry } from '#kit/context/declaration-shape.ts';
 export interface RetentionPeriods {
   readonly mailDays: number | null;
   readonly withdrawnFileDays: number | null;
+  /** Jurors and applicants, from the end of their call. */
+  readonly callDays: number | null;
 }
 
 export interface Retention extends RetentionPeriods {
   /** On an upgraded instance, the day the periods were introduced: what is older counts from then. */
   readonly countedFrom: Date | null;
+  /** On an upgraded instance, until its administrator chooses `callDays`. */
+  readonly asksCallDays: boolean;
   /** The periods that tables declare. */
   readonly fixed?: readonly Expiry[];
 }
@@ -16,8 +20,15 @@ export interface Retention extends RetentionPeriods {
 /**
  * Mail: a notification may be disputed for two months, again after an informal appeal (R421-1 CJA, L411-2 CRPA), and up to a year
  * when it did not state these limits (CE, 13 July 2016, Czabaj). Files: a quarter to notice a withdrawal made by mistake.
+ * Calls: the five years in which a claim may be brought (code civil, art. 2224).
  */
-export const defaultRetention: Retention = { mailDays: 365, withdrawnFileDays: 90, countedFrom: null };
+export const defaultRetention: Retention = {
+  mailDays: 365,
+  withdrawnFileDays: 90,
+  callDays: 1825,
+  asksCallDays: false,
+  countedFrom: null,
+};
 
 /** How long a team's contacts and notes outlive their organisation's place in the directory. */
 export const contactRetentionYears = 3;
@@ -42,5 +53,6 @@ export function expiredBefore(retention: Retention, period: keyof RetentionPerio
   const days = retention[period];
   if (days === null) return null;
   const limit = new Date(now.getTime() - days * 86_400_000);
+  if (period === 'callDays') return limit;
   return retention.countedFrom !== null && limit < retention.countedFrom ? null : limit;
 }

@@ -1,4 +1,6 @@
-import { inLang } from '#kit/base/i18n.ts';
+import type { VNode } from 'preact';
+import { nameWithAddress } from '#kit/base/email.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { refuse } from '#kit/base/result.ts';
 import { ask } from '#kit/fields/ask.ts';
@@ -13,14 +15,23 @@ import { uninvitableAmong, unsubscribedAmong } from '#people/public.ts';
 import { companiesById } from '../companies/company.queries.ts';
 import type { ListedCompany } from '../companies/company.rules.ts';
 import { readPeople } from '../companies/people.queries.ts';
+import { type CompanyPerson, roleForNewcomer } from '../companies/people.rules.ts';
 import { contactRefusals } from '../contacts/messages.ts';
 import { closedAmong } from '../core/closure.queries.ts';
+import { itemLists } from '../publishing/list.component.tsx';
 import { selectionTable } from '../table/list.page.tsx';
 import { inviteContacts } from './invitation.actions.ts';
 import { invitedAmong } from './invitation.rules.ts';
-import { invitationRefusals, invitationWords } from './messages.ts';
+import { managedField } from './managed.component.ts';
+import { invitationRefusals, invitationWords, managedWords } from './messages.ts';
 
 const namesShown = 20;
+
+interface Newcomer {
+  readonly text: string;
+  readonly isMain: boolean;
+  readonly hasManager: boolean;
+}
 
 interface Selection {
   /** Those that have somebody to invite. */
@@ -29,10 +40,34 @@ interface Selection {
   /** Of those, the ones that have closed: their names by id. */
   readonly closed: ReadonlyMap<string, string>;
   readonly barred: ReadonlySet<string>;
+  readonly newcomers: readonly Newcomer[];
   /** How many people each choice would newly invite. */
   readonly counts: Readonly<Record<'main' | 'all', number>>;
   readonly back: { readonly path: string; readonly label: string };
   readonly hidden: Readonly<Record<'list' | 'seen', string>>;
+}
+
+function newcomersOf(
+  company: ListedCompany,
+  people: readonly CompanyPerson[],
+  barred: ReadonlySet<string>,
+): Newcomer[] {
+  const [main] = invitedAmong(people, { whom: 'main', again: false }, barred);
+  return invitedAmong(people, { whom: 'all', again: false }, barred).map((one) => ({
+    text: `${nameWithAddress(one)} → ${company.name}`,
+    isMain: one.email === main?.email,
+    hasManager: roleForNewcomer(people) === 'company_member',
+  }));
+}
+
+function newcomerLists(newcomers: readonly Newcomer[], lang: Lang): VNode {
+  const lists = [true, false].map((isMain) => ({
+    title: invitationWords[isMain ? 'mainContacts' : 'otherContacts'][lang],
+    lines: newcomers
+      .filter((one) => one.isMain === isMain)
+      .map(({ text, hasManager }) => (hasManager ? `${text} (${managedWords.mark[lang]})` : text)),
+  }));
+  return itemLists(lists, lang);
 }
 
 async function load(request: Visit): Promise<Selection> {
@@ -60,6 +95,7 @@ async function load(request: Visit): Promise<Selection> {
     closed,
     unreachable: selected.filter((one) => reach(one, 'all', true) === 0),
     barred,
+    newcomers: companies.flatMap((one) => newcomersOf(one, people.get(one.id) ?? [], barred)),
     counts: { main: total('main'), all: total('all') },
     back: { path: table.address, label: table.title },
     hidden: { list: visit.url.search, seen: sha256(ids.toSorted().join()) },
@@ -74,18 +110,19 @@ function namesOf(companies: readonly ListedCompany[]): string {
 /** /territoire/acteurs/selection/invitation */
 export const invitationForm: ActScreens = fieldScreens({
   load,
-  fields: ({ lang }: Visit, { counts, closed }: Selection) => ({
+  fields: ({ lang }: Visit, { counts, closed, companies, newcomers }: Selection) => ({
     whom: ask.choice(
       invitationWords.whom,
       { main: invitationWords.main[lang](counts.main), all: invitationWords.all[lang](counts.all) },
       { kind: 'radio', hint: invitationWords.whomHint },
     ),
     closed: closedField([...closed.values()], lang),
+    managed: managedField(companies.length > 1 && newcomers.some((one) => one.hasManager)),
     again: ask.tick(invitationWords.again),
     note: ask.long(invitationWords.note, { hint: invitationWords.noteHint, max: 2000 }).optional(),
     seen: ask.hidden(),
   }),
-  page: (visit, { companies, unreachable, back, hidden }) => {
+  page: (visit, { companies, unreachable, back, hidden, newcomers }) => {
     const w = inLang(invitationWords, visit.lang);
     const nothing = unreachable.length === 0 ? listWords.noneSelected[visit.lang] : w.unreachable;
     return {
@@ -97,11 +134,12 @@ export const invitationForm: ActScreens = fieldScreens({
         <>
           {visit.site.mail === 'none' && <MailNotice visit={visit} />}
           <p>{namesOf(companies)}</p>
+          {newcomerLists(newcomers, visit.lang)}
           {unreachable.length > 0 && <Notice kind="info" text={`${w.unreachable} ${namesOf(unreachable)}`} />}
         </>
       ),
       hidden,
-      values: { whom: 'main' as const, closed: 'skip' as const },
+      values: { whom: 'main' as const, closed: 'skip' as const, managed: 'skip' as const },
       button: w.send,
     };
   },

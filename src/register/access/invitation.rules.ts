@@ -7,6 +7,8 @@ export interface InvitationChoice {
   readonly whom: 'main' | 'all';
   /** Also to those who already have access. */
   readonly again: boolean;
+  /** Whether a company that has a manager gets newcomers. It does by default. */
+  readonly managed?: 'skip' | 'include';
 }
 
 export interface Invited {
@@ -18,14 +20,15 @@ export interface Invited {
 /** Whom the team's invitation reaches among one company's people. `barred` are addresses that must not be invited. */
 export function invitedAmong(
   people: readonly CompanyPerson[],
-  { whom, again }: InvitationChoice,
+  { whom, again, managed }: InvitationChoice,
   barred: ReadonlySet<string>,
 ): Invited[] {
   const contacts = people.flatMap(({ contactId, name, email, role }) =>
     contactId === null || email === null ? [] : [{ name, email, role }],
   );
+  const takesNewcomers = managed !== 'skip' || roleForNewcomer(people) === 'company_manager';
   return (whom === 'main' ? contacts.slice(0, 1) : contacts)
-    .filter((one) => !barred.has(one.email) && (again || one.role === null))
+    .filter((one) => !barred.has(one.email) && (one.role === null ? takesNewcomers : again))
     .map((one, rank) => ({
       ...one,
       role: one.role ?? (rank === 0 ? roleForNewcomer(people) : 'company_member'),

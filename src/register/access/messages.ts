@@ -6,6 +6,8 @@ export const invitationWords = {
     fr: 'Chaque personne invitée voit aussitôt les cotisations, les enquêtes, les contacts et l’historique de son organisation. Elle ne voit ni vos notes ni vos colonnes privées.',
     en: 'Each person you invite can see their organisation’s dues, surveys, contacts and history at once. They do not see your notes or your private columns.',
   },
+  mainContacts: { fr: 'Contacts principaux', en: 'Main contacts' },
+  otherContacts: { fr: 'Autres contacts', en: 'Other contacts' },
   whom: { fr: 'Qui inviter ?', en: 'Who is invited?' },
   whomHint: {
     fr: 'Dans chaque organisation sans responsable, la première personne invitée le devient : elle pourra ajouter ses collègues.',
@@ -32,10 +34,23 @@ export const invitationWords = {
   },
 } as const;
 
+export const managedWords = {
+  question: {
+    fr: 'Pour les organisations qui ont déjà un responsable',
+    en: 'For organisations that already have a manager',
+  },
+  skip: { fr: 'Ne donner aucun nouvel accès', en: 'Give no new access' },
+  include: {
+    fr: 'Donner l’accès, et prévenir leurs responsables',
+    en: 'Give access, and tell their managers',
+  },
+  mark: { fr: 'a déjà un responsable', en: 'already has a manager' },
+} as const;
+
 export const invitationRefusals = {
   NOBODY: {
-    fr: 'Ces personnes ont déjà accès. Cochez la case pour leur renvoyer l’invitation.',
-    en: 'These people already have access. Tick the box to send them the invitation again.',
+    fr: 'Ces personnes ont déjà accès. Cochez la case pour leur renvoyer l’invitation, ou incluez les organisations qui ont un responsable.',
+    en: 'These people already have access. Tick the box to send them the invitation again, or include the organisations that have a manager.',
   },
   TOO_MANY: {
     fr: 'Invitez 2 000 personnes au plus à la fois.',
@@ -72,6 +87,10 @@ export const proposalWords = {
 } as const;
 
 export const proposalRefusals = {
+  HAS_MANAGER: {
+    fr: 'Cette organisation a déjà un responsable. Laissez-le répondre, ou choisissez de donner l’accès.',
+    en: 'This organisation already has a manager. Let them answer, or choose to give access.',
+  },
   NO_LONGER_WAITING: {
     fr: 'Cette demande a déjà reçu une réponse.',
     en: 'This request has already been answered.',

@@ -2,6 +2,7 @@ import type { Route } from '#kit/http/route.ts';
 import { at, form, those } from '#kit/http/route-line.ts';
 import { mergePermissions, registerPermissions } from '../core/permissions.ts';
 import { invitationForm } from './invitation.page.tsx';
+import { accessReviewForm, accessReviewPath } from './merge.page.ts';
 import { postSeparation, showSeparation } from './separation.page.tsx';
 
 const merge = those(mergePermissions, 'actors.merge');
@@ -12,6 +13,7 @@ export const accessRoutes: readonly Route[] = [
     those(registerPermissions, 'actor.edit'),
     invitationForm,
   ),
+  ...form(accessReviewPath, those(registerPermissions, 'actor.edit'), accessReviewForm),
   at('GET', '/acteurs/:slug/separation', merge, showSeparation),
   at('POST', '/acteurs/:slug/separation', merge, postSeparation),
 ];

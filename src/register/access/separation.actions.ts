@@ -14,6 +14,7 @@ import { clearMemberAddress, lockCompany } from '../companies/people.writes.ts';
 import { endAddresses } from '../contacts/access.writes.ts';
 import { needLinkKind, surveyLinkKind } from '../core/link-kinds.rules.ts';
 import { type UnmergeRefusal, unmergeActors } from '../duplicates/actions.ts';
+import { restoreMergeAccess } from './merge.actions.ts';
 import { readSeparation, type Separation } from './separation.queries.ts';
 import { type MergedPerson, type Placement, type Side, sides, sidesOf } from './separation.rules.ts';
 
@@ -52,6 +53,7 @@ export function separateCompanies(
       await placeContacts(placing, person, own);
       await placeAccess(placing, person, own);
     }
+    await restoreMergeAccess(tx, absorbedId, placing);
     await placeSurveyInvitations(placing);
     await placeApplicants(placing);
   });

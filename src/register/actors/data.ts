@@ -4,6 +4,7 @@ export const actorsData: DataDeclaration = {
   download: 'organisations.xlsx',
   tables: {
     'register.actor': {
+      page: "'/acteurs/' || slug",
       plain: `translated_hash slug kind siren commune_code layer domains active_from active_until mark state subdomains
         visibility country`,
       text: `name other_names commune website summary_fr summary_en sort_name search_names search_text

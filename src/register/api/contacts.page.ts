@@ -7,14 +7,15 @@ import { type ApiRequest, declareResource, type Resource, type Written } from '#
 import { ok, refuse } from '#kit/base/result.ts';
 import type { Scope } from '#kit/context/scope.ts';
 import { those } from '#kit/http/route-line.ts';
-import { mailStatuses, mailStatusesOf } from '#people/public.ts';
+import { hashedAddress, mailStatuses, mailStatusesOf, readErasedAddresses } from '#people/public.ts';
 import { holdValues } from '../actors/values.queries.ts';
 import { deleteRows, saveContact } from '../contacts/actions.ts';
 import { changedContact, contactFields } from '../contacts/fields.rules.ts';
 import { contactRefusals } from '../contacts/messages.ts';
-import { type Contact, readContacts } from '../contacts/queries.ts';
+import { type Contact, readContacts, wasContactAddress } from '../contacts/queries.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { cacheKey, type Reader } from '../core/territory.queries.ts';
+import { setMailStatus } from '../persons/actions.ts';
 import {
   actorFilter,
   actorReference,
@@ -33,7 +34,14 @@ const contactRecord = z.object({
   ...api.record,
   mailStatus: z.enum(['allowed', ...mailStatuses]).nullable(),
 });
-const contactInput = z.strictObject({ ...api.created, actorId: actorReference });
+const contactInput = z.strictObject({
+  ...api.created,
+  actorId: actorReference,
+  unlessRemoved: z
+    .boolean()
+    .optional()
+    .describe('Refuses an address that was replaced, deleted or erased, with CONTACT_REMOVED'),
+});
 type ContactRecord = z.output<typeof contactRecord>;
 type ContactInput = z.output<typeof contactInput>;
 
@@ -69,12 +77,29 @@ async function save(
   return done.ok ? ok(done.value.id) : refuse(...faultsFrom(done.refusals, contactRefusals, lang, api.names));
 }
 
+/** A program that does not ask for the check still adds an erased person, who then gets no mailings. */
+async function add(
+  request: ApiRequest,
+  actorId: string,
+  { unlessRemoved, ...input }: Partial<ContactInput>,
+): Promise<Written> {
+  const { ctx, lang } = request;
+  const email = api.changesOf(input).values.email?.toLowerCase() ?? '';
+  const isErased = (await readErasedAddresses(ctx))(email);
+  if (unlessRemoved && (isErased || (await wasContactAddress(ctx, actorId, email))))
+    return refuse(
+      ...faultsFrom([{ field: 'email', code: 'CONTACT_REMOVED' }], contactRefusals, lang, api.names),
+    );
+  const isFirst = (await readContacts(ctx, [actorId])).length === 0;
+  const done = await save(request, { id: null, actorId }, { main: isFirst && !isErased, ...input });
+  if (done.ok && isErased)
+    await setMailStatus(ctx, [hashedAddress(email)], { status: 'objected', since: null, source: 'api' });
+  return done;
+}
+
 async function create(request: ApiRequest, input: Partial<ContactInput>): Promise<Written> {
   const actor = await referredActor(request, input.actorId);
-  if (actor && !actor.archived) {
-    const isFirst = (await readContacts(request.ctx, [actor.id])).length === 0;
-    return save(request, { id: null, actorId: actor.id }, { main: isFirst, ...input });
-  }
+  if (actor && !actor.archived) return add(request, actor.id, input);
   const checked = changedContact(null, api.changesOf(input));
   const faults = faultsFrom(checked.ok ? [] : checked.refusals, contactRefusals, request.lang, api.names);
   return refuse(...unknownActor(request), ...faults);

@@ -99,6 +99,7 @@ interface Filters {
   actor: string;
   type: FactType[];
   year: number;
+  visibility: 'public';
 }
 
 export const factResource: Resource = declareResource<FactRecord, Filters, FactInput>({
@@ -113,11 +114,16 @@ export const factResource: Resource = declareResource<FactRecord, Filters, FactI
     actor: actorFilter,
     type: { shape: z.array(factTypeShape), said: factWords.type },
     year: { shape: z.coerce.number().int().min(1), said: factWords.year },
+    visibility: {
+      shape: z.enum(['public']),
+      said: { fr: 'Seulement ce que voit le public', en: 'Only what the public sees' },
+    },
   },
-  list: async (request, { actor, type, year }, page) => {
+  otherLists: [{ visibility: 'public' }],
+  list: async (request, { actor, type, year, visibility }, page) => {
     const { ctx } = request;
     const territory = found(ctx.territory);
-    const isTeam = audienceOf(request, territory.id) === 'team';
+    const isTeam = visibility !== 'public' && audienceOf(request, territory.id) === 'team';
     const actorId = actor === undefined ? undefined : ((await referredActor(request, actor))?.id ?? '');
     const rows = rowsOf(
       await (isTeam ? companiesWithConfidentialFacts(ctx) : companiesWithPublicFacts(ctx)),

@@ -4,13 +4,14 @@ import type { Lang } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { present } from '#kit/base/result.ts';
 import type { CompanyRole } from '#kit/context/viewer.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { rowsAsJson } from '#kit/db/parameters.ts';
 import type { SiteFrame } from '#kit/http/visit.ts';
 import { aboutRole, isDemoAddress, signInLinkKind } from '#people/public.ts';
 import { addMessages, grantCompanyRoles, newLink, storeLinks } from '#people/writes.ts';
 import { companyPath, type ListedCompany } from './company.rules.ts';
-import { invitationDays, invitationMail } from './invitation.rules.ts';
+import { invitationDays, invitationMail, newcomersMail } from './invitation.rules.ts';
 
 export interface Guest {
   readonly company: ListedCompany;
@@ -64,13 +65,45 @@ async function authorAddress(tx: Tx): Promise<string | null> {
   return rows[0]?.email ?? null;
 }
 
+/** Names the guests to their company's present managers, other than the author. Call it before they get their role. */
+export async function tellManagers(
+  tx: Tx,
+  guests: readonly Guest[],
+  { name, site, at }: Inviter,
+): Promise<void> {
+  const { rows } = await sql<{ id: string; email: string; role: CompanyRole }>`
+    select m.organisation_id as id, p.email, m.role from people.mandate as m join people.person as p on p.id = m.person_id
+    where m.organisation_id = any(${guests.flatMap((one) => one.company.ids)}::uuid[]) and p.email is not null
+      and (m.ends_on is null or m.ends_on > ${civilDay(at)}::date)`.execute(tx);
+  const byProfile = Map.groupBy(rows, (row) => row.id);
+  const author = await authorAddress(tx);
+  const messages = [...Map.groupBy(guests, (one) => one.company.id).values()].flatMap((own) => {
+    const { company } = present(own[0], 'a group has a guest');
+    const holders = company.ids.flatMap((id) => byProfile.get(id) ?? []);
+    const newcomers = own.filter(
+      ({ email, role }) => !holders.some((one) => one.email === email && one.role === role),
+    );
+    if (newcomers.length === 0) return [];
+    const managers = holders.filter((one) => one.role === 'company_manager' && one.email !== author);
+    const mail = newcomersMail({ company, inviter: name, publicUrl: site.publicUrl }, newcomers);
+    return [...new Set(managers.map((one) => one.email))].map((recipient) => ({
+      ...mail,
+      recipient,
+      companyId: company.id,
+      at,
+    }));
+  });
+  await addMessages(tx, messages);
+}
+
 /**
- * Gives these people the company's pages at once, lists them among its contacts and mails each an invitation. The caller has checked
- * the right, and `mayInvite`. Answers the id of each message.
+ * Gives these people the company's pages at once, lists them among its contacts, mails each an invitation and tells its managers.
+ * The caller has shown their names and addresses, and checked the right and `mayInvite`. Answers the id of each message.
  */
 export async function invitePeople(tx: Tx, guests: readonly Guest[], inviter: Inviter): Promise<string[]> {
   if (guests.length === 0) return [];
   const { at, site, note } = inviter;
+  await tellManagers(tx, guests, inviter);
   await addContacts(tx, guests, at);
   const languages = await requestLanguages(tx, guests);
   const grants = guests.map(({ company, name, email, role }) => ({

@@ -1,8 +1,11 @@
+import { nameWithAddress } from '#kit/base/email.ts';
 import { de } from '#kit/base/grammar.ts';
 import { addressIn, inLang, type Lang } from '#kit/base/i18n.ts';
 import { type TranslatedMail, translatedMail } from '#kit/base/mail-text.ts';
 import { scopedPath } from '#kit/context/scope.ts';
+import type { CompanyRole } from '#kit/context/viewer.ts';
 import { companyHomePath, companyPath, type ListedCompany } from './company.rules.ts';
+import type { Addressee } from './people.rules.ts';
 
 /** How long the link of an invitation signs its holder in. */
 export const invitationDays = 7;
@@ -70,5 +73,37 @@ export function invitationMail({
       ...links,
     ];
     return { subject: w.subject(company.name, territory.name), body: texts.filter(Boolean).join('\n\n') };
+  });
+}
+
+const newcomerWords = {
+  subject: {
+    fr: (company: string) => `Nouvel accès à l’espace ${de(company)}`,
+    en: (company: string) => `New access to ${company}`,
+  },
+  given: {
+    fr: (inviter: string, company: string) => `${inviter} a ouvert l’espace ${de(company)} à :`,
+    en: (inviter: string, company: string) => `${inviter} has given these people access to ${company}:`,
+  },
+  company_manager: { fr: 'responsable', en: 'manager' },
+  company_member: { fr: 'membre', en: 'member' },
+  check: {
+    fr: 'Si c’est une erreur, retirez cet accès ici :',
+    en: 'If this is a mistake, remove their access here:',
+  },
+} as const;
+
+export function newcomersMail(
+  { company, inviter, publicUrl }: Pick<Invitation, 'company' | 'inviter' | 'publicUrl'>,
+  newcomers: readonly (Addressee & { readonly role: CompanyRole })[],
+): TranslatedMail {
+  return translatedMail((lang) => {
+    const w = inLang(newcomerWords, lang);
+    const texts = [
+      w.given(inviter, company.name),
+      newcomers.map((one) => `- ${nameWithAddress(one)}, ${w[one.role]}`).join('\n'),
+      `${w.check}\n${publicUrl}${addressIn(lang, companyPath(company, '/equipe'))}`,
+    ];
+    return { subject: w.subject(company.name), body: texts.join('\n\n') };
   });
 }

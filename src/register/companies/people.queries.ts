@@ -1,8 +1,10 @@
 import { sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import { countHolders, deadAmong } from '#people/public.ts';
 import { readContacts } from '../contacts/queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
+import { companiesById } from './company.queries.ts';
 import type { ListedCompany } from './company.rules.ts';
 import {
   type Addressee,
@@ -73,10 +75,17 @@ export async function companyAddressees(
 ): Promise<Map<string, Addressee[]>> {
   const contacts = Map.groupBy(await readContacts(ctx, actorIds), (one) => one.actorId);
   const members = kind === 'dues' ? await readMembers(ctx, actorIds) : null;
+  const dead = await deadAmong(ctx, [...contacts.values(), ...(members?.values() ?? [])].flat());
   return new Map(
     actorIds.map((id) => {
-      const own = contacts.get(id) ?? [];
-      return [id, members ? duesAddressees(own, members.get(id) ?? null) : generalAddressees(own)];
+      const own = (contacts.get(id) ?? []).filter((one) => !dead.has(one.email ?? ''));
+      return [id, members ? duesAddressees(own, members.get(id) ?? null, dead) : generalAddressees(own)];
     }),
   );
+}
+
+/** Of the companies that these profiles stand for. */
+export async function countManagers(ctx: Ctx, actorIds: readonly string[]): Promise<number> {
+  const ids = (await companiesById(ctx, actorIds)).flatMap((one) => one.ids);
+  return countHolders(ctx, ids, ['company_manager']);
 }

@@ -100,19 +100,20 @@ export function generalAddressees<One extends ListedContact>(
   return main.length > 0 ? main : reachable;
 }
 
-/** Who gets mail about dues: the billing contacts, or else the membership's own address, or else the main or first contact. */
+/** Who gets mail about dues: the billing contacts, or else the membership's own address, or else the main or first contact. A `dead` address counts as none. */
 export function duesAddressees(
   contacts: readonly ListedContact[],
   member: { readonly name: string | null; readonly email: string | null } | null,
+  dead: ReadonlySet<string> = new Set(),
 ): Addressee[] {
-  const reachable = withAddress(contacts);
+  const reachable = withAddress(contacts).filter((one) => !dead.has(one.email));
   const billing = reachable.filter((one) => one.billing);
-  const own = withAddress(member ? [member] : []).map(({ name, email }) => ({
+  const own = withAddress(member && !dead.has(member.email ?? '') ? [member] : []).map(({ name, email }) => ({
     email,
     name: reachable.find((one) => one.email === email)?.name ?? name,
   }));
   const chosen =
-    [billing, own, generalAddressees(contacts).slice(0, 1)].find((some) => some.length > 0) ?? [];
+    [billing, own, generalAddressees(reachable).slice(0, 1)].find((some) => some.length > 0) ?? [];
   return chosen.map(({ name, email }) => ({
     email,
     name: name ?? (member?.email === null || member?.email === email ? member.name : null),

@@ -4,6 +4,7 @@ export const companyFactsData: DataDeclaration = {
   download: 'faits.csv',
   tables: {
     'register.company_fact': {
+      page: "(select '/acteurs/' || slug from register.actor where id = register.survivor(actor_id)) || '/faits/gestion'",
       plain: 'type date until kind currency country mark',
       text: 'city note',
       authors: { publishing: 'mandate_id' },

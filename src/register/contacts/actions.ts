@@ -94,7 +94,7 @@ export async function saveContact(
       writeContact(tx, { ...changed.value, id, actorId }, before === null),
     );
     if (before?.email && before.email !== changed.value.email)
-      await endAddresses(tx, [{ actorId, contactId: id, email: before.email }], {
+      await endAddresses(tx, [{ actorId, contactId: id, email: before.email, name: before.name }], {
         at: ctx.now(),
         data: ctx.data,
       });
@@ -238,6 +238,7 @@ export async function upsertContacts(
       former.push({
         actorId: row.actorId,
         contactId: row.id,
+        name: before.name,
         email: before.email,
         byImport: origin === 'import',
       });
@@ -286,7 +287,7 @@ export async function undoContacts(
       from jsonb_to_recordset(${rowsAsJson(edited)}::jsonb)
         as one (id uuid, name text, "firstName" text, "jobTitle" text, email text, phone text)
       where c.id = one.id and ${among('c.id', ids)} returning c.id, c.email)
-    select id as "contactId", was.actor_id as "actorId", was.email, true as "byImport"
+    select id as "contactId", was.actor_id as "actorId", was.email, was.name, true as "byImport"
     from restored join register.contact as was using (id)
     where was.email is not null and was.email is distinct from restored.email`.execute(tx);
   await endAddresses(tx, rows, { at, data });

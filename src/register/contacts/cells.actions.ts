@@ -82,7 +82,7 @@ export async function writeContactCells(
     } else if (!isEmpty && (before || !(await restoreDeleted(tx, actorId, after))))
       await writeContact(tx, { ...after, id: before?.id ?? newId(at), actorId }, before === undefined);
     if (before && (isEmpty || (before.email && before.email !== after.email)))
-      former.push({ actorId, contactId: before.id, email: before.email });
+      former.push({ actorId, contactId: before.id, name: before.name, email: before.email });
     const about = [before?.email, after.email].filter(Boolean).join(' ');
     written.push(...possible.map((cell) => ({ ...cell, about })));
   }

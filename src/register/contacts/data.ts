@@ -5,6 +5,7 @@ export const contactsData: DataDeclaration = {
   download: 'contacts.xlsx',
   tables: {
     'register.contact': {
+      page: "(select '/acteurs/' || slug from register.actor where id = register.survivor(actor_id)) || '/contacts/' || id",
       plain: 'deletion_id',
       personal: 'name job_title phone founder_name first_name corrected_hashes',
       people: { email: { kind: 'contact', erase: 'delete', exported: 'rows' } },
@@ -24,6 +25,7 @@ export const contactsData: DataDeclaration = {
       download: { none: 'History: the download has the current values' },
     },
     'register.note': {
+      page: "(select '/acteurs/' || slug from register.actor where id = register.survivor(actor_id)) || '/notes/' || id",
       plain: 'deletion_id',
       text: 'body',
       people: {

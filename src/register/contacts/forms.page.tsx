@@ -46,7 +46,7 @@ export const contactForm: ActScreens = fieldScreens({
     return {
       kicker: actor.name,
       title: contact ? w.editContact : w.add,
-      lead: w.private,
+      lead: contact?.email ? `${w.private} ${w.newAddress}` : w.private,
       crumbs: directoryCrumbs(visit.lang, actor),
       values: { main: isFirst },
       saved: contact,

@@ -141,9 +141,9 @@ async function undoSave(
       from ${earlier} where r.id = ${id} and not exists (${others} and email = earlier.email)
       returning r.actor_id as "actorId", r.email`.execute(tx);
     if (!restored) return false;
-    const { email } = JSON.parse(String(value)) as { email: string | null };
+    const { email, name } = JSON.parse(String(value)) as { name: string | null; email: string | null };
     if (email && email !== restored.email)
-      await endAddresses(tx, [{ ...restored, contactId: id, email }], { at, data });
+      await endAddresses(tx, [{ ...restored, contactId: id, email, name }], { at, data });
   }
   await sql`update register.contact as r set main = true
     where id = any(${replaced}::uuid[]) and deleted_at is null and not exists (${others} and main)`.execute(

@@ -11,6 +11,10 @@ export const contactWords = {
   notes: { fr: 'Notes', en: 'Notes' },
   private: { fr: 'Visible par votre équipe seulement.', en: 'Visible to your team only.' },
   add: { fr: 'Ajouter un contact', en: 'Add a contact' },
+  newAddress: {
+    fr: 'Si l’adresse change, son refus des envois et ses inscriptions la suivent. Pour un successeur, changez aussi le nom.',
+    en: 'If the address changes, their refusal of mailings and their registrations follow. For a successor, change the name too.',
+  },
   editContact: { fr: 'Modifier le contact', en: 'Edit the contact' },
   addNote: { fr: 'Ajouter une note', en: 'Add a note' },
   editNote: { fr: 'Modifier la note', en: 'Edit the note' },
@@ -104,6 +108,10 @@ export const contactRefusals = {
   ADDRESS_INVALID: {
     fr: 'Saisissez une adresse comme nom@exemple.fr.',
     en: 'Enter an address such as name@example.com.',
+  },
+  CONTACT_REMOVED: {
+    fr: 'Cette adresse a été remplacée, supprimée ou effacée. Retirez-la de votre outil.',
+    en: 'This address was replaced, deleted or erased. Remove it from your tool.',
   },
   ADDRESS_TAKEN: {
     fr: 'Un autre contact de cette organisation a déjà cette adresse.',

@@ -2,6 +2,7 @@ import { type RawBuilder, sql } from 'kysely';
 import { readIds } from '#kit/db/read-ids.ts';
 import { selectFields } from '#kit/fields/sql.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
+import { correctedHash } from './corrected.rules.ts';
 import { type ContactValues, contactFields } from './fields.rules.ts';
 
 /** A row with the profile that shows it, after merges. */
@@ -115,4 +116,14 @@ export async function readDeleted(ctx: Reader): Promise<DeletedRow[]> {
 
 export function contactName({ name, email, phone }: ContactValues): string {
   return name ?? email ?? phone ?? '';
+}
+
+/** Whether one of this organisation's contacts had the address, and is now in the bin or has another. */
+export async function wasContactAddress(ctx: Reader, actorId: string, email: string): Promise<boolean> {
+  const corrected = await correctedAddresses(ctx, [actorId]);
+  if ([...corrected].some(([id, hashes]) => hashes.includes(correctedHash(id, email)))) return true;
+  const { rows } = await sql`select from register.contact as r ${onProfiles(ctx, [actorId])}
+    and (r.email = ${email} and r.deleted_at is not null
+      or r.email in (select email from people.former_address where former_email = ${email}))`.execute(ctx.db);
+  return rows.length > 0;
 }

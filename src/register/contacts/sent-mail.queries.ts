@@ -2,7 +2,7 @@ import { sql } from 'kysely';
 import { civilDay } from '#kit/dates/instant.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 
-const isNotDropped = sql`not exists (select from people.outbox_message where id = m.message_id and failure in ('outdated', 'stopped', 'refused'))`;
+const isNotDropped = sql`not exists (select from people.outbox_message where id = m.message_id and state = 'given_up' and failure <> 'unconfirmed')`;
 
 /**
  * The day of the last dues reminder of each of these organisations that got one, by id. Merged profiles count together.

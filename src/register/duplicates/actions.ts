@@ -13,6 +13,8 @@ import { holdValues } from '../actors/values.queries.ts';
 import { mergePermissions } from '../core/permissions.ts';
 import { mergeKind, type PairVerdict } from '../model/pair.rules.ts';
 import type { MergeTables } from '../model/tables.ts';
+import { readMergeNewcomers } from './access.queries.ts';
+import type { MergeNewcomer } from './access.rules.ts';
 import { undoInboxDecision } from './inbox.writes.ts';
 import { mergeBlockers } from './merges.queries.ts';
 import { duplicateActors, pairPrint } from './pairs.queries.ts';
@@ -93,6 +95,12 @@ export type MergeRefusal =
   | 'MERGED_MEANWHILE'
   | 'PROFILES_MOVED';
 
+/** Applies the team's answers on access, just after the merge. */
+export type SettleAccess = (
+  tx: Tx,
+  merge: { readonly id: string; readonly survivorId: string; readonly newcomers: readonly MergeNewcomer[] },
+) => Promise<void>;
+
 export interface GivenMerge {
   /** The slug of the profile that stays, and keeps its address and its name. */
   readonly survivor: string;
@@ -113,6 +121,7 @@ export async function mergeActors(
   ctx: Ctx,
   viewer: Viewer,
   given: GivenMerge,
+  settleAccess: SettleAccess,
 ): Promise<Result<null, MergeRefusal>> {
   const { acting } = viewer;
   if (acting === null || !may(viewer, mergePermissions, 'actors.merge')) throw new Stop('NOT_FOUND');
@@ -134,6 +143,10 @@ export async function mergeActors(
       const kind = mergeKind(survivor, absorbed, given.isSameCompany ?? false);
       const row = { id: newId(at), absorbed_id: absorbed.id, survivor_id: survivor.id, kind };
       const ids = { survivor: survivor.id, absorbed: absorbed.id };
+      const newcomers =
+        kind === 'purchase'
+          ? []
+          : await readMergeNewcomers({ ...ctx, db: tx }, [given.survivor, given.absorbed]);
       await mergeStrictly({ db: tx, territory: ctx.territory, acting, at }, ids, async () => {
         await tx
           .withTables<MergeTables>()
@@ -142,6 +155,7 @@ export async function mergeActors(
           .execute();
         await showValues(tx, [survivor.id]);
       });
+      await settleAccess(tx, { id: row.id, survivorId: survivor.id, newcomers });
       return ok(ids);
     },
     constraints: { MERGE_OF_LISTED: 'MERGED_MEANWHILE' },

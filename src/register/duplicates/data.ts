@@ -8,6 +8,7 @@ export const duplicatesData: DataDeclaration = {
       authors: { publishing: 'mandate_id' },
       merge: { absorbed_id: 'stays', survivor_id: 'stays' },
     },
+    'register.merge_access': { plain: 'state', authors: { mandates: 'mandate_id' } },
     'register.merge_undo': { authors: { publishing: 'mandate_id' } },
     'register.pair_decision': {
       plain: 'verdict print',

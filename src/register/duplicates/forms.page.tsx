@@ -5,10 +5,16 @@ import { ok, refuse } from '#kit/base/result.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldForm, hiddenField } from '#kit/fields/field-form.ts';
 import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
+import { mailConditions } from '#kit/forms/mailed.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { hasTwoSirens, type PairVerdict, pairVerdicts } from '../model/pair.rules.ts';
-import { decidePair, mergeActors } from './actions.ts';
+import { newcomersField } from './access.component.ts';
+import { mergeAccessWords } from './access.messages.ts';
+import { readMergeNewcomers } from './access.queries.ts';
+import type { MergeNewcomer } from './access.rules.ts';
+import { type AccessAnswers, accessAnswers } from './access.rules.ts';
+import { decidePair, mergeActors, type SettleAccess } from './actions.ts';
 import { doublesPath } from './list.page.tsx';
 import { mergeActWords, mergeRefusals, purchaseWords } from './merge.messages.ts';
 import type { PairTold } from './pairs.queries.ts';
@@ -37,44 +43,60 @@ interface Seen {
 interface MergeSeen extends Seen {
   /** The page asks whether two SIRENs are one company. A post of an earlier release merges without saying. */
   readonly asksSirens: boolean;
+  readonly newcomers: readonly MergeNewcomer[];
 }
 
+export type AccessAsSent = (visit: Visit, answers: AccessAnswers) => SettleAccess;
+export type MergeForm = DeclaredForm<MergeSeen>;
+
 /** Each button names the profile to keep. */
-export const mergeForm: DeclaredForm<MergeSeen> = fieldForm({
-  load: async (visit): Promise<MergeSeen> => ({
-    read: await hiddenField(visit, 'read'),
-    asksSirens: (await hiddenField(visit, 'sirens')) === 'asked',
-  }),
-  fields: (_, { asksSirens }) => ({
-    keep: ask.hidden(),
-    sameCompany: ask
-      .tick(purchaseWords.sameCompany, { hint: purchaseWords.sameCompanyHint })
-      .check((isTicked) => asksSirens && !isTicked && 'TWO_SIRENS')
-      .askedIf(asksSirens),
-  }),
-  form: (visit, { read, asksSirens }) => ({
-    path: `${pathOf(visit)}/fusion`,
-    hidden: { read, ...(asksSirens && { sirens: 'asked' }) },
-    intro: mergeActWords.mergeHint[visit.lang],
-    button: [],
-  }),
-  act: async (visit, { read }, { values: { keep, sameCompany: isSameCompany }, once }) => {
-    const slugs = startingWith(visit, keep);
-    if (!slugs) return refuse('KEEP_MISSING' as const);
-    const [survivor, absorbed] = slugs;
-    const done = await mergeActors(visit.ctx, visit.viewer, {
-      survivor,
-      absorbed,
-      isSameCompany,
-      read,
-      once,
-    });
-    return done.ok ? ok(`/acteurs/${survivor}?de=${absorbed}`) : done;
-  },
-  refusals: mergeRefusals,
-  next: (path: string) => path,
-  back: pathOf,
-});
+export const mergeFormWith = (accessAsSent: AccessAsSent): MergeForm =>
+  fieldForm({
+    load: async (visit): Promise<MergeSeen> => ({
+      read: await hiddenField(visit, 'read'),
+      asksSirens: (await hiddenField(visit, 'sirens')) === 'asked',
+      newcomers: await readMergeNewcomers(visit.ctx, slugsOf(visit)),
+    }),
+    fields: ({ lang }, { asksSirens, newcomers }) => ({
+      access: newcomersField(newcomers, lang),
+      keep: ask.hidden(),
+      sameCompany: ask
+        .tick(purchaseWords.sameCompany, { hint: purchaseWords.sameCompanyHint })
+        .check((isTicked) => asksSirens && !isTicked && 'TWO_SIRENS')
+        .askedIf(asksSirens),
+    }),
+    mails: (_, { newcomers }) =>
+      newcomers.some(({ role, to }) => role && to.people.length > 0)
+        ? { to: mergeAccessWords.managers, when: mailConditions.accessGiven }
+        : null,
+    form: (visit, { read, asksSirens, newcomers }) => ({
+      values: { access: newcomers.map((one) => one.proposed) },
+      path: `${pathOf(visit)}/fusion`,
+      hidden: { read, ...(asksSirens && { sirens: 'asked' }) },
+      intro: mergeActWords.mergeHint[visit.lang],
+      button: [],
+    }),
+    act: async (
+      visit,
+      { read, newcomers },
+      { values: { keep, access, sameCompany: isSameCompany }, once },
+    ) => {
+      const slugs = startingWith(visit, keep);
+      if (!slugs) return refuse('KEEP_MISSING' as const);
+      const [survivor, absorbed] = slugs;
+      const merge = { survivor, absorbed, isSameCompany, read, once };
+      const done = await mergeActors(
+        visit.ctx,
+        visit.viewer,
+        merge,
+        accessAsSent(visit, accessAnswers(newcomers, access)),
+      );
+      return done.ok ? ok(`/acteurs/${survivor}?de=${absorbed}`) : done;
+    },
+    refusals: mergeRefusals,
+    next: (path: string) => path,
+    back: pathOf,
+  });
 
 /** Each button names the buyer. */
 export const purchaseForm: DeclaredForm<Seen> = fieldForm({
@@ -136,12 +158,14 @@ export const verdictForm: DeclaredForm<VerdictSeen> = fieldForm({
 interface PairFormsProps {
   readonly visit: Visit;
   readonly pair: PairTold;
+  readonly mergeForm: MergeForm;
+  readonly newcomers: readonly MergeNewcomer[];
   /** About a merge. */
   readonly warnings: readonly string[];
 }
 
 /** With two SIRENs, the purchase comes first. With the same SIREN, there is none. */
-export function PairForms({ visit, pair, warnings }: PairFormsProps): VNode {
+export function PairForms({ visit, pair, warnings, mergeForm, newcomers }: PairFormsProps): VNode {
   const { read, sides, verdict } = pair;
   const [w, words] = [inLang(mergeActWords, visit.lang), inLang(purchaseWords, visit.lang)];
   const [a, b] = [sides[0].profile.actor, sides[1].profile.actor];
@@ -161,7 +185,7 @@ export function PairForms({ visit, pair, warnings }: PairFormsProps): VNode {
       {warnings.map((text) => (
         <Notice key={text} kind="warning" text={text} />
       ))}
-      <mergeForm.Form visit={visit} thing={{ read, asksSirens }} button={keep} />
+      <mergeForm.Form visit={visit} thing={{ read, asksSirens, newcomers }} button={keep} />
       {(a.siren === null || b.siren === null) && (
         <purchaseForm.Form visit={visit} thing={{ read }} button={buyers} folded={words.title} />
       )}

@@ -19,7 +19,16 @@ import { profileWords } from '../core/profile.messages.ts';
 import { RelationGroups } from '../links/lists.component.tsx';
 import { type ActorField, actorFields } from '../model/actor-fields.rules.ts';
 import { SourceLink } from '../sources/citation.component.tsx';
-import { mergeForm, PairForms, purchaseForm, slugsOf, verdictForm } from './forms.page.tsx';
+import { readMergeNewcomers } from './access.queries.ts';
+import {
+  type AccessAsSent,
+  type MergeForm,
+  mergeFormWith,
+  PairForms,
+  purchaseForm,
+  slugsOf,
+  verdictForm,
+} from './forms.page.tsx';
 import { doublesPath } from './list.page.tsx';
 import { mergeActWords } from './merge.messages.ts';
 import { mergeWords } from './messages.ts';
@@ -160,8 +169,12 @@ const foldedAbove = 12;
 export type MergeWarnings = (visit: Visit, pairs: readonly (readonly string[])[]) => Promise<string[]>;
 
 /** /acteurs/doublons/:a/:b: two profiles side by side, why they may be one, and what they would be merged. */
-export function pairScreens(warnings: MergeWarnings): Record<'show' | 'postMerge' | 'postVerdict', Screen> {
-  const drawPair: Screen = (visit) => draw(visit, warnings);
+export function pairScreens(
+  warnings: MergeWarnings,
+  accessAsSent: AccessAsSent,
+): Record<'show' | 'postMerge' | 'postVerdict', Screen> {
+  const mergeForm = mergeFormWith(accessAsSent);
+  const drawPair: Screen = (visit) => draw(visit, warnings, mergeForm);
   return {
     show: async (visit) => (await redirectIfMerged(visit)) ?? drawPair(visit),
     postMerge: mergeForm.postOn(drawPair),
@@ -182,7 +195,7 @@ async function redirectIfMerged(visit: Visit): Promise<Response | null> {
   return null;
 }
 
-async function draw(visit: Visit, warnings: MergeWarnings): Promise<Response> {
+async function draw(visit: Visit, warnings: MergeWarnings, mergeForm: MergeForm): Promise<Response> {
   const { lang } = visit;
   const w = inLang(mergeWords, lang);
   const pair = await tellPair(visit.ctx, slugsOf(visit));
@@ -203,6 +216,8 @@ async function draw(visit: Visit, warnings: MergeWarnings): Promise<Response> {
         <PairTable visit={visit} pair={told} />
         <PairLinks visit={visit} pair={told} />
         <PairForms
+          mergeForm={mergeForm}
+          newcomers={await readMergeNewcomers(visit.ctx, slugsOf(visit))}
           visit={visit}
           pair={told}
           warnings={[

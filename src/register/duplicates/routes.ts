@@ -1,6 +1,7 @@
 import type { Route } from '#kit/http/route.ts';
 import { at, those } from '#kit/http/route-line.ts';
 import { mergePermissions } from '../core/permissions.ts';
+import type { AccessAsSent } from './forms.page.tsx';
 import { showMergeWith } from './list.page.tsx';
 import { type MergeWarnings, pairScreens } from './pair.page.tsx';
 import { leadOn } from './redirect.page.tsx';
@@ -8,8 +9,8 @@ import { leadOn } from './redirect.page.tsx';
 const merge = those(mergePermissions, 'actors.merge');
 
 /** The addresses where the team says which profiles are one. */
-export function registerMergeRoutes(warnings: MergeWarnings): Route[] {
-  const { show, postMerge, postVerdict } = pairScreens(warnings);
+export function registerMergeRoutes(warnings: MergeWarnings, accessAsSent: AccessAsSent): Route[] {
+  const { show, postMerge, postVerdict } = pairScreens(warnings, accessAsSent);
   return [
     at('GET', '/acteurs/doublons/:a/:b', merge, show),
     at('POST', '/acteurs/doublons/:a/:b/fusion', merge, postMerge),

@@ -15,7 +15,8 @@ export async function readFigureChoices(
       select coalesce(a.survivor_id, a.id) as id, choice.key,
         case when bool_or(choice.value = 'confidential') then 'confidential' else 'public' end as state
       from people.organisation as o join register.actor as a on a.id = o.id, jsonb_each_text(o.figure_choices) as choice
-      where o.figure_choices is not null and (${among('a.id', ids)} or ${among('a.survivor_id', ids)}) group by 1, 2
+      where o.figure_choices is not null and (choice.value = 'confidential' or choice.key = any(o.published_groups))
+        and (${among('a.id', ids)} or ${among('a.survivor_id', ids)}) group by 1, 2
     ) as one group by id`.execute(db);
   return new Map(rows.map((row) => [row.id, row.choices]));
 }

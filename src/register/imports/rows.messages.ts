@@ -189,6 +189,10 @@ export const remarkWords: Readonly<Record<RowCode, Said>> = {
   NOTHING_SHOWN: { fr: 'aucun changement visible sur la page', en: 'no visible change on the page' },
   MAIL_REFUSED: { fr: 'adresse exclue des envois groupés', en: 'address excluded from mailings' },
   CONTACT: { fr: 'contact privé', en: 'private contact' },
+  CONTACT_ERASED: {
+    fr: 'contact laissé de côté : cette personne a fait effacer ses données',
+    en: 'contact ignored: this person had their data erased',
+  },
   EMAIL_UNREAD: { fr: 'adresse e-mail non valide, laissée de côté', en: 'invalid e-mail address, ignored' },
   OWN_VALUE: { fr: 'valeur enregistrée', en: 'value saved' },
   OWN_VALUE_UNREAD: { fr: 'valeur illisible, laissée de côté', en: 'invalid value, ignored' },

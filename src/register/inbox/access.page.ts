@@ -1,5 +1,5 @@
 import { inLang } from '#kit/base/i18n.ts';
-import { ok } from '#kit/base/result.ts';
+import { ok, refuse } from '#kit/base/result.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { formContent } from '#kit/fields/field-form.ts';
@@ -8,16 +8,46 @@ import type { FormContent } from '#kit/forms/form-spec.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { countHolders, hiddenFromDemo, invitedTeam } from '#people/public.ts';
 import { type AccessReceipt, answerProposal, reopenProposal } from '../access/decisions.actions.ts';
-import { proposalRefusals, proposalWords } from '../access/messages.ts';
+import { managedField } from '../access/managed.component.ts';
+import { managedWords, proposalRefusals, proposalWords } from '../access/messages.ts';
+import { countManagers } from '../companies/people.queries.ts';
 import { type Proposal, proposalCount, readProposals } from '../companies/requests.queries.ts';
 import type { Decided, Done } from './actions.ts';
 import { type Choice, type Origin, unlessRepeated } from './origin.page.ts';
 
 const options = ask.group({ invites: ask.tick(proposalWords.invites) });
 
-function optionsFor({ lang }: Visit, rows: readonly Proposal[]): FormContent | null {
-  const hasLink = rows.some((one) => one.organisationId !== null);
-  return hasLink ? formContent(options, { values: { invites: true } }, lang) : null;
+async function managedAmong({ ctx }: Visit, rows: readonly Proposal[]): Promise<Proposal[]> {
+  const managed: Proposal[] = [];
+  for (const row of rows) if ((await countManagers(ctx, [row.actorId])) > 0) managed.push(row);
+  return managed;
+}
+
+async function optionsFor(visit: Visit, rows: readonly Proposal[]): Promise<FormContent | null> {
+  const links = rows.filter((one) => one.organisationId !== null);
+  const invites = (await managedAmong(visit, links)).length === 0;
+  return links.length > 0 ? formContent(options, { values: { invites } }, visit.lang) : null;
+}
+
+async function selectionOptions(
+  visit: Visit,
+  rows: readonly Proposal[],
+): Promise<FormContent & { readonly warnings: string[] }> {
+  const { lang } = visit;
+  const managed = await managedAmong(visit, rows);
+  const warnings: string[] = [proposalWords.check[lang]];
+  for (const row of rows) {
+    const mark = managed.includes(row) ? ` (${managedWords.mark[lang]})` : '';
+    warnings.push(`${await peopleOf(visit, row)} → ${row.company}${mark}`);
+  }
+  const links = await optionsFor(visit, rows);
+  const hasRequest = managed.some((one) => one.organisationId === null);
+  const { questions, values } = formContent(managedField(hasRequest), { values: 'skip' }, lang);
+  return {
+    questions: [...(links?.questions ?? []), ...questions],
+    values: { ...links?.values, ...values },
+    warnings,
+  };
 }
 
 async function answer(
@@ -26,7 +56,12 @@ async function answer(
   isAccepted: boolean,
   { form, once }: Choice,
 ): Done<Decided<AccessReceipt>> {
-  const read = await readValues(options, { form, lang: visit.lang, today: civilDay(visit.ctx.now()) });
+  const sent = { form, lang: visit.lang, today: civilDay(visit.ctx.now()) };
+  const managed = await readValues(managedField(true), sent);
+  if (!managed.ok) return managed;
+  const skipsManaged = isAccepted && proposal.organisationId === null && managed.value === 'skip';
+  if (skipsManaged && (await managedAmong(visit, [proposal])).length > 0) return refuse('HAS_MANAGER');
+  const read = await readValues(options, sent);
   const done = await answerProposal(visit, proposal, {
     isAccepted,
     invites: read.ok && read.value.invites,
@@ -52,7 +87,13 @@ export const access: Origin<Proposal, AccessReceipt> = {
   rows: readProposals,
   countMailed: async ({ ctx }, rows) => {
     const applicants = rows.flatMap((row) => row.organisationId ?? []);
-    return rows.length - applicants.length + (await countHolders(ctx, applicants, ['beneficiary']));
+    const managers = await countManagers(
+      ctx,
+      rows.map((row) => row.actorId),
+    );
+    return (
+      managers + rows.length - applicants.length + (await countHolders(ctx, applicants, ['beneficiary']))
+    );
   },
   item: ({ id, company, organisationId, name, email, at }, lang) => ({
     id,
@@ -78,10 +119,7 @@ export const access: Origin<Proposal, AccessReceipt> = {
     };
   },
   ask: async (visit, row) => optionsFor(visit, [row]),
-  options: async (visit, rows) => ({
-    ...optionsFor(visit, rows),
-    warnings: [proposalWords.check[visit.lang]],
-  }),
+  options: selectionOptions,
   accept: (visit, [row], choice) => answer(visit, row, true, choice),
   refuse: (visit, [row], choice) => answer(visit, row, false, choice),
   undo: async ({ ctx }, receipt) => unlessRepeated(await reopenProposal(ctx, receipt)),

@@ -3,11 +3,16 @@ import { formatNumber } from '#kit/base/numbers.ts';
 import { ok } from '#kit/base/result.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { readValues } from '#kit/fields/submitted.ts';
+import type { FormContent } from '#kit/forms/form-spec.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
+import { accessAsSent } from '../access/merge.page.ts';
 import { separateCompanies } from '../access/separation.actions.ts';
 import { actorFieldNames } from '../actors/fields.messages.ts';
 import { profilesNow, profilesPrint } from '../actors/lookup.queries.ts';
+import { newcomersField, withNewcomers } from '../duplicates/access.component.ts';
+import { readMergeNewcomers } from '../duplicates/access.queries.ts';
+import { accessAnswers } from '../duplicates/access.rules.ts';
 import { decidePair, mergeActors } from '../duplicates/actions.ts';
 import { doublesPath } from '../duplicates/list.page.tsx';
 import { mergeRefusals, purchaseWords } from '../duplicates/merge.messages.ts';
@@ -72,6 +77,20 @@ async function printOf({ ctx }: Visit, slugs: readonly string[]): Promise<string
   );
 }
 
+function pairQuestions(visit: Visit, pairs: readonly ListedPair[]): Promise<FormContent> {
+  const sides = pairs.map((pair) => keptFirst(pair));
+  const slugs = pairs.map(({ a, b }) => [a.slug, b.slug]);
+  return withNewcomers(visit, slugs, sirensQuestions(sides, visit.lang));
+}
+
+async function countManagersTold({ ctx }: Visit, pairs: readonly ListedPair[]): Promise<number> {
+  const told = new Set<string>();
+  for (const { a, b } of pairs)
+    for (const { role, to } of await readMergeNewcomers(ctx, [a.slug, b.slug]))
+      for (const one of to.people) if (role && one.role === 'company_manager') told.add(one.email);
+  return told.size;
+}
+
 export const duplicates: Origin<ListedPair, Receipt> = {
   id: 'doublons',
   refusals: mergeRefusals,
@@ -134,18 +153,17 @@ export const duplicates: Origin<ListedPair, Receipt> = {
       ),
     };
   },
-  ask: async ({ lang }, pair) => sirensQuestions([keptFirst(pair)], lang),
+  ask: (visit, pair) => pairQuestions(visit, [pair]),
+  countMailed: countManagersTold,
   options: async (visit, pairs) => ({
-    ...sirensQuestions(
-      pairs.map((pair) => keptFirst(pair)),
-      visit.lang,
-    ),
+    ...(await pairQuestions(visit, pairs)),
     warnings: await mergeWarnings(
       visit,
       pairs.map(({ a, b }) => [a.slug, b.slug]),
     ),
   }),
-  amend: async ({ lang }, pair) => {
+  amend: async (visit, pair) => {
+    const { lang } = visit;
     if (hasTwoSirens(pair.a, pair.b)) return null;
     const sides = keptFirst(pair);
     const isNamesake = pair.a.name === pair.b.name;
@@ -153,10 +171,10 @@ export const duplicates: Origin<ListedPair, Receipt> = {
       value: slug,
       label: isNamesake ? `${name} (${slug})` : name,
     }));
-    return {
+    return withNewcomers(visit, [[pair.a.slug, pair.b.slug]], {
       questions: [{ kind: 'radio', name: 'keep', label: inboxWords.keep[lang], choices }],
       values: { keep: sides[0].slug },
-    };
+    });
   },
   accept: async (visit, [pair], { form, amended, once }) => {
     const { ctx, viewer, lang } = visit;
@@ -176,13 +194,20 @@ export const duplicates: Origin<ListedPair, Receipt> = {
       return done.ok ? ok({ receipt: { a: first, b: second, linkId: done.value.linkId } }) : done;
     }
     const isSameCompany = answer.value !== null;
-    const done = await mergeActors(ctx, viewer, {
-      survivor: first,
-      absorbed: second,
-      isSameCompany,
-      read,
-      once,
+    const newcomers = await readMergeNewcomers(ctx, [first, second]);
+    const access = await readValues(newcomersField(newcomers, lang), {
+      form,
+      lang,
+      today: civilDay(ctx.now()),
     });
+    if (!access.ok) return access;
+    const merge = { survivor: first, absorbed: second, isSameCompany, read, once };
+    const done = await mergeActors(
+      ctx,
+      viewer,
+      merge,
+      accessAsSent(visit, accessAnswers(newcomers, access.value)),
+    );
     return done.ok ? ok({ receipt: { absorbed: second } }) : done;
   },
   refuse: async (visit, [pair], { once }) => {

@@ -1,3 +1,4 @@
+import { nameWithAddress } from '#kit/base/email.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -7,6 +8,7 @@ import type { FormContent } from '#kit/forms/form-spec.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { signatureOf } from '#people/parts.tsx';
 import { nameKey } from '../actors/identity-names.rules.ts';
+import { countManagers } from '../companies/people.queries.ts';
 import { territoryUrl } from '../core/territory.page.ts';
 import { memberWords } from '../memberships/messages.ts';
 import { priceOf, priceText } from '../memberships/offer.rules.ts';
@@ -26,9 +28,20 @@ import type { Decided, Done } from './actions.ts';
 import { inboxWords } from './messages.ts';
 import { type Choice, keptCells, type Origin, unlessRepeated } from './origin.page.ts';
 
-const invitation = ask.group({
-  invitesAuthor: ask.tick(submissionWords.invites, { hint: submissionWords.invitesHint }),
-});
+/** For each request that may be about a known organisation, or repeats another. */
+async function duplicateWarnings(
+  { ctx, lang }: Pick<Visit, 'ctx' | 'lang'>,
+  rows: readonly Submission[],
+): Promise<string[]> {
+  const w = inLang(submissionWords, lang);
+  const likely = await likelyDuplicates(ctx, rows);
+  const byName = Map.groupBy(rows, (row) => nameKey(row.company));
+  return rows.flatMap((row) => {
+    const names = new Set([row.actor, ...(likely.get(row.id) ?? [])].flatMap((one) => one?.name ?? []));
+    if (byName.get(nameKey(row.company))?.length !== 1) names.add(w.otherRequest);
+    return names.size > 0 ? w.mayBeKnown(row.company, [...names].join(', ')) : [];
+  });
+}
 
 /** Anybody may send a request under a listed company's name: the box then starts unticked. */
 async function withInvitation(
@@ -36,8 +49,10 @@ async function withInvitation(
   rows: readonly Submission[],
   form: FormContent = {},
 ): Promise<FormContent> {
-  const [only] = rows.length === 1 ? rows : [];
-  const mayBeListed = only ? (await attachableActors(ctx, only)).length > 0 : rows.some((one) => one.actor);
+  const mayBeListed = (await duplicateWarnings({ ctx, lang }, rows)).length > 0;
+  const authors = rows.map((row) => `${nameWithAddress(row)}, ${row.actor?.name ?? row.company}`);
+  const hint = `${authors.join(' · ')}. ${submissionWords.invitesHint[lang]}`;
+  const invitation = ask.group({ invitesAuthor: ask.tick(submissionWords.invites, { hint }) });
   const { questions, values } = formContent(invitation, { values: { invitesAuthor: !mayBeListed } }, lang);
   return { questions: [...(form.questions ?? []), ...questions], values: { ...form.values, ...values } };
 }
@@ -130,7 +145,16 @@ export const submissions: Origin<Submission, string> = {
       ],
     };
   },
-  options: (visit, rows) => withInvitation(visit, rows),
+  options: async (visit, rows) => ({
+    ...(await withInvitation(visit, rows)),
+    warnings: await duplicateWarnings(visit, rows),
+  }),
+  countMailed: async ({ ctx }, rows) =>
+    rows.length +
+    (await countManagers(
+      ctx,
+      rows.flatMap((row) => row.actor?.id ?? []),
+    )),
   ask: async (visit, row) => {
     const { ctx, lang } = visit;
     const w = inLang(submissionWords, lang);

@@ -5,8 +5,10 @@ import { type Repeated, runAction } from '#journal/action.ts';
 import { isId, newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import type { ErasedPerson } from '#kit/context/declaration-shape.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { mentionsAny } from '#kit/db/mentions.ts';
 import { rowsAsJson } from '#kit/db/parameters.ts';
 import { applyChanges, type Changes, type FaultAt } from '#kit/fields/record.ts';
 import { columnsOf, insertRow, updateRow } from '#kit/fields/sql.ts';
@@ -21,12 +23,13 @@ import { undoImportedRefusals } from '#people/writes.ts';
 import { actorFinder } from '../actors/finder.queries.ts';
 import { describeNamesakes } from '../actors/lookup.queries.ts';
 import { endAddresses } from '../contacts/access.writes.ts';
+import { followNewAddresses } from '../contacts/address-change.writes.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { owned, type Reader, territoryOf } from '../core/territory.queries.ts';
 import { markUndone, storeOwnChange } from '../fields/history.actions.ts';
 import { type MemberValues, memberFields } from './fields.rules.ts';
 import { memberWords } from './messages.ts';
-import { type Payment, paymentNews, paymentOf } from './payment.rules.ts';
+import { erasedReference, type Payment, paymentNews, paymentOf } from './payment.rules.ts';
 import { readMemberships } from './queries.ts';
 import { MemberIndex, type Membership, type MembershipValues, type Terms } from './rules.ts';
 
@@ -148,6 +151,12 @@ export function saveMembership(
       await (before
         ? updateRow(tx, 'register.membership', savedId, { ...columns, change_id: null, earlier: null })
         : insertRow(tx, 'register.membership', { id: savedId, territory_id: territoryOf(ctx), ...columns }));
+      if (notify && values.paid && before?.paid === false)
+        await sql`update register.membership set announced = 'member' where id = ${savedId} and announced = 'paid'`.execute(
+          tx,
+        );
+      if (before?.email && before.email !== values.email)
+        await followNewAddresses(tx, [before], { at: ctx.now(), data: ctx.data });
       if (before?.actorId && before.email !== values.email)
         await endAddresses(tx, [{ actorId: before.actorId, email: before.email }], {
           at: ctx.now(),
@@ -160,6 +169,11 @@ export function saveMembership(
 
 /** Of the membership `m`. If such a payment is taken back, it is announced when the team records it again. */
 const wasPaidSilently = sql`m.announced = 'paid' and not exists (select from register.dues_receipt where membership_id = m.id)`;
+
+/** Of the membership `m`, whose cell is ticked again: no receipt has to be replaced. */
+const keepsReceipt = sql`coalesce((select cents = excluded.dues_cents and jsonb_strip_nulls(coalesce(payment, '{}')) <@
+    jsonb_build_object('paidOn', m.paid_on, 'paymentMethod', m.payment_method, 'paymentReference', m.payment_reference)
+  from register.dues_receipt where membership_id = m.id order by number desc limit 1), true)`;
 
 /** The rows to add, or whose terms change, given those stored. */
 export type Plan = (all: readonly Membership[]) => readonly (Membership & { readonly deleted?: true })[];
@@ -194,6 +208,7 @@ export async function storeMemberships(
       paid_on = ${payment}.paid_on, payment_method = ${payment}.payment_method, payment_reference = ${payment}.payment_reference,
       deleted_at = excluded.deleted_at, change_id = excluded.change_id, imported = coalesce(excluded.imported, m.imported),
       announced = case when excluded.announced = 'paid' and not m.paid then 'paid'
+        when excluded.paid and not m.paid and m.announced = 'paid' and not (${keepsPayment}::boolean and ${keepsReceipt}) then 'member'
         when excluded.announced = 'member' and m.paid and ${wasPaidSilently} then 'member' else m.announced end,
       earlier = jsonb_build_object('category', m.category, 'dues', m.dues_cents, 'paid', m.paid, 'change', m.change_id,
         'paidOn', m.paid_on, 'method', m.payment_method, 'reference', m.payment_reference,
@@ -303,7 +318,28 @@ export async function eraseExpiredMembers(ctx: Ctx): Promise<void> {
           select from register.membership where holder = m.holder and year >= ${oldestKept}) returning id`.execute(
         tx,
       );
+      if (cleared.rows.length > 0) await erasePaymentReferences(tx, { terms: [] });
       return ok(deleted.rows.length + cleared.rows.length);
     },
   });
+}
+
+/**
+ * A bank's label names whoever paid, in any order: « VIR M MAREL HUGO ». Erases those that hold one of these names, and those of
+ * individual members whose name was erased. An issued receipt keeps its text.
+ */
+export async function erasePaymentReferences(tx: Tx, { terms }: Pick<ErasedPerson, 'terms'>): Promise<void> {
+  const text = sql`concat_ws(' ', payment_reference, jsonb_path_query_array(earlier, 'strict $.**.reference', silent => true))`;
+  const spellings = terms
+    .filter((term) => /[ @]/.test(term))
+    .flatMap((term) => [term, term.replace(/^(\S+) (.+)$/, '$2 $1'), term.replace(/^(.+) (\S+)$/, '$2 $1')]);
+  const storedReference = String.raw`"reference": "(\\.|[^"\\])*"`;
+  await sql`update register.membership as m
+    set payment_reference = case when payment_reference is not null
+        and exists (select from register.dues_receipt where membership_id = m.id) then ${erasedReference} end,
+      earlier = regexp_replace(earlier::text, ${storedReference}, '"reference": null', 'g')::jsonb
+    where (payment_reference <> ${erasedReference} or earlier::text ~ ${storedReference})
+      and (num_nonnulls(actor_id, organisation, name, email) = 0 or ${mentionsAny(text, spellings)})`.execute(
+    tx,
+  );
 }

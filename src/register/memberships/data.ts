@@ -1,5 +1,5 @@
 import type { DataDeclaration } from '#kit/context/data-declaration.ts';
-import { eraseExpiredMembers } from './actions.ts';
+import { eraseExpiredMembers, erasePaymentReferences } from './actions.ts';
 import { duesTopic } from './mail-topics.queries.ts';
 import { receiptSeries } from './receipt.queries.ts';
 
@@ -11,14 +11,17 @@ export const membershipsData: DataDeclaration = {
   numbers: [receiptSeries],
   tables: {
     'register.dues_receipt': {
+      page: "'/territoire/adherents/' || membership_id",
       plain: 'membership_id',
       text: 'document payment',
       merge: { actor_id: 'survivor' },
       download: { none: 'Each company downloads its own' },
     },
     'register.membership': {
+      page: "'/territoire/adherents/' || id",
       plain: 'change_id announced',
-      text: 'organisation category earlier imported payment_method payment_reference',
+      text: 'organisation category imported payment_method',
+      erasedText: 'payment_reference earlier',
       personal: 'holder name email',
       people: {
         // A member's address also leads to their other years under the same name.
@@ -34,6 +37,7 @@ export const membershipsData: DataDeclaration = {
     },
     'register.membership_display': {},
   },
+  erase: erasePaymentReferences,
   mail: [duesTopic],
   retention: [{ name: 'members', run: (ctx) => eraseExpiredMembers(ctx) }],
 };

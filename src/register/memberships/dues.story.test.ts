@@ -185,7 +185,7 @@ onPeople(
 );
 
 onPeople(
-  'exports give the main contact’s mail status, which does not pass to a new address',
+  'exports give the main contact’s mail status, which follows them to a new address',
   async (world) => {
     const { id: actorId, email, team } = await companyWithManager(world);
     const api = await apiAs(world, 'territory-lead');
@@ -197,7 +197,7 @@ onPeople(
     assert.equal(Object.values(company).at(-1), mailStatusNames.objected.fr);
     const file = await (await team.raw('/territoire/acteurs.csv')).text();
     await confirmImport(team, await judgeList(team, file.replace(email, 'new@exemple.invalid')));
-    assert.equal((await api.all('/contacts?email=new@exemple.invalid'))[0].mailStatus, 'allowed');
+    assert.equal((await api.all('/contacts?email=new@exemple.invalid'))[0].mailStatus, 'objected');
   },
 );
 

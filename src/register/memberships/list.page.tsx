@@ -6,6 +6,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { fieldColumns } from '#kit/lists/field-column.ts';
 import { inviteAction, isInvitation, type List, type ListColumn, type Recipient } from '#kit/lists/list.ts';
 import type { NoticeProps } from '#kit/ui/notice.tsx';
+import { deadAmong } from '#people/public.ts';
 import { duesAddressees, generalAddressees } from '../companies/people.rules.ts';
 import { readCompanySettings } from '../companies/settings.queries.ts';
 import { isTeam } from '../contacts/forms.page.tsx';
@@ -96,12 +97,13 @@ async function recipientsOf({ ctx, lang, url }: Visit, rows: readonly Membership
     rows.flatMap((row) => row.actorId ?? []),
   );
   const { paymentUrl } = await readCompanySettings(ctx);
+  const dead = await deadAmong(ctx, [...contacts, ...rows]);
   const byActor = Map.groupBy(contacts, (one) => one.actorId);
   return rows.map((row) => {
     const own = byActor.get(row.actorId ?? '') ?? [];
     // An invitation is not for the billing contact.
     const invited = isInvitation(url.searchParams) ? generalAddressees(own) : [];
-    const people = invited.length > 0 ? invited : duesAddressees(own, row);
+    const people = invited.length > 0 ? invited : duesAddressees(own, row, dead);
     return {
       name: memberName(row, lang),
       addresses: people.map((one) => one.email),

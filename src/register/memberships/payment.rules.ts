@@ -18,3 +18,6 @@ export function paymentOf(terms: Partial<Payment> & { readonly paid: boolean }):
 export function paymentNews(given: Partial<Payment>, held: Payment | null): (keyof Payment)[] {
   return paymentKeys.filter((key) => given[key] && given[key] !== held?.[key]);
 }
+
+/** Replaces a reference that named an erased person, where a receipt prints it. */
+export const erasedReference = '[…]';

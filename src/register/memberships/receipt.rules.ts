@@ -3,7 +3,7 @@ import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { PdfDocument } from '#kit/pdf/pdf-document.ts';
 import type { ListedCompany } from '../companies/company.rules.ts';
-import { type Payment, paymentNews } from './payment.rules.ts';
+import { erasedReference, type Payment, paymentNews } from './payment.rules.ts';
 import type { Membership } from './rules.ts';
 
 export interface Receipt {
@@ -30,7 +30,8 @@ export function currentReceipt(membership: Membership, receipts: readonly Receip
   const { id, paid, duesCents, year, actorId } = membership;
   const last = receipts.findLast((one) => one.membershipId === id);
   // A detail that was added since does not make the receipt wrong.
-  if (last?.payment && paymentNews(last.payment, membership).length > 0) return null;
+  const changed = last?.payment ? paymentNews(last.payment, membership) : [];
+  if (changed.some((key) => membership[key] !== erasedReference)) return null;
   return paid && last?.cents === duesCents && last.year === year && last.actorId === actorId ? last : null;
 }
 

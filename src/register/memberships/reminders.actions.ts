@@ -8,7 +8,7 @@ import type { Scope } from '#kit/context/scope.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { those } from '#kit/http/route-line.ts';
-import { findScope } from '#people/public.ts';
+import { deadAmong, findScope } from '#people/public.ts';
 import { addMessages } from '#people/writes.ts';
 import { companiesById } from '../companies/company.queries.ts';
 import { type Addressee, duesAddressees } from '../companies/people.rules.ts';
@@ -33,7 +33,14 @@ async function dueAmong(
   everyDays: number,
   today: string,
 ): Promise<Membership[]> {
-  const reminded = await sql<{ id: string; days: string[] }>`select id, reminded_on::text[] as days
+  // A reminder that found no mailbox does not count. Another refusal does, or it would be tried every day.
+  const reminded = await sql<{ id: string; days: string[] }>`select id, array(
+      select day::text from unnest(reminded_on) as day where (
+        select bool_and(m.failure is not distinct from 'permanent' and encode(sha256(convert_to(m.recipient, 'UTF8')), 'hex') in (
+          select address_hash from people.mail_refusal where organisation_id = membership.territory_id and status = 'dead'))
+        from register.sent_mail as s join people.outbox_message as m on m.id = s.message_id
+        where s.actor_id = membership.actor_id and s.dues_year = membership.year and (s.at at time zone 'Europe/Paris')::date = day
+      ) is not true) as days
     from register.membership where reminded_on is not null and id = any(${rows.map((row) => row.id)}::uuid[])`.execute(
     ctx.db,
   );
@@ -54,9 +61,11 @@ async function dueAmong(
 }
 
 async function addresseesOf(ctx: Reader, row: Membership): Promise<Addressee[]> {
-  if (row.actorId === null) return duesAddressees([], row);
+  if (row.actorId === null) return duesAddressees([], row, await deadAmong(ctx, [row]));
   const [company] = await companiesById(ctx, [row.actorId]);
-  return company?.isActive ? duesAddressees(await readContacts(ctx, [row.actorId]), row) : [];
+  if (!company?.isActive) return [];
+  const contacts = await readContacts(ctx, [row.actorId]);
+  return duesAddressees(contacts, row, await deadAmong(ctx, [...contacts, row]));
 }
 
 /** False if there is nobody to write to. */

@@ -120,6 +120,7 @@ export type RowNoteCode =
   | 'CONTACT'
   | 'MAIL_REFUSED'
   | 'EMAIL_UNREAD'
+  | 'CONTACT_ERASED'
   | 'OWN_VALUE'
   | 'OWN_VALUE_UNREAD'
   | 'FIGURE_ADDED'

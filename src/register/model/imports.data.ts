@@ -11,6 +11,7 @@ export const importsData: DataDeclaration = {
     },
     'register.company_fact_import_part': { plain: 'list', text: 'items' },
     'register.import': {
+      page: "'/acteurs/imports/' || id",
       plain: `state file_sha256 file_kind source_published mark default_kind counts difference
         default_inclusion`,
       text: 'file_name seen source_title source_publisher source_url licence sheet columns',

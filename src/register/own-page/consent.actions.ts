@@ -118,9 +118,11 @@ export function chooseFigures(
       const noted = await noteLaterPublication(tx, company.id, opened);
       const states = JSON.stringify(Object.fromEntries(made.map(({ group, state }) => [group, state])));
       const { rows: changed } =
-        await sql`update people.organisation set figure_choices = coalesce(figure_choices, '{}') || ${states}::jsonb
+        await sql`update people.organisation set figure_choices = coalesce(figure_choices, '{}') || ${states}::jsonb,
+          published_groups = array(select distinct unnest(published_groups || ${opened}::text[]))
         where id in (select id from register.actor where id = ${company.id} or survivor_id = ${company.id})
-          and not coalesce(figure_choices, '{}') @> ${states}::jsonb returning id`.execute(tx);
+          and not (coalesce(figure_choices, '{}') @> ${states}::jsonb and coalesce(published_groups, '{}') @> ${opened}::text[])
+        returning id`.execute(tx);
       const count = changed.length + toHide.length + toPublish.length + released.length + taken + noted;
       return count > 0 ? ok(null) : refuse('ALREADY_DONE');
     },

@@ -44,7 +44,7 @@ import {
   waitingChanges,
   waitingListingRequests,
 } from './queries.ts';
-import { type FigureState, ownPageTab, waitingListAnswers, wholeForm } from './rules.ts';
+import { type FigureState, ownPageTab, proposedState, waitingListAnswers, wholeForm } from './rules.ts';
 
 export interface OwnPage {
   readonly visit: CompanyVisit;
@@ -189,10 +189,15 @@ export const figuresForm: DeclaredForm<OwnPage> = fieldForm({
   },
   fields: ({ lang }: Visit, { figures }: OwnPage) => ({
     choices: ask.each(figures, ({ group, state: held, facts }) => {
-      const among: FigureState[] = ['public', 'confidential', ...(held === 'mixed' ? [held] : [])];
+      const among: FigureState[] = [
+        'public',
+        'confidential',
+        ...(proposedState(held) === 'mixed' ? ['mixed' as const] : []),
+      ];
+      const labels = { ...figureStates, ...(held === 'public' && { mixed: w.staysPublic }) };
       const hint = facts.map((one) => `${factText(one, lang)} (${one.date.slice(0, 4)})`).join(' · ');
       return ask
-        .choice(w[group], figureStates, { kind: 'radio', among, hint })
+        .choice(w[group], labels, { kind: 'radio', among, hint })
         .ifBlank(null)
         .map<FigureChoice>(
           (state) => ({ group, state }),
@@ -207,7 +212,7 @@ export const figuresForm: DeclaredForm<OwnPage> = fieldForm({
   form: ({ lang }, page) => ({
     path: pathOf(page),
     intro: w.figuresLead[lang],
-    saved: { choices: page.figures },
+    saved: { choices: page.figures.map(({ group, state }) => ({ group, state: proposedState(state) })) },
     hidden: { act: 'figures' },
     button: { label: w.saveFigures[lang], kind: 'secondary' },
   }),

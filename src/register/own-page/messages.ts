@@ -79,6 +79,7 @@ export const ownPageWords = {
   accounts: { fr: 'Chiffre d’affaires et comptes', en: 'Turnover and accounts' },
   headcount: { fr: 'Effectif', en: 'Headcount' },
   funding: { fr: 'Levées de fonds et financements', en: 'Funding rounds and other funding' },
+  staysPublic: { fr: 'Ne rien changer (actuellement public)', en: 'No change (currently public)' },
   saveFigures: { fr: 'Enregistrer ces choix', en: 'Save these choices' },
   links: { fr: 'Liens', en: 'Links' },
   removeLinks: { fr: 'Retirer ces liens', en: 'Remove these links' },

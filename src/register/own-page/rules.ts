@@ -72,6 +72,11 @@ export function stateOf(
   return figures.some((one) => one.hiddenBy !== null) ? 'mixed' : 'public';
 }
 
+/** « Public » is never preselected, since it also covers later figures. Posting `mixed` changes nothing. */
+export function proposedState(held: FigureState | null): FigureState | null {
+  return held === 'public' ? 'mixed' : held;
+}
+
 export function hostOf(url: string): string {
   return (URL.canParse(url) && new URL(url).hostname.replace(/^www\./, '')) || url;
 }

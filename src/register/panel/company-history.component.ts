@@ -19,11 +19,11 @@ import { readAnswersOf, readMailTo } from './queries.ts';
 import type { HistorySource } from './record.component.ts';
 import { introductions } from './sources.component.ts';
 
-const ownMail: HistorySource = async ({ ctx, lang }, subject, limit) =>
-  (await readMailTo(ctx, subject, subject.reader?.email ?? '', limit)).map(({ at, title }) => ({
+const ownMail: HistorySource = async ({ ctx, lang, site }, subject, limit) =>
+  (await readMailTo(ctx, subject, subject.reader?.email ?? '', limit)).map(({ at, title, isSent }) => ({
     kind: 'mail',
     when: at,
-    label: historyWords.received[lang],
+    label: historyWords[isSent || site.mail === 'outbox' ? 'received' : 'waitingMail'][lang],
     title,
   }));
 

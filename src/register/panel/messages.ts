@@ -36,6 +36,11 @@ export const historyWords = {
   note: { fr: 'Note', en: 'Note' },
   mail: { fr: 'Courriel envoyé', en: 'E-mail sent' },
   reminder: { fr: 'Relance envoyée', en: 'Reminder sent' },
+  waitingMail: { fr: 'Courriel en attente d’envoi', en: 'E-mail waiting to be sent' },
+  unsentMail: {
+    fr: 'Courriel non envoyé : aucun serveur de courriel',
+    en: 'E-mail not sent: no mail server',
+  },
   failedMail: { fr: 'Courriel non distribué', en: 'E-mail not delivered' },
   erasedMail: { fr: 'message effacé', en: 'message erased' },
   to: { fr: (names: string) => `à ${names}`, en: (names: string) => `to ${names}` },

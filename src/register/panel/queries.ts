@@ -1,5 +1,6 @@
 // What the register holds of one organisation's past. Each statement starts from an index on the organisation.
 import { sql } from 'kysely';
+import { withFormerAddresses } from '#people/public.ts';
 import { companiesWhere } from '../companies/company.queries.ts';
 import { owned, type Reader, territoryOf } from '../core/territory.queries.ts';
 import type { ChangedCell } from '../fields/change.rules.ts';
@@ -68,7 +69,7 @@ export async function readSentMail(
       union all
       select m.created_at, m.subject, m.recipient, m.state, m.sent_at, m.kept_text, m.mandate_id, null, false, null
       from people.outbox_message as m
-      where m.erased_at is null and lower(m.recipient) = any(${addresses}::text[])
+      where m.erased_at is null and lower(m.recipient) = any(${withFormerAddresses(addresses, territoryOf(ctx))})
         and not exists (select from register.sent_mail where message_id = m.id)
         and (m.office_role = 'territory_lead' and m.organisation_id = ${territoryOf(ctx)}
           or m.bulk and (select organisation_id from people.mandate where id = m.mandate_id) = ${territoryOf(ctx)})
@@ -85,9 +86,9 @@ export async function readMailTo(
   { ids }: HistorySubject,
   address: string,
   limit: number,
-): Promise<{ at: Date; title: string }[]> {
-  const { rows } = await sql<{ at: Date; title: string }>`
-    select s.at, m.subject as title from register.sent_mail as s join people.outbox_message as m on m.id = s.message_id
+): Promise<{ at: Date; title: string; isSent: boolean }[]> {
+  const { rows } = await sql<{ at: Date; title: string; isSent: boolean }>`
+    select s.at, m.subject as title, m.state = 'sent' as "isSent" from register.sent_mail as s join people.outbox_message as m on m.id = s.message_id
     where s.actor_id = any(${ids}::uuid[]) and lower(m.recipient) = ${address} and m.state <> 'given_up'
     order by s.at desc limit ${limit}`.execute(db);
   return rows;

@@ -23,6 +23,7 @@ import {
   readEnteredValues,
   readIntroductionsOf,
   readSentMail,
+  type SentMail,
 } from './queries.ts';
 import type { HistorySource, TeamRecord } from './record.component.ts';
 
@@ -35,7 +36,15 @@ const listNames: Readonly<Record<string, Said>> = {
   '/territoire/contacts': contactWords.title,
 };
 
-const mail: Source = async ({ ctx, lang }, record, limit) => {
+/** In the demonstration, mail is read in the outbox and never leaves. */
+function mailLabel({ hasFailed, isReminder, copies }: SentMail, { mail }: Visit['site']): Said {
+  if (hasFailed) return historyWords.failedMail;
+  if (mail !== 'outbox' && copies.some((one) => one.state === 'waiting'))
+    return mail === 'none' ? historyWords.unsentMail : historyWords.waitingMail;
+  return isReminder ? historyWords.reminder : historyWords.mail;
+}
+
+const mail: Source = async ({ ctx, lang, site }, record, limit) => {
   const w = inLang(historyWords, lang);
   const names = new Map(record.contacts.map((one) => [one.email, contactName(one)]));
   return (await readSentMail(ctx, record, limit)).map((sent) => {
@@ -44,7 +53,7 @@ const mail: Source = async ({ ctx, lang }, record, limit) => {
     return {
       kind: 'mail',
       when: sent.at,
-      label: sent.hasFailed ? w.failedMail : sent.isReminder ? w.reminder : w.mail,
+      label: mailLabel(sent, site)[lang],
       title: sent.subject,
       details: [
         recipients.length > 0 ? w.to(recipients.join(', ')) : w.erasedMail,

@@ -1,5 +1,6 @@
 import { sql } from 'kysely';
 import type { Cents } from '#kit/base/money.ts';
+import { withFormerAddresses } from '#people/public.ts';
 import { type Contact, readContacts } from '../contacts/queries.ts';
 import { owned, type Reader, territoryOf } from '../core/territory.queries.ts';
 import type { SentCopy } from '../panel/history.rules.ts';
@@ -50,7 +51,7 @@ export async function readPersonMail(ctx: Reader, email: string): Promise<Person
   const { rows } = await sql<PersonMail>`
     select subject, recipient, coalesce(sent_at, created_at) as at, kept_text as text,
       case state when 'sent' then 'sent' when 'given_up' then 'failed' else 'waiting' end as state
-    from people.outbox_message as m where erased_at is null and lower(recipient) = ${email}
+    from people.outbox_message as m where erased_at is null and lower(recipient) = any(${withFormerAddresses([email], territoryOf(ctx))})
       and (office_role = 'territory_lead' and organisation_id = ${territoryOf(ctx)} or (bulk or kept_text is not null)
         and (select organisation_id from people.mandate where id = m.mandate_id) = ${territoryOf(ctx)})
     order by created_at desc, id desc limit ${mailShownMax}`.execute(ctx.db);

@@ -3,10 +3,12 @@ import { ok } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { found } from '#kit/http/stop.ts';
 import { mailRefusalField } from '#kit/imports/mail-refusals/columns.ts';
+import { joinAddressLists } from '#kit/imports/mail-refusals/lists.ts';
 import { refusalWords } from '#kit/imports/mail-refusals/messages.ts';
 import { addressesIn, type MailRefusal, refusalsOfRow } from '#kit/imports/mail-refusals/rows.ts';
 import { personFields } from '#kit/imports/person-columns.ts';
 import type { PreviewRow } from '#kit/imports/preview-rows.tsx';
+import { isFromProgram } from '#kit/imports/questions.ts';
 import type { ImportFile, ImportPlan } from '#kit/imports/spec.ts';
 import type { ImportTarget } from '#kit/imports/target.ts';
 import type { UnstoredImportSpec } from '#kit/imports/unstored-routes.ts';
@@ -71,6 +73,9 @@ export const refusalsImport: UnstoredImportSpec<string, MailRefusal, never> = {
   }),
   owner: (_, territoryId) => territoryId,
   target: () => target,
+  // A program of an earlier release names the sheet that it wants.
+  reduce: async (_visit, _place, bytes, sent) =>
+    ok(isFromProgram(sent) || sent.text('feuille') ? bytes : await joinAddressLists(target, bytes)),
   plan: ({ ctx }, _, file) => planRefusals(ctx, file),
   write: ({ ctx }, write) => importRefusals(ctx, write),
   apply: async (tx, { ctx }, { id }, items) => {

@@ -84,18 +84,19 @@ export async function searchPersons(
   const from = personRows(ctx, registrants);
   const isOther = sql`kind <> 'contact' and not exists (select from (select key from ${from} where kind = 'contact') as contact
     where contact.key = person.key)`;
-  const { rows: found } = await sql<{ key: string; name: string | null; total: number }>`
-    select key, min(name) as name, count(*) over ()::int as total from ${from}
+  const { rows: found } = await sql<{ key: string; total: number }>`
+    select key,  count(*) over ()::int as total from ${from}
     where ${matching(query)} and ${othersOnly ? isOther : sql`true`}
-    group by key order by normalize(lower(coalesce(min(name), key)), NFD), key limit ${limit} offset ${offset}`.execute(
+    group by key order by normalize(lower(coalesce(min(name) filter (where kind = 'contact'), min(name), key)), NFD), key limit ${limit} offset ${offset}`.execute(
     ctx.db,
   );
   if (found.length === 0) return { total: 0, persons: [] };
   const { rows } = await sql<PersonRow & { key: string }>`select * from ${from}
     where key = any(${found.map((one) => one.key)}::text[]) order by kind, id desc`.execute(ctx.db);
   const byKey = Map.groupBy(rows, (row) => row.key);
-  const persons = found.flatMap(({ key, name }) => {
+  const persons = found.flatMap(({ key }) => {
     const own = byKey.get(key) ?? [];
+    const name = own.find((row) => row.name)?.name ?? null;
     const organisation = own.find((row) => row.organisation)?.organisation ?? null;
     const kinds = [...new Set(own.map((row) => row.kind))];
     return own.slice(0, 1).map(({ id, email }) => ({ id, email, name, organisation, kinds }));
@@ -107,7 +108,9 @@ export async function searchPersons(
 export async function addressesToCheck(ctx: Reader, registrants: Registrants): Promise<string[]> {
   const { rows } = await sql<{
     email: string;
-  }>`select distinct email from ${personRows({ ...ctx, areasOff: [] }, registrants)}
+  }>`with known as (select email from ${personRows({ ...ctx, areasOff: [] }, registrants)})
+    select distinct email from (select email from known union all select former_email from people.former_address
+      where organisation_id = ${territoryOf(ctx)} or organisation_id is null and email in (select email from known)) as address
     where email ~ '[^ -*,-~]|@g(oogle)?mail[.]|[.]$' or encode(sha256(convert_to(email, 'UTF8')), 'hex') in (
       select mailbox_hash from people.unsubscription union all select mailbox_hash from people.mail_refusal)`.execute(
     ctx.db,

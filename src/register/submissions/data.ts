@@ -5,6 +5,7 @@ export const submissionsData: DataDeclaration = {
   download: 'demandes-ajout.xlsx',
   tables: {
     'register.submission': {
+      page: "'/territoire/demandes/' || id",
       plain: 'lang state',
       text: 'profile undo membership',
       personal: 'name',

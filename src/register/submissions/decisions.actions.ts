@@ -10,6 +10,7 @@ import { addMessages, type Message } from '#people/writes.ts';
 import { undoContacts, upsertContacts } from '../contacts/actions.ts';
 import { readContacts } from '../contacts/queries.ts';
 import { owned } from '../core/territory.queries.ts';
+import { requestSourceTitle } from '../duplicates/access.rules.ts';
 import { changedCells } from '../fields/change.rules.ts';
 import { storeChange } from '../fields/history.actions.ts';
 import { actorFields, storedActors } from '../fields/queries.ts';
@@ -67,7 +68,7 @@ async function accept(writer: Writer, submissions: readonly Submission[]): Promi
     ...writer,
     source: {
       ...teamSource(acting.organisationName, civilDay(at)),
-      title: 'Demande d’ajout de l’entreprise',
+      title: requestSourceTitle,
     },
   };
   const rows = submissions

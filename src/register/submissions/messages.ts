@@ -5,6 +5,12 @@ export const submissionWords = {
     fr: 'Inviter l’auteur dans l’espace de l’entreprise',
     en: 'Invite the sender to the company’s pages',
   },
+  mayBeKnown: {
+    fr: (company: string, others: string) =>
+      `« ${company} » est peut-être un doublon : ${others}. Ouvrez cette demande pour la rattacher.`,
+    en: (company: string, others: string) =>
+      `“${company}” may be a duplicate: ${others}. Open that request to attach it.`,
+  },
   invitesHint: {
     fr: 'Si vous acceptez, il reçoit un lien de connexion, et devient responsable s’il n’y en a aucun. Si l’entreprise est déjà dans l’annuaire, vérifiez d’abord qu’il en fait partie.',
     en: 'If you accept, they get a sign-in link, and become a manager if there is none. If the company is already in the directory, first check that they belong to it.',

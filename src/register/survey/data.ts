@@ -9,6 +9,7 @@ export const surveyData: DataDeclaration = {
   tables: {
     'register.campaign': { text: 'title message title_en message_en questions questionnaire' },
     'register.survey_answer': {
+      page: "(select '/territoire/enquetes/' || campaign_id from register.survey_invitation where id = invitation_id) || '/reponses/detail/' || id",
       plain: 'logo state last_ranks published_groups',
       text: 'answers confidential original',
       personal: 'name',

@@ -19,7 +19,6 @@ import {
 } from '#kit/lists/list.ts';
 import { type ListQuery, queryParameters, readQuery, withParameters } from '#kit/lists/query.ts';
 import { stateChoices } from '#kit/lists/states.ts';
-import { hasRefusals } from '#people/public.ts';
 import { hasFollowUps, readTeam } from '../contacts/follow-up.queries.ts';
 import { followUpColumns, followUpFilters, isFollowUpKey } from '../contacts/follow-up-cells.rules.ts';
 import { contactWords } from '../contacts/messages.ts';
@@ -86,7 +85,7 @@ export async function actorTable(visit: Visit): Promise<ActorTable> {
   const { ctx, lang } = visit;
   const table = await tableWith(visit, null);
   const hasAddress = table.query.columns?.includes('contact_email') ?? true;
-  if (!hasAddress || !(await hasRefusals(ctx))) return table;
+  if (!hasAddress) return table;
   return {
     ...table,
     columns: [...table.columns, contactStatusColumn(lang)],
@@ -191,12 +190,12 @@ async function tableWith(visit: Visit, only: readonly string[] | null): Promise<
     recipients: (actors) => actorRecipients(ctx, actors, { path: tablePath, query: visit.url.searchParams }),
   };
   const query = readQuery(list, visit.url.searchParams, visit.lang);
-  const exported = exportedFields(fields, years, query, hasAbroad);
+  const exported = exportedFields(fields, years, query);
   const address = withParameters(tablePath, queryParameters(query));
   return { ...list, rows, groups, fields, years, query, address };
 }
 
-/** They are only offered until an organisation is abroad, and come last so that an export's other columns keep their places. */
+/** The page shows them once an organisation is abroad. An export always has them, after its older columns. */
 function abroadColumns(
   fields: readonly Field[],
   lang: Lang,
@@ -205,7 +204,7 @@ function abroadColumns(
 ): DataColumn<StoredActor>[] {
   return fields
     .filter(({ key }) => abroadKeys.includes(key))
-    .map((field) => ({ ...pageColumn(field, lang, years), exportOnly: !isUsed, pageOnly: !isUsed }));
+    .map((field) => ({ ...pageColumn(field, lang, years), exportOnly: !isUsed }));
 }
 
 function versionColumn(lang: Lang, value: (actor: StoredActor) => string): DataColumn<StoredActor> {
@@ -216,10 +215,8 @@ function exportedFields(
   fields: readonly Field[],
   years: TableYears,
   { columns }: ListQuery<StoredActor>,
-  hasAbroad: boolean,
 ): Field[] {
-  const isDefault = (key: string): boolean =>
-    abroadKeys.includes(key) ? hasAbroad : isExportedByDefault(key, years);
+  const isDefault = (key: string): boolean => abroadKeys.includes(key) || isExportedByDefault(key, years);
   return fields.filter(
     ({ key }) => !isFollowUpKey(key) && (columns?.includes(listId(key, years)) ?? isDefault(key)),
   );

@@ -6,6 +6,7 @@ import { type AreaState, hasArea } from '#kit/context/areas.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { idList } from '#kit/db/parameters.ts';
 import type { Recipient } from '#kit/lists/list.ts';
+import { deadAmong } from '#people/public.ts';
 import { duesAddressees, generalAddressees } from '../companies/people.rules.ts';
 import { readCompanySettings } from '../companies/settings.queries.ts';
 import { contactKeys, isContactKey } from '../contacts/cells.rules.ts';
@@ -243,11 +244,12 @@ export async function actorRecipients(
     contacts.filter((one) => one.email !== null),
     (one) => one.slug,
   );
+  const dead = await deadAmong(ctx, isReminder ? [...contacts, ...owed.values()] : []);
   const mainNames = new Map(contacts.filter((one) => one.main).map((one) => [one.slug, one.name]));
   return actors.map(({ id, slug, values }) => {
     const own = reachable.get(slug);
     const dues = isReminder ? owed.get(id) : undefined;
-    const billed = dues ? duesAddressees(own ?? [], dues) : [];
+    const billed = dues ? duesAddressees(own ?? [], dues, dead) : [];
     const general = own ? generalAddressees(own) : (confirmed.get(slug) ?? []);
     const people: readonly { email: string | null }[] = billed.length > 0 ? billed : general;
     return {

@@ -18,7 +18,12 @@ export const updatesData: DataDeclaration = {
       address: { email: 'email', id: 'claim_id' },
     },
     'register.claim_message': {},
-    'register.correction': { plain: 'kind', text: 'reason', merge: { actor_id: 'survivor' } },
+    'register.correction': {
+      page: "'/acteurs/corrections/' || id",
+      plain: 'kind',
+      text: 'reason',
+      merge: { actor_id: 'survivor' },
+    },
     'register.correction_answer': {
       plain: 'field answer',
       text: 'reason',

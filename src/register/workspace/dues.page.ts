@@ -2,12 +2,15 @@
 import { counted } from '#kit/base/grammar.ts';
 import type { Lang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
-import type { HomeLine } from '#kit/http/workspace.ts';
+import { hasArea } from '#kit/context/areas.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import type { HomeLine, Task } from '#kit/http/workspace.ts';
 import { mailPath } from '#kit/lists/list.ts';
 import { cachedByActor } from '../core/cache.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import { readMemberships } from '../memberships/queries.ts';
 import { type Membership, membersPath, owesDues, withoutDuplicates } from '../memberships/rules.ts';
+import { readUnreachableDues } from './dues.queries.ts';
 
 export const duesWords = {
   title: { fr: 'Cotisations', en: 'Dues' },
@@ -20,6 +23,10 @@ export const duesWords = {
   noAmount: {
     fr: (count: number) => `${counted(count, 'fr', 'montant non connu', 'montants non connus')}`,
     en: (count: number) => `${counted(count, 'en', 'amount')} not known`,
+  },
+  unreachable: {
+    fr: (member: string) => `Trouver une adresse valide pour la cotisation de « ${member} »`,
+    en: (member: string) => `Find a working address for the dues of “${member}”`,
   },
   remind: { fr: 'Relancer', en: 'Send a reminder' },
 } as const;
@@ -63,3 +70,14 @@ export const unpaidDues: (ctx: Reader) => Promise<readonly HomeLine[]> = cachedB
   },
   update: async (before) => before,
 });
+
+const unreachableShown = 10;
+
+export async function unreachableDuesTasks(ctx: Ctx): Promise<Task[]> {
+  const rows = hasArea(ctx, 'members') ? await readUnreachableDues(ctx) : [];
+  return rows.slice(0, unreachableShown).map(({ id, organisation, name }) => {
+    const member = organisation ?? name ?? '';
+    const label = { fr: duesWords.unreachable.fr(member), en: duesWords.unreachable.en(member) };
+    return { path: `${membersPath}/${id}`, label, due: null };
+  });
+}

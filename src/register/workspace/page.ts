@@ -15,6 +15,8 @@ import {
   tab,
 } from '#kit/http/workspace.ts';
 import { sections } from '#kit/http/workspace-sections.ts';
+import { accessReviewPath } from '../access/merge.page.ts';
+import { readUnreviewedAccess } from '../access/merge.queries.ts';
 import { columnWords } from '../columns/messages.ts';
 import { companySettingsPath } from '../companies/settings.rules.ts';
 import { overviewWords } from '../company-facts/messages.ts';
@@ -27,6 +29,7 @@ import { countDoubts } from '../counting/queries.ts';
 import { findingsPath } from '../discovery/finding.rules.ts';
 import { searchWords } from '../discovery/messages.ts';
 import { downloadWords } from '../download/messages.ts';
+import { mergeAccessWords } from '../duplicates/access.messages.ts';
 import { editWords } from '../editing/messages.ts';
 import { exposureWords } from '../exposures/messages.ts';
 import { exposuresPath } from '../exposures/page.ts';
@@ -49,7 +52,7 @@ import { untranslatedNames } from '../settings/translations.queries.ts';
 import { campaignWords } from '../survey/messages.ts';
 import { countToTranslate } from '../translations/queries.ts';
 import { countStale } from '../updates/review.queries.ts';
-import { unpaidDues } from './dues.page.ts';
+import { unpaidDues, unreachableDuesTasks } from './dues.page.ts';
 import { countListed, draftImports, hasActors, listedName } from './queries.ts';
 
 const tools: readonly Tool[] = [
@@ -205,6 +208,8 @@ export const workspace: SourceWithCards = {
       ]);
     const stale = [...staleByKind.values()].reduce((a, b) => a + b, 0);
     return [
+      ...queue(accessReviewPath, (await readUnreviewedAccess(ctx)).length, mergeAccessWords.reviewTitle),
+      ...(await unreachableDuesTasks(ctx)),
       ...queue(exposuresPath, exposures, exposureWords.title),
       ...drafts.map(({ id, title }) => ({
         path: `/acteurs/imports/${id}`,

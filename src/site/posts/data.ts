@@ -5,6 +5,7 @@ export const postsData: DataWithFiles = {
   download: 'actualites.csv',
   tables: {
     'site.post': {
+      page: "case kind when 'news' then '/actualites/' || slug when 'page' then '/pages/' || address end",
       plain: 'slug happened_on kind placement',
       text: 'source address',
       authors: { publishing: 'author_id' },

@@ -53,6 +53,12 @@ export class Model {
   readonly waiting = new Map<Profile, Answer>();
   /** The figure that each company sent from its account, while it waits. */
   readonly proposed = new Map<Profile, { readonly figure: Marker; readonly isSecret: boolean }>();
+  /** Every address that was ever a contact's. */
+  readonly mayBeMailed = new Map<string, boolean>();
+  /** The address of each company's second contact. */
+  readonly colleagues = new Map<Profile, string>();
+  /** The companies that picked « Public » for their accounts. */
+  readonly publishesAccounts = new Set<Profile>();
   /** `b` is then read in `a`. */
   isMerged = false;
   /** The groups and the subjects that each company keeps confidential. */
@@ -64,6 +70,19 @@ export class Model {
     const marker: Marker = { text, kind, profile, year, hider: null, stands: false };
     this.markers.add(marker);
     return marker;
+  }
+
+  newAddress(mayBeMailed: boolean): string {
+    const address = `person${this.mayBeMailed.size}@exemple.invalid`;
+    this.mayBeMailed.set(address, mayBeMailed);
+    return address;
+  }
+
+  /** A refusal follows the person, and a successor inherits none. */
+  replaceAddress(former: string, isSuccessor = false): string {
+    const address = this.newAddress(isSuccessor || this.mayBeMailed.get(former) === true);
+    this.mayBeMailed.set(former, false);
+    return address;
   }
 
   family(profile: Profile): Profile[] {
@@ -163,6 +182,7 @@ export class Model {
     );
     for (const marker of own) this.choose(marker, side, isPublic);
     for (const one of side === 'company' ? family : []) {
+      if (isPublic && group === 'accounts') this.publishesAccounts.add(one);
       if (isPublic) this.waiting.get(one)?.published.add(group);
       if (isPublic) for (const name of [group, ...own.map(subjectOf)]) this.#kept[one].delete(name);
       else this.#kept[one].add(group);

@@ -32,8 +32,10 @@ import { type Marker, type Model, type Profile, type Side, surveyYear } from './
 export interface Life {
   readonly model: Model;
   readonly companies: Record<Profile, SurveyedCompany>;
-  /** Managers whose address was corrected, and who must no longer read anything private. */
-  readonly formerManagers: Visitor[];
+  /** Those who must read nothing private, and what each is. */
+  readonly strangers: Map<Visitor, string>;
+  /** Who could be mailed at the last mailing. */
+  mailed: string;
   hasReport: boolean;
   /** Of the last edit. It holds while nothing has replaced the edit's value. */
   undo: { readonly holds: () => boolean; readonly play: () => Promise<void> } | null;
@@ -47,7 +49,7 @@ export interface Turn {
   pick<Choice>(...choices: Choice[]): Choice;
 }
 
-interface Move {
+export interface Move {
   /** 1 by default. */
   readonly weight?: number;
   isOffered?(turn: Turn): boolean;
@@ -56,6 +58,8 @@ interface Move {
 
 const needKinds = { a: 'investors', b: 'hiring' } as const;
 const areApart = ({ model }: Turn): boolean => !model.isMerged;
+/** The team can send neither an invitation nor a survey to somebody who unsubscribed. */
+const takesMail = ({ model, company }: Turn): boolean => model.mayBeMailed.get(company.email) === true;
 const hasProposal = (turn: Turn): boolean => areApart(turn) && turn.model.proposed.has(turn.profile);
 
 function needAnswers({ profile, text }: Marker, audience: string): Record<string, string> {
@@ -242,7 +246,7 @@ export const moves = {
   },
   'the company answers the survey': {
     weight: 8,
-    isOffered: (turn) => areApart(turn) && !turn.model.waiting.has(turn.profile),
+    isOffered: (turn) => areApart(turn) && takesMail(turn) && !turn.model.waiting.has(turn.profile),
     play: async ({ model, profile, company, pick }) => {
       const markers = (['turnover', 'headcount', 'need', 'pitch'] as const).map((kind) =>
         model.newMarker(kind, profile),
@@ -290,14 +294,14 @@ export const moves = {
     },
   },
   'the team corrects the manager’s address': {
-    isOffered: areApart,
-    play: async ({ life, profile, company }) => {
+    isOffered: (turn) => areApart(turn) && takesMail(turn),
+    play: async ({ life, model, profile, company }) => {
       const { world, team, slug, name } = company;
       const { id } = await storedRow(world, 'register.contact', { email: company.email });
-      const email = `x${company.email}`;
+      const email = model.replaceAddress(company.email);
       await saveForm(team, `/acteurs/${slug}/contacts/${id}`, { email });
       await inviteCompany(world, team, name);
-      life.formerManagers.push(company.manager);
+      life.strangers.set(company.manager, 'a former address');
       life.companies[profile] = {
         ...company,
         email,
@@ -319,8 +323,8 @@ export const moves = {
 export type MoveName = keyof typeof moves;
 
 /** Each as many times as its weight. */
-export function offeredMoves(turn: Turn): MoveName[] {
-  return Object.entries<Move>(moves).flatMap(([name, { weight = 1, isOffered }]) =>
-    isOffered?.(turn) === false ? [] : Array<MoveName>(weight).fill(name as MoveName),
+export function offeredMoves(turn: Turn, among: Record<string, Move>): string[] {
+  return Object.entries(among).flatMap(([name, { weight = 1, isOffered }]) =>
+    isOffered?.(turn) === false ? [] : Array<string>(weight).fill(name),
   );
 }

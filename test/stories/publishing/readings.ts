@@ -1,5 +1,7 @@
 // Compares what each reader finds with what the model allows, both ways.
 import assert from 'node:assert/strict';
+import { ownResultsPath, programmePath } from '#results/core/period.rules.ts';
+import { mailAllContacts } from '../../harness/person-steps.ts';
 import { ownFigures, ownNeeds, ownPage } from '../../harness/publishing-steps.ts';
 import type { Visitor } from '../../harness/visitor.ts';
 import { type Marker, type Profile, surveyYear } from './model.ts';
@@ -42,6 +44,8 @@ function readingsOf({ model, companies }: Life, acting: Profile): Reading[] {
     { reader: 'public', path: '/api/v1/facts', expects: isFigure },
     { reader: 'public', path: '/api/v1/actors', expects: isText },
     { reader: 'public', path: '/.well-known/totem.json?page=1', expects: isOnlyHeadcount },
+    { reader: 'public', path: ownResultsPath, expects: () => false },
+    { reader: 'public', path: `${programmePath}.csv`, expects: () => false },
     { reader: 'public', path: page, expects: (one) => isOwn(one) && isText(one) },
     { reader: 'public', path: `${page}/faits`, expects: (one) => isOwn(one) && isFigure(one) },
     { reader: 'team', path: `${page}/faits/gestion`, expects: (one) => isOwn(one) && isFigure(one) },
@@ -49,6 +53,18 @@ function readingsOf({ model, companies }: Life, acting: Profile): Reading[] {
     { reader: acting, path: ownFigures, expects: (one) => isOwn(one) && isFigure(one) && one.hider === null },
     { reader: acting, path: ownNeeds, expects: (one) => isOwn(one) && isNeed(one) },
   ];
+}
+
+/** Writes to all contacts, if the model's list has changed. */
+async function wrongRecipients(life: Life): Promise<string[]> {
+  const { world, team } = life.companies.a;
+  const expected = [...life.model.mayBeMailed];
+  if (life.mailed === expected.join()) return [];
+  life.mailed = expected.join();
+  const mailed = await mailAllContacts(world, team, `Lettre ${world.ctx.now().toISOString()}`);
+  return expected
+    .filter(([email, may]) => may !== mailed.includes(email))
+    .map(([email, may]) => `${email} is ${may ? 'not mailed' : 'mailed'}`);
 }
 
 /** By disagreement, the addresses where it shows. `everPublic` grows: a published report may keep those markers. */
@@ -77,7 +93,8 @@ export async function disagreements(
   const report = `/rapports-annuels/${surveyYear}`;
   for (const text of life.hasReport ? await markersAt(visitors.public, report) : [])
     if (!everPublic.has(text)) note(`public reads ${text}`, report);
-  for (const former of life.formerManagers)
-    if ((await former.raw(ownNeeds)).status === 200) note('a former address keeps its access', ownNeeds);
+  for (const [stranger, who] of life.strangers)
+    if ((await stranger.raw(ownNeeds)).status === 200) note(`${who} has access`, ownNeeds);
+  for (const problem of await wrongRecipients(life)) note(problem, '/territoire/contacts');
   return found;
 }

@@ -125,6 +125,10 @@ function describeReads(resource: Resource): PublicApi {
       .array(z.string())
       .optional()
       .describe('On the first page of changes: the ids that left the unfiltered list'),
+    excluded: z
+      .array(z.string())
+      .optional()
+      .describe('On the first page of changes, with a filter: the ids that changed and do not pass it'),
   });
   const refused: ProblemCode[] = resource.readers.kind === 'public' ? [] : ['FORBIDDEN'];
   const operations = [

@@ -16,7 +16,7 @@ import {
   territoryOf,
   territoryParameter,
 } from './call.ts';
-import { compareList, wholeList } from './compare-list.ts';
+import { compareList, type WholeList, wholeList } from './compare-list.ts';
 import { followList } from './followed-lists.ts';
 
 const pageParameters: Readonly<Record<string, Filter>> = {
@@ -34,8 +34,8 @@ const pageParameters: Readonly<Record<string, Filter>> = {
   changedSince: {
     shape: z.iso.datetime({ offset: true }),
     said: {
-      fr: 'Seulement ce qui a été ajouté ou modifié après cet instant, comme 2027-01-15T17:00:00Z. La première page donne aussi « removed », et « asOf » à envoyer la fois suivante',
-      en: 'Only what was added or changed after this time, such as 2027-01-15T17:00:00Z. The first page also gives “removed”, and “asOf” to send next time',
+      fr: 'Seulement ce qui a été ajouté ou modifié après cet instant, comme 2027-01-15T17:00:00Z. La première page donne aussi « removed », « excluded » avec un filtre, et « asOf » à envoyer la fois suivante',
+      en: 'Only what was added or changed after this time, such as 2027-01-15T17:00:00Z. The first page also gives “removed”, “excluded” with a filter, and “asOf” to send next time',
     },
   },
 };
@@ -58,7 +58,9 @@ export function readRequest(
 }
 
 interface ListPage extends Page<ApiRecord> {
-  readonly changes?: { readonly asOf: Date; readonly removed: readonly string[] } | undefined;
+  readonly changes?:
+    | { readonly asOf: Date; readonly removed: readonly string[]; readonly excluded?: readonly string[] }
+    | undefined;
 }
 
 /** A change that only the clock makes shows after this long at most. */
@@ -77,7 +79,30 @@ async function readPage(
   const since = new Date(Math.max(0, Math.min(Date.parse(changedSince), Date.UTC(9999, 0))));
   const { changed, removed } = await recordsChangedAfter(request.ctx, list.key, since);
   const found = await resource.list(list.request, filters, { ...page, only: new Set(changed) });
-  return { ...found, changes: asOf && { asOf, removed } };
+  if (!asOf) return found;
+  if (Object.keys(filters).length === 0) return { ...found, changes: { asOf, removed } };
+  const excluded = found.total === changed.length ? [] : await excludedAmong(list, filters, changed);
+  return { ...found, changes: { asOf, removed, excluded } };
+}
+
+/** Those of these records that do not pass the filters. */
+async function excludedAmong(
+  { resource, request }: WholeList,
+  filters: object,
+  ids: readonly string[],
+): Promise<string[]> {
+  const [only, excluded] = [new Set(ids), new Set(ids)];
+  let after: string | null = null;
+  do {
+    const page: Page<ApiRecord> = await resource.list(request, filters, {
+      after,
+      limit: pageLimits.most,
+      only,
+    });
+    for (const { id } of page.items) excluded.delete(id);
+    after = page.last;
+  } while (after !== null);
+  return [...excluded].sort();
 }
 
 export async function answerList(call: Call): Promise<Answer> {

@@ -1,5 +1,6 @@
 import { cleanCell } from '#kit/fields/cells.ts';
 import { fullName } from '#kit/imports/person-names.ts';
+import { readErasedAddresses } from '#people/public.ts';
 import { correctedHash } from '../../contacts/corrected.rules.ts';
 import { correctedAddresses, editedContacts, readContacts } from '../../contacts/queries.ts';
 import { plainText } from '../../core/plain-text.rules.ts';
@@ -23,6 +24,7 @@ export async function withContacts(
   const held = Map.groupBy(ids.length > 0 ? await readContacts(ctx, ids) : [], (one) => one.actorId);
   const edited = held.size > 0 ? await editedContacts(ctx, ids) : new Set<string>();
   const hashes = held.size > 0 ? await correctedAddresses(ctx, ids) : new Map<string, string[]>();
+  const isErased = await readErasedAddresses(ctx);
   /** The id of the contact that had this address until somebody corrected it. */
   const formerHolder = (actorId: string, email: string | null): string | undefined => {
     const own = held.get(actorId) ?? [];
@@ -39,6 +41,8 @@ export async function withContacts(
         .trim()
         .slice(0, 200) || null;
     const address = cell('contact_email')?.toLowerCase() ?? null;
+    if (address && isErased(address) && !held.get(row.actor)?.some((one) => one.email === address))
+      return [{ code: 'CONTACT_ERASED' }];
     const isWrong = address !== null && addressFaults(address, null).length > 0;
     const [firstName, name] = [cell('contact_first_name'), cell('contact_name')];
     // A first name alone does not replace the name that the contact has.

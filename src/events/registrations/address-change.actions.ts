@@ -1,0 +1,20 @@
+import { sql } from 'kysely';
+import type { AddressMove } from '#kit/context/declaration-shape.ts';
+import type { Tx } from '#kit/db/database.ts';
+import { rowsAsJson } from '#kit/db/parameters.ts';
+
+/** Past registrations move too, so that the person keeps one card. One stays if both addresses are registered for its event. */
+export async function moveRegistrations(tx: Tx, moves: readonly AddressMove[]): Promise<void> {
+  if (moves.length === 0) return;
+  const isActive = sql`state in ('registered', 'waiting')`;
+  await sql`with movable as (
+      select distinct on (r.event_id, "to", case when not r.${isActive} then r.id end) r.id, "from", "to"
+      from jsonb_to_recordset(${rowsAsJson(moves)}::jsonb) as given ("from" text, "to" text, "territoryId" uuid)
+      join events.registration as r on r.email = "from" join events.event as e on e.id = r.event_id
+      where e.territory_id = coalesce("territoryId", e.territory_id)
+        and not (r.${isActive} and exists (select from events.registration where event_id = e.id and email = "to" and ${isActive}))),
+    moved as (update events.registration as r set email = "to" from movable where r.id = movable.id)
+    update people.outbox_message set recipient = "to" from movable
+    where state = 'waiting' and erased_at is null and lower(recipient) = "from"
+      and about @> jsonb_build_array(jsonb_build_object('id', movable.id))`.execute(tx);
+}

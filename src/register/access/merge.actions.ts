@@ -1,0 +1,135 @@
+// What a merge, its undo and its later review do to people's access.
+
+import { sql } from 'kysely';
+import { type Repeated, runAction } from '#journal/action.ts';
+import type { JournalEvent } from '#journal/record.ts';
+import { ok, type Result } from '#kit/base/result.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { readOnly, type Tx } from '#kit/db/database.ts';
+import { those } from '#kit/http/route-line.ts';
+import { found } from '#kit/http/stop.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { type CompanyGrant, endRolesIn, grantCompanyRoles } from '#people/writes.ts';
+import { tellManagers } from '../companies/access.writes.ts';
+import { companiesById } from '../companies/company.queries.ts';
+import { readPeople } from '../companies/people.queries.ts';
+import { lockCompany, removeContact } from '../companies/people.writes.ts';
+import { endAddresses, type FormerAddress } from '../contacts/access.writes.ts';
+import { takeFromBin } from '../contacts/history.actions.ts';
+import { registerPermissions } from '../core/permissions.ts';
+import type { AccessAnswers, MergeNewcomer } from '../duplicates/access.rules.ts';
+import type { SettleAccess } from '../duplicates/actions.ts';
+import { readUnreviewedAccess } from './merge.queries.ts';
+
+async function noteRoles(
+  tx: Tx,
+  { mergeId, at }: { readonly mergeId: string; readonly at: Date },
+  { email, from }: MergeNewcomer,
+  state: 'ended' | 'to_review',
+): Promise<void> {
+  await sql`insert into register.merge_access (merge_id, mandate_id, state)
+    select ${mergeId}::uuid, m.id, ${state} from people.mandate as m join people.person as p on p.id = m.person_id
+    where p.email = ${email} and m.organisation_id = any(${from.ids}::uuid[])
+      and (m.ends_on is null or m.ends_on > ${civilDay(at)}::date)`.execute(tx);
+}
+
+/** A post that answers nothing keeps everybody, as it did in earlier releases, and leaves the team a task. */
+export function settleMergeAccess({ ctx, site }: Visit, answers: AccessAnswers): SettleAccess {
+  return async (tx, { id: mergeId, survivorId, newcomers }) => {
+    if (newcomers.length === 0) return;
+    const at = ctx.now();
+    const company = found((await companiesById({ db: tx }, [survivorId]))[0]);
+    await lockCompany(tx, company);
+    const wasAsked = answers.size > 0;
+    const removed = newcomers.filter(
+      (one) => wasAsked && (answers.get(one.field) ?? one.proposed) !== 'keep',
+    );
+    for (const person of removed) {
+      const { email, from, to, isRequester } = person;
+      await noteRoles(tx, { mergeId, at }, person, 'ended');
+      await endRolesIn(tx, email, from.ids, at);
+      if (!isRequester || to.people.some((one) => one.email === email)) continue;
+      const { rows } =
+        await sql<FormerAddress>`update register.contact set deletion_id = ${mergeId}, deleted_at = ${at}
+        where actor_id = any(${from.ids}::uuid[]) and email = ${email} and deleted_at is null
+        returning id as "contactId", actor_id as "actorId", email`.execute(tx);
+      await endAddresses(tx, rows, { at, data: ctx.data });
+    }
+    const kept = newcomers.filter((one) => !removed.includes(one));
+    for (const person of kept.filter((one) => !wasAsked && one.proposed === 'remove'))
+      await noteRoles(tx, { mergeId, at }, person, 'to_review');
+    const withdrawn = removed.flatMap((one) => one.from.ids);
+    await sql`update people.organisation set published_groups = null where id = any(${withdrawn}::uuid[])`.execute(
+      tx,
+    );
+    for (const [{ ids }, own] of Map.groupBy(kept, (one) => one.to)) {
+      const guests = own.flatMap(({ name, email, role }) =>
+        role ? { company: { ...company, ids }, name, email, role } : [],
+      );
+      await tellManagers(tx, guests, { name: company.territory.name, site, at });
+    }
+  };
+}
+
+/** Once this profile's merge is undone: those whom it removed get their own company back, if they are still its contacts. */
+export async function restoreMergeAccess(
+  tx: Tx,
+  absorbedId: string,
+  granting: { readonly at: Date; readonly grantedBy: string },
+): Promise<void> {
+  const merges = sql`select id from register.merge where absorbed_id = ${absorbedId}`;
+  const binned = await sql<{
+    id: string;
+  }>`select id from register.contact as c where deletion_id in (${merges})
+    and not exists (select from register.contact where actor_id = c.actor_id and email = c.email and deleted_at is null)`.execute(
+    tx,
+  );
+  await takeFromBin(
+    tx,
+    binned.rows.map((row) => row.id),
+  );
+  const { rows } = await sql<CompanyGrant>`
+    with undone as (delete from register.merge_access where merge_id in (${merges}) returning mandate_id, state)
+    select a.id as "companyId", a.name as "companyName", p.name, p.email, m.role
+    from undone join people.mandate as m on m.id = undone.mandate_id
+    join people.person as p on p.id = m.person_id join register.actor as a on a.id = m.organisation_id
+    where undone.state = 'ended' and a.survivor_id is null
+      and exists (select from register.contact where actor_id = a.id and email = p.email and deleted_at is null)`.execute(
+    tx,
+  );
+  if (rows.length > 0) await grantCompanyRoles(tx, rows, granting);
+}
+
+/** `answers` are by mandate. */
+export function reviewMergeAccess(
+  ctx: Ctx,
+  answers: ReadonlyMap<string, string | undefined>,
+  once: string,
+): Promise<Result<unknown, Repeated>> {
+  return runAction<JournalEvent[], never>(ctx, {
+    allowed: those(registerPermissions, 'actor.edit'),
+    once,
+    events: (ended) => [...ended, { event: 'company_access.answered', subject: 'register/contacts' }],
+    work: async (tx) => {
+      const reader = { ...ctx, db: readOnly(tx) };
+      const ended: JournalEvent[] = [];
+      for (const { mandateId, actorId, email } of await readUnreviewedAccess(reader)) {
+        const answer = answers.get(mandateId);
+        if (answer !== 'keep' && answer !== 'remove') continue;
+        await sql`delete from register.merge_access where mandate_id = ${mandateId} and state = 'to_review'`.execute(
+          tx,
+        );
+        if (answer === 'keep') continue;
+        const company = found((await companiesById(reader, [actorId]))[0]);
+        await lockCompany(tx, company);
+        const person = (await readPeople(reader, [company]))
+          .get(company.id)
+          ?.find((one) => one.email === email);
+        if (person)
+          ended.push(...(await removeContact(tx, company, person, null, { at: ctx.now(), data: ctx.data })));
+      }
+      return ok(ended);
+    },
+  });
+}
