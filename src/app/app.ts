@@ -17,6 +17,7 @@ import { type Database, readOnly } from '#kit/db/database.ts';
 import { asDiskFull, DatabaseUnavailable } from '#kit/db/database-error.ts';
 import type { FileStore } from '#kit/files/file-store.ts';
 import type { KeyFile } from '#kit/files/key-file.ts';
+import { isMultipart } from '#kit/files/multipart.ts';
 import { PageForms } from '#kit/forms/page-forms.tsx';
 import { type Assets, answerAsset } from '#kit/http/assets.ts';
 import type { Basemap } from '#kit/http/basemap.ts';
@@ -222,9 +223,10 @@ function createRouter(routes: readonly Route[]): Router {
     for (const route of routes) {
       const path = addressIn(lang, route.path);
       const handler = (c: Context<{ Bindings: Shared }>): Promise<Response> =>
-        respond(c.env, route, lang, c.req.raw, c.req.param());
+        respond(c.env, routeAsPosted(route, c.req.raw), lang, c.req.raw, c.req.param());
       if (route.open) app.options(path, preflight);
       if (route.method === 'GET') app.get(path, handler);
+      else if (route.upload === 'optional') app.post(path, limitPlainPost, handler);
       else if (route.upload) app.post(path, handler);
       else app.post(path, limit, handler);
     }
@@ -455,6 +457,12 @@ const limit: MiddlewareHandler = (c, next) => {
   const length = headers.has('transfer-encoding') ? null : headers.get('content-length');
   return length !== null && Number(length) <= smallBodyBytes ? next() : countBody(c, next);
 };
+
+const limitPlainPost: MiddlewareHandler = (c, next) => (isMultipart(c.req.raw) ? next() : limit(c, next));
+
+function routeAsPosted(route: Route, request: Request): Route {
+  return route.upload === 'optional' && !isMultipart(request) ? { ...route, upload: false } : route;
+}
 
 function knownPath(path: string): boolean {
   const bare = path.replace(/^\/en(?=\/|$)/, '') || '/';

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import sharp from 'sharp';
 import { createApp } from '#app/app.ts';
 import { defaultTimeZone, setTimeZone } from '#kit/dates/instant.ts';
+import { formWords } from '#kit/forms/messages.ts';
 import { choiceWords, personWords, previewWords } from '#kit/imports/messages.ts';
 import { editorWords } from '#kit/questionnaire/editor/messages.ts';
 import { mainOrganisation } from '#people/public.ts';
@@ -74,7 +75,12 @@ onPeople('visitors register, wait, cancel by link, and are told of changes', asy
       /SEQUENCE:4\r\nDTSTART:20261211T080000Z\r\nSTATUS:CANCELLED/,
     );
   assert.match((await visitor.get('/agenda')).text, /Café des start-up.*Annulé/s);
-  const copy = await saveForm(lead, `${events}/nouveau?depuis=${id}`, { day: '12/01/2027' });
+  const copy = await saveForm(
+    lead,
+    `${events}/nouveau?depuis=${id}`,
+    { day: '12/01/2027' },
+    formWords.saveDraft.fr,
+  );
   const copyId = copy.path.split('/')[3];
   assert.equal((await visitor.get(`/agenda/${copyId}`)).status, 404);
   const left = await lead.submit(
@@ -398,7 +404,12 @@ onPeople('an event’s questions are answered, corrected, exported, copied and e
     read.answers.map((one) => one.value),
     ['Zqlégumes', 'Gérante'],
   );
-  const copy = await saveForm(lead, `${events}/nouveau?depuis=${id}`, { day: '12/01/2027' });
+  const copy = await saveForm(
+    lead,
+    `${events}/nouveau?depuis=${id}`,
+    { day: '12/01/2027' },
+    formWords.saveDraft.fr,
+  );
   (await lead.get(copy.path.replace(/inscrits.*/, 'questionnaire'))).shows('Repas');
   await eraseAddress(world, address('ana'));
   assert.deepEqual(await tablesWith(world, 'Zqlégumes'), []);
@@ -421,7 +432,12 @@ onPeople('a picture is public with its event, and can be described again or remo
   const { headers } = await visitor.raw(source);
   assert.equal(headers.get('content-type'), 'image/jpeg');
   assert.equal(headers.get('cross-origin-resource-policy'), 'cross-origin');
-  const copy = await saveForm(lead, `${events}/nouveau?depuis=${id}`, { day: '12/01/2027' });
+  const copy = await saveForm(
+    lead,
+    `${events}/nouveau?depuis=${id}`,
+    { day: '12/01/2027' },
+    formWords.saveDraft.fr,
+  );
   await save({ remove: true });
   assert.equal((await visitor.raw(source)).status, 404);
   const draft = `/agenda/${copy.path.split('/')[3]}/image.jpg`;

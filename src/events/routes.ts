@@ -12,7 +12,7 @@ import { ownEvent } from './core/access.page.ts';
 import { eventPermissions } from './core/permissions.ts';
 import { eventsPath } from './core/rules.ts';
 import { showInvitees, showRegistrations } from './editing/event.page.tsx';
-import { eventForm, stepForm } from './editing/forms.page.ts';
+import { editEventForm, newEventForm, stepForm } from './editing/forms.page.ts';
 import { eventList, showEvents } from './editing/overview.page.tsx';
 import { stepPaths } from './editing/rules.ts';
 import { inviteeList } from './invitations/list.page.tsx';
@@ -40,8 +40,8 @@ export const eventRoutes: readonly Route[] = [
   at('POST', '/agenda/invitation/:token', everybody(), postInvitation),
   at('GET', eventsPath, team, showEvents),
   ...listRoutes(eventsPath, { readers: team, load: eventList }),
-  ...form(`${eventsPath}/nouveau`, team, eventForm),
-  ...form(`${event}/modifier`, team, eventForm),
+  ...form(`${eventsPath}/nouveau`, team, newEventForm),
+  ...form(`${event}/modifier`, team, editEventForm),
   ...form(`${event}/image`, team, pictureForm),
   ...form(`${event}/questionnaire`, team, questionsEditor),
   ...(['publish', 'cancel', 'delete'] as const).flatMap((step) =>

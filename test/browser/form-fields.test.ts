@@ -6,6 +6,8 @@ import { exampleId } from '#kit/base/ids.ts';
 import { conditionsOf } from '#kit/forms/conditions.ts';
 import { Asked, type Question } from '#kit/forms/questions.tsx';
 import { untouched } from '#kit/http/form.ts';
+import { settingsWords } from '#site/settings/messages.ts';
+import { logo } from '../journey/site.ts';
 import { axeViolations, launchChromium } from './chromium.ts';
 import { startWorld } from './start-world.ts';
 
@@ -50,6 +52,23 @@ test('the toolbar writes Markdown, and the preview shows it with HTML left as te
   assert.equal(await page.locator('.markdown-preview strong').textContent(), 'mot');
   assert.equal(await page.locator('.markdown-preview p').textContent(), 'Un mot et <i>du texte</i>');
   assert.deepEqual(await axeViolations(page), []);
+});
+
+test('a picked colour that is too light keeps the logo, and is saved in its darker shade', async () => {
+  const page = await signedIn();
+  await page.goto(`${world.url}/territoire/identite`);
+  await page.locator('input[type="color"]').fill('#ffee00');
+  await page
+    .locator('#f-files')
+    .setInputFiles({ name: logo.name, mimeType: logo.type, buffer: Buffer.from(logo.bytes) });
+  const save = page.getByRole('button', { name: settingsWords.save.fr });
+  await save.click();
+  await page.locator('#f-shade').waitFor();
+  await page.locator('[data-choose-again]').waitFor({ state: 'detached' });
+  assert.match(await page.locator('#f-files').inputValue(), /logo\.svg$/);
+  assert.deepEqual(await axeViolations(page), []);
+  await save.click();
+  await page.locator('.brand-logo').first().waitFor();
 });
 
 test('a picker finds a name without its accents, and Enter does not send the form', async () => {

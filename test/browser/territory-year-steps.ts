@@ -71,14 +71,12 @@ export async function holdEvent(
   const title = `Forum ${day.slice(0, 4)}`;
   await team.goTo(bold('Événements'));
   await team.follow(bold('Créer un événement'));
-  await team.submit(eventWords.save.fr, {
+  await team.submit(editWords.steps.fr.publish, {
     [eventFormFields.title.label.fr]: title,
     [eventWords.date.fr]: day,
     [eventFormFields.hour.label.fr]: '18:00',
     [eventFormFields.own.label.fr]: 'La Criée, Lannion',
   });
-  await team.follow(editWords.steps.fr.publish);
-  await team.submit(editWords.steps.fr.publish);
   for (const guest of guests) {
     await visitor.open('/');
     await visitor.follow('Agenda', title);

@@ -5,8 +5,9 @@ export async function saveForm(
   visitor: Visitor,
   path: string,
   changes: Readonly<Record<string, string>>,
+  button = 'Enregistrer',
 ): Promise<SeenPage> {
-  const { action, fields } = (await visitor.get(path)).form('Enregistrer');
+  const { action, fields } = (await visitor.get(path)).form(button);
   return visitor.post(action, { ...fields, ...changes });
 }
 

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { formWords } from '#kit/forms/messages.ts';
 import { uploadWords } from '#kit/imports/messages.ts';
 import { saveForm } from './actor-steps.ts';
 import { SeenPage, type Visitor } from './visitor.ts';
@@ -33,7 +34,12 @@ export async function publishEvent(
     own: 'Le Totem, Grenoble',
     ...changes,
   };
-  const saved = await saveForm(team, `${prefix}/territoire/evenements/nouveau`, fields);
+  const saved = await saveForm(
+    team,
+    `${prefix}/territoire/evenements/nouveau`,
+    fields,
+    formWords.saveDraft.fr,
+  );
   const id = /evenements\/([\w-]{36})/.exec(saved.path)?.[1] ?? assert.fail(saved.text);
   await team.submit(await team.get(`${prefix}/territoire/evenements/${id}/publication`), 'Publier');
   return id;

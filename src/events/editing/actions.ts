@@ -10,7 +10,7 @@ import type { EventValues } from '../core/fields.rules.ts';
 import { eventFields } from '../core/fields.rules.ts';
 import { eventPermissions } from '../core/permissions.ts';
 import { lockEvent } from '../core/queries.ts';
-import { agendaTopic, type TerritoryEvent } from '../core/rules.ts';
+import { agendaTopic, type Picture, type TerritoryEvent } from '../core/rules.ts';
 import { announceMove, announceState } from '../invitations/notices.actions.ts';
 import { storePicture } from '../pictures/actions.ts';
 import { copyQuestions } from '../questions/actions.ts';
@@ -43,19 +43,27 @@ async function tellEverybody(locked: Locked, kind: Parameters<typeof tell>[2], n
   );
 }
 
-/** Adds a draft, or edits the event with this id. A draft gets the picture and the questions of its `model`. Answers its id. */
+export interface NewEventOptions {
+  /** Gives its questions, and its picture unless there is another. */
+  readonly model?: TerritoryEvent | undefined;
+  readonly picture?: Picture | null;
+  readonly publishes?: boolean;
+}
+
+/** Adds an event, as a draft unless said, or edits the event with this id. Answers its id. */
 export function saveEvent(
   { ctx, site, isSilent = false, tellsGuests = false }: Editor,
   editedId: string | null,
   changes: Changes<EventValues>,
   once: string,
-  model?: TerritoryEvent,
+  { model, picture, publishes = false }: NewEventOptions = {},
 ): Promise<Result<string, EventRefusal | Repeated>> {
   const id = editedId ?? newId(ctx.now());
+  const names = publishes ? ['event.saved', 'event.published'] : ['event.saved'];
   return runAction<string, EventRefusal>(ctx, {
     allowed,
     once,
-    events: { event: 'event.saved', subject: `events/event/${id}`, topic: agendaTopic },
+    events: () => names.map((event) => ({ event, subject: `events/event/${id}`, topic: agendaTopic })),
     work: async (tx) => {
       const before = editedId ? found(await lockEvent({ db: tx, territory: ctx.territory }, id)) : null;
       const changed = changedEvent(before, changes);
@@ -63,12 +71,17 @@ export function saveEvent(
       const values = changed.value;
       const columns = { ...columnsOf(eventFields, values), updated_at: ctx.now() };
       if (!before) {
-        const draft = { id, territory_id: found(ctx.territory).id, state: 'draft', revision: 0 };
-        await insertRow(tx, 'events.event', { ...draft, ...columns });
-        if (model) {
-          await storePicture(tx, id, model.picture);
-          await copyQuestions(tx, model.id, id);
-        }
+        const state = publishes ? 'published' : 'draft';
+        await insertRow(tx, 'events.event', {
+          id,
+          territory_id: found(ctx.territory).id,
+          state,
+          revision: 0,
+          ...columns,
+        });
+        const shown = picture ?? model?.picture;
+        if (shown) await storePicture(tx, id, shown);
+        if (model) await copyQuestions(tx, model.id, id);
         return ok(id);
       }
       await updateRow(tx, 'events.event', id, { ...columns, revision: before.revision + 1 });

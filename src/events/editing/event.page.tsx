@@ -7,11 +7,12 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { ChoiceTag } from '#kit/lists/cells.tsx';
 import { eventParameter, invitationAct, mailPath } from '#kit/lists/list.ts';
 import { listView } from '#kit/lists/list-view.tsx';
+import { CopyLink } from '#kit/ui/copy-link.tsx';
 import { type PageOptions, page } from '#kit/ui/page.tsx';
 import type { PageAction } from '#kit/ui/page-head.tsx';
 import { ownEvent } from '../core/access.page.ts';
 import { eventWords } from '../core/messages.ts';
-import { eventsPath, publicPlace, registrationsPath, type TerritoryEvent } from '../core/rules.ts';
+import { eventsPath, isOver, publicPlace, registrationsPath, type TerritoryEvent } from '../core/rules.ts';
 import { whenText } from '../core/schedule.rules.ts';
 import { inviteeList } from '../invitations/list.page.tsx';
 import { inviteeWords } from '../invitations/messages.ts';
@@ -88,7 +89,14 @@ export const showRegistrations: Screen = async (visit) => {
       { path: `${eventsPath}/${event.id}/import`, label: r.import },
     ]),
     notice: await changeNotice(visit, event),
-    body: await listView(visit, await registrationList(visit, event)),
+    body: (
+      <>
+        {event.state === 'published' && !isOver(event, ctx.now()) && (
+          <CopyLink lang={lang} address={visit.site.publicUrl + visit.href(`/agenda/${event.id}`)} />
+        )}
+        {await listView(visit, await registrationList(visit, event))}
+      </>
+    ),
   });
 };
 

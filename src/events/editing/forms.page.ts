@@ -1,87 +1,164 @@
 import { inLang } from '#kit/base/i18n.ts';
-import { refuse } from '#kit/base/result.ts';
+import { ok, refuse } from '#kit/base/result.ts';
 import { timeZoneName } from '#kit/dates/instant.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens, hiddenField } from '#kit/fields/field-form.ts';
+import type { FormField } from '#kit/fields/form-field.ts';
+import { photoRefusals } from '#kit/fields/image.messages.ts';
+import { newPhotoField, photoLimits } from '#kit/fields/image-fields.ts';
+import type { Changes } from '#kit/fields/record.ts';
+import type { Submitted } from '#kit/fields/submitted.ts';
+import { imageRefusals } from '#kit/files/images.ts';
+import { storePhoto } from '#kit/files/stored-image.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
+import { publishButtons } from '#kit/forms/publish-buttons.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { ownEvent, requireTeam } from '../core/access.page.ts';
 import { eventWords } from '../core/messages.ts';
 import { readEvents } from '../core/queries.ts';
 import { eventsPath, isOver, registrationsPath, type TerritoryEvent } from '../core/rules.ts';
 import { countGuests, tellGuestsField, withGuests } from '../invitations/guests.component.ts';
+import { pictureSize } from '../pictures/actions.ts';
 import { ifMoved, toRegistrants } from '../registrations/mailed.component.ts';
-import { saveEvent, takeStep } from './actions.ts';
-import { eventChanges, eventFormFields, formValuesOf, withoutUntickedOptions } from './form.rules.ts';
+import { type NewEventOptions, saveEvent, takeStep } from './actions.ts';
+import {
+  type EventFormValues,
+  eventChanges,
+  eventFormFields,
+  formValuesOf,
+  withoutUntickedOptions,
+} from './form.rules.ts';
 import { editRefusals, editWords } from './messages.ts';
 import { concernsGuests, mayTake, type Step } from './rules.ts';
 
-/** /territoire/evenements/nouveau, which copies the event in `?depuis=`, and /territoire/evenements/:id/modifier */
-export const eventForm: ActScreens = fieldScreens({
+/** A reminder that is proposed stays in view, since it sends mail. */
+function rareFields(sendsReminder: boolean): string[] {
+  return [
+    'endHour',
+    'endDay',
+    'price',
+    'capacity',
+    'membersOnly',
+    ...(sendsReminder ? [] : ['sendsReminder']),
+  ];
+}
+
+function eventField({ lang, site }: Visit): FormField<Changes<EventFormValues>> {
+  return ask.record(eventFormFields, {
+    hour: { label: `${eventFormFields.hour.label[lang]} (${timeZoneName(lang)})` },
+    sendsReminder: site.mail === 'none' ? { hint: eventWords.noMail[lang] } : {},
+  });
+}
+
+interface TypedEvent {
+  readonly event: Changes<EventFormValues>;
+  readonly optionsAsked: string;
+  readonly tellGuests?: boolean;
+}
+
+/** Saves the form, and puts each refusal beside the field that the form has for it. */
+async function saveTyped(
+  { ctx, site }: Visit,
+  before: TerritoryEvent | null,
+  { values, once }: Submitted<TypedEvent>,
+  options?: NewEventOptions,
+): ReturnType<typeof saveEvent> {
+  const changes = values.optionsAsked ? values.event : withoutUntickedOptions(values.event);
+  const editor = { ctx, site, tellsGuests: values.tellGuests };
+  const done = await saveEvent(editor, before?.id ?? null, eventChanges(before, changes), once, options);
+  if (done.ok) return done;
+  // A start is missing only when its day or hour has a fault of its own.
+  const shown = done.refusals.filter((one) => typeof one === 'string' || one.field !== 'startsAt');
+  const field = changes.values.venue ?? before?.venue ?? 'venue';
+  return refuse(
+    ...shown.map((one) => (typeof one !== 'string' && one.field === 'place' ? { ...one, field } : one)),
+  );
+}
+
+function savedPath(id: string): string {
+  return `${registrationsPath({ id })}?fait=enregistrement`;
+}
+
+/** /territoire/evenements/nouveau, which copies the event in `?depuis=` */
+export const newEventForm: ActScreens = fieldScreens({
   load: async (visit: Visit) => {
     requireTeam(visit);
     const all = await readEvents(visit.ctx);
-    const event = 'id' in visit.params ? await ownEvent(visit) : null;
     const modelId = await hiddenField(visit, 'model', 'depuis');
     return {
-      event,
-      guests: await countGuests(visit, event?.state === 'published' ? event : null),
       model: all.find((one) => one.id === modelId),
       building: all.findLast((one) => one.venue === 'own')?.place,
       sendsReminder: all.at(-1)?.sendsReminder ?? false,
     };
   },
-  fields: ({ lang, site }, { guests }) => ({
-    event: ask.record(eventFormFields, {
-      hour: { label: `${eventFormFields.hour.label[lang]} (${timeZoneName(lang)})` },
-      sendsReminder: site.mail === 'none' ? { hint: eventWords.noMail[lang] } : {},
-    }),
-    tellGuests: tellGuestsField(guests, lang, 'replaced'),
+  // Makes an upload load again once its hidden `model` is read.
+  revise: () => null,
+  // A copy shows all that it takes over.
+  fields: (visit, { model, sendsReminder }) => ({
+    event: eventField(visit).folding(editWords.moreOptions, model ? [] : rareFields(sendsReminder)),
+    photo: newPhotoField(),
+    optionsAsked: ask.hidden(),
+    publish: ask.hidden(),
+  }),
+  page: ({ lang }, { model, building, sendsReminder }) => ({
+    title: editWords.add[lang],
+    path: `${eventsPath}/nouveau${model ? `?depuis=${model.id}` : ''}`,
+    crumbs: [{ path: eventsPath, label: eventWords.events[lang] }],
+    hidden: { optionsAsked: 'yes', ...(model && { model: model.id }) },
+    values: {
+      event: model
+        ? {
+            ...formValuesOf(model),
+            own: model.venue === 'own' ? model.place : building,
+            day: '',
+            endDay: null,
+          }
+        : { venue: 'own' as const, own: building, takesRegistrations: true, sendsReminder },
+    },
+    button: publishButtons(lang),
+  }),
+  act: async (visit, { model }, sent) => {
+    const { photo, publish } = sent.values;
+    const picture = photo ? await storePhoto(visit.ctx.files, photo, pictureSize) : ok(null);
+    if (!picture.ok) return picture;
+    return saveTyped(visit, null, sent, { model, picture: picture.value, publishes: publish !== '' });
+  },
+  refusals: { ...editRefusals, ...imageRefusals, ...photoRefusals },
+  files: photoLimits,
+  takesPlainPost: true,
+  next: savedPath,
+});
+
+/** /territoire/evenements/:id/modifier */
+export const editEventForm: ActScreens = fieldScreens({
+  load: async (visit: Visit) => {
+    requireTeam(visit);
+    const event = await ownEvent(visit);
+    return { event, guests: await countGuests(visit, event.state === 'published' ? event : null) };
+  },
+  fields: (visit, { guests }) => ({
+    event: eventField(visit),
+    tellGuests: tellGuestsField(guests, visit.lang, 'replaced'),
     optionsAsked: ask.hidden(),
   }),
-  page: ({ lang, site }, { event, model, building, sendsReminder }) => {
+  page: ({ lang, site }, { event }) => {
     const [w, e] = [inLang(editWords, lang), inLang(eventWords, lang)];
     const told = site.mail === 'none' ? e.noMail : w.willBeTold;
     return {
-      title: event ? w.editTitle : w.add,
-      lead: event && event.state !== 'draft' ? told : w.savedAsDraft,
-      crumbs: [
-        event
-          ? { path: registrationsPath(event), label: event.title }
-          : { path: eventsPath, label: e.events },
-      ],
-      hidden: { optionsAsked: 'yes', ...(model && { model: model.id }) },
-      saved: event && { event: formValuesOf(event) },
-      values: {
-        event: model
-          ? {
-              ...formValuesOf(model),
-              own: model.venue === 'own' ? model.place : building,
-              day: '',
-              endDay: null,
-            }
-          : { venue: 'own' as const, own: building, takesRegistrations: true, sendsReminder },
-        tellGuests: true,
-      },
+      title: w.editTitle,
+      lead: event.state === 'draft' ? w.savedAsDraft : told,
+      crumbs: [{ path: registrationsPath(event), label: event.title }],
+      hidden: { optionsAsked: 'yes' },
+      saved: { event: formValuesOf(event) },
+      values: { tellGuests: true },
       button: e.save,
     };
   },
   mails: async (visit, { event, guests }) =>
-    event?.state === 'published' ? withGuests(await toRegistrants(visit, event, ifMoved), guests) : null,
-  act: async ({ ctx, site }, { event, model }, { values, once }) => {
-    const changes = values.optionsAsked ? values.event : withoutUntickedOptions(values.event);
-    const editor = { ctx, site, tellsGuests: values.tellGuests };
-    const done = await saveEvent(editor, event?.id ?? null, eventChanges(event, changes), once, model);
-    if (done.ok) return done;
-    // A start is missing only when its day or hour has a fault of its own.
-    const shown = done.refusals.filter((one) => typeof one === 'string' || one.field !== 'startsAt');
-    const field = changes.values.venue ?? event?.venue ?? 'venue';
-    return refuse(
-      ...shown.map((one) => (typeof one !== 'string' && one.field === 'place' ? { ...one, field } : one)),
-    );
-  },
+    event.state === 'published' ? withGuests(await toRegistrants(visit, event, ifMoved), guests) : null,
+  act: (visit, { event }, sent) => saveTyped(visit, event, sent),
   refusals: editRefusals,
-  next: (id) => `${registrationsPath({ id })}?fait=enregistrement`,
+  next: savedPath,
 });
 
 export function stepForm(step: Step): ActScreens {

@@ -13,9 +13,10 @@ export const editWords = {
     en: 'Create an event to list it in the public calendar and take registrations.',
   },
   savedAsDraft: {
-    fr: 'L’événement reste un brouillon jusqu’à sa publication. Une fois enregistré, vous pouvez y ajouter une image et vos questions.',
-    en: 'The event stays a draft until you publish it. Once it is saved, you can add a picture and your own questions.',
+    fr: 'L’événement reste un brouillon jusqu’à sa publication.',
+    en: 'The event stays a draft until you publish it.',
   },
+  moreOptions: { fr: 'Fin, tarif, places et rappel', en: 'End, price, places and reminder' },
   willBeTold: {
     fr: 'Les inscrits sont prévenus par courriel d’un changement de date ou de lieu.',
     en: 'Registered attendees are notified by e-mail if the date or place changes.',

@@ -9,6 +9,9 @@ import { eventPermissions } from '../core/permissions.ts';
 import { lockEvent } from '../core/queries.ts';
 import type { Picture } from '../core/rules.ts';
 
+/** JPEG, because some link previews read no WebP. */
+export const pictureSize = { width: 1200, height: 1200, format: 'jpeg' } as const;
+
 export async function storePicture(tx: Tx, eventId: string, picture: Picture | null): Promise<void> {
   await updateRow(tx, 'events.event', eventId, {
     picture_sha256: picture?.sha256 ?? null,

@@ -1,22 +1,18 @@
-import { readFile } from 'node:fs/promises';
-import { ok, refuse } from '#kit/base/result.ts';
+import { ok } from '#kit/base/result.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
 import { photoRefusals } from '#kit/fields/image.messages.ts';
 import { altField, creditField, photoFileField, photoLimits } from '#kit/fields/image-fields.ts';
 import { imageRefusals } from '#kit/files/images.ts';
-import { storeImage } from '#kit/files/stored-image.ts';
+import { storePhoto } from '#kit/files/stored-image.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import { found } from '#kit/http/stop.ts';
 import { ownEvent } from '../core/access.page.ts';
 import { eventWords } from '../core/messages.ts';
 import { registrationsPath } from '../core/rules.ts';
-import { setPicture } from './actions.ts';
+import { pictureSize, setPicture } from './actions.ts';
 import { pictureWords as w } from './messages.ts';
 import { EventPicture } from './picture.component.tsx';
-
-/** JPEG, because some link previews read no WebP. */
-const storedSize = { width: 1200, height: 1200, format: 'jpeg' } as const;
 
 /** /territoire/evenements/:id/image */
 export const pictureForm: ActScreens = fieldScreens({
@@ -37,11 +33,10 @@ export const pictureForm: ActScreens = fieldScreens({
   }),
   act: async ({ ctx }, event, { values: { files, alt, credit, remove }, key }) => {
     if (remove && !files) return setPicture(ctx, event.id, null, key);
-    const image = files
-      ? await storeImage(ctx.files, await readFile(files.path), storedSize)
-      : ok(found(event.picture));
-    if (!image.ok) return refuse(...image.refusals.map((code) => ({ field: 'files', code })));
-    return setPicture(ctx, event.id, { ...image.value, alt, credit }, key);
+    const picture = files
+      ? await storePhoto(ctx.files, { files, alt, credit }, pictureSize)
+      : ok({ ...found(event.picture), alt, credit });
+    return picture.ok ? setPicture(ctx, event.id, picture.value, key) : picture;
   },
   refusals: { ...imageRefusals, ...photoRefusals },
   files: photoLimits,

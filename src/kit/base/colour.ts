@@ -3,6 +3,13 @@
 /** WCAG 2.2, criterion 1.4.3, for text of normal size. */
 export const contrastMin = 4.5;
 
+/** `#rrggbb` in lower case, from three or six hexadecimal digits; null for anything else. */
+export function parseColour(text: string): string | null {
+  const digits = /^#?([0-9a-f]{3}|[0-9a-f]{6})$/.exec(text.toLowerCase())?.[1];
+  if (!digits) return null;
+  return `#${digits.length === 3 ? digits.replace(/./g, '$&$&') : digits}`;
+}
+
 /** The WCAG contrast ratio, from 1 to 21. */
 export function contrast(one: string, other: string): number {
   const [a, b] = [luminance(one), luminance(other)];

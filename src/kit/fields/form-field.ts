@@ -250,6 +250,26 @@ export class FormField<Value> {
     return new FormField({ ...this.parts, questions: other.parts.questions });
   }
 
+  /** Moves the questions with these posted names to a last, folded group, which a fault opens. */
+  folding(label: Label, names: readonly string[]): FormField<Value> {
+    const questions = (name: string, lang: Lang): Question[] => {
+      const all = this.parts.questions(name, lang);
+      const rare = all.filter((one) => names.includes(one.name));
+      if (rare.length === 0) return [...all];
+      return [
+        ...all.filter((one) => !rare.includes(one)),
+        {
+          kind: 'group',
+          name: `${name}-more`,
+          label: labelIn(label, lang),
+          folded: 'always',
+          questions: rare,
+        },
+      ];
+    };
+    return this.askedAs({ parts: { questions } });
+  }
+
   /** The page has its questions only if `isAsked`. A post is read either way, so it comes after `optional`, `or` or `ifBlank`. */
   askedIf(isAsked: boolean): FormField<Value> {
     return isAsked ? this : this.askedAs({ parts: { questions: () => [] } });

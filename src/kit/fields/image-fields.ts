@@ -1,6 +1,7 @@
 // What every form that takes a photograph asks.
 import type { Said } from '../base/i18n.ts';
 import type { FileLimits, IncomingFile } from '../files/incoming-file.ts';
+import type { SentPhoto } from '../files/stored-image.ts';
 import { ask } from './ask.ts';
 import type { FormField, Label } from './form-field.ts';
 import { imageWords } from './image.messages.ts';
@@ -11,17 +12,35 @@ export function photoFileField(label: Label): FormField<IncomingFile> {
   return ask.file(label, { hint: imageWords.imageHint, accept: '.jpg,.jpeg,.png' });
 }
 
+function altTexts(prefix: string): Said<FormField<string>> {
+  return {
+    fr: ask.text(imageWords.altFr, { hint: imageWords.altHint, max: 300 }).named(`${prefix}altFr`),
+    en: ask.text(imageWords.altEn, { max: 300 }).named(`${prefix}altEn`).or(''),
+  };
+}
+
 /** Posted as `<prefix>altFr` and `<prefix>altEn`. English left blank falls back to French. */
 export function altField(prefix = ''): FormField<Said> {
-  return ask
-    .group({
-      fr: ask.text(imageWords.altFr, { hint: imageWords.altHint, max: 300 }).named(`${prefix}altFr`),
-      en: ask.text(imageWords.altEn, { max: 300 }).named(`${prefix}altEn`).or(''),
-    })
-    .map<Said>(
-      ({ fr, en }) => ({ fr, en: en || fr }),
-      ({ fr, en }) => ({ fr, en: en === fr ? '' : en }),
-    );
+  return ask.group(altTexts(prefix)).map<Said>(
+    ({ fr, en }) => ({ fr, en: en || fr }),
+    ({ fr, en }) => ({ fr, en: en === fr ? '' : en }),
+  );
 }
 
 export const creditField: FormField<string> = ask.text(imageWords.credit, { max: 200 });
+
+/** The picture of a new record, if it has one. It must come last: what follows an oversized file is never read. */
+export function newPhotoField(): FormField<SentPhoto | null> {
+  const { fr, en } = altTexts('');
+  return ask
+    .group({
+      files: photoFileField(imageWords.image).optional(),
+      fr: fr.ifBlank(''),
+      ...ask.section(imageWords.more, { credit: creditField.optional(), en }, { folded: true }),
+    })
+    .check((photo) => photo.files && photo.fr === '' && { field: 'fr', code: 'REQUIRED' })
+    .check((photo) => !photo.files && photo.fr !== '' && { field: 'files', code: 'PHOTO_MISSING' })
+    .map(
+      ({ files, credit, ...alt }) => files && { files, credit, alt: { fr: alt.fr, en: alt.en || alt.fr } },
+    );
+}

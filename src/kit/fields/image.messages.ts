@@ -1,4 +1,6 @@
 export const imageWords = {
+  image: { fr: 'Image', en: 'Image' },
+  more: { fr: 'Légende et description en anglais', en: 'Caption and description in English' },
   imageHint: {
     fr: 'JPEG ou PNG, 15 Mo au plus. Les métadonnées du fichier (lieu, date, appareil photo) sont effacées.',
     en: 'JPEG or PNG, 15 MB at most. Location, date and camera details are removed from the file.',
@@ -13,6 +15,10 @@ export const imageWords = {
 } as const;
 
 export const photoRefusals = {
+  PHOTO_MISSING: {
+    fr: 'Choisissez l’image, ou effacez sa description.',
+    en: 'Choose the image, or clear its description.',
+  },
   FILE_TOO_LARGE: {
     fr: 'Cette image est trop lourde : 15 Mo au plus.',
     en: 'This image is too large: 15 MB at most.',

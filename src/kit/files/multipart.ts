@@ -41,8 +41,7 @@ export async function readUpload(
   texts = new URLSearchParams(),
 ): Promise<Result<UploadedForm, UploadRefusal>> {
   const type = request.headers.get('content-type') ?? '';
-  if (!/^multipart\/form-data\s*;.*boundary=/i.test(type) || request.body === null)
-    return refuse({ field: null, code: 'FORM_UNREADABLE' });
+  if (!isMultipart(request) || request.body === null) return refuse({ field: null, code: 'FORM_UNREADABLE' });
   const ceiling = Object.values(fields).reduce(
     (sum, one) => sum + one.maxBytes * (one.maxCount ?? 1),
     textBytesMax,
@@ -53,21 +52,8 @@ export async function readUpload(
   return reading.outcome();
 }
 
-/** Reads a form without files, sent to an address that also takes uploads and so has no limit of its own. */
-export async function readPlainForm(
-  request: Request,
-  texts: URLSearchParams,
-): Promise<Result<UploadedForm, UploadRefusal>> {
-  const chunks: Uint8Array[] = [];
-  let size = 0;
-  for await (const chunk of request.body ?? []) {
-    size += chunk.byteLength;
-    if (size > textBytesMax) return refuse({ field: null, code: 'FORM_UNREADABLE' });
-    chunks.push(chunk);
-  }
-  for (const [name, value] of new URLSearchParams(Buffer.concat(chunks).toString()))
-    texts.append(name, value);
-  return ok({ texts, files: () => [], discard: async () => {} });
+export function isMultipart(request: Request): boolean {
+  return /^multipart\/form-data\s*;.*boundary=/i.test(request.headers.get('content-type') ?? '');
 }
 
 /** Where to say that the whole is too large: at the one file field there is, else nowhere in particular. */

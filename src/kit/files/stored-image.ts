@@ -1,14 +1,25 @@
+import { readFile } from 'node:fs/promises';
+import type { Said } from '../base/i18n.ts';
 import { sha256 } from '../base/ids.ts';
-import { ok, type Result } from '../base/result.ts';
+import { ok, type Result, refuse } from '../base/result.ts';
 import type { FileStore } from './file-store.ts';
 import type { ResizeOptions } from './image-child.ts';
 import { type ImageRefusal, resizeImage } from './images.ts';
+import type { IncomingFile } from './incoming-file.ts';
 
 export interface ImageFile {
   readonly sha256: string;
   readonly width: number;
   readonly height: number;
 }
+
+interface PhotoTexts {
+  readonly alt: Said;
+  readonly credit: string | null;
+}
+
+export type SentPhoto = PhotoTexts & { readonly files: IncomingFile };
+export type Photo = PhotoTexts & ImageFile;
 
 /** Stores a copy that fits in this box, without the original's metadata. It is a WebP unless said. */
 export async function storeImage(
@@ -22,4 +33,15 @@ export async function storeImage(
   const hash = sha256(resized.value.bytes);
   await files.put(hash, resized.value.bytes, `image/${format}`);
   return ok({ sha256: hash, width, height });
+}
+
+/** Stores the photograph that a form sent as `files`, and keeps its texts with it. */
+export async function storePhoto(
+  store: FileStore,
+  { files, alt, credit }: SentPhoto,
+  size: Parameters<typeof storeImage>[2],
+): Promise<Result<Photo, { readonly field: 'files'; readonly code: ImageRefusal }>> {
+  const image = await storeImage(store, await readFile(files.path), size);
+  if (image.ok) return ok({ ...image.value, alt, credit });
+  return refuse(...image.refusals.map((code) => ({ field: 'files' as const, code })));
 }

@@ -86,7 +86,7 @@ export function actScreens<Thing, Code extends string, Done>(act: Act<Thing, Cod
     });
   };
   return {
-    upload: act.files !== undefined,
+    upload: act.files !== undefined && (act.takesPlainPost ? 'optional' : true),
     show: async (visit) => draw(visit, await act.load(visit)),
     post: postOn(draw),
     postWithFiles: (files) => postWithFilesOn(draw, files),

@@ -27,7 +27,11 @@ function About({ note, ...props }: BoxProps & { readonly note?: string | undefin
   return (
     <div id={`${props.id}-about`}>
       {props.hint && <p class="field-hint">{props.hint}</p>}
-      {note && <p class="field-hint">{note}</p>}
+      {note && (
+        <p class="field-hint" data-choose-again>
+          {note}
+        </p>
+      )}
       {fault && <p class="field-error">{fault}</p>}
     </div>
   );

@@ -3,7 +3,7 @@ import type { Lang, Said } from '../base/i18n.ts';
 import { sha256 } from '../base/ids.ts';
 import type { Result } from '../base/result.ts';
 import type { IncomingFile } from '../files/incoming-file.ts';
-import { type FileFields, readPlainForm, readUpload } from '../files/multipart.ts';
+import { type FileFields, isMultipart, readUpload } from '../files/multipart.ts';
 import { json, redirect } from '../http/answers.ts';
 import { type Form, type FormState, formOf } from '../http/form.ts';
 import { markSaved } from '../http/just-saved.ts';
@@ -80,7 +80,7 @@ export interface FormHandling<Thing, Code extends string, Done> {
   readonly files?: FileFields[string];
   /** The name of the file question; `files` unless said. */
   readonly fileField?: string;
-  /** It can also be posted without `multipart/form-data`, as it was before it took files. */
+  /** It can also be posted without `multipart/form-data`, as it was before it took files. Its route's `upload` is `optional`. */
   readonly takesPlainPost?: boolean;
   /** More file questions, which take the same files. */
   readonly otherFileFields?: ((thing: Thing, visit: Visit) => readonly string[]) | undefined;
@@ -131,10 +131,11 @@ export function declareForm<Thing, Code extends string, Done>(
 function postHandler<Thing, Done>(
   declaration: FormDeclaration<Thing, string, Done>,
   page: Draw<Thing>,
-  files: FileFields[string] | undefined,
+  limits: FileFields[string] | undefined,
 ): Screen {
   const { fileField = 'files' } = declaration;
   return async (visit) => {
+    const files = declaration.takesPlainPost && !isMultipart(visit.request) ? undefined : limits;
     if (files) uploadedForms.set(visit.request, null);
     const thing = await declaration.load(visit);
     const submission = { declaration, page, visit, thing };
@@ -144,11 +145,7 @@ function postHandler<Thing, Done>(
     const texts = new URLSearchParams();
     const others = declaration.otherFileFields?.(thing, visit) ?? [];
     const fields = Object.fromEntries([fileField, ...others].map((name) => [name, files]));
-    const isPlain =
-      declaration.takesPlainPost && !/^multipart/i.test(visit.request.headers.get('content-type') ?? '');
-    const read = await (isPlain
-      ? readPlainForm(visit.request, texts)
-      : readUpload(visit.request, fields, texts));
+    const read = await readUpload(visit.request, fields, texts);
     const posted = formOf(texts, visit.lang);
     if (!read.ok) return refuse({ ...submission, posted }, read.refusals, posted);
     const otherFiles = new Map(others.map((name) => [name, read.value.files(name)]));

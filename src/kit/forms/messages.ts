@@ -66,6 +66,8 @@ export const formWords = {
     fr: 'Les archives (zip) ne sont pas acceptées ici. Décompressez la vôtre, puis joignez les fichiers qu’elle contient.',
     en: 'Archives (zip) are not accepted here. Unzip yours, then attach the files that it contains.',
   },
+  saveDraft: { fr: 'Enregistrer le brouillon', en: 'Save as a draft' },
+  publish: { fr: 'Publier', en: 'Publish' },
   filesAgain: {
     fr: 'Si vous aviez choisi des fichiers, sélectionnez-les de nouveau : le navigateur ne les a pas conservés.',
     en: 'If you had chosen files, select them again: the browser did not keep them.',

@@ -2,7 +2,7 @@
 // process's memory: somebody who is not signed in writes nothing to the database. A cookie ties it to the browser that
 // sent it, so that nobody can hand a prepared form to somebody else by a link.
 import { newSecret } from '../base/ids.ts';
-import { readUpload } from '../files/multipart.ts';
+import { isMultipart, readUpload } from '../files/multipart.ts';
 import { type Form, formOf } from './form.ts';
 import type { Route } from './route.ts';
 import { Stop } from './stop.ts';
@@ -53,7 +53,7 @@ export async function keepTypedForm(
     page: page.pathname,
     back,
     form,
-    upload: route.upload === true,
+    upload: Boolean(route.upload),
     until: now + keptSeconds * 1000,
     size: texts.reduce((sum, text) => sum + text.length + fieldOverhead, 0),
   });
@@ -116,10 +116,6 @@ async function read(route: Route, visit: Visit): Promise<Form | null> {
     if (error instanceof Stop) return null;
     throw error;
   });
-}
-
-function isMultipart(request: Request): boolean {
-  return request.headers.get('content-type')?.startsWith('multipart/') ?? false;
 }
 
 function dropOldest(now: number): void {

@@ -5,7 +5,7 @@ import type { Screen } from './visit.ts';
 export interface ActScreens {
   readonly show: Screen;
   readonly post: Screen;
-  readonly upload: boolean;
+  readonly upload: NonNullable<Route['upload']>;
 }
 
 /** One line of the site map. */

@@ -28,8 +28,11 @@ export interface Route {
   readonly path: string;
   readonly gate: Gate;
   readonly screen: Screen;
-  /** Set on the routes that read a file stream themselves: the 1 MB ceiling of small forms does not apply. */
-  readonly upload?: boolean;
+  /**
+   * Set on the routes that read a file stream themselves: the 1 MB ceiling of small forms does not apply.
+   * With `optional`, a post that is not multipart is a small form.
+   */
+  readonly upload?: boolean | 'optional';
   /**
    * Its work may take long: a browser is then shown the progress, and gets the answer later. See docs/reference/jobs.md.
    * `'when slow'` is for a page that is usually quick, and waits longer before that.

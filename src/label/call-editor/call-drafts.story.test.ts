@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { formWords } from '#kit/forms/messages.ts';
 import { story } from '../../../test/harness/world.ts';
+import { draftCallWords } from '../calls/editor.messages.ts';
 
 const drafts = '/appels/brouillons';
 const draft = `${drafts}/capitales-2027`;
@@ -43,6 +44,9 @@ story(
     assert.match(refused.text, /Le total des poids des critères est de 90 %, au lieu de 100 %/);
     assert.match(refused.text, /Le seuil est hors de l’échelle des notes : l’ensemble/);
     assert.match(refused.text, /Somme des poids : 90 %/);
+    const { root } = await office.get(`${draft}/cadre`);
+    const isOpen = (name: string) => root.querySelector(`details[open] [name="${name}"]`) !== null;
+    assert.deepEqual([isOpen('threshold'), isOpen('numerusClausus')], [true, false]);
     assert.throws(() => refused.form('Publier cette version'), /no form with a button/);
     const forced = await office.post(draft, {
       act: 'publish',
@@ -73,8 +77,12 @@ story(
     const office = await enter('mandate/programme-office');
     const start = { ...names, 'Partir de': 'french-tech-2019' };
     const begun = await office.submit(await office.get(drafts), 'Ouvrir le brouillon', start);
+    assert.equal(begun.root.querySelector('#fine'), null, 'it has no deadline yet');
+    const dated = await office.send(begun.form(draftCallWords.saveDates), { closes: '30/09/2027' });
+    const settings = (await office.get(`${draft}/cadre`)).form('Enregistrer').fields;
+    assert.deepEqual([settings['kind'], settings['closes']], ['dated', '2027-09-30']);
     assert.match(
-      begun.text,
+      dated.text,
       /Le brouillon peut être publié/,
       'what a published edition asks for holds together',
     );

@@ -6,6 +6,7 @@ import { declareForm } from '#kit/forms/declare-form.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { fillingWords } from '#kit/questionnaire/messages.ts';
 import { questionnaireDifferences } from '#kit/questionnaire/summary.ts';
+import { Fold } from '#kit/ui/fold.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { callFields } from '../calls/call-fields.rules.ts';
@@ -16,6 +17,7 @@ import { draftCallWords } from '../calls/editor.messages.ts';
 import { labelListing } from '../calls/listing.queries.ts';
 import { lastEdition } from '../calls/queries.ts';
 import { type JsonObject, listUnder, textIn, textUnder, under } from '../model/draft-field.rules.ts';
+import { datesForm } from './dates.page.ts';
 import {
   abandonEditionDraft,
   type DraftRead,
@@ -116,7 +118,7 @@ type ButtonProps = Omit<Props, 'faults'> & {
 };
 
 function ActButton({ visit, draft, act, label, about }: ButtonProps): VNode {
-  const kind = act === 'publish' ? undefined : 'secondary';
+  const kind = act === 'publish' && !lacksDeadline(draft) ? undefined : 'secondary';
   return (
     <draftAct.Form
       visit={visit}
@@ -181,6 +183,50 @@ function criteriaAct(act: string): (file: JsonObject) => JsonObject {
   });
 }
 
+/** A correction of a call that was published without one is not asked again. */
+function lacksDeadline({ file }: EditionDraft): boolean {
+  return under(file, 'version') === 1 && under(file, 'closes') === null;
+}
+
+/** What is left to do: fix the draft, give it a deadline, or publish it. */
+function NextStep({ visit, draft, faults }: Props): VNode {
+  const w = inLang(draftCallWords, visit.lang);
+  if (faults.length > 0)
+    return (
+      <Notice kind="warning">
+        <h2 id="faults" class="notice-title">
+          {w.faultsTitle(faults.length)}
+        </h2>
+        <DraftFaults visit={visit} slug={draft.slug} file={draft.file} faults={faults} />
+      </Notice>
+    );
+  const publishing = (
+    <>
+      <p>{w.publishLead}</p>
+      <ActButton visit={visit} draft={draft} act="publish" label={w.publish} />
+    </>
+  );
+  if (lacksDeadline(draft))
+    return (
+      <section class="stack" aria-labelledby="dates">
+        <h2 id="dates">{w.chooseDates}</h2>
+        <datesForm.Form visit={visit} thing={draft} />
+        <Fold title={w.withoutDeadline} compact>
+          <p>{under(draft.file, 'kind') === 'dated' ? w.staysClosed : w.staysOpen}</p>
+          {publishing}
+        </Fold>
+      </section>
+    );
+  return (
+    <Notice kind="success">
+      <h2 id="fine" class="notice-title">
+        {w.fine}
+      </h2>
+      {publishing}
+    </Notice>
+  );
+}
+
 /** GET /appels/brouillons/:slug: everything that a draft lacks or contradicts, at once, and its pages. */
 export const showDraft: Screen = async (visit) => {
   const draft = await openDraft(visit);
@@ -205,23 +251,8 @@ export const showDraft: Screen = async (visit) => {
     heading: { ...frame.heading, kicker: w.kicker(textUnder(file, 'version')) },
     body: (
       <>
+        <NextStep visit={visit} draft={draft} faults={faults} />
         <DraftTasks visit={visit} draft={draft} faults={faults} />
-        {faults.length > 0 ? (
-          <Notice kind="warning">
-            <h2 id="faults" class="notice-title">
-              {w.faultsTitle(faults.length)}
-            </h2>
-            <DraftFaults visit={visit} slug={slug} file={file} faults={faults} />
-          </Notice>
-        ) : (
-          <Notice kind="success">
-            <h2 id="fine" class="notice-title">
-              {w.fine}
-            </h2>
-            <p>{w.publishLead}</p>
-            <ActButton visit={visit} draft={draft} act="publish" label={w.publish} />
-          </Notice>
-        )}
         {changes.length > 0 && (
           <div class="stack">
             <h2 id="changes">{w.changes}</h2>

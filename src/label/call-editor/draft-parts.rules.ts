@@ -142,6 +142,11 @@ const mendedOn: Partial<Record<CallFault['code'], string>> = {
   CASE_FAILS: 'regles',
 };
 
+const fieldOfFault: Partial<Record<CallFault['code'], string>> = {
+  THRESHOLD_WITHOUT_SCALE: 'threshold',
+  THRESHOLD_OFF_SCALE: 'threshold',
+};
+
 /** The page of a draft where a fault is mended, and the words of the field. */
 export function faultPlace(file: JsonObject, fault: CallFault): FaultPlace {
   const whole = { field: null, named: null, empty: false };
@@ -151,7 +156,7 @@ export function faultPlace(file: JsonObject, fault: CallFault): FaultPlace {
     const named = keys.find((key) => fault.at.split(', ').includes(key));
     const first = fault.code === 'WEIGHTS_SUM' ? keys[0] : undefined;
     const page = named ?? first ?? mendedOn[fault.code] ?? 'cadre';
-    const field = pageFields(file, page)?.find((one) => one.name === fault.at);
+    const field = pageFields(file, page)?.find((one) => one.name === (fieldOfFault[fault.code] ?? fault.at));
     return { ...whole, page, field: field?.name ?? null };
   }
   const path = fault.at.split('.');

@@ -23,6 +23,7 @@ import { announcesTooManyRows, type ItemAct, readDraftFields, readItemAct } from
 import { actOnPart, isCriterion, isDraftPage, pageFields, partOf, withPart } from './draft-parts.rules.ts';
 import { DraftFields } from './fields.component.tsx';
 import type { EditionDraft } from './queries.ts';
+import { CallSettings } from './settings.component.tsx';
 
 type Props = {
   readonly visit: Visit;
@@ -133,6 +134,7 @@ async function draw(visit: Visit, shown: Shown, status: number): Promise<Respons
     : `${w.criterion(at)}. ${textIn(under(part, 'name'), lang) || w.unnamed}`;
   const checked = await checkCallFile(ctx, file);
   const faults = checked.ok ? [] : checked.refusals.filter((fault) => placeOf(file, fault).page === at);
+  const faulty = faults.map((fault) => placeOf(file, fault).field);
   const who = await nameOf(visit, draft);
   const sides = { was: partOf(file, at), now: part, files: [file, file] as const };
   const differences = shown.isStale ? callDifferences(fields, sides) : [];
@@ -175,7 +177,11 @@ async function draw(visit: Visit, shown: Shown, status: number): Promise<Respons
           />
           {/* First, so that the Enter key saves rather than takes something away. */}
           {saveButton}
-          <DraftFields drawn={{ visit, file }} fields={fields} value={part} />
+          {at === 'cadre' ? (
+            <CallSettings drawn={{ visit, file }} value={part} faulty={faulty} />
+          ) : (
+            <DraftFields drawn={{ visit, file }} fields={fields} value={part} />
+          )}
           {saveButton}
         </form>
       </>

@@ -15,6 +15,8 @@ export const dateHint = said(
   'For example 31 March 2027, 03/2027 or 2027.',
 );
 
+export const dateLabels = { opens: said('Ouvre le', 'Opens on'), closes: said('Ferme le', 'Closes on') };
+
 /** Whether the field at this path, such as `facts.0.date`, holds a day, a month or a year. */
 export function isDateField(path: string): boolean {
   return /(^|\.)(opens|closes|validUntil|date)$/.test(path);
@@ -48,7 +50,7 @@ export const frameFields: readonly DraftField[] = [
     name: 'opens',
     optional: true,
     width: 'short',
-    label: said('Ouvre le', 'Opens on'),
+    label: dateLabels.opens,
     hint: dateHint,
   },
   {
@@ -56,7 +58,7 @@ export const frameFields: readonly DraftField[] = [
     name: 'closes',
     optional: true,
     width: 'short',
-    label: said('Ferme le', 'Closes on'),
+    label: dateLabels.closes,
     hint: dateHint,
   },
   {

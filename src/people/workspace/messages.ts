@@ -13,6 +13,7 @@ export const workspaceWords = {
     fr: 'Les dernières modifications de votre équipe s’afficheront ici.',
     en: 'Your team’s latest changes will appear here.',
   },
+  showDescriptions: { fr: 'Afficher les descriptions', en: 'Show descriptions' },
   accountAbout: {
     fr: 'Votre nom, votre adresse électronique, vos connexions et vos clés d’accès.',
     en: 'Your name, email address, sessions and passkeys.',
@@ -57,6 +58,10 @@ export const settingGroups = [
   {
     paths: /^\/(site|actualites|territoire\/(identite|pages))/,
     title: { fr: 'Site et mentions légales', en: 'Site and legal pages' },
+  },
+  {
+    paths: /^\/territoire\/espace-entreprises/,
+    title: { fr: 'Adhérents et entreprises', en: 'Members and companies' },
   },
   {
     paths: /^\/(acteurs|territoire|donnees\/)/,

@@ -17,7 +17,7 @@ const account: WorkspaceMenu['settings'][number] = {
   owner: null,
 };
 
-/** GET /reglages: every setting that this person's mandates allow, each with what it is for. */
+/** GET /reglages: every setting that this person's mandates allow, and on request what each is for. */
 export function showSettings(visit: Visit): Response {
   const { lang } = visit;
   const settings = [account, ...(visit.site.menu?.settings ?? [])];
@@ -27,24 +27,34 @@ export function showSettings(visit: Visit): Response {
   return page(visit, {
     title: inLang(frameWords, lang).settings,
     heading: {},
-    body: settingGroups
-      .filter((group) => byGroup.has(group))
-      .map((group) => (
-        <div class="stack" data-gap="small" key={group.title.fr}>
-          <h2>{group.title[lang]}</h2>
-          <ul class="settings-list">
-            {byGroup.get(group)?.map(({ path, label, about, owner }) => (
-              <li key={path}>
-                <a href={visit.href(path)}>
-                  {label[lang]}
-                  {owner && ` · ${organisationNameIn(owner, lang)}`}
-                  <WaitingCount paths={[path]} />
-                </a>
-                <p>{about[lang]}</p>
-              </li>
-            ))}
-          </ul>
+    body: (
+      <>
+        <div class="choice">
+          <input type="checkbox" id="show-descriptions" />
+          <label for="show-descriptions">{workspaceWords.showDescriptions[lang]}</label>
         </div>
-      )),
+        <div class="settings-groups">
+          {settingGroups
+            .filter((group) => byGroup.has(group))
+            .map((group) => (
+              <div class="stack" data-gap="small" key={group.title.fr}>
+                <h2>{group.title[lang]}</h2>
+                <ul class="settings-list">
+                  {byGroup.get(group)?.map(({ path, label, about, owner }) => (
+                    <li key={path}>
+                      <a href={visit.href(path)}>
+                        {label[lang]}
+                        {owner && ` · ${organisationNameIn(owner, lang)}`}
+                        <WaitingCount paths={[path]} />
+                      </a>
+                      <p>{about[lang]}</p>
+                    </li>
+                  ))}
+                </ul>
+              </div>
+            ))}
+        </div>
+      </>
+    ),
   });
 }

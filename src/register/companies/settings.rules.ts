@@ -1,4 +1,5 @@
 export const companySettingsPath = '/territoire/espace-entreprises';
+export const duesSettingsPath = `${companySettingsPath}?partie=cotisations`;
 
 export const joiningPath = '/territoire/adherer';
 

@@ -64,7 +64,7 @@ export const memberWords = {
   },
   otherDues: { fr: 'Remplace le montant choisi ci-dessus.', en: 'Replaces the amount chosen above.' },
   join: { fr: 'Devenir adhérent', en: 'Become a member' },
-  online: { fr: 'Adhésion en ligne', en: 'Joining online' },
+  online: { fr: 'Tarifs et adhésion en ligne', en: 'Rates and joining online' },
   markPaid: { fr: 'Marquer comme payées', en: 'Mark as paid' },
   renew: { fr: 'Renouveler', en: 'Renew' },
   delete: { fr: 'Supprimer', en: 'Delete' },

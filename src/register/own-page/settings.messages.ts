@@ -36,7 +36,13 @@ export const companySettingsWords = {
   },
   mailOn: { fr: 'Envoyer', en: 'Send' },
   mailOff: { fr: 'Ne pas envoyer', en: 'Do not send' },
-  memberships: { fr: 'Adhésions', en: 'Memberships' },
+  mails: { fr: 'Courriels automatiques', en: 'Automatic emails' },
+  dues: { fr: 'Cotisations et adhésion en ligne', en: 'Dues and online membership' },
+  duesLead: {
+    fr: 'Vos tarifs, vos moyens de paiement et les relances.',
+    en: 'Your rates, ways to pay and reminders.',
+  },
+  duesOptions: { fr: 'Année, IBAN, relances et reçus', en: 'Year, IBAN, reminders and receipts' },
   joining: { fr: 'Qui peut adhérer en ligne ?', en: 'Who can join online?' },
   closed: { fr: 'Personne', en: 'Nobody' },
   companies: {

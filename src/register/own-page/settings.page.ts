@@ -2,9 +2,11 @@ import type { Said } from '#kit/base/i18n.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
+import type { ValueOf } from '#kit/fields/grouped-fields.ts';
 import type { ActScreens } from '#kit/http/route-line.ts';
+import type { Visit } from '#kit/http/visit.ts';
 import { readCompanySettings } from '../companies/settings.queries.ts';
-import { companySettingsPath } from '../companies/settings.rules.ts';
+import { type CompanySettings, companySettingsPath, duesSettingsPath } from '../companies/settings.rules.ts';
 import { memberWords } from '../memberships/messages.ts';
 import { actingOf } from '../table/change.actions.ts';
 import { saveCompanySettings } from './settings.actions.ts';
@@ -20,6 +22,42 @@ function mailSwitch(label: Said, hint: Said): FormField<boolean | null> {
     )
     .ifAbsent(null);
 }
+
+const duesFields = {
+  joining: ask.choice(
+    w.joining,
+    { closed: w.closed, companies: w.companies, everybody: w.everybody },
+    { kind: 'radio' },
+  ),
+  rates: ask
+    .rows(
+      w.rate,
+      {
+        category: ask.text(memberWords.category, { max: 100 }),
+        cents: ask.amount(memberWords.dues, { min: 0 }).map(String, (digits) => BigInt(digits)),
+      },
+      { more: w.addRate, most: 8 },
+    )
+    .or([])
+    .check((rates) => new Set(rates.map((one) => one.category)).size < rates.length && 'RATE_TWICE'),
+  paymentUrl: ask.link(w.paymentUrl, { hint: w.paymentHint }).optional(),
+  ...ask.section(
+    w.duesOptions,
+    {
+      year: ask.year(w.year, { hint: w.yearHint, min: 1990 }).optional(),
+      paymentDetails: ask
+        .long(w.paymentDetails, { hint: w.paymentDetailsHint, max: 1000, lines: 3 })
+        .optional()
+        .ifAbsent(undefined),
+      reminderDays: ask
+        .integer(w.reminderDays, { hint: w.reminderHint, min: 7, max: 180 })
+        .optional()
+        .ifAbsent(undefined),
+      mailsMembers: ask.tick(w.mailsMembers, { hint: w.mailsHint }).or(false),
+    },
+    { folded: 'always' },
+  ),
+};
 
 const fields = {
   reviewsEdits: ask
@@ -41,45 +79,45 @@ const fields = {
     )
     .ifAbsent(null)
     .named('introductions'),
-  remindsIntroductions: mailSwitch(w.introductionReminder, w.introductionReminderHint),
-  mailsMonthly: mailSwitch(w.monthly, w.monthlyHint),
-  ...ask.section(w.memberships, {
-    joining: ask.choice(
-      w.joining,
-      { closed: w.closed, companies: w.companies, everybody: w.everybody },
-      { kind: 'radio' },
-    ),
-    rates: ask
-      .rows(
-        w.rate,
-        {
-          category: ask.text(memberWords.category, { max: 100 }),
-          cents: ask.amount(memberWords.dues, { min: 0 }).map(String, (digits) => BigInt(digits)),
-        },
-        { more: w.addRate, most: 8 },
-      )
-      .or([])
-      .check((rates) => new Set(rates.map((one) => one.category)).size < rates.length && 'RATE_TWICE'),
-    year: ask.year(w.year, { hint: w.yearHint, min: 1990 }).optional(),
-    paymentUrl: ask.link(w.paymentUrl, { hint: w.paymentHint }).optional(),
-    paymentDetails: ask
-      .long(w.paymentDetails, { hint: w.paymentDetailsHint, max: 1000, lines: 3 })
-      .optional()
-      .ifAbsent(undefined),
-    reminderDays: ask
-      .integer(w.reminderDays, { hint: w.reminderHint, min: 7, max: 180 })
-      .optional()
-      .ifAbsent(undefined),
-    mailsMembers: ask.tick(w.mailsMembers, { hint: w.mailsHint }).or(false),
-  }),
+  ...ask.section(
+    w.mails,
+    {
+      remindsIntroductions: mailSwitch(w.introductionReminder, w.introductionReminderHint),
+      mailsMonthly: mailSwitch(w.monthly, w.monthlyHint),
+    },
+    { folded: 'always' },
+  ),
+  // This form was released with them.
+  ...ask.section(w.dues, duesFields, { folded: 'always' }),
 };
 
-/** /territoire/espace-entreprises */
-export const companySettingsForm: ActScreens = fieldScreens({
-  load: (visit) => {
-    actingOf(visit);
-    return readCompanySettings(visit.ctx);
-  },
+function load(visit: Visit): Promise<CompanySettings> {
+  actingOf(visit);
+  return readCompanySettings(visit.ctx);
+}
+
+function withDues(saved: CompanySettings, values: ValueOf<typeof duesFields>): CompanySettings {
+  const { paymentDetails = saved.paymentDetails, reminderDays = saved.reminderDays } = values;
+  return { ...saved, ...values, paymentDetails, reminderDays };
+}
+
+const duesForm: ActScreens = fieldScreens({
+  load,
+  fields: duesFields,
+  page: ({ lang }, saved) => ({
+    title: w.dues[lang],
+    path: duesSettingsPath,
+    crumbs: [{ path: '/reglages', label: w.settings[lang] }],
+    saved,
+    button: w.save[lang],
+  }),
+  act: ({ ctx }, saved, { values }) => saveCompanySettings(ctx, withDues(saved, values)),
+  refusals: { RATE_TWICE: w.RATE_TWICE },
+  next: () => duesSettingsPath,
+});
+
+const wholeForm: ActScreens = fieldScreens({
+  load,
   fields,
   page: ({ lang }, saved) => ({
     title: w.title[lang],
@@ -90,9 +128,7 @@ export const companySettingsForm: ActScreens = fieldScreens({
   }),
   act: ({ ctx }, saved, { values }) =>
     saveCompanySettings(ctx, {
-      ...values,
-      paymentDetails: values.paymentDetails === undefined ? saved.paymentDetails : values.paymentDetails,
-      reminderDays: values.reminderDays === undefined ? saved.reminderDays : values.reminderDays,
+      ...withDues(saved, values),
       approvesIntroductions: values.approvesIntroductions ?? saved.approvesIntroductions,
       remindsIntroductions: values.remindsIntroductions ?? saved.remindsIntroductions,
       mailsMonthly: values.mailsMonthly ?? saved.mailsMonthly,
@@ -100,3 +136,14 @@ export const companySettingsForm: ActScreens = fieldScreens({
   refusals: { RATE_TWICE: w.RATE_TWICE },
   next: () => companySettingsPath,
 });
+
+function askedForm({ url }: Visit): ActScreens {
+  return url.searchParams.get('partie') === 'cotisations' ? duesForm : wholeForm;
+}
+
+/** /territoire/espace-entreprises, and the dues alone at `duesSettingsPath` */
+export const companySettingsForm: ActScreens = {
+  upload: false,
+  show: (visit) => askedForm(visit).show(visit),
+  post: (visit) => askedForm(visit).post(visit),
+};

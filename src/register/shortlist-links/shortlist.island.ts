@@ -10,7 +10,6 @@ let isChanging = false;
 
 export function startShortlist(): void {
   document.addEventListener('click', changeList, true);
-  document.addEventListener('click', copyAddress);
   document.addEventListener('turbo:visit', (event) => {
     const { action } = (event as CustomEvent<{ action: string }>).detail;
     mayBeStale = action === 'restore' || pageList() !== null;
@@ -82,19 +81,4 @@ function followPage(): void {
   }
   if (kept || list.slugs.length > 0) remember(list.key, list.slugs);
   if (wasChanged) announce(list.status);
-  if (navigator.clipboard) document.querySelector('[data-copy]')?.removeAttribute('hidden');
-}
-
-function copyAddress({ target }: MouseEvent): void {
-  const button = (target as Element).closest?.<HTMLElement>('[data-copy]');
-  const field = button && document.getElementById(button.dataset['copy'] ?? '');
-  if (!button || !(field instanceof HTMLInputElement)) return;
-  const copied = button.dataset['copied'] ?? '';
-  navigator.clipboard.writeText(field.value).then(
-    () => {
-      button.textContent = copied;
-      announce(copied);
-    },
-    () => field.select(),
-  );
 }

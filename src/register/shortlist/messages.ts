@@ -20,8 +20,6 @@ export const shortlistPageWords = {
     fr: 'Ce lien contient toute la liste, que le site n’enregistre pas. Qui l’ouvre peut modifier sa copie sans changer la vôtre.',
     en: 'This link holds the whole list, which the site does not store. Whoever opens it can change their copy without changing yours.',
   },
-  copy: { fr: 'Copier le lien', en: 'Copy the link' },
-  copied: { fr: 'Lien copié', en: 'Link copied' },
   emptyHint: {
     fr: 'Ajoutez des organisations depuis l’annuaire, sans créer de compte. Vous pourrez partager la liste, l’imprimer et demander à les rencontrer.',
     en: 'Add organisations from the directory. You need no account. You can then share the list, print it and ask to meet them.',

@@ -3,6 +3,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { CopyLink } from '#kit/ui/copy-link.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import type { PageAction } from '#kit/ui/page-head.tsx';
@@ -177,31 +178,14 @@ async function companiesSection(
 
 function Address({ visit, slugs }: Props): VNode {
   const w = inLang(shortlistPageWords, visit.lang);
+  const address = visit.site.publicUrl + visit.href(withCompanies(shortlistPath, slugs));
   return (
-    <div class="field no-print">
-      <label for="shortlist-address">{w.address}</label>
-      <p class="field-hint" id="shortlist-hint">
-        {w.addressHint}
-      </p>
-      <div class="shortlist-address">
-        <input
-          id="shortlist-address"
-          type="text"
-          readonly
-          value={visit.site.publicUrl + visit.href(withCompanies(shortlistPath, slugs))}
-          aria-describedby="shortlist-hint"
-        />
-        <button
-          class="button"
-          data-kind="secondary"
-          type="button"
-          data-copy="shortlist-address"
-          data-copied={w.copied}
-          hidden
-        >
-          {w.copy}
-        </button>
-      </div>
-    </div>
+    <CopyLink
+      lang={visit.lang}
+      id="shortlist-address"
+      label={w.address}
+      hint={w.addressHint}
+      address={address}
+    />
   );
 }

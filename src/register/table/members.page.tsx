@@ -11,7 +11,7 @@ import { queryParameters, readQuery, withParameters } from '#kit/lists/query.ts'
 import { page } from '#kit/ui/page.tsx';
 import { mailStatusColumn } from '#people/parts.tsx';
 import { formerNames } from '../actors/former-names.queries.ts';
-import { companySettingsPath } from '../companies/settings.rules.ts';
+import { duesSettingsPath } from '../companies/settings.rules.ts';
 import { isContactKey } from '../contacts/cells.rules.ts';
 import { lastReminders } from '../contacts/sent-mail.queries.ts';
 import { ClosedTag } from '../core/closed-tag.component.tsx';
@@ -272,7 +272,7 @@ export async function showMembers(visit: Visit, open?: OpenPanel): Promise<Respo
     actions: [
       newColumnAction(visit, withParameters(membersPath, queryParameters(table.query))),
       { path: `${membersPath}/import?annee=${entryYear}`, label: w.import },
-      { path: companySettingsPath, label: w.online },
+      { path: duesSettingsPath, label: w.online },
       { path: `${membersPath}/affichage`, label: w.display },
       { path: `${membersPath}/nouvelle?annee=${entryYear}`, label: w.add, main: true },
     ],

@@ -18,7 +18,7 @@ import { sections } from '#kit/http/workspace-sections.ts';
 import { accessReviewPath } from '../access/merge.page.ts';
 import { readUnreviewedAccess } from '../access/merge.queries.ts';
 import { columnWords } from '../columns/messages.ts';
-import { companySettingsPath } from '../companies/settings.rules.ts';
+import { companySettingsPath, duesSettingsPath } from '../companies/settings.rules.ts';
 import { overviewWords } from '../company-facts/messages.ts';
 import { countingPath } from '../core/counting.rules.ts';
 import { registerPermissions } from '../core/permissions.ts';
@@ -91,6 +91,7 @@ const tools: readonly Tool[] = [
     fr: 'Les entreprises, comptes et annonces légales à chercher dans les données ouvertes.',
     en: 'The companies, accounts and legal notices to look for in open data.',
   }),
+  { ...setting(duesSettingsPath, companySettingsWords.dues, companySettingsWords.duesLead), area: 'members' },
   setting(companySettingsPath, companySettingsWords.title, companySettingsWords.lead),
   setting('/territoire/colonnes', columnWords.title, {
     fr: 'Ajoutez vos propres colonnes aux organisations, privées ou publiques.',

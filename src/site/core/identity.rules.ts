@@ -3,13 +3,6 @@ import type { Said } from '#kit/base/i18n.ts';
 import type { FileLimits } from '#kit/files/incoming-file.ts';
 import { svgFault } from '#kit/files/svg-check.ts';
 
-/** `#rrggbb` in lower case, from three or six hexadecimal digits; null for anything else. */
-export function parseColour(text: string): string | null {
-  const digits = /^#?([0-9a-f]{3}|[0-9a-f]{6})$/.exec(text.toLowerCase())?.[1];
-  if (!digits) return null;
-  return `#${digits.length === 3 ? digits.replace(/./g, '$&$&') : digits}`;
-}
-
 /** The CSS variables of a site's colour. No colour can be read on both white and near black, so each theme gets a shade. */
 export function paletteOf(colour: string): Record<`--brand-${'ink' | 'wash'}-${'light' | 'dark'}`, string> {
   const lightWash = mix(colour, '#ffffff', 0.91);

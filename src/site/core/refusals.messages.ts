@@ -41,8 +41,8 @@ export const siteRefusals = {
     en: 'Enter a colour code, for example #0b5c8a.',
   },
   COLOUR_CONTRAST: {
-    fr: 'Cette couleur manque de contraste sur fond blanc : le rapport de contraste doit être d’au moins 4,5:1 (WCAG 2.2, critère 1.4.3). Essayez cette teinte plus foncée : {text}.',
-    en: 'This colour does not have enough contrast against white: the ratio must be at least 4.5:1 (WCAG 2.2, criterion 1.4.3). Try this darker shade: {text}.',
+    fr: 'Cette couleur est trop claire pour du texte. Gardez la teinte proposée ({text}), ou choisissez une autre couleur.',
+    en: 'This colour is too light for text. Keep the suggested shade ({text}), or choose another colour.',
   },
   FILE_TOO_LARGE: {
     fr: 'Ce logo est trop lourd : 500 ko au plus.',

@@ -14,10 +14,18 @@ import { sitePermissions } from '../core/permissions.ts';
 import { settingsTopic } from '../core/settings.rules.ts';
 import { ownedBySite } from '../core/site.queries.ts';
 import type { SiteTables } from '../core/tables.ts';
-import { liftWithdrawal, ownSlug, type PostDraft, storeDraftMark, storeVersion } from '../posts/actions.ts';
+import {
+  insertPostImage,
+  liftWithdrawal,
+  ownSlug,
+  type PostDraft,
+  storeDraftMark,
+  storeVersion,
+} from '../posts/actions.ts';
 import type { Post } from '../posts/queries.ts';
 
-export interface PageDraft extends Pick<PostDraft, 'titleFr' | 'titleEn' | 'bodyFr' | 'bodyEn' | 'once'> {
+export interface PageDraft
+  extends Pick<PostDraft, 'titleFr' | 'titleEn' | 'bodyFr' | 'bodyEn' | 'photo' | 'once'> {
   readonly address: string;
   readonly placement: Placement;
 }
@@ -53,14 +61,14 @@ async function runPageAction(ctx: Ctx, { id, event, once, work }: PageAction): O
   });
 }
 
-/** Adds a draft to the site of `ctx.territory`, after its other pages. */
-export async function createPage(ctx: Ctx, viewer: Viewer, draft: PageDraft): Outcome {
+/** Adds a page to the site of `ctx.territory`, after its other pages. */
+export async function createPage(ctx: Ctx, viewer: Viewer, draft: PageDraft, publishes = false): Outcome {
   await requireEditor(ctx, viewer, 'post.write');
   const at = ctx.now();
   const id = newId(at);
   return runPageAction(ctx, {
     id,
-    event: 'own_page.drafted',
+    event: publishes ? 'own_page.published' : 'own_page.drafted',
     once: draft.once,
     work: async (tx, ofSite) => {
       await tx
@@ -79,7 +87,8 @@ export async function createPage(ctx: Ctx, viewer: Viewer, draft: PageDraft): Ou
         })
         .execute();
       await storeVersion(tx, id, 1, { ...draft, source: null }, at);
-      await storeDraftMark(tx, id, at);
+      if (draft.photo) await insertPostImage(tx, { id: newId(at), postId: id, at }, draft.photo);
+      if (!publishes) await storeDraftMark(tx, id, at);
       return addAddress(tx, ofSite, id, draft.address);
     },
   });

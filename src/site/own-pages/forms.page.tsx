@@ -3,14 +3,19 @@ import { isId } from '#kit/base/ids.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens, hiddenField } from '#kit/fields/field-form.ts';
+import { newPhotoField, photoLimits } from '#kit/fields/image-fields.ts';
 import { imageRefusals } from '#kit/files/images.ts';
+import { storePhoto } from '#kit/files/stored-image.ts';
 import type { ActPage, ActScreens } from '#kit/forms/act-screens.tsx';
+import { formWords } from '#kit/forms/messages.ts';
+import { publishButtons } from '#kit/forms/publish-buttons.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { requireEditor } from '../core/editor.actions.ts';
 import { versionField } from '../core/fields.component.ts';
 import { ownPagePath } from '../core/menu.rules.ts';
 import { siteRefusals } from '../core/refusals.messages.ts';
+import { postImageSize } from '../posts/actions.ts';
 import { PostFigure } from '../posts/content.component.tsx';
 import { removePostImage } from '../posts/images.actions.ts';
 import { imageUploadScreens } from '../posts/images.page.tsx';
@@ -20,7 +25,7 @@ import { listPosts, type Post } from '../posts/queries.ts';
 import { correctPage, createPage, deletePage, publishPage, unpublishPage } from './actions.ts';
 import { addressFrom } from './address.rules.ts';
 import { ownPageRefusals, ownPageWords, placementNames } from './messages.ts';
-import { type PageForm, pageListPath } from './paths.rules.ts';
+import { newPagePath, type PageForm, pageListPath } from './paths.rules.ts';
 import { findPageAt } from './queries.ts';
 
 const refusals = { ...siteRefusals, ...ownPageRefusals };
@@ -48,44 +53,84 @@ function formFrame(
   return { kicker: label, crumbs: [list, { path: page.path, label }], hidden: { act, id: page.id } };
 }
 
-const saveScreens: ActScreens = fieldScreens({
-  load: async (visit) => {
-    await requireEditor(visit.ctx, visit.viewer, 'post.write');
-    return (await hiddenField(visit, 'id', 'id')) === '' ? null : loadOwnPage(visit);
-  },
+const pageFields = {
+  ...textFields,
+  ...ask.section(
+    ownPageWords.chooseAddress,
+    { address: ask.text(ownPageWords.address, { hint: ownPageWords.addressHint, max: 200 }).or('') },
+    { folded: true },
+  ),
+  placement: ask.choice(ownPageWords.placement, placementNames, { kind: 'radio' }),
+};
+
+const invalidAddress = { field: 'address', code: 'ADDRESS_INVALID' } as const;
+
+/** An upload needs an address of its own. The list's address still takes the form without a picture. */
+function newPageScreens(takesPhoto: boolean): ActScreens {
+  return fieldScreens({
+    load: ({ ctx, viewer }) => requireEditor(ctx, viewer, 'post.write'),
+    checksVersion: true,
+    fields: { ...pageFields, photo: newPhotoField().askedIf(takesPhoto), publish: ask.hidden() },
+    page: (visit) => ({
+      ...formFrame(visit, 'save', null),
+      path: takesPhoto ? newPagePath : pageListPath,
+      title: ownPageWords.add[visit.lang],
+      button: publishButtons(visit.lang),
+      values: { placement: 'menu' as const },
+    }),
+    act: async ({ ctx, viewer }, _, { values: { photo, publish, ...typed }, once }) => {
+      const address = addressFrom(typed.address || typed.titleFr);
+      if (address === '') return refuse(invalidAddress);
+      const stored = photo ? await storePhoto(ctx.files, photo, postImageSize) : ok(null);
+      if (!stored.ok) return stored;
+      const saved = await createPage(
+        ctx,
+        viewer,
+        { ...typed, address, photo: stored.value, once },
+        publish !== '',
+      );
+      return saved.ok ? ok(address) : saved;
+    },
+    next: ownPagePath,
+    refusals: { ...refusals, ...imageRefusals, ...postImageRefusals },
+    ...(takesPhoto && { files: photoLimits, takesPlainPost: true }),
+  });
+}
+
+export const addPageScreens: ActScreens = newPageScreens(true);
+const addPlainPageScreens: ActScreens = newPageScreens(false);
+
+const editScreens: ActScreens = fieldScreens({
+  load: loadOwnPage,
   checksVersion: true,
-  fields: (_, page) => ({
-    ...textFields,
-    address: ask.text(ownPageWords.address, { hint: ownPageWords.addressHint, max: 200 }).or(''),
-    placement: ask.choice(ownPageWords.placement, placementNames, { kind: 'radio' }),
-    version: versionField(page?.number ?? 0),
-  }),
+  fields: (_, page) => ({ ...pageFields, version: versionField(page.number) }),
   page: (visit, page) => {
     const w = inLang(ownPageWords, visit.lang);
     const frame = formFrame(visit, 'save', page);
-    const isPublished = page !== null && !page.withdrawn;
     return {
       ...frame,
-      title: page ? w.edit : w.add,
-      lead: isPublished ? w.editPublishedLead : w.addLead,
-      button: isPublished ? siteWords.save[visit.lang] : w.saveDraft,
-      hidden: { ...frame.hidden, ...(page && { version: String(page.number) }) },
-      values: { placement: 'menu' as const },
-      saved: page && { ...savedTexts(page), address: page.slug, placement: page.placement },
+      title: w.edit,
+      lead: page.withdrawn ? w.addLead : w.editPublishedLead,
+      button: (page.withdrawn ? formWords.saveDraft : siteWords.save)[visit.lang],
+      hidden: { ...frame.hidden, version: String(page.number) },
+      saved: { ...savedTexts(page), address: page.slug, placement: page.placement },
     };
   },
   act: async ({ ctx, viewer }, page, { values: { version, ...typed }, once }) => {
     const address = addressFrom(typed.address || typed.titleFr);
-    if (address === '') return refuse({ field: 'address', code: 'ADDRESS_INVALID' } as const);
-    const draft = { ...typed, address, once };
-    const saved = await (page
-      ? correctPage(ctx, viewer, page, version, draft)
-      : createPage(ctx, viewer, draft));
+    if (address === '') return refuse(invalidAddress);
+    const saved = await correctPage(ctx, viewer, page, version, { ...typed, address, once });
     return saved.ok ? ok(address) : saved;
   },
   next: ownPagePath,
   refusals,
 });
+
+const saveScreens: ActScreens = {
+  upload: false,
+  show: (visit) => (visit.url.searchParams.get('id') ? editScreens : addPageScreens).show(visit),
+  post: async (visit) => ((await hiddenField(visit, 'id')) ? editScreens : addPlainPageScreens).post(visit),
+};
 
 const publishScreens: ActScreens = fieldScreens({
   load: loadOwnPage,

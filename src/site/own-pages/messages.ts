@@ -26,7 +26,7 @@ export const ownPageWords = {
     en: 'What follows /pages/ in the link, for example our-team. Leave blank to use the title. If you change it after publishing, the old link still leads to the page.',
   },
   placement: { fr: 'Lien sur le site', en: 'Link on the site' },
-  saveDraft: { fr: 'Enregistrer et voir l’aperçu', en: 'Save and preview' },
+  chooseAddress: { fr: 'Choisir l’adresse', en: 'Choose the address' },
   edit: { fr: 'Modifier la page', en: 'Edit the page' },
   editPublishedLead: {
     fr: 'Cette page est publiée : vos modifications seront visibles dès l’enregistrement.',

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import sharp from 'sharp';
 import { present } from '#kit/base/result.ts';
+import { formWords } from '#kit/forms/messages.ts';
 import { leadOfNewTerritory, newUser } from '../../../test/harness/site-steps.ts';
 import { lastEntry, storedRows } from '../../../test/harness/stored.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
@@ -15,7 +16,7 @@ const list = '/territoire/pages';
 
 async function write(editor: Visitor, answers: Record<string, string>): Promise<SeenPage> {
   const form = await editor.follow(await editor.get(list), w.add);
-  return editor.send(form.form(w.saveDraft), { bodyFr: 'Un texte.', ...answers });
+  return editor.send(form.form(formWords.saveDraft), { bodyFr: 'Un texte.', ...answers });
 }
 
 /** Follows a link to a form whose button has the same name, and sends it. */

@@ -7,3 +7,5 @@ export type PageForm = 'save' | 'publish' | 'unpublish' | 'delete' | 'add-image'
 export function pageFormPath(form: PageForm, page?: { readonly id: string }): string {
   return `${pageListPath}?${new URLSearchParams({ act: form, ...(page && { id: page.id }) })}`;
 }
+
+export const newPagePath = `${pageListPath}/nouvelle`;

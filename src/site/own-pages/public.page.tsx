@@ -3,6 +3,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { frameWords } from '#kit/http/messages.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { CopyLink } from '#kit/ui/copy-link.tsx';
 import { Menu } from '#kit/ui/menu.tsx';
 import { page } from '#kit/ui/page.tsx';
 import type { PageAction } from '#kit/ui/page-head.tsx';
@@ -49,6 +50,9 @@ export const showOwnPage: Screen = async (visit) => {
     notice: own.withdrawn && { kind: 'warning', text: own.draft ? w.draftNotice : w.unpublishedNotice },
     body: (
       <article class="stack">
+        {isEditor && !own.withdrawn && (
+          <CopyLink lang={lang} address={visit.site.publicUrl + visit.href(own.path)} />
+        )}
         {figures[0]}
         <PageText visit={visit} text={own.body} topHeading={2} />
         {figures.slice(1)}

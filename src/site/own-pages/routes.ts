@@ -1,9 +1,9 @@
 import type { Route } from '#kit/http/route.ts';
 import { at, everybody, those } from '#kit/http/route-line.ts';
 import { sitePermissions } from '../core/permissions.ts';
-import { addImageScreens } from './forms.page.tsx';
+import { addImageScreens, addPageScreens } from './forms.page.tsx';
 import { changeOwnPage, showOwnPages } from './list.page.tsx';
-import { pageListPath } from './paths.rules.ts';
+import { newPagePath, pageListPath } from './paths.rules.ts';
 import { showOwnPage, showOwnPageImage } from './public.page.tsx';
 
 const writers = those(sitePermissions, 'post.write');
@@ -14,4 +14,5 @@ export const ownPagesRoutes: readonly Route[] = [
   at('POST', '/pages/:slug/images', writers, addImageScreens.post, { upload: true }),
   at('GET', pageListPath, writers, showOwnPages),
   at('POST', pageListPath, writers, changeOwnPage),
+  at('POST', newPagePath, writers, addPageScreens.post, { upload: addPageScreens.upload }),
 ];

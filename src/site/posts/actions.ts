@@ -7,6 +7,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { Tx } from '#kit/db/database.ts';
+import type { Photo } from '#kit/files/stored-image.ts';
 import type { Fault } from '#kit/http/form.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
@@ -26,6 +27,8 @@ export interface PostDraft {
   readonly happenedOn?: PartialDate | undefined;
   /** Keeps a new post for the team until they publish it. */
   readonly keepAsDraft?: boolean;
+  /** The first image of a new post. */
+  readonly photo?: Photo | null;
   /** Key of this submission: sent twice, it publishes once. */
   readonly once: string;
 }
@@ -60,6 +63,7 @@ export async function publishPost(
         })
         .execute();
       await storeVersion(tx, id, 1, draft, at);
+      if (draft.photo) await insertPostImage(tx, { id: newId(at), postId: id, at }, draft.photo);
       if (draft.keepAsDraft) await storeDraftMark(tx, id, at);
       return ok(slug);
     },
@@ -67,6 +71,30 @@ export async function publishPost(
       post_slug_once: { field: 'titleFr', code: 'SLUG_TAKEN' },
     },
   });
+}
+
+export const postImageSize = { width: 1600, height: 1600 } as const;
+
+export async function insertPostImage(
+  tx: Tx,
+  { id, postId, at }: { readonly id: string; readonly postId: string; readonly at: Date },
+  { sha256, width, height, alt, credit }: Photo,
+): Promise<void> {
+  await tx
+    .withTables<SiteTables>()
+    .insertInto('site.post_image')
+    .values({
+      id,
+      post_id: postId,
+      sha256,
+      width,
+      height,
+      alt_fr: alt.fr,
+      alt_en: alt.en,
+      credit,
+      added_at: at,
+    })
+    .execute();
 }
 
 /** Hides a new post until it is published. */

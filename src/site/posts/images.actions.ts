@@ -10,7 +10,7 @@ import type { Fault } from '#kit/http/form.ts';
 import { those } from '#kit/http/route-line.ts';
 import { sitePermissions } from '../core/permissions.ts';
 import type { SiteTables } from '../core/tables.ts';
-import { ownSlug } from './actions.ts';
+import { insertPostImage, ownSlug, postImageSize } from './actions.ts';
 
 export interface ImageUpload {
   readonly bytes: Buffer;
@@ -29,9 +29,8 @@ export async function addPostImage(
   { bytes, alt, credit, once }: ImageUpload,
 ): Promise<Result<null, Refusal>> {
   await ownSlug(ctx, viewer, postId);
-  const stored = await storeImage(ctx.files, bytes, { width: 1600, height: 1600 });
+  const stored = await storeImage(ctx.files, bytes, postImageSize);
   if (!stored.ok) return refuse(...stored.refusals.map((code) => ({ field: 'files', code })));
-  const { sha256: hash, width, height } = stored.value;
   const at = ctx.now();
   const id = newId(at);
   return runAction<null, Refusal>(ctx, {
@@ -39,21 +38,7 @@ export async function addPostImage(
     once,
     events: { event: 'post.image_added', subject: `site/post/${postId}`, data: { image: id } },
     work: async (tx) => {
-      await tx
-        .withTables<SiteTables>()
-        .insertInto('site.post_image')
-        .values({
-          id,
-          post_id: postId,
-          sha256: hash,
-          width,
-          height,
-          alt_fr: alt.fr,
-          alt_en: alt.en,
-          credit,
-          added_at: at,
-        })
-        .execute();
+      await insertPostImage(tx, { id, postId, at }, { ...stored.value, alt, credit });
       return ok(null);
     },
     constraints: { post_image_once: { field: 'files', code: 'IMAGE_ALREADY_THERE' } },

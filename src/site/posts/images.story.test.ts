@@ -6,10 +6,9 @@ import { onEmpty } from '../../../test/harness/world.ts';
 onEmpty('a draft takes an image, which is public only while its post is', async (world) => {
   const [anna, visitor] = [await setUpWith(world, { 'Un territoire': true }), world.visitor()];
   await anna.follow('Actualités', 'Écrire une actualité');
-  await anna.submit('Publier', {
+  await anna.submit('Enregistrer le brouillon', {
     'Titre en français': 'Forum',
     'Texte en français': 'Le [plan](/acteurs) <b>ici</b>',
-    'Garder en brouillon': true,
   });
   const bytes = await sharp({ create: { width: 2000, height: 100, channels: 3, background: 'teal' } })
     .withExif({ IFD0: { Artist: 'Anna Secret' } })

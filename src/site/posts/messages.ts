@@ -50,10 +50,8 @@ export const siteWords = {
     en: 'Drafts and unpublished posts, visible only to your team',
   },
   keepAsDraft: { fr: 'Garder en brouillon', en: 'Keep as a draft' },
-  draftHint: {
-    fr: 'Vous pourrez relire l’actualité et y ajouter des images avant de la publier.',
-    en: 'You can check the post and add images before publishing it.',
-  },
+  english: { fr: 'Version anglaise', en: 'English version' },
+  dateAndSource: { fr: 'Date et source', en: 'Date and source' },
   draft: { fr: 'Brouillon : seule votre équipe le voit.', en: 'Draft: only your team sees it.' },
   writtenAt: { fr: 'Écrit le', en: 'Written on' },
   publishLead: {

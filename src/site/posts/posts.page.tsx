@@ -1,15 +1,21 @@
 import type { VNode } from 'preact';
 import { inLang, type Said } from '#kit/base/i18n.ts';
+import { ok } from '#kit/base/result.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
 import type { FormField } from '#kit/fields/form-field.ts';
+import { newPhotoField, photoLimits } from '#kit/fields/image-fields.ts';
+import { imageRefusals } from '#kit/files/images.ts';
+import { storePhoto } from '#kit/files/stored-image.ts';
 import { atomFeed } from '#kit/formats/atom-feed.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
+import { publishButtons } from '#kit/forms/publish-buttons.ts';
 import { redirect } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { CopyLink } from '#kit/ui/copy-link.tsx';
 import { EmptyState } from '#kit/ui/empty-state.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
 import { JsonLd } from '#kit/ui/json-ld.tsx';
@@ -23,10 +29,17 @@ import { siteRefusals } from '../core/refusals.messages.ts';
 import { canEdit } from '../core/scope.page.ts';
 import { sitePath, siteState } from '../core/site.queries.ts';
 import { langOf, PageText, TextLink } from '../core/text.component.tsx';
-import { correctPost, type PostDraft, publishPost, republishPost, unpublishPost } from './actions.ts';
+import {
+  correctPost,
+  type PostDraft,
+  postImageSize,
+  publishPost,
+  republishPost,
+  unpublishPost,
+} from './actions.ts';
 import { imagePath, PostFigure } from './content.component.tsx';
 import { PostList } from './list.component.tsx';
-import { siteWords } from './messages.ts';
+import { postImageRefusals, siteWords } from './messages.ts';
 import { countPosts, listPosts, type Post, territoryOfPost } from './queries.ts';
 import { summaryOf } from './text.rules.ts';
 
@@ -104,6 +117,9 @@ export const showPost: Screen = async (visit) => {
           {writes && <PostActions visit={visit} post={post} />}
         </header>
         {post.withdrawn && <Notice kind="warning" text={post.draft ? w.draft : w.unpublished} />}
+        {writes && !post.withdrawn && (
+          <CopyLink lang={visit.lang} address={visit.site.publicUrl + visit.href(post.path)} />
+        )}
         {figures[0]}
         <PageText visit={visit} text={post.body} topHeading={2} />
         {figures.slice(1)}
@@ -212,14 +228,26 @@ type Texts = Pick<PostDraft, 'titleFr' | 'bodyFr' | 'titleEn' | 'bodyEn'>;
 export const textFields: Readonly<Record<keyof Texts, FormField<string>>> = {
   titleFr: ask.text(siteWords.titleFr, { max: 200 }),
   bodyFr: ask.markdown(siteWords.bodyFr, { hint: siteWords.paragraphs, lines: 8, max: Infinity }),
-  titleEn: ask.text(siteWords.titleEn, { max: 200 }).or(''),
-  bodyEn: ask.markdown(siteWords.bodyEn, { lines: 6, max: Infinity }).or(''),
+  ...ask.section(
+    siteWords.english,
+    {
+      titleEn: ask.text(siteWords.titleEn, { max: 200 }).or(''),
+      bodyEn: ask.markdown(siteWords.bodyEn, { lines: 6, max: Infinity }).or(''),
+    },
+    { folded: true },
+  ),
 };
 
 export const newsFields = {
   ...textFields,
-  happenedOn: dateField(siteWords.happenedOn).or(undefined),
-  source: sourceFields.optional(),
+  ...ask.section(
+    siteWords.dateAndSource,
+    {
+      happenedOn: dateField(siteWords.happenedOn).or(undefined),
+      source: sourceFields.optional(),
+    },
+    { folded: true },
+  ),
 };
 
 export function savedTexts({ title, body }: Post): Texts {
@@ -228,36 +256,51 @@ export function savedTexts({ title, body }: Post): Texts {
   return { titleFr: title.fr, titleEn: english(title), bodyFr: body.fr, bodyEn: english(body) };
 }
 
-/** Writes a new post, or corrects the one that the address names. */
-export const postScreens: ActScreens = fieldScreens({
+/** Programs may send their own idempotency key, in any alphabet. */
+const ownKeyField: FormField<string | null> = ask
+  .hidden()
+  .named('once')
+  .map((key) => (/^.{8,200}$/.test(key) ? key : null));
+
+export const newPostScreens: ActScreens = fieldScreens({
   load: loadPost,
   checksVersion: true,
-  fields: (_, post) => ({
-    ...newsFields,
-    keepAsDraft: ask.tick(siteWords.keepAsDraft, { hint: siteWords.draftHint }).named('draft').askedIf(!post),
-    version: versionField(post?.number ?? 0),
-    ownKey: ask.hidden().named('once'),
+  fields: { ...newsFields, photo: newPhotoField(), draft: ask.hidden(), ownKey: ownKeyField },
+  page: (visit) => ({
+    title: siteWords.write[visit.lang],
+    button: publishButtons(visit.lang),
+    crumbs: crumbsTo(visit, null),
   }),
-  page: (visit, post) => {
-    const w = inLang(siteWords, visit.lang);
-    return {
-      title: post ? w.edit : w.write,
-      lead: editorWords.formLead[visit.lang],
-      button: post ? w.save : w.publish,
-      crumbs: crumbsTo(visit, post),
-      hidden: post ? { version: String(post.number) } : undefined,
-      saved: post && {
-        ...savedTexts(post),
-        happenedOn: post.happenedOn,
-        source: post.source,
-      },
-    };
+  act: async ({ ctx, viewer }, _, { values: { photo, draft, ownKey, ...typed }, once }) => {
+    const stored = photo ? await storePhoto(ctx.files, photo, postImageSize) : ok(null);
+    if (!stored.ok) return stored;
+    return publishPost(ctx, viewer, {
+      ...typed,
+      photo: stored.value,
+      keepAsDraft: draft !== '',
+      once: ownKey ?? once,
+    });
   },
-  act: async ({ ctx, viewer }, post, { values: { version, ownKey, ...typed }, once }) => {
-    // Programs may send their own idempotency key, in any alphabet.
-    const draft = { ...typed, once: /^.{8,200}$/.test(ownKey) ? ownKey : once };
-    return post ? correctPost(ctx, viewer, post.id, version, draft) : publishPost(ctx, viewer, draft);
-  },
+  refusals: { ...siteRefusals, ...imageRefusals, ...postImageRefusals },
+  files: photoLimits,
+  takesPlainPost: true,
+  next: (slug) => `/actualites/${slug}`,
+});
+
+export const editPostScreens: ActScreens = fieldScreens({
+  load: async (visit) => found(await loadPost(visit)),
+  checksVersion: true,
+  fields: (_, post) => ({ ...newsFields, version: versionField(post.number), ownKey: ownKeyField }),
+  page: (visit, post) => ({
+    title: siteWords.edit[visit.lang],
+    lead: editorWords.formLead[visit.lang],
+    button: siteWords.save[visit.lang],
+    crumbs: crumbsTo(visit, post),
+    hidden: { version: String(post.number) },
+    saved: { ...savedTexts(post), happenedOn: post.happenedOn, source: post.source },
+  }),
+  act: ({ ctx, viewer }, post, { values: { version, ownKey, ...typed }, once }) =>
+    correctPost(ctx, viewer, post.id, version, { ...typed, once: ownKey ?? once }),
   refusals: siteRefusals,
   next: (slug) => `/actualites/${slug}`,
 });

@@ -3,7 +3,8 @@ import { at, everybody, form, those } from '#kit/http/route-line.ts';
 import { sitePermissions } from '../core/permissions.ts';
 import { addImageScreens, removeImageScreens, showPostImage } from './images.page.tsx';
 import {
-  postScreens,
+  editPostScreens,
+  newPostScreens,
   republishScreens,
   showFeed,
   showPost,
@@ -17,9 +18,9 @@ const writers = those(sitePermissions, 'post.write');
 export const postsRoutes: readonly Route[] = [
   at('GET', '/actualites', everybody(), showPosts, steady),
   at('GET', '/actualites.atom', everybody(), showFeed, steady),
-  ...form('/actualites/nouvelle', writers, postScreens),
+  ...form('/actualites/nouvelle', writers, newPostScreens),
   at('GET', '/actualites/:slug', everybody(), showPost, steady),
-  ...form('/actualites/:slug/modifier', writers, postScreens),
+  ...form('/actualites/:slug/modifier', writers, editPostScreens),
   ...form('/actualites/:slug/depublier', writers, unpublishScreens),
   ...form('/actualites/:slug/republier', writers, republishScreens),
   ...form('/actualites/:slug/images', writers, addImageScreens),

@@ -1,14 +1,13 @@
 // The fields that the set-up form shares with the settings and identity forms.
 import { readFile } from 'node:fs/promises';
-import { contrast, contrastMin, readableShade } from '#kit/base/colour.ts';
-import type { Lang } from '#kit/base/i18n.ts';
+import type { Lang, Said } from '#kit/base/i18n.ts';
 import { type Area, areas } from '#kit/context/areas.ts';
 import { ask } from '#kit/fields/ask.ts';
 import type { FormField, Label } from '#kit/fields/form-field.ts';
 import type { FormFields } from '#kit/fields/grouped-fields.ts';
 import type { IncomingFile } from '#kit/files/incoming-file.ts';
 import { plainText, translated } from '../core/fields.component.ts';
-import { type Identity, logoFault, parseColour } from '../core/identity.rules.ts';
+import { type Identity, logoFault } from '../core/identity.rules.ts';
 import {
   type Activity,
   activities,
@@ -17,25 +16,28 @@ import {
   optionalAreas,
   timeZoneChoices,
 } from '../core/settings.rules.ts';
+import { colourField } from './colour.component.tsx';
 import { areaField, type OrganisationNames } from './form.rules.ts';
 import { areaWords, settingsWords as w } from './messages.ts';
 
-const colourField: FormField<string> = plainText(w.colour, { hint: w.colourHint })
-  .parse(parseColour, 'COLOUR_INVALID', String)
-  .check(
-    (colour) =>
-      contrast(colour, '#ffffff') < contrastMin && {
-        code: 'COLOUR_CONTRAST',
-        text: readableShade(colour, '#000000', ['#ffffff']),
-      },
-  );
+export const siteNameField: FormField<string> = plainText(w.name, { max: 80 });
 
-export function identityFields(asksHomeLabel: boolean): FormField<Omit<Identity, 'logo'>> {
+export const signatureField: FormField<Said | undefined> = translated(w.signature, {
+  hint: w.signatureHint,
+  max: 120,
+}).or(undefined);
+
+export const homeLabelField: FormField<Said | undefined> = translated(w.homeLabel, { max: 30 }).or(undefined);
+
+export function identityFields(lang: Lang): FormField<Omit<Identity, 'logo'>> {
   return ask.group<Omit<Identity, 'logo'>>({
-    name: plainText(w.name, { max: 80 }),
-    signature: translated(w.signature, { hint: w.signatureHint, max: 120 }).or(undefined),
-    colour: colourField.or(undefined),
-    homeLabel: translated(w.homeLabel, { max: 30 }).or(undefined).askedIf(asksHomeLabel),
+    name: siteNameField,
+    ...ask.section(
+      w.otherTexts,
+      { signature: signatureField, homeLabel: homeLabelField },
+      { folded: 'always' },
+    ),
+    colour: colourField(lang),
   });
 }
 
@@ -109,7 +111,7 @@ export function activityFields(
     .ticked(activities, (one) => ask.tick(w[one], { hint: hints[one] }).named(one))
     .check((ticked) => ticked.length === 0 && 'NOTHING_RUN');
   return {
-    ...ask.section(w.runs, { runs }, { kind: 'group', hint: w.runsHint }),
+    ...ask.section(w.runs, { runs }, { kind: 'group' }),
     unticked: areaFields(lang),
     ...ask.section(w.names, { names: nameFields(missing) }, { kind: 'group', hint: w.namesHint }),
   };

@@ -3,14 +3,12 @@ import { de } from '#kit/base/grammar.ts';
 /** Words of the set-up, identity and settings forms. */
 export const settingsWords = {
   setUp: { fr: 'Installer votre site', en: 'Set up your site' },
-  setUpLead: {
-    fr: 'Ce formulaire crée votre compte, vos structures et votre site public. Vous pourrez tout modifier ensuite depuis « Mon espace ».',
-    en: 'This form creates your account, your entities and your public site. You can change all of it later from "My workspace".',
-  },
+  setUpLead: { fr: 'Vous pourrez tout modifier ensuite.', en: 'You can change all of this later.' },
+  moreOptions: { fr: 'Fuseau horaire et autres options', en: 'Time zone and other options' },
+  otherTexts: { fr: 'Slogan et libellé de l’accueil', en: 'Tagline and home page label' },
   create: { fr: 'Créer le site', en: 'Create the site' },
   linkClosed: { fr: 'Ce lien d’installation n’est plus valable', en: 'This set-up link is no longer valid' },
   home: { fr: 'Accueil', en: 'Home' },
-  you: { fr: 'Qui êtes-vous ?', en: 'Who are you?' },
   personName: { fr: 'Votre nom', en: 'Your name' },
   email: { fr: 'Votre adresse électronique', en: 'Your e-mail address' },
   emailHint: {
@@ -18,10 +16,6 @@ export const settingsWords = {
     en: 'You will use this address to sign in. If there is no mail server, run “totem sign-in-link” to get a link.',
   },
   runs: { fr: 'Que gérez-vous ?', en: 'What do you run?' },
-  runsHint: {
-    fr: 'Cochez une ou plusieurs cases. Le menu ne montre que ce que vous gérez.',
-    en: 'Tick one or more. The menu shows only what you run.',
-  },
   territory: { fr: 'Un territoire', en: 'A territory' },
   territoryHint: {
     fr: 'Un annuaire des organisations, des chiffres clés et un site public.',
@@ -52,7 +46,6 @@ export const settingsWords = {
   authorityName: { fr: 'Autorité qui décide du label', en: 'Authority that awards the label' },
   operatorName: { fr: 'Opérateur des financements', en: 'Funding operator' },
   fundManagerName: { fr: 'Gestionnaire de fonds', en: 'Fund manager' },
-  where: { fr: 'Où êtes-vous ?', en: 'Where are you?' },
   perimeter: { fr: 'Périmètre du territoire', en: 'Area covered by the territory' },
   timeZone: { fr: 'Fuseau horaire', en: 'Time zone' },
   timeZoneHint: {
@@ -71,7 +64,6 @@ export const settingsWords = {
     fr: 'Un événement à 18:00 reste à 18:00. Sinon, son heure est convertie.',
     en: 'An event at 18:00 stays at 18:00. Otherwise its time is converted.',
   },
-  site: { fr: 'Votre site', en: 'Your site' },
   name: { fr: 'Nom du site', en: 'Name of the site' },
   signature: { fr: 'Slogan', en: 'Tagline' },
   signatureHint: {
@@ -79,10 +71,9 @@ export const settingsWords = {
     en: 'A motto or hashtag, shown under the site name.',
   },
   colour: { fr: 'Couleur', en: 'Colour' },
-  colourHint: {
-    fr: 'Un code comme #0b5c8a (bleu), #17623f (vert) ou #a0113a (rouge). La couleur est éclaircie pour le thème sombre.',
-    en: 'A code such as #0b5c8a (blue), #17623f (green) or #a0113a (red). It is lightened for the dark theme.',
-  },
+  colourHint: { fr: 'Par exemple #0b5c8a.', en: 'For example #0b5c8a.' },
+  pickColour: { fr: 'Choisir dans la palette', en: 'Pick from the palette' },
+  useShade: { fr: 'Utiliser cette teinte plus foncée', en: 'Use this darker shade' },
   logo: { fr: 'Logo', en: 'Logo' },
   logoHint: { fr: 'PNG, JPEG ou SVG, 500 ko au plus.', en: 'PNG, JPEG or SVG, 500 kB at most.' },
   removeLogo: { fr: 'Retirer le logo actuel', en: 'Remove the current logo' },

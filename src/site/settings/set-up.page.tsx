@@ -14,14 +14,20 @@ import { markupFault } from '../core/fields.component.ts';
 import { logoLimits } from '../core/identity.rules.ts';
 import { siteRefusals } from '../core/refusals.messages.ts';
 import { neededOrganisations } from '../core/settings.rules.ts';
-import { activityFields, identityFields, logoField, timeZoneField } from './fields.component.ts';
+import { colourField } from './colour.component.tsx';
+import {
+  activityFields,
+  homeLabelField,
+  logoField,
+  signatureField,
+  siteNameField,
+  timeZoneField,
+} from './fields.component.ts';
 import { areasAsked, newOrganisations } from './form.rules.ts';
 import { settingsWords } from './messages.ts';
 import { setUp } from './set-up.actions.ts';
 import { setUpLinkFault } from './set-up.queries.ts';
 import { storeLogo } from './settings.actions.ts';
-
-const framed = { kind: 'group' } as const;
 
 const personFields = ask.group({
   name: ask.text(settingsWords.personName, { max: 120 }).named('personName'),
@@ -52,11 +58,17 @@ const form = fieldScreens({
   load: async ({ ctx, params: { token = '' } }) => ({ token, fault: await setUpLinkFault(ctx, token) }),
   fields: ({ lang }, { fault }) => {
     const w = settingsWords;
+    const { runs, unticked, names } = activityFields(lang, neededOrganisations);
+    const rare = { timeZone: timeZoneField(lang), signature: signatureField, unticked, names };
     const fields = ask.group({
-      ...ask.section(w.you, { person: personFields }, framed),
-      ...activityFields(lang, neededOrganisations),
-      ...ask.section(w.where, { perimeter: perimeterField, timeZone: timeZoneField(lang) }, framed),
-      ...ask.section(w.site, { identity: identityFields(false), file: logoField }, framed),
+      person: personFields,
+      name: siteNameField,
+      runs,
+      perimeter: perimeterField.shownWhen('territory', ['yes']),
+      ...ask.section(w.moreOptions, rare, { folded: 'always' }),
+      homeLabel: homeLabelField.askedIf(false),
+      colour: colourField(lang),
+      file: logoField,
     });
     // Without a valid link nothing is read, and the form comes back with what was typed.
     return fault
@@ -74,11 +86,9 @@ const form = fieldScreens({
       values: { timeZone: defaultTimeZone, unticked: [] },
     };
   },
-  act: async (
-    { ctx, lang },
-    { token },
-    { values: { person, perimeter, identity, file, names, ...typed } },
-  ) => {
+  act: async ({ ctx, lang }, { token }, { values }) => {
+    const { person, perimeter, name, signature, colour, homeLabel, file, names, ...typed } = values;
+    const identity = { name, signature, colour, homeLabel };
     const settings = { ...typed, unticked: typed.unticked ?? undefined };
     return setUp(ctx, token, {
       ...settings,

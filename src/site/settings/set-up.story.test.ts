@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { verifyJournal } from '#journal/public.ts';
+import { contrast, contrastMin } from '#kit/base/colour.ts';
 import { defaultTimeZone, setTimeZone, timeZone } from '#kit/dates/instant.ts';
 import { sampleFiles } from '#kit/files/sample-files.ts';
 import { listOrganisations } from '#people/public.ts';
@@ -85,7 +86,7 @@ onEmpty('bad input names its cause, loses nothing and leaves the link usable', a
     [{ Logo: { ...logo, bytes: Buffer.alloc(5_000_000) } }, '500 ko'],
     [{ Logo: { ...logo, bytes: Buffer.from('<svg><script>void 0</script></svg>') } }, 'un script'],
     [{ Logo: { ...logo, name: 'logo.pdf', bytes: sampleFiles.pdf } }, 'PNG, JPEG ou SVG'],
-    [{ Couleur: '#ffee00' }, 'contraste'],
+    [{ Couleur: '#ffee00' }, 'trop claire'],
     [{ Couleur: 'bleu' }, 'code de couleur'],
     [{ 'Slogan, en français': '<b>Fort</b>' }, 'HTML'],
     [{ 'Périmètre du territoire': 'Nullepart\nZzyzx' }, 'Zzyzx'],
@@ -142,6 +143,17 @@ onEmpty(
     }
   },
 );
+
+onEmpty('a light colour is offered a readable shade, which applies to that colour only', async (world) => {
+  const anna = await openSetUp(world);
+  await anna.submit('Créer le site', { ...setUpAnswers, Couleur: '#ffee00' }, refused);
+  await anna.submit('Créer le site', { Couleur: '#ffccdd' }, refused);
+  const shade = typedIn(anna, 'shade') ?? '';
+  assert.ok(contrast(shade, '#ffffff') >= contrastMin);
+  await anna.submit('Créer le site');
+  await anna.open('/territoire/identite');
+  assert.equal(typedIn(anna, 'colour'), shade);
+});
 
 onEmpty('an overseas site counts days in its own zone, and so do commands', async (world) => {
   try {
