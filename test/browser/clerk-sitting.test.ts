@@ -237,7 +237,7 @@ test('a council of 40 goes from a file to numbered extracts', { skip: withoutPdf
   await administrator.submit('Envoyer l’invitation', {
     'Adresse électronique': clerkEmail,
     'Prénom et nom': 'Secrétariat (fictif)',
-    Structure: 'Conseil d’Armor',
+    Organisation: 'Conseil d’Armor',
     Rôle: roleNames.council_secretariat.fr,
   });
   const preparing = await signIn(withoutBrowser('Clerk'), clerkEmail);

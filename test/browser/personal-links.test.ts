@@ -32,7 +32,7 @@ test('the letter of an outsider, in both languages', async () => {
   await lead.post('/entrer-comme', { mandate: exampleId('mandate/territory-lead') });
   const letters = '/candidatures/digital-grenoble-repetition/dossier/lettres';
   const page = await lead.submit(await lead.get(letters), 'Envoyer l’invitation', {
-    'Structure du signataire': 'Structure 1 (fictive)',
+    'Organisation du signataire': 'Structure 1 (fictive)',
     'Adresse électronique du signataire': 'signataire-1@exemple.invalid',
   });
   const link = page.root.querySelector('.notice a')?.getAttribute('href') ?? '';

@@ -94,7 +94,7 @@ export async function outsiderSignsALetter(street: Street): Promise<void> {
   await lead.reads('2 montants non connus');
 
   await lead.follows('Lettres de soutien');
-  await lead.writes('Structure du signataire', 'Structure 1 (fictive)');
+  await lead.writes('Organisation du signataire', 'Structure 1 (fictive)');
   await lead.writes('Adresse électronique du signataire', 'signataire-1@exemple.invalid');
   await lead.presses('Envoyer l’invitation');
   await lead.reads('Lien personnel, affiché une seule fois');

@@ -15,7 +15,7 @@ export async function inviteLetter(
 ) {
   const team = await world.enter(`mandate/${as}`);
   const page = await team.submit(await team.get(path), 'Envoyer l’invitation', {
-    'Structure du signataire': structure,
+    'Organisation du signataire': structure,
     'Adresse électronique du signataire': 'signataire-1@exemple.invalid',
   });
   assert.equal(page.status, 200, page.text.slice(0, 400));

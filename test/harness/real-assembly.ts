@@ -20,9 +20,9 @@ export async function newCouncil(
   name = 'Métropole d’essai',
 ): Promise<Visitor> {
   const administrator = await world.enter('mandate/administrator');
-  await administrator.submit(await administrator.get('/mandats/organisation'), 'Ajouter la structure', {
-    'Nom de la structure': name,
-    'Type de structure': 'council',
+  await administrator.submit(await administrator.get('/mandats/organisation'), 'Ajouter l’organisation', {
+    'Nom de l’organisation': name,
+    'Type d’organisation': 'council',
   });
   const form = await administrator.get('/mandats/nouveau');
   const option = form.root.querySelectorAll('option').find((one) => one.text.replace(/\s/g, ' ') === name);
@@ -30,7 +30,7 @@ export async function newCouncil(
   await administrator.submit(form, 'Envoyer l’invitation', {
     'Adresse électronique': email,
     'Prénom et nom': 'Secrétariat 2 (fictif)',
-    Structure: option?.getAttribute('value') ?? '',
+    Organisation: option?.getAttribute('value') ?? '',
     Rôle: 'council_secretariat',
   });
   return signIn(world, email);

@@ -163,7 +163,7 @@ test('no role finds a dead link or text from the example on that instance', asyn
       'Adresse électronique': email,
       'Prénom et nom': `${roleNames[role].fr} (fictif)`,
       ...(role.startsWith('council_')
-        ? { Structure: 'Conseil d’Armor', Rôle: roleNames[role].fr }
+        ? { Organisation: 'Conseil d’Armor', Rôle: roleNames[role].fr }
         : { [roleTitle(role, 'fr')]: true }),
     });
     const reader = new User(role, windowOf(visitorAt(app.url)), []);

@@ -38,7 +38,7 @@ story(
     assert.match(text, /Unanimité moins deux abstentions/);
     assert.match(text, /jour non connu, entre le 25 avril 2014 et le 12 novembre 2014/);
     const counts = root.querySelectorAll('.count').map((one) => one.text.replace(/\s+/g, ' ').trim());
-    assert.deepEqual(counts, ['non connu P Pour ?', '0 C Contre I', '2 A Abstentions S']);
+    assert.deepEqual(counts, ['non connu P Pour non établi', '0 C Contre déduit', '2 A Abstentions sourcé']);
     assert.match(text, /Fabrice Hugelé, troisième vice-président/);
     // GRE-12: durations are « environ ».
     assert.match(text, /Présentation environ 20 minutes/);
@@ -59,13 +59,13 @@ story(
     assert.deepEqual(
       rows.map(([group, said]) => `${group}: ${said}`),
       [
-        'Ecologie: pour S',
-        'UMP: pour S',
-        'Parti Socialiste: pour S',
-        'Parti Communiste: pour S',
-        'FN: réserves S motif invoqué : l’emploi de l’argent public. Voir le détail des engagements financiers',
-        'Non inscrits: non mentionné par la source ?',
-        'ADIS: non mentionné par la source ?',
+        'Ecologie: pour sourcé',
+        'UMP: pour sourcé',
+        'Parti Socialiste: pour sourcé',
+        'Parti Communiste: pour sourcé',
+        'FN: réserves sourcé motif invoqué : l’emploi de l’argent public. Voir le détail des engagements financiers',
+        'Non inscrits: non mentionné par la source non établi',
+        'ADIS: non mentionné par la source non établi',
       ],
     );
     assert.match(text, /n’indiquent pas le vote des membres/);

@@ -4,6 +4,10 @@ export const evidenceWords = {
   P: { fr: 'lu dans la presse ou chez un tiers', en: 'reported by the press or a third party' },
   I: { fr: 'déduit, avec explication', en: 'inferred, with an explanation' },
   '?': { fr: 'non établi', en: 'not established' },
+  badges: {
+    fr: { S: 'sourcé', P: 'rapporté', I: 'déduit', '?': 'non établi' },
+    en: { S: 'sourced', P: 'reported', I: 'inferred', '?': 'not established' },
+  },
   showMarks: { fr: 'Afficher l’origine de chaque information', en: 'Show where each fact comes from' },
   marksKey: { fr: 'Légende des niveaux de fiabilité', en: 'Key to reliability levels' },
   proof: { fr: 'D’où vient ce chiffre ?', en: 'Where does this figure come from?' },

@@ -6,12 +6,12 @@ import type { Visit } from '#kit/http/visit.ts';
 import { type Mark as MarkLetter, marks, type Source } from '../core/figure.rules.ts';
 import { evidenceWords } from '../core/messages.ts';
 
-/** How well a statement is established, in one letter whose meaning is read aloud and shown on hover. */
+/** How well a statement is established, in a word. Its full meaning is shown on hover. */
 export function Mark({ visit, mark }: { visit: Pick<Visit, 'lang'>; mark: MarkLetter }) {
   const meaning = inLang(evidenceWords, visit.lang)[mark];
   return (
     <abbr class="mark" data-mark={mark} title={meaning}>
-      {mark}
+      {evidenceWords.badges[visit.lang][mark]}
     </abbr>
   );
 }
@@ -28,9 +28,9 @@ export function MarksKey({ visit, isProof = false }: { visit: Visit; isProof?: b
       {marks.map((mark) => (
         <li key={mark}>
           <span class="mark" data-mark={mark}>
-            {mark}
+            {w.badges[mark]}
           </span>{' '}
-          {w[mark]}
+          {w[mark] !== w.badges[mark] && w[mark]}
         </li>
       ))}
     </ul>

@@ -194,7 +194,7 @@ onEmpty(
 
     const successor = { organisation: 'ondine', name: 'Inès', email: 'ines@ondine.invalid' };
     const refused = await fills(manager, `${call}/invitation`, successor);
-    says(refused, 422, 'Une structure porte déjà ce nom');
+    says(refused, 422, 'Une organisation porte déjà ce nom');
     says(
       await fills(manager, `${call}/invitation`, { ...successor, existing: optionOf(refused, 'lea@') }),
       200,

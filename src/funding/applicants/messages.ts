@@ -3,11 +3,11 @@ import { fundingRefusals } from '../core/refusals.messages.ts';
 
 export const applicantWords = {
   knownTitle: {
-    fr: 'Votre structure a déjà un compte ?',
+    fr: 'Votre organisation a déjà un compte ?',
     en: 'Does your organisation already have an account?',
   },
   knownText: {
-    fr: 'Un SIRET ne donne pas accès aux dossiers existants. Demandez à un collègue de vous inviter. Si ce collègue a quitté la structure, adressez-vous à l’organisateur de l’appel, qui peut vous ajouter à l’équipe.',
+    fr: 'Un SIRET ne donne pas accès aux dossiers existants. Demandez à un collègue de vous inviter. Si ce collègue a quitté l’organisation, adressez-vous à l’organisateur de l’appel, qui peut vous ajouter à l’équipe.',
     en: 'Entering a SIRET does not give you access to existing applications. Ask a colleague to invite you. If they have left, ask the call’s organiser, who can add you to the organisation.',
   },
   strangerText: {
@@ -16,7 +16,7 @@ export const applicantWords = {
   },
   team: { fr: 'Votre équipe', en: 'Your team' },
   teamLead: {
-    fr: 'Ces personnes voient et modifient toutes les demandes de financement de votre structure.',
+    fr: 'Ces personnes voient et modifient toutes les demandes de financement de votre organisation.',
     en: 'These people can see and edit all your organisation’s funding applications.',
   },
   companyTeam: { fr: 'Retirer une personne ou passer la main', en: 'Remove somebody or hand over' },
@@ -38,22 +38,22 @@ export const applicantWords = {
     fr: 'Ce site n’envoie pas de courriels. Demandez à l’organisateur de l’appel de valider l’invitation dans les 7 jours.',
     en: 'This site does not send e-mail. Ask the call’s organiser to approve the invitation within 7 days.',
   },
-  existing: { fr: 'Structure déjà connue', en: 'Existing organisation' },
+  existing: { fr: 'Organisation déjà connue', en: 'Existing organisation' },
   existingHint: {
-    fr: 'Pour ajouter un successeur ou un collègue. Cette personne verra tous les dossiers de la structure. L’équipe sera prévenue.',
+    fr: 'Pour ajouter un successeur ou un collègue. Cette personne verra tous les dossiers de l’organisation. L’équipe sera prévenue.',
     en: 'Use this to add a successor or a colleague. They will see all the organisation’s applications, and its team will be notified.',
   },
   noExisting: { fr: 'Aucune', en: 'None' },
-  namesake: { fr: 'Une autre structure du même nom', en: 'A different organisation with the same name' },
+  namesake: { fr: 'Une autre organisation du même nom', en: 'A different organisation with the same name' },
   newNameHint: {
-    fr: 'Si la structure est nouvelle, saisissez son nom.',
+    fr: 'Si l’organisation est nouvelle, saisissez son nom.',
     en: 'If the organisation is new, enter its name.',
   },
 } as const;
 
 export const applicantMails = {
   invitation: {
-    fr: 'La structure « {text} » vous invite à travailler sur ses demandes de financement. Pour accepter, ouvrez ce lien dans les 7 jours.',
+    fr: 'L’organisation « {text} » vous invite à travailler sur ses demandes de financement. Pour accepter, ouvrez ce lien dans les 7 jours.',
     en: '“{text}” invites you to work on its funding applications. To accept, open this link within 7 days.',
   },
   added: {
@@ -74,7 +74,7 @@ export const applicantRefusals = {
     en: 'Invite a successor first: the team needs at least one person.',
   },
   NAME_KNOWN: {
-    fr: 'Une structure porte déjà ce nom. Choisissez-la dans la liste, ou choisissez « Une autre structure du même nom ».',
+    fr: 'Une organisation porte déjà ce nom. Choisissez-la dans la liste, ou choisissez « Une autre organisation du même nom ».',
     en: 'An organisation already has this name. Choose it from the list, or choose “A different organisation with the same name”.',
   },
 } as const;

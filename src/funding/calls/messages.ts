@@ -159,7 +159,7 @@ export const callWords = {
   },
   invited: { fr: 'L’invitation est envoyée.', en: 'The invitation has been sent.' },
   accountOpened: { fr: 'Le compte du porteur est créé.', en: 'The applicant’s account has been created.' },
-  organisation: { fr: 'Structure', en: 'Organisation' },
+  organisation: { fr: 'Organisation', en: 'Organisation' },
   person: { fr: 'Nom de la personne', en: 'Name of the person' },
   email: { fr: 'Adresse électronique', en: 'E-mail address' },
   apply: { fr: 'Déposer une demande', en: 'Apply' },

@@ -28,7 +28,7 @@ export const exchangeWords = {
     en: 'You can correct anything. The call’s limits are checked again, and the manager will see the changes.',
   },
   termsWouldLapse: {
-    fr: 'Si vous changez de structure, de volet, d’instrument ou de montant demandé, le gestionnaire devra réexaminer la demande.',
+    fr: 'Si vous changez d’organisation, de volet, d’instrument ou de montant demandé, le gestionnaire devra réexaminer la demande.',
     en: 'If you change the organisation, track, instrument or amount requested, the manager will have to review the application again.',
   },
   termsLapsed: {
@@ -84,7 +84,7 @@ export const exchangeMails = {
     en: 'The applicant has attached a document to the application.',
   },
   termsLapsed: {
-    fr: 'Le demandeur a changé de structure, de volet, d’instrument ou de montant demandé. Les conditions proposées ne valent plus : proposez-en de nouvelles.',
+    fr: 'Le demandeur a changé d’organisation, de volet, d’instrument ou de montant demandé. Les conditions proposées ne valent plus : proposez-en de nouvelles.',
     en: 'The applicant has changed the organisation, track, instrument or amount requested. The proposed terms no longer apply: propose new ones.',
   },
   corrected: { fr: 'Le demandeur a corrigé sa demande.', en: 'The applicant has corrected the application.' },

@@ -21,7 +21,7 @@ export const signUpWords = {
     fr: (name: string): string => `Candidater pour ${name}`,
     en: (name: string): string => `Apply for ${name}`,
   },
-  otherOrganisation: { fr: 'Inscrire une autre structure', en: 'Sign up another organisation' },
+  otherOrganisation: { fr: 'Inscrire une autre organisation', en: 'Sign up another organisation' },
   yourName: { fr: 'Votre nom', en: 'Your name' },
   checkMail: { fr: 'Consultez votre messagerie', en: 'Check your e-mail' },
   checkMailText: {
@@ -61,7 +61,7 @@ export const signUpWords = {
     fr: 'L’organisateur n’a pas publié ses coordonnées sur ce site. Cherchez-les sur son propre site ou dans l’annonce de l’appel.',
     en: 'The organiser has not published contact details on this site. Look for them on its own website or in the announcement of the call.',
   },
-  organisation: { fr: 'Structure', en: 'Organisation' },
+  organisation: { fr: 'Organisation', en: 'Organisation' },
   person: { fr: 'Nom de la personne', en: 'Name of the person' },
   email: { fr: 'Adresse électronique', en: 'E-mail address' },
   action: { fr: 'Action', en: 'Action' },

@@ -165,7 +165,7 @@ export const nouns: Phrases = {
   office: ['le site du programme', 'the programme’s site'],
   order: ['un ordre de paiement', 'a payment order'],
   orders: ['des ordres de paiement', 'payment orders'],
-  organisation: ['une structure', 'an entity'],
+  organisation: ['une organisation', 'an organisation'],
   outside_vote: ['un vote tenu hors de Totem', 'a vote held outside Totem'],
   own_page: ['une page du site', 'a page of the site'],
   own_site: ['l’adresse du site d’un territoire', 'the address of a territory’s site'],

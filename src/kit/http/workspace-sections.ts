@@ -17,7 +17,7 @@ export const sections = {
   inbox: { group: territory, label: { fr: 'À traiter', en: 'Inbox' } },
   directory: { group: territory, label: { fr: 'Organisations', en: 'Organisations' } },
   memberships: { group: territory, label: { fr: 'Adhérents', en: 'Members' } },
-  surveys: { group: territory, label: { fr: 'Enquêtes', en: 'Surveys' } },
+  surveys: { group: territory, label: { fr: 'Enquête annuelle', en: 'Annual survey' } },
   events: { group: territory, label: { fr: 'Événements', en: 'Events' } },
   missions: { group: territory, label: { fr: 'Missions à l’étranger', en: 'Missions abroad' } },
   calls: { group: territory, label: { fr: 'Appels', en: 'Calls' } },

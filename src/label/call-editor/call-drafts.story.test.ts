@@ -115,7 +115,7 @@ story(
         ?.replace(/key$/, '') ?? '';
     await office.post(`${draft}/regles`, { ...typed, [`${board}values.0.value`]: '13', act: 'save' });
     const judged = await office.get(draft);
-    assert.match(judged.text, /Le cas d’essai « .* » ne donne pas le résultat attendu\. Résultat obtenu/);
+    assert.match(judged.text, /L’exemple « .* » ne donne pas le résultat attendu\. Résultat obtenu/);
   },
 );
 
@@ -149,10 +149,10 @@ story(
   async ({ enter, visitor }) => {
     const office = await enter('mandate/programme-office');
     const list = await office.get(drafts);
-    const begun = await office.submit(list, 'Préparer un erratum', { Édition: 'french-tech-2014' });
+    const begun = await office.submit(list, 'Préparer un erratum', { Appel: 'french-tech-2014' });
     assert.match(begun.text, /Indiquez ce que cette version change et qui est concerné/);
-    const again = await office.submit(list, 'Préparer un erratum', { Édition: 'french-tech-2014' });
-    assert.match(again.text, /Un brouillon de cette édition est déjà ouvert/);
+    const again = await office.submit(list, 'Préparer un erratum', { Appel: 'french-tech-2014' });
+    assert.match(again.text, /Un brouillon de cet appel est déjà ouvert/);
     const path = `${drafts}/french-tech-2014`;
     await office.submit(await office.get(`${path}/cadre`), 'Enregistrer', {
       'Ce que cette version change, et pour qui (français)':

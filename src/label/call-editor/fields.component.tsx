@@ -83,7 +83,7 @@ export function CitesField({ drawn, at, value }: Of<'cites'>) {
   const cited = listUnder({ value }, 'value');
   const names = cited.map((one) => {
     const ref = textUnder(one, 'ref');
-    return `${known.find((source) => source.value === ref)?.label ?? ref} (${textUnder(one, 'mark')})`;
+    return known.find((source) => source.value === ref)?.label ?? ref;
   });
   const shared = { state: untouched, sentences: {} };
   return (

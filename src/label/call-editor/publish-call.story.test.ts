@@ -46,7 +46,7 @@ story(
     assert.equal(wrong.status, 422);
     assert.match(wrong.text, /Ces règles se contredisent : board-12 × board-entrepreneurs/);
     assert.match(wrong.text, /Indiquez ce que cette version change et qui est concerné/);
-    assert.match(wrong.text, /Le cas d’essai « communaute-de-douze » ne donne pas le résultat attendu/);
+    assert.match(wrong.text, /L’exemple « communaute-de-douze » ne donne pas le résultat attendu/);
     assert.deepEqual(fileIn(wrong.body), file, 'what was typed is kept');
     for (const value of board.values) value.active = value.value === 4;
     const most = file.rules.find((rule) => rule.key === 'board-12')?.values[0];
@@ -56,7 +56,7 @@ story(
     tooMany.broken = [];
     const right = JSON.stringify({ ...file, effect });
     const checked = await office.post(path, { act: 'check', once: 'publish-1', file: right });
-    assert.match(checked.text, /Aucune erreur.*règles : 14 ; cas d’essai réussis : 4/s);
+    assert.match(checked.text, /Aucune erreur.*règles : 14 ; exemples vérifiés : 4/s);
     assert.match(
       (await visitor().get('/appels/french-tech-2019')).text,
       /au plus 12/,
@@ -83,9 +83,9 @@ story('what is no file at all is told so; who may not publish finds no door', as
   const empty = await office.post(path, { act: 'publish', once: 'publish-4', file: '{}' });
   assert.match(empty.text, /« criteria » est absent/);
   assert.equal((await office.get(`${path}?depuis=nulle-part`)).status, 404);
-  assert.match((await office.get('/appels')).text, /Publier une édition/);
+  assert.match((await office.get('/appels')).text, /Publier un appel/);
   const lead = await enter('mandate/territory-lead');
-  assert.ok(!/Publier une édition/.test((await lead.get('/appels')).text));
+  assert.ok(!/Publier un appel/.test((await lead.get('/appels')).text));
   assert.ok([403, 404].includes((await lead.get(path)).status));
   assert.ok(
     [403, 404].includes((await lead.post(path, { act: 'publish', once: 'publish-5', file: '{}' })).status),

@@ -176,7 +176,7 @@ export const frameFields: readonly DraftField[] = [
       {
         ...{ kind: 'choice', name: 'oneSignatoryPerStructure' },
         label: said(
-          'Lettres de soutien d’une même structure',
+          'Lettres de soutien d’une même organisation',
           'Letters of support from the same organisation',
         ),
         choices: [
@@ -213,7 +213,7 @@ export const frameFields: readonly DraftField[] = [
     hint: said('Une par ligne : finance, territoire…', 'One per line: finance, territoire…'),
   },
   {
-    ...{ kind: 'list', name: 'variants', key: 'key', one: said('variante', 'variant') },
+    ...{ kind: 'list', name: 'variants', key: 'key', one: said('type de label', 'label type') },
     label: said('Labels et titres attribués', 'Labels and titles awarded'),
     hint: said(
       'Une métropole, une communauté, un hub à l’étranger, un réseau qui n’est pas un label…',
@@ -364,7 +364,7 @@ export const ruleFields: readonly DraftField[] = [
   },
   {
     ...{ kind: 'list', name: 'cases', key: 'key', one: said('cas', 'case') },
-    label: said('Cas d’essai', 'Test cases'),
+    label: said('Exemples', 'Examples'),
     hint: said(
       'Les cas sont testés à chaque enregistrement. Pour publier, tous doivent donner le résultat attendu.',
       'The cases are tested each time you save. To publish, they must all give the expected result.',

@@ -137,7 +137,7 @@ function RuleItem({ visit, call, rule }: CallRulesProps & { readonly rule: CallR
     <li id={`rule-${rule.key}`}>
       <p>{rule.says[lang]}</p>
       <p class="muted">
-        {w.binds} {names.length === 0 ? w.everyVariant : names.join(', ')}.{' '}
+        {w.binds} {names.length === 0 ? w.everyLabelType : names.join(', ')}.{' '}
         {measures[rule.measure].name[lang]}
         {colon}
         {needSaid(rule, activeValue(rule), lang)}.

@@ -1,9 +1,9 @@
 /** What the programme office reads while it prepares an edition. */
 export const draftCallWords = {
-  drafts: { fr: 'Brouillons d’éditions', en: 'Draft calls' },
+  drafts: { fr: 'Brouillons d’appels', en: 'Draft calls' },
   draftsLead: {
-    fr: 'Préparez une édition de l’appel avec vos collègues. Les brouillons ne sont pas publics. Une édition publiée n’est plus modifiable : pour la corriger, publiez un erratum.',
-    en: 'Prepare an edition of the call with your colleagues. Drafts are not public. A published edition cannot be edited: to correct it, publish a new version.',
+    fr: 'Préparez un appel avec vos collègues. Les brouillons ne sont pas publics. Un appel publié n’est plus modifiable : pour le corriger, publiez un erratum.',
+    en: 'Prepare a call with your colleagues. Drafts are not public. A published call cannot be edited: to correct it, publish a new version.',
   },
   noDraft: { fr: 'Aucun brouillon en cours', en: 'No drafts' },
   savedBy: {
@@ -11,14 +11,14 @@ export const draftCallWords = {
     en: (at: string, who: string) => `Saved on ${at} by ${who}`,
   },
   colleague: { fr: 'un collègue', en: 'a colleague' },
-  erratum: { fr: 'Corriger une édition publiée', en: 'Correct a published edition' },
+  erratum: { fr: 'Corriger un appel publié', en: 'Correct a published call' },
   erratumHint: {
     fr: 'Vous indiquerez ce qui change et qui est concerné. Les candidatures déjà ouvertes gardent leur version de l’appel.',
     en: 'You will state what changes and who is affected. Existing applications keep their version of the call.',
   },
-  of: { fr: 'Édition', en: 'Edition' },
+  of: { fr: 'Appel', en: 'Call' },
   openErratum: { fr: 'Préparer un erratum', en: 'Prepare a correction' },
-  edition: { fr: 'Préparer une nouvelle édition', en: 'Prepare a new edition' },
+  edition: { fr: 'Préparer un nouvel appel', en: 'Prepare a new call' },
   nameFr: { fr: 'Nom en français', en: 'Name in French' },
   nameEn: { fr: 'Nom en anglais', en: 'Name in English' },
   from: { fr: 'Partir de', en: 'Start from' },
@@ -30,21 +30,21 @@ export const draftCallWords = {
   blank: { fr: 'une page blanche', en: 'a blank page' },
   openEdition: { fr: 'Ouvrir le brouillon', en: 'Open the draft' },
   NAME_MISSING: {
-    fr: 'Saisissez le nom de l’édition en français.',
-    en: 'Enter the name of the edition in French.',
+    fr: 'Saisissez le nom de l’appel en français.',
+    en: 'Enter the name of the call in French.',
   },
   NAME_TAKEN: {
-    fr: 'Une édition publiée porte déjà ce nom : préparez plutôt un erratum.',
-    en: 'A published edition already has this name. Prepare a correction instead.',
+    fr: 'Un appel publié porte déjà ce nom : préparez plutôt un erratum.',
+    en: 'A published call already has this name. Prepare a correction instead.',
   },
-  UNKNOWN_EDITION: { fr: 'Cette édition n’existe pas.', en: 'This edition does not exist.' },
+  UNKNOWN_EDITION: { fr: 'Cet appel n’existe pas.', en: 'This call does not exist.' },
   ALREADY_OPEN: {
-    fr: 'Un brouillon de cette édition est déjà ouvert. Vous le trouverez dans la liste.',
-    en: 'A draft of this edition is already open. You can find it in the list.',
+    fr: 'Un brouillon de cet appel est déjà ouvert. Vous le trouverez dans la liste.',
+    en: 'A draft of this call is already open. You can find it in the list.',
   },
   kicker: {
-    fr: (version: string) => `Brouillon, version ${version} de l’édition`,
-    en: (version: string) => `Draft, version ${version} of the edition`,
+    fr: (version: string) => `Brouillon, version ${version} de l’appel`,
+    en: (version: string) => `Draft, version ${version} of the call`,
   },
   pages: { fr: 'À remplir', en: 'Sections to complete' },
   cadre: { fr: 'Dates et paramètres', en: 'Dates and settings' },
@@ -136,8 +136,8 @@ export const draftCallWords = {
   notDeclared: { fr: 'non déclaré', en: 'not specified' },
   noRule: { fr: 'Ajoutez d’abord une règle, puis enregistrez.', en: 'Add a rule first, then save.' },
   noVariant: {
-    fr: 'Ajoutez d’abord une variante dans les paramètres.',
-    en: 'Add a variant in the settings first.',
+    fr: 'Ajoutez d’abord un type de label dans les paramètres.',
+    en: 'Add a label type in the settings first.',
   },
   obtained: {
     fr: (said: string) => `Résultat obtenu : ${said}`,
@@ -170,17 +170,17 @@ export const draftCallWords = {
 
 /** What the page says where the programme office checks and publishes an edition. */
 export const publishCallWords = {
-  title: { fr: 'Publier une édition', en: 'Publish an edition' },
+  title: { fr: 'Publier un appel', en: 'Publish a call' },
   lead: {
-    fr: 'Collez le fichier de l’édition : critères, règles, cas d’essai et sources. Vous pouvez le vérifier sans le publier. Pour corriger une édition publiée, publiez une nouvelle version.',
-    en: 'Paste the edition’s file: criteria, rules, test cases and sources. You can check it without publishing it. To correct a published edition, publish a new version.',
+    fr: 'Collez le fichier de l’appel : critères, règles, exemples et sources. Vous pouvez le vérifier sans le publier. Pour corriger un appel publié, publiez une nouvelle version.',
+    en: 'Paste the call’s file: criteria, rules, examples and sources. You can check it without publishing it. To correct a published call, publish a new version.',
   },
-  startFrom: { fr: 'Partir d’une édition', en: 'Start from an edition' },
+  startFrom: { fr: 'Partir d’un appel', en: 'Start from a call' },
   fromOne: {
     fr: (name: string, version: number) => `${name}, version ${version}`,
     en: (name: string, version: number) => `${name}, version ${version}`,
   },
-  file: { fr: 'Le fichier de l’édition (JSON)', en: 'Edition file (JSON)' },
+  file: { fr: 'Le fichier de l’appel (JSON)', en: 'Call file (JSON)' },
   fileHint: {
     fr: 'Donnez chaque texte en français et en anglais, et la source de chaque élément. Mettez null pour une valeur non connue.',
     en: 'Give each text in French and English, and a source for each item. Use null for a value that is not known.',
@@ -193,9 +193,9 @@ export const publishCallWords = {
   },
   holds: {
     fr: (criteria: number, rules: number, cases: number) =>
-      `Critères : ${criteria} ; règles : ${rules} ; cas d’essai réussis : ${cases}.`,
+      `Critères : ${criteria} ; règles : ${rules} ; exemples vérifiés : ${cases}.`,
     en: (criteria: number, rules: number, cases: number) =>
-      `Criteria: ${criteria}; rules: ${rules}; test cases passed: ${cases}.`,
+      `Criteria: ${criteria}; rules: ${rules}; examples passed: ${cases}.`,
   },
   SHAPE: {
     fr: (at: string) => `« ${at} » est absent ou n’a pas le bon format.`,
@@ -244,16 +244,16 @@ export const publishCallWords = {
     en: (at: string) => `Choose exactly one value to apply for the rule “${at}”.`,
   },
   UNKNOWN_VARIANT: {
-    fr: (at: string) => `Cette variante n’existe pas dans l’édition : ${at}.`,
-    en: (at: string) => `This variant does not exist in the edition: ${at}.`,
+    fr: (at: string) => `Ce type de label n’existe pas dans l’appel : ${at}.`,
+    en: (at: string) => `This label type does not exist in the call: ${at}.`,
   },
   UNKNOWN_RULE: {
-    fr: (at: string) => `Un cas d’essai renvoie à une règle qui n’existe pas : ${at}.`,
-    en: (at: string) => `A test case refers to a rule that does not exist: ${at}.`,
+    fr: (at: string) => `Un exemple renvoie à une règle qui n’existe pas : ${at}.`,
+    en: (at: string) => `An example refers to a rule that does not exist: ${at}.`,
   },
   CASE_FAILS: {
-    fr: (at: string) => `Le cas d’essai « ${at} » ne donne pas le résultat attendu.`,
-    en: (at: string) => `The test case “${at}” does not give the expected result.`,
+    fr: (at: string) => `L’exemple « ${at} » ne donne pas le résultat attendu.`,
+    en: (at: string) => `The example “${at}” does not give the expected result.`,
   },
   WEIGHTS_PARTIAL: {
     fr: (at: string) =>
@@ -292,8 +292,8 @@ export const publishCallWords = {
     en: (at: string) => `The next version must be number ${at}. Earlier versions already exist.`,
   },
   NOT_ALLOWED: {
-    fr: () => 'Seule la Mission peut publier une édition.',
-    en: () => 'Only the programme office can publish an edition.',
+    fr: () => 'Seule la Mission peut publier un appel.',
+    en: () => 'Only the programme office can publish a call.',
   },
   ALREADY_DONE: {
     fr: () => 'Cette version vient d’être publiée.',

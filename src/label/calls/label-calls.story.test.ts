@@ -57,7 +57,7 @@ story(
     const wrong = await visitor().get(
       '/appels/french-tech-2019/gouvernance?pour=village&entrepreneurShare=beaucoup&champions=-3',
     );
-    assert.match(wrong.text, /Ce label n’existe pas dans cette édition/);
+    assert.match(wrong.text, /Ce label n’existe pas dans cet appel/);
     assert.match(wrong.text, /« Part d’entrepreneurs de start-up dans les instances » : saisissez un nombre/);
     assert.match(wrong.text, /« Entreprises en hypercroissance sur le territoire » : saisissez un nombre/);
     assert.match(wrong.body, /value="beaucoup"/);

@@ -5,8 +5,8 @@ export const callWords = {
   apply: { fr: 'Répondre à cet appel', en: 'Apply to this call' },
   signUps: { fr: 'Inscriptions', en: 'Sign-ups' },
   calls: { fr: 'Appels', en: 'Calls' },
-  compared: { fr: 'Comparaison des éditions', en: 'Comparison of editions' },
-  edition: { fr: 'Édition', en: 'Edition' },
+  compared: { fr: 'Comparaison des appels', en: 'Comparison of calls' },
+  edition: { fr: 'Appel', en: 'Call' },
   opening: { fr: 'Ouverture', en: 'Opening date' },
   kinds: { fr: 'Labels et titres', en: 'Labels and titles' },
   rulesCount: { fr: 'Règles vérifiables', en: 'Checkable rules' },
@@ -36,12 +36,14 @@ export const callWords = {
   },
   binds: { fr: 'S’applique à', en: 'Applies to' },
   hoursAMonth: { fr: '\u00a0h par mois', en: ' hours a month' },
+  everyLabelType: { fr: 'tous les types de label', en: 'all label types' },
+  // In published calls' PDFs, which must keep their bytes.
   everyVariant: { fr: 'toutes les variantes', en: 'all variants' },
   atLeast: { fr: (value: string) => `au moins ${value}`, en: (value: string) => `at least ${value}` },
   atMost: { fr: (value: string) => `au plus ${value}`, en: (value: string) => `at most ${value}` },
   yes: { fr: 'oui', en: 'yes' },
   no: { fr: 'non', en: 'no' },
-  cases: { fr: 'Cas d’essai', en: 'Test cases' },
+  cases: { fr: 'Exemples', en: 'Examples' },
   casesLead: {
     fr: 'Ces exemples servent à tester les règles. Un appel ne peut être publié que si tous les exemples donnent le résultat attendu.',
     en: 'These examples test the rules. A call can only be published if they all give the expected result.',
@@ -62,8 +64,8 @@ export const callWords = {
     en: 'Fill in what you know. Your answers are not saved, so bookmark this page if you want to come back to them.',
   },
   checkNone: {
-    fr: 'Aucune règle vérifiable n’est connue pour cette édition.',
-    en: 'This edition has no known rules to check.',
+    fr: 'Aucune règle vérifiable n’est connue pour cet appel.',
+    en: 'This call has no known rules to check.',
   },
   variant: { fr: 'Label demandé', en: 'Label applied for' },
   judge: { fr: 'Vérifier', en: 'Check' },
@@ -89,8 +91,8 @@ export const callWords = {
     en: (name: string) => `“${name}”: enter a number, for example 2.5.`,
   },
   noVariant: {
-    fr: 'Ce label n’existe pas dans cette édition.',
-    en: 'This label does not exist in this edition.',
+    fr: 'Ce label n’existe pas dans cet appel.',
+    en: 'This label does not exist in this call.',
   },
   notWeighted: { fr: 'Les critères ne sont pas pondérés.', en: 'The criteria are not weighted.' },
   weighted: {

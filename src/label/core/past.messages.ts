@@ -41,7 +41,7 @@ export const pastWords = {
     fr: 'Pour éviter un conflit d’intérêts, un territoire n’est pas proposé si vous faites partie de son équipe.',
     en: 'To avoid a conflict of interest, the list excludes territories where you are a team member.',
   },
-  carrier: { fr: 'Structure porteuse', en: 'Lead organisation' },
+  carrier: { fr: 'Organisation porteuse', en: 'Lead organisation' },
   departments: { fr: 'Numéros des départements', en: 'French département codes' },
   event: { fr: 'Étape', en: 'Step' },
   date: { fr: 'Date', en: 'Date' },

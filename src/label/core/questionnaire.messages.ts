@@ -1,7 +1,7 @@
 export const questionnaireWords = {
   editorIntro: {
-    fr: 'Ces questions s’ajoutent aux réponses rédigées, aux chiffres et aux pièces de l’appel. Elles sont publiées avec l’édition.',
-    en: 'These questions come in addition to the call’s written answers, figures and documents. They are published with the edition.',
+    fr: 'Ces questions s’ajoutent aux réponses rédigées, aux chiffres et aux pièces de l’appel. Elles sont publiées avec l’appel.',
+    en: 'These questions come in addition to the call’s written answers, figures and documents. They are published with the call.',
   },
   lead: {
     fr: 'Vous pouvez enregistrer un questionnaire incomplet. Les réponses obligatoires sont exigées au dépôt.',

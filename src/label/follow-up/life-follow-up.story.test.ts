@@ -123,7 +123,7 @@ story(
   async (world) => {
     const { text } = await world.visitor().get('/candidatures/digital-grenoble-2014/suivi');
     assert.match(text, /Mettre à disposition un totem Tenu environ 7 mois après l’échéance initiale/);
-    assert.match(text, /Échéance initiale janvier \(2015\) I/);
+    assert.match(text, /Échéance initiale janvier \(2015\) déduit/);
     assert.match(text, /26 août 2015 Tenu\. Le totem ouvre, 16 boulevard Maréchal-Lyautey/);
     assert.match(text, /Place Gre’net/);
     assert.doesNotMatch(text, /Ajouter la réunion/);

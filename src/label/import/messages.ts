@@ -56,7 +56,7 @@ export const importWords = {
   moved: { fr: 'Placé en annexe', en: 'Added as appendices' },
   movedHint: { fr: 'L’appel ne demande pas ces pièces.', en: 'The call does not ask for these documents.' },
   secondLetter: {
-    fr: 'Cette structure a déjà une lettre dans le dossier, et l’appel n’en accepte qu’une.',
+    fr: 'Cette organisation a déjà une lettre dans le dossier, et l’appel n’en accepte qu’une.',
     en: 'This organisation already has a letter in the application, and the call accepts only one.',
   },
   unchanged: {

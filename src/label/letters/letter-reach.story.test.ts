@@ -16,14 +16,16 @@ story(
       const first = await inviteLetter(world, 'Minalogic', path, 'autre-territoire-lead');
       const second = await inviteLetter(world, 'Quelqu’un', path, 'autre-territoire-lead');
       await signLetter(world.visitor(), first.link);
-      const outcome = await signLetter(world.visitor(), second.link, { Structure: 'Association MINALOGIC' });
+      const outcome = await signLetter(world.visitor(), second.link, {
+        Organisation: 'Association MINALOGIC',
+      });
       assert.equal(outcome.status, expected, slug);
       if (rule === 'no') continue;
-      assert.match(outcome.text, /Une lettre est déjà signée au nom de cette structure/);
+      assert.match(outcome.text, /Une lettre est déjà signée au nom de cette organisation/);
       assert.equal(outcome.root.querySelector('#f-structure')?.getAttribute('aria-invalid'), 'true');
       // Setting the first aside frees the place.
       await first.team.submit(await first.team.get(path), 'Retirer définitivement, Minalogic');
-      const now = await signLetter(world.visitor(), second.link, { Structure: 'Association MINALOGIC' });
+      const now = await signLetter(world.visitor(), second.link, { Organisation: 'Association MINALOGIC' });
       assert.equal(now.status, 200);
     }
   },
@@ -115,7 +117,7 @@ story(
     const team = await world.enter('mandate/territory-lead');
     const page = await team.get(letters);
     const fields = {
-      'Structure du signataire': 'Structure 1',
+      'Organisation du signataire': 'Structure 1',
       'Adresse électronique du signataire': 'a@exemple.invalid',
     };
     await team.submit(page, 'Envoyer l’invitation', fields);
@@ -143,7 +145,7 @@ story('what was signed cannot be changed or removed, even in the database', asyn
 story('somebody invited in English reads, is refused and signs in English', async (world) => {
   const team = await world.enter('mandate/territory-lead');
   await team.submit(await team.get(letters), 'Envoyer l’invitation', {
-    'Structure du signataire': 'Structure 1 (fictive)',
+    'Organisation du signataire': 'Structure 1 (fictive)',
     'Adresse électronique du signataire': 'signatory-1@exemple.invalid',
     'Langue du message': 'en',
   });

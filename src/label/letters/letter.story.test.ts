@@ -29,7 +29,7 @@ story('an outsider reads who asks and what becomes of the data, writes, previews
   assert.equal(page.headers.get('referrer-policy'), 'same-origin');
   const preview = await outsider.submit(page, 'Relire avant de signer', {
     ...writtenLetter,
-    'Engagement de la structure': 'in_kind',
+    'Engagement de l’organisation': 'in_kind',
     'Description de l’engagement': 'Un bureau dans nos locaux',
     Échéance: '2027',
   });

@@ -5,25 +5,25 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 export const letterWords = {
   title: { fr: 'Lettres de soutien', en: 'Letters of support' },
   lead: {
-    fr: 'Invitez une structure à soutenir la candidature. Son signataire reçoit un lien personnel pour écrire et signer sa lettre, sans créer de compte.',
+    fr: 'Invitez une organisation à soutenir la candidature. Son signataire reçoit un lien personnel pour écrire et signer sa lettre, sans créer de compte.',
     en: 'Invite an organisation to support the application. Its signatory gets a personal link to write and sign the letter, with no account needed.',
   },
   ruleOne: {
-    fr: 'Cet appel accepte une seule lettre par structure.',
+    fr: 'Cet appel accepte une seule lettre par organisation.',
     en: 'This call accepts one letter per organisation.',
   },
   ruleAny: {
-    fr: 'Cet appel accepte plusieurs lettres d’une même structure.',
+    fr: 'Cet appel accepte plusieurs lettres d’une même organisation.',
     en: 'This call accepts several letters from the same organisation.',
   },
   none: { fr: 'Aucune lettre pour l’instant', en: 'No letters yet' },
   noneHint: {
-    fr: 'Commencez par inviter une structure déjà engagée à vos côtés.',
+    fr: 'Commencez par inviter une organisation déjà engagée à vos côtés.',
     en: 'Start by inviting an organisation that already works with you.',
   },
   nonePublic: { fr: 'Aucune lettre de soutien n’est jointe.', en: 'No letter of support is attached.' },
   publicLead: {
-    fr: 'Les structures qui soutiennent la candidature. L’empreinte permet de vérifier qu’une lettre n’a pas été modifiée. Le texte est publié avec l’accord du signataire.',
+    fr: 'Les organisations qui soutiennent la candidature. L’empreinte permet de vérifier qu’une lettre n’a pas été modifiée. Le texte est publié avec l’accord du signataire.',
     en: 'The organisations that support the application. The checksum shows that a letter has not been changed. The text is published if the signatory agreed.',
   },
   notYetPublic: {
@@ -32,7 +32,7 @@ export const letterWords = {
   },
   letterKind: { fr: 'Lettre', en: 'Letter' },
   readText: { fr: 'Lire le texte', en: 'Read the text' },
-  structure: { fr: 'Structure', en: 'Organisation' },
+  structure: { fr: 'Organisation', en: 'Organisation' },
   state: { fr: 'État', en: 'Status' },
   since: { fr: 'Depuis', en: 'Since' },
   linkEnds: { fr: 'Lien valable jusqu’au', en: 'Link valid until' },
@@ -59,13 +59,13 @@ export const letterWords = {
   },
   forStructure: { fr: (name: string) => `, ${name}`, en: (name: string) => `, ${name}` },
   inviteTitle: { fr: 'Inviter un signataire', en: 'Invite a signatory' },
-  inviteStructure: { fr: 'Structure du signataire', en: 'Signatory’s organisation' },
+  inviteStructure: { fr: 'Organisation du signataire', en: 'Signatory’s organisation' },
   inviteActor: {
     fr: 'Page dans l’annuaire',
     en: 'Page in the directory',
   },
   inviteActorHint: {
-    fr: 'Le nom de la structure, ou le lien vers sa page.',
+    fr: 'Le nom de l’organisation, ou le lien vers sa page.',
     en: 'The organisation’s name, or the link to its page.',
   },
   email: { fr: 'Adresse électronique du signataire', en: 'Signatory’s e-mail address' },
@@ -79,7 +79,7 @@ export const letterWords = {
   invite: { fr: 'Envoyer l’invitation', en: 'Send the invitation' },
   linkOnce: { fr: 'Lien personnel, affiché une seule fois', en: 'Personal link, shown only once' },
   linkOnceHint: {
-    fr: 'Site de démonstration : aucun courriel n’est envoyé. Toute personne qui ouvre ce lien écrit au nom de la structure invitée.',
+    fr: 'Site de démonstration : aucun courriel n’est envoyé. Toute personne qui ouvre ce lien écrit au nom de l’organisation invitée.',
     en: 'Demonstration site: no e-mail is sent. Anyone who opens this link writes on behalf of the invited organisation.',
   },
   sent: { fr: 'Invitation envoyée', en: 'Invitation sent' },
@@ -105,7 +105,7 @@ export const letterWords = {
 } as const;
 
 export const letterRefusals: Readonly<Record<string, Said>> = {
-  STRUCTURE_REQUIRED: { fr: 'Saisissez le nom de la structure.', en: 'Enter the organisation’s name.' },
+  STRUCTURE_REQUIRED: { fr: 'Saisissez le nom de l’organisation.', en: 'Enter the organisation’s name.' },
   TOO_LONG: { fr: 'Ce texte est trop long.', en: 'This text is too long.' },
   ONE_LINE: { fr: 'Saisissez ce texte sur une seule ligne.', en: 'Enter this on one line.' },
   EMAIL_REQUIRED: {

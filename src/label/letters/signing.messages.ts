@@ -21,11 +21,11 @@ export const letterSigningWords = {
   },
   yourData: { fr: 'Utilisation de vos données', en: 'How your data is used' },
   dataNames: {
-    fr: 'L’équipe, la Mission et les experts voient votre nom et votre fonction, pour savoir qui signe au nom de la structure. Votre nom n’est jamais publié.',
+    fr: 'L’équipe, la Mission et les experts voient votre nom et votre fonction, pour savoir qui signe au nom de l’organisation. Votre nom n’est jamais publié.',
     en: 'The team, the programme office and the experts see your name and job title, so they know who is signing for the organisation. Your name is never published.',
   },
   dataPublic: {
-    fr: 'Quand le dossier devient public, la structure, la fonction, la date et l’empreinte de la lettre sont publiées. Le texte n’est publié que si vous cochez « Publier le texte de ma lettre ».',
+    fr: 'Quand le dossier devient public, l’organisation, la fonction, la date et l’empreinte de la lettre sont publiées. Le texte n’est publié que si vous cochez « Publier le texte de ma lettre ».',
     en: 'When the application becomes public, your organisation, your job title and the letter’s date and checksum are published. The text is published only if you tick “Publish the text of my letter”.',
   },
   dataExternal: {
@@ -47,11 +47,11 @@ export const letterSigningWords = {
   },
   otherVersion: { fr: 'Version signée entre-temps', en: 'Version signed while you were editing' },
   yourLetter: { fr: 'Votre lettre', en: 'Your letter' },
-  structure: { fr: 'Structure', en: 'Organisation' },
+  structure: { fr: 'Organisation', en: 'Organisation' },
   structureHint: { fr: 'Le nom qui figurera sur la lettre.', en: 'The name that will appear on the letter.' },
   capacity: { fr: 'Votre fonction', en: 'Your job title' },
   capacityHint: {
-    fr: 'Par exemple « directrice générale ». Votre fonction est publiée avec le nom de la structure.',
+    fr: 'Par exemple « directrice générale ». Votre fonction est publiée avec le nom de l’organisation.',
     en: 'For example “managing director”. Published with the organisation’s name.',
   },
   name: { fr: 'Votre nom', en: 'Your name' },
@@ -64,7 +64,7 @@ export const letterSigningWords = {
     fr: 'Expliquez ce que vous soutenez et pourquoi. Laissez une ligne vide entre les paragraphes.',
     en: 'Explain what you support and why. Leave an empty line between paragraphs.',
   },
-  promise: { fr: 'Engagement de la structure', en: 'Your organisation’s commitment' },
+  promise: { fr: 'Engagement de l’organisation', en: 'Your organisation’s commitment' },
   promiseHint: {
     fr: 'Un apport financier, un apport en nature (locaux, personnel, matériel, temps) ou un résultat. Vous pouvez aussi apporter votre soutien sans engagement.',
     en: 'A cash contribution, an in-kind contribution (premises, staff, equipment, time) or a target to reach. You can also give support without a commitment.',
@@ -85,7 +85,7 @@ export const letterSigningWords = {
   due: { fr: 'Échéance', en: 'Due date' },
   publish: { fr: 'Publier le texte de ma lettre', en: 'Publish the text of my letter' },
   publishHint: {
-    fr: 'Votre nom n’est jamais publié. Si vous ne cochez pas cette case, seules la structure, la fonction, la date et l’empreinte sont publiées.',
+    fr: 'Votre nom n’est jamais publié. Si vous ne cochez pas cette case, seules l’organisation, la fonction, la date et l’empreinte sont publiées.',
     en: 'Your name is never published. If you leave this unticked, only the organisation, job title, date and checksum are published.',
   },
   preview: { fr: 'Relire avant de signer', en: 'Preview before signing' },
@@ -97,7 +97,7 @@ export const letterSigningWords = {
   edit: { fr: 'Modifier le texte', en: 'Edit the text' },
   sign: { fr: 'Signer la lettre', en: 'Sign the letter' },
   signMeans: {
-    fr: 'En signant, vous déclarez être habilité à engager la structure. La lettre est datée et enregistrée telle quelle.',
+    fr: 'En signant, vous déclarez être habilité à engager l’organisation. La lettre est datée et enregistrée telle quelle.',
     en: 'By signing, you confirm that you are authorised to act for the organisation. The letter is dated and saved as it is.',
   },
   willPublish: { fr: 'Le texte sera publié.', en: 'The text will be published.' },
@@ -147,7 +147,7 @@ export const letterSigningWords = {
 } as const;
 
 export const signingRefusals: Readonly<Record<string, Said>> = {
-  STRUCTURE_REQUIRED: { fr: 'Saisissez le nom de la structure.', en: 'Enter the organisation’s name.' },
+  STRUCTURE_REQUIRED: { fr: 'Saisissez le nom de l’organisation.', en: 'Enter the organisation’s name.' },
   CAPACITY_REQUIRED: {
     fr: 'Saisissez votre fonction.',
     en: 'Enter your job title.',
@@ -175,7 +175,7 @@ export const signingRefusals: Readonly<Record<string, Said>> = {
     en: 'Enter a date, a month or a year, for example 31/12/2026, 12/2026 or 2026.',
   },
   STRUCTURE_ALREADY_SIGNED: {
-    fr: 'Une lettre est déjà signée au nom de cette structure, et cet appel n’en accepte qu’une. Parlez-en à l’équipe qui vous a invité.',
+    fr: 'Une lettre est déjà signée au nom de cette organisation, et cet appel n’en accepte qu’une. Parlez-en à l’équipe qui vous a invité.',
     en: 'A letter is already signed for this organisation, and this call accepts only one. Contact the team that invited you.',
   },
   STALE: {

@@ -55,7 +55,7 @@ story('a demo visitor sees neither the address nor the letter link of a real tea
   await makeReal(world, 'person/territory-editor');
   const real = await signIn(world, email);
   const invited = await real.submit(await real.get(letters), 'Envoyer l’invitation', {
-    'Structure du signataire': 'Algolab',
+    'Organisation du signataire': 'Algolab',
     'Adresse électronique du signataire': email,
   });
   assert.ok(invited.root.querySelector('tbody')?.text.includes(email));

@@ -14,10 +14,10 @@ export const functionWords = {
   addRole: { fr: 'Ajouter un rôle public', en: 'Add a public role' },
   editRole: { fr: 'Modifier un rôle public', en: 'Edit a public role' },
   function: { fr: 'Fonction', en: 'Responsibility' },
-  of: { fr: 'Autre structure concernée', en: 'Other entity involved' },
+  of: { fr: 'Autre organisation concernée', en: 'Other organisation involved' },
   ofHint: {
-    fr: 'Selon la fonction choisie, indiquez la structure qui est accueillie, celle qui coordonne ou celle qui est candidate.',
-    en: 'Depending on the responsibility: the hosted entity, the coordinator or the applicant.',
+    fr: 'Selon la fonction choisie, indiquez l’organisation qui est accueillie, celle qui coordonne ou celle qui est candidate.',
+    en: 'Depending on the responsibility: the hosted organisation, the coordinator or the applicant.',
   },
   roleTitle: { fr: 'Titre', en: 'Title' },
   starts: { fr: 'Début', en: 'Start' },
@@ -60,11 +60,11 @@ export const functionRefusals = {
     en: 'Enter a link that starts with https:// or http://.',
   },
   OTHER_NEEDED: {
-    fr: 'Pour cette fonction, choisissez une seconde structure, différente de la première.',
-    en: 'For this responsibility, choose a second entity, different from the first.',
+    fr: 'Pour cette fonction, choisissez une seconde organisation, différente de la première.',
+    en: 'For this responsibility, choose a second organisation, different from the first.',
   },
   OTHER_UNUSED: {
-    fr: 'Cette fonction ne concerne pas d’autre structure : laissez ce champ vide.',
-    en: 'This responsibility does not involve another entity: leave this field blank.',
+    fr: 'Cette fonction ne concerne pas d’autre organisation : laissez ce champ vide.',
+    en: 'This responsibility does not involve another organisation: leave this field blank.',
   },
 } as const;

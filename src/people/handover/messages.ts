@@ -40,7 +40,7 @@ export const handoverWords = {
 
 export const handoverRefusals = {
   NOT_A_COLLEAGUE: {
-    fr: 'Choisissez une personne qui a aujourd’hui le même rôle dans cette structure.',
-    en: 'Choose someone who has the same role in this entity today.',
+    fr: 'Choisissez une personne qui a aujourd’hui le même rôle dans cette organisation.',
+    en: 'Choose someone who has the same role in this organisation today.',
   },
 } as const;

@@ -169,7 +169,7 @@ story('the last administrator cannot leave the instance without one', async (wor
   await grant(administrator, {
     'Adresse électronique': 'releve@exemple.invalid',
     'Prénom et nom': 'Administrateur 2 (fictif)',
-    Structure: exampleId('organisation/instance'),
+    Organisation: exampleId('organisation/instance'),
     Rôle: 'administrator',
   });
   assert.match((await administrator.post(address, { day: '2026-11-24' })).text, /24 novembre 2026/);
@@ -184,9 +184,9 @@ story('a council member, and somebody without an account, see no list of mandate
 story('the administrator adds an organisation, once per name, then a mandate on it', async (world) => {
   const administrator = await world.enter('mandate/administrator');
   const add = async (name: string, kind: string) =>
-    administrator.submit(await administrator.get('/mandats/organisation'), 'Ajouter la structure', {
-      'Nom de la structure': name,
-      'Type de structure': kind,
+    administrator.submit(await administrator.get('/mandats/organisation'), 'Ajouter l’organisation', {
+      'Nom de l’organisation': name,
+      'Type d’organisation': kind,
     });
   const wrong = await add('', '');
   assert.deepEqual(
@@ -194,7 +194,7 @@ story('the administrator adds an organisation, once per name, then a mandate on 
     ['#f-name', '#f-kind'],
   );
   assert.equal((await add('Territoire d’essai', 'territory')).path, '/mandats/nouveau');
-  assert.match((await add('Territoire d’Essai', 'territory')).text, /Une structure porte déjà ce nom/);
+  assert.match((await add('Territoire d’Essai', 'territory')).text, /Une organisation porte déjà ce nom/);
   const secretariat = await world.enter('mandate/council-secretariat');
   assert.equal((await secretariat.get('/mandats/organisation')).status, 403);
 });

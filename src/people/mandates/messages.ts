@@ -2,8 +2,8 @@
 export const mandateWords = {
   title: { fr: 'Utilisateurs et rôles', en: 'Users and roles' },
   lead: {
-    fr: 'Qui a quel rôle, dans quelle structure et depuis quand. Un rôle terminé reste dans l’historique.',
-    en: 'Who has which role, in which entity and since when. A role that has ended stays in the history.',
+    fr: 'Qui a quel rôle, dans quelle organisation et depuis quand. Un rôle terminé reste dans l’historique.',
+    en: 'Who has which role, in which organisation and since when. A role that has ended stays in the history.',
   },
   grant: { fr: 'Envoyer l’invitation', en: 'Send the invitation' },
   invite: { fr: 'Inviter une personne', en: 'Invite a person' },
@@ -11,10 +11,10 @@ export const mandateWords = {
     fr: 'Si cette personne n’a pas encore de compte, il sera créé.',
     en: 'If this person has no account yet, one will be created.',
   },
-  addOrganisation: { fr: 'Ajouter une structure', en: 'Add an entity' },
+  addOrganisation: { fr: 'Ajouter une organisation', en: 'Add an organisation' },
   addOrganisationLead: {
-    fr: 'Un territoire ou toute autre structure dont des membres utiliseront ce site.',
-    en: 'A territory or any other entity whose members will use this site.',
+    fr: 'Un territoire ou toute autre organisation dont des membres utiliseront ce site.',
+    en: 'A territory or any other organisation whose members will use this site.',
   },
   grantMail: { fr: 'Cette personne recevra un message.', en: 'This person will receive a message.' },
   positions: { fr: 'Rôles à attribuer', en: 'Roles to assign' },
@@ -31,15 +31,15 @@ export const mandateWords = {
     fr: 'Vous ou quelqu’un d’autre. Cette personne reçoit le rôle principal : responsable d’un territoire, secrétariat d’une assemblée, etc.',
     en: 'You or someone else. This person gets the main role: territory lead, council clerk, and so on.',
   },
-  rename: { fr: 'Renommer une structure', en: 'Rename an entity' },
+  rename: { fr: 'Renommer une organisation', en: 'Rename an organisation' },
   renameLead: {
     fr: 'Les liens vers ses pages ne changent pas.',
     en: 'Links to its pages do not change.',
   },
-  correctKind: { fr: 'Corriger le type d’une structure', en: 'Correct an entity’s type' },
+  correctKind: { fr: 'Corriger le type d’une organisation', en: 'Correct an organisation’s type' },
   newName: { fr: 'Nouveau nom', en: 'New name' },
-  organisationName: { fr: 'Nom de la structure', en: 'Name of the entity' },
-  organisationKind: { fr: 'Type de structure', en: 'Type of entity' },
+  organisationName: { fr: 'Nom de l’organisation', en: 'Name of the organisation' },
+  organisationKind: { fr: 'Type d’organisation', en: 'Type of organisation' },
   kinds: {
     fr: {
       territory: 'équipe d’un territoire',
@@ -74,13 +74,13 @@ export const mandateWords = {
   },
   person: { fr: 'Personne', en: 'Person' },
   role: { fr: 'Rôle', en: 'Role' },
-  organisation: { fr: 'Structure', en: 'Entity' },
+  organisation: { fr: 'Organisation', en: 'Organisation' },
   since: { fr: 'Depuis', en: 'Since' },
   until: { fr: 'Fin', en: 'End' },
   state: { fr: 'État', en: 'Status' },
   otherOrganisation: {
-    fr: 'vous agissez pour une autre structure',
-    en: 'you are acting for another entity',
+    fr: 'vous agissez pour une autre organisation',
+    en: 'you are acting for another organisation',
   },
   noEnd: { fr: 'sans date de fin', en: 'no end date' },
   states: {
@@ -151,7 +151,7 @@ export const mandateWords = {
   endHint: { fr: 'Choisissez aujourd’hui ou une date ultérieure.', en: 'Must be today or later.' },
   end: { fr: 'Mettre fin au rôle', en: 'End the role' },
   history: { fr: 'Voir l’historique de ce rôle', en: 'View this role’s history' },
-  add: { fr: 'Ajouter la structure', en: 'Add the entity' },
+  add: { fr: 'Ajouter l’organisation', en: 'Add the organisation' },
   save: { fr: 'Enregistrer', en: 'Save' },
 } as const;
 
@@ -169,15 +169,15 @@ export const mandateRefusals = {
     fr: 'Saisissez le nom, en 200 caractères au plus',
     en: 'Enter a name of 200 characters or fewer',
   },
-  ORGANISATION_MISSING: { fr: 'Choisissez la structure', en: 'Choose the entity' },
+  ORGANISATION_MISSING: { fr: 'Choisissez l’organisation', en: 'Choose the organisation' },
   ROLE_MISSING: { fr: 'Choisissez le rôle', en: 'Choose the role' },
   ROLE_NOT_YOURS: {
     fr: 'Vous n’avez pas le droit d’attribuer ce rôle',
     en: 'You are not allowed to assign this role',
   },
   ROLE_DOES_NOT_FIT: {
-    fr: 'Ce rôle n’existe pas dans ce type de structure',
-    en: 'This role does not exist in this kind of entity',
+    fr: 'Ce rôle n’existe pas dans ce type d’organisation',
+    en: 'This role does not exist in this kind of organisation',
   },
   START_INVALID: {
     fr: 'Saisissez une date de début, par exemple 01/12/2026',
@@ -206,13 +206,13 @@ export const mandateRefusals = {
     en: 'This person already has one of these roles: tick only the new ones',
   },
   KIND_WITHOUT_ROLE: {
-    fr: 'Aucun rôle ne peut être attribué dans ce type de structure : choisissez un autre type, ou n’indiquez pas de premier utilisateur',
-    en: 'This type of entity has no roles: choose another, or leave the first user blank',
+    fr: 'Aucun rôle ne peut être attribué dans ce type d’organisation : choisissez un autre type, ou n’indiquez pas de premier utilisateur',
+    en: 'This type of organisation has no roles: choose another, or leave the first user blank',
   },
-  KIND_MISSING: { fr: 'Choisissez le type de structure', en: 'Choose the type of entity' },
+  KIND_MISSING: { fr: 'Choisissez le type d’organisation', en: 'Choose the type of organisation' },
   ORGANISATION_EXISTS: {
-    fr: 'Une structure porte déjà ce nom',
-    en: 'An entity already has this name',
+    fr: 'Une organisation porte déjà ce nom',
+    en: 'An organisation already has this name',
   },
 } as const;
 

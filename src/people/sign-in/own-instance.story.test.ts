@@ -36,10 +36,10 @@ async function addOrganisation(
   kind: string,
   first: Record<string, string> = {},
 ): Promise<void> {
-  await anna.follow('Mon espace', 'Réglages', 'Ajouter une structure');
-  await anna.submit('Ajouter la structure', {
-    'Nom de la structure': name,
-    'Type de structure': kind,
+  await anna.follow('Mon espace', 'Réglages', 'Ajouter une organisation');
+  await anna.submit('Ajouter l’organisation', {
+    'Nom de l’organisation': name,
+    'Type d’organisation': kind,
     ...first,
   });
 }
@@ -95,7 +95,7 @@ onEmpty('the first person of a territory and of a council manages both, and no o
   await addOrganisation(anna, 'Trégor', 'équipe d’un territoire', yann);
   await addOrganisation(anna, 'Conseil du Goëlo', 'assemblée', yann);
   const user = await signIn(journey, 'Yann', 'yann@example.org');
-  for (const [Structure, Rôle, under] of [
+  for (const [Organisation, Rôle, under] of [
     ['Trégor', 'membre de l’équipe', 'territory_lead'],
     ['Conseil', 'membre de l’assemblée', 'council_secretariat'],
   ] as const) {
@@ -103,7 +103,7 @@ onEmpty('the first person of a territory and of a council manages both, and no o
     await user.submit('Envoyer l’invitation', {
       Adresse: 'maud@example.org',
       Prénom: 'Maud',
-      Structure,
+      Organisation,
       Rôle,
     });
     const [entry] = await listEntries(world.ctx, { limit: 1 });
@@ -112,9 +112,9 @@ onEmpty('the first person of a territory and of a council manages both, and no o
       under,
     );
   }
-  await user.follow('Mon espace', 'Réglages', 'Renommer une structure');
+  await user.follow('Mon espace', 'Réglages', 'Renommer une organisation');
   assert.doesNotMatch(user.root.querySelector('select')?.text ?? 'Léon', /Léon/);
-  await user.submit('Enregistrer', { Structure: 'Trégor', 'Nouveau nom': 'LEON' }, { status: 422 });
+  await user.submit('Enregistrer', { Organisation: 'Trégor', 'Nouveau nom': 'LEON' }, { status: 422 });
   await user.submit('Enregistrer', { 'Nouveau nom': 'Grand Trégor' });
   user.sees('4 rôles', 'l’équipe Grand Trégor', 'assemblée Conseil du Goëlo');
   assert.deepEqual(
@@ -174,7 +174,7 @@ onEmpty('functions and public roles are added, corrected and removed in forms', 
     },
     { status: 422 },
   );
-  anna.sees('une seconde structure', 'La date de fin précède', 'commence par https://');
+  anna.sees('une seconde organisation', 'La date de fin précède', 'commence par https://');
   await anna.submit('Enregistrer', { Fonction: 'pilote', Fin: '2026', 'Adresse web': '' });
   assert.deepEqual(
     (await listFunctions(world.ctx)).map((one) => [one.function, one.starts, one.ends]),

@@ -28,16 +28,16 @@ export const workspaceWords = {
     en: 'Invite a colleague, see who has access, remove access.',
   },
   addOrganisationAbout: {
-    fr: 'Créez un territoire ou une autre structure sur ce site.',
-    en: 'Add a territory or another entity to this site.',
+    fr: 'Créez un territoire ou une autre organisation sur ce site.',
+    en: 'Add a territory or another organisation to this site.',
   },
   correctKindAbout: {
-    fr: 'Corrigez une erreur faite à l’ajout d’une structure.',
-    en: 'Correct a mistake made when an entity was added.',
+    fr: 'Corrigez une erreur faite à l’ajout d’une organisation.',
+    en: 'Correct a mistake made when an organisation was added.',
   },
   renameAbout: {
-    fr: 'Changez le nom affiché d’une structure.',
-    en: 'Change the name shown for an entity.',
+    fr: 'Changez le nom affiché d’une organisation.',
+    en: 'Change the name shown for an organisation.',
   },
   passkeysAbout: {
     fr: 'Validez les clés d’accès, et exigez-en une pour payer ou signer.',
@@ -70,7 +70,7 @@ export const settingGroups = [
   { paths: /^\/conseil/, title: { fr: 'Assemblée', en: 'Council' } },
   {
     paths: /^\/(mandats|reglages\/en-tete)/,
-    title: { fr: 'Utilisateurs et structures', en: 'Users and entities' },
+    title: { fr: 'Utilisateurs et organisations', en: 'Users and organisations' },
   },
   { paths: /^/, title: { fr: 'Administration', en: 'Administration' } },
 ] as const;

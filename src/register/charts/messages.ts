@@ -23,8 +23,8 @@ export const lookingWords = {
     en: 'The number of listed organisations in each town.',
   },
   landscapeLead: {
-    fr: (heading: string) => `${heading} : les organisations par domaine et par couche.`,
-    en: (heading: string) => `${heading}: organisations by sector and layer.`,
+    fr: (heading: string) => `${heading} : les organisations par domaine et par famille technologique.`,
+    en: (heading: string) => `${heading}: organisations by sector and technology group.`,
   },
   graphLead: {
     fr: 'Les liens connus entre organisations. Les organisations liées sont placées près les unes des autres. La distance n’est pas géographique.',
@@ -190,8 +190,8 @@ export const landscapeWords = {
     en: 'Only the largest sectors are shown. Filter by sector to see another one, or its sub-sectors.',
   },
   caption: {
-    fr: 'Organisations listées, par domaine et par couche',
-    en: 'Listed organisations, by sector and layer',
+    fr: 'Organisations listées, par domaine et par famille technologique',
+    en: 'Listed organisations, by sector and technology group',
   },
   several: {
     fr: 'Une organisation qui a plusieurs domaines apparaît dans plusieurs cases. Les totaux la comptent une fois.',

@@ -31,7 +31,7 @@ export const listWords = {
   filterButton: { fr: 'Filtrer', en: 'Filter' },
   filters: { fr: 'Chercher et filtrer', en: 'Search and filter' },
   kind: { fr: 'Type d’organisation', en: 'Type of organisation' },
-  layer: { fr: 'Couche', en: 'Layer' },
+  layer: { fr: 'Famille technologique', en: 'Technology group' },
   domain: { fr: 'Domaine', en: 'Sector' },
   commune: { fr: 'Commune', en: 'Town' },
   inclusion: { fr: 'Motif d’inclusion', en: 'Reason for inclusion' },
@@ -114,16 +114,16 @@ export const listWords = {
     en: 'Latest known headcount and total funds raised in euros. Organisations without a published figure are left out.',
   },
   landscape: {
-    fr: 'Répartition par couche',
-    en: 'Breakdown by layer',
+    fr: 'Répartition par famille technologique',
+    en: 'Breakdown by technology group',
   },
   landscapeSmall: {
     fr: 'Ces nombres portent sur les organisations de l’annuaire, pas sur tout l’écosystème. Cliquez sur un nombre pour voir la liste.',
     en: 'These numbers cover the organisations in the directory, not the whole ecosystem. Select a number to see the list.',
   },
   landscapeFolded: {
-    fr: 'Résultats par couche et par type',
-    en: 'Results by layer and type',
+    fr: 'Résultats par famille technologique et par type',
+    en: 'Results by technology group and type',
   },
   total: { fr: 'Total', en: 'Total' },
   cell: {
@@ -144,7 +144,7 @@ export const aboutWords = {
     fr: 'Périmètre de l’annuaire',
     en: 'Scope of the directory',
   },
-  taxonomy: { fr: 'Domaines, types et couches', en: 'Sectors, types and layers' },
+  taxonomy: { fr: 'Domaines, types et familles technologiques', en: 'Sectors, types and technology groups' },
   compare: { fr: 'Comparer deux années ou deux territoires', en: 'Compare two years or two territories' },
   activities: {
     fr: 'Les activités, par section de la NAF',

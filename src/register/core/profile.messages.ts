@@ -8,12 +8,12 @@ export const profileWords = {
   siren: { fr: 'SIREN', en: 'SIREN (French company number)' },
   sirenFrom: { fr: (title: string) => `d’après : ${title}`, en: (title: string) => `from: ${title}` },
   noLegalUnit: {
-    fr: 'pas de SIREN propre : cette structure dépend juridiquement de ses organismes de tutelle',
+    fr: 'pas de SIREN propre : cette organisation dépend juridiquement de ses organismes de tutelle',
     en: 'no SIREN of its own because it is legally part of its parent bodies',
   },
   commune: { fr: 'Commune', en: 'Town' },
   insee: { fr: (code: string) => `code INSEE ${code}`, en: (code: string) => `INSEE code ${code}` },
-  layer: { fr: 'Couche', en: 'Layer' },
+  layer: { fr: 'Famille technologique', en: 'Technology group' },
   domains: { fr: 'Domaines', en: 'Sectors' },
   unchecked: { fr: 'non vérifié', en: 'not verified' },
   uncheckedWhy: {
@@ -34,8 +34,8 @@ export const profileWords = {
     en: 'No known links with other organisations.',
   },
   inferred: {
-    fr: 'Un lien marqué I est déduit de la source citée, qui ne l’indique pas explicitement.',
-    en: 'A link marked I is inferred from the cited source, which does not state it explicitly.',
+    fr: 'Un lien marqué « déduit » vient de la source citée, qui ne l’indique pas explicitement.',
+    en: 'A link marked “inferred” comes from the cited source, which does not state it explicitly.',
   },
   sourceOf: { fr: 'source', en: 'source' },
   data: { fr: 'Cette page en JSON', en: 'This page as JSON' },

@@ -14,12 +14,12 @@ export const settingsWords = {
   leadFr: { fr: 'Introduction, en français', en: 'Introduction, in French' },
   leadEn: { fr: 'Introduction, en anglais', en: 'Introduction, in English' },
   headingFr: {
-    fr: 'Titre du tableau « Répartition par couche », en français',
-    en: 'Title of the “Breakdown by layer” table, in French',
+    fr: 'Titre du tableau « Répartition par famille technologique », en français',
+    en: 'Title of the “Breakdown by technology group” table, in French',
   },
   headingEn: {
-    fr: 'Titre du tableau « Répartition par couche », en anglais',
-    en: 'Title of the “Breakdown by layer” table, in English',
+    fr: 'Titre du tableau « Répartition par famille technologique », en anglais',
+    en: 'Title of the “Breakdown by technology group” table, in English',
   },
   notesFr: { fr: 'Notes de méthode, en français', en: 'Methodology notes, in French' },
   notesEn: { fr: 'Notes de méthode, en anglais', en: 'Methodology notes, in English' },

@@ -20,7 +20,7 @@ export const layers = {
   hardware: { fr: 'Matériel', en: 'Hardware' },
   software: { fr: 'Logiciel', en: 'Software' },
   domain: { fr: 'Domaines d’application', en: 'Application areas' },
-  transversal: { fr: 'Transversal', en: 'Across all layers' },
+  transversal: { fr: 'Transversal', en: 'Cross-cutting' },
 } as const satisfies Record<string, Said>;
 export type Layer = keyof typeof layers;
 

@@ -111,7 +111,7 @@ export const dashboardWords = {
   creationsColumn: { fr: 'Créées', en: 'Created' },
   activesColumn: { fr: 'En activité', en: 'Active' },
   byKind: { fr: 'Par type', en: 'By type' },
-  byLayer: { fr: 'Par couche', en: 'By layer' },
+  byLayer: { fr: 'Par famille technologique', en: 'By technology group' },
   byDomain: { fr: 'Par domaine', en: 'By sector' },
   byEpci: { fr: 'Par intercommunalité', en: 'By group of towns' },
   byCommune: { fr: 'Par commune', en: 'By town' },

@@ -25,7 +25,10 @@ story(
     assert.equal(page.status, 200, page.text.slice(0, 400));
     const read = await world.visitor().get(kalray);
     assert.match(read.text, /Emplois salariés Postes salariés au 31 décembre/);
-    assert.match(read.text, /31 décembre 2013 1 040 emplois S Rapport annuel \(fictif\), Éditeur \(fictif\)/);
+    assert.match(
+      read.text,
+      /31 décembre 2013 1 040 emplois sourcé Rapport annuel \(fictif\), Éditeur \(fictif\)/,
+    );
     assert.doesNotMatch(read.text, /Corriger|Retirer|Saisir/);
     assert.match((await world.visitor().get(`/en${kalray}`)).text, /31 December 2013 1,040 jobs/);
   },
@@ -49,7 +52,7 @@ story('rivals stand side by side; the page says which is shown, and why', async 
   });
   const page = await world.visitor().get(kalray);
   assert.match(page.text, /42 emplois affichée Affichée car sa source est la plus fiable/);
-  assert.match(page.text, /40 emplois P Un journal/);
+  assert.match(page.text, /40 emplois rapporté Un journal/);
   assert.match(page.text, /env\. 45/);
   assert.doesNotMatch(page.text, /41 emplois/, 'never an average');
 });

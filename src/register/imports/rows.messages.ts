@@ -326,7 +326,7 @@ export const remarkWords: Readonly<Record<RowCode, Said>> = {
   },
   WEBSITE_UNREAD: { fr: 'site illisible, laissé de côté', en: 'invalid website, ignored' },
   KIND_UNKNOWN: { fr: 'type non reconnu', en: 'type not recognised' },
-  LAYER_UNKNOWN: { fr: 'couche non reconnue', en: 'layer not recognised' },
+  LAYER_UNKNOWN: { fr: 'famille technologique non reconnue', en: 'technology group not recognised' },
   DOMAIN_UNKNOWN: { fr: 'domaine non reconnu', en: 'sector not recognised' },
   SUMMARY_TOO_LONG: {
     fr: 'résumé de plus de 2 000 caractères, laissé de côté',

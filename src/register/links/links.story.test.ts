@@ -57,7 +57,7 @@ story('a list brings links: dated, sourced by their row, and what leads to nobod
   assert.match(profile.text, /labo\.invalid\/histoire/);
   assert.match(
     profile.text,
-    /pas de SIREN propre : cette structure dépend juridiquement de ses organismes de tutelle/,
+    /pas de SIREN propre : cette organisation dépend juridiquement de ses organismes de tutelle/,
   );
 
   const again = await judgeList(lead, list, { kind: '' });

@@ -229,7 +229,7 @@ export const fieldHeadings: Readonly<Record<ImportField, readonly string[]>> = {
     'company domain name',
     'nom de domaine de l entreprise',
   ],
-  layer: ['couche', 'layer'],
+  layer: ['couche', 'layer', 'famille technologique', 'technology group'],
   domains: [
     'domaines',
     'domaine',

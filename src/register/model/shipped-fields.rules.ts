@@ -55,7 +55,12 @@ const declared = {
     type: 'text',
     apiNote: 'Latitude and longitude: "45.1885, 5.7245"',
   },
-  layer: { label: { fr: 'Couche', en: 'Layer' }, type: 'choice', column: 'text', vocabulary: layers },
+  layer: {
+    label: { fr: 'Famille technologique', en: 'Technology group' },
+    type: 'choice',
+    column: 'text',
+    vocabulary: layers,
+  },
   domains: {
     label: { fr: 'Domaines', en: 'Sectors' },
     type: 'choices',

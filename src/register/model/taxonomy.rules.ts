@@ -120,8 +120,8 @@ export const layerDefinitions: Readonly<Record<Layer, Said>> = {
     en: 'Industries and applications that combine hardware and software.',
   },
   transversal: {
-    fr: 'Services communs à toutes les couches : accompagnement, financement, lieux, formation, institutions.',
-    en: 'Services shared by all layers: support, funding, places, training, institutions.',
+    fr: 'Services communs à toutes les familles technologiques : accompagnement, financement, lieux, formation, institutions.',
+    en: 'Services shared by all technology groups: support, funding, places, training, institutions.',
   },
 };
 

@@ -14,7 +14,7 @@ story('somebody opens a profile, reads its source and follows a link to another 
   );
   assert.match(page.text, /consultée le 23 novembre 2026/);
   assert.match(page.text, /Succède à.*Pôle Optique Rhône-Alpes.*, le 2 avril 2015/);
-  assert.match(page.text, /S lu dans la source citée/);
+  assert.match(page.text, /sourcé lu dans la source citée/);
   const other = page.root.querySelectorAll('main a').find((link) => link.text === 'Pôle Optique Rhône-Alpes');
   const back = await visitor.get(other?.getAttribute('href') ?? '');
   assert.match(back.text, /Est devenu.*Minalogic, le 2 avril 2015/);

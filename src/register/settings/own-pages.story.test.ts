@@ -22,7 +22,7 @@ onPeople(
     await saveForm(lead, '/acteurs/algolab/modifier', { layer: 'software' });
     for (const path of pages) {
       const { text } = await lead.get(path);
-      assert.match(text, /Répartition par couche/, path);
+      assert.match(text, /Répartition par famille technologique/, path);
       assert.doesNotMatch(text, /Du matériel au logiciel/, path);
     }
     await saveForm(lead, '/territoire/registre', { headingFr: 'De la mer aux données' });

@@ -2,16 +2,16 @@ import { counted } from '#kit/base/grammar.ts';
 
 /** What the page of the taxonomy says. */
 export const taxonomyWords = {
-  title: { fr: 'Domaines, types et couches', en: 'Sectors, types and layers' },
+  title: { fr: 'Domaines, types et familles technologiques', en: 'Sectors, types and technology groups' },
   lead: {
     fr: (heading: string) =>
       `${heading} : les catégories utilisées et le nombre d’organisations dans chacune.`,
     en: (heading: string) => `${heading}: the categories used and the number of organisations in each.`,
   },
-  layers: { fr: 'Les couches', en: 'Layers' },
+  layers: { fr: 'Les familles technologiques', en: 'Technology groups' },
   layersWhy: {
-    fr: 'Une organisation appartient à une seule couche. Certaines n’ont pas de couche connue.',
-    en: 'An organisation belongs to one layer only. For some, the layer is not known.',
+    fr: 'Une organisation appartient à une seule famille technologique. Certaines n’ont pas de famille technologique connue.',
+    en: 'An organisation belongs to one technology group only. For some, the technology group is not known.',
   },
   domains: { fr: 'Les domaines', en: 'Sectors' },
   domainsWhy: {

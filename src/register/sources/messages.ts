@@ -48,14 +48,14 @@ export const importWords = {
   origin: { fr: 'Source des données', en: 'Source of the data' },
   originOwn: { fr: 'Ces données viennent de l’équipe', en: 'This is the team’s own data' },
   originOwnHint: {
-    fr: 'Les pages citeront la liste de votre structure et la date du jour.',
+    fr: 'Les pages citeront la liste de votre organisation et la date du jour.',
     en: 'Pages will cite your team’s list and today’s date.',
   },
   originCited: { fr: 'Je veux citer une autre source', en: 'I want to cite another source' },
   readFile: { fr: 'Envoyer le fichier', en: 'Upload the file' },
   sourceTitle: { fr: 'Nouvel import : la source', en: 'New import: the source' },
   sourceLead: {
-    fr: 'Si c’est un fichier de l’équipe, laissez le titre et l’éditeur vides : les pages citeront la liste de votre structure.',
+    fr: 'Si c’est un fichier de l’équipe, laissez le titre et l’éditeur vides : les pages citeront la liste de votre organisation.',
     en: 'If it is the team’s own file, leave the title and publisher blank: pages will cite your team’s list.',
   },
   fileRead: {

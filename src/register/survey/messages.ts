@@ -1,7 +1,7 @@
 import { counted } from '#kit/base/grammar.ts';
 
 export const campaignWords = {
-  title: { fr: 'Enquêtes', en: 'Surveys' },
+  title: { fr: 'Enquête annuelle', en: 'Annual survey' },
   lead: {
     fr: 'Chaque année, demandez aux entreprises de vérifier leur page et de donner leurs chiffres.',
     en: 'Each year, ask companies to check their page and give their figures.',

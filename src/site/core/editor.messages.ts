@@ -156,8 +156,8 @@ export const sectionNames = {
   perimeter: { fr: 'Périmètre (automatique)', en: 'Area covered (automatic)' },
   calls: { fr: 'Appels (automatique)', en: 'Calls (automatic)' },
   functions: {
-    fr: 'Structures du programme (automatique)',
-    en: 'Programme entities (automatic)',
+    fr: 'Organisations du programme (automatique)',
+    en: 'Programme organisations (automatic)',
   },
   roles: { fr: 'Personnes du programme (automatique)', en: 'Programme team (automatic)' },
   contents: { fr: 'Rubriques du site (automatique)', en: 'Sections of the site (automatic)' },

@@ -46,7 +46,7 @@ onEmpty('a territory alone sees nothing of a programme, a council or an unticked
     [settingsWords.email.fr]: 'anna@armor.example',
     [settingsWords.name.fr]: 'Armor',
     [settingsWords.territory.fr]: true,
-    Enquêtes: false,
+    'Enquête annuelle': false,
   });
   await saveForm(lead, '/acteurs/nouveau', { name: 'Algolab', kind: 'startup' });
   assert.partialDeepStrictEqual(await storedRow(world, 'site.settings'), { areas_off: ['surveys'] });
@@ -84,7 +84,7 @@ onEmpty('a territory alone sees nothing of a programme, a council or an unticked
   });
   await saveSettings(lead, { [areaField('surveys')]: true });
   await anna.open('/mon-espace');
-  await anna.goTo('Enquêtes');
+  await anna.goTo('Enquête annuelle');
 });
 
 story('areas that are switched off leave no link, and come back with their data', async (world) => {

@@ -34,10 +34,10 @@ export const settingsWords = {
     fr: 'Décochez ce que vous n’utilisez pas. Ce choix vaut pour tous les territoires du site.',
     en: 'Untick what you do not use. This applies to every territory on the site.',
   },
-  names: { fr: 'Vos structures', en: 'Your entities' },
+  names: { fr: 'Vos organisations', en: 'Your organisations' },
   namesHint: {
-    fr: 'Une structure est créée pour chaque case cochée, avec un rôle pour vous. Si vous laissez son nom vide, le nom du site est utilisé.',
-    en: 'An entity is created for each box you tick, and you are given a role in it. If you leave its name blank, the site’s name is used.',
+    fr: 'Une organisation est créée pour chaque case cochée, avec un rôle pour vous. Si vous laissez son nom vide, le nom du site est utilisé.',
+    en: 'An organisation is created for each box you tick, and you are given a role in it. If you leave its name blank, the site’s name is used.',
   },
   partners: { fr: 'Nommer les partenaires du programme', en: 'Name the programme’s partners' },
   territoryName: { fr: 'Nom du territoire', en: 'Name of the territory' },
@@ -114,8 +114,8 @@ export const areaWords = {
     en: ['Members', 'Memberships, dues and reminders.'],
   },
   surveys: {
-    fr: ['Enquêtes', 'Un questionnaire envoyé chaque année aux entreprises.'],
-    en: ['Surveys', 'A questionnaire sent to companies each year.'],
+    fr: ['Enquête annuelle', 'Un questionnaire envoyé chaque année aux entreprises.'],
+    en: ['Annual survey', 'A questionnaire sent to companies each year.'],
   },
   events: {
     fr: ['Événements', 'Agenda public, inscriptions et présences.'],

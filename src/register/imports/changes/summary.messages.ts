@@ -8,12 +8,12 @@ export const summaryWords = {
   contact: { fr: 'Contact privé', en: 'Private contact' },
   onProfile: { fr: 'Voir l’organisation', en: 'See the organisation' },
   contactsToRemove: {
-    fr: 'Ce fichier contient des contacts : il sera supprimé après l’import. Les cellules des contacts et les colonnes non importées seront aussi supprimées. Pour corriger des lignes refusées, téléchargez-les avant d’importer.',
-    en: 'This file contains contacts, so it will be deleted after the import. The cells containing contact details and any columns you do not import will also be deleted. To correct rejected rows, download them before you import.',
+    fr: 'Les contacts importés sont enregistrés et restent privés. Le fichier lui-même et ses colonnes non importées ne sont pas conservés. Pour corriger des lignes refusées, téléchargez-les avant d’importer.',
+    en: 'Imported contacts are saved and stay private. The file itself and any columns you do not import are not kept. To correct rejected rows, download them before you import.',
   },
   contactsRemoved: {
-    fr: 'Le fichier, les cellules des contacts et les colonnes non importées ne sont pas conservés. Annuler cet import ne rétablit pas les contacts supprimés.',
-    en: 'The file, the cells containing contact details and any columns you did not import are not kept. Undoing this import does not restore deleted contacts.',
+    fr: 'Les contacts importés sont enregistrés. Le fichier et les colonnes non importées ne sont pas conservés. Annuler cet import ne rétablit pas les contacts supprimés.',
+    en: 'Imported contacts are saved. The file and any columns you did not import are not kept. Undoing this import does not restore deleted contacts.',
   },
   before: { fr: 'Avant', en: 'Before' },
   after: { fr: 'Après', en: 'After' },
