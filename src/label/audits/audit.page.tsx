@@ -207,6 +207,13 @@ async function opened(visit: Visit, candidature: Candidature, audit: Audit) {
         {w.openedOn(formatDay(audit.at, lang))}{' '}
         {audit.endedAt !== null && w.endedOn(formatDay(audit.endedAt, lang))}
       </p>
+      {keeps && audit.reports.length === 0 && (
+        <p>
+          <a class="button" href="#rapport">
+            {w.goToReport}
+          </a>
+        </p>
+      )}
       {audit.endedAt === null && <LabelTerm visit={visit} candidature={candidature} />}
       <AuditComparison
         visit={visit}

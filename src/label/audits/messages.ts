@@ -107,6 +107,7 @@ export const auditWords = {
   url: { fr: 'Adresse web', en: 'Web address' },
   add: { fr: 'Ajouter le constat', en: 'Add the finding' },
   report: { fr: 'Rapport et réponses', en: 'Report and replies' },
+  goToReport: { fr: 'Aller au rapport', en: 'Go to the report' },
   reportNone: { fr: 'Le rapport n’a pas encore été envoyé.', en: 'The report has not been sent yet.' },
   giveReport: { fr: 'Envoyer le rapport au territoire', en: 'Send the report to the territory' },
   replaceReport: { fr: 'Remplacer le rapport', en: 'Replace the report' },

@@ -32,6 +32,9 @@ story(
       /Action attendue : Autorité qui décide, pour examiner le projet/,
     );
     const record = await authority.get(decided);
+    assert.ok(record.root.querySelector('a[href="#sign"]') && record.root.querySelector('#sign'));
+    assert.equal(page.root.querySelector('a[href="#sign"]'), null, 'the office only reads who is awaited');
+    assert.match(page.text, /Action attendue : Autorité qui décide/);
     assert.match(record.text, /Version 1, 23 novembre 2026/);
     assert.match(record.text, /Avis favorable, à la majorité/);
     assert.match(record.text, /Un écosystème dense/);

@@ -27,8 +27,9 @@ import { appealAnswer, decisionPath, fileOfVisit, suspension } from './forms.pag
 import { limitsOf } from './label-limit.page.tsx';
 import { letterPreview } from './letter.page.tsx';
 import { decisionWords } from './messages.ts';
+import { DecisionNextStep } from './next-step.page.tsx';
 import { chainFor, type Decision, presentText, writtenChains } from './queries.ts';
-import { type DecisionRecord, decisionRecord } from './record.queries.ts';
+import { type DecisionRecord, decisionRecord, listDecisionFiles } from './record.queries.ts';
 import { ScoreFact } from './scores.component.tsx';
 
 /** The committee's final advice, for those who decide on it: what it advises, its synthesis, its reasons criterion by criterion. */
@@ -169,8 +170,12 @@ export function DecisionsTaken({ visit, candidature, decisions }: DecisionsTaken
   const authority = mayWithAny(visit.viewer, officePermissions, 'decision.take');
   return (
     <>
-      {notified(decisions).map((decision) => (
-        <section key={decision.id} aria-labelledby={`decision-${decision.number}`}>
+      {notified(decisions).map((decision, rank) => (
+        <section
+          key={decision.id}
+          id={rank === 0 ? 'taken' : undefined}
+          aria-labelledby={`decision-${decision.number}`}
+        >
           <h2 id={`decision-${decision.number}`}>{w.taken(decision.act.number)}</h2>
           <DecisionNotified visit={visit} candidature={candidature} decision={decision} />
           <ActLink visit={visit} slug={candidature.slug} decision={decision} />
@@ -225,6 +230,7 @@ export async function showDecision(visit: Visit): Promise<Response> {
     [candidature],
     () => !draft || presentText(draft).outcome === 'labelled',
   );
+  const [line] = await listDecisionFiles(ctx, slug);
   const deciding = draft !== null || outcomesFrom(state).length > 0;
   return page(visit, {
     title: title[lang],
@@ -242,6 +248,7 @@ export async function showDecision(visit: Visit): Promise<Response> {
       <>
         <DeskRooms visit={visit} file={candidature} />
         <StandingNotice visit={visit} candidature={candidature} />
+        {line && <DecisionNextStep visit={visit} line={line} />}
         <DecisionFacts
           visit={visit}
           slug={slug}

@@ -1,4 +1,4 @@
-import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { inLang } from '#kit/base/i18n.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
@@ -10,9 +10,8 @@ import { StandingBadge, StateBadge } from '../candidatures/status.component.tsx'
 import { selectionStepNames } from '../core/selection.messages.ts';
 import { mandateFor } from '../model/approval-chain.rules.ts';
 import { silenceDay } from './appeal-clock.rules.ts';
-import type { DecisionWaits } from './decision-signing.rules.ts';
-import { chainStepName } from './draft.page.tsx';
 import { decisionWords } from './messages.ts';
+import { Awaited } from './next-step.page.tsx';
 import { type DecisionLine, listDecisionFiles } from './record.queries.ts';
 
 /** GET /decisions: what waits for a decision, for an answer to an appeal, and for whom; the labels in force. */
@@ -98,13 +97,7 @@ function Cards({ visit, lines }: CardsProps) {
             <StateBadge visit={visit} candidature={candidature} />{' '}
             <StandingBadge visit={visit} candidature={candidature} />
           </p>
-          {waits && (
-            <p>
-              {w.waits}
-              {lang === 'fr' ? '\u00a0: ' : ': '}
-              {waitsSaid(waits, lang)}
-            </p>
-          )}
+          {waits && <Awaited lang={lang} waits={waits} />}
           {appeals.map((one) => (
             <p key={one.id}>{w.appealDue(formatPartialDate(silenceDay(one.at), lang))}</p>
           ))}
@@ -112,12 +105,4 @@ function Cards({ visit, lines }: CardsProps) {
       ))}
     </ul>
   );
-}
-
-function waitsSaid(waits: DecisionWaits, lang: Lang): string {
-  const w = inLang(decisionWords, lang);
-  if (waits.kind === 'candidate') return w.waitsCandidate(formatPartialDate(waits.lastDay, lang));
-  if (waits.kind === 'report') return w.waitsReport;
-  const who = chainStepName(waits.step, lang);
-  return { writer: w.waitsWriter, signature: w.waitsSignature, telling: w.waitsTelling }[waits.kind](who);
 }

@@ -38,6 +38,22 @@ export const decisionWords = {
   },
   chainLink: { fr: 'Circuit d’approbation', en: 'Approval steps' },
   candidature: { fr: 'Candidature', en: 'Application' },
+  goTo: {
+    fr: {
+      draft: 'Aller à la rédaction',
+      sign: 'Aller à la signature',
+      reply: 'Aller à l’envoi au candidat',
+      taken: 'Aller au recours',
+      suspension: 'Aller à la suspension',
+    },
+    en: {
+      draft: 'Go to the draft',
+      sign: 'Go to signing',
+      reply: 'Go to the applicant’s notice',
+      taken: 'Go to the appeal',
+      suspension: 'Go to the suspension',
+    },
+  },
   waits: { fr: 'Action attendue', en: 'Waiting for' },
   waitsWriter: {
     fr: (who: string) => `${who}, pour rédiger le projet`,

@@ -104,8 +104,12 @@ export interface DecisionLine {
 }
 
 /** Every candidature that the authority decides on, suspends, or is asked to think again about; facts of the past left out. */
-export async function listDecisionFiles(ctx: Pick<Ctx, 'db' | 'now'>): Promise<DecisionLine[]> {
+export async function listDecisionFiles(
+  ctx: Pick<Ctx, 'db' | 'now'>,
+  onlySlug = '',
+): Promise<DecisionLine[]> {
   const rows = await selectCandidatures(ctx)
+    .$if(onlySlug !== '', (query) => query.where('candidature.slug', '=', onlySlug))
     .where('candidature.standing', '<>', 'historical')
     .where('candidature.state', 'in', [
       ...decidedStates,

@@ -128,6 +128,7 @@ export async function showEngagementDocument(visit: Visit): Promise<Response> {
     body: (
       <>
         <StandingNotice visit={visit} candidature={candidature} />
+        <Preview visit={visit} candidature={candidature} all={all} />
         {published.length === 0 ? (
           <EmptyState title={w.none} text={w.noneHint} />
         ) : (
@@ -146,7 +147,6 @@ export async function showEngagementDocument(visit: Visit): Promise<Response> {
           </section>
         )}
         {await pledgeNotice(visit, candidature)}
-        <Preview visit={visit} candidature={candidature} all={all} />
       </>
     ),
   });

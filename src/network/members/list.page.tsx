@@ -21,6 +21,7 @@ import {
 import { failureTexts, networkWords, refusals } from '../model/messages.ts';
 import { addHostedTerritories } from './actions.ts';
 import { applicantWords } from './applicants.messages.ts';
+import { figureColumns } from './figure-columns.component.tsx';
 import { memberExportNames, memberWords, sourceNames, statusNames } from './messages.ts';
 import { activeMembers, givenLabels, listMembers } from './queries.ts';
 import { type Outcome, refreshMembers } from './refresh.actions.ts';
@@ -37,7 +38,7 @@ export function memberPath(id: string): string {
 
 const statusTones = { asked: 'info', key: 'warning', stale: 'warning', current: 'success' } as const;
 
-async function columnsOf(visit: Visit): Promise<ListColumn<Member>[]> {
+async function columnsOf(visit: Visit, members: readonly Member[]): Promise<ListColumn<Member>[]> {
   const { ctx, lang, site } = visit;
   const w = inLang({ ...networkWords, ...memberWords }, lang);
   const today = civilDay(ctx.now());
@@ -63,6 +64,7 @@ async function columnsOf(visit: Visit): Promise<ListColumn<Member>[]> {
         </span>
       ),
     },
+    ...figureColumns(members, today, lang),
     { id: 'lecture', head: w.updated, type: 'date', value: (row) => row.readAt && civilDay(row.readAt) },
     {
       id: 'probleme',
@@ -92,16 +94,17 @@ async function columnsOf(visit: Visit): Promise<ListColumn<Member>[]> {
 
 export async function memberList(visit: Visit): Promise<List<Member>> {
   const w = inLang(memberWords, visit.lang);
+  const rows = await listMembers(visit.ctx);
   return {
     path: membersPath,
     title: w.title,
     fileName: 'territoires',
     exportNames: memberExportNames,
     count: w.count,
-    rows: await listMembers(visit.ctx),
+    rows,
     key: (row) => row.id,
     name: (row) => row.name,
-    columns: await columnsOf(visit),
+    columns: await columnsOf(visit, rows),
     opensWhole: true,
     pageSize: 200,
     empty: { title: w.none, text: w.noneHint, action: { path: addPath, label: w.add } },

@@ -116,4 +116,7 @@ export const memberExportNames = {
   },
   adresse: { fr: 'Adresse', en: 'Address' },
   etranger: { fr: 'Hors de France', en: 'Outside France' },
+  companies: { fr: 'Entreprises', en: 'Companies' },
+  jobs: { fr: 'Emplois (au moins)', en: 'Jobs (at least)' },
+  raised: { fr: 'Fonds levés en {year}', en: 'Funds raised in {year}' },
 } as const satisfies ExportNames;

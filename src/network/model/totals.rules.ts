@@ -218,3 +218,16 @@ export function figuresFor(totals: readonly Total[], years: Years): Figures {
     champions: latest('champions'),
   };
 }
+
+/** Of the funds raised. As on a dashboard: the latest year known for at least half as many organisations as the best of the last three. Years under a tenth of the best of all are passed over. */
+export function usualYear(totals: readonly Total[], latest: number): number {
+  const raised = totals.filter((one) => one.measure === 'raised');
+  const weights = [...Map.groupBy(raised, (one) => one.year ?? 0)]
+    .filter(([year]) => year <= latest)
+    .map(([year, totals]) => ({ year, weight: sumOf(totals.map((one) => one.known ?? 1)) }))
+    .filter(({ weight }, _rank, all) => all.every((other) => weight * 10 >= other.weight))
+    .sort((a, b) => b.year - a.year)
+    .slice(0, 3);
+  const best = Math.max(0, ...weights.map((one) => one.weight));
+  return weights.find((one) => one.weight * 2 >= best)?.year ?? latest;
+}

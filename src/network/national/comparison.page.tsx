@@ -16,10 +16,10 @@ import {
   examinerPermissions,
   unlikeness,
 } from '#label/public.ts';
+import { FigureLink } from '../members/figure.component.tsx';
 import { lacksPerimeter, networkPath } from '../model/member.rules.ts';
 import { measureName, networkWords, totalDetail } from '../model/messages.ts';
 import { type Measure, measures } from '../model/summary.rules.ts';
-import { FigureLink } from './figure.component.tsx';
 import { comparisonWords } from './messages.ts';
 import type { Territory } from './network.rules.ts';
 import { readNetwork } from './queries.ts';

@@ -22,6 +22,7 @@ import {
   minimumJobs,
   shownTotals,
   sumOf,
+  usualYear,
   wholeTotals,
   type Years,
   type YearValue,
@@ -85,19 +86,6 @@ export interface Question {
    * `results`: the network, and the members whose label has ended.
    */
   readonly scope: 'network' | 'labels' | 'results';
-}
-
-/** Of the funds raised. As on a dashboard: the latest year known for at least half as many organisations as the best of the last three. Years under a tenth of the best of all are passed over. */
-export function usualYear(totals: readonly Total[], latest: number): number {
-  const raised = totals.filter((one) => one.measure === 'raised');
-  const weights = [...Map.groupBy(raised, (one) => one.year ?? 0)]
-    .filter(([year]) => year <= latest)
-    .map(([year, totals]) => ({ year, weight: sumOf(totals.map((one) => one.known ?? 1)) }))
-    .filter(({ weight }, _rank, all) => all.every((other) => weight * 10 >= other.weight))
-    .sort((a, b) => b.year - a.year)
-    .slice(0, 3);
-  const best = Math.max(0, ...weights.map((one) => one.weight));
-  return weights.find((one) => one.weight * 2 >= best)?.year ?? latest;
 }
 
 /** A count has no year of its own, whichever is asked for: a directory is dated by its reading, and a cohort by its own date. */

@@ -10,7 +10,7 @@ import {
   startSite,
 } from '../../../test/harness/network-site.ts';
 import { filled } from '../../../test/harness/wording.ts';
-import { onEmpty, story } from '../../../test/harness/world.ts';
+import { onEmpty, onPeople, story } from '../../../test/harness/world.ts';
 import { loadNetworkExample } from '../example/example.ts';
 import { definitionTexts, measureNames, networkWords } from '../model/messages.ts';
 import { companyWords, comparisonWords, nationalWords, tableExportNames } from './messages.ts';
@@ -182,4 +182,19 @@ onEmpty('brackets count once beside the exact jobs, and a sparse total is no key
   const page = await world.visitor().get('/reseau');
   assert.ok(!page.root.querySelector('.network-totals').text.includes(total));
   page.shows(filled(nationalWords.partialTotal, total));
+});
+
+onPeople('the office’s list of territories shows the network’s figures', async (world) => {
+  allowLoopback(world);
+  const armor = new SimulatedTerritory('Armor', [
+    company('Alpha', { jobs: { 2025: 57 }, raised: { 2025: 300_000_000 } }),
+  ]);
+  const { url } = await startSite(() => armor.files());
+  await order(world, 'add', url);
+  const office = await world.enter('mandate/programme-office');
+  const figuresAt = async (path: string) =>
+    (await office.get(path)).root.querySelectorAll(`td a[href^="${url}/acteurs"]`).map(String);
+  const listed = await figuresAt('/reseau/territoires');
+  assert.equal(listed.length, 3);
+  assert.deepEqual(listed, await figuresAt('/reseau'));
 });

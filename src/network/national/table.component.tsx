@@ -11,11 +11,11 @@ import { type Column, DataTable } from '#kit/ui/data-table.tsx';
 import { Cited, Day, labelTones, standingName } from '#label/parts.tsx';
 import { placeText } from '#register/public.ts';
 import { departmentNames } from '#sirene/public.ts';
+import { FigureLink } from '../members/figure.component.tsx';
 import { sourceOf } from '../members/status.rules.ts';
 import { fullAddress, networkPath, siteLink } from '../model/member.rules.ts';
 import { measureName, measureNames, networkWords, yearSpan } from '../model/messages.ts';
 import type { Measure } from '../model/summary.rules.ts';
-import { FigureLink } from './figure.component.tsx';
 import { nationalWords, tableExportNames } from './messages.ts';
 import { declaredSources, type Network, type Territory } from './network.rules.ts';
 
