@@ -18,6 +18,7 @@ export const ownFigureWords = {
     fr: 'Votre entreprise garde ces chiffres confidentiels : celui-ci ne sera pas publié. Un responsable peut changer ce choix dans « Notre page ».',
     en: 'Your company keeps these figures confidential, so this one will not be published. A manager can change that under “Our page”.',
   },
+  details: { fr: 'Ajouter des précisions', en: 'Add details' },
   send: { fr: 'Envoyer à l’équipe', en: 'Send to the team' },
   cancel: { fr: 'Annuler la demande', en: 'Cancel the request' },
   recorded: { fr: 'Chiffres enregistrés', en: 'Recorded figures' },

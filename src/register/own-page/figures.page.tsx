@@ -8,6 +8,7 @@ import { byField, type DeclaredForm } from '#kit/forms/declare-form.tsx';
 import type { ActScreens } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Fold } from '#kit/ui/fold.tsx';
 import { type CompanyVisit, companyPath } from '../companies/company.rules.ts';
 import type { CompanyFrame } from '../companies/frame.page.ts';
 import { companyVisit } from '../companies/reader.queries.ts';
@@ -30,6 +31,8 @@ import { type SentFigure, sentFigures } from './sent-figures.component.ts';
 
 const usualTypes = ['round', 'headcount', 'turnover'] as const;
 const answeredShown = 5;
+const recordedShown = 4;
+const rareFields = ['foreign', 'separate', 'note', 'reason'];
 
 interface FiguresPage {
   readonly visit: CompanyVisit;
@@ -68,7 +71,8 @@ function suggestedValues({ visit, type, isGroupHidden }: FiguresPage): GivenFact
 
 const proposalForm: DeclaredForm<FiguresPage> = fieldForm({
   load,
-  fields: (_: Visit, { type, disputed }: FiguresPage) => requestField(type, disputed),
+  fields: (_: Visit, { type, disputed }: FiguresPage) =>
+    requestField(type, disputed).folding(w.details, disputed ? [] : rareFields),
   form: ({ lang }, page) => {
     const { visit, type, disputed, isGroupHidden } = page;
     const effect = isGroupHidden ? w.groupIsHidden[lang] : type === 'round' && w.roundLead[lang];
@@ -151,8 +155,7 @@ function Proposal({ page }: { page: FiguresPage }): VNode {
 function Recorded({ page: { visit, facts } }: { page: FiguresPage }): VNode {
   const { lang } = visit;
   return (
-    <section aria-labelledby="own-recorded">
-      <h2 id="own-recorded">{w.recorded[lang]}</h2>
+    <Fold title={<h2 id="own-recorded">{w.recorded[lang]}</h2>} open={facts.length <= recordedShown} compact>
       <ul class="company-rows">
         {facts.map((fact) => (
           <li key={fact.id}>
@@ -171,7 +174,7 @@ function Recorded({ page: { visit, facts } }: { page: FiguresPage }): VNode {
           </li>
         ))}
       </ul>
-    </section>
+    </Fold>
   );
 }
 
