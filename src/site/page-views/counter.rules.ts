@@ -49,7 +49,9 @@ function isRead(request: Request): boolean {
   if (request.method !== 'GET' || !agent || isPrefetch(request)) return false;
   // A live page that fetches itself again is its own referrer. Behind a proxy, the two schemes differ.
   const referrer = request.headers.get('referer');
-  if (referrer && request.url.endsWith(referrer.slice(referrer.indexOf(':')))) return false;
+  const isRefetch = referrer && request.url.endsWith(referrer.slice(referrer.indexOf(':')));
+  // So is a page that follows its waiting page, but Turbo does not fetch that one.
+  if (isRefetch && request.headers.has('x-turbo-request-id')) return false;
   return !knownAgents(agent, () => isbot(agent));
 }
 

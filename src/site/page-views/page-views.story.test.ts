@@ -28,7 +28,7 @@ onPeople(
     });
     const [visitor, profile] = [world.visitor(), `/acteurs/${slug}`];
     const head = await journalHead(world.ctx);
-    const first = await read(visitor, profile);
+    const first = await read(visitor, profile, { referer: `http://localhost:3000${profile}` });
     assert.equal(first.headers.get('set-cookie'), null);
     assert.match(await first.text(), /href="https:\/\/brassik.example\/?"[^>]* referrerpolicy="origin"/);
     await runTask(world, 'page-views');
@@ -39,6 +39,7 @@ onPeople(
     for (const who of [team, manager]) await read(who, profile);
     for (const path of ['/acteurs/nobody', '/connexion']) await read(visitor, path);
     await read(visitor, profile, { 'user-agent': 'Googlebot/2.1' });
+    await read(visitor, profile, { referer: `https://localhost:3000${profile}`, 'x-turbo-request-id': '1' });
     await read(visitor, profile, { 'sec-purpose': 'prefetch' });
     await read(visitor, profile, { 'x-sec-purpose': 'prefetch' });
     await runTask(world, 'page-views');

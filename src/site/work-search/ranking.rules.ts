@@ -35,7 +35,7 @@ const recentForms = recentResults<string[]>(8000);
 
 function formsOf(word: string): string[] {
   return recentForms(word, () => [
-    word.replace(/(?<=...)s$/, ''),
+    word.replace(/(?<=...)(?<!^new)s$/, ''),
     ...(['fr', 'en'] as const).flatMap((lang) => {
       const root = rootOf(word, lang);
       return root ? `${lang}:${root}` : [];
@@ -98,7 +98,8 @@ function termOf(word: string, fields: readonly Vocabulary[]): Term {
 function matchOf({ word, forms, synonyms }: Term, field: Vocabulary): number {
   if (forms.some((form) => field.forms.has(form))) return 1;
   if (synonyms.some((form) => field.forms.has(form))) return synonymWeight;
-  return word.length > 2 && field.words.some((one) => one.startsWith(word)) ? beginningWeight : 0;
+  const mayBeUnfinished = word.length > 2 && synonyms.length === 0;
+  return mayBeUnfinished && field.words.some((one) => one.startsWith(word)) ? beginningWeight : 0;
 }
 
 /** The items that answer the query, best first. Of equal ones, that with the shortest title. */

@@ -3,7 +3,7 @@
 /** They tell what to do, and alone do not tell on which page. */
 export const verbGroups = `
 ajouter créer nouveau nouvelle nouvel saisir enregistrer entrer déclarer lancer ouvrir organiser préparer planifier monter add create new enter record start launch open organise organize prepare plan schedule
-modifier changer corriger éditer remplacer actualiser régler configurer paramétrer personnaliser définir fixer choisir edit change correct update replace configure customise customize set fix choose
+modifier changer corriger éditer remplacer actualiser régler configurer paramétrer personnaliser définir fixer choisir edit change correct update replace configure customise customize set fix choose pick
 supprimer retirer effacer enlever annuler révoquer delete remove erase cancel revoke
 voir consulter afficher trouver chercher retrouver liste lister suivre suivi gérer connaître see view show find search list track follow manage
 publier diffuser annoncer partager publish announce share
@@ -24,13 +24,13 @@ relancer relance rappel rappeler remind reminder chase
 payer payé paiement versement verser virement règlement acompte pay paid payment transfer disburse instalment
 tarif prix barème montant rate price amount
 facture reçu justificatif invoice receipt
-exporter export télécharger extraire extraction récupérer download extract
+exporter export sortir télécharger extraire extraction récupérer download extract
 importer import charger téléverser upload load
 tableur excel xlsx xls csv ods fichier spreadsheet file sheet
 courriel mail email mailing emailing message newsletter infolettre publipostage
 écrire rédiger contacter write draft
-événement évènement agenda atelier conférence meetup soirée afterwork apéro webinaire déjeuner event workshop webinar calendar party
-inscrit inscription participant billet présence émargement pointer attendee registration ticket attendance guest rsvp
+événement évènement agenda atelier conférence meetup soirée afterwork apéro webinaire déjeuner rencontre forum hackathon matinale breakfast lunch networking event workshop webinar calendar party
+inscrit inscription participant billet présence émargement pointer présent venu attend came attendee registration ticket attendance guest rsvp
 enquête sondage questionnaire formulaire baromètre survey poll form
 actualité actu article blog communiqué news post announcement
 couleur thème apparence charte design marque colour color appearance branding brand
@@ -40,7 +40,7 @@ graphique diagramme courbe chart graph
 emploi effectif salarié employé job headcount employee workforce
 levée levé investissement fundraising raised round investment
 rapport bilan report
-doublon double fusionner dédoublonner duplicate merge deduplicate
+doublon double twice identique fusionner dédoublonner duplicate merge deduplicate
 secteur domaine filière catégorie thématique étiquette tag sector category industry
 colonne champ attribut column field attribute
 commune ville agglomération town city municipality
@@ -51,7 +51,7 @@ jury juré expert évaluateur juror judge reviewer evaluator
 noter évaluer évaluation notation score assess evaluate grade
 aide subvention financement grant subsidy funding award
 enveloppe budget crédit dotation envelope
-champion lauréat palmarès pépite promotion cohorte classement gagnant winner cohort ranking
+champion lauréat palmarès pépite promotion cohorte classement top meilleur best gagnant winner cohort ranking
 mission salon délégation étranger voyage abroad fair expo trip
 presse journaliste média press journalist
 traduire traduction anglais langue translate translation english language
@@ -74,6 +74,18 @@ banque bancaire iban rib bank
 modèle gabarit template
 courrier lettre letter
 intégrer iframe widget wordpress embed
+fermé fermeture liquidation faillite radié cessation closed closure bankrupt
+rachat racheté acquisition acquired bought takeover
+départ parti quitté démission ancien former left leave resign
+refuser refus rejeter refuse reject decline
+attribuer accorder octroyer décider décision decide
+rembourser remboursement reversement indu repay refund clawback
+prolonger reporter repousser décaler extend postpone
+convention contrat avenant agreement contract amendment
+attestation certificat badge certificate credential
+argent fonds money fund cash
+résultat impact result outcome
+connexion connecter déconnecter déconnexion login logout signin
 guide manuel documentation tutoriel help manual tutorial`;
 
 export const ignoredWords = `
