@@ -14,6 +14,7 @@ import { words } from '../core/messages.ts';
 import type { Mission } from '../core/model.rules.ts';
 import { missionMeasures, resultSaid } from '../core/outcome.rules.ts';
 import { crumbsTo, ownMission } from '../missions/access.page.ts';
+import { missionWords } from '../missions/messages.ts';
 import { readResults } from '../missions/queries.ts';
 import { askDelegates, dueRecipients, publishTotals } from './actions.ts';
 import { missionSurveyRefusals, missionSurveyWords } from './messages.ts';
@@ -134,6 +135,7 @@ export const showSurvey: Screen = async (visit) => {
   return page(visit, {
     title: w.title,
     heading: { lead: w.lead },
+    actions: [{ path: visit.path, label: missionWords.record[lang] }],
     crumbs: crumbsTo(mission, lang),
     body: (
       <>

@@ -12,6 +12,7 @@ export const delegationWords = {
   stand: { fr: (stand: string) => `Stand ${stand}`, en: (stand: string) => `Stand ${stand}` },
   announcedSoon: { fr: 'Les entreprises seront annoncées ici.', en: 'The companies will be announced here.' },
   wholePage: { fr: 'Voir la page de la délégation', en: 'Open the delegation’s page' },
+  englishLink: { fr: 'Lien à envoyer, en anglais', en: 'Link to send, in English' },
   coming: { fr: 'Prochaines délégations', en: 'Upcoming delegations' },
   meetThere: { fr: 'À rencontrer à l’étranger', en: 'Meet them abroad' },
   results: { fr: 'Résultats et budget', en: 'Results and budget' },

@@ -9,6 +9,7 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { imageResponse } from '#kit/http/image-response.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { CopyLink } from '#kit/ui/copy-link.tsx';
 import { EmbedCode } from '#kit/ui/embed-code.tsx';
 import { Fold } from '#kit/ui/fold.tsx';
 import { page } from '#kit/ui/page.tsx';
@@ -120,6 +121,14 @@ export const showMission: Screen = async (visit) => {
         ))}
         {await outcome(delegation, mayEdit)}
         {mayEdit && !hasBegun && <p>{w.resultsLater(formatPartialDate(mission.startsOn, lang))}</p>}
+        {mayEdit && (
+          <CopyLink
+            lang={lang}
+            id="english-link"
+            label={w.englishLink}
+            address={visit.site.publicUrl + addressIn('en', visit.path)}
+          />
+        )}
         <EmbedCode visit={visit} path={`/integrer/missions/${mission.slug}`} title={title} />
       </>
     ),

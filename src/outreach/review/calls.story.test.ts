@@ -164,7 +164,7 @@ onEmpty('a territory’s call fills its mission, and follows a company that give
   assert.equal((await citizen.get(mission)).link('Cap sur Lisbonne'), call);
   assert.deepEqual(numbersIn(await citizen.get('/journal')), []);
 
-  assert.equal((await citizen.get(mission)).rows(missionWords.delegation).length, 2);
+  assert.equal((await citizen.get(mission)).root.querySelectorAll('.delegate').length, 2);
   assert.match((await citizen.get(mission)).link(nameOf(3)), /acteurs\/societe-03/);
   await press(one.visitor, own, w.renounce);
   assert.deepEqual(await shown(), everywhere(3));
@@ -201,7 +201,7 @@ onEmpty('a territory’s call fills its mission, and follows a company that give
   const budget = await team.follow(await team.get(mission), missionWords.recordBudget);
   const source = { asOf: '2026-11-23', source: 'Budget voté' };
   const planned = await team.send(budget.form(missionWords.recordBudget), { ...source, planned: '30 000' });
-  planned.row(missionWords.budget, missionMeasures.spent.name).cell(missionWords.amount).is(words.unknown);
+  assert.equal(planned.rows(missionWords.budget).length, 1, 'the unknown spending has no row');
   await team.post(`${mission}/modification`, {
     ...(await team.get(`${mission}/modification`)).form(missionWords.change).fields,
     startsOn: '2026-11-20',
