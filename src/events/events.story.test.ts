@@ -438,6 +438,9 @@ onPeople('a picture is public with its event, and can be described again or remo
     { day: '12/01/2027' },
     formWords.saveDraft.fr,
   );
+  const title = encodeURIComponent(root.querySelector('h1').text);
+  for (const path of ['/sitemap.xml', `/recherche?q=${title}`])
+    assert.deepEqual(new Set((await visitor.get(path)).body.match(/(?<=\/agenda\/)[\w-]+/g)), new Set([id]));
   await save({ remove: true });
   assert.equal((await visitor.raw(source)).status, 404);
   const draft = `/agenda/${copy.path.split('/')[3]}/image.jpg`;

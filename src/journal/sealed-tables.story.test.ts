@@ -35,6 +35,8 @@ const unsealed: Readonly<Record<string, string>> = {
     'intake.company_application',
   'links, and confidential answers that a hash would let one guess; their published totals are sealed':
     'outreach.mission_answer',
+  'anonymous totals, written without a journal entry; a published report seals its own': 'register.page_view',
+  'it only puts a translation back in the team’s task': 'register.actor.translated_hash',
   'it only dates the news of a feed': 'register.actor.public_since register.need.public_since',
   'it only keeps a reminder from being mailed twice, and drafts are private': 'intake.draft_reminder',
   'a person’s choice of mail, which an erasure removes, and the day of the last one':

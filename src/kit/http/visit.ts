@@ -90,8 +90,6 @@ export interface SiteFrame {
   readonly previewPath?: string;
   readonly toolsOf?: (visit: Visit) => Promise<readonly MandateTools[]>;
   readonly publicPages?: readonly PublicPages[];
-  /** Search engines are asked to leave this page out. */
-  readonly isNotIndexed?: boolean;
   /** Set on a signed-in person's working pages, which are drawn in the shell. */
   readonly menu?: WorkspaceMenu | undefined;
   /** Set on public English pages: the texts to mark as French. */

@@ -5,10 +5,13 @@ import { askedPage, isAtPage } from './paged.tsx';
 const canonicalLink = '<link rel="canonical"';
 
 /** Keeps search engines off a page that can still be shared, with its preview. */
+export function withNoIndex(markup: string): string {
+  const tag = '<meta name="robots" content="noindex"/>';
+  return markup.includes(tag) ? markup : markup.replace(canonicalLink, tag + canonicalLink);
+}
+
 export function withIndexingRule(markup: string, visit: Visit, listedAt: string = visit.path): string {
-  return visit.site.isNotIndexed || isVariant(markup, visit, listedAt)
-    ? markup.replace(canonicalLink, `<meta name="robots" content="noindex"/>${canonicalLink}`)
-    : markup;
+  return isVariant(markup, visit, listedAt) ? withNoIndex(markup) : markup;
 }
 
 /** A sorted or filtered list, or a page past its last one. */

@@ -11,7 +11,7 @@ import { entriesOf, kindsOf, visitor } from '../search/entries.queries.ts';
 /** Whether this is a form, a tool or a page of a rehearsal. Search engines have no account. */
 export async function isKeptFromIndex(route: Route, { ctx, path, site, viewer }: Visit): Promise<boolean> {
   const declared = site.publicPages ?? [];
-  if (route.method !== 'GET' || route.gate.kind !== 'public' || path.includes('.')) return false;
+  if (route.method !== 'GET' || route.gate.kind !== 'public') return false;
   if (declared.some((one) => one.notIndexed?.includes(route.path))) return true;
   if (viewer.personId !== null) return false;
   for (const kind of kindsOf(declared).filter((one) => one.hasRehearsals)) {

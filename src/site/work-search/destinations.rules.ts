@@ -20,7 +20,7 @@ export const toolWords: Readonly<Record<string, string>> = {
   '/decisions': 'label accorder attribuer refuser signer decide refuse sign',
   '/donnees-personnelles': 'rgpd supprimer oubli anonymiser personne person',
   '/expertise': 'noter candidature conflit conflict',
-  '/financements': 'enveloppe argent reste disponible solde remaining available balance',
+  '/financements': 'enveloppe argent reste disponible solde left remaining available balance',
   '/financements/aides': 'convention rembourser bénéficiaire beneficiary',
   '/financements/dossiers': 'attribuer refuser instruire candidature',
   '/financements/paiements': 'aide tranche sepa banque solde',

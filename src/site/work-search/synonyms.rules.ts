@@ -67,7 +67,7 @@ séance réunion session meeting sitting
 convoquer convocation convene summon
 procuration pouvoir proxy
 vote voter scrutin ballot
-pv verbal minutes
+pv verbal rendu minutes
 délibération resolution
 échéance délai limite deadline
 banque bancaire iban rib bank
@@ -76,10 +76,10 @@ courrier lettre letter
 intégrer iframe widget wordpress embed
 fermé fermeture liquidation faillite radié cessation closed closure bankrupt
 rachat racheté acquisition acquired bought takeover
-départ parti quitté démission ancien former left leave resign
+départ parti quitté démission ancien former leave resign
 refuser refus rejeter refuse reject decline
 attribuer accorder octroyer décider décision decide
-rembourser remboursement reversement indu repay refund clawback
+rembourser remboursement reversement indu perçu overpayment repay refund clawback
 prolonger reporter repousser décaler extend postpone
 convention contrat avenant agreement contract amendment
 attestation certificat badge certificate credential
@@ -93,4 +93,4 @@ le la les un une des de du au aux et ou en sur dans par pour avec sans ce cet ce
 je tu il elle on nous vous ils me se qui que qu quoi quel quelle quels quelles comment est sont ai ont pas ne plus tout tous toute toutes
 veux voudrais peux puis faire mettre savoir donner obtenir encore depuis
 the an of to in at for with from into and or my our your their his her its we you it this that these is are was has have had hasn haven
-how what who which where do does did can want need would like make get put give not yet all up out as by`;
+how much what who which where do does did can want need would like make get put give not yet all up out as by`;
