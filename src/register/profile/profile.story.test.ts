@@ -10,7 +10,7 @@ story('somebody opens a profile, reads its source and follows a link to another 
   assert.equal(page.status, 200);
   assert.match(
     page.text,
-    /Source de cette page S? ?Minalogic et le pôle Optique Rhône-Alpes fusionnent, Électroniques/,
+    /Source de cette page sourcé Minalogic et le pôle Optique Rhône-Alpes fusionnent, Électroniques/,
   );
   assert.match(page.text, /consultée le 23 novembre 2026/);
   assert.match(page.text, /Succède à.*Pôle Optique Rhône-Alpes.*, le 2 avril 2015/);
