@@ -102,6 +102,8 @@ function yearCharts({ board, lang, href }: Props): Chart[] {
     .filter(({ columns }) => columns.some((one) => one.height !== null))
     .map(({ note, columns, ...chart }) => ({
       ...chart,
+      // One year alone repeats its key figure.
+      isMain: chart.isMain && columns.length > 1,
       height: columnsHeight,
       draw: (at) => <ColumnBlock {...at} title={chart.title} note={note} columns={columns} stepMax={110} />,
     }));
