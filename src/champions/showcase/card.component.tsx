@@ -83,7 +83,11 @@ export function ChampionCard({
       <CardTags visit={visit} champion={champion} purchase={purchase} isNew={isNew} query={query} />
       {summary && (
         <p class="champion-pitch" lang={summary.lang === lang ? undefined : summary.lang}>
-          <Marked text={query === '' ? shortened(summary.text, 180) : summary.text} query={query} />
+          <Marked
+            text={query === '' ? shortened(summary.text, 180) : summary.text}
+            query={query}
+            isExcerpt={query !== ''}
+          />
         </p>
       )}
       <NeedTags needs={champion.needs} lang={lang} />

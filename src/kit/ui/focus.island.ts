@@ -118,7 +118,8 @@ function afterPage(): void {
     if (said) announce(said);
   } else if (asked || isRedrawn) {
     moveTo(anchorTarget() ?? document.querySelector('h1') ?? document.querySelector('main'));
-    announce([shown.title, confirmation].filter(Boolean).join('. '));
+    const results = document.querySelector('[data-announced]')?.textContent;
+    announce([shown.title, confirmation, results].filter(Boolean).join('. '));
   }
   if ('live' in document.body.dataset) {
     if (isDeskAct || (focusedBefore && focusedBefore !== document.body)) focusNearestPart();

@@ -128,7 +128,7 @@ export function ChampionCard({ lang, company, year, query = '' }: CardProps): VN
       </ul>
       {pitch && (
         <p class="champion-pitch" lang={untranslated(pitch, lang)}>
-          <Marked text={pitch[lang]} query={query} />
+          <Marked text={pitch[lang]} query={query} isExcerpt={query !== ''} />
         </p>
       )}
       {figures.length > 0 && (

@@ -29,7 +29,7 @@ function activityOf(row: Listed, lang: Lang, query: string): VNode {
   const written = summary[lang] ? lang : lang === 'fr' ? 'en' : 'fr';
   return (
     <span lang={written}>
-      <Marked text={summary[written] ?? ''} query={query} />
+      <Marked text={summary[written] ?? ''} query={query} isExcerpt={query !== ''} />
     </span>
   );
 }

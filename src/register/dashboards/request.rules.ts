@@ -4,6 +4,7 @@ import { isCompanyKind } from '../figure-data/fact.rules.ts';
 import type { ActorFilters } from '../model/filters.rules.ts';
 import { localOnly } from '../model/local-filter.rules.ts';
 import type { Extra } from '../model/pictures.rules.ts';
+import { townsIn } from '../places/search-areas.rules.ts';
 
 /** What a dashboard looks at: everything, the territory, a group of communes, all those groups, one commune, or a view that the team kept. */
 export type PerimeterKind = 'register' | 'territory' | 'epcis' | 'epci' | 'commune' | 'view';
@@ -82,7 +83,7 @@ export function within(filters: ActorFilters, perimeter: Perimeter): ActorFilter
   const { commune } = perimeter.filters;
   if (commune.length === 0) return filters;
   const kept =
-    filters.commune.length === 0 ? commune : filters.commune.filter((code) => commune.includes(code));
+    filters.commune.length === 0 ? commune : filters.commune.flatMap((value) => townsIn(value, commune));
   return kept.length === 0 ? null : { ...filters, commune: kept };
 }
 

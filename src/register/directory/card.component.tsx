@@ -66,7 +66,7 @@ export function ActorCard(props: CardProps): VNode {
       </div>
       {summary !== null && (
         <p class="actor-pitch" lang={summary.lang === lang ? undefined : summary.lang}>
-          <Marked text={summary.text} query={query} />
+          <Marked text={summary.text} query={query} isExcerpt />
         </p>
       )}
       {facts && <CardFigures lang={lang} facts={facts} />}

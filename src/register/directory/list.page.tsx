@@ -24,6 +24,7 @@ import { actorLogos } from '../logos/queries.ts';
 import type { StoredLogo } from '../logos/rules.ts';
 import { memberWords } from '../memberships/messages.ts';
 import { memberBadges } from '../memberships/queries.ts';
+import { filtersSaid, namesIn } from '../model/facet-label.rules.ts';
 import { type ActorRequest, addressOf, countFilters, withoutValues } from '../model/filters.rules.ts';
 import { addressWith } from '../model/pictures.rules.ts';
 import { searchDirectory } from '../search/directory-search.queries.ts';
@@ -46,7 +47,10 @@ import { NeedLinks } from './need-links.component.tsx';
 import { countOutsideYear } from './outside-year.queries.ts';
 
 /** What the address asks for, read the same way for the page and the frame. */
-async function readDirectory(visit: Visit, findCohorts: FindCohorts): Promise<Shown & { finder: VNode }> {
+async function readDirectory(
+  visit: Visit,
+  findCohorts: FindCohorts,
+): Promise<Shown & { finder: VNode; isPartialOnly: boolean }> {
   const asked = await readCurrentFilters(visit.ctx, visit.url.searchParams);
   const { list, partial, request: read } = await searchDirectory(visit.ctx, asked.request);
   const { ignored } = list.counts;
@@ -85,7 +89,7 @@ async function readDirectory(visit: Visit, findCohorts: FindCohorts): Promise<Sh
       </FacetForm>
     </>
   );
-  return { visit, request, list, finder };
+  return { visit, request, list, finder, isPartialOnly: list.counts.total === 0 && partial !== null };
 }
 
 /** GET /integrer/annuaire: the search, the filters and the cards, for another site's page. */
@@ -112,7 +116,7 @@ export async function showDirectoryFrame(visit: Visit, findCohorts: FindCohorts)
 export async function showActors(asked: Visit, findCohorts: FindCohorts): Promise<Response> {
   const visit = await withShortlist(asked);
   const w = inLang(listWords, visit.lang);
-  const { request, list, finder } = await readDirectory(visit, findCohorts);
+  const { request, list, finder, isPartialOnly } = await readDirectory(visit, findCohorts);
   const { lead, heading, about } = await registerTexts(visit.ctx, visit.lang);
   const address = addressOf('/acteurs', { filters: request.filters });
   const own =
@@ -130,7 +134,11 @@ export async function showActors(asked: Visit, findCohorts: FindCohorts): Promis
         <>
           {countFilters(request.filters) > 0 && (
             <p>
-              <a href="#resultats">{w.toResults(formatNumber(list.counts.total, visit.lang))}</a>
+              <a href="#resultats">
+                {isPartialOnly
+                  ? matchWords.toPartial[visit.lang]
+                  : w.toResults(formatNumber(list.counts.total, visit.lang))}
+              </a>
             </p>
           )}
         </>
@@ -237,6 +245,24 @@ function WordsOnlyLink({ visit, typed: { filters } }: ResultsProps): VNode {
   );
 }
 
+function countText({ visit: { lang }, list: { counts }, partial }: ResultsProps): string {
+  if (counts.total === 0 && partial) return matchWords.noFull[lang];
+  return listWords.countLabel[lang](counts.total, formatNumber(counts.total, lang));
+}
+
+/** What a screen reader says after the page's title. */
+function SpokenOutcome(props: ResultsProps): VNode | null {
+  const { visit, request, list, partial } = props;
+  const filters = filtersSaid(request.filters, visit.lang, namesIn(list.counts.facets), list.counts.own);
+  if (filters === '') return null;
+  const others = partial ? `, ${matchWords.partialCount[visit.lang](partial.actors.length)}` : '';
+  return (
+    <p class="visually-hidden" role="status" data-announced>
+      {`${countText(props).replace(/\.$/, '')}${others}. ${listWords.active[visit.lang]}, ${filters}`}
+    </p>
+  );
+}
+
 function Results(props: ResultsProps) {
   const { visit, request, typed, list, partial, outside, hint } = props;
   const { lang } = visit;
@@ -247,7 +273,7 @@ function Results(props: ResultsProps) {
     <section class="stack" id="resultats" aria-labelledby="results-count">
       <div class="row" data-align="apart">
         <h2 class="results-count" id="results-count">
-          {w.countLabel(counts.total, formatNumber(counts.total, lang))}
+          {countText(props)}
           {pages > 1 && (
             <span>
               , {w.onPage(formatNumber(first, lang), formatNumber(first + actors.length - 1, lang))}
@@ -256,6 +282,7 @@ function Results(props: ResultsProps) {
         </h2>
         {counts.total > 1 && <SortLinks visit={visit} request={request} counts={counts} />}
       </div>
+      <SpokenOutcome {...props} />
       <FiltersOn
         visit={visit}
         request={request}
@@ -272,12 +299,9 @@ function Results(props: ResultsProps) {
         </Notice>
       )}
       {actors.length > 0 && <Cards {...props} cards={list} />}
-      {actors.length === 0 &&
-        (partial ? (
-          <p>{matchWords.noFull[lang]}</p>
-        ) : (
-          <EmptyList visit={visit} request={request} counts={counts} hint={hint} />
-        ))}
+      {actors.length === 0 && !partial && (
+        <EmptyList visit={visit} request={request} counts={counts} hint={hint} />
+      )}
       <PageLinks
         visit={visit}
         label={w.title}

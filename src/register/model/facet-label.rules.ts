@@ -1,5 +1,6 @@
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { codesOf, domains, kinds, layers, nameOf, unknownValue } from '../core/vocabulary.rules.ts';
+import { areaName } from '../places/search-areas.rules.ts';
 import { figureLimits, limitText } from './figure-filters.rules.ts';
 import { type ActorFilters, type Facet, facets } from './filters.rules.ts';
 import { reasonKinds } from './inclusion.rules.ts';
@@ -38,7 +39,7 @@ export function namesIn(
 export function facetLabel(facet: Facet, value: string, name: Said | null = null): Said {
   if (value === unknownValue) return unknownSaid[facet];
   if (facet === 'kind' && name) return name;
-  const own = facet === 'domain' ? ownFieldSaid(value) : null;
+  const own = facet === 'domain' ? ownFieldSaid(value) : areaName(value);
   return nameOf(vocabularies[facet], value) ?? name ?? own ?? { fr: value, en: value };
 }
 

@@ -82,7 +82,12 @@ export function createTextReader(lexicon: Lexicon, wordOrder: WordOrder): TextRe
   };
   const putText = (plain: string, places: number): void => {
     const text = joinedUp(plain);
-    eachWord(text, (from, until, hash) => put(lexicon.intern(text, from, until, hash), places));
+    let end = 0;
+    eachWord(text, (from, until, hash) => {
+      if (end === 0 || (from > end + 1 && /[|.,;:!?(]/.test(text.slice(end, from)))) wordOrder.addBreak();
+      end = until;
+      put(lexicon.intern(text, from, until, hash), places);
+    });
   };
   return {
     read: (actor, visit) => {

@@ -17,7 +17,14 @@ import { type Query, readQuery } from './query.rules.ts';
 import { type Relevance, relevance } from './relevance.rules.ts';
 import type { SearchIndex } from './search-index.rules.ts';
 import { matchTerm, type TermMatch } from './term-matches.rules.ts';
-import { nearHolders, pairHolders, type WordHolders, wordHolders } from './word-holders.rules.ts';
+import {
+  namesBeginning,
+  nearHolders,
+  pairHolders,
+  type WordHolders,
+  wordHolders,
+} from './word-holders.rules.ts';
+import { wordsOf } from './words.rules.ts';
 
 /** Who answers a search. `near`: nobody holds the words as typed, so those whose names come close are given. */
 export interface Found {
@@ -66,6 +73,7 @@ export function findDocuments(index: SearchIndex, typed: string, notes: SearchIn
     pool,
     matches.map((match) => match.full),
   );
+  addNamesBegun(index, typed, query, holders, all);
   const named = (): DocSet => inEvery(pool, withPairs(pool, holders, pairs, 'named'));
   const bearers = index.wholeNames.bearing(plainText(typed));
   for (const doc of bearers) addDoc(all, doc);
@@ -101,6 +109,27 @@ export function findDocuments(index: SearchIndex, typed: string, notes: SearchIn
       return { docs, count: countDocs(docs), scoreOf };
     },
   };
+}
+
+/** The first letters of a name find it, even when they are read as a whole word, a phrase or the start of a question. */
+function addNamesBegun(
+  index: SearchIndex,
+  typed: string,
+  query: Query,
+  holders: readonly WordHolders[],
+  all: DocSet,
+): void {
+  // In « C.E.A. T », the last letter starts a word.
+  const words = wordsOf(typed.replace(/ (?=\S$)/, ', '));
+  if (words.length === query.terms.length && !query.words.some((word) => word.isWhole)) return;
+  const begun = namesBeginning(index, words);
+  unite(all, begun);
+  // For "AI", Air Alpin comes after those who work in AI.
+  if (words.length === 1 && words.every(isInGlossary)) return;
+  for (const { named, first } of holders) {
+    unite(named, begun);
+    unite(first, begun);
+  }
 }
 
 function addNotes(index: SearchIndex, notes: SearchIndex, query: Query, matches: readonly TermMatch[]): void {

@@ -68,7 +68,7 @@ export interface LettersIndex {
 
 export const groupLength = 3;
 /** Letters, digits, and one sign for all others. */
-export const signs = 37;
+const signs = 37;
 
 /** `words` as they are now: those added later are not in it. */
 export function lettersIndex(words: readonly string[]): LettersIndex {
@@ -113,7 +113,7 @@ function eachGroup(word: string, visit: (group: number) => void): void {
   }
 }
 
-export function signOf(code: number): number {
+function signOf(code: number): number {
   if (code >= 97 && code <= 122) return code - 97;
   return code >= 48 && code <= 57 ? code - 22 : signs - 1;
 }

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { glossarySubjects } from '../search-glossary/subjects.rules.ts';
 import { documentOf, indexDocuments, searchItems, searchRanks } from './list-search.rules.ts';
-import { markMatches } from './marks.rules.ts';
+import { markExcerpt, markMatches } from './marks.rules.ts';
 
 const companies = Object.entries({
   'Air Alpin': 'Un réseau de biogaz pour les usines',
@@ -27,7 +27,7 @@ const index = indexDocuments(documents);
 const searches: readonly (readonly [query: string, full: string[], partial: string[]])[] = [
   ['recyclage des déchets', ['Bravo'], ['Kilo']],
   ['recylage', [], ['Bravo']],
-  ['AI', ['Bravo'], []],
+  ['AI', ['Bravo', 'Air Alpin'], []],
   ['intelligence artificielle', ['Bravo'], []],
   ['eau', ['Yankee'], []],
   ['paie', ['Tango'], []],
@@ -80,4 +80,60 @@ test('every line of the glossary has both languages', () => {
     lines.filter((line) => !/^[^=>]+ = [^=>]+(?: > [^=>]+)?$/.test(line)),
     [],
   );
+});
+
+const filler = 'Notre équipe accompagne chaque projet depuis vingt ans. '.repeat(20);
+
+function fullMatches(query: string, ...texts: string[]): number[] {
+  return searchRanks(
+    indexDocuments(texts.map((text, at) => documentOf({ names: [], texts: [text] }, at))),
+    query,
+  ).full;
+}
+
+test('a stem, the end of another word, or a phrase in pieces is no full match', () => {
+  assert.deepEqual(fullMatches('électronique', 'Un faisceau d’électrons', 'Optoélectronique'), [1]);
+  assert.deepEqual(fullMatches('santé', 'Une demande croissante', 'La télésanté'), [1]);
+  assert.deepEqual(fullMatches('disposition', 'A device'), []);
+  assert.deepEqual(
+    fullMatches('impression 3D', `Une impression. ${filler} En 3D.`, `${filler} Impression métal en 3D`),
+    [1],
+  );
+});
+
+test('a phrase, a repeated word and an early word come first', () => {
+  assert.deepEqual(
+    fullMatches('silicon photonics', 'Silicium | Photonique', `${filler} Photonique sur silicium`),
+    [1, 0],
+  );
+  const texts = [`${filler} Vaccin.`, `Vaccin. ${filler}`, `Vaccin. ${filler} Ces vaccins.`];
+  assert.deepEqual(fullMatches('vaccine', ...texts), [2, 1, 0]);
+});
+
+test('every beginning of a name finds it', () => {
+  const all = [
+    'STMicroelectronics',
+    'Iadys',
+    'Série Alpha',
+    'Qui Fait Quoi',
+    'L’Eau de Là',
+    'C.E.A. Tech',
+    'Studio 3 60',
+    'A&B Labs',
+  ];
+  const named = indexDocuments(all.map((name, at) => documentOf({ names: [name], texts: [] }, at)));
+  const missed = all.flatMap((name, at) =>
+    [...name]
+      .map((_, end) => name.slice(0, end + 1))
+      .filter((typed) => !searchRanks(named, typed).full.includes(at)),
+  );
+  assert.deepEqual(missed, []);
+});
+
+test('an excerpt is a few lines around the best passage', () => {
+  const parts = markExcerpt(
+    `Du silicium. ${filler} La photonique sur silicium. ${filler}`,
+    'silicon photonics',
+  );
+  assert.match(parts.map((part) => part.text).join(''), /^….{20,45}photonique sur silicium.{80,130}…$/);
 });

@@ -3,9 +3,9 @@ import { memoize } from '#kit/base/memoize.ts';
 import { plainText } from '../core/plain-text.rules.ts';
 import { stemOf } from './french-stem.rules.ts';
 import { formsOf, isFalseFriend, isInGlossary, rootOfWording, type Wording } from './glossary.rules.ts';
-import { isBuiltOn, type Query, readQuery, type TypedWord } from './query.rules.ts';
+import { isBuiltOn, isPartOf, type Query, readQuery, type TypedWord } from './query.rules.ts';
 import { relatedStems } from './related-words.rules.ts';
-import { rootOf } from './word-forms.rules.ts';
+import { isSameVerb, rootOf } from './word-forms.rules.ts';
 import { isJoining, languageOfWord } from './words.rules.ts';
 
 export interface TextPart {
@@ -20,14 +20,23 @@ function typedTest(typed: TypedWord): WordTest {
   if (typed.isWhole) return (word) => isBuiltOn(typed, word);
   if (text.length < 3) return (word) => word === text;
   const [stems, beginning] = [relatedStems(text), text.slice(0, 3)];
-  return (word) => word.includes(text) || (word.startsWith(beginning) && stems.has(stemOf(word)));
+  const isKnown = isInGlossary(text);
+  return (word) =>
+    (isKnown ? isPartOf(text, word) : word.includes(text)) ||
+    (word.startsWith(beginning) && stems.has(stemOf(word)));
 }
 
 function rootTest(wording: Wording): WordTest[] {
   const root = rootOfWording(wording);
   if (root === null || isFalseFriend(wording)) return [];
   const beginning = root.slice(0, -1);
-  return [(word) => word.startsWith(beginning) && rootOf(word, wording.lang) === root && !isInGlossary(word)];
+  return [
+    (word) =>
+      word.startsWith(beginning) &&
+      rootOf(word, wording.lang) === root &&
+      isSameVerb(wording.words[0] ?? '', word) &&
+      !isInGlossary(word),
+  ];
 }
 
 const soughtBy = memoize(({ words, terms }: Query) => {
@@ -71,4 +80,41 @@ export function markMatches(text: string, query: string): TextPart[] {
 
 export function hasMatch(text: string, query: string): boolean {
   return markMatches(text, query).some((part) => part.isMarked);
+}
+
+const excerptLength = 180;
+const leadLength = 40;
+
+/** A few lines of a text, from a little before the passage that has the most different marked words. */
+export function markExcerpt(text: string, query: string): TextPart[] {
+  const parts = markMatches(text, query);
+  if (text.length <= excerptLength) return parts;
+  let end = 0;
+  const placed = parts.map((part) => {
+    end += part.text.length;
+    return { ...part, from: end - part.text.length, until: end };
+  });
+  const marks = placed.filter((part) => part.isMarked);
+  const counts = marks.map(({ from }) => {
+    const within = marks.filter((one) => one.from >= from && one.until <= from + excerptLength - leadLength);
+    return new Set(within.flatMap((one) => one.text.toLowerCase().split(' ').map(stemOf))).size;
+  });
+  const best = marks[counts.indexOf(Math.max(...counts))]?.from ?? 0;
+  const from =
+    best <= 1.5 * leadLength ? 0 : best - text.slice(best - leadLength, best).replace(/^\S*\s*/, '').length;
+  const isCut = from + excerptLength < text.length;
+  const until = isCut
+    ? from + text.slice(from, from + excerptLength).replace(/\s\S{0,30}$/, '').length
+    : text.length;
+  const kept = placed
+    .filter((part) => part.until > from && part.from < until)
+    .map((part) => ({
+      text: text.slice(Math.max(from, part.from), Math.min(until, part.until)).toWellFormed(),
+      isMarked: part.isMarked,
+    }));
+  return [
+    { text: from > 0 ? '…\u00a0' : '', isMarked: false },
+    ...kept,
+    { text: isCut ? '…' : '', isMarked: false },
+  ];
 }

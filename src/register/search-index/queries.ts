@@ -183,7 +183,9 @@ interface Additions {
 }
 
 const sectorWords = memoize(({ fr, en }: Said): string =>
-  [fr, en].flatMap((name) => [...wordsOf(name), ...beginningsOf(name)]).join(' '),
+  [...new Set([fr, en])]
+    .map((name) => [...new Set([...wordsOf(name), ...beginningsOf(name)])].join(' '))
+    .join(' | '),
 );
 
 function completed(rows: readonly ActorRow[], { reasons, former, tags, sectors }: Additions): IndexedActor[] {

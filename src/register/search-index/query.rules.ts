@@ -10,6 +10,7 @@ import {
   relatedWordings,
   type Wording,
 } from './glossary.rules.ts';
+import { isSameVerb } from './word-forms.rules.ts';
 import { languageOfWord, type SearchWord, searchWord, searchWords, wordsOf } from './words.rules.ts';
 
 export interface TypedWord extends SearchWord {
@@ -110,13 +111,13 @@ function termOf(words: readonly TypedWord[], at: number, lang: Lang | null): Ter
   const preferred = (all: readonly Wording[]): readonly Wording[] =>
     all.some((one) => one.lang === lang) ? all.filter((one) => one.lang === lang) : all;
   const typed = preferred(lookUp(texts));
-  const meanings = [
-    ...new Set((typed.length > 0 ? typed : preferred(lookUpByRoot(first))).map((one) => one.meaning)),
-  ];
+  const byRoot = typed.length > 0 ? [] : preferred(lookUpByRoot(first));
+  const forms = byRoot.filter(({ words: [word = ''] }) => word.startsWith(first) || isSameVerb(word, first));
+  const meanings = [...new Set([...typed, ...forms].map((one) => one.meaning))];
   const related =
     meanings.length > 0
       ? meanings.flatMap((one) => relatedWordings(one))
-      : lookUpMistyped(first).flatMap((one) => one.meaning.wordings);
+      : [...byRoot, ...lookUpMistyped(first)].flatMap((one) => one.meaning.wordings);
   return {
     at,
     words,
@@ -174,4 +175,14 @@ export function isBuiltOn({ text }: TypedWord, word: string): boolean {
   if (head !== '' && !prefixes.has(head) && !isWordPart(head)) return false;
   if (endings.test(tail) || compoundEnds.test(tail) || isWordPart(tail)) return true;
   return head === '' && text.length === wholeLengthMax && (/^(?:rs?|d)$/.test(tail) || !isInGlossary(word));
+}
+
+/** Whether a known word is a part of another: of « microcapteur » or « immunothérapie », but « santé » not of « croissante ». */
+export function isPartOf(text: string, word: string): boolean {
+  const at = word.indexOf(text);
+  if (at <= 0) return at === 0;
+  const head = word.slice(0, at);
+  return (
+    prefixes.has(head) || /..o$|^(?:cyber|hyper|super|inter|semi|mini|poly)$/.test(head) || isWordPart(head)
+  );
 }

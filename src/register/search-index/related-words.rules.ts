@@ -16,6 +16,8 @@ const twinRootMin = 3;
 const rootMin = 5;
 /** « Organic » has nothing to do with an organisation. */
 const misleadingRoots = new Set(['organ']);
+/** Fields that are named after their subject. Most are not: « quantique » and « quant », « électronique » and « électron ». */
+const subjects = new Set(['robot', 'cobot', 'genom', 'proteom', 'metabolom', 'microfluid', 'therap']);
 
 /** The word itself, then forms that may not exist: "robotics" gives « robotique », "robot" and « robotisé ». All are plain. */
 export function relatedWords(word: string): string[] {
@@ -30,7 +32,7 @@ export function relatedWords(word: string): string[] {
   const isTelling = root.length >= rootMin && !misleadingRoots.has(root);
   const endings = [
     ...(isTelling || (isField && root.length >= twinRootMin) ? fieldEndings : []),
-    ...(isTelling && isField ? derivedEndings : []),
+    ...(subjects.has(root) && isField ? derivedEndings : []),
   ];
   return [word, ...twins, ...endings.map((ending) => root + ending)];
 }

@@ -10,6 +10,7 @@ import {
   withoutValues,
 } from '../model/filters.rules.ts';
 import { isOwnSector } from '../model/subdomain.rules.ts';
+import { areaName, townsIn } from '../places/search-areas.rules.ts';
 import { addDoc, countDocs, type DocSet, eachDoc, intersectCounted, someDoc } from './doc-set.rules.ts';
 import { allPass, type CellCounts, countCells } from './facets.rules.ts';
 import { type DocGroup, type Found, findDocuments } from './find-documents.rules.ts';
@@ -212,7 +213,8 @@ export function selectActors(
   const known = wholeRegister(index);
   const exists: Partial<Record<Facet, (value: string) => boolean>> = {
     // Where nobody is listed, the register knows of no town.
-    commune: (code) => code === unknownValue || known.counts.facets.commune.has(code),
+    commune: (code) =>
+      code === unknownValue || known.counts.facets.commune.has(code) || areaName(code) !== null,
     domain: (code) => !isOwnSector(code) || own.has(code),
   };
   const ignored = facets.flatMap((facet) =>
@@ -226,7 +228,11 @@ export function selectActors(
   const matched = searched ? findDocuments(index, filters.q, notes) : null;
   const found = only === null ? matched : keepOnly(index, matched, only);
   const { turn } = index.pool;
-  const passing = index.cells.passing(heard);
+  // An area stays among the values, so that one without any listed town finds nobody.
+  const commune = heard.commune.flatMap((value) =>
+    areaName(value) ? [value, ...townsIn(value, [...known.counts.facets.commune.keys()])] : value,
+  );
+  const passing = index.cells.passing({ ...heard, commune });
   const heldStill = (): void => {
     if (index.pool.turn !== turn) throw new Error('Impossible: a list read after another search');
   };

@@ -2,14 +2,16 @@
 import type { Lang } from '#kit/base/i18n.ts';
 import { memoize } from '#kit/base/memoize.ts';
 import { recentResults } from '#kit/base/recent-results.ts';
-import { addDoc, type DocSet, eachDoc, intersect, unite } from './doc-set.rules.ts';
+import { addDoc, type DocSet, eachDoc, intersect, removeDoc, unite } from './doc-set.rules.ts';
 import { formsOf, isFalseFriend, isInGlossary, rootOfWording, type Wording } from './glossary.rules.ts';
 import { type Lexicon, numbersOf } from './lexicon.rules.ts';
+import { Occurrences } from './occurrences.rules.ts';
 import type { Term } from './query.rules.ts';
+import { relatedWords } from './related-words.rules.ts';
 import type { SearchIndex } from './search-index.rules.ts';
-import { losesVerbSuffix, rootOf } from './word-forms.rules.ts';
+import { isSameVerb, losesVerbSuffix, rootOf } from './word-forms.rules.ts';
 import { addCoded } from './word-holders.rules.ts';
-import { beginningCode } from './word-order.rules.ts';
+import { type Phrase, wordCode } from './word-order.rules.ts';
 import { sectorsNamed } from './words.rules.ts';
 
 export interface TermMatch {
@@ -18,16 +20,24 @@ export interface TermMatch {
   readonly typed: DocSet;
   /** Hold that, a synonym or a translation. */
   readonly same: DocSet;
-  /** Hold a word with the same root, or are in the sector that it names. */
+  /** Hold another form of the same verb, or are in the sector that it names. */
   readonly derived: DocSet;
-  /** All of those, and those that hold it inside a word, or hold the words of a phrase apart. */
+  /** All of those, and those that hold it inside a word, or hold the words of a phrase near one another. */
   readonly full: DocSet;
   readonly parts: readonly TermMatch[];
+  /** The words that only share its stem. They give partial matches. */
+  readonly sameStem: readonly number[];
+  /** How texts say it. */
+  readonly phrases: readonly Phrase[];
 }
 
 export function addHolders(index: SearchIndex, words: readonly number[], all: DocSet, places = 0): void {
   index.postings.collectAll(words, { all, named: null, first: null }, places);
 }
+
+export const phraseOf = memoize(
+  (wording: Wording): Phrase => formsOf(wording).map((forms) => forms.map(wordCode)),
+);
 
 function wordingHolders(index: SearchIndex, wordings: readonly Wording[]): DocSet {
   const { lexicon, pool, wordOrder } = index;
@@ -45,7 +55,7 @@ function wordingHolders(index: SearchIndex, wordings: readonly Wording[]): DocSe
       addHolders(index, numbers, next.fill(0));
       intersect(candidates, next);
     }
-    const phrase = wording.words.map(beginningCode);
+    const phrase = phraseOf(wording);
     const otherLang = wording.lang === 'fr' ? 'en' : 'fr';
     eachDoc(candidates, (doc) => {
       if (others.length > 0 ? wordOrder.hasPhrase(doc, phrase) : !wordOrder.isOnlyIn(doc, otherLang))
@@ -79,22 +89,47 @@ export function matchTerm(index: SearchIndex, term: Term, literal: readonly DocS
   const same = wordingHolders(index, term.same);
   unite(same, typed);
   const derived = pool.take();
+  const verbs: number[] = [];
+  const sameStem: number[] = [];
   for (const one of term.same) {
     if (isFalseFriend(one)) continue;
     const forms = wordsWithRoot(lexicon, rootOfWording(one), one.lang).filter(
       (number) => !losesVerbSuffix(one.words[0] ?? '', lexicon.wordAt(number)),
     );
-    addHolders(index, forms, derived);
+    for (const form of forms)
+      (isSameVerb(one.words[0] ?? '', lexicon.wordAt(form)) ? verbs : sameStem).push(form);
   }
+  addHolders(index, verbs, derived);
   const domains = [...(word?.domains ?? []), ...term.same.flatMap((one) => sectorsNamed(one.words))];
   addCoded(index, { kinds: [], layers: [], domains }, derived);
   // The words of « série A » mean nothing apart.
   const isFixed = parts.length > 0 && term.words.at(-1)?.text.length === 1;
   const full = isFixed ? pool.take() : pool.copy(parts[0]?.full ?? literal[term.at] ?? same);
   for (const part of parts) intersect(full, part.full);
+  if (parts.length > 0) removeScattered(index, parts, full);
   unite(full, same);
   unite(full, derived);
-  return { term, typed, same, derived, full, parts: isFixed ? [] : parts };
+  const akin = word ? relatedWords(word.text).flatMap((one) => lexicon.akin(one)) : [];
+  const codes = [...akin, ...verbs].map((number) => wordCode(lexicon.wordAt(number)));
+  const phrases = [...term.same.map((one) => phraseOf(one)), [codes]];
+  return { term, typed, same, derived, full, sameStem, phrases, parts: isFixed ? [] : parts };
+}
+
+const gapMax = 6;
+/** A text of so few words has one subject. */
+const shortText = 25;
+
+/** In a long text, « thérapie » in one sentence and « cellule » in another are not « thérapie cellulaire ». */
+function removeScattered({ wordOrder }: SearchIndex, parts: readonly TermMatch[], docs: DocSet): void {
+  const found = new Occurrences(
+    wordOrder,
+    parts.map((part) => part.phrases),
+  );
+  eachDoc(docs, (doc) => {
+    if (wordOrder.wordCount(doc) <= shortText) return;
+    found.read(doc);
+    if (found.gaps.slice(0, -1).some((gap) => gap > gapMax)) removeDoc(docs, doc);
+  });
 }
 
 /** The documents that hold a neighbouring meaning, or the root of a word that the glossary lacks. */

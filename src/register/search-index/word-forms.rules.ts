@@ -53,6 +53,19 @@ export function rootOf(word: string, lang: Lang): string | null {
   return root.length < rootLengthMin ? null : root;
 }
 
+const verbEnding = /(?:e|ee|er|ent|ons|ez|ant|ed|ing|age|ation|ion|ement|eur|ateur|or|able)?s?$/;
+
+/** Of two words with one stem: « recyclage » and « recyclés » are one verb, « dispositif » and « disposition » are not. */
+export function isSameVerb(one: string, other: string): boolean {
+  const verbOf = (word: string): string =>
+    word
+      .replace(verbEnding, '')
+      .replace(/at$/, '')
+      .replace(/z$/, 's')
+      .replace(/(.)\1$/, '$1');
+  return verbOf(one) === verbOf(other);
+}
+
 const verbSuffix = /...i[sz](?:at|ant|e|ing)/;
 
 /** Stems drop "-ise", which changes the meaning: "mobile" is not a form of « mobilisation ». */

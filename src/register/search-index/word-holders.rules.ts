@@ -1,10 +1,12 @@
 // Which documents hold the letters of a typed word.
 import { errorsAllowed, isSlip, letterDistance } from '#sirene/public.ts';
 import type { Facet } from '../model/filters.rules.ts';
+import { domainOfOwn } from '../model/subdomain.rules.ts';
 import { addDoc, type DocSet, eachDoc, intersect } from './doc-set.rules.ts';
+import { isInGlossary } from './glossary.rules.ts';
 import { numbersOf } from './lexicon.rules.ts';
 import { inName, inTown } from './postings.rules.ts';
-import { isBuiltOn, type TypedWord } from './query.rules.ts';
+import { isBuiltOn, isPartOf, type TypedWord } from './query.rules.ts';
 import { relatedWords } from './related-words.rules.ts';
 import { addCells, type SearchIndex } from './search-index.rules.ts';
 import { type SearchWord, searchWord } from './words.rules.ts';
@@ -32,7 +34,11 @@ export function wordHolders(index: SearchIndex, word: TypedWord): WordHolders {
     const others = (words: readonly number[]) =>
       words.filter((number) => number < begun.from || number >= begun.until);
     postings.collectAll(others(relatedWords(text).flatMap((one) => lexicon.akin(one))), holders);
-    postings.collectAll(others(lexicon.containing(text)), { all: holders.all, named: null, first: null });
+    const anywhere = { all: holders.all, named: null, first: null };
+    const inside = others(lexicon.containing(text));
+    const parts = isInGlossary(text) ? inside.filter((one) => isPartOf(text, lexicon.wordAt(one))) : inside;
+    postings.collectAll(parts, anywhere);
+    if (parts.length < inside.length) postings.collectAll(inside, anywhere, inName);
   }
   for (const doc of index.initials.get(text) ?? []) {
     addDoc(holders.all, doc);
@@ -69,6 +75,15 @@ export function pairHolders(index: SearchIndex, first: string, second: TypedWord
   return holders;
 }
 
+/** Those with a name that begins with these words, the last one perhaps half typed. */
+export function namesBeginning(index: SearchIndex, words: readonly string[]): DocSet {
+  const holders = emptyHolders(index);
+  const [first] = words;
+  if (words.length > 1) addGlued(index, words, holders);
+  else if (first) index.postings.collectBegun(index.lexicon.beginning(first), holders);
+  return holders.first;
+}
+
 function emptyHolders({ pool }: SearchIndex): WordHolders {
   return { all: pool.take(), named: pool.take(), first: pool.take() };
 }
@@ -79,6 +94,9 @@ const facetOfCodes: readonly (readonly [Facet, 'kinds' | 'layers' | 'domains'])[
   ['domain', 'domains'],
 ];
 
+/** What is filed under it is mostly a neighbouring trade, such as photonics or lasers, and is found by its own name. */
+const looseSector = 'imaging';
+
 /** Adds those whose kind, layer or domain has a name that the word begins. */
 export function addCoded(index: SearchIndex, word: Omit<SearchWord, 'text'>, all: DocSet): void {
   const { cells } = index;
@@ -88,10 +106,16 @@ export function addCoded(index: SearchIndex, word: Omit<SearchWord, 'text'>, all
     const side = cells.sides.find((one) => one.facet === facet);
     if (!side) continue;
     const chosen = Uint8Array.from(side.values, (value) => (word[codes].includes(value) ? 1 : 0));
+    const isUnderLoose = (code: number): boolean => domainOfOwn(side.values[code] ?? '') === looseSector;
     for (let cell = 0; cell < cells.size; cell += 1) {
       const end = side.starts[cell + 1] ?? 0;
-      for (let at = side.starts[cell] ?? 0; at < end; at += 1)
-        if (chosen[side.codes[at] ?? 0] === 1) wanted[cell] = 1;
+      const start = side.starts[cell] ?? 0;
+      for (let at = start; at < end; at += 1) {
+        const code = side.codes[at] ?? 0;
+        if (chosen[code] === 0) continue;
+        if (side.values[code] !== looseSector || !side.codes.slice(start, end).some(isUnderLoose))
+          wanted[cell] = 1;
+      }
     }
   }
   if (!wanted.includes(1)) return;

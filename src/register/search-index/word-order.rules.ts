@@ -1,29 +1,33 @@
 import type { Lang } from '#kit/base/i18n.ts';
-import { signOf, signs } from './lexicon.rules.ts';
 import { twice } from './postings.rules.ts';
-import { isJoining, languageOfWord } from './words.rules.ts';
+import { hashOf, isJoining, languageOfWord } from './words.rules.ts';
 
-/** The first three letters of a word, as a number of 16 bits. */
-export function beginningCode(word: string): number {
-  return (
-    (signOf(word.charCodeAt(0)) * signs + signOf(word.charCodeAt(1))) * signs + signOf(word.charCodeAt(2))
-  );
+/** Set in the code of a word that starts a clause or a field. */
+export const breakBit = 1 << 15;
+
+/** A hash of 15 bits. */
+export function wordCode(word: string): number {
+  return Math.imul(hashOf(word), 0x9e3779b1) >>> 17;
 }
+
+/** For each word, the codes of its forms. */
+export type Phrase = readonly (readonly number[])[];
 
 const languageBits = { fr: 1, en: 2 } as const;
 
 /**
  * The order of each document's words, which the postings do not keep, in two bytes a word. Among the documents that hold every word of
- * a phrase, the first letters are enough to tell those that hold them side by side.
+ * a phrase, a short hash is enough to tell those that hold them side by side.
  */
 export class WordOrder {
-  /** For each document: the languages of its joining words, then the `beginningCode` of each other word. */
+  /** For each document: the languages of its joining words, then the `wordCode` of each other word. */
   #codes = new Uint16Array(256);
   #starts = new Uint32Array(16);
   #ends = new Uint32Array(16);
   #length = 0;
   #doc = -1;
   #previous = '';
+  #break = 0;
 
   startDocument(): void {
     this.#doc += 1;
@@ -35,11 +39,19 @@ export class WordOrder {
     this.#push(0);
   }
 
+  /** The next word starts a clause or a field. */
+  addBreak(): void {
+    this.#break = breakBit;
+  }
+
   add(word: string): void {
     if (isJoining(word, this.#previous)) {
       const [lang, start] = [languageOfWord(word), this.#starts[this.#doc] ?? 0];
       if (lang) this.#codes[start] = (this.#codes[start] ?? 0) | languageBits[lang];
-    } else this.#push(beginningCode(word));
+    } else {
+      this.#push(wordCode(word) | this.#break);
+      this.#break = 0;
+    }
     this.#previous = word;
   }
 
@@ -51,13 +63,25 @@ export class WordOrder {
     return this.#codes[this.#starts[doc] ?? 0] === languageBits[lang];
   }
 
-  hasPhrase(doc: number, phrase: readonly number[]): boolean {
-    const last = (this.#ends[doc] ?? 0) - phrase.length;
-    for (let at = (this.#starts[doc] ?? 0) + 1; at <= last; at += 1) {
-      let same = 0;
-      while (same < phrase.length && this.#codes[at + same] === phrase[same]) same += 1;
-      if (same === phrase.length) return true;
-    }
+  startOf(doc: number): number {
+    return (this.#starts[doc] ?? 0) + 1;
+  }
+
+  codeAt(at: number): number {
+    return this.#codes[at] ?? 0;
+  }
+
+  /** A phrase may follow a break, but holds none. */
+  isPhraseAt(at: number, end: number, phrase: Phrase): boolean {
+    if (at + phrase.length > end || !phrase[0]?.includes(this.codeAt(at) & ~breakBit)) return false;
+    for (let next = 1; next < phrase.length; next += 1)
+      if (!phrase[next]?.includes(this.codeAt(at + next))) return false;
+    return true;
+  }
+
+  hasPhrase(doc: number, phrase: Phrase): boolean {
+    const end = this.#ends[doc] ?? 0;
+    for (let at = this.startOf(doc); at < end; at += 1) if (this.isPhraseAt(at, end, phrase)) return true;
     return false;
   }
 

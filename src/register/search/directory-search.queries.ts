@@ -15,10 +15,10 @@ import {
   readFilterWords,
   sectorFilterNames,
   stageFilterNames,
-  townFilterNames,
 } from './filter-words.rules.ts';
 import { matchedActors } from './filters.queries.ts';
 import { type ActorCards, type ActorList, cardsOf, listActors } from './list.queries.ts';
+import { placeFilterNames } from './place-words.rules.ts';
 
 /** Few writes change the towns, and there may be thousands. */
 const recentTowns = recentResults<FilterNames>(8);
@@ -35,7 +35,7 @@ const facetNamesOf = memoize(({ index, ownFields }: Awaited<ReturnType<typeof se
     return name ? { code, name } : [];
   });
   return {
-    commune: recentTowns(towns.join(), () => townFilterNames(towns)),
+    commune: recentTowns(towns.join(), () => placeFilterNames(towns)),
     domain: sectorFilterNames(sectors),
   };
 });

@@ -2,6 +2,7 @@
 import type { Said } from '#kit/base/i18n.ts';
 import type { Stage } from '../figure-data/stage.rules.ts';
 import { type NeedKind, needKinds } from '../need-data/need.rules.ts';
+import { areaName } from '../places/search-areas.rules.ts';
 import { isInGlossary, lookUp } from '../search-index/glossary.rules.ts';
 import { withoutFraming } from '../search-index/query.rules.ts';
 import { isJoining, sectorNames, tellingWords, wordsOf } from '../search-index/words.rules.ts';
@@ -12,7 +13,10 @@ export interface NamedFilter {
 }
 
 /** The filters on offer, by the plain words that name them. */
-export type FilterNames = ReadonlyMap<string, readonly NamedFilter[]>;
+export interface FilterNames {
+  /** `text` is those words as they were typed. */
+  get(words: string, text: string): readonly NamedFilter[] | undefined;
+}
 
 const needPhrases: Readonly<Record<NeedKind, string>> = {
   investors: `raising, raising funds, raising money, fundraising, seeking investors, looking for investors, seeking funding,
@@ -31,7 +35,7 @@ const stagePhrases: Readonly<Record<Stage, string>> = {
   late_stage: 'late stage, stade avancé',
 };
 
-function namesOf(
+export function namesOf(
   name: NamedFilter['name'],
   values: readonly (readonly [value: string, texts: readonly string[]])[],
 ): FilterNames {
@@ -99,11 +103,12 @@ function spansOf(typed: string, offered: readonly FilterNames[]): Span[] {
   for (let [at, end] = [0, pieces.length]; at < pieces.length; end -= 1) {
     const run = pieces.slice(at, end);
     const words = run.flatMap((one) => one.words);
-    const filters = offered.map((names) => names.get(words.join(' '))).find(Boolean) ?? [];
+    const text = run.map((one) => one.text).join(' ');
+    const filters = offered.map((names) => names.get(words.join(' '), text)).find(Boolean) ?? [];
     const isPhrase = run[0]?.words.length && run.at(-1)?.words.length && !run.some(isComma);
     // A phrase of the glossary stays whole: « santé mentale » names no sector.
     if (run.length > 1 && !(isPhrase && (filters.length > 0 || lookUp(words).length > 0))) continue;
-    spans.push({ text: run.map((one) => one.text).join(' '), words, filters });
+    spans.push({ text, words, filters });
     [at, end] = [end, pieces.length + 1];
   }
   return spans;
@@ -141,6 +146,9 @@ export function readFilterWords(typed: string, offered: readonly FilterNames[]):
         (!spans.some(isSubject) && spans.filter((one) => one.filters[0]?.name === name).length === 1)
       );
     }
+    // « Centre de données » has a capital too.
+    if (at === 0 && after?.words.length === 0 && !isComma(after) && areaName(filters[0]?.value ?? ''))
+      return false;
     if (name === 'commune')
       return !words.every(isInGlossary) || /^\p{Lu}/u.test(text) || /^(?:à|a|in)$/i.test(before?.text ?? '');
     // "Hiring platform" and « outil de levée de fonds » are products.
@@ -161,7 +169,9 @@ export function readFilterWords(typed: string, offered: readonly FilterNames[]):
   // A town or a sector alone already finds all of its companies, and those that speak of it.
   const isPlainWord =
     applied.length === 1 &&
-    (filters[0]?.name === 'domain' ? !spans.some(isComma) : filters[0]?.name === 'commune' && q === '');
+    (filters[0]?.name === 'domain'
+      ? !spans.some(isComma)
+      : filters[0]?.name === 'commune' && !areaName(filters[0].value) && q === '');
   return applied.length === 0 || isPlainWord ? null : { filters, q };
 }
 

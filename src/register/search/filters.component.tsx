@@ -22,8 +22,9 @@ import {
 import { type OwnFacet, ownFilterText } from '../model/own-filters.rules.ts';
 import type { Extra } from '../model/pictures.rules.ts';
 import { domainOfOwn } from '../model/subdomain.rules.ts';
+import { areaName } from '../places/search-areas.rules.ts';
 import type { ActorCounts, FacetValue } from './filters.queries.ts';
-import { suggestWords } from './messages.ts';
+import { matchWords, suggestWords } from './messages.ts';
 import { OwnFacetFields } from './own-filters.component.tsx';
 import type { FilterNotice } from './read-filters.rules.ts';
 import { actorSuggestions } from './suggestions.component.ts';
@@ -274,7 +275,7 @@ export function FiltersOn({
     ...facets.flatMap((facet) =>
       filters[facet].map((value) => ({
         key: `${facet}-${value}`,
-        said: `${w[facet]}${lang === 'fr' ? '\u00a0' : ''}: ${facetLabel(facet, value, nameOf(facet, value))[lang]}`,
+        said: `${areaName(value) ? matchWords.place[lang] : w[facet]}${lang === 'fr' ? '\u00a0' : ''}: ${facetLabel(facet, value, nameOf(facet, value))[lang]}`,
         left: withoutFilter(filters, facet, value),
       })),
     ),

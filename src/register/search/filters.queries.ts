@@ -12,6 +12,7 @@ import {
 } from '../model/filters.rules.ts';
 import type { OwnFacet } from '../model/own-filters.rules.ts';
 import { isOwnSector } from '../model/subdomain.rules.ts';
+import { townsIn } from '../places/search-areas.rules.ts';
 import { needsIndex } from '../search-index/needs.queries.ts';
 import { searchIndex } from '../search-index/queries.ts';
 import { type Selection, selectActors } from '../search-index/select-actors.rules.ts';
@@ -114,7 +115,12 @@ export function readCounts(
         hasUnknownSizes && facet === 'kind' && value === unknownSizeKind.parent
           ? smeOrUnknownLabel
           : nameOf(facet, value),
-      count: found.get(value) ?? 0,
+      count:
+        found.get(value) ??
+        townsIn(value, facet === 'commune' ? [...found.keys()] : []).reduce(
+          (sum, town) => sum + (found.get(town) ?? 0),
+          0,
+        ),
     }));
   };
   return {

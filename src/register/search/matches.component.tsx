@@ -2,18 +2,20 @@
 import type { ComponentChildren, VNode } from 'preact';
 import type { Lang } from '#kit/base/i18n.ts';
 import { type Need, needLabels } from '../need-data/need.rules.ts';
-import { hasMatch, markMatches } from '../search-index/marks.rules.ts';
+import { hasMatch, markExcerpt, markMatches } from '../search-index/marks.rules.ts';
 import { matchWords } from './messages.ts';
 
 interface MarkedProps {
   readonly text: string;
   readonly query: string;
+  /** Only a few lines, around the match. */
+  readonly isExcerpt?: boolean;
 }
 
-export function Marked({ text, query }: MarkedProps): VNode {
+export function Marked({ text, query, isExcerpt }: MarkedProps): VNode {
   return (
     <>
-      {markMatches(text, query).map((part, at) =>
+      {(isExcerpt ? markExcerpt : markMatches)(text, query).map((part, at) =>
         part.isMarked ? <mark key={at}>{part.text}</mark> : part.text,
       )}
     </>

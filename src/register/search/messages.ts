@@ -38,6 +38,12 @@ export const matchWords = {
     fr: 'Ils répondent à une partie de la recherche, ou à un sujet voisin. Ils ne sont pas comptés.',
     en: 'These match part of your search, or a related subject. They are not counted.',
   },
+  place: { fr: 'Lieu', en: 'Place' },
+  partialCount: {
+    fr: (count: number) => (count < 2 ? `${count} résultat partiel` : `${count} résultats partiels`),
+    en: (count: number) => (count === 1 ? '1 partial match' : `${count} partial matches`),
+  },
+  toPartial: { fr: 'Aller aux résultats partiels', en: 'Go to the partial matches' },
   noFull: { fr: 'Aucun résultat ne répond à toute la recherche.', en: 'Nothing matches the whole search.' },
   wordsOnly: {
     fr: (typed: string) => `Chercher plutôt les mots « ${typed} »`,

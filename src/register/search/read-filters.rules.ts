@@ -16,6 +16,7 @@ import {
 import { inclusionReasons } from '../model/inclusion.rules.ts';
 import { readOwnFilters } from '../model/own-filters.rules.ts';
 import { isOwnSector } from '../model/subdomain.rules.ts';
+import { areaName } from '../places/search-areas.rules.ts';
 
 /** Something in the address that was not understood, and was left out rather than guessed. */
 export interface FilterNotice {
@@ -83,7 +84,7 @@ function isValueOf(facet: Facet, value: string): boolean {
   // Which fields the territory added, and which communes are listed, only the database knows: here the shape of their codes, INSEE’s
   // with those of Corsica.
   if (facet === 'domain') return nameOf(domains, value) !== null || isOwnSector(value);
-  return /^(\d{5}|2[AB]\d{3})$/.test(value);
+  return /^(\d{5}|2[AB]\d{3})$/.test(value) || areaName(value) !== null;
 }
 
 function sortOf(params: URLSearchParams, filters: ActorFilters, notices: FilterNotice[]): ActorSort {
