@@ -2,6 +2,7 @@ import { type RawBuilder, sql } from 'kysely';
 import type { Said } from '#kit/base/i18n.ts';
 import { hasArea } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { textList } from '#kit/db/parameters.ts';
 import {
   type Actor,
   actorSirens,
@@ -101,7 +102,7 @@ export const latestCohortTitles: FindCohorts = async (ctx, slugs) => {
     from ${currentMembers} as m join champions.cohort as c on c.id = m.cohort_id
     join champions.rule_version as v using (rule_set_id, version)
     join register.actor as a on a.id = m.actor_id join register.actor as kept on kept.id = coalesce(a.survivor_id, a.id)
-    where kept.slug = any(${slugs}::text[]) and (a.survivor_id is null or register.holder(a.id) = kept.id)
+    where kept.slug = any(${textList(slugs)}) and (a.survivor_id is null or register.holder(a.id) = kept.id)
       and not exists (select from champions.cohort_withdrawal where cohort_id = c.id)
     order by kept.slug, v.content ->> 'asOf' desc, c.published_at desc`.execute(ctx.db);
   return new Map(rows.map((row) => [row.slug, row.title]));

@@ -17,6 +17,13 @@ export function idList(ids: readonly string[]): RawBuilder<unknown> {
   return preparedIfFew(ids) === prepared ? sql`${prepared} ${idArray(ids)}` : sql`${ids}::uuid[]`;
 }
 
+/** The same for texts, such as the slugs of a page of cards. */
+export function textList(texts: readonly string[]): RawBuilder<unknown> {
+  return preparedIfFew(texts) === prepared
+    ? sql`${prepared} (select ${texts}::text[])::text[]`
+    : sql`${texts}::text[]`;
+}
+
 /** `column in (ids)`, whether the list is empty or has a hundred thousand. */
 export function among(column: string, ids: readonly string[]) {
   return sql<boolean>`${sql.ref(column)} = any (${idArray(ids)})`;

@@ -1,4 +1,5 @@
 import { sql } from 'kysely';
+import { prepared } from '#kit/db/connection.ts';
 import { owned, type Reader } from './territory.queries.ts';
 
 /** What a territory says about its register. Each text may be empty. */
@@ -16,7 +17,7 @@ export interface Description {
 }
 
 export async function readDescription(ctx: Reader): Promise<Description | null> {
-  const { rows } = await sql<Description>`
+  const { rows } = await sql<Description>`${prepared}
     select lead_fr as "leadFr", lead_en as "leadEn", notes_fr as "notesFr", notes_en as "notesEn", coalesce(beside, '') as beside,
       heading_fr as "headingFr", heading_en as "headingEn"
     from register.description where ${owned(ctx)}`.execute(ctx.db);

@@ -4,13 +4,14 @@ import { listWords } from '../core/messages.ts';
 import { unknownValue } from '../core/vocabulary.rules.ts';
 import { facetLabel } from '../model/facet-label.rules.ts';
 import { addressOf, everyActor } from '../model/filters.rules.ts';
+import { areaName } from '../places/search-areas.rules.ts';
 import type { ActorCounts } from '../search/filters.queries.ts';
 
 /** The directory of each sector and each town that has an organisation. */
 export function facetPages({ facets }: Pick<ActorCounts, 'facets'>): Entry[] {
   return (['domain', 'commune'] as const).flatMap((facet) =>
     facets[facet]
-      .filter(({ value, count }) => value !== unknownValue && count > 0)
+      .filter(({ value, count }) => value !== unknownValue && count > 0 && !areaName(value))
       .map(({ value, label, count }) => {
         const name = facetLabel(facet, value, label);
         const size = inBoth((lang) => listWords.countLabel[lang](count, formatNumber(count, lang)));

@@ -120,7 +120,8 @@ export async function showActors(asked: Visit, findCohorts: FindCohorts): Promis
   const { lead, heading, about } = await registerTexts(visit.ctx, visit.lang);
   const address = addressOf('/acteurs', { filters: request.filters });
   const own =
-    countFilters(request.filters) === 1
+    countFilters(request.filters) === 1 &&
+    request.filters.domain.length + request.filters.commune.length === 1
       ? facetPages(list.counts).find((one) => one.path === address)
       : undefined;
   return page(visit, {

@@ -1,6 +1,7 @@
 import { buffer } from 'node:stream/consumers';
 import { type RawBuilder, sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { textList } from '#kit/db/parameters.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { listedFor } from '../core/visibility.queries.ts';
 import type { ClaimProof } from '../updates/claims.rules.ts';
@@ -22,7 +23,7 @@ export async function actorLogos(
   if (slugs.length === 0) return new Map();
   const { rows } = await sql<StoredLogo & { slug: string }>`
     select a.slug, shown.sha256, shown.icon from register.actor as a ${shownLogo}
-    where a.slug = any(${slugs}::text[])
+    where a.slug = any(${textList(slugs)})
       and (a.state = 'listed' or ${withArchived} and a.archive_reason is not null)`.execute(ctx.db);
   return new Map(rows.map(({ slug, ...logo }) => [slug, logo]));
 }

@@ -1,5 +1,6 @@
 import { type RawBuilder, sql } from 'kysely';
 import { isId } from '#kit/base/ids.ts';
+import { textList } from '#kit/db/parameters.ts';
 import { selectFields } from '#kit/fields/sql.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { ownField } from '../fields/describe.rules.ts';
@@ -107,7 +108,7 @@ export async function memberBadges({ db }: Reader, slugs: readonly string[]): Pr
     slug: string;
     year: number;
   }>`select a.slug, m.year from register.public_member as m
-    join register.actor as a on a.id = m.actor_id where a.slug = any(${slugs}::text[])`.execute(db);
+    join register.actor as a on a.id = m.actor_id where a.slug = any(${textList(slugs)})`.execute(db);
   return new Map(rows.map((row) => [row.slug, row.year]));
 }
 

@@ -1,5 +1,6 @@
 // A company was bought if it is another's subsidiary, or if a public exit says so.
 import { type RawBuilder, sql } from 'kysely';
+import { textList } from '#kit/db/parameters.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import { readFacts } from '../figure-data/figures.queries.ts';
 import type { Purchase } from './purchase.rules.ts';
@@ -38,7 +39,7 @@ export async function publicPurchases(
         and event = 'purchase.recorded' offset 0) as "isLinkOnly"
     from register.actor as a cross join lateral (${purchasesOf(sql`a.id`)}) as p
     left join register.actor as buyer on buyer.id = p.buyer_id and buyer.state = 'listed' and buyer.visibility = 'public'
-    where a.slug = any(${slugs}::text[]) and (p.fact_id is not null or buyer.id is not null)
+    where a.slug = any(${textList(slugs)}) and (p.fact_id is not null or buyer.id is not null)
       and (p.date is null or p.date collate "C" <= ${day}::text)
     order by a.slug, p.date desc nulls last, p.fact_id`.execute(ctx.db);
   const withExit = rows.filter((row) => row.factId !== null).map((row) => row.id);
