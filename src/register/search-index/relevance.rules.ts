@@ -3,7 +3,7 @@ import { type DocSet, hasDoc, intersect, intersectCounted, unite } from './doc-s
 import { Occurrences } from './occurrences.rules.ts';
 import { inTown } from './postings.rules.ts';
 import type { SearchIndex } from './search-index.rules.ts';
-import { addHolders, relatedHolders, type TermMatch } from './term-matches.rules.ts';
+import { addHolders, relatedHolders, shortText, type TermMatch } from './term-matches.rules.ts';
 
 const weights = {
   typed: 1,
@@ -16,7 +16,7 @@ const weights = {
   /** Added when a document holds both the term and a related one. */
   confirmed: 0.15,
   generic: 0.5,
-  /** The most that repeating a term adds. */
+  /** The most that repeating a term adds, in a long text. */
   repeated: 0.9,
   /** The most that coming late takes off. */
   late: 0.4,
@@ -109,7 +109,7 @@ export function relevance(index: SearchIndex, matches: readonly TermMatch[]): Re
         const delay = Math.max(0, (count > 0 ? (found.firsts[at] ?? 0) : length / 2) - openingWords);
         const gap = Math.min(found.gaps[at] ?? Infinity, at > 0 ? (found.gaps[at - 1] ?? 0) : Infinity);
         isPhrase &&= count > 0 && (at === 0 || found.gaps[at - 1] === 0);
-        const repeated = count > 1 ? (weights.repeated * (count - 1)) / (count + 2) : 0;
+        const repeated = count > 1 && length > shortText ? (weights.repeated * (count - 1)) / (count + 2) : 0;
         const late = (weights.late * delay) / (delay + 2 * openingWords);
         sum +=
           (terms[at]?.scoreOf(doc) ?? 0) * (1 + repeated - late + weights.adjacent / (1 + (gap * gap) / 2));

@@ -117,7 +117,7 @@ export function matchTerm(index: SearchIndex, term: Term, literal: readonly DocS
 
 const gapMax = 6;
 /** A text of so few words has one subject. */
-const shortText = 25;
+export const shortText = 25;
 
 /** In a long text, « thérapie » in one sentence and « cellule » in another are not « thérapie cellulaire ». */
 function removeScattered({ wordOrder }: SearchIndex, parts: readonly TermMatch[], docs: DocSet): void {
