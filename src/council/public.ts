@@ -8,7 +8,6 @@ export { whoSat } from './attendance/queries.ts';
 export { amendmentsOf, failedRecount } from './deliberations/detail.queries.ts';
 export { deliberationsOf, findDeliberation, listDeliberations } from './deliberations/queries.ts';
 export { type MissingFromScdl, missingFromScdl } from './deliberations/scdl/queries.ts';
-export { deliberationTitles } from './deliberations/titles.queries.ts';
 export { statutesSay } from './law/association.rules.ts';
 export type { QuorumShare, YesNo } from './law/profile.rules.ts';
 export { quorumOf } from './law/quorum.rules.ts';

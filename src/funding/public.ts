@@ -2,7 +2,7 @@
 
 export { closingGrantDrafts } from './applicants/closing-drafts.queries.ts';
 export { juryCallOf } from './applications/jury.queries.ts';
-export { awardsTo, grantSummaries, ownApplications, readAwards } from './applications/queries.ts';
+export { awardsTo, grantSummaries, readAwards } from './applications/queries.ts';
 export { readPosition } from './audit/report.queries.ts';
 export { sayVerdict } from './audit/verdict.command.ts';
 export { type BooksVerdict, verifyBooks } from './audit/verification.queries.ts';
