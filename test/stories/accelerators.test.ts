@@ -11,7 +11,7 @@ import { awardAsOf, readAwards, stateOf } from '#funding/public.ts';
 import { startupWords } from '#funding/startups/messages.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { worded } from '#kit/http/objection.ts';
-import { previewWords } from '#kit/imports/messages.ts';
+import { choiceWords } from '#kit/imports/messages.ts';
 import { acceleratorPath } from '#network/awards/published.rules.ts';
 import { acceleratorWords } from '#outreach/accelerators/messages.ts';
 import { outcomeWords } from '#outreach/accelerators/startups.messages.ts';
@@ -286,7 +286,11 @@ story('the example’s accelerator shows its startups, and can replace its list'
   assert.deepEqual((await report(who, path, { startups: '3' })).refusals(fundingRefusals), {
     startups: 'FEWER_THAN_NAMED',
   });
-  const preview = await previewStartups(who, path, 'Nom\nLumivane (fictive)\nNeuve');
-  await saveStartups(who, await who.send(preview.form(previewWords.update), { absent: 'remove' }), 2);
+  const preview = await previewStartups(who, path, 'Lumivane (fictive)\nNeuve');
+  await saveStartups(
+    who,
+    await who.send(preview.form(choiceWords.check), { absent: 'remove', firstRow: 'startup' }),
+    2,
+  );
   assert.deepEqual((await report(who, path, {})).refusals(fundingRefusals), { startups: 'TOTAL_FALLS' });
 });

@@ -11,6 +11,7 @@ export const readOnlyRoutes: Readonly<Record<string, string>> = {
   '/territoire/evenements/:id/import': 'previews a file',
   '/territoire/personnes/refus': 'previews a file',
   '/reseau/territoires/import': 'previews a file',
+  '/financements/dossiers/:id/start-up': 'previews a file',
   '/journal/point-de-controle': 'checks a saved checkpoint',
   '/mon-compte/identites': 'leads to the identity provider',
   '/api/reconciliation/acteurs': 'a search',

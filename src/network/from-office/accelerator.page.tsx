@@ -62,7 +62,10 @@ export function withAcceleratorPage(showNetwork: Screen): Screen {
     if (siren === null) return showNetwork(visit);
     const awards = /^\d{9}$/.test(siren) && hasArea(ctx, 'funding') ? await awardsTo(ctx, siren) : [];
     const elsewhere = (await supportsByAccelerator(ctx)).get(siren) ?? [];
-    const { beneficiary } = found(awards.findLast((one) => fundsAccelerator(one) || elsewhere.length > 0));
+    const reported = await reportedStartups(ctx, awards);
+    const { beneficiary } = found(
+      awards.findLast((one) => fundsAccelerator(one) || reported || elsewhere.length > 0),
+    );
     const ledger = { office: null, day: civilDay(ctx.now()), awards: awards.map(publicAward) };
     return page(visit, {
       title: beneficiary,
@@ -74,7 +77,7 @@ export function withAcceleratorPage(showNetwork: Screen): Screen {
           ledgers={[ledger]}
           companies={[]}
           elsewhere={elsewhere}
-          reported={await reportedStartups(ctx, awards)}
+          reported={reported}
         />
       ),
     });
