@@ -125,7 +125,7 @@ export const showOverview: Screen = async (visit) => {
   const look = readLook(visit);
   const position = await readPosition(ctx, look);
   const announced = AnnouncedCards({ visit, sheets: await listFactSheets(ctx) });
-  const isOtherDay = visit.url.searchParams.has('au');
+  const isFormFirst = visit.url.searchParams.has('au') || position.envelopes.length === 0;
   const shown = { visit, look, position };
   return page(visit, {
     title: fundingWords.funding[lang],
@@ -139,7 +139,7 @@ export const showOverview: Screen = async (visit) => {
       <>
         {/* Not the page's notice: the announced amounts are no rehearsal. */}
         {position.standing === 'rehearsal' && <RehearsalNotice lang={lang} />}
-        {isOtherDay && <LookForm {...shown} />}
+        {isFormFirst && <LookForm {...shown} />}
         {position.envelopes.length === 0 ? (
           <div class="empty">
             <h2>{w.emptyTitle}</h2>
@@ -177,7 +177,7 @@ export const showOverview: Screen = async (visit) => {
             {announced}
           </Fold>
         )}
-        {!isOtherDay && <LookForm {...shown} />}
+        {!isFormFirst && <LookForm {...shown} />}
       </>
     ),
   });
