@@ -128,7 +128,11 @@ const editScreens: ActScreens = fieldScreens({
 
 const saveScreens: ActScreens = {
   upload: false,
-  show: (visit) => (visit.url.searchParams.get('id') ? editScreens : addPageScreens).show(visit),
+  show: (visit) => {
+    const query = visit.url.searchParams;
+    if (query.get('id')) return editScreens.show(visit);
+    return (query.has('image') ? addPageScreens : addPlainPageScreens).show(visit);
+  },
   post: async (visit) => ((await hiddenField(visit, 'id')) ? editScreens : addPlainPageScreens).post(visit),
 };
 

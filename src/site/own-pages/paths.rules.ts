@@ -5,7 +5,7 @@ export type PageForm = 'save' | 'publish' | 'unpublish' | 'delete' | 'add-image'
 
 /** Without a page, `save` adds one. */
 export function pageFormPath(form: PageForm, page?: { readonly id: string }): string {
-  return `${pageListPath}?${new URLSearchParams({ act: form, ...(page && { id: page.id }) })}`;
+  return `${pageListPath}?${new URLSearchParams({ act: form, ...(page ? { id: page.id } : { image: 'oui' }) })}`;
 }
 
 export const newPagePath = `${pageListPath}/nouvelle`;
