@@ -12,7 +12,7 @@ const files = new File([png], 'salle.png');
 
 const forms: Record<string, (title: string) => Record<string, string>> = {
   '/actualites/nouvelle': (titleFr) => ({ titleFr, bodyFr: 'Texte' }),
-  '/territoire/pages?act=save': (titleFr) => ({ titleFr, bodyFr: 'Texte' }),
+  '/territoire/pages?act=save&image=oui': (titleFr) => ({ titleFr, bodyFr: 'Texte' }),
   '/territoire/evenements/nouveau': (title) => ({ title, day: '2027-06-01', own: 'La Criée' }),
 };
 
