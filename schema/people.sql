@@ -323,6 +323,7 @@ CREATE TABLE people.person (
   erased_at timestamptz,
   mail_lang text,
   sign_in_lang text,
+  invited_mandates uuid[],
   PRIMARY KEY (id),
   UNIQUE (email),
   CHECK (email = lower(email)),
@@ -392,6 +393,7 @@ CREATE TABLE people.sign_in_link (
   demo boolean NOT NULL DEFAULT false,
   administrator boolean NOT NULL DEFAULT false,
   printed boolean NOT NULL DEFAULT false,
+  copied boolean NOT NULL DEFAULT false,
   PRIMARY KEY (token_hash),
   FOREIGN KEY (person_id) REFERENCES people.person(id),
   CHECK (return_path ~ '^/([^/]|$)')

@@ -22,6 +22,7 @@ export {
 } from './core/roles.rules.ts';
 export { openingCookie } from './core/session.rules.ts';
 export type { FactSource } from './core/tables.ts';
+export { hasUnconfirmedAddress } from './core/unconfirmed.queries.ts';
 export {
   type FunctionHeld,
   listFunctions,

@@ -9,7 +9,7 @@ import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
 import { toSelf } from '#kit/forms/mailed.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { addressesOf, contactRetentionYears } from '#people/public.ts';
+import { addressesOf, contactRetentionYears, hasUnconfirmedAddress } from '#people/public.ts';
 import { type OwnDetails, ownDetails } from '#register/public.ts';
 import { givesSeats, isOver, publicEventPath, type TerritoryEvent } from '../core/rules.ts';
 import { type Answering, answersField, openAnswering } from '../questions/answering.component.ts';
@@ -37,7 +37,10 @@ export async function registering(visit: Visit): Promise<Registering> {
   const { ctx } = visit;
   const { personId } = visit.viewer;
   const event = await visibleEvent(visit);
-  const email = personId ? ((await addressesOf(ctx, [personId])).get(personId) ?? null) : null;
+  const email =
+    personId && !(await hasUnconfirmedAddress(ctx, personId))
+      ? ((await addressesOf(ctx, [personId])).get(personId) ?? null)
+      : null;
   return {
     event,
     answering: await openAnswering(visit, event.id),

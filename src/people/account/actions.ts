@@ -7,12 +7,15 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { declaredLinks } from '#kit/context/declared-tables.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { signedIn } from '#kit/http/route-line.ts';
+import { Stop } from '#kit/http/stop.ts';
 import { hourBefore, linksPerHourMax, longLinkHours } from '../core/session.rules.ts';
 import type { PeopleTables } from '../core/tables.ts';
+import { hasUnconfirmedAddress } from '../core/unconfirmed.queries.ts';
 import { emailChangeLinkKind, signInLinkKind } from '../links/kinds.rules.ts';
 import { newLink } from '../links/rules.ts';
 import { revokeLinksOf, storeLinks } from '../links/writes.ts';
 import { changeAddresses } from '../mail-status/address-change.writes.ts';
+import { copiedLinkWords } from '../mandates/copied-link.messages.ts';
 import { addMessage } from '../writes.ts';
 import { renamePerson } from './former-names.writes.ts';
 import { accountWords } from './messages.ts';
@@ -59,6 +62,8 @@ export function changeAccount(ctx: Ctx, change: AccountChange): Promise<Result<s
         if (numUpdatedRows > 0n) events.push('mail_language.chosen');
       }
       if (email === before.email) return ok(events);
+      if (await hasUnconfirmedAddress({ db: tx }, personId))
+        throw new Stop('FORBIDDEN', copiedLinkWords.unconfirmed);
       const recent = await db
         .selectFrom('people.email_change')
         .select('created_at')

@@ -40,6 +40,7 @@ export type PeopleTables = {
     person_id: string;
     return_path: string;
     administrator: Defaulted<boolean>;
+    copied: Defaulted<boolean>;
     printed: Defaulted<boolean>;
     demo: boolean;
     created_at: Date;

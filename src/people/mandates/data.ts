@@ -20,7 +20,7 @@ export const mandatesData: DataDeclaration = {
       organisationName: 'name',
     },
     'people.person': {
-      plain: 'standing',
+      plain: 'standing invited_mandates',
       personal: 'name email mail_lang sign_in_lang',
       people: { id: { kind: 'account', erase: 'action', exported: 'rows' } },
       address: { email: 'email', name: 'name' },

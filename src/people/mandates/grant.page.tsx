@@ -10,6 +10,7 @@ import { fieldsOf, type Question } from '#kit/forms/questions.tsx';
 import { Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { withMandate } from '#kit/http/with-mandate.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { roleWithOrganisation } from '#kit/ui/organisation-name.ts';
 import { mayInvite } from '../core/demo.queries.ts';
 import { peopleWords } from '../core/messages.ts';
@@ -18,6 +19,7 @@ import { keptRoles, listsMandatesOf, mayKeepMandate, peoplePermissions } from '.
 import { roleTitle } from '../core/roles.messages.ts';
 import { firstRoles, roleFits } from '../core/roles.rules.ts';
 import { MailNotice } from '../outbox/mail-notice.component.tsx';
+import { copiedLinkWords } from './copied-link.messages.ts';
 import { type Granted, grantMandates } from './mandates.actions.ts';
 import { mandateRefusals, mandateWords } from './messages.ts';
 import { organisationChoices } from './organisations.component.ts';
@@ -66,7 +68,7 @@ interface Choices {
 export const grantForm: ActScreens = actScreens({
   load: choicesOf,
   page: grantPage,
-  mails: toOne,
+  mails: ({ site }) => (site.mail === 'none' ? null : toOne),
   act: submitGrants,
   next: ([first]) => `/mandats/${first?.id}`,
   refusals: mandateRefusals,
@@ -167,7 +169,12 @@ function grantPage(visit: Visit, choices: Choices): ActPage {
     button: w.grant,
     lead: visit.site.mail === 'smtp' ? `${w.grantLead} ${w.grantMail}` : w.grantLead,
     crumbs: [{ path: '/mandats', label: w.title }],
-    before: <MailNotice visit={visit} />,
+    before:
+      visit.site.mail === 'none' ? (
+        <Notice kind="info" text={copiedLinkWords.offer[lang]} />
+      ) : (
+        <MailNotice visit={visit} />
+      ),
     values: { starts: civilDay(visit.ctx.now()) },
     questions: [
       { kind: 'email', name: 'email', label: w.email, hint: w.emailHint },

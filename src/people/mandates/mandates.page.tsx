@@ -1,18 +1,25 @@
-import { inLang } from '#kit/base/i18n.ts';
+import type { VNode } from 'preact';
+import { addressIn, inLang } from '#kit/base/i18n.ts';
 import { refuse } from '#kit/base/result.ts';
 import { mayWithAny, roleNames } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { fieldForm } from '#kit/fields/field-form.ts';
 import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { listView } from '#kit/lists/list-view.tsx';
+import { CopyLink } from '#kit/ui/copy-link.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
 import { organisationNameIn, roleWithOrganisation } from '#kit/ui/organisation-name.ts';
 import { page } from '#kit/ui/page.tsx';
 import { hiddenFromDemo } from '../core/demo.queries.ts';
 import { directoryPermissions, mayKeepMandate, peoplePermissions } from '../core/permissions.ts';
+import { hasUnconfirmedAddress } from '../core/unconfirmed.queries.ts';
 import { MailNotice } from '../outbox/mail-notice.component.tsx';
+import { copiedLinkDays, createCopiedLink } from './copied-link.actions.ts';
+import { copiedLinkWords } from './copied-link.messages.ts';
+import { copiableMandates } from './copied-link.queries.ts';
 import { departureNotice } from './departure-notice.component.tsx';
 import { handoverPath, mayHandOver } from './handover.rules.ts';
 import { MandateBadge, mandatesList } from './list.page.tsx';
@@ -63,6 +70,53 @@ export const endForm: DeclaredForm<MandateHeld> = declareForm({
   back: (_, { id }) => `/mandats/${id}`,
 });
 
+export const copiedLinkForm: DeclaredForm<MandateHeld> = fieldForm({
+  load: keptMandate,
+  form: ({ lang }, { id }) => ({
+    path: `/mandats/${id}/lien`,
+    intro: copiedLinkWords.intro[lang],
+    button: copiedLinkWords.create[lang],
+    data: { turbo: 'false' },
+  }),
+  act: async ({ ctx, viewer, site }, { personId }) =>
+    site.mail === 'none' ? createCopiedLink(ctx, viewer, personId) : refuse('NOT_COPIABLE' as const),
+  refusals: { NOT_COPIABLE: copiedLinkWords.notCopiable },
+  next: (secret: string, visit, { name }) => {
+    const { lang, site } = visit;
+    const w = inLang(copiedLinkWords, lang);
+    const address = site.publicUrl + addressIn(lang, `/connexion/${secret}`);
+    return page(visit, {
+      title: w.title,
+      heading: { lead: name ?? undefined },
+      headers: { 'cache-control': 'private, no-store' },
+      crumbs: [{ path: '/mandats', label: mandateWords.title[lang] }],
+      body: <CopyLink lang={lang} address={address} label={w.title} hint={w.hint(copiedLinkDays)} />,
+    });
+  },
+  back: (_, { id }) => `/mandats/${id}`,
+});
+
+async function signInHelp(visit: Visit, mandate: MandateHeld): Promise<VNode> {
+  const { ctx, viewer, site, lang } = visit;
+  const copiable = site.mail === 'none' ? await copiableMandates(ctx, viewer, mandate.personId) : [];
+  if (copiable.includes(mandate.id))
+    return (
+      <>
+        <copiedLinkForm.Form visit={visit} thing={mandate} />
+        <details>
+          <summary>{copiedLinkWords.byHost[lang]}</summary>
+          <MailNotice visit={visit} email={mandate.email} />
+        </details>
+      </>
+    );
+  return (
+    <>
+      {(await hasUnconfirmedAddress(ctx, mandate.personId)) && <p>{copiedLinkWords.unconfirmed[lang]}</p>}
+      <MailNotice visit={visit} email={mandate.email} />
+    </>
+  );
+}
+
 async function keptMandate(visit: Visit): Promise<MandateHeld> {
   const mandate = found(await findMandate(visit.ctx, visit.params['id'] ?? ''));
   if (!mayKeepMandate(visit.viewer, mandate.role, mandate.organisationId)) throw new Stop('NOT_FOUND');
@@ -92,9 +146,7 @@ export async function showMandate(visit: Visit): Promise<Response> {
     body: (
       <>
         <MandateFacts visit={visit} mandate={mandate} />
-        {mandate.state !== 'ended' && mandate.email !== null && (
-          <MailNotice visit={visit} email={mandate.email} />
-        )}
+        {mandate.state !== 'ended' && mandate.email !== null && (await signInHelp(visit, mandate))}
         {others.length > 0 && (
           <section aria-labelledby="others">
             <h2 id="others">{w.otherMandates}</h2>

@@ -6,7 +6,7 @@ import { bulkEndForm } from './bulk-end.page.ts';
 import { bulkRestoreForm } from './bulk-restore.page.ts';
 import { grantForm } from './grant.page.tsx';
 import { mandatesList } from './list.page.tsx';
-import { endForm, showMandate, showMandates } from './mandates.page.tsx';
+import { copiedLinkForm, endForm, showMandate, showMandates } from './mandates.page.tsx';
 import { organisationForm, renameOrganisationForm } from './organisations.page.ts';
 
 export const mandatesRoutes: readonly Route[] = [
@@ -26,5 +26,11 @@ export const mandatesRoutes: readonly Route[] = [
     renameOrganisationForm,
   ),
   at('GET', '/mandats/:id', those(peoplePermissions, 'mandates.list'), showMandate),
+  at(
+    'POST',
+    '/mandats/:id/lien',
+    those(peoplePermissions, 'mandates.list'),
+    copiedLinkForm.postOn(showMandate),
+  ),
   at('POST', '/mandats/:id/fin', those(peoplePermissions, 'mandates.list'), endForm.postOn(showMandate)),
 ];

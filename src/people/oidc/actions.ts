@@ -8,6 +8,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import { signedIn } from '#kit/http/route-line.ts';
 import type { SignInMethod } from '../core/session.rules.ts';
+import { confirmAddress } from '../sign-in/confirm-address.actions.ts';
 import { notifyHolder } from '../sign-in/notice.actions.ts';
 import { requiredIdentities } from '../sign-in/queries.ts';
 import { signIn } from '../sign-in/session.actions.ts';
@@ -36,8 +37,12 @@ export async function signInWithIdentity(
     { personId, method: 'oidc', device, lang: given.lang },
     async (tx) => {
       if (linked) return ok([]);
+      const confirmed = await confirmAddress(tx, personId, { at: ctx.now(), isSignedIn: false });
       const hadTokens = await endSessionsIfRequired(ctx, tx, personId, '');
-      return ok([await addIdentity(tx, personId, { ...given, hadTokens }, 'verified_email', ctx.now())]);
+      return ok([
+        ...confirmed,
+        await addIdentity(tx, personId, { ...given, hadTokens }, 'verified_email', ctx.now()),
+      ]);
     },
     { oidc_identity_once: 'LINKED_ELSEWHERE' as const },
   );

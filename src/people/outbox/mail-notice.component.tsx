@@ -1,8 +1,10 @@
 import type { VNode } from 'preact';
-import { inLang } from '#kit/base/i18n.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { signInWords } from '../core/messages.ts';
+import { mailingWords } from './mailing.messages.ts';
+import type { Mailing } from './mailing.rules.ts';
 
 interface Props {
   readonly visit: Visit;
@@ -56,5 +58,23 @@ export function MailNotice({ visit, email, forCompany, forNews, isOutcome }: Pro
         )}
       </p>
     </Notice>
+  );
+}
+
+/** For a site without a mail server. Only the addresses that the list already shows to its reader. */
+export function AddressesToCopy({ lang, mailing }: { lang: Lang; mailing: Mailing }): VNode | null {
+  const w = inLang(mailingWords, lang);
+  const addresses = new Set(mailing.reached.flatMap((one) => (one.showAddresses ? one.addresses : [])));
+  if (addresses.size === 0) return null;
+  return (
+    <div class="field">
+      <label for="addresses">{w.addressesToCopy}</label>
+      <p class="field-hint" id="addresses-hint">
+        {w.addressesHint}
+      </p>
+      <textarea id="addresses" readonly rows={4} aria-describedby="addresses-hint">
+        {[...addresses].join(', ')}
+      </textarea>
+    </div>
   );
 }

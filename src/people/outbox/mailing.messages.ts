@@ -2,6 +2,11 @@ import { listWords } from '#kit/lists/messages.ts';
 import { recipientsMax } from './mailing.rules.ts';
 
 export const mailingWords = {
+  addressesToCopy: {
+    fr: 'Adresses de ceux qui acceptent vos messages',
+    en: 'Addresses of those who accept your mail',
+  },
+  addressesHint: { fr: 'Collez-les en copie cachée (Cci).', en: 'Paste them into the Bcc field.' },
   lead: {
     fr: 'Chaque destinataire reçoit son propre courriel et ne voit pas les autres.',
     en: 'Each recipient gets their own email and does not see the others.',
@@ -101,8 +106,8 @@ export const mailingWords = {
 
 export const mailingRefusals = {
   NO_MAIL_SERVER: {
-    fr: 'Ce site ne peut pas envoyer de courriel. Demandez à son administrateur de configurer un serveur de messagerie.',
-    en: 'This site cannot send email. Ask its administrator to set up a mail server.',
+    fr: 'Ce site ne peut pas envoyer de courriel. Écrivez depuis votre messagerie, ou demandez à votre hébergeur d’ajouter un serveur de courriel.',
+    en: 'This site cannot send email. Write from your own mailbox, or ask your host to add a mail server.',
   },
   NONE_SELECTED: listWords.noneSelected,
   NO_ADDRESS: {

@@ -12,6 +12,7 @@ import type { MailedList } from '#kit/lists/routes.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import type { DraftValues } from './draft.component.tsx';
 import { ChosenEvent, EventChoice } from './invitation.component.tsx';
+import { AddressesToCopy } from './mail-notice.component.tsx';
 import { sendMailing, sendTest } from './mailing.actions.ts';
 import { Preview, Recipients } from './mailing.component.tsx';
 import { mailingRefusals, mailingWords } from './mailing.messages.ts';
@@ -122,6 +123,7 @@ function mailingPage(
           <ChosenEvent visit={visit} query={query} event={invitation.event} addresses={mailing.addresses} />
         )}
         {tried && <Preview lang={lang} merged={tried.merged} />}
+        {obstacle === 'NO_MAIL_SERVER' && <AddressesToCopy lang={lang} mailing={mailing} />}
         {!hasGaps && recipients}
         {!hasGaps && !closed && <TemplateLinks visit={visit} {...templates} />}
       </>

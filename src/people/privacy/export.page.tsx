@@ -1,9 +1,11 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { download, jsonText } from '#kit/http/answers.ts';
-import { found } from '#kit/http/stop.ts';
+import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { accountWords } from '../account/messages.ts';
+import { hasUnconfirmedAddress } from '../core/unconfirmed.queries.ts';
+import { copiedLinkWords } from '../mandates/copied-link.messages.ts';
 import { type PersonalData, readPersonalData } from './export.queries.ts';
 import { keptReasons, kindNames } from './kinds.messages.ts';
 import { privacyWords } from './messages.ts';
@@ -46,6 +48,8 @@ export const showOwnData: Screen = async (visit) => {
 
 /** GET /mon-compte/donnees/export */
 export const downloadOwnData: Screen = async (visit) => {
+  if (await hasUnconfirmedAddress(visit.ctx, visit.viewer.personId))
+    throw new Stop('FORBIDDEN', copiedLinkWords.unconfirmed);
   const subject = found(await findSubject(visit.ctx, found(visit.viewer.personId), false));
   return personalDataFile(visit, await readPersonalData(visit.ctx, subject, 'self'));
 };

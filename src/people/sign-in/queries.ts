@@ -8,6 +8,7 @@ import { isDemoAccount } from '../core/demo.queries.ts';
 import { inForceOn } from '../core/in-force.queries.ts';
 import { isCompanyOnly, type SignInMethod, sessionEnd } from '../core/session.rules.ts';
 import type { PeopleTables } from '../core/tables.ts';
+import { isUsableMandate } from '../core/unconfirmed.queries.ts';
 import { signInLinkKind } from '../links/kinds.rules.ts';
 import { hasSecret, type StoredLink } from '../links/queries.ts';
 import { linkState } from '../links/rules.ts';
@@ -37,7 +38,7 @@ export async function findViewers(
       case when o.kind in ('company', 'applicant') then people.present_name(o.id, o.name) else o.name end as "organisationName"
     from people.session as session join people.person as person on person.id = session.person_id
     left join people.mandate as mandate on mandate.person_id = person.id and mandate.starts_on <= ${today}
-      and (mandate.ends_on is null or mandate.ends_on > ${today})
+      and (mandate.ends_on is null or mandate.ends_on > ${today}) and ${isUsableMandate}
     left join people.organisation as o on o.id = mandate.organisation_id
     where session.token_hash = any(${[...tokens.keys()]}::text[]) and session.expires_at > ${ctx.now()}
       ${demoMode ? sql`` : sql`and not session.demo`}
@@ -136,6 +137,7 @@ interface SignInLink {
   readonly state: StoredLink<unknown>['state'];
   readonly demo: boolean;
   readonly administrator: boolean;
+  readonly copied: boolean;
 }
 
 /**
@@ -160,6 +162,7 @@ export async function findLink(
       'link.demo',
       'link.administrator',
       'link.printed',
+      'link.copied',
     ])
     .where(hasSecret(signInLinkKind, token))
     .executeTakeFirst();

@@ -13,11 +13,13 @@ import { demoAccount } from '../core/demo.queries.ts';
 import { mailWords } from '../core/messages.ts';
 import { isCompanyOnly, linkMinutes } from '../core/session.rules.ts';
 import type { PeopleTables } from '../core/tables.ts';
+import { isUsableMandate } from '../core/unconfirmed.queries.ts';
 import { signInLinkKind } from '../links/kinds.rules.ts';
 import { newLink } from '../links/rules.ts';
 import { storeLinks } from '../links/writes.ts';
 import { signInRequestTopic } from '../waiting-mail/held.queries.ts';
 import { addMessage, openSession } from '../writes.ts';
+import { confirmAddress } from './confirm-address.actions.ts';
 import { dayBefore, nextLinkMinutes, type UnusedLink } from './link-limit.rules.ts';
 import { creationOrder, findLink, mandatesInForce, mustUseProvider } from './queries.ts';
 import type { NewSession } from './writes.ts';
@@ -127,7 +129,10 @@ export async function useSignInLink(
         .insertInto('people.sign_in_link_use')
         .values({ token_hash: hash, used_at: ctx.now() })
         .execute();
-      return ok([]);
+      if (link.copied) return ok([]);
+      return ok(
+        await confirmAddress(tx, personId, { at: ctx.now(), isSignedIn: ctx.author.id === personId }),
+      );
     },
     { sign_in_link_used_once: 'LINK_USED' },
   );
@@ -180,6 +185,7 @@ async function firstMandate(ctx: Ctx, personId: string): Promise<string | null> 
     .select('id')
     .where('person_id', '=', personId)
     .where('starts_on', '<=', today)
+    .where(isUsableMandate)
     .where((where) => where.or([where('ends_on', 'is', null), where('ends_on', '>', today)]))
     .orderBy('starts_on')
     .orderBy(creationOrder)

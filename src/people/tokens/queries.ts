@@ -6,6 +6,7 @@ import type { Mandate, Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { prepared } from '#kit/db/connection.ts';
 import { isDemoAccount } from '../core/demo.queries.ts';
+import { isUsableMandate } from '../core/unconfirmed.queries.ts';
 import { creationOrder } from '../sign-in/queries.ts';
 import { heldWithoutBreak, holdsOn, type TokenScope } from './rules.ts';
 
@@ -42,7 +43,7 @@ async function readTokens({ db }: Reader, which: RawBuilder<unknown>): Promise<T
           'organisationSlug', o.slug, 'organisationName', o.name, 'startsOn', mandate.starts_on, 'endsOn', mandate.ends_on)
           order by mandate.starts_on, ${creationOrder}), '[]')
         from people.mandate as mandate join people.organisation as o on o.id = mandate.organisation_id
-        where mandate.person_id = p.id) as mandates
+        where mandate.person_id = p.id and ${isUsableMandate}) as mandates
     from people.api_token as t join people.person as p on p.id = t.person_id where ${which}`.execute(db);
   return rows;
 }

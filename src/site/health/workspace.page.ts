@@ -49,6 +49,8 @@ async function firstSteps(ctx: Ctx, viewer: Viewer): Promise<FirstStep[]> {
   if (!hosting || hosting.isExample || !may(viewer, sitePermissions, 'page.edit')) return [];
   const signIn = await signInStep(ctx, viewer, hosting);
   const steps: FirstStep[] = signIn ? [{ ...signIn, isFirst: true }] : [];
+  if (signIn?.path === passkeysPath && administers(viewer))
+    steps.push({ path: `${healthPath}#courriels`, label: w.mailStep, done: false });
   const target = administers(viewer) ? (await readBackupStatus(ctx)).target : null;
   if (target && !hosting.backups?.isPlaceFixed)
     steps.push({ path: backupSettingsPath, label: w.backupStep, done: target.disk === 'other' });
