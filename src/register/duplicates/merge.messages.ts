@@ -9,8 +9,8 @@ export const mergeActWords = {
     en: (name: string) => `Merge, keeping "${name}"`,
   },
   mergeHint: {
-    fr: 'L’organisation gardée conserve son adresse web, son nom, son SIREN et ses informations, et reprend celles qui lui manquent. L’autre organisation redirige vers elle, et son nom est ajouté dans « Autres noms ». Les personnes des deux organisations partageront un seul espace entreprise, et une seule cotisation sera due par année. Vous pourrez annuler la fusion.',
-    en: 'The organisation you keep retains its web address, its name, its SIREN and its details, and takes those it lacks. The other organisation redirects to it. The other organisation’s name is added under “Other names”. The people of both organisations will share one company space, and dues will be owed once a year. You can undo the merge later.',
+    fr: 'L’organisation gardée conserve son adresse web, son nom, son SIREN et ses informations, et reprend celles qui lui manquent. L’autre organisation redirige vers elle, et son nom est ajouté dans « Autres noms ». Les personnes que vous gardez partageront un seul espace entreprise, et une seule cotisation sera due par année. Vous pourrez annuler la fusion.',
+    en: 'The organisation you keep retains its web address, its name, its SIREN and its details, and takes those it lacks. The other organisation redirects to it. The other organisation’s name is added under “Other names”. The people you keep will share one company space, and dues will be owed once a year. You can undo the merge later.',
   },
   sayApart: { fr: 'Ce sont deux organisations différentes', en: 'They are different organisations' },
   sayApartHint: {
