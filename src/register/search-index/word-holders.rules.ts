@@ -109,8 +109,8 @@ export function addCoded(index: SearchIndex, word: Omit<SearchWord, 'text'>, all
     const isUnderLoose = (code: number): boolean => domainOfOwn(side.values[code] ?? '') === looseSector;
     for (let cell = 0; cell < cells.size; cell += 1) {
       const end = side.starts[cell + 1] ?? 0;
-      const start = side.starts[cell] ?? 0;
-      for (let at = start; at < end; at += 1) {
+      const start: number = side.starts[cell] ?? 0;
+      for (let at: number = start; at < end; at += 1) {
         const code = side.codes[at] ?? 0;
         if (chosen[code] === 0) continue;
         if (side.values[code] !== looseSector || !side.codes.slice(start, end).some(isUnderLoose))
