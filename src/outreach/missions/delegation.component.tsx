@@ -104,7 +104,7 @@ function Card({ visit, mission, card }: Omit<Delegation, 'cards'> & { card: Dele
         </p>
       )}
       <NeedTags needs={needs} lang={lang} />
-      {cohorts.length > 0 && <p class="card-meta">{cohortLinks(visit, cohorts.slice(0, 1))}</p>}
+      {cohorts.length > 0 && <p class="card-meta">{cohortLinks(visit, cohorts)}</p>}
       <p class="delegate-meeting">
         {stand && <strong>{w.stand(stand)}</strong>}{' '}
         {meeting && (

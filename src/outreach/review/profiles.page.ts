@@ -1,4 +1,5 @@
 // Links the selected winners to the directory, and copies their answers to their profiles.
+import { nameWithAddress } from '#kit/base/email.ts';
 import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { formatAmount } from '#kit/base/money.ts';
@@ -86,7 +87,7 @@ function offerField(winner: WinnerOffer, lang: Lang): FormField<WinnerOffer> {
     newcomers: ask.ticked(offer.newcomers, ({ name, email }) =>
       box(
         `access-${sha256(email).slice(0, 12)}`,
-        w.access(name ? `${name}, ${email}` : email),
+        w.access(nameWithAddress({ name, email })),
         offer.hasManager ? w.hasManager : w.asManager,
       ),
     ),
