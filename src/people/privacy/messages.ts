@@ -66,8 +66,8 @@ export const privacyWords = {
   accountEmail: { fr: 'L’adresse électronique du compte', en: 'The account’s e-mail address' },
   keptTitle: { fr: 'Ce qu’un effacement conserve', en: 'What an erasure keeps' },
   keptLead: {
-    fr: 'Ces enregistrements sont conservés et liés à un identifiant. Les textes saisis, les fichiers déposés et les documents signés ne sont pas modifiés : les noms qu’ils contiennent ne sont donc pas effacés.',
-    en: 'These records are kept and linked to an ID. Entered text, uploaded files and signed documents are not changed, so any names in them remain.',
+    fr: 'Ces enregistrements sont conservés et liés à un identifiant. Les textes saisis, les fichiers déposés et les documents signés ne sont pas modifiés : les noms qu’ils contiennent ne sont donc pas effacés. Seule la référence d’un paiement qui nomme la personne est effacée.',
+    en: 'These records are kept and linked to an ID. Entered text, uploaded files and signed documents are not changed, so any names in them remain. Only a payment reference that names the person is erased.',
   },
   nameKept: { fr: 'La loi impose de conserver le nom', en: 'The law requires the name to be kept' },
   nameKeptCases: {

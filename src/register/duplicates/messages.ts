@@ -71,7 +71,7 @@ export const mergeWords = {
     en: (count: number) => `All ${count} links, with their sources`,
   },
   importsTitle: { fr: 'Origine', en: 'Origin' },
-  noImport: { fr: 'reprise de l’annuaire initial', en: 'taken from the original directory' },
+  noImport: { fr: 'ajoutée sans import', en: 'added without an import' },
   importNumber: { fr: (text: string) => `import n° ${text}`, en: (text: string) => `import no. ${text}` },
 } as const;
 

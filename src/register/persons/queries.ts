@@ -28,9 +28,10 @@ type PersonReader = Reader & Pick<Ctx, 'areasOff'>;
 /** `key` is the address; without one, the row or its member. */
 function personRows(ctx: PersonReader, registrants: Registrants): RawBuilder<unknown> {
   return sql`(
-    select c.id, 'contact' as kind, c.email, coalesce(c.name, c.first_name) as name, a.name as organisation,
+    select c.id, 'contact' as kind, c.email, coalesce(c.name, c.first_name) as name, coalesce(kept.name, a.name) as organisation,
       coalesce(c.email, c.id::text) as key
-    from register.contact as c join register.actor as a on a.id = c.actor_id where ${owned(ctx, 'a')} and c.deleted_at is null
+    from register.contact as c join register.actor as a on a.id = c.actor_id
+    left join register.actor as kept on kept.id = a.survivor_id where ${owned(ctx, 'a')} and c.deleted_at is null
     union all select id, 'member', email, name, organisation, coalesce(email, holder::text) from register.membership
     where ${owned(ctx)} and deleted_at is null and coalesce(email, name) is not null and ${hasArea(ctx, 'members')}
     union all select id, 'registrant', email, name, organisation, coalesce(email, id::text)
