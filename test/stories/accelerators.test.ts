@@ -1,10 +1,16 @@
 // Two accelerators over five years, against figures worked out here and against the ledger's rows.
 import assert from 'node:assert/strict';
 import { clauses } from '#funding/agreements/documents.messages.ts';
-import { applicationWords, stepTitles } from '#funding/applications/messages.ts';
+import {
+  applicationWords,
+  expectedWords,
+  reportNames,
+  stepTitles,
+  stepWords,
+} from '#funding/applications/messages.ts';
 import { reportingWords } from '#funding/awards/reporting.messages.ts';
 import { reminderWords } from '#funding/core/mail.messages.ts';
-import { actTitles } from '#funding/core/messages.ts';
+import { actTitles, totalNames } from '#funding/core/messages.ts';
 import { fundingRefusals } from '#funding/core/refusals.messages.ts';
 import { taskWords } from '#funding/overview/workspace.messages.ts';
 import { awardAsOf, readAwards, stateOf } from '#funding/public.ts';
@@ -87,6 +93,12 @@ async function lateReport(fund: Fund): Promise<void> {
   assert.equal(await mails(), 2);
   const file = new File([`Company,SIREN,Joined\nAncien nom,${sharedSiren},2027\nDelta,,2027\n`], 'list.csv');
   await saveStartups(people.forge, await previewStartups(people.forge, forge, file), 2);
+  await report(people.forge, forge, { jobs: '100' });
+  await review(people.manager, forge, { outcome: 'returned', reasons: 'Un zéro de trop.' });
+  const returned = filled(expectedWords.correct, { day: '2028-01-10' });
+  (await people.forge.get(forge)).shows(returned);
+  (await world.visitor().get(forge)).lacks(returned);
+  (await people.forge.get(`${forge}/rapport`)).shows('Un zéro de trop.', stepWords.reportWhenPaid);
   await accepted(fund, 'forge', 10);
   (await people.manager.get('/mon-espace')).lacks(taskWords.late);
 }
@@ -132,6 +144,7 @@ async function checkYears(world: World): Promise<void> {
   (await world.visitor().get('/programme')).shows(
     figureWords.saleProceeds.name.fr[0],
     figureWords.writtenOff.name.fr[0],
+    figureWords.startups.definition,
   );
 }
 
@@ -169,7 +182,13 @@ async function checkOutcomes({ world, programme, ruche }: Fund): Promise<void> {
   page.lacks(acceleratorWords.noCompany, 'Homonyme');
   const other = await world.visitor().get(acceleratorPath(forgeSiren));
   assert.deepEqual(outcomesOn(other), { named: 2, grown: 1, funded: 1, champions: 1 });
-  other.shows(filled(outcomeWords.ofCompared, 1));
+  other.shows(filled(outcomeWords.ofCompared, 1), outcomeWords.notMeasuredAgain);
+  assert.equal(page.root.querySelector('meta[name=robots]'), null);
+  page.lacks(outcomeWords.notMeasuredAgain);
+  const results = await world
+    .visitor()
+    .get(`/recherche?q=${encodeURIComponent(page.root.querySelector('h1')?.text ?? '')}`);
+  assert.ok(results.root.querySelector(`main a[href="${acceleratorPath(rucheSiren)}"]`));
   await withOtherSite(world, async (home) => {
     await serve(home);
     const team = await (await ownProgramme(home)).person('Noé', ['territory_lead', 'armor']);
@@ -180,6 +199,45 @@ async function checkOutcomes({ world, programme, ruche }: Fund): Promise<void> {
   await saveForm(lead, '/territoires/iroise/acteurs/alpha/modifier', { visibility: 'team' });
   for (const path of [page.path, ruche, '/reseau.json'])
     assert.doesNotMatch((await world.visitor().get(path)).body, /Alpha/);
+}
+
+async function fallingSpending({ world, people, ruche }: Fund): Promise<void> {
+  await report(people.ruche, ruche, { spent: '900 000', exits: '1' });
+  await review(people.manager, ruche);
+  assert.match((await world.visitor().get('/en/chiffres')).text, /1\s*exit(?!s)/);
+  const earlier = filled(reportingWords.earlier, {
+    text: formatAmount(900_000_00n, 'fr'),
+    day: '2031-11-15',
+  });
+  const refused = await report(people.ruche, ruche, { spent: '600 000' });
+  assert.deepEqual(refused.shows(earlier).refusals(fundingRefusals), { spent: 'TOTAL_FALLS' });
+  await people.ruche.send(refused.form(stepTitles.report), { confirmsFall: true });
+  const warned = await review(people.manager, ruche);
+  assert.deepEqual(warned.shows(earlier).refusals(fundingRefusals), { confirmsFall: 'FALL_UNCONFIRMED' });
+  const saved = await review(people.manager, ruche, { confirmsFall: true });
+  const titles = saved.root.querySelectorAll('#rapports article h3').map((one) => one.text.split(',')[0]);
+  assert.deepEqual(titles, [
+    ...Array(2).fill(reportNames.progress.fr),
+    ...Array(5).fill(reportNames.yearly.fr),
+  ]);
+  assert.deepEqual(
+    saved.root.querySelectorAll('.figure-label').map((one) => one.text),
+    [totalNames.committed.fr, totalNames.paid.fr],
+  );
+}
+
+async function fullExit({ world, people, goTo, ruche, forge }: Fund): Promise<void> {
+  await saves(people.manager, `${ruche}/retour`, { kind: 'write_off', amount: '1 500 000', act: 'Perte' });
+  await goTo('2033-01-10');
+  const late = filled(reminderWords.yearly.late, { day: '2032-11-23' });
+  (await world.visitor().get(forge)).shows(late);
+  (await world.visitor().get(ruche)).shows(expectedWords.close).lacks(late);
+  const tasks = await people.manager.get('/mon-espace');
+  assert.ok(tasks.root.querySelector(`a[href^="${ruche}/dispense-rapport"]`));
+  await saves(people.manager, (await people.manager.get(ruche)).link(stepTitles.waiveReport), {
+    reasons: 'Sortie.',
+  });
+  assert.deepEqual((await readAwards(world.ctx)).map(stateOf).sort(), ['closed', 'running']);
 }
 
 onEmpty('two accelerators are followed for five years', async (world) => {
@@ -239,6 +297,8 @@ onEmpty('two accelerators are followed for five years', async (world) => {
   assert.deepEqual(awards.map((one) => stateOf(awardAsOf(one, '2029-12-31'))).sort(), ['closed', 'running']);
   await checkOutcomes(fund);
   await checkYears(world);
+  await fallingSpending(fund);
+  await fullExit(fund);
 });
 
 onEmpty(
@@ -293,4 +353,11 @@ story('the example’s accelerator shows its startups, and can replace its list'
     2,
   );
   assert.deepEqual((await report(who, path, {})).refusals(fundingRefusals), { startups: 'TOTAL_FALLS' });
+
+  const twice = await previewStartups(who, path, 'Nom;Entrée\nNeuve;2025-03\nNeuve;2025-09-01');
+  twice.shows(filled(startupWords.whichDate, 'Neuve'));
+  const question = twice.root.querySelector('[name^="since-"]')?.getAttribute('name') ?? '';
+  const chosen = await who.send(twice.form(choiceWords.check), { [question]: '2025-03' });
+  await saveStartups(who, chosen, 2);
+  (await who.get(`${path}/rapport`)).shows('Neuve · mars 2025');
 });

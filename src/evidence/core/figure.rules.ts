@@ -1,3 +1,4 @@
+import { isSingular } from '#kit/base/grammar.ts';
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { withUnit } from '#kit/base/money.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
@@ -123,7 +124,7 @@ export function figureWords(figure: Figure, lang: Lang): string {
 }
 
 export function figureWithUnit(figure: Figure, indicator: Indicator, lang: Lang): string {
-  return withUnit(figureWords(figure, lang), unitOf(figure, indicator)[lang], lang);
+  return withUnit(figureWords(figure, lang), unitAfter(figure, indicator, lang), lang);
 }
 
 /** The value without the word of its precision, for a card that sets the two in different sizes. */
@@ -141,6 +142,25 @@ export function precisionOf(figure: Figure, lang: Lang): string {
 export function unitOf(figure: Figure, indicator: Indicator): Said {
   if (figure.value === null) return { fr: '', en: '' };
   return figure.unit ?? indicator.unit;
+}
+
+/** The units of funded projects' results. Any other is free text, whose singular is not known. */
+const singularUnits: ReadonlyMap<string, string> = new Map([
+  ['articles', 'article'],
+  ['companies', 'company'],
+  ['contacts', 'contact'],
+  ['emplois', 'emploi'],
+  ['exits', 'exit'],
+  ['implantations', 'implantation'],
+  ['jobs', 'job'],
+  ['sorties', 'sortie'],
+  ['startups', 'startup'],
+]);
+
+/** The unit as it is read after the value: "1 exit", "2 exits". */
+export function unitAfter(figure: Figure, indicator: Indicator, lang: Lang): string {
+  const unit = unitOf(figure, indicator)[lang];
+  return figure.value !== null && isSingular(figure.value, lang) ? (singularUnits.get(unit) ?? unit) : unit;
 }
 
 /** Where all the values of an indicator are, each at its anchor. */

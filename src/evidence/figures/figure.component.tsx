@@ -13,7 +13,7 @@ import {
   isUnknown,
   mayStandAlone,
   precisionOf,
-  unitOf,
+  unitAfter,
 } from '../core/figure.rules.ts';
 import { evidenceWords } from '../core/messages.ts';
 import { Mark, SourceLine } from '../sources/citation.component.tsx';
@@ -73,7 +73,7 @@ export function FigureBody({
   open = false,
 }: FigureValueProps & { open?: boolean }) {
   const w = inLang(evidenceWords, visit.lang);
-  const unit = unitOf(figure, indicator)[visit.lang];
+  const unit = unitAfter(figure, indicator, visit.lang);
   const bare = bareWords(figure, visit.lang);
   const whole = withUnit(bare, unit, visit.lang);
   const isSignFirst = !whole.endsWith(unit);

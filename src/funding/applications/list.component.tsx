@@ -16,9 +16,11 @@ import {
   awardTotals,
   isDeclined,
   isOpenTo,
+  returnedReport,
   stateOf,
   waitingReport,
 } from '../model/application-state.rules.ts';
+import { awaitsClosing } from '../model/closure.rules.ts';
 import { type DebtStage, debtOf, publicDebt } from '../model/debt.rules.ts';
 import { finalAidOf, repaidOf } from '../model/final-aid.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
@@ -106,6 +108,13 @@ function dueExpected({ what, stage, day, rank }: Due, lang: Lang): Expected {
   return { of: 'applicant', text: worded(sentence, particulars, lang) };
 }
 
+/** A returned report does not move its deadline. */
+function correctionExpected(application: Application, dues: readonly Expected[], lang: Lang): Expected[] {
+  const day = returnedReport(application)?.review?.day;
+  const [due] = dues;
+  return day && due ? [{ of: due.of, text: worded(expectedWords.correct, { day }, lang) }] : [];
+}
+
 /** What is expected now and of whom, the most pressing first, in the same words on every page. */
 export function expectedNow(
   application: Application,
@@ -122,9 +131,11 @@ export function expectedNow(
   const dues = duesOf(application, today)
     .filter((one) => !isPrivate || one.stage === 'late')
     .map((due): Expected => dueExpected(due, lang));
+  const returned = audience === 'parties' ? correctionExpected(application, dues, lang) : [];
   const when = (holds: boolean, of: Expected['of'], what: keyof typeof expectedWords, amount = 0n) =>
     holds ? [{ of, text: worded(expectedWords[what], { amount }, lang) }] : [];
   return [
+    ...returned.filter((one) => one.of === 'late'),
     ...dues.filter((one) => one.of === 'late'),
     ...when(isAsked && application.decision === null, 'applicant', 'answer'),
     ...when(isWaitlisted, 'manager', 'waiting'),
@@ -140,6 +151,8 @@ export function expectedNow(
     ...when(payable > paid, 'manager', 'pay', payable - paid),
     ...when(state === 'awarded' && dues.length === 0 && !isPrivate, 'applicant', 'agree'),
     ...debtExpected(application, today, lang, audience),
+    ...when(awaitsClosing(application), 'manager', 'close'),
+    ...returned.filter((one) => one.of !== 'late'),
     ...dues.filter((one) => one.of !== 'late').slice(0, 1),
   ];
 }

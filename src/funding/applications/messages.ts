@@ -98,6 +98,7 @@ export const countWords = {
 
 export const reportNames = {
   tranche: { fr: 'Demande de la tranche {text}', en: 'Claim for instalment {text}' },
+  yearly: { fr: 'Rapport annuel', en: 'Yearly report' },
   progress: { fr: 'Rapport d’étape', en: 'Progress report' },
   final: { fr: 'Rapport final', en: 'Final report' },
 } as const;
@@ -126,6 +127,14 @@ export const trancheStateNames = {
 } as const;
 
 export const expectedWords = {
+  close: {
+    fr: 'Il ne reste aucun encours : le gestionnaire peut solder l’aide.',
+    en: 'Nothing is outstanding: the manager can close the award.',
+  },
+  correct: {
+    fr: 'Le rapport remis a été renvoyé pour correction le {day}.',
+    en: 'The submitted report was returned for correction on {day}.',
+  },
   answer: {
     fr: 'Le demandeur doit répondre au gestionnaire.',
     en: 'The applicant has to reply to the manager.',
@@ -473,7 +482,7 @@ export const stepWords = {
   conclude: { fr: 'Enregistrer la décision', en: 'Save the decision' },
   sale: { fr: 'Cession', en: 'Sale' },
   leftToRecover: { fr: 'Reste à recouvrer : {amount}.', en: 'Left to recover: {amount}.' },
-  reportAfterClosing: {
+  reportWhenPaid: {
     fr: 'L’aide est entièrement versée. Les chiffres du rapport seront publiés, mais pas son texte ni ses justificatifs.',
     en: 'The award has been paid in full. The report’s figures will be published, but not its text or receipts.',
   },

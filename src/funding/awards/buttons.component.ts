@@ -20,7 +20,7 @@ import {
   tranchesNow,
   waitingReport,
 } from '../model/application-state.rules.ts';
-import { closureToReview } from '../model/closure.rules.ts';
+import { awaitsClosing, closureToReview } from '../model/closure.rules.ts';
 import { debtOf } from '../model/debt.rules.ts';
 import { mayPrepare, type Order, orderVerbs } from '../model/order.rules.ts';
 import { applicationPath, envelopePath, inBooks, paymentsPath } from '../model/paths.rules.ts';
@@ -63,6 +63,7 @@ function awaitedSteps(application: Application, today: string): Step[] {
     claim: debt === 'replied' || debt === 'unanswered',
     recover: debt === 'claimed',
     noteInsolvency: insolvencyDeadlines(application) !== null,
+    waiveReport: awaitsClosing(application),
     changeAccount: needsNewAccount(application),
     report: stateOf(application) === 'running' && (!debt || duesOf(application, today).length > 0),
   };

@@ -246,7 +246,9 @@ function AwardOverview({ award, ...reading }: Reading & { readonly award: Award 
       />
       {siren && (
         <p>
-          <a href={visit.href(`/reseau?accelerateur=${siren}`)}>{startupWords.results[visit.lang]}</a>
+          <a class="button" data-kind="secondary" href={visit.href(`/reseau?accelerateur=${siren}`)}>
+            {startupWords.results[visit.lang]}
+          </a>
         </p>
       )}
       {pendingAmendment(award) && <Amendments {...reading} />}

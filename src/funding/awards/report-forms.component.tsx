@@ -17,10 +17,11 @@ import { isAdvance, isOnCosts, reportKinds } from '../applications/forms.rules.t
 import { applicationWords, reportNames, stepWords } from '../applications/messages.ts';
 import { fundingWords } from '../core/messages.ts';
 import type { Application, Report } from '../model/application.rules.ts';
-import { isOpenTo, lastResult, nextTranche } from '../model/application-state.rules.ts';
+import { isOpenTo, lastResult, nextTranche, returnedReport } from '../model/application-state.rules.ts';
 import { conditionIn } from '../model/call.rules.ts';
 import { startupsPath } from '../model/paths.rules.ts';
 import { measureNames, measures, measuresAsked, namesStartups } from '../model/results.rules.ts';
+import { lastTotal, runningTotals } from '../model/running-totals.rules.ts';
 import { reportOpensOn } from '../model/yearly-report.rules.ts';
 import { StartupList } from '../startups/list.component.tsx';
 import { startupWords } from '../startups/messages.ts';
@@ -32,8 +33,7 @@ import type { StepPage, StepReading } from './step-content.component.ts';
 export async function reportFilling(visit: Visit, { call, reports }: Application): Promise<Filling | null> {
   const questionnaire = call.reportForm?.questionnaire;
   if (!questionnaire?.items.length) return null;
-  const last = reports.at(-1);
-  const returned = last?.review?.outcome === 'returned' ? last.replies : null;
+  const returned = returnedReport({ reports })?.replies;
   return openFilling(visit, {
     questionnaire,
     fileHint: stepWords.fileHint[visit.lang],
@@ -77,8 +77,7 @@ function kindQuestion(application: Application, today: string, lang: Lang): Ques
   };
 }
 
-/** The box that confirms a fall is offered only once the form has come back. */
-function resultQuestions({ visit: { lang, request }, application, startups }: StepReading): Question[] {
+function resultQuestions({ visit: { lang }, application, startups }: StepReading): Question[] {
   const hasEarlier = measureNames.some((name) => lastResult(application, name));
   const questions = measuresAsked(application.call).map(
     (name): Question => ({
@@ -96,7 +95,6 @@ function resultQuestions({ visit: { lang, request }, application, startups }: St
       label: startupWords.attach[lang](startups.length),
       optional: true,
     });
-  if (hasEarlier && request.method === 'POST') questions.push(fallQuestion(lang));
   const hint = (hasEarlier ? reportingWords.totalsHint : stepWords.resultsHint)[lang];
   return questions.length > 0
     ? [{ kind: 'group', name: 'results', label: stepWords.results[lang], hint, questions }]
@@ -120,14 +118,26 @@ export function reportForm(reading: StepReading): StepPage {
   const { today } = actionContextOf(visit);
   const w = inLang(stepWords, lang);
   const next = nextTranche(application);
-  const last = application.reports.at(-1);
-  const returned = last?.review?.outcome === 'returned' ? last : null;
+  const returned = returnedReport(application);
+  // The box that confirms a fall is offered only once the form has come back.
+  const mayConfirmFall =
+    visit.request.method === 'POST' && runningTotals.some((name) => lastTotal(application, name));
   const keptKind = reportKinds(application).find(
     (kind) => kind === returned?.kind && !(kind === 'final' && endsEarly(application, today)),
   );
   return {
     before: (
       <>
+        {returned?.review && (
+          <Notice
+            kind="warning"
+            text={worded(
+              reportingWords.returned,
+              { day: returned.review.day, text: returned.review.reasons },
+              lang,
+            )}
+          />
+        )}
         {next?.rank === 1 && isOnCosts(application) && (
           <Notice kind="info" text={isAdvance(application) ? w.claimAdvance : w.claimOnCosts} />
         )}
@@ -161,6 +171,7 @@ export function reportForm(reading: StepReading): StepPage {
       ...(filling ? [fillingQuestion(filling)] : []),
       ...resultQuestions(reading),
       ...spentQuestions(application, lang),
+      ...(mayConfirmFall ? [fallQuestion(lang)] : []),
       receiptQuestion(lang),
       { kind: 'files', name: 'files', label: w.receipts, hint: w.fileHint },
     ],
@@ -171,7 +182,9 @@ export function reportForm(reading: StepReading): StepPage {
 function spentQuestions(application: Application, lang: Lang): Question[] {
   const w = inLang(costWords, lang);
   const planned = plannedCosts(application);
-  const [label, hint] = [applicationWords.spent[lang], stepWords.spentHint[lang]];
+  const label = applicationWords.spent[lang];
+  const help = planned.length > 0 ? w.budgetHint : stepWords.spentHint[lang];
+  const hint = `${help} ${earlierTotalText(application, 'spent', lang)}`.trim();
   const free: Question = {
     kind: 'rows',
     name: 'cost',
@@ -194,7 +207,7 @@ function spentQuestions(application: Application, lang: Lang): Question[] {
       optional: true,
     }),
   );
-  return [{ kind: 'group', name: 'spending', label, hint: w.budgetHint, questions: [...lines, free] }];
+  return [{ kind: 'group', name: 'spending', label, hint, questions: [...lines, free] }];
 }
 
 /** The costs of a report that was returned, to be corrected. */

@@ -2,10 +2,10 @@ import type { Lang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { worded } from '#kit/http/objection.ts';
+import { applicationWords } from '../applications/messages.ts';
 import type { Application, Report } from '../model/application.rules.ts';
-import { lastResult } from '../model/application-state.rules.ts';
-import { type MeasureName, measures } from '../model/results.rules.ts';
-import { fallingTotals } from '../model/running-totals.rules.ts';
+import { measures } from '../model/results.rules.ts';
+import { fallingTotals, lastTotal, type TotalName } from '../model/running-totals.rules.ts';
 import { endsEarly } from './report-due.rules.ts';
 
 export const reportingWords = {
@@ -37,27 +37,33 @@ export const reportingWords = {
     fr: 'Je confirme la baisse : ce sont bien les totaux depuis le début',
     en: 'I confirm the fall: these are the totals since the start',
   },
+  returned: {
+    fr: 'Rapport renvoyé pour correction le {day} : {text}',
+    en: 'Report returned for correction on {day}: {text}',
+  },
   reopened: { fr: 'Aide rouverte le {day}', en: 'Award reopened on {day}' },
   remind: { fr: 'Relancer le bénéficiaire', en: 'Send a reminder' },
   reminded: { fr: 'Dernière relance le {day}.', en: 'Last reminder on {day}.' },
 } as const;
 
-export function resultText(name: MeasureName, value: number, lang: Lang): string {
-  return measures[name].unit ? formatNumber(value, lang) : formatAmount(BigInt(value), lang);
+export function resultText(name: TotalName, value: number, lang: Lang): string {
+  return name !== 'spent' && measures[name].unit
+    ? formatNumber(value, lang)
+    : formatAmount(BigInt(value), lang);
 }
 
 /** Empty if no accepted report gives it. */
-export function earlierTotalText(application: Application, name: MeasureName, lang: Lang): string {
-  const last = lastResult(application, name);
+export function earlierTotalText(application: Application, name: TotalName, lang: Lang): string {
+  const last = lastTotal(application, name);
   if (!last) return '';
   return worded(reportingWords.earlier, { text: resultText(name, last.value, lang), day: last.day }, lang);
 }
 
 /** What the reviewer must know before accepting this report. */
 export function reportWarnings(application: Application, report: Report, lang: Lang): string[] {
-  const warnings = fallingTotals(application, report.results).map(({ name, before, after }) =>
+  const warnings = fallingTotals(application, report).map(({ name, before, after }) =>
     reportingWords.falls[lang](
-      measures[name].name[lang],
+      (name === 'spent' ? applicationWords.spent : measures[name].name)[lang],
       resultText(name, before, lang),
       resultText(name, after, lang),
     ),

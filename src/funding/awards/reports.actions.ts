@@ -6,6 +6,7 @@ import type { Objection } from '#kit/http/objection.ts';
 import { answerName, textsOf } from '#kit/questionnaire/answers.ts';
 import { emptyQuestionnaire } from '#kit/questionnaire/definition.ts';
 import { evaluate } from '#kit/questionnaire/evaluate.ts';
+import { spentField } from '../applications/costs.rules.ts';
 import { readReport } from '../applications/forms.rules.ts';
 import { type StepScene, stepAction } from '../applications/step.actions.ts';
 import { mailWords } from '../core/mail.messages.ts';
@@ -15,7 +16,7 @@ import { lastResult } from '../model/application-state.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
 import { reportSlot } from '../model/questionnaire.rules.ts';
 import { indicatorSlug, type MeasureName, measures, type Results } from '../model/results.rules.ts';
-import { fallingTotals } from '../model/running-totals.rules.ts';
+import { fallingTotals, type ReportedTotals } from '../model/running-totals.rules.ts';
 import { acceptedStartups } from '../model/startups.rules.ts';
 import { listedStartups } from '../startups/queries.ts';
 
@@ -30,13 +31,16 @@ function withNamedCount(application: Application, results: Results, named: numbe
 /** Only the page sends `checksTotals`: a program cannot be asked to confirm a fall. */
 function faultsOfTotals(
   { form, application }: Pick<StepScene, 'form' | 'application'>,
-  results: Results,
+  totals: ReportedTotals,
   named: number,
 ): Objection<FundingRefusal>[] {
-  if ((results.startups ?? named) < named)
+  if ((totals.results.startups ?? named) < named)
     return [{ field: 'startups', code: 'FEWER_THAN_NAMED', text: `${named}` }];
   if (form.text('checksTotals') === '' || form.text('confirmsFall') !== '') return [];
-  return fallingTotals(application, results).map(({ name }) => ({ field: name, code: 'TOTAL_FALLS' }));
+  return fallingTotals(application, totals).map(({ name }) => ({
+    field: name === 'spent' ? spentField(application) : name,
+    code: 'TOTAL_FALLS',
+  }));
 }
 
 /** The beneficiary reports, with receipts: to claim the next tranche, to end, or to give news. */
@@ -58,7 +62,7 @@ export const fileReport = stepAction(
     const { kind, said, trancheId, spentCents, costs, foreignReceipts } = typed.value;
     const startups = form.text('withStartups') === '' ? [] : await listedStartups({ db }, application.id);
     const results = withNamedCount(application, typed.value.results, startups.length);
-    const totalFaults = faultsOfTotals({ form, application }, results, startups.length);
+    const totalFaults = faultsOfTotals({ form, application }, { results, spentCents }, startups.length);
     if (totalFaults.length > 0) return refuse(...totalFaults);
     const id = newId(row.at);
     const report = {

@@ -168,7 +168,7 @@ function assessmentForm(reading: StepReading, save: string, last: readonly Quest
 export function reviewForm(reading: StepReading): StepPage {
   const { lang } = reading.visit;
   const w = inLang(applicationWords, lang);
-  const falls = fallingTotals(reading.application, reading.preview?.report.results ?? {});
+  const falls = reading.preview ? fallingTotals(reading.application, reading.preview.report) : [];
   return assessmentForm(reading, stepWords.conclude[lang], [
     {
       kind: 'choice',

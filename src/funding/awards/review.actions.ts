@@ -173,7 +173,7 @@ export const reviewReport = stepAction('review', async (scene) => {
       ...reviewed,
       news: { to: ['applicant'], subject: 'reportReturned', says: mailWords.returned, text: reasons },
     });
-  const mustConfirm = read.has('checksTotals') && fallingTotals(application, report.results).length > 0;
+  const mustConfirm = read.has('checksTotals') && fallingTotals(application, report).length > 0;
   if (mustConfirm && !read.has('confirmsFall')) read.object('confirmsFall', 'FALL_UNCONFIRMED');
   const typed = read.result({ ...readAssessment(read, report), reasons, shown: form.text('shown') });
   if (!typed.ok) return typed;

@@ -27,7 +27,7 @@ import { fundingRefusals } from '../core/refusals.messages.ts';
 import { deMinimisNotices } from '../de-minimis/notice.component.tsx';
 import { entryQuestions } from '../ledger/entries.component.tsx';
 import { type Application, isAward } from '../model/application.rules.ts';
-import { isOpenTo, type Step, stateOf, steps } from '../model/application-state.rules.ts';
+import { isOpenTo, isPaidInFull, type Step, steps } from '../model/application-state.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
 import { mayTake, stopUnlessMayTake } from '../model/rights.rules.ts';
 import { nextWaiting } from '../model/selection.rules.ts';
@@ -150,9 +150,9 @@ export function stepForm(
       const content = own({ ...reading, application: shown }, wordsIn(lang));
       return {
         title: stepTitle(application, step)[lang],
-        lead: (step === 'report' && stateOf(application) === 'closed'
-          ? stepWords.reportAfterClosing
-          : stepLeads[step])[lang],
+        lead: (step === 'report' && isPaidInFull(application) ? stepWords.reportWhenPaid : stepLeads[step])[
+          lang
+        ],
         crumbs: [
           ...callCrumbs(lang, application.call),
           { path: applicationPath(application.id), label: application.title },

@@ -26,7 +26,7 @@ import { costsOf } from '../model/costs.rules.ts';
 import { withholdsCosts } from '../model/debt.rules.ts';
 import { reportSlot } from '../model/questionnaire.rules.ts';
 import { indicatorSlug, type MeasureName, measures, measuresShown } from '../model/results.rules.ts';
-import { firstYearlyDay } from '../model/yearly-report.rules.ts';
+import { firstYearlyDay, isYearlyReport } from '../model/yearly-report.rules.ts';
 import { StartupList } from '../startups/list.component.tsx';
 import { CostDetails } from './costs.component.tsx';
 import { earlierTotalText, reportingWords, resultText } from './reporting.messages.ts';
@@ -94,12 +94,14 @@ function ReportCard({ report, ...reading }: Reading & { readonly report: Report 
   const costs = costsOf(report);
   const state = report.review?.outcome ?? 'waiting';
   const rank = proposal?.tranches.find((one) => one.id === report.trancheId)?.rank;
+  const kind = isYearlyReport(application, report) ? 'yearly' : report.kind;
+  const spentBefore = !report.review && earlierTotalText(application, 'spent', lang);
   const showsCosts = reader !== 'public' || !withholdsCosts(application);
   return (
     <article class="panel stack" data-gap="small">
       <div class="row" data-align="apart">
         <h3>
-          {worded(reportNames[report.kind], { text: `${rank}` }, lang)}, {formatPartialDate(report.day, lang)}
+          {worded(reportNames[kind], { text: `${rank}` }, lang)}, {formatPartialDate(report.day, lang)}
         </h3>
         <span class="badge" data-tone={reportTones[state]}>
           {w[state]}
@@ -119,7 +121,10 @@ function ReportCard({ report, ...reading }: Reading & { readonly report: Report 
       )}
       <dl class="facts">
         {showsCosts && report.spentCents !== null && (
-          <Fact term={w.spent}>{formatAmount(report.spentCents, lang)}</Fact>
+          <Fact term={w.spent}>
+            {formatAmount(report.spentCents, lang)}
+            {spentBefore && <p class="muted">{spentBefore}</p>}
+          </Fact>
         )}
         {showsCosts &&
           state === 'accepted' &&

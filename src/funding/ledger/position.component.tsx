@@ -12,7 +12,7 @@ import { PagedTable } from '#kit/ui/paged-table.tsx';
 import { axisNames, fundingWords, totalMeanings, totalNames } from '../core/messages.ts';
 import type { Totals } from '../model/accounts.rules.ts';
 import { type Award, presentName } from '../model/application.rules.ts';
-import { awardTotals } from '../model/application-state.rules.ts';
+import { awardTotals, isPaidInFull } from '../model/application-state.rules.ts';
 import { finalAidOf, repaidOf, repaidOfAll } from '../model/final-aid.rules.ts';
 import { applicationPath, envelopePath, fundingPath } from '../model/paths.rules.ts';
 import { type Position, promiseKept } from '../model/position.rules.ts';
@@ -237,9 +237,10 @@ export function TotalFigures({
     of === 'award' ? 2 : 0,
   );
   const finalAid = award && repaid > 0n ? finalAidOf(award) : null;
-  // Beside a final amount, "payable" would read as still owed. It equals what was paid.
+  const isPaid = award && isPaidInFull(award);
+  // Beside a final amount or a full payment, "payable" would read as still owed. It equals what was paid.
   const figures = names
-    .filter((name) => name !== 'payable' || finalAid === null)
+    .filter((name) => name !== 'payable' || (finalAid === null && !isPaid))
     .map((name): [keyof typeof totalMeanings, Cents] => [name, totals[name]]);
   const label = (name: keyof typeof totalMeanings): string =>
     (name === 'available' ? lookWords.left : totalNames[name])[lang];

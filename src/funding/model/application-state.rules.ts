@@ -69,6 +69,11 @@ export function awardTotals({ entries }: Pick<Application, 'entries'>): Totals {
   return totalsAfter(entries);
 }
 
+export function isPaidInFull(application: Pick<Application, 'entries'>): boolean {
+  const { committed, paid } = awardTotals(application);
+  return paid > 0n && paid === committed;
+}
+
 /** Read from the records and the ledger, so that a reversal needs no second correction. */
 export function stateOf(application: Application): ApplicationState {
   const { decision, proposal, agreedOn } = application;
@@ -149,6 +154,12 @@ export function isDeclined(application: Application): boolean {
 
 export function waitingReport({ reports }: Application): Report | null {
   return reports.find((one) => one.review === null) ?? null;
+}
+
+/** The last report, if it was returned for correction. */
+export function returnedReport({ reports }: Pick<Application, 'reports'>): Report | null {
+  const last = reports.at(-1);
+  return last?.review?.outcome === 'returned' ? last : null;
 }
 
 export function acceptedReports({ reports }: Application): Report[] {

@@ -1,6 +1,6 @@
 import { isClosedOn } from '#register/public.ts';
 import type { Application } from './application.rules.ts';
-import { awardTotals, stateOf } from './application-state.rules.ts';
+import { awardTotals, isOpenTo, isPaidInFull, stateOf } from './application-state.rules.ts';
 import { openRecovery } from './recovery.rules.ts';
 
 /** Its company's closure would call for a decision: the award runs or is still owed, and no recovery or insolvency is under way. */
@@ -18,4 +18,15 @@ export function closureToReview(application: Application, today: string): 'close
   if (!company || !needsClosureReview(application)) return null;
   if (isClosedOn(company.activeUntil, today)) return 'closed';
   return company.isArchived ? 'archived' : null;
+}
+
+/** An investment that was paid in full, then wholly sold, repaid or written off. */
+export function hasExited(application: Application): boolean {
+  const { outstanding } = awardTotals(application);
+  return application.instrument !== 'grant' && isPaidInFull(application) && outstanding === 0n;
+}
+
+/** Only the lack of a final report keeps an exited investment open. */
+export function awaitsClosing(application: Application): boolean {
+  return hasExited(application) && application.reportWaiver === null && isOpenTo(application, 'waiveReport');
 }

@@ -1,5 +1,6 @@
 import { addMonths } from '#kit/dates/calendar.ts';
 import type { Application, Proposal, Report } from './application.rules.ts';
+import { hasExited } from './closure.rules.ts';
 
 /** The first yearly report that pages propose for an investment. */
 export function proposedYearlyDay({ instrument }: Application, today: string): string | null {
@@ -21,7 +22,7 @@ function givesResults({ kind, results, review }: Report): boolean {
 }
 
 /** The missed deadlines, then the next one. Results are running totals, so one report answers all the deadlines before it. */
-export function yearlyDaysOwed({ proposal, reports, agreedOn }: Application, today: string): string[] {
+function unansweredDays({ proposal, reports, agreedOn }: Application, today: string): string[] {
   if (!proposal?.yearlyReportOn || agreedOn === null) return [];
   const reportedOn = reports.findLast(givesResults)?.day ?? '';
   const days: string[] = [];
@@ -31,4 +32,18 @@ export function yearlyDaysOwed({ proposal, reports, agreedOn }: Application, tod
     if (day > agreedOn && reportedOn < reportOpensOn(day)) days.push(day);
   }
   return days;
+}
+
+export function yearlyDaysOwed(application: Application, today: string): string[] {
+  return hasExited(application) ? [] : unansweredDays(application, today);
+}
+
+/** Whether this progress report was filed for a yearly deadline that no earlier report had answered. */
+export function isYearlyReport(application: Application, { id, kind, day }: Report): boolean {
+  if (kind !== 'progress') return false;
+  const reports = application.reports.slice(
+    0,
+    application.reports.findIndex((one) => one.id === id),
+  );
+  return unansweredDays({ ...application, reports }, day).some((one) => reportOpensOn(one) <= day);
 }

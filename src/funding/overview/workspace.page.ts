@@ -38,6 +38,7 @@ import {
 import type { Call } from '../model/call.rules.ts';
 import { isPublished } from '../model/call.rules.ts';
 import { certificateStepPath, nextCertificateStep } from '../model/certificate.rules.ts';
+import { awaitsClosing } from '../model/closure.rules.ts';
 import { committeePath, mayConstitute } from '../model/committee.rules.ts';
 import { debtOf } from '../model/debt.rules.ts';
 import type { Envelope } from '../model/envelope.rules.ts';
@@ -194,6 +195,7 @@ const managerTasks = memoize((application: Application, today: string): readonly
   if (isOpenTo(application, 'reviewCopy'))
     tasks.push(inAwardList(stepTask(application, 'reviewCopy'), 'convention'));
   if (waitsFor(application, 'cloture')) tasks.push(inAwardList(stepTask(application, 'decommit'), 'cloture'));
+  if (awaitsClosing(application)) tasks.push(stepTask(application, 'waiveReport'));
   tasks.push(...followUpTasks(application, today));
   const report = waitingReport(application);
   if (report && isOpenTo(application, 'review'))

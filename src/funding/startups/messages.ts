@@ -48,6 +48,10 @@ export const startupWords = {
     fr: (name: string) => `« ${name} » est-elle déjà dans la liste ?`,
     en: (name: string) => `Is “${name}” already in the list?`,
   },
+  whichDate: {
+    fr: (name: string) => `« ${name} » a plusieurs dates d’entrée dans ce tableau. Laquelle garder ?`,
+    en: (name: string) => `“${name}” has several dates of joining in this table. Which one is right?`,
+  },
   another: { fr: 'Non, c’est une autre entreprise', en: 'No, it is another company' },
   badName: {
     fr: 'Saisissez un nom, de 200 caractères au plus.',

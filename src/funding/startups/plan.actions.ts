@@ -1,6 +1,8 @@
 // What a table makes of an accelerator's list of startups.
 import { isDeepStrictEqual } from 'node:util';
 import { saysNothing } from '#kit/base/unknown-words.ts';
+import { inBoth } from '#kit/context/public-pages.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { ImportRow } from '#kit/imports/cells.ts';
 import type { PreviewRow } from '#kit/imports/preview-rows.tsx';
 import { type Ask, type ImportQuestion, questionName } from '#kit/imports/questions.ts';
@@ -52,6 +54,19 @@ function positionIn(list: CompanyList<NamedStartup>, startup: NamedStartup, ask:
   return candidates.find((one) => `${one}` === answer);
 }
 
+/** Of two rows for one startup: the more precise date if they agree, or else the one chosen. */
+function mergedDate(known: NamedStartup, since: string | null, ask: Ask): string | null {
+  if (since === null || known.since?.startsWith(since)) return known.since;
+  if (known.since === null || since.startsWith(known.since)) return since;
+  const dates = [known.since, since];
+  const answer = ask({
+    name: questionName('since', described(known), ...dates),
+    label: inBoth((lang) => words.whichDate[lang](known.name)),
+    options: dates.map((value) => ({ value, label: inBoth((lang) => formatPartialDate(value, lang)) })),
+  });
+  return answer ?? known.since;
+}
+
 /** The items are the whole new list, or none if nothing changes. A blank cell erases nothing. */
 export function planStartups(
   file: ImportFile,
@@ -61,18 +76,29 @@ export function planStartups(
   const { lang, ask } = file;
   const list = new CompanyList(listed);
   const inFile = new Set<number>();
-  const rows = file.rows.map((row): PreviewRow => {
+  const datedInFile = new Set<number>();
+  const placed = file.rows.map((row): PreviewRow & { readonly position?: number } => {
     const shown = { line: row.line, name: row.cell('name').slice(0, 200).toWellFormed() };
     const read = readRow(row, today);
     if (typeof read === 'string') return { ...shown, outcome: 'skipped', detail: words[read][lang] };
     const position = positionIn(list, read, ask);
     const known = position === undefined ? read : list.at(position);
-    const startup = { name: read.name, siren: read.siren ?? known.siren, since: read.since ?? known.since };
+    const isDated = position !== undefined && datedInFile.has(position);
+    const since = isDated ? mergedDate(known, read.since, ask) : (read.since ?? known.since);
+    const startup = { name: read.name, siren: read.siren ?? known.siren, since };
     let outcome: PreviewRow['outcome'] = isDeepStrictEqual(known, startup) ? 'unchanged' : 'updated';
     if (position === undefined) outcome = 'added';
     else if (inFile.has(position)) outcome = 'merged';
-    inFile.add(list.set(startup, position));
-    return { ...shown, outcome, detail: [startup.siren, startup.since].filter(Boolean).join(' · ') };
+    const saved = list.set(startup, position);
+    inFile.add(saved);
+    if (read.since) datedInFile.add(saved);
+    return { ...shown, outcome, detail: '', position: saved };
+  });
+  // Each row shows what will be saved, which a later row may have changed.
+  const rows = placed.map(({ position, ...row }): PreviewRow => {
+    if (position === undefined) return row;
+    const { siren, since } = list.at(position);
+    return { ...row, detail: [siren, since && formatPartialDate(since, lang)].filter(Boolean).join(' · ') };
   });
   const absent = listed.filter((_, position) => !inFile.has(position));
   const removed = new Set(absent.filter((one) => ask(absentQuestion, one.name) === 'remove'));

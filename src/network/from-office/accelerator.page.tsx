@@ -8,7 +8,7 @@ import type { Screen } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { AcceleratorResults } from '#outreach/parts.tsx';
 import type { ReadNetworkSupport, ReportedStartups } from '#outreach/public.ts';
-import { acceleratorParameter, type Support } from '../awards/published.rules.ts';
+import { acceleratorParameter, acceleratorPath, type Support } from '../awards/published.rules.ts';
 import { findStartups, reportedStartups } from '../awards/startups.queries.ts';
 import { supportsByAccelerator } from '../awards/supported.queries.ts';
 import { networkPath } from '../model/member.rules.ts';
@@ -66,9 +66,11 @@ export function withAcceleratorPage(showNetwork: Screen): Screen {
     const { beneficiary } = found(
       awards.findLast((one) => fundsAccelerator(one) || reported || elsewhere.length > 0),
     );
+    const isListed = awards.some((one) => fundsAccelerator(one) && one.call.envelope.standing === 'real');
     const ledger = { office: null, day: civilDay(ctx.now()), awards: awards.map(publicAward) };
     return page(visit, {
       title: beneficiary,
+      listedAt: isListed ? acceleratorPath(siren) : undefined,
       crumbs: [{ path: networkPath, label: networkWords.network[lang] }],
       heading: { kicker: fromOfficeWords.accelerator[lang], lead: `SIREN ${formatSiren(siren)}` },
       body: (

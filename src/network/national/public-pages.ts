@@ -1,5 +1,9 @@
+import { fundsAccelerator, readAwards, sirenOf } from '#funding/public.ts';
 import { callOrigin, isOnThisSite, listPublishedCalls, phaseNames } from '#intake/public.ts';
+import { hasArea } from '#kit/context/areas.ts';
 import { type Entry, inBoth, type PublicPages, type SearchReader } from '#kit/context/public-pages.ts';
+import { acceleratorPath } from '../awards/published.rules.ts';
+import { fromOfficeWords } from '../from-office/messages.ts';
 import { callListings } from './calls.queries.ts';
 
 async function calls({ ctx }: SearchReader): Promise<Entry[]> {
@@ -21,6 +25,23 @@ async function calls({ ctx }: SearchReader): Promise<Entry[]> {
     }));
 }
 
+/** Those with a real award, each under the name of its last one. */
+async function accelerators({ ctx }: SearchReader): Promise<Entry[]> {
+  if (!hasArea(ctx, 'funding')) return [];
+  const awards = await readAwards(ctx, (call) => call.envelope.standing === 'real');
+  const names = new Map(awards.filter(fundsAccelerator).map((one) => [sirenOf(one), one.beneficiary]));
+  return [...names].flatMap(([siren, name]) =>
+    siren
+      ? {
+          path: acceleratorPath(siren),
+          title: inBoth(() => name),
+          detail: fromOfficeWords.accelerator,
+          text: siren,
+        }
+      : [],
+  );
+}
+
 export const networkPages: PublicPages = {
   kinds: [
     {
@@ -30,6 +51,7 @@ export const networkPages: PublicPages = {
       hasRehearsals: true,
       entries: calls,
     },
+    { routes: ['/reseau'], foundAs: 'pages', entries: accelerators },
   ],
   fixed: [
     { path: '/appels', section: '/programme', title: { fr: 'Appels', en: 'Calls' } },

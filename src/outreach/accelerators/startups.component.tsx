@@ -100,7 +100,12 @@ export function StartupOutcomes({ visit, reported }: { visit: Visit; reported: R
         columns={[
           ...listingColumns(visit),
           { head: w.jobsBefore, num: true, cell: (one) => jobsText(one.outcome.jobsBefore, lang) },
-          { head: acceleratorWords.headcount[lang], num: true, cell: (one) => jobsText(one.jobs, lang) },
+          {
+            head: acceleratorWords.headcount[lang],
+            num: true,
+            cell: ({ jobs, outcome }) =>
+              jobs && jobs.year === outcome.jobsBefore?.year ? w.notMeasuredAgain : jobsText(jobs, lang),
+          },
           {
             head: w.raisedSince,
             num: true,

@@ -19,6 +19,7 @@ export const outcomeWords = {
   },
   table: { fr: 'Start-up retrouvées dans les annuaires', en: 'Startups found in the directories' },
   jobsBefore: { fr: 'Effectif à l’entrée', en: 'Headcount on joining' },
+  notMeasuredAgain: { fr: 'non mesuré depuis', en: 'not measured since' },
   raisedSince: { fr: 'Fonds levés depuis', en: 'Funds raised since' },
   champion: { fr: 'Champion', en: 'Champion' },
   method: { fr: 'Définitions et sources', en: 'Definitions and sources' },

@@ -29,6 +29,13 @@ function missionResult(name: FigureWords['name'], { fr, en }: Said): FigureWords
   return { name, definition, source: sources.missions };
 }
 
+function asReported({ fr, en }: Said): Said {
+  return {
+    fr: `${fr} Ce chiffre suit les rapports acceptés : un résultat compte à partir de l’année où son rapport est accepté, même s’il est plus ancien.`,
+    en: `${en} This figure follows accepted reports: a result counts from the year its report is accepted, even if it happened earlier.`,
+  };
+}
+
 export const figureWords: Readonly<Record<FigureKey, FigureWords>> = {
   labelled: {
     name: {
@@ -471,7 +478,7 @@ export const figureWords: Readonly<Record<FigureKey, FigureWords>> = {
       fr: ['start-up accélérée', 'start-up accélérées'],
       en: ['startup accelerated', 'startups accelerated'],
     },
-    definition: measures.startups.definition,
+    definition: asReported(measures.startups.definition),
     source: sources.reports,
   },
   jobs: {
@@ -479,17 +486,17 @@ export const figureWords: Readonly<Record<FigureKey, FigureWords>> = {
       fr: ['emploi créé, selon les bénéficiaires', 'emplois créés, selon les bénéficiaires'],
       en: ['job created, as reported', 'jobs created, as reported'],
     },
-    definition: measures.jobs.definition,
+    definition: asReported(measures.jobs.definition),
     source: sources.reports,
   },
   raised: {
     name: { fr: ['levés ensuite'], en: ['raised afterwards'] },
-    definition: measures.raised.definition,
+    definition: asReported(measures.raised.definition),
     source: sources.reports,
   },
   exits: {
     name: { fr: ['cession ou entrée en Bourse', 'cessions ou entrées en Bourse'], en: ['exit', 'exits'] },
-    definition: measures.exits.definition,
+    definition: asReported(measures.exits.definition),
     source: sources.reports,
   },
   contacts: {
@@ -497,17 +504,17 @@ export const figureWords: Readonly<Record<FigureKey, FigureWords>> = {
       fr: ['contact d’affaires', 'contacts d’affaires'],
       en: ['business contact', 'business contacts'],
     },
-    definition: measures.contacts.definition,
+    definition: asReported(measures.contacts.definition),
     source: sources.reports,
   },
   press: {
     name: { fr: ['article de presse', 'articles de presse'], en: ['press article', 'press articles'] },
-    definition: measures.press.definition,
+    definition: asReported(measures.press.definition),
     source: sources.reports,
   },
   investment: {
     name: { fr: ['d’investissements obtenus'], en: ['of investment secured'] },
-    definition: measures.investment.definition,
+    definition: asReported(measures.investment.definition),
     source: sources.reports,
   },
   settlements: {
@@ -515,7 +522,7 @@ export const figureWords: Readonly<Record<FigureKey, FigureWords>> = {
       fr: ['implantation en France', 'implantations en France'],
       en: ['company set up in France', 'companies set up in France'],
     },
-    definition: measures.settlements.definition,
+    definition: asReported(measures.settlements.definition),
     source: sources.reports,
   },
 };
