@@ -1,7 +1,7 @@
 // The fields of a form in which one types, ticks or attaches something.
 import type { ComponentChildren } from 'preact';
 import type { Lang, Said } from '../base/i18n.ts';
-import type { Cents } from '../base/money.ts';
+import { type Cents, typedAmount } from '../base/money.ts';
 import { typedNumber } from '../base/numbers.ts';
 import { parseShare } from '../base/parse-number.ts';
 import { earliestDay, type PartialDate } from '../dates/partial-date.ts';
@@ -99,9 +99,11 @@ function dateOf(type: FieldType): (label: Label, options?: DateOptions) => FormF
 
 /** In cents. Zero is refused, unless `min` is 0. */
 function amount(label: Label, options: Look & Bounds = {}): FormField<Cents> {
-  return typed('amount', label, options)
-    .map((cents) => BigInt(cents), String)
-    .check((cents) => cents === 0n && options.min !== 0 && 'AMOUNT_ZERO');
+  const { parts } = typed('amount', label, options).map((cents) => BigInt(cents));
+  return new FormField<Cents>({
+    ...parts,
+    texts: (name, cents, lang) => ({ [name]: typedAmount(cents, lang) }),
+  }).check((cents) => cents === 0n && options.min !== 0 && 'AMOUNT_ZERO');
 }
 
 /** A percentage above 0 and up to 100, in hundredths of a per cent. */
