@@ -1,6 +1,10 @@
 import assert from 'node:assert/strict';
+import { requestWords } from '#register/introductions/request.messages.ts';
+import { claimWords } from '#register/parts.tsx';
 import { saveForm } from '../../test/harness/actor-steps.ts';
+import { correct, linkWith } from '../../test/harness/corrections.ts';
 import { fills } from '../../test/harness/funding-steps.ts';
+import { pdfText } from '../../test/harness/pdf-text.ts';
 import {
   announceMission,
   callDetails,
@@ -16,15 +20,17 @@ import { filled } from '../../test/harness/wording.ts';
 import { onPeople, story, type World } from '../../test/harness/world.ts';
 import { applicationWords } from './applications/messages.ts';
 import { callWords } from './calls/messages.ts';
+import { pressPath } from './core/access.rules.ts';
 import { missionSurveyRefusals, missionSurveyWords as w } from './mission-survey/messages.ts';
 import { delegationWords } from './missions/delegation.messages.ts';
-import { missionWords } from './missions/messages.ts';
+import { missionWords, pressWords } from './missions/messages.ts';
 import { winnerWords } from './winners/messages.ts';
 import { profileRefusals, profileWords } from './winners/profiles.messages.ts';
 
 const mission = '/international/missions/salon-de-lisbonne';
 const survey = `${mission}/resultats?saisie=entreprises`;
 const slugOf = (number: number): string => `societe-0${number}-fictive`;
+const meeting = `/territoire/mise-en-relation?mission=salon-de-lisbonne&company=${slugOf(1)}`;
 
 /** Answers the call's path. */
 async function chooseWinners(world: World, team: Visitor, numbers: readonly number[]): Promise<string> {
@@ -40,7 +46,10 @@ async function chooseWinners(world: World, team: Visitor, numbers: readonly numb
       reply3: 'Exporter',
       reply4: `https://societe-${number}.example`,
       reply6: '437',
-      reply8: `Sensors for the vineyard, model ${number}.`,
+      reply8:
+        number === 4
+          ? 'Write to sales@vine.example for the sensors.'
+          : `Sensors for the vineyard, model ${number}.`,
     });
   }
   const rows = await storedRows(world, 'outreach.application');
@@ -50,12 +59,24 @@ async function chooseWinners(world: World, team: Visitor, numbers: readonly numb
 
 async function completeProfiles(world: World, team: Visitor, call: string): Promise<void> {
   const published = await team.send((await team.get(call)).form(winnerWords.publish), { kind: 'startup' });
-  const offered = await team.follow(published, profileWords.title);
-  offered.shows('Sensors for the vineyard, model 2.', emailOf(2));
+  published.shows(profileWords.title);
+  const bare = (await team.get(mission)).shows(filled(delegationWords.withoutEnglish, 4));
+  const offered = await team.follow(bare, profileWords.title);
+  offered.shows(
+    'Sensors for the vineyard, model 2.',
+    emailOf(2),
+    'sales@vine.example',
+    claimWords.CONTACT_IN_SUMMARY,
+  );
   await saveForm(team, `/acteurs/${slugOf(2)}/modifier`, { summary_en: 'Written by the team.' });
   const stale = await team.send(offered.form(profileWords.save));
   assert.deepEqual(stale.refusals(profileRefusals), { _form: 'OFFER_CHANGED' });
-  (await team.send(stale.form(profileWords.save))).withStatus(200).lacks(profileWords.title);
+  (await team.send(stale.form(profileWords.save))).withStatus(200);
+  const untranslated = (await team.get(mission)).shows(filled(delegationWords.withoutEnglish, 1));
+  (await team.follow(untranslated, delegationWords.translate)).shows(nameOf(4));
+  (await world.visitor().get(mission)).lacks(filled(delegationWords.withoutEnglish, 1));
+  await saveForm(team, `/acteurs/${slugOf(4)}/modifier`, { summary_en: 'Sensors.' });
+  (await team.get(call)).lacks(profileWords.title);
   const profile = await world.visitor().get(`/en/acteurs/${slugOf(1)}`);
   profile.shows('Sensors for the vineyard, model 1.', 'societe-1.example').lacks('437', 'Dix clients');
   await storedRow(world, 'register.actor', { slug: slugOf(2), summary_en: 'Written by the team.' });
@@ -80,6 +101,29 @@ async function showDelegation(world: World, team: Visitor): Promise<void> {
   for (const path of ['/', '/agenda', '/international', `/acteurs/${slugOf(1)}`])
     assert.ok((await visitor.get(path)).root.querySelector(`main a[href="${mission}"]`), path);
   assert.match((await visitor.get(`${mission}/livret.pdf`)).body, /^%PDF/);
+  (await visitor.get(`/en${mission}`)).shows('Lisbon, Portugal');
+  (await visitor.get('/en/recherche?q=Lisbon')).shows('Lisbon, Portugal');
+  (await visitor.get(meeting)).shows(filled(requestWords.meetAt, missionPlan.nameFr));
+  (await visitor.get(pressPath)).lacks(pressWords.recentMission);
+}
+
+async function withdrawTotal(team: Visitor, visitor: Visitor): Promise<void> {
+  const page = (await team.get(survey)).shows('665', '610', w.outdated, delegationWords.publishedOnce);
+  const path = linkWith(page, '/resultats/');
+  (await team.get(path)).shows(delegationWords.publishedOnce);
+  await correct(team, path, 'withdraw');
+  (await team.get(survey)).shows(w.withdrawn).lacks('610', w.publish);
+  (await visitor.get(mission)).lacks('610', '665');
+  await correct(team, path, 'restore');
+}
+
+async function readPressKits(visitor: Visitor): Promise<void> {
+  const pdf = async (path: string): Promise<string> =>
+    pdfText(await (await visitor.raw(`/en${path}.pdf`)).bytes());
+  (await visitor.get(`${mission}/presse`)).shows('610', 'Stand B12');
+  (await visitor.get(pressPath)).shows(pressWords.recentMission, missionPlan.nameFr);
+  assert.match(await pdf(`${mission}/presse`), /Lisbon, Portugal.*610.*Stand B12/);
+  assert.match(await pdf(pressPath), /Salon de Lisbonne.*610/);
 }
 
 async function linkOf(world: World, number: number): Promise<string> {
@@ -107,6 +151,8 @@ onPeople(
       (await visitor.send(form, fields)).shows(w.thanks);
     };
     await answer(1, { contacts: '100', investment: '900000', contracts: '1' });
+    const saved = (await visitor.get(await linkOf(world, 1))).form(w.save);
+    assert.equal(saved.fields['investment'], '900\u202f000');
     await answer(2, { contacts: '200', investment: '1000', contracts: '0' });
     (await team.get(survey)).lacks(w.publish);
     await answer(3, { contacts: '300', investment: '1000', contracts: '1' });
@@ -125,8 +171,11 @@ onPeople(
     (await visitor.get(`/en${mission}`))
       .shows('610', filled(delegationWords.coverage, 3, 4))
       .lacks('665', '902');
-    await fills(team, `${mission}/retrait`, { actor: slugOf(1) });
-    assert.equal((await visitor.get(await linkOf(world, 1))).status, 404);
+    await withdrawTotal(team, visitor);
+    (await visitor.get(meeting)).shows(filled(requestWords.meetAfter, missionPlan.nameFr));
+    await fills(team, `${mission}/retrait`, { actor: slugOf(2) });
+    assert.equal((await visitor.get(await linkOf(world, 2))).status, 404);
+    await readPressKits(visitor);
   },
 );
 

@@ -231,6 +231,7 @@ export type { PlaceAbroad } from './places/abroad.rules.ts';
 export { gazetteerCredit } from './places/gazetteer.rules.ts';
 export { type CountedPerimeter, perimeterOf, townSide } from './places/in-perimeter.rules.ts';
 export { countedPerimeter } from './places/local-rows.queries.ts';
+export { cityName } from './places/major-cities.rules.ts';
 export { departmentOf, outlinesCredit } from './places/outlines.rules.ts';
 export { territoryPerimeter } from './places/perimeter.queries.ts';
 export {

@@ -11,7 +11,7 @@ interface LinkProps {
   readonly path: string;
   /** Tells the links of a list apart. Read aloud, not shown. */
   readonly about: string;
-  readonly label?: 'edit' | 'withdraw' | 'restore';
+  readonly label?: 'edit' | 'editOrWithdraw' | 'withdraw' | 'restore';
 }
 
 /** The link from a row to its correction form. */

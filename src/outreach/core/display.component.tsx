@@ -12,7 +12,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import type { Crumb } from '#kit/ui/page.tsx';
 import { placeSaid } from '#label/public.ts';
-import { type Actor, placeText, sectorsOf } from '#register/public.ts';
+import { type Actor, cityName, placeText, sectorsOf } from '#register/public.ts';
 import { abroadPath, ownMissionsPath } from './access.rules.ts';
 import { words } from './messages.ts';
 import type { Count, MissionMeasure, MissionPlan } from './model.rules.ts';
@@ -34,7 +34,11 @@ export function cited(source: Count['source'], lang: Lang) {
 }
 
 export function whereAndWhen(plan: MissionPlan, lang: Lang): string {
-  return `${placeSaid(plan, lang)}, ${missionDates(plan, lang)}`;
+  return `${missionPlace(plan, lang)}, ${missionDates(plan, lang)}`;
+}
+
+export function missionPlace(plan: MissionPlan, lang: Lang): string {
+  return placeSaid({ ...plan, city: cityName(plan, lang) }, lang);
 }
 
 export function missionDates(plan: MissionPlan, lang: Lang): string {

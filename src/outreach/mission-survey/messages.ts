@@ -29,6 +29,10 @@ export const missionSurveyWords = {
   ready: { fr: 'Publiable', en: 'Can be published' },
   withheld: { fr: 'Non publiable', en: 'Cannot be published' },
   published: { fr: 'Déjà publié', en: 'Already published' },
+  outdated: { fr: 'Le chiffre public est différent', en: 'The public figure differs' },
+  withdrawn: { fr: 'Publié, puis retiré', en: 'Published, then withdrawn' },
+  presentTotal: { fr: 'Total actuel', en: 'Present total' },
+  publicFigure: { fr: 'Chiffre public', en: 'Public figure' },
   toPublish: { fr: 'Totaux à publier', en: 'Totals to publish' },
   publish: { fr: 'Publier les totaux', en: 'Publish the totals' },
   publishHint: {

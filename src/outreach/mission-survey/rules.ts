@@ -34,6 +34,8 @@ export interface Total {
   readonly value: bigint;
   readonly answered: number;
   readonly state: 'ready' | 'withheld' | 'published';
+  /** The result that it was published as, even if that was withdrawn since. */
+  readonly resultId?: string;
 }
 
 /** A total is published once, even if it is withdrawn: the difference between two would give a late answer away. */
@@ -43,8 +45,8 @@ export function totalsOf(respondents: readonly Respondent[], recorded: readonly 
       answer?.[measure] === undefined ? [] : { actorId: key, value: BigInt(answer[measure]) },
     );
     const total = { measure, value: sumOf(values), answered: values.length };
-    if (recorded.some((one) => one.measure === measure && one.answered !== null))
-      return { ...total, state: 'published' };
+    const result = recorded.find((one) => one.measure === measure && one.answered !== null);
+    if (result) return { ...total, state: 'published', resultId: result.id };
     return { ...total, state: releaseSum(values).verdict === 'included' ? 'ready' : 'withheld' };
   });
 }

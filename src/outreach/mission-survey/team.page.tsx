@@ -1,4 +1,5 @@
 import type { VNode } from 'preact';
+import { CorrectionLink } from '#evidence/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import { civilDay, formatDay } from '#kit/dates/instant.ts';
 import { ask } from '#kit/fields/ask.ts';
@@ -7,13 +8,15 @@ import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { unsubscribedAmong } from '#people/public.ts';
 import { missionPath } from '../core/access.rules.ts';
 import { words } from '../core/messages.ts';
-import type { Mission } from '../core/model.rules.ts';
+import type { Mission, MissionResult } from '../core/model.rules.ts';
 import { missionMeasures, resultSaid } from '../core/outcome.rules.ts';
 import { crumbsTo, ownMission } from '../missions/access.page.ts';
+import { delegationWords } from '../missions/delegation.messages.ts';
 import { missionWords } from '../missions/messages.ts';
 import { readResults } from '../missions/queries.ts';
 import { askDelegates, dueRecipients, publishTotals } from './actions.ts';
@@ -126,12 +129,66 @@ function Answers({ visit, survey }: { visit: Visit; survey: Survey }): VNode {
   );
 }
 
+function Totals({ visit, survey }: { visit: Visit; survey: Survey }): VNode {
+  const { lang } = visit;
+  const w = inLang(all, lang);
+  const { mission, respondents, totals } = survey;
+  const publicResult = ({ measure }: Total): MissionResult | undefined =>
+    mission.results.find((one) => one.measure === measure);
+  const differs = (one: Total): boolean =>
+    one.state === 'published' && publicResult(one)?.value !== one.value;
+  const stateOf = (one: Total): string => {
+    if (!differs(one)) return w[one.state];
+    return publicResult(one) ? w.outdated : w.withdrawn;
+  };
+  const publicCell = (one: Total): string => {
+    const result = publicResult(one);
+    return result ? resultSaid(one.measure, result.value, lang) : '—';
+  };
+  const actionCell = (one: Total): VNode | string => {
+    const result = publicResult(one);
+    const id = result?.id ?? one.resultId;
+    if (!id) return '—';
+    return (
+      <CorrectionLink
+        visit={visit}
+        path={`${missionPath(mission)}/resultats/${id}`}
+        about={missionMeasures[one.measure].name[lang]}
+        label={result ? 'editOrWithdraw' : 'restore'}
+      />
+    );
+  };
+  const hasPublished = totals.some((one) => one.resultId || publicResult(one));
+  return (
+    <>
+      <DataTable<Total>
+        caption={w.totals}
+        note={w.secrecy}
+        rows={totals.filter((one) => one.answered > 0 || one.resultId)}
+        columns={[
+          { head: w.result, cell: (one) => missionMeasures[one.measure].name[lang] },
+          {
+            head: w.presentTotal,
+            num: true,
+            cell: (one) => resultSaid(one.measure, one.answered > 0 ? one.value : null, lang),
+          },
+          hasPublished && { head: w.publicFigure, num: true, cell: publicCell },
+          { head: w.answers, num: true, cell: (one) => `${one.answered} / ${respondents.length}` },
+          { head: w.state, cell: stateOf },
+          hasPublished && { head: w.actions, cell: actionCell },
+        ]}
+      />
+      {totals.some(differs) && <Notice kind="warning" text={delegationWords.publishedOnce[lang]} />}
+    </>
+  );
+}
+
 /** GET /international/missions/:slug/resultats?saisie=entreprises */
 export const showSurvey: Screen = async (visit) => {
   const { ctx, lang } = visit;
   const w = inLang(all, lang);
   const survey = await load(visit);
-  const { mission, recipients, respondents, totals } = survey;
+  const { mission, recipients, respondents } = survey;
   return page(visit, {
     title: w.title,
     heading: { lead: w.lead },
@@ -144,17 +201,7 @@ export const showSurvey: Screen = async (visit) => {
           <sendForm.Form visit={visit} thing={survey} />
         )}
         <Answers visit={visit} survey={survey} />
-        <DataTable<Total>
-          caption={w.totals}
-          note={w.secrecy}
-          rows={totals.filter((one) => one.answered > 0)}
-          columns={[
-            { head: w.result, cell: (one) => missionMeasures[one.measure].name[lang] },
-            { head: w.total, num: true, cell: (one) => resultSaid(one.measure, one.value, lang) },
-            { head: w.answers, num: true, cell: (one) => `${one.answered} / ${respondents.length}` },
-            { head: w.state, cell: (one) => w[one.state] },
-          ]}
-        />
+        <Totals visit={visit} survey={survey} />
         {readyTotals(survey).length > 0 && <publishForm.Form visit={visit} thing={survey} />}
       </>
     ),

@@ -8,13 +8,13 @@ import type { Mission } from '../core/model.rules.ts';
 export async function callsOfMission(
   { db }: Pick<Ctx, 'db'>,
   { slug, owner }: Mission,
-): Promise<{ path: string; title: Said }[]> {
+): Promise<{ slug: string; path: string; title: Said }[]> {
   const { rows } = await sql<{ slug: string; title: Said }>`
     select slug, title from outreach.call where mission = ${slug} and state = 'published' order by id`.execute(
     db,
   );
   return rows.map((call) => {
     const path = `/places/${call.slug}`;
-    return { title: call.title, path: owner ? scopedPath('territory', owner, path) : path };
+    return { ...call, path: owner ? scopedPath('territory', owner, path) : path };
   });
 }

@@ -8,6 +8,7 @@ import { budgetLines } from '../core/model.rules.ts';
 import { missionMeasures } from '../core/outcome.rules.ts';
 import { crumbsTo, ownMission } from './access.page.ts';
 import { correctMission } from './actions.ts';
+import { delegationWords } from './delegation.messages.ts';
 import { missionWords } from './messages.ts';
 import { readResults } from './queries.ts';
 import { measureField, resultDayField } from './results.page.tsx';
@@ -49,6 +50,7 @@ export const resultCorrection: ActScreens = correctionScreens({
       listedOn: missionPath(mission),
     },
     crumbs: crumbsTo(mission, lang),
+    ...(result.answered !== null && { lead: delegationWords.publishedOnce[lang] }),
     saved: result,
   }),
   act: ({ ctx }, { mission }, request) => correctMission(ctx, mission, request),

@@ -3,11 +3,10 @@ import { addressIn, inLang, untranslated } from '#kit/base/i18n.ts';
 import { formatSiren } from '#kit/base/siren.ts';
 import { scopedPath } from '#kit/context/scope.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { placeSaid } from '#label/public.ts';
 import { ClosedTag, Logo, NeedTags } from '#register/parts.tsx';
 import { introductionRequestPath, summaryIn, withCompanies } from '#register/public.ts';
 import { missionPath, missionPicturePath } from '../core/access.rules.ts';
-import { cohortLinks, missionDates, sectorAndTown } from '../core/display.component.tsx';
+import { cohortLinks, missionDates, missionPlace, sectorAndTown } from '../core/display.component.tsx';
 import type { Mission } from '../core/model.rules.ts';
 import { delegationWords } from './delegation.messages.ts';
 import type { DelegateCard } from './delegation.queries.ts';
@@ -46,7 +45,7 @@ export function DelegationHero({ visit, mission, cards }: Delegation): VNode {
         <p class="showcase-kicker">{w.ledBy(owner?.name ?? visit.site.identity.name)}</p>
         <h1 lang={untranslated(name, lang)}>{name[lang]}</h1>
         <p class="delegation-when">
-          {placeSaid(mission, lang)}, <span>{missionDates(mission, lang)}</span>
+          {missionPlace(mission, lang)}, <span>{missionDates(mission, lang)}</span>
         </p>
         {intro && <p lang={untranslated(intro, lang)}>{intro[lang]}</p>}
         <p class="row no-print">

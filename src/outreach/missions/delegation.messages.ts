@@ -21,6 +21,15 @@ export const delegationWords = {
     fr: (answered: number, all: number) => `Somme des réponses de ${answered} entreprises sur ${all}`,
     en: (answered: number, all: number) => `Sum of the answers of ${answered} of ${all} companies`,
   },
+  publishedOnce: {
+    fr: 'Un total n’est publié qu’une fois, même après un retrait : l’écart entre deux totaux révélerait une réponse tardive ou corrigée. S’il est faux, retirez-le. Ne le corrigez qu’avec l’accord des entreprises concernées, et mettez sa source à jour.',
+    en: 'A total is published only once, even after a withdrawal: the difference between two totals would reveal a late or corrected answer. If it is wrong, withdraw it. Correct it only if the companies concerned agree, and update its source.',
+  },
+  withoutEnglish: {
+    fr: (count: number) => `${counted(count, 'fr', 'entreprise')} sans texte en anglais.`,
+    en: (count: number) => `${counted(count, 'en', 'company', 'companies')} with no English text.`,
+  },
+  translate: { fr: 'Traduire les résumés', en: 'Translate the summaries' },
   survey: { fr: 'Demander leurs résultats aux entreprises', en: 'Ask the companies for their results' },
   present: { fr: 'Image, texte et stands', en: 'Picture, text and stands' },
   intro: { fr: 'Présentation', en: 'Introduction' },

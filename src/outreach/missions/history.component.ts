@@ -1,5 +1,6 @@
 import type { Said } from '#kit/base/i18n.ts';
 import type { HistorySource } from '#register/parts.tsx';
+import { cityName } from '#register/public.ts';
 import { missionPath } from '../core/access.rules.ts';
 import { missionsJoinedBy } from './queries.ts';
 
@@ -14,5 +15,5 @@ export const missionHistory: HistorySource = async ({ ctx, lang }, subject) =>
     label: joined[lang],
     title: mission.name[lang],
     path: missionPath(mission),
-    details: [mission.city, mission.standing === 'rehearsal' ? rehearsal[lang] : null],
+    details: [cityName(mission, lang), mission.standing === 'rehearsal' ? rehearsal[lang] : null],
   }));

@@ -99,6 +99,7 @@ export const missionWords = {
 
 export const pressWords = {
   title: { fr: 'Dossier de presse', en: 'Press kit' },
+  recentMission: { fr: 'Dernière mission à l’étranger', en: 'Latest mission abroad' },
   territory: { fr: 'Le territoire et ses organisations', en: 'The territory and its organisations' },
   network: { fr: 'Le réseau et ses entreprises', en: 'The network and its companies' },
   networkFigures: { fr: 'Le réseau en chiffres', en: 'The network in figures' },
@@ -193,6 +194,9 @@ export const missionIntroductionWords = {
   accepted: { fr: 'Acceptées', en: 'Accepted' },
   answered: { fr: 'Suite connue', en: 'Outcome known' },
   meeting: { fr: 'Rendez-vous', en: 'Meetings' },
-  contract: { fr: 'Contrats', en: 'Contracts' },
-  investment: { fr: 'Investissements', en: 'Investments' },
+  contract: { fr: 'Mises en relation suivies d’un contrat', en: 'Introductions that led to a contract' },
+  investment: {
+    fr: 'Mises en relation suivies d’un investissement',
+    en: 'Introductions that led to an investment',
+  },
 } as const;

@@ -14,6 +14,7 @@ import { EmbedCode } from '#kit/ui/embed-code.tsx';
 import { Fold } from '#kit/ui/fold.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { Actions } from '#kit/ui/page-head.tsx';
+import { LargeFigures } from '#register/parts.tsx';
 import { missionPath, missionPicturePath, runsMission } from '../core/access.rules.ts';
 import { AwardTable, missionCrumbs, whereAndWhen } from '../core/display.component.tsx';
 import { words } from '../core/messages.ts';
@@ -24,7 +25,7 @@ import { readDelegateCards } from './delegation.queries.ts';
 import { introductionResults } from './introductions.component.tsx';
 import { missionWords } from './messages.ts';
 import { findMission, listMissions } from './queries.ts';
-import { ResultFigures, Results } from './results.page.tsx';
+import { Results, resultFigures } from './results.page.tsx';
 
 const all = { ...words, ...missionWords, ...delegationWords };
 
@@ -65,7 +66,7 @@ async function outcome({ visit, mission }: Delegation, mayEdit: boolean): Promis
   return (
     <section aria-labelledby="resultats">
       <h2 id="resultats">{w.results}</h2>
-      <ResultFigures lang={visit.lang} results={results} />
+      <LargeFigures lang={visit.lang} figures={resultFigures(results, visit.lang, '#sources')} />
       <Fold title={w.details} open={mayEdit} compact>
         <div class="stack" id="sources">
           <Results visit={visit} results={results} mayEdit={mayEdit} hasAward={Boolean(award)} />
@@ -79,8 +80,11 @@ async function outcome({ visit, mission }: Delegation, mayEdit: boolean): Promis
   );
 }
 
+/** Shown to the team above the link to send. It reads calls, so the module's routes pass it in. */
+export type TeamNotice = (delegation: Delegation) => Promise<VNode | null>;
+
 /** GET /international/missions/:slug */
-export const showMission: Screen = async (visit) => {
+export const showMission = async (visit: Visit, teamNotice: TeamNotice): Promise<Response> => {
   const { lang } = visit;
   const w = inLang(all, lang);
   const delegation = await readDelegation(visit);
@@ -121,6 +125,7 @@ export const showMission: Screen = async (visit) => {
         ))}
         {await outcome(delegation, mayEdit)}
         {mayEdit && !hasBegun && <p>{w.resultsLater(formatPartialDate(mission.startsOn, lang))}</p>}
+        {mayEdit && (await teamNotice(delegation))}
         {mayEdit && (
           <CopyLink
             lang={lang}

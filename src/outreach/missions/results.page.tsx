@@ -11,7 +11,7 @@ import type { FormField } from '#kit/fields/form-field.ts';
 import type { ActScreens } from '#kit/forms/act-screens.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { type Column, DataTable } from '#kit/ui/data-table.tsx';
-import { LargeFigures } from '#register/parts.tsx';
+import type { LargeFigure } from '#register/parts.tsx';
 import { sumShort } from '#register/public.ts';
 import { cited, defined, noted } from '../core/display.component.tsx';
 import { refusals, words } from '../core/messages.ts';
@@ -42,18 +42,17 @@ function coverageOf({ answered, delegates, source }: Partial<MissionResult>, lan
   return coverage[lang](answered, delegates);
 }
 
-/** The known results and the amount spent, in large type. */
-export function ResultFigures({ lang, results }: { lang: Lang; results: Props['results'] }): VNode | null {
+/** The known results and the amount spent. `href` leads to their sources. */
+export function resultFigures(results: Props['results'], lang: Lang, href: string): LargeFigure[] {
   const shown = [...resultMeasures, 'spent'].flatMap((name) => results.filter((one) => one.measure === name));
-  const figures = shown.map((one) => ({
+  return shown.map((one) => ({
     value: missionMeasures[one.measure].unit
       ? resultSaid(one.measure, one.value, lang)
       : sumShort(String(one.value), 'money', lang),
     label: missionMeasures[one.measure].name[lang],
     note: coverageOf(one, lang) ?? formatPartialDate(one.asOf, lang),
-    href: '#sources',
+    href,
   }));
-  return <LargeFigures lang={lang} figures={figures} />;
 }
 
 export function Results({ visit, results, mayEdit, hasAward }: Props): VNode {

@@ -5,17 +5,17 @@ import { byParameter } from '../core/forms.page.ts';
 import { downloadMissionBooklet } from './booklet.page.ts';
 import { missionWithdrawal, resultCorrection } from './corrections.page.ts';
 import { cohortForm, joinForm, leaveForm, missionForm } from './forms.page.tsx';
-import { showMission, showMissionFrame, showMissionPicture } from './mission.page.tsx';
+import { showMission, showMissionFrame, showMissionPicture, type TeamNotice } from './mission.page.tsx';
 import { presentationForm } from './presentation.page.ts';
 import { showOwnMissions } from './territory.page.tsx';
 
 const steady = { steady: true } as const;
 const writers = those(outreachPermissions, 'mission.write');
 
-export const missionsRoutes: readonly Route[] = [
+export const missionsRoutes = (teamNotice: TeamNotice): readonly Route[] => [
   ...form('/international/nouvelle-mission', writers, missionForm),
   at('GET', ownMissionsPath, everybody(), showOwnMissions, steady),
-  at('GET', '/international/missions/:slug', everybody(), showMission, steady),
+  at('GET', '/international/missions/:slug', everybody(), (visit) => showMission(visit, teamNotice), steady),
   at(
     'GET',
     '/international/missions/:slug/modification',

@@ -3,6 +3,8 @@ import { worded } from '#kit/http/objection.ts';
 import type { PdfBlock } from '#kit/pdf/pdf-document.ts';
 import { summaryIn } from '#register/public.ts';
 import { words } from '../core/messages.ts';
+import { type Delegate, type Mission, standOf } from '../core/model.rules.ts';
+import { delegationWords } from '../missions/delegation.messages.ts';
 import { missionWords, pressWords } from '../missions/messages.ts';
 
 export const all = { ...words, ...missionWords, ...pressWords };
@@ -20,4 +22,13 @@ export const facts = (rows: readonly (readonly [string, string | null])[]): PdfB
 export function withFallback(summary: Said<string | null>, lang: Lang): PdfBlock[] {
   const shown = summaryIn({ summary }, lang);
   return said(shown?.text ?? null, shown?.lang === lang ? undefined : shown?.lang);
+}
+
+export function standText(
+  mission: Mission | null,
+  delegate: Pick<Delegate, 'key' | 'siren'>,
+  lang: Lang,
+): string | null {
+  const stand = mission && standOf(mission, delegate);
+  return stand && delegationWords.stand[lang](stand);
 }

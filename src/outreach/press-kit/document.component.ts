@@ -7,7 +7,10 @@ import type { LabelMention, Visit } from '#kit/http/visit.ts';
 import type { PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
 import type { LargeFigure } from '#register/parts.tsx';
 import { lowerBoundWords } from '#register/public.ts';
+import { missionPath } from '../core/access.rules.ts';
 import { whereAndWhen } from '../core/display.component.tsx';
+import type { Mission } from '../core/model.rules.ts';
+import { resultFigures } from '../missions/results.page.tsx';
 import { pressSettingsWords } from '../press/messages.ts';
 import type { PressSettings } from '../press/queries.ts';
 import { all, facts, heading, said, withFallback } from './blocks.component.ts';
@@ -24,6 +27,9 @@ export interface PressKit {
   readonly territoryName: string | undefined;
   readonly label: LabelMention | null | undefined;
   readonly figures: readonly LargeFigure[];
+  /** A mission's published results, which replace `figures` at the top of its kit. */
+  readonly results: readonly LargeFigure[];
+  readonly recent: Mission | null;
 }
 
 /** The team's paragraph, or else a sentence from the directory. */
@@ -99,6 +105,24 @@ export function sourceBlocks(kit: PressKit): PdfBlock[] {
   return [heading(1, companiesTitle(kit)), ...choiceBlocks(kit), ...portraits, ...figures];
 }
 
+function resultBlocks({ lang, site, href }: Visit, mission: Mission): PdfBlock[] {
+  const url = site.publicUrl + href(missionPath(mission));
+  return [
+    { kind: 'figures', items: resultFigures(mission.results, lang, url) },
+    facts([[all.source[lang], url]]),
+  ];
+}
+
+function recentBlocks({ visit, recent }: PressKit): PdfBlock[] {
+  const { lang } = visit;
+  if (!recent) return [];
+  return [
+    heading(1, all.recentMission[lang]),
+    ...said(`${recent.name[lang]} · ${whereAndWhen(recent, lang)}`),
+    ...resultBlocks(visit, recent),
+  ];
+}
+
 export function pressDocument(kit: PressKit): PdfDocument {
   const { visit, known, network } = kit;
   const { lang } = visit;
@@ -110,6 +134,10 @@ export function pressDocument(kit: PressKit): PdfDocument {
     ...one,
     value: one.isMinimum ? `${lowerBoundWords.atLeast[lang]} ${one.value}` : one.value,
   }));
+  const headline: PdfBlock[] =
+    known.mission && kit.results.length > 0
+      ? resultBlocks(visit, known.mission)
+      : [{ kind: 'figures', items: network.figures ? [] : items }];
   return {
     standard: 'ua-1',
     lang,
@@ -122,8 +150,9 @@ export function pressDocument(kit: PressKit): PdfDocument {
     footer: [...warnings, worded(all.drawn, { day: civilDay(at) }, lang)].join(' '),
     blocks: [
       ...introductionBlocks(kit),
-      { kind: 'figures', items: network.figures ? [] : items },
+      ...headline,
       ...contactBlocks(known.settings, lang),
+      ...recentBlocks(kit),
       ...sourceBlocks(kit),
     ],
   };

@@ -19,13 +19,14 @@ import { missionPath, outreachPermissions, pressPath } from '../core/access.rule
 import { missionCrumbs } from '../core/display.component.tsx';
 import { pressWords } from '../missions/messages.ts';
 import { findMission, listTerritories } from '../missions/queries.ts';
+import { resultFigures } from '../missions/results.page.tsx';
 import { pressSettingsWords } from '../press/messages.ts';
 import { all } from './blocks.component.ts';
 import { introductionBlocks, type PressKit, pressDocument, sourceBlocks } from './document.component.ts';
 import { readNetworkPress, withEveryMember } from './network.component.ts';
 import { CohortPicker } from './picker.component.tsx';
-import { readPressFacts } from './queries.ts';
-import { PressCompanies, PressContact } from './summary.component.tsx';
+import { readPressFacts, recentMission } from './queries.ts';
+import { PressCompanies, PressContact, RecentMission } from './summary.component.tsx';
 
 async function load(visit: Visit) {
   const { slug } = visit.params;
@@ -53,7 +54,12 @@ async function load(visit: Visit) {
     ...(cohort ? [['cohorte', cohort.slug], ...picked.map((slug) => ['entreprise', slug])] : []),
   ]);
   const href = (path: string): string => addressIn(visit.lang, scopedPath('territory', territory, path));
+  const results = mission
+    ? resultFigures(mission.results, visit.lang, `${visit.href(missionPath(mission))}#sources`)
+    : [];
   const kit: PressKit = {
+    results,
+    recent: mission || cohort ? null : await recentMission(visit.ctx, isNational, presented?.id),
     visit,
     known: facts,
     network,
@@ -123,9 +129,10 @@ export const showPressKit: Screen = async (visit) => {
         <div class="lead">
           <DocumentBlocks blocks={introductionBlocks(kit)} />
         </div>
-        <LargeFigures lang={lang} figures={kit.figures} />
+        <LargeFigures lang={lang} figures={kit.results.length > 0 ? kit.results : kit.figures} />
         <PressContact kit={kit} />
         <Downloads visit={visit} query={query} />
+        <RecentMission kit={kit} />
         <PressCompanies kit={kit} />
         <Fold title={<h2>{w.sources}</h2>}>
           <p>{worded(all.drawn, { day: civilDay(visit.ctx.now()) }, lang)}</p>

@@ -7,7 +7,7 @@ import type { PdfBlock } from '#kit/pdf/pdf-document.ts';
 import { figureSaid, kindOf, periodSaid, sectorsOf } from '#register/public.ts';
 import { delegatesOf } from '../core/model.rules.ts';
 import { raisedText } from '../core/raised.rules.ts';
-import { all, facts, heading, readIn, withFallback } from './blocks.component.ts';
+import { all, facts, heading, readIn, said, standText, withFallback } from './blocks.component.ts';
 import { type NetworkPress, networkPortrait } from './network.component.ts';
 import type { PressFacts } from './queries.ts';
 
@@ -19,14 +19,15 @@ export function everyPortrait(
 ): PdfBlock[] {
   const here = cohort || companies.length === 0 ? portraits : [];
   const bySlug = new Map([
-    ...here.map((one) => [one.actor.slug, portraitBlocks(visit, one)] as const),
+    ...here.map((one) => [one.actor.slug, portraitBlocks(visit, one, mission)] as const),
     ...companies.map((one) => [one.slug, networkPortrait(visit, one)] as const),
   ]);
   const withoutProfile = mission ? delegatesOf(mission).filter((one) => !one.actor) : [];
   return [
     ...(cohort ? cohort.members.flatMap((one) => bySlug.get(one.slug) ?? []) : [...bySlug.values()].flat()),
-    ...withoutProfile.flatMap(({ name, siren }) => [
+    ...withoutProfile.flatMap(({ key, name, siren }) => [
       heading(2, name),
+      ...said(standText(mission, { key, siren }, visit.lang)),
       facts([['SIREN', siren && formatSiren(siren)]]),
     ]),
   ];
@@ -35,6 +36,7 @@ export function everyPortrait(
 function portraitBlocks(
   visit: Visit,
   { actor, figures, cohorts, rounds, raised }: PressFacts['portraits'][number],
+  mission: PressFacts['mission'],
 ): PdfBlock[] {
   const { lang } = visit;
   const w = inLang(all, lang);
@@ -53,6 +55,7 @@ function portraitBlocks(
   const roundSources = [...new Set(cited.map((one) => one.source.publisher))];
   return [
     heading(2, actor.name),
+    ...said(standText(mission, { key: actor.slug, siren: actor.siren }, lang)),
     ...withFallback(actor.summary, lang),
     facts([
       [w.kind, [kindOf(actor).name[lang], actor.commune].filter(Boolean).join(', ')],

@@ -1,6 +1,7 @@
 import { type CohortWithMembers, findCohort, listCohorts } from '#champions/public.ts';
 import { hasArea } from '#kit/context/areas.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { addDays } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import {
   type Actor,
@@ -21,6 +22,7 @@ import {
 } from '#register/public.ts';
 import { cohortsByActor } from '../core/cohorts.queries.ts';
 import { delegationOf, type Mission } from '../core/model.rules.ts';
+import { findMission, listMissions } from '../missions/queries.ts';
 import { readPressSettings } from '../press/queries.ts';
 
 export type PressFacts = Awaited<ReturnType<typeof readPressFacts>>;
@@ -97,4 +99,19 @@ export async function readPressFacts(ctx: Ctx, mission: Mission | null, choice: 
     logos: await actorLogos(ctx, slugs),
     settings: await readPressSettings(ctx),
   };
+}
+
+const recentDays = 365;
+
+/** The latest real mission that has begun, of this territory or, in the national kit, of the programme. */
+export async function recentMission(
+  ctx: Ctx,
+  isNational: boolean,
+  territoryId: string | undefined,
+): Promise<Mission | null> {
+  const today = civilDay(ctx.now());
+  const plan = (await listMissions(ctx))
+    .filter(({ owner, standing }) => standing === 'real' && (owner ? owner.id === territoryId : isNational))
+    .find(({ startsOn, endsOn }) => startsOn <= today && today <= addDays(endsOn, recentDays));
+  return plan ? findMission(ctx, plan.slug) : null;
 }

@@ -1,12 +1,13 @@
 import type { VNode } from 'preact';
-import { inLang } from '#kit/base/i18n.ts';
+import { inLang, untranslated } from '#kit/base/i18n.ts';
 import { slugOf } from '#kit/base/slug-of.ts';
 import { Logo } from '#register/parts.tsx';
 import { logoPath, summaryIn } from '#register/public.ts';
-import { sectorAndTown } from '../core/display.component.tsx';
+import { missionPath } from '../core/access.rules.ts';
+import { sectorAndTown, whereAndWhen } from '../core/display.component.tsx';
 import { delegatesOf } from '../core/model.rules.ts';
 import { pressSettingsWords } from '../press/messages.ts';
-import { all } from './blocks.component.ts';
+import { all, standText } from './blocks.component.ts';
 import { companiesTitle, type PressKit } from './document.component.ts';
 
 interface Featured {
@@ -24,7 +25,9 @@ function featuredIn({ visit: { lang }, known, network }: PressKit): Featured[] {
     ...(cohort || network.companies.length === 0 ? local : []).map((actor) => ({
       name: actor.name,
       path: `/acteurs/${actor.slug}`,
-      detail: sectorAndTown(actor, lang),
+      detail: [sectorAndTown(actor, lang), standText(mission, { key: actor.slug, siren: actor.siren }, lang)]
+        .filter(Boolean)
+        .join(' · '),
       pitch: summaryIn(actor, lang),
       logo: logos.get(actor.slug),
     })),
@@ -34,7 +37,10 @@ function featuredIn({ visit: { lang }, known, network }: PressKit): Featured[] {
       detail: commune,
       pitch: pitch ? summaryIn({ summary: pitch }, lang) : null,
     })),
-    ...(mission ? delegatesOf(mission).filter((one) => !one.actor) : []),
+    ...(mission ? delegatesOf(mission).filter((one) => !one.actor) : []).map((one) => ({
+      name: one.name,
+      detail: standText(mission, one, lang),
+    })),
   ];
 }
 
@@ -90,6 +96,22 @@ export function PressContact({ kit }: { kit: PressKit }): VNode | null {
           {phone && ` · ${phone}`}
         </p>
       </div>
+    </section>
+  );
+}
+
+export function RecentMission({ kit: { visit, recent } }: { kit: PressKit }): VNode | null {
+  const { lang, href } = visit;
+  if (!recent) return null;
+  return (
+    <section aria-labelledby="mission">
+      <h2 id="mission">{all.recentMission[lang]}</h2>
+      <p>
+        <a href={href(missionPath(recent))} lang={untranslated(recent.name, lang)}>
+          {recent.name[lang]}
+        </a>{' '}
+        · {whereAndWhen(recent, lang)}
+      </p>
     </section>
   );
 }

@@ -12,6 +12,7 @@ import { mailConditions } from '#kit/forms/mailed.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { selectedRows } from '#kit/lists/rows.ts';
 import { companyFieldNames } from '#kit/questionnaire/messages.ts';
+import { claimWords } from '#register/parts.tsx';
 import { factTypes } from '#register/public.ts';
 import { inState } from '../calls/application.rules.ts';
 import { callPath, editPath, type PlaceCall } from '../calls/call.rules.ts';
@@ -77,6 +78,11 @@ function offerField(winner: WinnerOffer, lang: Lang): FormField<WinnerOffer> {
         typeof after === 'string' ? after : 'name' in after ? after.name : '',
       ),
     ),
+    notes: ask.each(offer.refused, ({ field, code, text }) =>
+      ask
+        .note(`${w.refused(names[field]?.[lang] ?? field, text)} ${claimWords[code][lang]}`)
+        .named(`refused-${field}-${id}`),
+    ),
     figures: ask.ticked(offer.figures, ({ type, date, number, euroCents }) =>
       box(
         `${type}-${date}`,
@@ -94,7 +100,7 @@ function offerField(winner: WinnerOffer, lang: Lang): FormField<WinnerOffer> {
   };
   return ask.group(boxes).map<WinnerOffer>(
     (ticked) => ({ ...winner, offer: { ...offer, ...ticked } }),
-    (one) => one.offer,
+    (one) => ({ ...one.offer, notes: [] }),
   );
 }
 

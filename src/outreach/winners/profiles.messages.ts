@@ -17,6 +17,12 @@ export const profileWords = {
     en: (name: string) => `Which organisation in the directory is ${name}?`,
   },
   whichHint: { fr: 'Ses réponses seront proposées ensuite.', en: 'Its answers are proposed next.' },
+  refused: {
+    fr: (field: string, text: string) =>
+      `Réponse non reprise, à saisir sur la fiche (${field}) : « ${text} ».`,
+    en: (field: string, text: string) =>
+      `Answer left out, to be entered on the profile (${field}): “${text}”.`,
+  },
   confidential: { fr: 'confidentiel', en: 'confidential' },
   access: { fr: (who: string) => `Donner l’accès à ${who}`, en: (who: string) => `Give access to ${who}` },
   asManager: {

@@ -9,6 +9,10 @@ export const requestWords = {
     fr: (show: string) => `Je souhaite vous rencontrer à l’occasion de « ${show} ».`,
     en: (show: string) => `I would like to meet you at ${show}.`,
   },
+  meetAfter: {
+    fr: (show: string) => `Je souhaite échanger avec vous à la suite de « ${show} ».`,
+    en: (show: string) => `I would like to talk with you following ${show}.`,
+  },
   lead: {
     fr: 'Chaque organisation accepte ou décline. Vos adresses ne sont échangées que si elle accepte.',
     en: 'Each organisation accepts or declines. Your addresses are exchanged only if it accepts.',

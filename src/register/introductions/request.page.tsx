@@ -1,5 +1,6 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import { ask } from '#kit/fields/ask.ts';
 import { fieldScreens } from '#kit/fields/field-form.ts';
 import type { ActPage } from '#kit/forms/act-screens.tsx';
@@ -74,8 +75,8 @@ function outcomeText(visit: Visit): string | null {
 
 /** The form as a request for a meeting at a show. Of a whole delegation, the visitor ticks whom to meet. */
 function atShow(
-  { lang }: Visit,
-  { slug, name }: MissionChoice,
+  { ctx, lang }: Visit,
+  { slug, name, endsOn }: MissionChoice,
   offered: readonly NamedCompany[],
 ): Partial<Omit<ActPage, 'values' | 'saved'>> & { values: object } {
   return {
@@ -88,7 +89,7 @@ function atShow(
     ),
     values: {
       companies: offered.length === 1 ? offered : [],
-      message: requestWords.meetAt[lang](name[lang]),
+      message: requestWords[endsOn < civilDay(ctx.now()) ? 'meetAfter' : 'meetAt'][lang](name[lang]),
     },
   };
 }

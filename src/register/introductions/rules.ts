@@ -122,6 +122,7 @@ export function countedOutcome(reported: ReportedOutcomes): Outcome | null {
 export interface MissionChoice {
   readonly slug: string;
   readonly name: Said;
+  readonly endsOn: string;
 }
 
 /** The missions to which the territory's team may tie an introduction. `outreach` has them, and `app/` passes this in. */

@@ -14,7 +14,7 @@ import { factAsGiven, readFact } from '../company-facts/read-fact.rules.ts';
 import { yearContent } from '../company-facts/yearly.rules.ts';
 import type { FactContent } from '../figure-data/fact.rules.ts';
 import { perimeterCodes } from '../places/perimeter.queries.ts';
-import { type AskedChange, readCorrection } from '../updates/corrections.rules.ts';
+import { type AskedChange, type CorrectionFault, readCorrection } from '../updates/corrections.rules.ts';
 import { readYearly } from './figure-answers.queries.ts';
 import { withPitchInItsLanguage } from './pitch.rules.ts';
 
@@ -30,6 +30,8 @@ export interface LinkedApplication {
 export interface ProfileOffer {
   readonly company: ListedCompany;
   readonly changes: readonly AskedChange[];
+  /** The answers that the directory does not accept. */
+  readonly refused: readonly (CorrectionFault & { readonly field: string; readonly text: string })[];
   /** All confidential, since an application is private. The company can publish them. */
   readonly figures: readonly FactContent[];
   readonly newcomers: readonly { readonly name: string | null; readonly email: string }[];
@@ -41,7 +43,7 @@ async function newTexts(
   { ctx }: Visit,
   company: ListedCompany,
   answers: CompanyTexts,
-): Promise<readonly AskedChange[]> {
+): Promise<Pick<ProfileOffer, 'changes' | 'refused'>> {
   const { facts } = found(await shownActor(ctx.db, company.slug));
   const { rows } = await sql<{ field: string }>`
     select field from register.field_value where actor_id = any(${company.ids}::uuid[])
@@ -49,12 +51,16 @@ async function newTexts(
       where c.actor_id = any(${company.ids}::uuid[])`.execute(ctx.db);
   const texts = new Map(Object.entries(withPitchInItsLanguage(answers, {})));
   for (const field of [...facts.keys(), ...rows.map((row) => row.field)]) texts.delete(field);
-  return readCorrection(
+  const { changes, faults } = readCorrection(
     (field) => texts.get(field) ?? '',
     facts,
     () => [],
     await perimeterCodes(ctx),
-  ).changes;
+  );
+  const refused = faults.flatMap(({ field, code }) =>
+    field ? [{ field, code, text: texts.get(field) ?? '' }] : [],
+  );
+  return { changes, refused };
 }
 
 /** Only for years that have no figure. */
@@ -89,7 +95,7 @@ async function newcomersAmong(
   return rows.filter((one) => !barred.includes(one.email));
 }
 
-/** Null if it adds nothing, or if the profile is not the territory's or was merged into its buyer's. */
+/** Null if nothing is added or refused, or if the profile is not the territory's or was merged into its buyer's. */
 export async function readProfileOffer(
   visit: Visit,
   application: LinkedApplication,
@@ -97,10 +103,17 @@ export async function readProfileOffer(
   const { ctx } = visit;
   const [company] = await companiesById(ctx, [application.actorId]);
   if (!company?.ids.includes(application.actorId) || company.territory.id !== ctx.territory?.id) return null;
-  const changes = await newTexts(visit, company, application.answers);
+  const { changes, refused } = await newTexts(visit, company, application.answers);
   const figures = await newFigures(visit, company, application);
   const newcomers = await newcomersAmong(visit, company, application.emails);
-  if (changes.length + figures.length + newcomers.length === 0) return null;
+  if (changes.length + refused.length + figures.length + newcomers.length === 0) return null;
   const people = (await readPeople(ctx, [company])).get(company.id) ?? [];
-  return { company, changes, figures, newcomers, hasManager: roleForNewcomer(people) === 'company_member' };
+  return {
+    company,
+    changes,
+    refused,
+    figures,
+    newcomers,
+    hasManager: roleForNewcomer(people) === 'company_member',
+  };
 }

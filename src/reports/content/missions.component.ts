@@ -2,7 +2,7 @@ import { type MeasureName, measures, measuresOf } from '#funding/public.ts';
 import { countryName } from '#kit/base/countries.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { HeldMission } from '#outreach/public.ts';
-import { sumShort } from '#register/public.ts';
+import { cityName, sumShort } from '#register/public.ts';
 import { both, type DatedItem, type Measure, noText } from '../core/rules.ts';
 import { figure, measuresFrom, shortDay } from './measure.component.ts';
 import { measureWords as w } from './messages.ts';
@@ -41,7 +41,7 @@ function resultMeasure(name: MeasureName, { missions, today }: YearData): Measur
 }
 
 function missionItem({ name, city, country, startsOn, delegates }: HeldMission): DatedItem {
-  const place = both((lang) => `${city}, ${countryName(country, lang)}`);
+  const place = both((lang) => `${cityName({ city, country }, lang)}, ${countryName(country, lang)}`);
   const names = both((lang) => w.delegation[lang](delegates.map((one) => one.name).join(', ')));
   return { when: shortDay(startsOn), title: name, details: delegates.length > 0 ? [place, names] : [place] };
 }
