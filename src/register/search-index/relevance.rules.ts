@@ -30,8 +30,8 @@ const [k1, b] = [0.4, 0.6];
 /** Of a name, a town and a summary. It is fixed, so that a score does not depend on documents that have left the index. */
 const usualWordCount = 14;
 
-/** A first sentence says what a company does; later ones name its markets and partners. */
-const openingWords = 15;
+/** A first sentence says what a company does; later ones name its markets. So many words after it, half of `late` is lost. */
+const halfDelay = 30;
 
 /** Past a few lines, length says little more. */
 function lengthFactor(words: number): number {
@@ -63,6 +63,8 @@ function termRelevance(index: SearchIndex, match: TermMatch): TermRelevance {
   const parts = match.parts.map((part) => termRelevance(index, part));
   const candidates = pool.copy(parts.length > 0 ? full : same);
   unite(candidates, derived);
+  // A word is no rarer because some texts give it another ending.
+  addHolders(index, match.sameStem, candidates);
   const holders = countLiving(index, candidates) || countLiving(index, full);
   const rarity = Math.log(1 + (documents.size - documents.dead - holders + 0.5) / (holders + 0.5));
   const weight = rarity * (term.isGeneric ? weights.generic : 1);
@@ -106,11 +108,11 @@ export function relevance(index: SearchIndex, matches: readonly TermMatch[]): Re
       let isPhrase = true;
       for (let at = 0; at < terms.length; at += 1) {
         const count = found.counts[at] ?? 0;
-        const delay = Math.max(0, (count > 0 ? (found.firsts[at] ?? 0) : length / 2) - openingWords);
+        const delay = Math.max(0, (count > 0 ? (found.firsts[at] ?? 0) : length / 2) - shortText);
         const gap = Math.min(found.gaps[at] ?? Infinity, at > 0 ? (found.gaps[at - 1] ?? 0) : Infinity);
         isPhrase &&= count > 0 && (at === 0 || found.gaps[at - 1] === 0);
         const repeated = count > 1 && length > shortText ? (weights.repeated * (count - 1)) / (count + 2) : 0;
-        const late = (weights.late * delay) / (delay + 2 * openingWords);
+        const late = (weights.late * delay) / (delay + halfDelay);
         sum +=
           (terms[at]?.scoreOf(doc) ?? 0) * (1 + repeated - late + weights.adjacent / (1 + (gap * gap) / 2));
       }
