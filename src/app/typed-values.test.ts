@@ -9,10 +9,14 @@ import { formatNumber, formatShare, typedNumber } from '#kit/base/numbers.ts';
 import { ok } from '#kit/base/result.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { ask } from '#kit/fields/ask.ts';
+import { describeField } from '#kit/fields/describe.ts';
+import { exportedText } from '#kit/fields/export-names.ts';
 import { readValues } from '#kit/fields/submitted.ts';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import { formOf } from '#kit/http/form.ts';
 import { readCondition } from '#kit/lists/filters.ts';
+import { shownValue } from '#kit/questionnaire/reading/shown.ts';
+import { exportedFigure, figureText, type SaidFigure } from '#label/dossier/figures/figure.component.tsx';
 import { measureIn } from '#label/model/call-content.rules.ts';
 import { readMoney, typedIn } from '#register/company-facts/read-fact.rules.ts';
 import { readNumber } from '#register/figures/read-number.rules.ts';
@@ -82,8 +86,23 @@ test('a printed number, count or share reads back', () =>
 
 test('a printed day reads back', () =>
   fc.assert(
-    fc.asyncProperty(langs, fc.nat(40_000), (lang, days) => {
+    fc.asyncProperty(langs, fc.nat(40_000), async (lang, days) => {
       const day = new Date(Date.UTC(1990, 0, 1 + days)).toISOString().slice(0, 10);
-      return readsBack('day', formatPartialDate(day, lang), lang, day);
+      const cell = describeField({ key: 'a', type: 'date', label: { fr: '', en: '' } });
+      for (const text of [formatPartialDate(day, lang), cell.show(day, lang)]) {
+        await readsBack('day', text, lang, day);
+        assert.deepEqual(cell.parse(text, lang), ok(day));
+      }
+      const digits = day.split('-').reverse().join('/');
+      assert.equal(exportedText(cell, day, lang), digits);
+      const item = { kind: 'question', key: 'a', type: 'date', label: cell.label, required: false } as const;
+      assert.equal(shownValue(item, day, lang), digits);
+      await readsBack('day', shownValue(item, day, lang, 'page'), lang, day);
     }),
   ));
+
+test('an English page puts the euro sign before a figure, and an export after it', () => {
+  const unit = { fr: 'M€', en: 'M€' };
+  const figure = { value: 200, precision: 'exact', unit } as SaidFigure;
+  assert.deepEqual([figureText(figure, 'en'), exportedFigure(figure, 'en')], ['€200M', '200 M€']);
+});

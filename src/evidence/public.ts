@@ -37,12 +37,11 @@ export type {
   Standing,
 } from './core/figure.rules.ts';
 export {
-  figureWords,
+  figureWithUnit,
   isUnknown,
   mayStandAlone,
   type SingleValueRefusal,
   singleValue,
-  unitOf,
 } from './core/figure.rules.ts';
 export { percentageFault } from './core/percentage.rules.ts';
 export { targetText } from './core/target.rules.ts';

@@ -58,8 +58,9 @@ export function withFieldLabels<Rules extends Criteria>(rules: Rules, fields: re
     if (!test || !field) return criterion;
     // A choice that was removed since is left out.
     const value = valueList(test.value).flatMap((one) => field.read({ values: { [field.key]: one } }) ?? []);
+    // The label is also exported, so a date stays in digits.
     const text = (lang: Lang): string =>
-      `${field.label[lang]}${lang === 'fr' ? '\u00a0' : ''}: ${signs[test.op]}${testedValuesText(field, value, lang) || '—'}`;
+      `${field.label[lang]}${lang === 'fr' ? '\u00a0' : ''}: ${signs[test.op]}${testedValuesText(field, value, field.type === 'date' ? 'fr' : lang) || '—'}`;
     const label: Said = { fr: text('fr'), en: text('en') };
     return { ...criterion, label };
   };

@@ -6,6 +6,7 @@ export type PartialDate = string;
 
 // Made once: making one takes longer than writing a hundred dates.
 const days = formats({ day: 'numeric', month: 'long', year: 'numeric' });
+const daysOfYear = formats({ day: 'numeric', month: 'short' });
 const months = formats({ month: 'long', year: 'numeric' });
 
 function formats(options: Intl.DateTimeFormatOptions): Readonly<Record<Lang, Intl.DateTimeFormat>> {
@@ -39,6 +40,18 @@ export function formatPartialDate(date: PartialDate | null, lang: Lang): string 
   if (month === undefined) return `${year}`;
   if (day === undefined) return months[lang].format(at);
   return withOrdinal(days[lang].format(at), lang);
+}
+
+/** « 12 mars », "3 Apr". */
+export function formatDayOfYear(day: string, lang: Lang): string {
+  return daysOfYear[lang].format(new Date(day));
+}
+
+/** For a cell: « 03/04/2026 », but "3 Apr 2026", since an English reader may take the digits for 4 March. */
+export function formatShortDate(date: PartialDate, lang: Lang): string {
+  return lang === 'en' && date.length === 10 && isPartialDate(date)
+    ? `${formatDayOfYear(date, lang)} ${date.slice(0, 4)}`
+    : date.split('-').reverse().join('/');
 }
 
 /** First day the date can mean, for sorting and intervals. */

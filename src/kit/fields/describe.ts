@@ -3,7 +3,7 @@ import { formatAmount } from '../base/money.ts';
 import { formatDecimal, typedNumber } from '../base/numbers.ts';
 import { ok, type Result, refuse } from '../base/result.ts';
 import { formatInstant } from '../dates/instant.ts';
-import { formatPartialDate } from '../dates/partial-date.ts';
+import { formatPartialDate, formatShortDate } from '../dates/partial-date.ts';
 import { cleanCell, isPlaceholder } from './cells.ts';
 import { exportedChoice, yesNoExportLabels } from './export-names.ts';
 import { faultOf, unknownChoices } from './faults.ts';
@@ -124,7 +124,7 @@ function split(field: Declared, parseOne: Parser, text: string): string[] {
 }
 
 function showOne({ type, choices }: Declared, value: string, lang: Lang): string {
-  if (type === 'date') return value.split('-').reverse().join('/');
+  if (type === 'date') return formatShortDate(value, lang);
   if (type === 'day') return formatPartialDate(value, lang);
   if (type === 'instant') return formatInstant(new Date(value), lang);
   if (type === 'amount') return formatAmount(BigInt(value), lang);

@@ -11,9 +11,9 @@ export function exportedChoice(name: ExportName | undefined, code: string): Said
   return name?.values && Object.hasOwn(name.values, code) ? name.values[code] : undefined;
 }
 
-/** `field.show`, with the names that files give to its choices. */
+/** `field.show`, with the names that files give to its choices, and a `date` in digits in both languages. */
 export function exportedText(field: Field, value: CellValue, lang: Lang): string {
-  if (field.choices.length === 0) return field.show(value, lang);
+  if (field.choices.length === 0) return field.show(value, field.type === 'date' ? 'fr' : lang);
   return valueList(value)
     .map(
       (code) => field.choices.find((one) => one.code === code)?.exportLabel?.[lang] ?? field.show(code, lang),

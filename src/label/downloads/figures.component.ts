@@ -1,7 +1,7 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { PdfBar, PdfBlock } from '#kit/pdf/pdf-document.ts';
-import { figureText } from '../dossier/figures/figure.component.tsx';
+import { exportedFigure } from '../dossier/figures/figure.component.tsx';
 import type { CallContent, CallIndicator } from '../model/call-content.rules.ts';
 import type { DepositFigure, Frozen } from '../model/deposit-content.rules.ts';
 import { downloadWords } from './messages.ts';
@@ -37,7 +37,7 @@ export class PrintedFigures {
       .filter(({ figure }) => figure.value !== null)
       .slice(0, keyFiguresMax)
       .map(({ indicator, figure }) => ({
-        value: figureText(figure, this.#lang),
+        value: exportedFigure(figure, this.#lang),
         label: indicator.name[this.#lang],
         note: `${figure.perimeter[this.#lang]}, ${this.#dated(figure)}`,
       }));
@@ -52,7 +52,7 @@ export class PrintedFigures {
     if (given.length === 0) return [];
     const rows = given.map(({ indicator, figure }) => [
       indicator.name[lang],
-      figureText(figure, lang),
+      exportedFigure(figure, lang),
       figure.perimeter[lang],
       this.#dated(figure),
     ]);
@@ -90,7 +90,7 @@ export class PrintedFigures {
   }
 
   #bar(label: string, figure: DepositFigure): PdfBar {
-    return { label, value: figure.value, text: figureText(figure, this.#lang) };
+    return { label, value: figure.value, text: exportedFigure(figure, this.#lang) };
   }
 
   #dated(figure: DepositFigure): string {

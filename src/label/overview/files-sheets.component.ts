@@ -7,7 +7,7 @@ import { sheetOf } from '#kit/lists/export.ts';
 import type { List, ListSheet } from '#kit/lists/list.ts';
 import { answeredCall } from '../calls/queries.ts';
 import type { FileNow } from '../candidatures/progress.queries.ts';
-import { figureText } from '../dossier/figures/figure.component.tsx';
+import { exportedFigure } from '../dossier/figures/figure.component.tsx';
 import { callItems } from '../model/call-items.rules.ts';
 import type { DepositFigure, Filled } from '../model/deposit-content.rules.ts';
 import { depositedTexts } from './answers.queries.ts';
@@ -94,7 +94,7 @@ export function depositSheets<Row extends FileNow>(
           type: 'text',
           id: 'texte',
           head: w.asGiven,
-          value: ({ filled }) => ('given' in filled ? figureText(filled.given, lang) : null),
+          value: ({ filled }) => ('given' in filled ? exportedFigure(filled.given, lang) : null),
         },
         {
           type: 'text',

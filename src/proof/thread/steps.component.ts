@@ -1,5 +1,5 @@
 import { figureAddress } from '#evidence/parts.tsx';
-import { type Commitment, figureWords, mayStandAlone, unitOf, type Wording } from '#evidence/public.ts';
+import { type Commitment, figureWithUnit, mayStandAlone, type Wording } from '#evidence/public.ts';
 import { applicationPath, sumAwards } from '#funding/public.ts';
 import { addressIn, inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
@@ -31,7 +31,7 @@ function publishedFigures({ candidature, published }: Thread, lang: Lang): Threa
     // A value whose source page is not recorded is never shown alone.
     if (!found || (found.figures.length < 2 && !found.figures.some(mayStandAlone))) return [];
     const values = found.figures.map((figure) => ({
-      text: `${figureWords(figure, lang)} ${unitOf(figure, found.indicator)[lang]}`.trim(),
+      text: figureWithUnit(figure, found.indicator, lang),
       perimeter: figure.perimeter[lang],
       asOf: figure.asOf,
       source: figure.source && {

@@ -21,7 +21,7 @@ story(
     );
     const page = await visitor.get(link?.getAttribute('href') ?? '');
     assert.match(step(page, 'source'), /Gre-mag/);
-    assert.match(step(page, 'figure'), /3 published values: 500 companies · 550 companies/);
+    assert.match(step(page, 'figure'), /3 published values: 500\scompanies · 550\scompanies/);
     assert.match(page.text, /The figures cited in the application are not known/);
     assert.match(step(page, 'vote'), /^Adopted Grenoble-Alpes Métropole, unanimity less 2 abstentions/);
     assert.match(step(page, 'decision'), /Label granted 12 November 2014.*Label confirmed/);

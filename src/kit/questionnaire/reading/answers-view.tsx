@@ -22,7 +22,9 @@ export function AnswersView(props: Props): VNode {
   const { lang, questionnaire, answers, files } = props;
   const fileKeys = new Set(questionnaire.items.filter(isFile).map((one) => one.key));
   const items = answeredItems(questionnaire, answers, (key) => fileKeys.has(key) && Boolean(files?.(key)));
-  const tables = items.flatMap((item) => answerTables(item, answers, lang).map((table) => ({ item, table })));
+  const tables = items.flatMap((item) =>
+    answerTables(item, answers, lang, 'page').map((table) => ({ item, table })),
+  );
   const captions = distinct(tables.map((one) => one.table.caption));
   const draw = (run: readonly Item[]): ComponentChildren => {
     const [first] = run;
@@ -67,7 +69,7 @@ function runsOf(items: readonly Item[]): Item[][] {
 }
 
 function QuestionFact({ item, answers, lang, files }: Props & { readonly item: QuestionItem }): VNode {
-  const text = answerText(item, answers, lang);
+  const text = answerText(item, answers, lang, 'page');
   const content = (): ComponentChildren => {
     if (item.type === 'file') return files?.(item.key);
     if (item.type === 'markdown')

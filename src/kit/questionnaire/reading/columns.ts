@@ -23,7 +23,7 @@ import {
   type Questionnaire,
 } from '../definition.ts';
 import { answerExportWords } from './export-names.ts';
-import { answerText, distinct, shownValue } from './shown.ts';
+import { answerText, distinct, type Medium, shownValue } from './shown.ts';
 
 /** Where a list finds its answers. */
 export interface AnswerSource<Row> {
@@ -96,9 +96,12 @@ export function answerColumns<Row>(
       return filed && item ? read(item, filed.answers) : null;
     };
     if (latest?.kind === 'rows') {
-      const value = (row: Row): string | null =>
-        own(row, (item, answers) => answerText(item, answers, lang)) || null;
-      return [{ type: 'text', id: latest.key, head: latest.label[lang], value, searchable: false }];
+      const text =
+        (medium: Medium) =>
+        (row: Row): string | null =>
+          own(row, (item, answers) => answerText(item, answers, lang, medium)) || null;
+      const [value, exported] = [text('page'), text('file')];
+      return [{ type: 'text', id: latest.key, head: latest.label[lang], value, exported, searchable: false }];
     }
     if (latest?.kind === 'budget')
       return budgetSides.map((side) => ({

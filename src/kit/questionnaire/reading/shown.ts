@@ -19,20 +19,26 @@ export interface AnswerTable {
   readonly numeric: readonly boolean[];
 }
 
-export function shownValue(item: QuestionItem, value: CellValue, lang: Lang): string {
+/** Exports, documents and the API write a `date` in digits in both languages. */
+export type Medium = 'page' | 'file';
+
+export function shownValue(
+  item: QuestionItem,
+  value: CellValue,
+  lang: Lang,
+  medium: Medium = 'file',
+): string {
   if (item.type === 'siret' && typeof value === 'string') return formatSiret(value);
-  return item.type === 'amount' && typeof value === 'string'
-    ? formatAmount(BigInt(value), lang)
-    : fieldOf(item).show(value, lang);
+  return fieldOf(item).show(value, item.type === 'date' && medium === 'file' ? 'fr' : lang);
 }
 
 /** One table for repeated rows, one for each side of a budget; none without an answer. */
-export function answerTables(item: Item, answers: Answers, lang: Lang): AnswerTable[] {
+export function answerTables(item: Item, answers: Answers, lang: Lang, medium?: Medium): AnswerTable[] {
   const w = inLang(fillingWords, lang);
   const label = item.label[lang];
   if (item.kind === 'rows') {
     const rows = rowsAnswer(answers, item.key).map(({ cells }) =>
-      item.columns.map((column) => shownValue(column, cells[column.key] ?? null, lang)),
+      item.columns.map((column) => shownValue(column, cells[column.key] ?? null, lang, medium)),
     );
     const numeric = item.columns.map(({ type }) => ['integer', 'number', 'amount'].includes(type));
     const head = distinct(item.columns.map((one) => one.label[lang]));
@@ -63,9 +69,9 @@ export function distinct(headings: readonly string[]): string[] {
 }
 
 /** Any answer as a text, a table's rows on separate lines. Empty without an answer. */
-export function answerText(item: Item, answers: Answers, lang: Lang): string {
-  if (item.kind === 'question') return shownValue(item, cellAnswer(answers, item.key), lang);
-  return answerTables(item, answers, lang)
+export function answerText(item: Item, answers: Answers, lang: Lang, medium?: Medium): string {
+  if (item.kind === 'question') return shownValue(item, cellAnswer(answers, item.key), lang, medium);
+  return answerTables(item, answers, lang, medium)
     .flatMap(({ rows, total }) => [...rows, ...(total ? [total] : [])])
     .map((cells) => cells.filter((one) => one !== '').join(' – '))
     .join('\n');
@@ -107,7 +113,7 @@ export function answerBlocks(questionnaire: Questionnaire, answers: Answers, lan
 export function answerDifferences({ items }: Questionnaire, was: Answers, now: Answers): Difference[] {
   return items.flatMap((item) => {
     const [before, after] = [was, now].map((answers) => {
-      const text = inBothLanguages((lang) => answerText(item, answers, lang));
+      const text = inBothLanguages((lang) => answerText(item, answers, lang, 'page'));
       return text.fr === '' ? null : text;
     });
     return before?.fr === after?.fr ? [] : [{ where: item.label, was: before ?? null, now: after ?? null }];

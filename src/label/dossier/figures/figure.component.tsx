@@ -1,6 +1,7 @@
 import type { VNode } from 'preact';
 import { Mark as MarkSign } from '#evidence/parts.tsx';
 import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
+import { withUnit } from '#kit/base/money.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { formatPartialDate, type PartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -27,8 +28,15 @@ const precisions = {
   more_than: { fr: 'plus de ', en: 'more than ' },
 } as const;
 
-/** The value in words: « environ 400 organisations ». */
+/** The value on a page: « environ 400 organisations », "about €200M". */
 export function figureText(figure: SaidFigure, lang: Lang): string {
+  return lang === 'en' && figure.value !== null && figure.unit.en.endsWith('€')
+    ? precisions[figure.precision].en + withUnit(formatNumber(figure.value, lang), figure.unit.en, lang)
+    : exportedFigure(figure, lang);
+}
+
+/** In documents and exports, the unit always comes last. */
+export function exportedFigure(figure: SaidFigure, lang: Lang): string {
   if (figure.value === null) return figure.text?.[lang] ?? (lang === 'fr' ? 'non connu' : 'not known');
   return `${precisions[figure.precision][lang]}${formatNumber(figure.value, lang)} ${figure.unit[lang]}`.trim();
 }
